@@ -3,6 +3,7 @@
 // the same seeds. Besides the faults of its entry each bug meets other profiles of faults, so that
 // one sees which faults find what.
 
+import pLimit from 'p-limit';
 import { borne } from '../faults/assumptions.ts';
 import { medianOf } from '../median.ts';
 import type { Registry } from '../registry/registry.ts';
@@ -10,7 +11,7 @@ import { isInside } from '../run/signature.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { PlantedBug, System } from '../system.ts';
 import type { SeedResult } from './seed-job.ts';
-import { searchSeeds } from './seeds.ts';
+import { SeedPool } from './seed-pool.ts';
 import type { Roughness } from './swarm.ts';
 
 /** A set of nemeses by name. The profile `entry` is that of each bug's own entry. */
@@ -62,6 +63,8 @@ export interface SelftestOptions {
    * Seeds per row; with the faults of its entry a bug gets as many as that promises, if it is more.
    */
   readonly seedsMin: number;
+  /** A bug gets seeds only until it is found, and the correct system `seedsMin`: no rates. */
+  readonly quick: boolean;
   readonly roughness: Roughness;
   readonly jobs: number;
   readonly signal: AbortSignal;
@@ -78,6 +81,8 @@ export interface SelftestProgress {
   readonly share: number;
 }
 
+type Progress = (cell: Cell, seeds: number) => void;
+
 /** One row to be measured. */
 interface Cell {
   readonly bug: PlantedBug;
@@ -88,36 +93,45 @@ interface Cell {
 }
 
 /**
- * Runs the whole table, row by row: each bug under its profiles, then the correct system under the
- * same.
+ * Runs the whole table: each bug under its profiles, then the correct system under the same. The
+ * rows do not depend on `jobs`. After an abort, those that are whole are returned.
  */
 export async function selftest(options: SelftestOptions): Promise<readonly SelftestRow[]> {
+  const { jobs, registry, signal } = options;
   const planted = options.bugs.flatMap((bug) => cellsOf(bug, options));
-  const cells = [...planted, ...correctCells(planted)];
+  const cells = [...planted, ...correctCells(planted, options)];
   const progress = progressOver(cells, options);
-  const rows: SelftestRow[] = [];
-  for (const cell of cells) {
-    const results = await run(options, cell, () => progress(cell));
-    if (options.signal.aborted) return rows;
-    const row = rowOf(cell, results);
-    rows.push(row);
-    options.onRow?.(row);
+  // For all rows: a new thread takes longer to compile a system than to simulate ten seeds of it.
+  const pool = new SeedPool(jobs, registry);
+  const stop = (): void => void pool.close();
+  signal.addEventListener('abort', stop, { once: true });
+  try {
+    const rows = await pLimit(jobs).map(cells, async (cell) => {
+      const results = await run(cell, pool, options, progress);
+      if (results === null) return [];
+      const row = rowOf(cell, results);
+      options.onRow?.(row);
+      return [row];
+    });
+    return rows.flat();
+  } finally {
+    signal.removeEventListener('abort', stop);
+    await pool.close();
   }
-  return rows;
 }
 
-/** To be called after each seed of a cell. A seed takes about as long as what it simulates. */
+/** To be told of seeds that are done with. A seed takes about as long as what it simulates. */
 function progressOver(
   cells: readonly Cell[],
   { system, base, onSeed }: SelftestOptions,
-): (cell: Cell) => void {
+): Progress {
   const costOf = (cell: Cell): number => specOf(base, system, cell).timeLimitMs;
   const total = cells.reduce((sum, { seeds }) => sum + seeds, 0);
   const wholeCost = cells.reduce((sum, cell) => sum + cell.seeds * costOf(cell), 0);
   let [done, cost] = [0, 0];
-  return (cell) => {
-    done++;
-    cost += costOf(cell);
+  return (cell, seeds) => {
+    done += seeds;
+    cost += seeds * costOf(cell);
     onSeed?.({ done, total, share: cost / wholeCost });
   };
 }
@@ -156,13 +170,13 @@ function cellsOf(bug: PlantedBug, { profiles, seedsMin }: SelftestOptions): read
  * The correct system wherever a bug was: once for each workload and set of faults; with the faults
  * of an entry, once for each setting too.
  */
-function correctCells(planted: readonly Cell[]): readonly Cell[] {
+function correctCells(planted: readonly Cell[], { quick, seedsMin }: SelftestOptions): readonly Cell[] {
   const cells = new Map<string, Cell>();
   for (const cell of planted) {
     const { bug, profile } = cell;
     const settings = profile.name === ENTRY_PROFILE ? bug.settings : null;
     const key = JSON.stringify([bug.workload, namesOf(profile.nemesis), settings]);
-    const seeds = Math.max(cell.seeds, cells.get(key)?.seeds ?? 0);
+    const seeds = quick ? seedsMin : Math.max(cell.seeds, cells.get(key)?.seeds ?? 0);
     cells.set(key, { ...(cells.get(key) ?? cell), planted: false, seeds });
   }
   return [...cells.values()];
@@ -180,20 +194,38 @@ function specOf(base: RunSpec, system: System, { bug, planted, profile }: Cell):
   return { ...spec, nemesis };
 }
 
-function run(
-  { registry, system, base, roughness, jobs, signal }: SelftestOptions,
+/** In the order of the seeds; null where the self-test has ended before them. */
+async function run(
   cell: Cell,
-  onResult: () => void,
-): Promise<readonly SeedResult[]> {
+  pool: SeedPool,
+  { system, base, roughness, quick, signal }: SelftestOptions,
+  progress: Progress,
+): Promise<readonly SeedResult[] | null> {
   const spec = specOf(base, system, cell);
-  const seeds = Array.from({ length: cell.seeds }, (_, place) => spec.seed + place);
-  const stopAtFirst = false;
-  return searchSeeds({ registry, spec, roughness, seeds, jobs, stopAtFirst, signal, onResult });
+  const untilFound = quick && cell.planted;
+  const results: SeedResult[] = [];
+  while (results.length < cell.seeds) {
+    if (signal.aborted) return null;
+    const length = untilFound ? 1 : Math.min(pool.size, cell.seeds - results.length);
+    const seeds = Array.from({ length }, (_, place) => spec.seed + results.length + place);
+    const next = await Promise.all(
+      seeds.map((seed) => pool.run({ spec: { ...spec, seed }, roughness })),
+    );
+    if (!next.every((result) => result !== null)) return null;
+    results.push(...next);
+    progress(cell, length);
+    if (untilFound && next.some(isSeen)) break;
+  }
+  progress(cell, cell.seeds - results.length);
+  return results;
+}
+
+/** By clients, that is, and not only by a look inside. */
+function isSeen({ verdict, signature }: SeedResult): boolean {
+  return verdict === 'invalid' && !isInside(signature);
 }
 
 function rowOf({ bug, planted, profile }: Cell, results: readonly SeedResult[]): SelftestRow {
-  const isSeen = ({ verdict, signature }: SeedResult): boolean =>
-    verdict === 'invalid' && !isInside(signature);
   const found = results.filter(isSeen);
   const foundInside = results.filter((result) => result.brokenInsideAtSeconds !== null).length;
   const place = results.findIndex(isSeen);

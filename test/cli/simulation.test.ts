@@ -331,4 +331,21 @@ describe('selftest', () => {
     ]);
     expect(tables[0].rows[0].found).toBeGreaterThan(0);
   });
+
+  it('ends with the first find where it is to be quick', async () => {
+    const words = ['selftest', 'raft-kv', '--bug', 'stale-read', '--quick', '--jobs', '2'];
+    const { exitCode, stdout, stderr } = await ordeal([...words, '--json']);
+    expect(exitCode, stderr).toBe(0);
+    const { rows } = JSON.parse(stdout).tables[0];
+    expect(rows).toMatchObject([
+      { bug: 'stale-read', found: 1, seeds: rows[0].firstSeed, broken: false },
+      { bug: null, found: 0, seeds: 2 },
+    ]);
+  });
+
+  it('keeps no record of what is no rate', async () => {
+    const { exitCode, stderr } = await ordeal(['selftest', '--quick', '--record', 'record.json']);
+    expect(exitCode).toBe(254);
+    expect(stderr).toContain('--quick measures no rates');
+  });
 });

@@ -1,6 +1,6 @@
 // What `ordeal selftest [SYSTEM]` does: would the harness catch what it is there to catch?
 
-import { InterruptedError } from '../../errors.ts';
+import { InterruptedError, UsageError } from '../../errors.ts';
 import { bugsNamed, nemesesNamed, systemNamed } from '../../registry/named.ts';
 import { registryFor } from '../../registry/open.ts';
 import { bundled } from '../../registry/registry.ts';
@@ -12,7 +12,7 @@ import { formatNumber } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { type Standing, showWork } from '../long-work.ts';
-import { MIXED, SEEDS_MIN, type SelftestOptions } from '../options/selftest.ts';
+import { MIXED, PROFILES, QUICK_SEEDS, SEEDS_MIN, type SelftestOptions } from '../options/selftest.ts';
 import { addToRecord, readRecord, withTables } from '../selftest-record.ts';
 import { interruptible } from '../signals.ts';
 import { testFindings } from './selftest-findings.ts';
@@ -23,7 +23,11 @@ export async function run(
   options: SelftestOptions,
 ): Promise<ExitCode> {
   const { output } = context;
-  const { suites } = options;
+  const { suites, quick, json, record, world } = options;
+  if (quick && record !== null) {
+    const hint = 'leave out one of them';
+    throw new UsageError({ message: '--quick measures no rates that --record could keep', hint });
+  }
   const names = name === undefined ? (suites ? suiteNames : [...bundled.systems.keys()]) : [name];
   const registry = await registryFor(names, options.config);
   const chosen = names.map((each) => systemNamed(each, registry));
@@ -40,9 +44,10 @@ export async function run(
         system,
         base: usualSpec(system, 'sim', options.seed),
         bugs: options.bug.length === 0 ? system.bugs : bugsNamed(options.bug, system),
-        profiles: profilesNamed(options.profiles),
-        seedsMin: options.seeds ?? SEEDS_MIN,
-        roughness: options.world,
+        profiles: profilesNamed(options.profiles ?? (quick ? [] : PROFILES)),
+        seedsMin: options.seeds ?? (quick ? QUICK_SEEDS : SEEDS_MIN),
+        quick,
+        roughness: world,
         jobs: options.jobs,
         signal,
         onRow: (row) => output.progress(rowLine(row)),
@@ -62,7 +67,6 @@ export async function run(
   const tables = await testing.finally(() => work.close());
   const broken = tables.flatMap(({ rows }) => rows.filter((row) => row.broken));
   const exitCode = broken.length === 0 ? exitCodes.valid : exitCodes.invalid;
-  const { json, record, world } = options;
   if (record !== null) {
     addToRecord(record, { world, tables: withTables(readRecord(record).tables ?? [], tables) });
   }

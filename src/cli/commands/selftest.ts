@@ -21,7 +21,8 @@ export const selftestCommand = defineCommand({
   ],
   options: selftestOptions,
   examples: [
-    { line: 'selftest --jobs 2', what: 'every bundled system' },
+    { line: 'selftest --quick --jobs 2', what: 'is every planted bug found at all?' },
+    { line: 'selftest --jobs 2', what: 'every bundled system, with rates' },
     { line: 'selftest raft-kv --profiles none', what: "only the faults of each bug's entry" },
     { line: 'selftest raft-kv --jobs 2 --seeds 100', what: 'one system, rates over 100 seeds' },
   ],

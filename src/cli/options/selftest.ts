@@ -9,10 +9,12 @@ import { configRow, worldChoices } from '../run/options.ts';
 
 export const SEEDS_MIN = 10;
 
+export const QUICK_SEEDS = 2;
+
 export const MIXED: NemesisProfile = { name: 'mixed', nemesis: [...runDefaults.nemesis, 'clock'] };
 
 /** The faults that every runtime can do, each by itself, and all at once. */
-const PROFILES = ['partition', 'kill', 'pause', MIXED.name];
+export const PROFILES = ['partition', 'kill', 'pause', MIXED.name];
 
 export const selftestOptions = {
   bug: valueRow<readonly string[]>({
@@ -28,11 +30,11 @@ export const selftestOptions = {
     parse: names,
     initial: [],
   }),
-  profiles: valueRow<readonly string[]>({
+  profiles: valueRow<readonly string[] | null>({
     placeholder: 'a,b',
     summary: "faults to try each bug with besides its entry's: mixed, or names of nemeses",
     parse: names,
-    initial: PROFILES,
+    initial: null,
     shown: PROFILES.join(','),
     choices: () => [MIXED.name, 'none', ...nemesisNames()],
   }),
@@ -44,6 +46,9 @@ export const selftestOptions = {
     initial: null,
     shown: `${SEEDS_MIN}; of a finding as many as it takes`,
   }),
+  quick: flagRow(
+    `each bug under the faults of its entry until it is found, the correct system for ${QUICK_SEEDS} seeds`,
+  ),
   suites: flagRow(
     'databases in the place of reference systems: is what is known of them still so?',
   ),
