@@ -134,6 +134,10 @@ export class BrokerMachine implements StateMachine {
           value: this.partitions.append(operation.key, operation.value),
         };
       case 'join':
+        if (operation.keys.length === 0) {
+          const text = `group ${operation.group} cannot be joined without a log: name one in keys`;
+          return failure(MaelstromError.malformedRequest, text);
+        }
         this.partitions.join(operation.group, member, operation.keys);
         return { type: 'join_ok', member };
       case 'commit': {
