@@ -55,7 +55,10 @@ export class LineIndex {
 /** The lines with this word that are not deleted. */
 export function find({ postings, deleted }: IndexState, word: string): readonly Posting[] {
   const gone = new Set(deleted);
-  return (postings[word.toLowerCase()] ?? []).filter((line) => !gone.has(nameOf(line)));
+  const term = word.toLowerCase();
+  // `constructor` is a word too.
+  const lines = Object.hasOwn(postings, term) ? (postings[term] ?? []) : [];
+  return lines.filter((line) => !gone.has(nameOf(line)));
 }
 
 const nameOf = ([source, id]: Posting): string => `${source} ${id}`;
