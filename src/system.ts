@@ -352,6 +352,11 @@ export interface System {
    * does not answer in time.
    */
   metrics?(access: NodeAccess, timeoutMs: number): Promise<MetricValues | null>;
+  /**
+   * Asks one node for the time, where no runtime can: milliseconds since the epoch. Rejects where
+   * it does not answer in time.
+   */
+  wallClock?(access: NodeAccess): Promise<number>;
   /** Whether these statuses (null where a node gave none) are those of a cluster that serves. */
   isReady(statuses: ReadonlyMap<NodeId, NodeStatus | null>): boolean;
 }

@@ -49,6 +49,6 @@ export type Lack = Extract<Capability, { readonly available: false }>;
 
 const UNKNOWN_TO_IT: Capability = {
   available: false,
-  reason: 'it has no means for it',
-  remedy: 'use another runtime, for example --runtime sim, or leave the fault out',
+  reason: 'this runtime has no means for it',
+  remedy: 'leave the fault out; programs that are made for Ordeal have it with --runtime sim',
 };

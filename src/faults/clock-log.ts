@@ -4,6 +4,7 @@
 import { sleep } from '../clock.ts';
 import type { Json } from '../json.ts';
 import type { NodeId } from '../node/types.ts';
+import { measureClock } from '../runtime/measure-clock.ts';
 import type { ClockOffset, Cluster } from '../runtime/types.ts';
 
 /** One line of `clocks.jsonl`. */
@@ -21,20 +22,33 @@ interface ClockLine {
   readonly plannedMs: number;
 }
 
+/** Milliseconds since the epoch, by the clock of a node; rejects where it does not answer. */
+type AskTime = (node: NodeId) => Promise<number>;
+
 export class ClockLog {
   readonly #cluster: Cluster;
   readonly #store: (line: Json) => void;
+  readonly #ask: AskTime | undefined;
+  /** Questions are load for a server: it is asked only where faults want to know. */
+  #isWanted: boolean;
   /** How far off faults should have put a node's clock at a time of the run; milliseconds. */
   plannedMs: (node: NodeId, time: number) => number = () => 0;
 
-  constructor(cluster: Cluster, store: (line: Json) => void) {
+  /** Without `ask` the runtime measures. */
+  constructor(cluster: Cluster, store: (line: Json) => void, ask?: AskTime) {
+    this.#ask = ask;
+    this.#isWanted = ask === undefined;
     this.#cluster = cluster;
     this.#store = store;
   }
 
   /** Null while the node cannot answer. */
   async measure(node: NodeId): Promise<ClockOffset | null> {
-    const measured = await this.#cluster.clockOffset(node);
+    this.#isWanted = true;
+    const ask = this.#ask;
+    const measured = await (ask === undefined
+      ? this.#cluster.clockOffset(node)
+      : measureClock(this.#cluster.clock, () => ask(node).catch(() => null)));
     if (measured === null) return null;
     const { time, offsetMs, uncertaintyMs } = measured;
     const plannedMs = this.plannedMs(node, time);
@@ -45,7 +59,7 @@ export class ClockLog {
   /** Measures all clocks every `intervalMs`, until the signal. */
   async watch(intervalMs: number, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await Promise.all(this.#cluster.nodes.map((node) => this.measure(node)));
+      if (this.#isWanted) await Promise.all(this.#cluster.nodes.map((node) => this.measure(node)));
       await sleep(this.#cluster.clock, intervalMs, signal);
     }
   }

@@ -18,7 +18,7 @@ import { type FoundFile, placeIn, placeOfField } from './place-in.ts';
 const SYSTEM_FIELDS = [
   ...['name', 'summary', 'nodes', 'roles', 'node', 'status', 'ready', 'setup', 'progress'],
   ...['progressCore', 'moments', 'options', 'bugs', 'findings', 'invariants'],
-  ...['metrics', 'alerts'],
+  ...['metrics', 'alerts', 'clock'],
   ...['nemeses', 'usualNemeses', 'workloads', 'client', 'packages'],
 ];
 const NEMESIS_FIELDS = ['name', 'summary', 'durationMs', 'draw', 'inject', 'heal', 'evidence'];

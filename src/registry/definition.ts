@@ -76,6 +76,11 @@ export interface ClusterDefinition {
    * Without it: all nodes are there.
    */
   readonly ready?: (statuses: readonly (StatusAnswer | null)[]) => boolean;
+  /**
+   * Asks one server for the time by its own wall clock: milliseconds since the epoch, exact to a
+   * few. With it the nemesis `clock` can be used, whose evidence it is.
+   */
+  readonly clock?: (node: HookLinks, signal: AbortSignal) => Promise<number>;
   /** Done once for a cluster, when all its nodes are there and before it must be ready. */
   readonly setup?: (cluster: HookLinks, signal: AbortSignal) => Promise<void> | void;
   /** What must hold for it to be obliged to serve, in a sentence. */
@@ -107,7 +112,6 @@ export interface ClusterDefinition {
   /**
    * Where each node serves its metrics as Prometheus reads them: a port by its name, `/metrics`
    * unless said, and what the names of those begin with that are wanted; all where it is absent.
-   * Buckets and quantiles are left out.
    */
   readonly metrics?: {
     readonly port: string;

@@ -33,7 +33,7 @@ export function systemOf(own: OwnSystem): System {
     nodes: own.nodes,
     ...(own.notes.length === 0 ? {} : { notes: own.notes }),
     ...(own.source === null ? {} : { source: own.source }),
-    implementation: own.implementation,
+    ...timeTelling(own),
     missingPackages: own.missingPackages,
     workloads: own.definition.workloads ?? [recovery.name],
     progress: own.definition.progress ?? 'All nodes run and reach each other.',
@@ -56,6 +56,23 @@ export function systemOf(own: OwnSystem): System {
     ...(setup === undefined
       ? {}
       : { setup: (access, signal) => setUp(own, access, signal, setup) }),
+  };
+}
+
+/** A node that is paused holds up the evidence of a wrong clock for so long. */
+const CLOCK_MS = 500;
+
+/** Clocks of servers are set where they can be asked for the time. */
+function timeTelling(own: OwnSystem): Pick<System, 'implementation' | 'wallClock'> {
+  const { implementation, definition } = own;
+  const clock = definition.clock ?? (definition.client as ClientMaker | undefined)?.clock;
+  if (clock === undefined || implementation.kind !== 'server') return { implementation };
+  return {
+    implementation: { ...implementation, tellsTime: true },
+    wallClock: (access) =>
+      within(access.clock, CLOCK_MS, (signal) =>
+        withLinks(own, access, signal, (node) => clock(node, signal)),
+      ),
   };
 }
 

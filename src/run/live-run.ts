@@ -117,7 +117,9 @@ export class LiveRun {
     });
     this.storeFault = this.#files.openJson(RunFile.faults);
     this.#storeStatus = this.#files.openJson(RunFile.status);
-    this.clocks = new ClockLog(cluster, this.#files.openJson(RunFile.clocks));
+    const { wallClock } = system;
+    const askTime = wallClock && ((node: NodeId) => wallClock(this.monitor.accessTo(node)));
+    this.clocks = new ClockLog(cluster, this.#files.openJson(RunFile.clocks), askTime);
     this.#metrics = this.#openMetrics();
     this.monitor.onPoll = (polled) => {
       this.onPoll?.(polled);

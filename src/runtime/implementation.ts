@@ -62,6 +62,8 @@ export interface ServerImplementation {
    * prepares the database. Only in containers; absent: nothing.
    */
   readonly helpers?: readonly NodeId[];
+  /** Whether nodes can be asked for the time: nothing else shows that a clock was set. */
+  readonly tellsTime?: boolean;
 }
 
 /** Where servers can run: they keep real time. */

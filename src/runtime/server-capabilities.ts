@@ -81,8 +81,23 @@ export function isLocalOnly(kind: NodeKind): boolean {
   );
 }
 
+/** `architecture` is that of the machine on which it runs, as Docker or Node.js call it. */
+export function serverClock({ tellsTime }: ServerImplementation, architecture: string): Capability {
+  if (!['amd64', 'x64'].includes(architecture)) {
+    const reason = `clocks of servers can be set on x86-64, and this is ${architecture}`;
+    return { available: false, reason, remedy: 'leave the nemesis clock out' };
+  }
+  if (tellsTime === true) return { available: true, mechanism: 'vDSO of each process' };
+  return {
+    available: false,
+    reason: 'nothing would show that the clock of a node was set',
+    remedy: 'say by clock in its definition how a node is asked for the time',
+  };
+}
+
 export function serverCapabilities(
   { peerPorts }: ServerNode,
+  clock: Capability,
   usual: Omit<Capabilities, ClockAbility>,
 ): Capabilities {
   const hidden = peerPorts.length > 0 ? [] : PEER_ABILITIES.map((name) => [name, NO_PEER_PORTS]);
@@ -91,8 +106,8 @@ export function serverCapabilities(
     ...Object.fromEntries(hidden),
     'cut-links': wholeCuts(usual['cut-links']),
     'disturb-clients': { available: true, mechanism: 'forwarder of each client' },
-    'skew-clock-offset': CLOCK,
-    'skew-clock-rate': CLOCK,
+    'skew-clock-offset': clock,
+    'skew-clock-rate': clock,
   };
 }
 

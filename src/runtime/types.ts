@@ -215,6 +215,9 @@ export interface ClockState {
   readonly ratePpm: number;
 }
 
+/** A state in force, since so many real milliseconds after the epoch. */
+export type ClockSetting = ClockState & { readonly sinceMs: number };
+
 /** The state of a node's process, as the operating system or engine tells it. */
 export interface NodeState {
   readonly status: 'running' | 'paused' | 'down';

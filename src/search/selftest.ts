@@ -121,10 +121,7 @@ export async function selftest(options: SelftestOptions): Promise<readonly Selft
 }
 
 /** To be told of seeds that are done with. A seed takes about as long as what it simulates. */
-function progressOver(
-  cells: readonly Cell[],
-  { system, base, onSeed }: SelftestOptions,
-): Progress {
+function progressOver(cells: readonly Cell[], { system, base, onSeed }: SelftestOptions): Progress {
   const costOf = (cell: Cell): number => specOf(base, system, cell).timeLimitMs;
   const total = cells.reduce((sum, { seeds }) => sum + seeds, 0);
   const wholeCost = cells.reduce((sum, cell) => sum + cell.seeds * costOf(cell), 0);
@@ -170,7 +167,10 @@ function cellsOf(bug: PlantedBug, { profiles, seedsMin }: SelftestOptions): read
  * The correct system wherever a bug was: once for each workload and set of faults; with the faults
  * of an entry, once for each setting too.
  */
-function correctCells(planted: readonly Cell[], { quick, seedsMin }: SelftestOptions): readonly Cell[] {
+function correctCells(
+  planted: readonly Cell[],
+  { quick, seedsMin }: SelftestOptions,
+): readonly Cell[] {
   const cells = new Map<string, Cell>();
   for (const cell of planted) {
     const { bug, profile } = cell;

@@ -54,6 +54,15 @@ const postgresql = defineSystem({
       await client.end();
     }
   },
+  async clock(node) {
+    const client = await connect(node);
+    try {
+      const { rows } = await client.query('SELECT clock_timestamp() AS now');
+      return rows[0].now.getTime();
+    } finally {
+      await client.end();
+    }
+  },
   async setup(cluster) {
     const primary = new Session(cluster, 'primary');
     const tables = [

@@ -57,6 +57,15 @@ const redis = defineSystem({
       client.disconnect();
     }
   },
+  async clock(node) {
+    const client = await connect(node, 'redis');
+    try {
+      // Sentinels know no TIME.
+      return Number(/^server_time_usec:(\d+)/m.exec(await client.info('server'))?.[1]) / 1_000;
+    } finally {
+      client.disconnect();
+    }
+  },
   ready: (statuses) =>
     statuses.some((status) => status?.role === 'primary') &&
     statuses.every((status) => status !== null && status.details?.['link'] !== 'down'),

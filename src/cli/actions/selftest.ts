@@ -12,7 +12,13 @@ import { formatNumber } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { type Standing, showWork } from '../long-work.ts';
-import { MIXED, PROFILES, QUICK_SEEDS, SEEDS_MIN, type SelftestOptions } from '../options/selftest.ts';
+import {
+  MIXED,
+  PROFILES,
+  QUICK_SEEDS,
+  SEEDS_MIN,
+  type SelftestOptions,
+} from '../options/selftest.ts';
 import { addToRecord, readRecord, withTables } from '../selftest-record.ts';
 import { interruptible } from '../signals.ts';
 import { testFindings } from './selftest-findings.ts';

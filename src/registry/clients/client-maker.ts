@@ -21,6 +21,8 @@ export interface ClientMaker {
   /** How nodes are, where it knows that too: for `status` and `roles` of a system. */
   readonly status?: (node: HookLinks, signal: AbortSignal) => Promise<StatusAnswer | null>;
   readonly roles?: readonly string[];
+  /** For `clock` of a system that has none of its own. */
+  readonly clock?: (node: HookLinks, signal: AbortSignal) => Promise<number>;
 }
 
 /** A mistake in how a client is described. */

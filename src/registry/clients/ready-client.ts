@@ -2,7 +2,7 @@
 // come with it, for your own ways of running these.
 
 import { createRealClock, sleep } from '../../clock.ts';
-import { InputError } from '../../errors.ts';
+import { assert, InputError } from '../../errors.ts';
 import type { JsonObject } from '../../json.ts';
 import { hintFor } from '../../suggest.ts';
 import type { HookLinks, Links, SystemDefinition } from '../definition.ts';
@@ -18,6 +18,8 @@ export interface ReadyClient {
   readonly options?: JsonObject;
   /** What its nodes can be asked for besides; absent where some nodes may run something else. */
   readonly roles?: readonly string[];
+  /** Whether its nodes can be asked for the time. */
+  readonly tellsTime?: boolean;
 }
 
 /** By the word that names it. */
@@ -32,12 +34,21 @@ export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
   ],
   [
     'postgresql',
-    { workloads: ['list-append', 'rw-register', 'set', 'register', 'append'], packages: ['pg'] },
+    {
+      workloads: ['list-append', 'rw-register', 'set', 'register', 'append'],
+      packages: ['pg'],
+      tellsTime: true,
+    },
   ],
   [
     'redis',
     // Its locks want nodes that know nothing of each other.
-    { workloads: ['set', 'register'], packages: ['ioredis'], options: { primary: 'asked' } },
+    {
+      workloads: ['set', 'register'],
+      packages: ['ioredis'],
+      options: { primary: 'asked' },
+      tellsTime: true,
+    },
   ],
 ]);
 
@@ -78,6 +89,13 @@ export function readyClient(name: string, options: JsonObject = {}): ClientMaker
             return (await system.status?.(adapt(node, system), signal)) ?? null;
           },
         }),
+    ...(known?.tellsTime === true && {
+      async clock(node: HookLinks, signal: AbortSignal) {
+        const system = await databaseOf(name);
+        assert(system.clock !== undefined, `${name} tells the time`);
+        return system.clock(adapt(node, system), signal);
+      },
+    }),
     async setup(cluster: HookLinks, signal: AbortSignal) {
       const system = await databaseOf(name);
       const clock = createRealClock();

@@ -69,6 +69,17 @@ const system: JsonObject = {
         leader: path('where the leader is, by the name of its node: $.leader'),
       },
     },
+    clock: {
+      type: 'object',
+      description: 'a request that tells the time by the clock of a node, which can then be skewed',
+      additionalProperties: false,
+      required: ['http', 'value'],
+      properties: {
+        http: text('a path: /time'),
+        port: port('where; absent: the first port'),
+        value: path('where it is in the answer, as milliseconds since 1970 or by RFC 3339: $.now'),
+      },
+    },
     client: {
       description: 'how to ask it: by a client that comes with Ordeal, by HTTP, or by a program',
       oneOf: [

@@ -23,7 +23,14 @@ import type { Config, SystemDefinition } from '../definition.ts';
 import { systemNameOf } from '../find-config.ts';
 import { type FoundFile, shownFile } from '../place-in.ts';
 import { configSchema } from './config-schema.ts';
-import { askStatus, portOf, type StatusRequest, type YamlPort } from './http-status.ts';
+import {
+  askClock,
+  askStatus,
+  type ClockRequest,
+  portOf,
+  type StatusRequest,
+  type YamlPort,
+} from './http-status.ts';
 
 /** Throws an `InputError` that names the line. */
 export function readYamlConfig({ path, text }: FoundFile): Config {
@@ -59,7 +66,7 @@ export function readYamlConfig({ path, text }: FoundFile): Config {
       }
       const project =
         typeof compose === 'string' ? openProject(resolve(folder, compose)) : readProject(inside);
-      checkStatus(at.field('status') ?? at.field('ready'), project);
+      for (const field of ['status', 'ready', 'clock']) checkRequest(at.field(field), project);
       const { client = 'etcd' } = system;
       if (typeof client === 'string' && !readyClients.has(client)) {
         const hint = hintFor(client, [...readyClients.keys()]);
@@ -72,7 +79,7 @@ export function readYamlConfig({ path, text }: FoundFile): Config {
 }
 
 /** That there is such a port, and that the places in the answer can be read. */
-function checkStatus(at: LocatedValue | null, { services }: ComposeProject): void {
+function checkRequest(at: LocatedValue | null, { services }: ComposeProject): void {
   const port = at?.field('port');
   const ports = [...services.values()].flatMap((service) => service.ports);
   if (port != null && !ports.some((each) => [String(each), portName(each)].includes(port.text()))) {
@@ -81,7 +88,7 @@ function checkStatus(at: LocatedValue | null, { services }: ComposeProject): voi
       hintFor(port.text(), ports.map(String)),
     );
   }
-  for (const name of ['role', 'leader']) {
+  for (const name of ['role', 'leader', 'value']) {
     const path = at?.field(name);
     if (path == null || parsePath(path.text()) !== null) continue;
     throw path.problem(`${path.text()} leads nowhere`, 'write it as $.role, or $.nodes[0].role');
@@ -103,6 +110,7 @@ interface YamlSystem {
   readonly roles?: readonly string[];
   readonly ready?: { readonly http: string; readonly port?: YamlPort };
   readonly status?: StatusRequest;
+  readonly clock?: ClockRequest;
   readonly client?: string | { readonly http: HttpMapping } | ProcessClientSettings;
   readonly workloads?: readonly string[];
   readonly options?: readonly (Omit<SystemOption, 'summary'> & { readonly summary?: string })[];
@@ -127,7 +135,7 @@ function definitionOf(
   }: YamlSystem,
   compose: ComposeProject,
 ): SystemDefinition {
-  const { summary, nemesis, alerts = {} } = system;
+  const { summary, nemesis, clock, alerts = {} } = system;
   const client = system.client === undefined ? null : clientOf(system.client, compose);
   const ask = status ?? ready;
   const served = nodes ?? nodesFor(system.client, compose);
@@ -143,6 +151,7 @@ function definitionOf(
     ...(summary === undefined ? {} : { summary }),
     ...(roles === undefined ? {} : { roles }),
     ...(statusOf === undefined ? {} : { status: statusOf }),
+    ...(clock === undefined ? {} : { clock: askClock(clock) }),
     ...(progress === undefined ? {} : { progressCore: progress }),
     ...(nemesis === undefined ? {} : { usualNemeses: nemesis }),
     ...(metrics === undefined ? {} : { metrics: { ...metrics, port: portOf(metrics.port) } }),

@@ -1,4 +1,4 @@
-// The two containers of a node, as the engine is asked for them. Least privilege: the sandbox may
+// The containers of a node, as the engine is asked for them. Least privilege: the sandbox may
 // change its own network and nothing else, the node is nobody and may do nothing special at all,
 // and neither can write outside its volume.
 
@@ -25,6 +25,7 @@ const MEBIBYTE = 1024 * 1024;
 const SANDBOX_MEMORY_BYTES = 256 * MEBIBYTE;
 export const NODE_MEMORY_BYTES = 512 * MEBIBYTE;
 const PIDS_MAX = 256;
+const AGENT = ['node', '--max-old-space-size=64', AGENT_PATH] as const;
 /**
  * Half of what others have: clients and faults must be on time also where nodes use all there is.
  */
@@ -57,7 +58,7 @@ export function sandboxSpec(place: NodePlace): Docker.ContainerCreateOptions {
   return {
     name: place.sandboxName,
     Image: image.id,
-    Cmd: ['node', '--max-old-space-size=64', AGENT_PATH],
+    Cmd: [...AGENT],
     // The address inside would be a random name otherwise, and end up in a system's messages.
     Hostname: place.hostname ?? hostnameOf(place.id),
     Labels: { ...place.labels, [NODE_LABEL]: place.id, [PART_LABEL]: 'sandbox' },
@@ -82,6 +83,27 @@ export function sandboxSpec(place: NodePlace): Docker.ContainerCreateOptions {
           Aliases: [...new Set([hostnameOf(place.id), place.id, ...(place.aliases ?? [])])],
         },
       },
+    },
+  };
+}
+
+/** May write to the memory of the processes in one container, whoever they run as. */
+export function clockKeeperSpec(
+  place: NodePlace,
+  name: string,
+  container: string,
+): Docker.ContainerCreateOptions {
+  return {
+    name,
+    Image: place.image.id,
+    Cmd: [...AGENT, '--beside'],
+    Labels: { ...place.labels, [NODE_LABEL]: place.id, [PART_LABEL]: 'clock' },
+    OpenStdin: true,
+    HostConfig: {
+      ...common(SANDBOX_MEMORY_BYTES),
+      NetworkMode: 'none',
+      PidMode: `container:${container}`,
+      CapAdd: ['SYS_PTRACE', 'DAC_OVERRIDE'],
     },
   };
 }

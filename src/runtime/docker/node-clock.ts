@@ -5,15 +5,10 @@
 import { type Clock, hostWallMs } from '../../clock.ts';
 import { HarnessError } from '../../errors.ts';
 import type { Body } from '../../node/types.ts';
+import { measureClock } from '../measure-clock.ts';
 import type { Agent } from '../sandbox/agent.ts';
-import type { ClockOffset, ClockState } from '../types.ts';
-import {
-  type ClockSetting,
-  clockFileText,
-  correctedStart,
-  isDrifting,
-  offsetAt,
-} from './clock-file.ts';
+import type { ClockOffset, ClockSetting, ClockState } from '../types.ts';
+import { clockFileText, correctedStart, isDrifting, offsetAt } from './clock-file.ts';
 import { CLOCK_PATH } from './node-image.ts';
 
 export interface NodeClockParts {
@@ -27,10 +22,6 @@ export interface NodeClockParts {
   readonly ask: (body: Body) => Promise<Body | null>;
 }
 
-/** Pings per measurement; the quickest one counts, because its uncertainty is the smallest. */
-const PINGS = 5;
-/** Both clocks are read in whole milliseconds. */
-const RESOLUTION_MS = 1;
 /** A drifting clock that is off by more than this beyond the uncertainty is set once more. */
 const CORRECTION_MIN_MS = 1;
 
@@ -68,22 +59,9 @@ export class NodeClockControl {
   }
 
   /** The node's clock minus ours, or null where it does not answer. */
-  async measure(): Promise<ClockOffset | null> {
-    let best: ClockOffset | null = null;
-    for (let i = 0; i < PINGS; i++) {
-      const before = hostWallMs();
-      const asked = this.#parts.clock.now();
-      const reply = await this.#parts.ask({ type: 'ordeal_ping' });
-      const after = hostWallMs();
-      const wall = reply?.['wall_ms'];
-      if (typeof wall !== 'number' || !Number.isFinite(wall)) return best;
-      const uncertaintyMs = (after - before) / 2 + RESOLUTION_MS;
-      if (best === null || uncertaintyMs < best.uncertaintyMs) {
-        const time = (asked + this.#parts.clock.now()) / 2;
-        best = { time, offsetMs: wall - (before + after) / 2, uncertaintyMs };
-      }
-    }
-    return best;
+  measure(): Promise<ClockOffset | null> {
+    const { clock, ask } = this.#parts;
+    return measureClock(clock, async () => (await ask({ type: 'ordeal_ping' }))?.['wall_ms']);
   }
 
   async #enforce(setting: ClockSetting): Promise<void> {

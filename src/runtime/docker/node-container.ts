@@ -32,6 +32,7 @@ interface Life {
 
 /** An engine that hangs must not hang us. */
 const ACT_DEADLINE_MS = 60_000;
+const NOTICE_MS = 5_000;
 const SIGKILL_EXIT_CODE = 128 + 9;
 
 export interface NodeContainerOptions {
@@ -63,6 +64,20 @@ export class NodeContainer {
 
   get isUp(): boolean {
     return this.#life !== null;
+  }
+
+  /** What the engine calls it. */
+  get containerId(): string {
+    return this.#container.id;
+  }
+
+  /** Whether it is down; waits for the engine, which learns of that last. */
+  async hasJustEnded(): Promise<boolean> {
+    if (this.#life === null) return true;
+    return withDeadline(this.#life.ended, NOTICE_MS, '').then(
+      () => true,
+      () => false,
+    );
   }
 
   /** Starts a new life, unless there is one. */

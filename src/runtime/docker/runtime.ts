@@ -6,7 +6,13 @@ import { untilAborted } from '../../until-aborted.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { fromFacility, linkCapabilities } from '../sandbox/mechanisms.ts';
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
-import { exampleOf, serverCapabilities, serverOf, withPlace } from '../server-capabilities.ts';
+import {
+  exampleOf,
+  serverCapabilities,
+  serverClock,
+  serverOf,
+  withPlace,
+} from '../server-capabilities.ts';
 import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '../types.ts';
 import { DockerCluster } from './cluster.ts';
 import { call, type Engine, engineLost, findEngine, pingEngine } from './engine.ts';
@@ -33,12 +39,13 @@ export function createDockerRuntime(options: DockerRuntimeOptions = {}): Runtime
   return {
     name: 'docker',
     capabilities: async (kind) => {
-      const { image, pause, servers } = await ready();
+      const { engine, image, pause, servers } = await ready();
       if (kind.kind === 'program') return describeCapabilities(image.facilities, pause);
       const server = serverOf(kind);
       const node = exampleOf(server);
       await withPlace(server, () => servers.prepare(node));
-      return serverCapabilities(node, describeCapabilities(image.facilities, pause, false));
+      const clock = serverClock(server, engine.architecture);
+      return serverCapabilities(node, clock, describeCapabilities(image.facilities, pause, false));
     },
     start: async (spec, signal) => startCluster(await ready(), spec, signal),
   };

@@ -2,7 +2,7 @@
 // container in the sandbox's network. Containers are made anew where a life is described otherwise
 // than the one before.
 
-import { assert, HarnessError, messageOf } from '../../errors.ts';
+import { assert, messageOf } from '../../errors.ts';
 import type { JsonObject } from '../../json.ts';
 import type { MetricValues, NodeId } from '../../node/types.ts';
 import type {
@@ -11,13 +11,14 @@ import type {
   ServerImplementation,
 } from '../implementation.ts';
 import type { NodeLog } from '../node-log.ts';
-import type { Address, ClockOffset, ClusterSpec, NodeState } from '../types.ts';
+import type { Address, ClockOffset, ClockState, ClusterSpec, NodeState } from '../types.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import type { NodePlace } from './container-specs.ts';
 import { call, type Engine } from './engine.ts';
 import { NodeContainer } from './node-container.ts';
 import type { Resources } from './resources.ts';
 import { createSandbox, type Sandbox } from './sandbox.ts';
+import { ServerClock } from './server-clock.ts';
 import type { ServerImages } from './server-image.ts';
 import {
   dataPath,
@@ -34,7 +35,7 @@ export interface ServerNodeParts {
   readonly place: NodePlace;
   readonly implementation: ServerImplementation;
   readonly images: ServerImages;
-  readonly spec: Pick<ClusterSpec, 'nodes' | 'options'>;
+  readonly spec: Pick<ClusterSpec, 'nodes' | 'options' | 'needs'>;
   /** The address under which nodes reach a node. */
   readonly hostOf: (node: NodeId) => string;
   readonly log: NodeLog;
@@ -45,6 +46,8 @@ export class ServerNode implements ClusterNode {
   readonly #parts: ServerNodeParts;
   readonly sandbox: Sandbox;
   readonly log: NodeLog;
+  /** Null where no fault will set it. */
+  readonly #clock: ServerClock | null;
   #containers: readonly NodeContainer[] = [];
   /** What the containers were made of, as text. */
   #made = '';
@@ -60,6 +63,9 @@ export class ServerNode implements ClusterNode {
     this.#parts = parts;
     this.sandbox = sandbox;
     this.log = parts.log;
+    const { nodes, needs = [] } = parts.spec;
+    const isSkewed = needs.includes('skew-clock-offset') || needs.includes('skew-clock-rate');
+    this.#clock = isSkewed && nodes.includes(this.id) ? new ServerClock(parts) : null;
   }
 
   get id(): string {
@@ -83,8 +89,14 @@ export class ServerNode implements ClusterNode {
     this.#made = text;
     for (const [index, container] of this.#containers.entries()) {
       const { name } = described.processes[index] ?? {};
-      if (!this.#kept.has(name)) await container.start(this.#parts.resources);
+      if (!this.#kept.has(name)) await this.#begin(container);
     }
+  }
+
+  async #begin(container: NodeContainer): Promise<void> {
+    if (container.isUp) return;
+    await container.start(this.#parts.resources);
+    await this.#clock?.follow(container);
   }
 
   /** Where a port can be reached from here. Throws where the node has none of that name. */
@@ -151,7 +163,7 @@ export class ServerNode implements ClusterNode {
     }
     this.#kept.delete(name);
     // It comes back with its node, where that is down.
-    if (this.#containers[0]?.isUp === true) await container.start(this.#parts.resources);
+    if (this.#containers[0]?.isUp === true) await this.#begin(container);
   }
 
   async terminate(): Promise<void> {
@@ -209,10 +221,9 @@ export class ServerNode implements ClusterNode {
     return (await this.#containers[0]?.exitCode()) ?? null;
   }
 
-  setClock(): Promise<void> {
-    return Promise.reject(
-      new HarnessError({ message: `the clock of ${this.id} cannot be set: it is not Ordeal's` }),
-    );
+  async setClock(state: ClockState): Promise<void> {
+    assert(this.#clock !== null, 'the plan said that clocks would be set');
+    await this.#clock.set(state);
   }
 
   /** Of its first process. */
@@ -225,6 +236,7 @@ export class ServerNode implements ClusterNode {
   }
 
   close(): void {
+    this.#clock?.close();
     this.sandbox.agent.close();
   }
 }

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
+import { hostWallMs } from '../../clock.ts';
 import { HarnessError, messageOf } from '../../errors.ts';
 import type { JsonObject } from '../../json.ts';
 import type { NodeId } from '../../node/types.ts';
@@ -14,7 +15,7 @@ import type { Facilities } from '../sandbox/facilities.ts';
 import { NodeLinks } from '../sandbox/node-links.ts';
 import { SandboxedCluster } from '../sandbox/sandboxed-cluster.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
-import type { Address, Cluster, ClusterSpec, Connection } from '../types.ts';
+import type { Address, ClockState, Cluster, ClusterSpec, Connection } from '../types.ts';
 import { type CommandNode, createCommandNode } from './command-node.ts';
 import { createServerNetwork, type ServerNetwork } from './server-network.ts';
 
@@ -127,8 +128,8 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     return this.member(node).setProcess(name, isUp);
   }
 
-  setClock(node: NodeId): Promise<void> {
-    return Promise.reject(new Error(`${node} has the clock of this machine`));
+  setClock(node: NodeId, state: ClockState): Promise<void> {
+    return this.member(node).local.agent.setClock({ ...state, sinceMs: hostWallMs() });
   }
 
   async clockOffset(): Promise<null> {

@@ -5,7 +5,7 @@ import type { ServerImplementation } from '../implementation.ts';
 import { type Facilities, probeFacilities } from '../sandbox/facilities.ts';
 import { linkCapabilities } from '../sandbox/mechanisms.ts';
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
-import { serverCapabilities, withPlace } from '../server-capabilities.ts';
+import { serverCapabilities, serverClock, withPlace } from '../server-capabilities.ts';
 import type { Capabilities, ClusterSpec } from '../types.ts';
 import { CommandCluster } from './command-cluster.ts';
 import { checkCommands, findProgram } from './commands.ts';
@@ -20,7 +20,7 @@ export async function capabilitiesOfServers(
   implementation: ServerImplementation,
 ): Promise<Capabilities> {
   const node = await withPlace(implementation, () => checkCommands(implementation));
-  return serverCapabilities(node, {
+  return serverCapabilities(node, serverClock(implementation, process.arch), {
     kill: { available: true, mechanism: 'SIGKILL to all processes' },
     stop: { available: true, mechanism: 'stop signal' },
     pause: { available: true, mechanism: 'SIGSTOP to all processes' },

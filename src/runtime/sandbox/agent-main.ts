@@ -4,15 +4,18 @@
 //
 // Where the node's processes are its neighbours (`--keep FOLDER --outside NETWORK`), it answers for
 // them: it signals them all, and ends them and removes their folder when the harness is gone,
-// however that came to its end.
+// however that came to its end. With `--beside` it shares its pids with a node's container, and is
+// there to set the clocks in it.
 
 import { createSocket } from 'node:dgram';
 import { renameSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { assert } from '../../errors.ts';
+import type { ClockSetting } from '../types.ts';
+import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';
-import { type GroupSignal, networkOf } from './neighbours.ts';
+import { allProcesses, type GroupSignal, networkOf } from './neighbours.ts';
 import { ProbeListener, sendNumbered, sendProbe, type TransitRequest } from './prober.ts';
 import { Relay, type RelayRoute, type RelayState } from './relay.ts';
 import { runTool } from './run-tool.ts';
@@ -50,6 +53,7 @@ export type AgentRequest =
       readonly count: number;
     }
   | { readonly id: number; readonly op: 'count-numbered'; readonly address: string }
+  | { readonly id: number; readonly op: 'set-clock'; readonly setting: ClockSetting }
   /** Only where the node's processes are the agent's neighbours. */
   | { readonly id: number; readonly op: 'signal'; readonly signal: GroupSignal }
   | { readonly id: number; readonly op: 'neighbours' };
@@ -63,10 +67,19 @@ export interface AgentAnswer {
 
 const relay = new Relay();
 const probes = new ProbeListener();
-const { keep: folder, outside } = parseArgs({
-  options: { keep: { type: 'string' }, outside: { type: 'string' } },
+const {
+  keep: folder,
+  outside,
+  beside,
+} = parseArgs({
+  options: { keep: { type: 'string' }, outside: { type: 'string' }, beside: { type: 'boolean' } },
 }).values;
 const household = folder === undefined ? null : openHousehold(folder);
+const clocks = new ClockKeeper(() =>
+  beside === true
+    ? allProcesses().filter((pid) => pid !== process.pid)
+    : (household?.neighbours() ?? []).map(({ pid }) => pid),
+);
 
 process.stdout.write(`${JSON.stringify({ id: 0, ok: true, output: 'ready' })}\n`);
 const requests = createInterface({ input: process.stdin });
@@ -126,6 +139,9 @@ async function perform(request: AgentRequest): Promise<string> {
     }
     case 'count-numbered':
       return JSON.stringify(probes.counts(request.address));
+    case 'set-clock':
+      clocks.set(request.setting);
+      return '';
     case 'signal':
       await household?.signal(request.signal);
       return '';

@@ -2,7 +2,7 @@
 
 import { HarnessError, messageOf } from '../../errors.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
-import type { Transit } from '../types.ts';
+import type { ClockSetting, Transit } from '../types.ts';
 import { withDeadline } from '../with-deadline.ts';
 import type { AgentAnswer, AgentRequest } from './agent-main.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';
@@ -31,6 +31,8 @@ export interface Agent {
   probe(probe: TransitRequest): Promise<Transit>;
   sendNumbered(host: string, port: number, count: number): Promise<void>;
   countNumbered(address: string): Promise<DatagramCounts>;
+  /** Of all processes of the node that the agent sees, and of those that are yet to come. */
+  setClock(setting: ClockSetting): Promise<void>;
   /** Signals all processes of the node, where they are the agent's neighbours. */
   signal(signal: GroupSignal): Promise<void>;
   neighbours(): Promise<readonly Neighbour[]>;
@@ -126,6 +128,10 @@ class DistantAgent implements Agent {
   async countNumbered(address: string): Promise<DatagramCounts> {
     const output = await this.#ask({ op: 'count-numbered', address }, 'counting probes');
     return JSON.parse(output) as DatagramCounts;
+  }
+
+  async setClock(setting: ClockSetting): Promise<void> {
+    await this.#ask({ op: 'set-clock', setting }, 'setting the clock');
   }
 
   async signal(signal: GroupSignal): Promise<void> {

@@ -26,11 +26,15 @@ export function networkOf(pid: number | 'self'): string | null {
   }
 }
 
+/** The pids of all that this process can see. */
+export function allProcesses(): readonly number[] {
+  return readdirSync('/proc').map(Number).filter(Number.isInteger);
+}
+
 /** All processes in a network but `keeper` and the tools that it runs. */
 export function neighboursIn(network: string, keeper: number | null): readonly Neighbour[] {
-  return readdirSync('/proc').flatMap((name) => {
-    const pid = Number(name);
-    if (!Number.isInteger(pid) || pid === keeper || networkOf(pid) !== network) return [];
+  return allProcesses().flatMap((pid) => {
+    if (pid === keeper || networkOf(pid) !== network) return [];
     const [state, parent, ...rest] = statOf(pid);
     const isGone = state === undefined || state === 'Z' || state === 'X';
     if (isGone || Number(parent) === keeper) return [];
@@ -39,7 +43,7 @@ export function neighboursIn(network: string, keeper: number | null): readonly N
 }
 
 /** What /proc/<pid>/stat says after the name: state, parent, and so on; the start is the 20th. */
-function statOf(pid: number): readonly string[] {
+export function statOf(pid: number): readonly string[] {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
     // The name in parentheses may hold anything.

@@ -40,6 +40,7 @@ it.each([...readyClients])('%s says what its database has', async (name, ready) 
   const [system] = config.systems;
   expect(system?.workloads).toEqual(expect.arrayContaining([...ready.workloads]));
   expect(system?.packages ?? []).toEqual(ready.packages);
+  expect(system?.clock !== undefined).toBe(ready.tellsTime === true);
   const options = (system?.options ?? []).map((option) => option.name);
   expect(options).toEqual(expect.arrayContaining(Object.keys(ready.options ?? {})));
 });

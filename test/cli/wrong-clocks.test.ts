@@ -1,0 +1,75 @@
+// A program that knows nothing of Ordeal has its clock set from outside, by whichever function it
+// reads it.
+
+import { spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { expect, it, onTestFinished } from 'vitest';
+import { ClockKeeper } from '../../src/runtime/sandbox/clock/clock-keeper.ts';
+import { serverClock } from '../../src/runtime/server-capabilities.ts';
+import { isThere } from './support/is-there.ts';
+
+/** For each line that it is given: all its clocks, in milliseconds. */
+const PROGRAM = `
+import ctypes, json, sys, time
+libc = ctypes.CDLL(None)
+libc.time.restype = ctypes.c_long
+for _ in sys.stdin:
+    day, stored = (ctypes.c_long * 2)(), ctypes.c_long()
+    libc.gettimeofday(day, None)
+    libc.time(ctypes.byref(stored))
+    print(json.dumps({
+        "fine": [time.time() * 1e3, day[0] * 1e3 + day[1] / 1e3],
+        "coarse": [libc.time(None) * 1e3, stored.value * 1e3, time.clock_gettime(5) * 1e3],
+        "monotonic": time.monotonic() * 1e3,
+    }), flush=True)
+`;
+
+const DAY_MS = 86_400_000;
+const monotonicMs = (): number => Number(process.hrtime.bigint()) / 1e6;
+
+function expectBetween(value: number, least: number, most: number): void {
+  expect(value).toBeGreaterThanOrEqual(least);
+  expect(value).toBeLessThanOrEqual(most);
+}
+
+it('jumps, drifts and is right again, while its monotonic clock goes on', async ({ skip }) => {
+  skip(process.arch !== 'x64' || process.platform !== 'linux', 'this needs Linux on x86-64');
+  if (!isThere('python3', 'wrong clocks of servers')) return;
+  const child = spawn('python3', ['-c', PROGRAM]);
+  const pids = [Number(child.pid)];
+  onTestFinished(() => {
+    pids.pop();
+    child.kill();
+  });
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  const keeper = new ClockKeeper(() => pids);
+  const sinceMs = Date.now() - DAY_MS;
+  const [right, ahead, behind, fast, slow] = [
+    [0, 1],
+    [DAY_MS + 250, 1],
+    [-60_750, 1],
+    [0, 5],
+    [77, 0.25],
+  ] as const;
+  for (const [offsetMs, rate] of [right, ahead, behind, fast, slow, right]) {
+    keeper.set({ offsetMs, ratePpm: rate * 1e6, sinceMs });
+    const wall = (): number => sinceMs + (Date.now() - sinceMs) * rate + offsetMs;
+    const before = { wall: wall(), monotonic: monotonicMs() };
+    child.stdin.write('\n');
+    const { fine, coarse, monotonic } = JSON.parse((await lines.next()).value);
+    for (const time of fine) expectBetween(time, before.wall - 1, wall() + rate + 1);
+    for (const time of coarse) expectBetween(time, before.wall - 2_000, wall() + rate + 1);
+    expectBetween(monotonic, before.monotonic, monotonicMs());
+  }
+});
+
+it.each([
+  [true, 'arm64', 'can be set on x86-64'],
+  [false, 'amd64', 'nothing would show'],
+])('is refused with tellsTime %s on %s', (tellsTime, architecture, reason) => {
+  const server = { kind: 'server', tellsTime, node: () => expect.unreachable() } as const;
+  expect(serverClock(server, architecture)).toMatchObject({
+    available: false,
+    reason: expect.stringContaining(reason),
+  });
+});
