@@ -11,9 +11,9 @@ function needsOfFault(fault: PlannedFault): readonly Need[] {
   return nemesisOf(fault.kind).needs(fault);
 }
 
-/** What a plan needs of a runtime, each once. */
-export function needsOf(plan: FaultPlan): readonly Need[] {
-  return [...new Set(plan.flatMap(needsOfFault))];
+/** What a plan needs of a runtime, and what is needed `besides`, each once. */
+export function needsOf(plan: FaultPlan, besides: readonly Need[] = []): readonly Need[] {
+  return [...new Set([...plan.flatMap(needsOfFault), ...besides])];
 }
 
 /**

@@ -3,7 +3,11 @@
 
 import type { Doubt, RunResults } from '../run/types.ts';
 
-const TELLING: readonly string[] = ['client-answered-late', 'client-misspoke'];
+export const CLIENT_DOUBTS: readonly string[] = [
+  'client-answered-late',
+  'client-misspoke',
+  'client-went-on',
+];
 
 /** Sentences to read before the violation; empty where the client did nothing of the kind. */
 export function clientSuspicions(results: RunResults): readonly string[] {
@@ -15,5 +19,5 @@ export function clientSuspicions(results: RunResults): readonly string[] {
 
 /** The doubts that these sentences leave out. */
 export function otherDoubts({ verdict, doubts }: RunResults): readonly Doubt[] {
-  return doubts.filter(({ code }) => verdict !== 'invalid' || !TELLING.includes(code));
+  return doubts.filter(({ code }) => verdict !== 'invalid' || !CLIENT_DOUBTS.includes(code));
 }

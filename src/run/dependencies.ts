@@ -34,6 +34,8 @@ export interface RunDependencies {
   readonly keepMessages?: boolean;
   /** Whether nodes are asked what they count and measure; absent: they are. */
   readonly readMetrics?: boolean;
+  /** Clients of servers go through forwarders also where no fault needs them. */
+  readonly watchClients?: boolean;
   /** Told of every message, in order. */
   readonly onMessage?: RecordMessage;
 }

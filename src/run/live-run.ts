@@ -17,8 +17,9 @@ import type { Random } from '../random.ts';
 import type { Cluster, Connection, NodeExit } from '../runtime/types.ts';
 import type { Client, NodeStatus } from '../system.ts';
 import { expectedError } from '../system-error.ts';
+import { ClientConduct } from './clients/conduct.ts';
+import { healthClient } from './clients/health-client.ts';
 import type { RunDependencies } from './dependencies.ts';
-import { healthClient } from './health-client.ts';
 import {
   closeThreads,
   createThreads,
@@ -64,14 +65,11 @@ export class LiveRun {
   readonly encounters: Encounters;
   /** Which of the system's moments have come, as far as the runtime sees them. */
   readonly moments: Readonly<Record<string, boolean>>;
-  /** Operations that were answered after their time was up, by kind. */
-  readonly #late = new Map<string, number>();
-  /** What clients did wrong by themselves. */
-  readonly #misspoken: string[] = [];
+  readonly #conduct = new ClientConduct();
   readonly #endClients = new AbortController();
   readonly #clientRun: ClientRun = {
     signal: this.#endClients.signal,
-    misspoke: (text) => void this.#misspoken.push(text),
+    misspoke: (text) => this.#conduct.misspoke(text),
   };
   /** Why the clients cannot work at all. */
   broken: OrdealError | null = null;
@@ -232,8 +230,7 @@ export class LiveRun {
       ...failure,
       ...misspoken,
       ...(silent ? [NOTHING_CUT] : []),
-      ...doubtLateAnswers(this.#late),
-      ...doubtMisspoken(this.#misspoken),
+      ...this.#conduct.doubts(this.recorder.history, this.cluster.lastSent),
     ];
   }
 
@@ -281,13 +278,9 @@ export class LiveRun {
       asks,
       workload: this.#spec.workload,
       options: this.#spec.options,
-      answeredLate: (f) => this.#answeredLate(f),
+      answeredLate: (f) => this.#conduct.answeredLate(f),
       giveUp: (error) => this.#giveUp(error),
     });
-  }
-
-  #answeredLate(f: string): void {
-    this.#late.set(f, (this.#late.get(f) ?? 0) + 1);
   }
 
   /** The first of them is thrown once the cluster has stopped. */
@@ -353,24 +346,6 @@ const NOTHING_CUT: Doubt = {
   code: 'no-message-cut',
   text: 'links were cut, and no message was on any: nodes that say nothing to each other cannot be parted',
 };
-
-/**
- * A client that goes on after the time for an operation tries again by itself, and a write that is
- * tried again may take effect twice: what a checker finds then may be the client's doing.
- */
-function doubtLateAnswers(late: ReadonlyMap<string, number>): readonly Doubt[] {
-  if (late.size === 0) return [];
-  const kinds = [...late].map(([f, times]) => `${times} ${f}`).join(', ');
-  const text = `operations were answered after their time was up (${kinds}): the client goes on by itself; switch its retries off`;
-  return [{ code: 'client-answered-late', text }];
-}
-
-/** The first mistake says most: others tend to follow from it. */
-function doubtMisspoken([first, ...others]: readonly string[]): readonly Doubt[] {
-  if (first === undefined) return [];
-  const text = others.length === 0 ? first : `${first} (and ${others.length} more like it)`;
-  return [{ code: 'client-misspoke', text }];
-}
 
 /** The runtime below the nodes failed; what to do about it belongs to that. */
 export function lossOf(error: Error): Doubt {

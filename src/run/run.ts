@@ -126,7 +126,7 @@ class Run {
           runId: this.#runId,
           implementation: this.#dependencies.system.implementation,
           directory: directory ?? '',
-          needs: needsOf(this.#plan),
+          needs: needsOf(this.#plan, this.#dependencies.watchClients ? ['disturb-clients'] : []),
           onlyCopies: this.#dependencies.system.disks?.onlyCopies?.(nodes) ?? [],
           ...messages.recorder,
           ...this.#invariants.listener,

@@ -156,6 +156,7 @@ export interface Doubt {
     | 'final-reads-failed'
     | 'client-answered-late'
     | 'client-misspoke'
+    | 'client-went-on'
     | 'node-misspoke'
     | 'no-message-cut'
     | 'no-recovery'

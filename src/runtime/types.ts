@@ -328,6 +328,8 @@ export interface Cluster {
    * counts them.
    */
   readonly messagesCut?: number | null;
+  /** By client, `c3`, when its forwarders last had bytes from it: nanoseconds of the run. */
+  readonly lastSent?: ReadonlyMap<string, number> | undefined;
   /** What nodes said against the protocol that they speak; absent: nothing. */
   readonly misspoken?: readonly Misspoken[];
   /** Null while the node cannot answer (down, paused). */

@@ -84,6 +84,7 @@ export async function runChosen(
         const common = {
           ...{ output, version, chosen, runtime, directory, signal, keepMessages, metricsPort },
           readMetrics: metrics === 'on',
+          watchClients: options.watchClients,
           ...(onMessage === undefined ? {} : { onMessage }),
         };
         return performRun({ ...common, planned: seeded });

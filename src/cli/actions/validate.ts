@@ -14,6 +14,7 @@ import { usualNodes } from '../../node-names.ts';
 import { randomSeed } from '../../random.ts';
 import { nemesesNamed } from '../../registry/named.ts';
 import { registryFor } from '../../registry/open.ts';
+import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
 import { span } from '../../report/line.ts';
 import { type Finding, validationLines } from '../../report/validation.ts';
 import { createRunDirectory, RunFile } from '../../run/stored-run.ts';
@@ -73,7 +74,7 @@ export async function run(
     const planned = afterPeace(await planRun(struck, options, runtime, seed));
     const directory = createRunDirectory(asked.out, system.name, hostTimestamp(), seed);
     const common = { output, version, chosen, runtime, directory, signal, keepMessages: false };
-    return performRun({ ...common, planned });
+    return performRun({ ...common, planned, watchClients: true });
   });
   const history = await readHistoryFile(join(outcome.directory, RunFile.history));
   const findings = [
@@ -179,7 +180,7 @@ function wrongFindings(
       hint: 'return fail() only where nothing can have happened',
     };
   });
-  const codes = ['client-answered-late', 'client-misspoke', 'node-misspoke', 'node-exited'];
+  const codes = [...CLIENT_DOUBTS, 'node-misspoke', 'node-exited'];
   const doubts = results.doubts
     .filter(({ code }) => codes.includes(code))
     .map(({ code, text }): Finding => ({ state: 'wrong', what: code, text }));

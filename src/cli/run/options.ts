@@ -333,6 +333,10 @@ export const runOptions = {
     shown: 'on',
     choices: () => switchChoices,
   }),
+  watchClients: {
+    ...flagRow('servers: see by a forwarder for each client whether it goes on after an info'),
+    group: OUTPUT,
+  },
   metricsPort: valueRow<number | null>({
     group: OUTPUT,
     placeholder: 'n',

@@ -100,6 +100,8 @@ export interface Performance {
   readonly keepMessages: boolean;
   /** Whether nodes are asked what they count and measure; absent: they are. */
   readonly readMetrics?: boolean;
+  /** See `RunDependencies`. */
+  readonly watchClients?: boolean;
   /** Where Prometheus is told; null or absent: nowhere. */
   readonly metricsPort?: number | null;
   /** Told of every message, where the runtime carries them. */
@@ -109,7 +111,7 @@ export interface Performance {
 /** Stores the run in its folder, with a report. Rejects like `runTest`. */
 export async function performRun(parts: Performance): Promise<RunOutcome> {
   const { output, version, chosen, planned, runtime, directory, signal, keepMessages } = parts;
-  const { metricsPort = null, readMetrics = true } = parts;
+  const { metricsPort = null, readMetrics = true, watchClients = false } = parts;
   const latest = new Map<NodeId, MetricLine>();
   const closeEndpoint =
     metricsPort === null ? null : await serveMetrics(metricsPort, () => latest.values());
@@ -136,6 +138,7 @@ export async function performRun(parts: Performance): Promise<RunOutcome> {
       version,
       keepMessages,
       readMetrics,
+      watchClients,
       ...(parts.onMessage === undefined ? {} : { onMessage: parts.onMessage }),
     });
   } catch (error) {

@@ -77,6 +77,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     this.#clients = disturbed ? new Clients(this.clock, random) : null;
   }
 
+  get lastSent(): Cluster['lastSent'] {
+    return this.#clients instanceof ClientForwards ? this.#clients.lastSent : undefined;
+  }
+
   get facts(): JsonObject {
     return this.#facts;
   }

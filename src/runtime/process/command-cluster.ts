@@ -46,6 +46,10 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     this.#clients = isDisturbed ? new ClientForwards(this.clock, random) : null;
   }
 
+  get lastSent(): Cluster['lastSent'] {
+    return this.#clients?.lastSent;
+  }
+
   get facts(): JsonObject {
     return {
       node: process.version,

@@ -14,11 +14,15 @@ import { joinSockets } from './join-sockets.ts';
 
 export class ClientForwards {
   readonly gate: LinkGate;
+  /** See `Cluster.lastSent`. */
+  readonly lastSent = new Map<string, number>();
+  readonly #clock: Clock;
   readonly #servers = new Map<string, Promise<Server>>();
   readonly #open = new Map<Socket, Link>();
   #states: readonly LinkState[] = [];
 
   constructor(clock: Clock, random: Random) {
+    this.#clock = clock;
     // TCP connects again in its own time.
     this.gate = new LinkGate(clock, random, 0);
   }
@@ -37,6 +41,7 @@ export class ClientForwards {
     const server = createServer({ noDelay: true, allowHalfOpen: true }, (near) => {
       this.#open.set(near, out);
       near.once('close', () => this.#open.delete(near));
+      near.on('data', () => this.lastSent.set(out.from, this.#clock.now()));
       const far = createConnection({ ...target, noDelay: true, allowHalfOpen: true });
       const back: Link = { from: out.to, to: out.from };
       joinSockets(this.gate, [

@@ -35,6 +35,14 @@ it.each(Object.entries(programs))('%s', async (name, program) => {
   expect(exitCode, stderr).toBe(0);
 });
 
+it('a connection that is used on after an info is seen, where clients are watched', async () => {
+  const words = 'run my-pool --runtime process --nemesis none --concurrency 1 --time-limit 4s';
+  const rest = ['--watch-clients', '--seed', '1', '--config', config, '--out', runs];
+  const { exitCode, stdout, stderr } = await ordeal([...words.split(' '), ...rest]);
+  expect(exitCode, stderr).toBe(2);
+  expect(stdout).toMatch(/client-went-on: process 0 still sent \S+ after its write had ended/);
+});
+
 it.each([...readyClients])('%s says what its database has', async (name, ready) => {
   const { config } = await loadSuite(name);
   const [system] = config.systems;

@@ -1,8 +1,8 @@
 // The client of a workload that needs none: it asks the nodes how they are, as the run does anyway.
 
-import type { NodeId } from '../node/types.ts';
-import type { Client, Completion, System } from '../system.ts';
-import type { Monitor } from './monitor.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Client, Completion, System } from '../../system.ts';
+import type { Monitor } from '../monitor.ts';
 
 export interface HealthClientParts {
   readonly monitor: Pick<Monitor, 'poll'>;
