@@ -11,7 +11,7 @@ const targets = { select: 'all' };
 const params = { type: 'jump', offsetMs: 3_600_000 };
 /** The clock is set while the node is down: all that is seen of it is of the life after. */
 const PLAN = [
-  { id: 'f1', kind: 'kill', at: 500, until: 2_000, targets, params: {} },
+  { id: 'f1', kind: 'kill', at: 500, until: 2_000, targets },
   { id: 'f2', kind: 'clock', at: 1_000, until: 7_000, targets, params },
 ];
 
@@ -23,7 +23,7 @@ describeWithEngine('the clock of Redis', () => {
     const words = `run redis --nodes 1 --plan plan.json --time-limit 8s --json --runtime ${runtime}`;
     const variables = { DOCKER_HOST: engine().address };
     const { stdout, stderr } = await startOrdeal(words.split(' '), variables, folder);
-    const { faults, doubts } = JSON.parse(stdout || '{}').results ?? {};
+    const { faults = [], doubts } = JSON.parse(stdout || '{}').results ?? {};
     expect(faults, stderr).toContainEqual(
       expect.objectContaining({
         kind: 'clock',

@@ -333,10 +333,7 @@ export const runOptions = {
     shown: 'on',
     choices: () => switchChoices,
   }),
-  watchClients: {
-    ...flagRow('servers: see by a forwarder for each client whether it goes on after an info'),
-    group: OUTPUT,
-  },
+  watchClients: flagRow('servers: see by a forwarder whether clients go on after an info', OUTPUT),
   metricsPort: valueRow<number | null>({
     group: OUTPUT,
     placeholder: 'n',

@@ -281,7 +281,7 @@ export const layers: readonly Layer[] = [
       'src/node/types.ts',
       'workloads/load-shape.ts',
     ],
-    packages: [],
+    packages: ['p-limit'],
     builtins: 'all',
   },
   {
