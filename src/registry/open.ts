@@ -5,7 +5,14 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { assert, InputError, UsageError } from '../errors.ts';
 import { closest, hintFor } from '../suggest.ts';
-import { COMPOSE_NAMES, CONFIG_NAMES, findConfig, isYaml, systemNameOf } from './find-config.ts';
+import {
+  COMPOSE_NAMES,
+  CONFIG_NAMES,
+  type FoundConfig,
+  findConfig,
+  isYaml,
+  systemNameOf,
+} from './find-config.ts';
 import { BUNDLED, bundled, isBundled, type Registry, type RegistrySource } from './registry.ts';
 import { suiteNames } from './suites.ts';
 
@@ -42,7 +49,35 @@ export async function registryFor(
   }
   const isNeeded = unknown !== undefined || isNamedIn(found.path, own);
   if (!isNeeded) return openRegistry({ config: null, suites });
-  if (found.isOwn) return openRegistry({ config: found.path, suites });
+  return openRegistry({ config: trusted(found), suites });
+}
+
+/**
+ * The same for one system, which need not be named where the config file has no other. Rejects with
+ * a `UsageError` where there is none to take, or several.
+ */
+export async function registryOfSystem(
+  name: string | undefined,
+  config: string | null,
+): Promise<{ readonly systemName: string; readonly registry: Registry }> {
+  if (name !== undefined) return { systemName: name, registry: await registryFor([name], config) };
+  const found = config === null ? findConfig(process.cwd()) : null;
+  const path = found === null ? config : trusted(found);
+  const registry = path === null ? bundled : await registryFor([], path);
+  const own = [...registry.systems.values()].flatMap(({ name, source }) => (source ? [name] : []));
+  const [systemName, other] = own;
+  if (systemName !== undefined && other === undefined) return { systemName, registry };
+  throw new UsageError({
+    message: 'no system is named',
+    hint:
+      other === undefined
+        ? 'ordeal list shows those that there are, and ordeal init defines yours'
+        : `name one of ${own.join(', ')}`,
+  });
+}
+
+function trusted(found: FoundConfig): string {
+  if (found.isOwn) return found.path;
   throw new UsageError({
     message: `${found.path} belongs to another user, and is not run`,
     hint: `if you trust it: --config ${found.path}`,

@@ -57,6 +57,12 @@ describe('bad usage', () => {
     [
       'no system',
       ['run'],
+      'no system is named',
+      'ordeal list shows those that there are, and ordeal init defines yours',
+    ],
+    [
+      'no operand',
+      ['hunt'],
       "missing required argument 'system'",
       'ordeal --help lists commands and options',
     ],

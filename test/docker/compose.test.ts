@@ -78,7 +78,7 @@ describeWithEngine('a Compose file', () => {
   it('can be tried out with a client', async () => {
     const config = 'systems: { store: { compose: ./compose.yaml, client: etcd } }';
     writeFileSync(join(folder.path, 'ordeal.yaml'), config);
-    const { stdout, stderr } = await type('validate', 'store', '--json');
+    const { stdout, stderr } = await type('validate', '--json');
     const { findings } = JSON.parse(stdout || '{}');
     const states = Object.fromEntries(
       (findings ?? []).map(({ what, state }: Record<string, string>) => [what, state]),

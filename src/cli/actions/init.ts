@@ -6,7 +6,8 @@ import { createInterface } from 'node:readline/promises';
 import { UsageError } from '../../errors.ts';
 import { draftConfig } from '../../registry/draft-config.ts';
 import { CONFIG_NAMES } from '../../registry/find-config.ts';
-import { span } from '../../report/line.ts';
+import { registryFor } from '../../registry/open.ts';
+import { type Line, span } from '../../report/line.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 
@@ -20,7 +21,7 @@ export async function run(
   const folder = process.cwd();
   const present = CONFIG_NAMES.find((name) => existsSync(join(folder, name)));
   if (present !== undefined && !force) {
-    const hint = 'ordeal validate SYSTEM tries it out; --force writes over it';
+    const hint = 'ordeal validate tries it out; --force writes over it';
     throw new UsageError({ message: `there is ${present} already`, hint });
   }
   const canAsk = !yes && process.stdin.isTTY && process.stderr.isTTY;
@@ -38,16 +39,18 @@ export async function run(
   }
   writeFileSync(join(folder, name), text);
   const judged = hasClient ? '' : ', which judges whether it comes back after faults';
+  const { systems } = await registryFor([system], join(folder, name));
+  const missing = systems.get(system)?.missingPackages ?? [];
+  const install = span('command', `npm install --save-dev ${missing.join(' ')}`);
+  const steps: readonly Line[] = [
+    ...(missing.length === 0 ? [] : [[install, ', which its client needs']]),
+    [span('command', `npx ordeal validate ${system}`), ', which tries it out'],
+    [span('command', `npx ordeal run ${system}`), judged],
+  ];
   output.result([
     [`Found ${seen}; wrote ${name}.`],
     [],
-    [
-      span('heading', 'Next'),
-      '  ',
-      span('command', `npx ordeal validate ${system}`),
-      ', which tries it out',
-    ],
-    ['      ', span('command', `npx ordeal run ${system}`), judged],
+    ...steps.map((step, place) => [place === 0 ? span('heading', 'Next') : '    ', '  ', ...step]),
   ]);
   return exitCodes.valid;
 }

@@ -5,7 +5,7 @@ import { hostTimestamp } from '../../clock.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import { randomSeed } from '../../random.ts';
 import { isYaml } from '../../registry/find-config.ts';
-import { registryFor } from '../../registry/open.ts';
+import { registryOfSystem } from '../../registry/open.ts';
 import { BUNDLED, isBundled } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { createRunDirectory, RunFile } from '../../run/stored-run.ts';
@@ -27,10 +27,10 @@ import { interruptible } from '../signals.ts';
 
 export async function run(
   context: CommandContext,
-  [systemName = '']: readonly string[],
+  [named]: readonly string[],
   options: RunOptions,
 ): Promise<ExitCode> {
-  const registry = await registryFor([systemName], options.config);
+  const { systemName, registry } = await registryOfSystem(named, options.config);
   const chosen = chooseParts(systemName, options, registry);
   const config = isYaml(systemName) ? systemName : options.config;
   return (await runChosen(context, chosen, { ...options, config })).exitCode;

@@ -13,7 +13,7 @@ import type { History } from '../../history/types.ts';
 import { usualNodes } from '../../node-names.ts';
 import { randomSeed } from '../../random.ts';
 import { nemesesNamed } from '../../registry/named.ts';
-import { registryFor } from '../../registry/open.ts';
+import { registryOfSystem } from '../../registry/open.ts';
 import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
 import { span } from '../../report/line.ts';
 import { type Finding, validationLines } from '../../report/validation.ts';
@@ -43,10 +43,10 @@ const RATE = 30;
 
 export async function run(
   { output, version }: CommandContext,
-  [systemName = '']: readonly string[],
+  [named]: readonly string[],
   asked: ValidateOptions,
 ): Promise<ExitCode> {
-  const registry = await registryFor([systemName], asked.config);
+  const { systemName, registry } = await registryOfSystem(named, asked.config);
   const usual = { ...readOptions(runOptions, {}), ...asked, liveness: 'none' as const };
   const chosen = chooseParts(systemName, usual, registry);
   const { system } = chosen;

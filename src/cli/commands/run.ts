@@ -7,7 +7,14 @@ import { runOptions } from '../run/options.ts';
 export const runCommand = defineCommand({
   name: 'run',
   summary: 'start a system, break it, and judge whether it kept its promises',
-  operands: [{ name: 'system', summary: 'what is tested', required: true, choices: systemNames }],
+  operands: [
+    {
+      name: 'system',
+      summary: 'what is tested (default: the only one of your own)',
+      required: false,
+      choices: systemNames,
+    },
+  ],
   options: runOptions,
   examples: [
     { line: 'run raft-kv', what: 'the defaults' },

@@ -13,7 +13,12 @@ export const validateCommand = defineCommand({
     'were none, answers that came too late, nodes that share their data, a leader that nobody names. It judges the ' +
     'definition, not the system: for that there is ordeal run.',
   operands: [
-    { name: 'system', summary: 'what is tried out', required: true, choices: systemNames },
+    {
+      name: 'system',
+      summary: 'what is tried out (default: the only one of your own)',
+      required: false,
+      choices: systemNames,
+    },
   ],
   options: validateOptions,
   examples: [

@@ -43,6 +43,12 @@ it('a connection that is used on after an info is seen, where clients are watche
   expect(stdout).toMatch(/client-went-on: process 0 still sent \S+ after its write had ended/);
 });
 
+it('of several systems one has to be named', async () => {
+  const { exitCode, stderr } = await ordeal(['validate', '--config', config]);
+  expect(exitCode).toBe(254);
+  expect(stderr).toContain('name one of my-etcd, my-redis,');
+});
+
 it.each([...readyClients])('%s says what its database has', async (name, ready) => {
   const { config } = await loadSuite(name);
   const [system] = config.systems;

@@ -1,0 +1,44 @@
+# Three members of etcd.
+x-etcd: &etcd
+  image: quay.io/coreos/etcd:v3.4.23
+  restart: unless-stopped
+
+x-environment: &environment
+  ETCD_DATA_DIR: /etcd-data
+  ETCD_INITIAL_CLUSTER: etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380
+  ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
+  ETCD_LISTEN_PEER_URLS: http://0.0.0.0:2380
+
+services:
+  etcd1:
+    <<: *etcd
+    environment:
+      <<: *environment
+      ETCD_NAME: etcd1
+      ETCD_ADVERTISE_CLIENT_URLS: http://etcd1:2379
+      ETCD_INITIAL_ADVERTISE_PEER_URLS: http://etcd1:2380
+    ports: ["12379:2379"]
+    volumes: ["etcd1:/etcd-data"]
+  etcd2:
+    <<: *etcd
+    environment:
+      <<: *environment
+      ETCD_NAME: etcd2
+      ETCD_ADVERTISE_CLIENT_URLS: http://etcd2:2379
+      ETCD_INITIAL_ADVERTISE_PEER_URLS: http://etcd2:2380
+    ports: ["22379:2379"]
+    volumes: ["etcd2:/etcd-data"]
+  etcd3:
+    <<: *etcd
+    environment:
+      <<: *environment
+      ETCD_NAME: etcd3
+      ETCD_ADVERTISE_CLIENT_URLS: http://etcd3:2379
+      ETCD_INITIAL_ADVERTISE_PEER_URLS: http://etcd3:2380
+    ports: ["32379:2379"]
+    volumes: ["etcd3:/etcd-data"]
+
+volumes:
+  etcd1:
+  etcd2:
+  etcd3:
