@@ -86,6 +86,7 @@ export const findings: readonly Finding[] = [
     source: ISOLATION,
     versions: ['15'],
   },
+  // But for a rare race: docs/findings/postgresql-commit-race.md.
   {
     name: 'serializable',
     shows: 'SERIALIZABLE transactions are strictly serializable, also where the server crashes',

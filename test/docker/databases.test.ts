@@ -12,7 +12,8 @@ import { describeWithEngine, engine } from './support/engine.ts';
 /** By database: a finding, a control. */
 const known = {
   etcd: ['stale-reads', 'linearizable-reads'],
-  postgresql: ['write-skew', 'serializable'],
+  // Not `serializable`, which PostgreSQL breaks rarely: docs/findings/postgresql-commit-race.md.
+  postgresql: ['write-skew', 'snapshots'],
   redis: ['late-lock', 'one-node'],
 } as const;
 
