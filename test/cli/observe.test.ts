@@ -14,6 +14,12 @@ it('says who told of a fault, who missed it, and what nobody saw', async () => {
   expect(stdout).toMatch(/^fault +node-down +no-leader +stalled +slow-answers +slow-disk$/m);
   expect(stdout).toMatch(/^kill +3 of 3, 2\.0s .*missed$/m);
   expect(stdout).toContain('No alert saw: clock.');
+  expect(stderr).not.toContain('no node ever told of');
+});
+
+it('says so where a rule misses everything because there is no such series', async () => {
+  const words = ['--rules', 'rate(comit) < 1', '--nemesis', 'kill', '--interval', '1s'];
+  expect((await observe('raft-kv', ...words)).stderr).toContain('no node ever told of comit');
 });
 
 it('refuses what is no rule, and a system without any', async () => {

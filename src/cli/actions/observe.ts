@@ -11,7 +11,7 @@ import { registryFor } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
 import { type Observed, observationLines } from '../../report/observation.ts';
 import { readMetrics } from '../../report/stored/node-lines.ts';
-import { firingsOf, parseRule } from '../../run/metrics/alerts.ts';
+import { firingsOf, parseRule, type Rule } from '../../run/metrics/alerts.ts';
 import { detectionOf } from '../../run/metrics/detection.ts';
 import { createRunDirectory } from '../../run/stored-run.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
@@ -69,6 +69,7 @@ export async function run(
     }
   }
   const observed: Observed[] = [];
+  const fed = new Set<Rule>();
   await interruptible(output, async (signal) => {
     for (const { kind, chosen, planned } of experiments) {
       const directory = createRunDirectory(asked.out, system.name, hostTimestamp(), seed);
@@ -79,12 +80,17 @@ export async function run(
       const lines = readMetrics(directory).samples.filter(
         ({ time }) => time >= main && time < heal,
       );
+      for (const rule of rules) if (lines.some(rule.reads)) fed.add(rule);
       const firings = rules.map((rule) => firingsOf(rule, lines));
       const alarms = firings.map((one) => one.length);
       const detections = firings.map((one) => detectionOf(results.faults, one, intervalMs));
       observed.push({ kind, alarms, detections, directory: shownPath(directory) });
     }
   });
+  for (const { series } of rules.filter((rule) => !fed.has(rule))) {
+    const text = ` no node ever told of ${series}: metrics.jsonl of a run has the names`;
+    output.progress([span('dim', 'note  '), text]);
+  }
   if (asked.json) output.json({ exitCode: exitCodes.valid, alerts, observed });
   else output.result(observationLines(alerts, observed));
   return exitCodes.valid;

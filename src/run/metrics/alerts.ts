@@ -32,6 +32,10 @@ const aggregates: Readonly<Record<string, (values: readonly number[]) => number>
 };
 
 export interface Rule {
+  /** The name of what it looks at. */
+  readonly series: string;
+  /** Whether a reading has that, as a number or as a histogram. */
+  reads(line: MetricLine): boolean;
   /** Whether it holds for these values, by node; false where there are none. */
   holds(values: readonly number[]): boolean;
   /** The value of one node, from its last two readings; null where it cannot be told. */
@@ -69,6 +73,8 @@ export function parseRule(text: string): Rule {
   const combine = aggregates[aggregate];
   return {
     forMs,
+    series: name,
+    reads: ({ values }) => [name, `${name}_count`].some((each) => Object.hasOwn(values, each)),
     holds: (values) =>
       values.length > 0 &&
       (combine === undefined ? values.some(isBroken) : isBroken(combine(values))),
