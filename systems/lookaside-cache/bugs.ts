@@ -4,6 +4,7 @@ import type { PlantedBug } from '../../src/system.ts';
 
 const caching = {
   workload: 'caching',
+  maxStaleness: 500,
   seedsMax: 20,
   settings: { nodes: 5, rate: 300, concurrency: 20, keys: 20, timeLimitMs: 20_000 },
 } as const;
