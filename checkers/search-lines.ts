@@ -33,8 +33,8 @@ export interface Search {
 export interface Searches {
   readonly lines: ReadonlyMap<string, Lines>;
   readonly searches: readonly Search[];
-  /** The last event of a `log` or a `delete`. */
-  readonly rest: number;
+  /** When the last `log` or `delete` was over; nanoseconds. */
+  readonly restNs: number;
 }
 
 /** By which event a line was there for certain. */
@@ -43,12 +43,12 @@ export const endOf = ({ ended }: Line): number => ended?.index ?? NEVER;
 /** The operation whose value is malformed, where there is one. */
 export function readSearches(history: History): Searches | Op {
   const byKey = new Map<string, Map<string, Line>>();
-  let rest = -1;
+  let restNs = 0;
   const changes = operationsOf(history, (f) => f === 'log' || f === 'delete');
   for (const { began, ended } of changes) {
     const line = readLine(began.value ?? null);
     if (line === null) return began;
-    rest = Math.max(rest, began.index, ended?.index ?? -1);
+    restNs = Math.max(restNs, (ended ?? began).time);
     if (began.f !== 'log' || ended?.type === 'fail') continue;
     const { key = '' } = began;
     const lines = byKey.get(key) ?? new Map<string, Line>();
@@ -78,7 +78,7 @@ export function readSearches(history: History): Searches | Op {
       if (line !== undefined) line.foundBy = Math.min(line.foundBy, ended.index);
     }
   }
-  return { lines: byKey, searches, rest };
+  return { lines: byKey, searches, restNs };
 }
 
 function readLine(value: Json): { readonly name: string; readonly source: string } | null {

@@ -15,8 +15,8 @@ const ARRIVAL_NS_MAX = 5e9;
 interface Judged {
   readonly lines: Lines;
   readonly search: Search;
-  /** Who searches after this event does so in peace. */
-  readonly rest: number;
+  /** Who searches after this time does so in peace. */
+  readonly restNs: number;
   readonly nameOf: OpNames;
 }
 
@@ -35,12 +35,12 @@ export const searchChecker: Checker = {
       const reason = `operation ${events.index}: the value of ${events.f} is not as it must be`;
       return { verdict: 'unknown', reason, statistics: { [MALFORMED_OPERATION]: events.index } };
     }
-    const { lines: byKey, searches, rest } = events;
+    const { lines: byKey, searches, restNs } = events;
     const nameOf = opNames(history);
     const anomalies: Anomaly[] = [];
     let longest = 0;
     for (const search of searches) {
-      const judged = { lines: byKey.get(search.key) ?? new Map(), search, rest, nameOf };
+      const judged = { lines: byKey.get(search.key) ?? new Map(), search, restNs, nameOf };
       anomalies.push(...judgeFound(judged));
       const missing = missingOf(judged);
       for (const { ended } of missing) {
@@ -100,7 +100,7 @@ function missingOf({ lines, search }: Judged): readonly Line[] {
 }
 
 function judgeMissing(
-  { lines, search, rest, nameOf }: Judged,
+  { lines, search, restNs, nameOf }: Judged,
   missing: readonly Line[],
 ): readonly Anomaly[] {
   const { key, began, ended, found } = search;
@@ -111,9 +111,9 @@ function judgeMissing(
     if (line === undefined) continue;
     latest.set(line.source, Math.max(latest.get(line.source) ?? -1, line.began.index));
   }
+  // Not since the line was acknowledged: faults may have kept it from going on until just now.
+  const isLate = began.time - restNs >= ARRIVAL_NS_MAX;
   return missing.flatMap((line) => {
-    const isLate =
-      began.index > rest && line.ended !== null && began.time - line.ended.time >= ARRIVAL_NS_MAX;
     const [kind, why] =
       line.foundBy < began.index
         ? ['vanished', 'which was found before']

@@ -23,7 +23,13 @@ const histories = operations(
   giving('delete', line),
   taking('search', fc.array(name, { maxLength: 3 })),
   taking('search', fc.array(name, { maxLength: 3 })),
-).filter(({ done }) => new Set(logged(done).map(nameOf)).size === logged(done).length);
+)
+  .filter(({ done }) => new Set(logged(done).map(nameOf)).size === logged(done).length)
+  // An event every two seconds, so that some lines have had their time.
+  .map(({ history, done }) => ({
+    done,
+    history: history.map((op) => ({ ...op, time: op.index * 2e9 })),
+  }));
 
 function isWrong(search: Done, done: readonly Done[]): boolean {
   const found = (search.value as unknown as readonly Name[]).map((one) => one.join(' '));
@@ -40,6 +46,7 @@ function isWrong(search: Done, done: readonly Done[]): boolean {
         other.end < search.begin &&
         (other.value as unknown as readonly Name[]).some((one) => one.join(' ') === line),
     );
+  const isLate = done.every(({ f, end }) => f === 'search' || (search.begin - end) * 2 >= 5);
   const isMissing = logs
     .filter((log) => !found.includes(nameOf(log)))
     .filter(
@@ -48,6 +55,7 @@ function isWrong(search: Done, done: readonly Done[]): boolean {
     .some(
       (log) =>
         wasFound(nameOf(log)) ||
+        (isLate && log.type === 'ok') ||
         (isBefore(log, search) &&
           found.some(
             (line) => sourceOf(line) === sourceOf(nameOf(log)) && isBefore(log, logOf(line)),
@@ -88,6 +96,12 @@ it.each([
   const searches = Array.from({ length: seconds }, () => ['search', []] as const);
   const history = inTurn(['log', { source: 'a', id: 1 }], ...searches);
   expect(await searchChecker.check(history, budget)).toMatchObject({ verdict });
+});
+
+it('gives an old line its time after all else, too', async () => {
+  const others = Array.from({ length: 9 }, (_, id) => ['log', { source: 'b', id }] as const);
+  const history = inTurn(['log', { source: 'a', id: 1 }], ...others, ['search', []]);
+  expect(await searchChecker.check(history, budget)).toMatchObject({ verdict: 'valid' });
 });
 
 it('judges nothing that it cannot read', async () => {
