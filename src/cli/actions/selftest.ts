@@ -38,6 +38,10 @@ export async function run(
   const registry = await registryFor(names, options.config);
   const chosen = names.map((each) => systemNamed(each, registry));
   if (suites || chosen.some(({ findings = [] }) => findings.length > 0)) {
+    if (quick) {
+      const hint = '--seeds 1 makes one run for each finding';
+      throw new UsageError({ message: '--quick is for planted bugs, not for findings', hint });
+    }
     return testFindings(context, registry, chosen, options);
   }
   let standing: Standing = { done: '0', share: 0 };
