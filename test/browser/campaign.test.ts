@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { ordeal } from '../cli/support/ordeal.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { keepPicture, openAddress, seriousIssues } from './support/browser.ts';
+import { axeFindings, keepPicture, openAddress } from './support/browser.ts';
 
 it('the page of a campaign leads to the report of every cell that somebody will look at', async () => {
   const folder = temporaryFolder('campaign');
@@ -24,7 +24,7 @@ it('the page of a campaign leads to the report of every cell that somebody will 
   expect(exitCode, stderr).toBe(1);
   const { page } = await openAddress(pathToFileURL(index).href);
   await keepPicture(page, 'campaign');
-  expect(await seriousIssues(page)).toEqual([]);
+  expect(await axeFindings(page)).toEqual([]);
   const invalid = page.locator('tbody tr', { hasText: 'invalid' });
   expect(await invalid.count()).toBeGreaterThan(0);
   for (let place = 0; place < (await invalid.count()); place++) {

@@ -8,7 +8,7 @@ import type { Op } from '../../src/history/types.ts';
 import type { Json } from '../../src/json.ts';
 import { writeReport } from '../../src/report/stored/write-report.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { openReport, seriousIssues } from './support/browser.ts';
+import { axeFindings, openReport } from './support/browser.ts';
 import { specOf } from './support/runs.ts';
 
 const script = `</script><script>alert(1)</script><img src=x onerror=alert(2)>`;
@@ -134,5 +134,5 @@ it('shows hostile content as text, and runs nothing of it', async () => {
   await page.press('input[name=text]', 'Enter');
   expect(await page.textContent('#match-count')).toMatch(/ of 7 operations$/);
   expect(problems).toEqual([]);
-  expect(await seriousIssues(page)).toEqual([]);
+  expect(await axeFindings(page)).toEqual([]);
 });

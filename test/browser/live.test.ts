@@ -11,7 +11,7 @@ import { type RunningServer, serveRuns } from '../../src/serve/server.ts';
 import { startOrdeal } from '../cli/support/ordeal.ts';
 import { describeWithEngine, engine } from '../docker/support/engine.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { keepPicture, openAddress, PHONE, seriousIssues } from './support/browser.ts';
+import { axeFindings, keepPicture, openAddress, PHONE } from './support/browser.ts';
 
 const patient = { timeout: 90_000 };
 const CHOSEN = ['answer_seconds on average', 'container_cpu_seconds_total a second'];
@@ -36,14 +36,14 @@ describeWithEngine('a run in containers that goes on', () => {
       const { page } = await openAddress(url);
       await expect.poll(() => titles(page), patient).toEqual(CHOSEN);
       await expect.poll(() => page.locator('#plots .fault').count(), patient).toBeGreaterThan(4);
-      expect(await seriousIssues(page)).toEqual([]);
+      expect(await axeFindings(page)).toEqual([]);
       await keepPicture(page, 'serve-live');
 
       const phone = await openAddress(url, { viewport: PHONE, touch: true });
       await expect.poll(() => titles(phone.page), patient).toEqual(CHOSEN);
       const isWider = 'document.documentElement.scrollWidth > innerWidth';
       expect(await phone.page.evaluate(isWider)).toBe(false);
-      expect(await seriousIssues(phone.page)).toEqual([]);
+      expect(await axeFindings(phone.page)).toEqual([]);
       await keepPicture(phone.page, 'serve-live-phone');
 
       await server.close();

@@ -1,7 +1,7 @@
 // The space–time diagram of a run on local processes, with a cut that is known to the link.
 
 import { beforeAll, describe, expect, it } from 'vitest';
-import { keepPicture, type OpenPage, openReport, PHONE, seriousIssues } from './support/browser.ts';
+import { axeFindings, keepPicture, type OpenPage, openReport, PHONE } from './support/browser.ts';
 import { type MadeRun, makeProcessRun, specOf } from './support/runs.ts';
 
 const others = ['n2', 'n3'];
@@ -44,7 +44,7 @@ describe('the messages of a run on processes', () => {
     expect(await inWindow()).toBeLessThan(all / 2);
     await keepPicture(page, 'messages-process');
     expect(problems).toEqual([]);
-    expect(await seriousIssues(page)).toEqual([]);
+    expect(await axeFindings(page)).toEqual([]);
   });
 
   it('say which were lost, on the links that were cut, and how long the others took', async () => {

@@ -5,12 +5,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { screens } from './screens.ts';
 import {
+  axeFindings,
   DESKTOP,
   firstScreen,
   keepPicture,
   openReport,
   PHONE,
-  seriousIssues,
 } from './support/browser.ts';
 import { type MadeRun, unpackRun } from './support/runs.ts';
 
@@ -32,7 +32,7 @@ describe.each(screens)('the first screen of a run with bug $bug', (screen) => {
   it('has no serious issue for those who cannot see it, in light and in dark', async () => {
     for (const scheme of ['light', 'dark'] as const) {
       const { page } = await openReport(run.report, { scheme });
-      expect(await seriousIssues(page)).toEqual([]);
+      expect(await axeFindings(page)).toEqual([]);
     }
   });
 

@@ -11,7 +11,7 @@ import { readServeAssets } from '../../src/report/stored/write-report.ts';
 import { Follower } from '../../src/serve/follow.ts';
 import { type RunningServer, serveRuns } from '../../src/serve/server.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { keepPicture, openAddress, seriousIssues } from './support/browser.ts';
+import { axeFindings, keepPicture, openAddress } from './support/browser.ts';
 import { makeRun, specOf, unpackRun } from './support/runs.ts';
 
 // What it must not hand out lies in the served folder, and above it.
@@ -160,7 +160,7 @@ describe('the list of runs', () => {
   it('is filtered and sorted, leads to reports, and compares two', async () => {
     const { page, problems } = await openAddress(server.url);
     expect(await page.locator('tbody tr').count()).toBe(2);
-    expect(await seriousIssues(page)).toEqual([]);
+    expect(await axeFindings(page)).toEqual([]);
     await keepPicture(page, 'serve-list');
     await page.selectOption('select[name=verdict]', 'invalid');
     await page.click('text=Show');
@@ -231,7 +231,7 @@ describe('a run that goes on', () => {
     expect(new URL(page.url()).searchParams.getAll('figure')).toEqual(['<b>']);
     await page.reload();
     await expect.poll(() => page.textContent('#plots')).toBe('<b>n1 1 ');
-    expect(await seriousIssues(page)).toEqual([]);
+    expect(await axeFindings(page)).toEqual([]);
     for (const file of ['history.jsonl', 'faults.jsonl', 'plan.json', 'results.json']) copy(file);
     await page.waitForSelector('html[data-ready=yes]', { state: 'attached', timeout: 30_000 });
     expect(await page.textContent('.verdict')).toContain('invalid');

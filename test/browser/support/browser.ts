@@ -79,19 +79,18 @@ export async function openReport(path: string, options: OpenOptions = {}): Promi
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** What axe-core finds of serious or critical impact, in a line each. */
-export async function seriousIssues(page: Page): Promise<string[]> {
+/** What axe-core finds, however slight, in a line each. */
+export async function axeFindings(page: Page): Promise<string[]> {
   await page.evaluate(axe);
   const found = (await page.evaluate(
     'axe.run(document, { resultTypes: ["violations"] }).then((result) => result.violations)',
   )) as readonly {
     readonly id: string;
-    readonly impact: string;
     readonly nodes: readonly { readonly target: readonly string[] }[];
   }[];
-  return found
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(', ')}`);
+  return found.map(
+    ({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(', ')}`,
+  );
 }
 
 /** Keeps a picture of what is on screen, for people to look at. */

@@ -1,7 +1,7 @@
 // What holds of every report, whatever it tells.
 
 import { expect } from 'vitest';
-import { type OpenPage, seriousIssues } from './browser.ts';
+import { axeFindings, type OpenPage } from './browser.ts';
 
 /** It is whole, reports no error, asks for nothing, and can be used by everybody. */
 export async function expectSound({ page, problems }: OpenPage): Promise<void> {
@@ -10,5 +10,5 @@ export async function expectSound({ page, problems }: OpenPage): Promise<void> {
   expect(await page.textContent('#messages output')).toMatch(/^[\d,]+ messages in the window/);
   expect(await page.locator('.log-lines .line').count()).toBeGreaterThan(0);
   expect(problems).toEqual([]);
-  expect(await seriousIssues(page)).toEqual([]);
+  expect(await axeFindings(page)).toEqual([]);
 }
