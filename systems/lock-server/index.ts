@@ -30,7 +30,11 @@ export const lockServer: System = {
     'A majority of the nodes but the last runs, their disks take writes, and each of them reaches the others within an election timeout; for protected reads and writes the last node runs, the store.',
   // As of every replica; the protected store is a single one.
   disks: { damaged: 'minority', forgotten: 'none', onlyCopies: (nodes) => [storeOf(nodes)] },
-  alerts: REPLICA_ALERTS,
+  alerts: [
+    ...REPLICA_ALERTS.filter(({ name }) => name !== 'slow-answers'),
+    // The slowest answers are always slow: they are to those who wait for a lock.
+    { name: 'slow-answers', rule: 'quantile(0.5, answer_seconds) > 0.005 for 1s' },
+  ],
   bugs: LOCK_SERVER_BUGS,
   invariants: LOCK_SERVER_INVARIANTS,
   options: LOCK_SERVER_OPTIONS,

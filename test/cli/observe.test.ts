@@ -17,6 +17,15 @@ it('says who told of a fault, who missed it, and what nobody saw', async () => {
   expect(stderr).not.toContain('no node ever told of');
 });
 
+it.each(['raft-kv', 'lock-server'])(
+  '%s has an alert for lost messages that is silent without',
+  async (system) => {
+    const { stdout } = await observe(system, '--nemesis', 'loss');
+    expect(stdout).toMatch(/^loss .* 3 of 3/m);
+    expect(stdout).toContain('None was on without faults.');
+  },
+);
+
 it('says so where a rule misses everything because there is no such series', async () => {
   const words = ['--rules', 'rate(comit) < 1', '--nemesis', 'kill', '--interval', '1s'];
   expect((await observe('raft-kv', ...words)).stderr).toContain('no node ever told of comit');
