@@ -15,3 +15,17 @@ export function objectIn(value: Json | undefined): JsonObject {
   const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
   return isObject ? (value as JsonObject) : {};
 }
+
+const NOTHING = {};
+
+/**
+ * `{...base, ...more}`, for what is done with every message. Where a literal begins with a spread
+ * and goes on with new members, Node 20 makes a hidden class for each object: that takes ten times
+ * as long, and slows down all code that reads the object afterwards.
+ */
+export function extended<Base extends object, const More extends object>(
+  base: Base,
+  more: More,
+): Base & More {
+  return { ...NOTHING, ...base, ...more };
+}

@@ -11,7 +11,7 @@ import { scatter } from '../src/generator/scatter.ts';
 import { pending, perform } from '../src/generator/step.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
 import type { Op, Process } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
+import { extended, type Json, type JsonObject } from '../src/json.ts';
 import type { Random } from '../src/random.ts';
 import { NOT_OFFERED } from './workload.ts';
 
@@ -174,7 +174,7 @@ class LockCycles implements Generator {
   }
 
   private performing(process: Process, time: number, move: Move, state: State): Step {
-    const given = { ...move.op, time, process } as GeneratedOp;
+    const given = extended(move.op, { time, process }) as GeneratedOp;
     const moves = new Map(state.moves).set(process, move);
     return perform(given, new LockCycles(this.options, { ...state, moves, turn: state.turn + 1 }));
   }

@@ -90,8 +90,13 @@ function drawNext(
   const op = drawOperation(random, slot, readPercent);
   const retired = slot.given + 1 >= operationsPerKeyMax;
   const written = op.f === 'read' ? slot.written : slot.written + 1;
-  const after = retired ? freshSlot(named + 1) : { ...slot, given: slot.given + 1, written };
-  return { op, state: { slots: slots.with(index, after), named: retired ? named + 1 : named } };
+  const after = retired
+    ? freshSlot(named + 1)
+    : { key: slot.key, given: slot.given + 1, written, last: slot.last };
+  return {
+    op,
+    state: { slots: replaced(slots, index, after), named: retired ? named + 1 : named },
+  };
 }
 
 /** A successful operation tells what its key holds. */
@@ -101,7 +106,15 @@ function stateAfter(state: State, event: Op): State {
   const slot = state.slots[index];
   const last = valueAfter(event);
   if (slot === undefined || slot.last === last) return state;
-  return { ...state, slots: state.slots.with(index, { ...slot, last }) };
+  const { key, given, written } = slot;
+  return { slots: replaced(state.slots, index, { key, given, written, last }), named: state.named };
+}
+
+/** As `slots.with`, which takes several times as long. */
+function replaced(slots: readonly Slot[], index: number, slot: Slot): readonly Slot[] {
+  const copy = slots.slice();
+  copy[index] = slot;
+  return copy;
 }
 
 function drawOperation(random: Random, slot: Slot, reads: number): OpTemplate {

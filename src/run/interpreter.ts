@@ -9,7 +9,8 @@ import { type Clock, sleep } from '../clock.ts';
 import { messageOf } from '../errors.ts';
 import type { GeneratedOp, Generator, GeneratorContext } from '../generator/generator.ts';
 import type { Recorder, Unplaced } from '../history/recorder.ts';
-import type { Op, OpError } from '../history/types.ts';
+import type { Op, OpType } from '../history/types.ts';
+import { extended, type Json } from '../json.ts';
 import type { Client, Completion, Invocation } from '../system.ts';
 
 /**
@@ -159,14 +160,17 @@ class Interpreter {
     const thread = context.processes.indexOf(op.process);
     this.#busy.set(thread, op);
     this.#noteFree();
-    const event = this.#options.recorder.gather({ type: 'invoke', ...describe(op) });
+    const event = this.#options.recorder.gather(eventOf('invoke', op, op.value));
     this.#generator = this.#generator.update(this.#context(), event);
     this.#invoked.push({ thread, op });
   }
 
   #begin(): void {
     this.#options.recorder.handOver();
-    for (const { thread, op } of this.#invoked.splice(0)) {
+    const invoked = this.#invoked;
+    if (invoked.length === 0) return;
+    this.#invoked = [];
+    for (const { thread, op } of invoked) {
       void this.#perform(thread, op).then((completion) => {
         this.#finished.push({ thread, op, completion });
         this.#wake?.();
@@ -243,23 +247,27 @@ function indeterminate(code: string, text: string): Completion {
   return { type: 'info', error: { code, text } };
 }
 
-function invocationOf(op: GeneratedOp): Invocation {
-  return {
-    f: op.f,
-    ...(op.key === undefined ? {} : { key: op.key }),
-    ...(op.value === undefined ? {} : { value: op.value }),
-  };
+function invocationOf({ f, key, value }: GeneratedOp): Invocation {
+  if (key === undefined) return value === undefined ? { f } : { f, value };
+  return value === undefined ? { f, key } : { f, key, value };
 }
 
-function describe(op: GeneratedOp): Omit<Unplaced, 'type'> {
-  return { process: op.process, ...invocationOf(op) };
+function eventOf(
+  type: OpType,
+  { process, f, key }: GeneratedOp,
+  value: Json | undefined,
+): Unplaced {
+  if (key === undefined)
+    return value === undefined ? { type, process, f } : { type, process, f, value };
+  return value === undefined ? { type, process, f, key } : { type, process, f, key, value };
 }
 
 function completed(op: GeneratedOp, completion: Completion): Unplaced {
-  const error: { error?: OpError } = completion.type === 'ok' ? {} : { error: completion.error };
-  const value =
-    completion.type === 'ok' && completion.value !== undefined ? { value: completion.value } : {};
-  return { type: completion.type, ...describe(op), ...value, ...error };
+  if (completion.type !== 'ok') {
+    return extended(eventOf(completion.type, op, op.value), { error: completion.error });
+  }
+  const { value = op.value } = completion;
+  return eventOf('ok', op, value);
 }
 
 /** Closes every client that is still open. */

@@ -96,7 +96,10 @@ export class Monitor {
   accessTo(node: NodeId): NodeAccess {
     const { nodes, clock } = this.#cluster;
     return {
-      ...{ node, nodes, clock, options: this.#options },
+      node,
+      nodes,
+      clock,
+      options: this.#options,
       connect: (other = node) => this.#connect(other),
       endpoint: (port, other = node) => endpointOf(this.#cluster, MONITOR, other, port),
       execute: async (argv, signal, other = node) => {

@@ -4,12 +4,14 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { assert } from '../errors.ts';
 import { openRegistry } from '../registry/open.ts';
 import type { RegistrySource } from '../registry/registry.ts';
+import { holdHostGuard } from '../runtime/sim/host-guard.ts';
 import type { SeedJob } from './seed-job.ts';
 import { simulateSeed } from './simulate-seed.ts';
 
 const port = parentPort;
 assert(port !== null, 'this file is the entry of a worker thread');
-const opening = openRegistry(workerData as RegistrySource);
+// For good: whenever globals are exchanged, the engine throws away code that it has compiled.
+const opening = openRegistry(workerData as RegistrySource).finally(holdHostGuard);
 port.on('message', (job: SeedJob) => {
   // What is thrown here ends the worker, and is told to whoever waits for it.
   void opening

@@ -68,6 +68,8 @@ export class KvMachine implements StateMachine {
   #values = new Map<string, Json>();
   /** Called when something may have changed that somebody waits for. */
   changed: () => void = () => undefined;
+  /** Called when there may be a new session that can end. */
+  leased: () => void = () => undefined;
 
   constructor(settings: KvSettings) {
     this.#bugs = settings.bugs;
@@ -128,6 +130,7 @@ export class KvMachine implements StateMachine {
     this.#sessions.restore(state.sessions);
     this.#nodes.restore(state.nodes ?? []);
     this.changed();
+    this.leased();
   }
 
   #openSession(index: number, lengthMs?: number): KvResponse {
@@ -135,6 +138,7 @@ export class KvMachine implements StateMachine {
     if (forgotten !== null) this.#forget(forgotten);
     if (lengthMs === undefined) return { type: 'open_session_ok', session: index };
     this.changed();
+    this.leased();
     return { type: 'open_session_ok', session: index, session_ms: lengthMs };
   }
 

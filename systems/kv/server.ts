@@ -1,6 +1,6 @@
 // Serves clients of the key–value store from a replicated log, whatever protocol that has.
 
-import type { Json } from '../../src/json.ts';
+import { extended, type Json } from '../../src/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, Message, NodeEnv } from '../../src/node/types.ts';
 import { ReplicaFront } from '../replicated/front.ts';
@@ -30,10 +30,8 @@ export class KvServer {
       this.#front.reply(message, { type: 'watch_ok', value });
     });
     const silent = new SilentSessions(env, log, machine);
-    machine.changed = () => {
-      this.#watches.look();
-      silent.watch();
-    };
+    machine.changed = () => this.#watches.look();
+    machine.leased = () => silent.watch();
   }
 
   /** Takes what comes from clients and from other replicas. */
@@ -112,6 +110,6 @@ export class KvServer {
 
   #answer(message: Message, body: Body): void {
     const { place } = this.#log;
-    this.#front.reply(message, place === undefined ? body : { ...body, place });
+    this.#front.reply(message, place === undefined ? body : extended(body, { place }));
   }
 }

@@ -83,7 +83,7 @@ export class Sessions<Response extends Json> {
   /** The sessions that end when their client is silent for too long. */
   *leases(): Generator<Lease> {
     for (const [id, { life }] of this.#sessions) {
-      if (life !== null) yield { ...life, key: `${id}`, generation: `${life.heard}` };
+      if (life !== null) yield { key: `${id}`, generation: `${life.heard}`, ...life };
     }
   }
 

@@ -7,6 +7,7 @@
 //   extend    the value gets more time wherever it is still there
 //   release   the value is taken away wherever it is
 
+import { extended } from '../../src/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type {
   Body,
@@ -160,7 +161,7 @@ class RedlockNode implements NodeProgram {
       : this.#state.majority;
     const doneIn = (answers: readonly unknown[]): readonly StoreAnswer[] =>
       (answers as readonly StoreAnswer[]).filter(({ isDone }) => isDone);
-    const body = { ...request, type, lease_ms: this.#leaseMs };
+    const body = extended(request, { type, lease_ms: this.#leaseMs });
     const answers = await this.#quorum.ask(body, this.#stores, {
       patienceMs: this.#leaseMs * PATIENCE,
       isEnough: (answers) => {

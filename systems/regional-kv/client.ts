@@ -1,6 +1,7 @@
 // A client of regional-kv: one client of the store for each group of nodes, and each key goes to
 // that which has it.
 
+import { extended } from '../../src/json.ts';
 import type { Connection } from '../../src/runtime/types.ts';
 import type { Client, MessagingContext } from '../../src/system.ts';
 import { openKvClient } from '../kv/client.ts';
@@ -61,7 +62,7 @@ function contextOf(
       const connection = await context.connect(node);
       return {
         node,
-        request: (body, limitMs) => connection.request({ ...body, group }, limitMs),
+        request: (body, limitMs) => connection.request(extended(body, { group }), limitMs),
         close: () => connection.close(),
       };
     },

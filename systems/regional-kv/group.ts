@@ -1,6 +1,7 @@
 // Some of the nodes, which agree on some of the keys: a Raft group of their own, whose messages and
 // files are kept apart from those of other groups by its name.
 
+import { extended } from '../../src/json.ts';
 import type { NodeEnv, NodeId, Storage } from '../../src/node/types.ts';
 import { KvMachine } from '../kv/machine.ts';
 import { KvServer } from '../kv/server.ts';
@@ -63,7 +64,7 @@ function envOf(env: NodeEnv, name: string, members: readonly NodeId[]): NodeEnv 
     ...own,
     random: env.random.fork(name),
     storage: storageOf(env.storage, name),
-    send: (dest, body) => env.send(dest, { ...body, group: name }),
+    send: (dest, body) => env.send(dest, extended(body, { group: name })),
     log: (event, fields) => env.log(event, { ...fields, group: name }),
   };
 }

@@ -4,6 +4,7 @@
 
 import type { ClockTimer } from '../../src/clock.ts';
 import type { OpError } from '../../src/history/types.ts';
+import { extended } from '../../src/json.ts';
 import type { Body, NodeId } from '../../src/node/types.ts';
 import type { MessagingContext } from '../../src/system.ts';
 import { codeName, Requester } from '../wire/requester.ts';
@@ -111,7 +112,7 @@ export class SessionClient {
           continue;
         }
       }
-      const own = { ...body, session: this.#session, sequence: this.#sequence };
+      const own = extended(body, { session: this.#session, sequence: this.#sequence });
       const result = await this.attempt(this.#leader, own, deadline);
       if (result.kind === 'answer') {
         if (result.body.type !== 'queued') return result;
@@ -140,7 +141,7 @@ export class SessionClient {
     let error: OpError = { code: 'timeout', text: 'no answer in time' };
     let queued = false;
     for (let turn = 0; this.now() < deadline; turn++) {
-      const body = this.#seen === 0 ? question : { ...question, seen: this.#seen };
+      const body = this.#seen === 0 ? question : extended(question, { seen: this.#seen });
       const result = await this.attempt(node, body, deadline);
       if (result.kind === 'answer') {
         if (result.body.type !== 'queued') return result;

@@ -10,7 +10,7 @@
 // An owner notes a ring on disk before it answers by it. So whoever still goes by the ring of
 // before meets an owner that does not, or is done before the range is read.
 
-import type { Json } from '../../src/json.ts';
+import { extended, type Json } from '../../src/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type {
   Body,
@@ -216,7 +216,10 @@ class RingNode implements NodeProgram, RingView {
         return known.some(isRefusal) || groups.every((group) => includeMajority(by, group));
       };
       const nodes = [...new Set(groups.flat())];
-      const answers = await this.#quorum.ask({ ...what, ring }, nodes, { isEnough, patienceMs });
+      const answers = await this.#quorum.ask(extended(what, { ring }), nodes, {
+        isEnough,
+        patienceMs,
+      });
       if (answers === null) return null;
       const known = answers as unknown as readonly Answer[];
       if (!known.some(isRefusal)) return known.flatMap(({ versions }) => versions);

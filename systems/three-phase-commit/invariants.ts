@@ -1,6 +1,7 @@
 // What must hold inside: of each change of a transaction, and of what the others have of it.
 
 import type { Objection, WatchLife } from '../../src/invariant.ts';
+import { extended } from '../../src/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Invariant } from '../../src/system.ts';
 import { agreement } from '../commit/agreement.ts';
@@ -85,7 +86,7 @@ function ofChanges(begin: () => (change: Change) => Objection | null): () => Wat
       return (time) => {
         own.seenAt = time;
         while (looked < changes.length) {
-          waiting.push({ ...(changes[looked++] as SiteChange), written: disk.written });
+          waiting.push(extended(changes[looked++] as SiteChange, { written: disk.written }));
         }
         while (waiting[0] !== undefined && waiting[0].written <= disk.synced) {
           const { entry, state } = waiting.shift() as SiteChange;

@@ -2,7 +2,7 @@
 // moves from state to state as it is asked to. All of it is in a journal; who is told anything
 // waits until the disk has it.
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import { extended, type Json, type JsonObject } from '../../src/json.ts';
 import type { Body, NodeEnv, NodeId } from '../../src/node/types.ts';
 import { Journal } from '../wire/journal.ts';
 import { isDecision, mayMove, type State, type Word } from './states.ts';
@@ -117,7 +117,7 @@ export class Site implements SiteState {
   }
 
   #begin(transaction: Transaction, state: State, wasAway: boolean): Entry {
-    const entry: Entry = { ...transaction, state, wasAway, since: 0, site: this.#env.id };
+    const entry: Entry = extended(transaction, { state, wasAway, since: 0, site: this.#env.id });
     this.entries.set(entry.name, entry);
     for (const participant of entry.participants) this.#locks.set(participant, entry);
     this.open.add(entry);

@@ -6,6 +6,7 @@
 //   T1 (older) holds x, T2 holds y. T2 wants x: it dies, and releases y. T1 wants y: it waits,
 //   and gets it.
 
+import { extended } from '../../src/json.ts';
 import { type Age, type AttemptId, isOlder } from './attempts.ts';
 
 export type LockMode = 'read' | 'write';
@@ -65,7 +66,7 @@ export class LockTable {
    */
   acquire(key: string, mode: LockMode, age: Age): void {
     const lock = this.#lock(key);
-    const claim = { ...age, mode };
+    const claim = extended(age, { mode });
     const place = lock.waiters.findIndex((other) => isOlder(claim, other));
     lock.waiters.splice(place < 0 ? lock.waiters.length : place, 0, claim);
     this.#waiting.set(age.attempt, key);

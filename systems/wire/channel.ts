@@ -5,7 +5,7 @@
 // Messages have numbers. Each end tells with every heartbeat which of them it lacks, and only those
 // are sent again: a slow link is not kept busy with what is still on its way.
 
-import type { Json } from '../../src/json.ts';
+import { extended, type Json } from '../../src/json.ts';
 import type { Body, NodeClock } from '../../src/node/types.ts';
 
 /** Messages that are on their way at one time. */
@@ -125,11 +125,13 @@ export class Channel {
     message.againAt = this.#parts.clock.monotonic() + message.waitMs;
     message.waitMs *= 2;
     this.#hasSpoken = true;
-    this.#say({ ...message.body, number });
+    this.#say(extended(message.body, { number }));
   }
 
   #say(body: Body): void {
     const ends = { from: this.#parts.name, to: this.#other };
-    this.#parts.send({ ...body, ...ends, sent: this.#sent, received: this.#received });
+    this.#parts.send(
+      extended(body, extended(ends, { sent: this.#sent, received: this.#received })),
+    );
   }
 }

@@ -2,6 +2,7 @@
 // overtaken, and however often nodes crash: what many algorithms take for granted. Messages have
 // numbers, are sent until the other side says that it has them, and are part of the node's state.
 
+import { extended } from '../../src/json.ts';
 import type { Body, Message, NodeEnv, NodeId } from '../../src/node/types.ts';
 
 const TICK_MS = 100;
@@ -162,7 +163,7 @@ export class FifoLinks {
       const next = link.waiting[link.sent - link.arrived];
       link.sent++;
       const envelope = { link: this.#generation, number: link.sent };
-      if (next !== undefined) this.#env.send(peer, { ...next.body, ...envelope });
+      if (next !== undefined) this.#env.send(peer, extended(next.body, envelope));
     }
   }
 

@@ -1,6 +1,6 @@
 // Asks nodes the same, over and over, until enough of them have answered.
 
-import type { Json } from '../../src/json.ts';
+import { extended, type Json } from '../../src/json.ts';
 import type { Body, NodeEnv, NodeId, Timer } from '../../src/node/types.ts';
 
 const AGAIN_MS = 50;
@@ -45,7 +45,7 @@ export class Quorum {
     const { clock, id, metrics } = this.#env;
     const peers = nodes.filter((node) => node !== id);
     const question = this.name();
-    const asked = { ...body, question };
+    const asked = extended(body, { question });
     const answers = new Map<NodeId, Json>();
     const deadline = clock.monotonic() + patienceMs;
     return new Promise((resolve) => {

@@ -1,5 +1,6 @@
 // A node's answers to its clients.
 
+import { extended } from '../../src/json.ts';
 import type { Body, Message, NodeEnv } from '../../src/node/types.ts';
 
 export class Replies {
@@ -14,7 +15,7 @@ export class Replies {
     const { msg_id } = body;
     if (msg_id === undefined) return;
     this.#env.metrics.count(reply.type === 'error' ? 'errors_total' : 'answers_total');
-    this.#env.send(src, { ...reply, in_reply_to: msg_id });
+    this.#env.send(src, extended(reply, { in_reply_to: msg_id }));
   }
 
   /** `code` is one of Maelstrom's, or the system's own. */

@@ -4,7 +4,7 @@ import type { Message } from '../../node/types.ts';
 import type { SimEvent } from './event-queue.ts';
 import type { SimLife } from './sim-life.ts';
 import type { SimNode } from './sim-node.ts';
-import type { World } from './world.ts';
+import { reportMessage, type World } from './world.ts';
 
 /** What a message passes at the end of its way, if it came over one. */
 interface Way {
@@ -58,12 +58,6 @@ export class Arrival implements SimEvent {
   }
 
   #report(event: 'received' | 'lost', reason?: string): void {
-    this.#world.onMessage?.({
-      time: this.#world.scheduler.now,
-      event,
-      id: this.#id,
-      ...this.#message,
-      ...(reason === undefined ? {} : { reason }),
-    });
+    reportMessage(this.#world, event, this.#id, this.#message, reason);
   }
 }

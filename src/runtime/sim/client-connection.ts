@@ -2,6 +2,7 @@
 // connection is reset.
 
 import type { Clock, ClockTimer } from '../../clock.ts';
+import { extended } from '../../json.ts';
 import { isDefinite } from '../../node/errors.ts';
 import type { Body, Message, NodeId } from '../../node/types.ts';
 import type { Random } from '../../random.ts';
@@ -12,7 +13,7 @@ import { drawLatencyNs } from './latency.ts';
 import { scheduleForHarness } from './scheduler.ts';
 import type { SimLife } from './sim-life.ts';
 import type { SimNode } from './sim-node.ts';
-import type { World } from './world.ts';
+import { reportMessage, type World } from './world.ts';
 
 const MILLION = 1_000_000;
 
@@ -43,9 +44,9 @@ export class ClientPort {
   reply(message: Message): void {
     this.#callOff(message.body);
     const id = this.world.messages++;
-    this.world.onMessage?.({ time: this.world.scheduler.now, event: 'sent', id, ...message });
+    reportMessage(this.world, 'sent', id, message);
     if (this.loses(id)) {
-      this.report('lost', id, message, 'loss');
+      reportMessage(this.world, 'lost', id, message, 'loss');
       return;
     }
     scheduleForHarness(this.world.scheduler, this.latencyNs(), () => this.#accept(id, message));
@@ -66,10 +67,10 @@ export class ClientPort {
     const messageId = message.body.in_reply_to;
     const pending = messageId === undefined ? undefined : this.pending.get(messageId);
     if (pending === undefined || pending.connection.node !== message.src) {
-      this.report('lost', id, message, 'unknown destination');
+      reportMessage(this.world, 'lost', id, message, 'unknown destination');
       return;
     }
-    this.report('received', id, message);
+    reportMessage(this.world, 'received', id, message);
     this.pending.delete(messageId as number);
     pending.timer.cancel();
     pending.resolve({ kind: 'reply', body: message.body });
@@ -90,21 +91,6 @@ export class ClientPort {
   repeats(): boolean {
     const { latePpm } = this.world.profile.client;
     return latePpm > 0 && this.random.chance(latePpm, MILLION);
-  }
-
-  report(
-    event: 'sent' | 'duplicated' | 'received' | 'lost',
-    id: number,
-    message: Message,
-    reason?: string,
-  ): void {
-    this.world.onMessage?.({
-      time: this.world.scheduler.now,
-      event,
-      id,
-      ...message,
-      ...(reason === undefined ? {} : { reason }),
-    });
   }
 }
 
@@ -130,7 +116,7 @@ export class SimConnection implements Connection {
     if (this.#lost !== null) return Promise.resolve({ kind: 'not-sent', reason: this.#lost });
     const port = this.#port;
     const messageId = port.nextMessageId++;
-    const copy: Body = { ...copyJson<Body>(body), msg_id: messageId };
+    const copy: Body = extended(copyJson<Body>(body), { msg_id: messageId });
     return new Promise<Reply>((resolve) => {
       const timer = this.#clock.setTimer(timeoutMs, () => {
         port.pending.delete(messageId);
@@ -145,8 +131,8 @@ export class SimConnection implements Connection {
     const port = this.#port;
     const { world } = port;
     const id = world.messages++;
-    port.report('sent', id, message);
-    if (port.loses(id)) port.report('lost', id, message, 'loss');
+    reportMessage(world, 'sent', id, message);
+    if (port.loses(id)) reportMessage(world, 'lost', id, message, 'loss');
     else {
       const arrival = new Arrival(world, id, message, this.#target, null, this.#life);
       const latencyNs = port.latencyNs();
@@ -159,7 +145,7 @@ export class SimConnection implements Connection {
   #sendAgain(id: number, message: Message, latencyNs: number): void {
     const { random, world } = this.#port;
     const copy = { ...message, body: copyJson(message.body) };
-    this.#port.report('duplicated', id, copy);
+    reportMessage(world, 'duplicated', id, copy);
     const arrival = new Arrival(world, id, copy, this.#target, null, null);
     const delayNs = drawLatencyNs(world.profile.client.lateDelay, random);
     world.scheduler.after(latencyNs + delayNs, arrival);

@@ -32,16 +32,17 @@ export class EventQueue {
   #nextSequence = 0;
   #present: (SimEvent | null)[] = [];
   #presentHead = 0;
+  #presentEnd = 0;
 
   /** Events that wait, the cancelled ones included. */
   get size(): number {
-    return this.#size + this.#present.length - this.#presentHead;
+    return this.#size + this.#presentEnd - this.#presentHead;
   }
 
   /** Schedules an event; `time` is in nanoseconds, a whole number, and not before `now`. */
   push(time: number, event: SimEvent): void {
     if (time <= this.now) {
-      this.#present.push(event);
+      this.#present[this.#presentEnd++] = event;
       return;
     }
     if (this.#size === this.#times.length) this.#grow();
@@ -74,20 +75,21 @@ export class EventQueue {
     this.#cancelled = 0;
     this.#events = [];
     this.#present = [];
+    this.#presentEnd = 0;
     this.#presentHead = 0;
   }
 
   #popAny(): SimEvent | null {
     if (this.#size > 0 && this.#times[0] === this.now) return this.#popHeap();
-    if (this.#presentHead < this.#present.length) return this.#popPresent();
+    if (this.#presentHead < this.#presentEnd) return this.#popPresent();
     return this.#size > 0 ? this.#popHeap() : null;
   }
 
   #popPresent(): SimEvent {
     const event = this.#present[this.#presentHead] as SimEvent;
     this.#present[this.#presentHead++] = null;
-    if (this.#presentHead === this.#present.length) {
-      this.#present.length = 0;
+    if (this.#presentHead === this.#presentEnd) {
+      this.#presentEnd = 0;
       this.#presentHead = 0;
     }
     return event;

@@ -13,7 +13,7 @@ import { drawLatencyNs, meanLatencyNs } from './latency.ts';
 import type { NetworkProfile } from './profile.ts';
 import { scheduleForHarness } from './scheduler.ts';
 import type { SimNode } from './sim-node.ts';
-import type { World } from './world.ts';
+import { reportMessage, type World } from './world.ts';
 
 const MILLION = 1_000_000;
 /** Harmless messages that a probe sends down a link that loses some. */
@@ -121,7 +121,7 @@ export class SimLink {
 
   send(message: Message): void {
     const id = this.#world.messages++;
-    this.#world.onMessage?.(this.#event('sent', id, message));
+    reportMessage(this.#world, 'sent', id, message);
     const { network } = this.#world.profile;
     const latencyNs = drawLatencyNs(network.latency, this.#weather);
     const lost = network.lossPpm > 0 && this.#weather.chance(network.lossPpm, MILLION);
@@ -216,7 +216,7 @@ export class SimLink {
   /** The second copy goes a way of its own. */
   #duplicate(id: number, message: Message, latencyNs: number): void {
     const copy = { ...message, body: copyJson(message.body) };
-    this.#world.onMessage?.(this.#event('duplicated', id, copy));
+    reportMessage(this.#world, 'duplicated', id, copy);
     this.#deliver(
       id,
       copy,
@@ -225,11 +225,7 @@ export class SimLink {
   }
 
   #lose(id: number, message: Message, reason: string): void {
-    this.#world.onMessage?.({ ...this.#event('lost', id, message), reason });
-  }
-
-  #event(event: 'sent' | 'lost' | 'duplicated', id: number, message: Message) {
-    return { time: this.#world.scheduler.now, event, id, ...message };
+    reportMessage(this.#world, 'lost', id, message, reason);
   }
 }
 

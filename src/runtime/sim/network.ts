@@ -8,7 +8,7 @@ import type { LinkState } from '../types.ts';
 import { ClientPort } from './client-connection.ts';
 import { SimLink } from './link.ts';
 import type { SimNode } from './sim-node.ts';
-import type { World } from './world.ts';
+import { reportMessage, type World } from './world.ts';
 
 export class SimNetwork {
   readonly #world: World;
@@ -58,13 +58,7 @@ export class SimNetwork {
       return;
     }
     const id = this.#world.messages++;
-    this.#world.onMessage?.({
-      time: this.#world.scheduler.now,
-      event: 'lost',
-      id,
-      ...message,
-      reason: 'unknown destination',
-    });
+    reportMessage(this.#world, 'lost', id, message, 'unknown destination');
   }
 
   setLinks(states: readonly LinkState[]): void {

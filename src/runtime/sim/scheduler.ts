@@ -41,6 +41,7 @@ export class Scheduler {
   #running = false;
   #scheduled = false;
   #inside = false;
+  #isDrained = false;
   #instant = 0;
   #instantEvents = 0;
 
@@ -78,6 +79,11 @@ export class Scheduler {
     if (!this.#inside) this.outsideCalls++;
   }
 
+  /** The event that is happening has drained its microtasks itself, and does nothing more. */
+  noteDrained(): void {
+    this.#isDrained = true;
+  }
+
   #wake(): void {
     if (!this.#running || this.#scheduled) return;
     this.#scheduled = true;
@@ -104,8 +110,9 @@ export class Scheduler {
       if (event === null) return;
       this.events++;
       this.fingerprint = (Math.imul(this.fingerprint ^ queue.now, 0x01000193) ^ event.code) | 0;
+      this.#isDrained = false;
       event.happen();
-      drain();
+      if (!this.#isDrained) drain();
       if (--look > 0) continue;
       look = EVENTS_PER_LOOK;
       this.#watchTime(EVENTS_PER_LOOK);

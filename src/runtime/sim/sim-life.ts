@@ -150,7 +150,7 @@ export class SimLife implements GuardedNode {
     this.#leave();
   }
 
-  /** Runs code of the node: a timer, the settling of a promise it waits for. */
+  /** Runs code of the node, as the last thing in an event: a timer, the settling of a promise. */
   call(action: () => void): void {
     enterNode(this);
     try {
@@ -162,11 +162,13 @@ export class SimLife implements GuardedNode {
   }
 
   #leave(): void {
-    this.#parts.world.scheduler.drain();
+    const { scheduler } = this.#parts.world;
+    scheduler.drain();
     enterHarness();
     const failure = this.failure;
     if (failure === null) {
-      this.#look?.(this.#parts.world.scheduler.now);
+      this.#look?.(scheduler.now);
+      scheduler.noteDrained();
       return;
     }
     this.failure = null;

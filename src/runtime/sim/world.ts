@@ -2,7 +2,7 @@
 
 import type { InspectedNode } from '../../invariant.ts';
 import type { Json } from '../../json.ts';
-import type { NodeId } from '../../node/types.ts';
+import type { Message, NodeId } from '../../node/types.ts';
 import type { MessageFate, RecordMessage } from '../message-trace.ts';
 import type { NodeEvents } from '../node-events.ts';
 import type { SimProfile } from './profile.ts';
@@ -24,4 +24,19 @@ export interface World {
   readonly fates: ReadonlyMap<number, MessageFate['fate']>;
   /** Messages sent so far. */
   messages: number;
+}
+
+/** Tells whoever listens what has become of a message just now. */
+export function reportMessage(
+  { onMessage, scheduler }: World,
+  event: 'sent' | 'duplicated' | 'received' | 'lost',
+  id: number,
+  message: Message,
+  reason?: string,
+): void {
+  if (onMessage === null) return;
+  const { src, dest, body } = message;
+  const time = scheduler.now;
+  if (reason === undefined) onMessage({ time, event, id, src, dest, body });
+  else onMessage({ time, event, id, src, dest, body, reason });
 }

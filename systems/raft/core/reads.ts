@@ -13,7 +13,7 @@ export function broadcastHeartbeat(state: RaftState): void {
   state.round++;
   if (state.log.commit >= state.readBarrier) {
     for (const read of state.queuedReads) {
-      state.confirmingReads.push({ ...read, round: state.round, index: state.log.commit });
+      state.confirmingReads.push({ round: state.round, index: state.log.commit, ...read });
     }
     state.queuedReads = [];
   }

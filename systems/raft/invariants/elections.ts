@@ -91,10 +91,12 @@ function hearsLeader({ leader, electionElapsed, config }: Readonly<RaftState>): 
 /** Dissertation 4.2.3: who was cut off cannot depose a leader that others still hear. */
 export function leadersStay(): WatchReplica {
   return ({ id, raft }) => {
-    let heard = { leader: raft.leader, isAlive: hearsLeader(raft), vote: raft.vote };
+    const heard = { leader: raft.leader, isAlive: hearsLeader(raft), vote: raft.vote };
     return () => {
       const { leader, isAlive, vote } = heard;
-      heard = { leader: raft.leader, isAlive: hearsLeader(raft), vote: raft.vote };
+      heard.leader = raft.leader;
+      heard.isAlive = hearsLeader(raft);
+      heard.vote = raft.vote;
       if (!isAlive || raft.vote === null || raft.vote === vote || raft.vote === id) return null;
       const summary = `${id} voted for ${raft.vote} in term ${raft.term}, though it heard its leader ${leader}`;
       return { summary, nodes: [id, raft.vote], values: { leader, term: raft.term } };

@@ -12,7 +12,9 @@ export function readsAreConfirmed(): WatchReplica {
     let waiting: readonly ConfirmingRead[] = [];
     let ledIn = 0;
     return () => {
-      if (waiting.length + raft.confirmingReads.length === 0) return null;
+      const { confirmingReads: now } = raft;
+      // Reads come at the end, and go at the beginning.
+      if (now.length === waiting.length && (now.length === 0 || now[0] === waiting[0])) return null;
       const before = waiting;
       waiting = [...raft.confirmingReads];
       const hasLed = raft.role === 'leader' && raft.term === ledIn;

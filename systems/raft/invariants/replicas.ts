@@ -2,6 +2,7 @@
 // lock server, are none of their business.
 
 import type { FollowLife, InspectedNode, LookInside, WatchLife } from '../../../src/invariant.ts';
+import { extended } from '../../../src/json.ts';
 import type { RaftLog } from '../core/log.ts';
 import type { ReplicaState } from '../replica/replica.ts';
 
@@ -17,7 +18,7 @@ export function ofReplicas(begin: () => WatchReplica): () => WatchLife {
     const watch = begin();
     return (node) => {
       const state = node.state as Partial<ReplicaState>;
-      return state.raft === undefined ? null : watch({ ...node, ...(state as ReplicaState) });
+      return state.raft === undefined ? null : watch(extended(node, state as ReplicaState));
     };
   };
 }

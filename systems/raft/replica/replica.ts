@@ -81,8 +81,8 @@ export class Replica implements ReplicatedLog {
     const { heartbeatTicks, electionTicks, tickMs, uncommittedMax } = this.#settings;
     const restored = this.#load();
     if (restored.snapshot !== null) this.#machine.restore(restored.snapshot.state);
-    const config = { ...this.#settings, id, peers: [...peers].sort(), bugs: this.#bugs };
-    this.#raft = new Raft({ ...config, random: random.fork('raft') }, restored);
+    const config = { id, peers: [...peers].sort(), bugs: this.#bugs, ...this.#settings };
+    this.#raft = new Raft({ random: random.fork('raft'), ...config }, restored);
     this.#proposals = new Proposals(this.#raft, uncommittedMax);
     this.#reads = new ReadQueue(this.#raft, 2 * heartbeatTicks, electionTicks);
     // Nodes that start together must not tick together: their election timeouts would collide too
