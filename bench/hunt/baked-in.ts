@@ -48,7 +48,7 @@ say(
 for (const system of systems.values()) {
   for (const bug of system.bugs) {
     if (!['all', system.name, bug.name].includes(only)) continue;
-    const known = rows.find((row) => row.bug === bug.name);
+    const known = rows.find((row) => row.system === system.name && row.bug === bug.name);
     const row = known ?? (await measure(system.name, bug.name));
     if (known === undefined) rows.push(row);
     writeFileSync(file, `${JSON.stringify({ machine: machine(), rows }, null, 2)}\n`);
