@@ -1,5 +1,5 @@
-// Of all that nodes count and measure, the few series that moved most around what broke: whoever
-// looks for the reason begins there.
+// What nodes count and measure, as plots: all of it, and the few series that moved most around what
+// broke. Whoever looks for the reason begins there.
 
 import type { OverTime } from '../../checkers/checker.ts';
 import { growthOf, isBucket } from '../growth.ts';
@@ -7,6 +7,9 @@ import type { MetricLine } from '../run/metrics/metric-log.ts';
 import type { Span } from './operations.ts';
 
 const SHOWN_MAX = 4;
+/** Figures of all series together that a page holds: about a megabyte. */
+const FIGURES_MAX = 200_000;
+const DIGITS = 6;
 const SECOND_NS = 1e9;
 /** What counts as around it, and what as before; nanoseconds. */
 const AROUND_NS = 0.8 * SECOND_NS;
@@ -45,21 +48,39 @@ export function movedMost(lines: readonly MetricLine[], span: Span | null): read
     .sort((one, other) => other.size - one.size)
     .slice(0, SHOWN_MAX)
     .map(({ name, node, from, to }) => {
-      const nodes = byName.get(name) ?? new Map<string, Series>();
-      const length = Math.max(...[...nodes.values()].map((series) => series.length));
-      return {
-        title: `${name}: ${node} went from ${brief(from)} to ${brief(to)} around what broke`,
-        unit: '',
-        times: Array.from({ length }, (_, second) => second * SECOND_NS),
-        lines: Object.fromEntries(
-          [...nodes].map(([other, series]) => [
-            other,
-            Array.from({ length }, (_, second) => series[second] ?? null),
-          ]),
-        ),
-      };
+      const title = `${name}: ${node} went from ${brief(from)} to ${brief(to)} around what broke`;
+      return plotOf(title, byName.get(name) ?? new Map(), 1);
     });
 }
+
+/** The same of every metric, by name. Of a long run they show the means of several seconds. */
+export function allMetrics(lines: readonly MetricLine[]): readonly OverTime[] {
+  const byName = [...seriesOf(lines)].sort(([one], [other]) => (one < other ? -1 : 1));
+  const figures = byName.reduce((sum, [, nodes]) => sum + nodes.size * secondsOf(nodes), 0);
+  const step = Math.ceil(figures / FIGURES_MAX);
+  const note = step > 1 ? ` (means of ${step} s)` : '';
+  return byName.map(([name, nodes]) => plotOf(name + note, nodes, step));
+}
+
+/** One figure for every `step` seconds. */
+function plotOf(title: string, nodes: ReadonlyMap<string, Series>, step: number): OverTime {
+  const length = Math.ceil(secondsOf(nodes) / step);
+  const seconds = Array.from({ length }, (_, place) => place * step);
+  const lineOf = (series: Series): Series =>
+    seconds.map((second) => {
+      const read = series.slice(second, second + step).filter((value) => value !== null);
+      return read.length === 0 ? null : Number(meanOf(read).toPrecision(DIGITS));
+    });
+  return {
+    title,
+    unit: '',
+    times: seconds.map((second) => second * SECOND_NS),
+    lines: Object.fromEntries([...nodes].map(([node, series]) => [node, lineOf(series)])),
+  };
+}
+
+const secondsOf = (nodes: ReadonlyMap<string, Series>): number =>
+  Math.max(...[...nodes.values()].map((series) => series.length));
 
 /** From what it was before to what is furthest from that. */
 function moveOf(name: string, node: string, series: Series, span: Span): readonly Move[] {

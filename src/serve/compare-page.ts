@@ -13,8 +13,8 @@ export function compareBody(left: RunSummary, right: RunSummary): Content {
   return markup`
 <header class="top"><p class="brand"><a href="/">Ordeal</a></p><h1>Two runs</h1></header>
 <main>
-<div class="scroll" tabindex="0" role="region" aria-label="Comparison"><table class="compare">
-<thead><tr><th scope="col"></th>${[left, right].map((run) => markup`<th scope="col"><a href="${runAddress(run)}">${run.name}</a></th>`)}</tr></thead>
+<div class="scroll" tabindex="0" role="group" aria-label="Comparison"><table class="compare">
+<thead><tr><td></td>${[left, right].map((run) => markup`<th scope="col"><a href="${runAddress(run)}">${run.name}</a></th>`)}</tr></thead>
 <tbody>${rows.map(row)}${facts.map(row)}</tbody>
 </table></div>
 <p class="hint">Rows marked ≠ differ.</p>

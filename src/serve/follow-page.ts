@@ -23,7 +23,7 @@ export function followBody(run: RunSummary): Content {
 <section aria-labelledby="figures-title"><h2 id="figures-title">What nodes measure</h2>
 <div id="plots" class="plots"></div>
 <details><summary>Choose what is plotted</summary><div id="choices" class="choices" role="group" aria-label="Figures"></div></details></section>
-<div class="scroll" tabindex="0" role="region" aria-label="Nodes"><table>
+<div class="scroll" tabindex="0" role="group" aria-label="Nodes"><table>
 <thead><tr><th scope="col">Node</th><th scope="col">Role</th><th scope="col" class="measured">Measured</th><th scope="col">Said last</th></tr></thead>
 <tbody id="nodes"></tbody>
 </table></div>

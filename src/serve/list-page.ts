@@ -80,7 +80,7 @@ export function listBody({ runs, damaged }: ListedRuns, query: ListQuery): Conte
 </form>
 ${trends(chosen)}
 <form method="get" action="/compare">
-<div class="scroll" tabindex="0" role="region" aria-label="Runs"><table>
+<div class="scroll" tabindex="0" role="group" aria-label="Runs"><table>
 <thead><tr><th scope="col">Compare</th>${columns.map((column) => columnHead(column, query))}<th scope="col">Workload</th><th scope="col">Faults</th><th scope="col">What</th></tr></thead>
 <tbody>${chosen.slice(0, ROWS_MAX).map(row)}${broken.slice(0, ROWS_MAX).map(damagedRow)}</tbody>
 </table></div>

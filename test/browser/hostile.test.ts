@@ -114,6 +114,8 @@ it('shows hostile content as text, and runs nothing of it', async () => {
   const directory = hostileRun();
   const { page, problems } = await openReport(writeReport(directory));
   expect(await page.getAttribute('html', 'data-ready')).toBe('yes');
+  await page.click('#metrics summary');
+  for (const box of await page.locator('#metrics input').all()) await box.check();
   expect(await page.locator('main script, main img, main iframe, main object').count()).toBe(0);
   expect(await page.locator('[onload], [onerror], [onclick]').count()).toBe(0);
   const plots = await page.locator('figcaption').allTextContents();

@@ -26,7 +26,7 @@ describe('the report of a run', () => {
     const { page } = await openReport(report);
     const title = 'What each node keeps';
     expect(await page.locator('figcaption').allTextContents()).toContain(title);
-    const rows = page.getByRole('region', { name: title }).locator('tbody tr');
+    const rows = page.getByRole('group', { name: title }).locator('tbody tr');
     expect(await rows.count()).toBe(5);
     expect(await rows.first().textContent()).toMatch(/^n1[\d.]+ %.*s[\d.]+ %$/);
   });

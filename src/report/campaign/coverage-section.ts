@@ -33,7 +33,7 @@ function kindsTable(system: string, kinds: readonly KindOverview[]): Markup {
     Object.keys(first.met[side]).map((value) => ({ side, value })),
   );
   return markup`
-<div class="scroll" tabindex="0" role="region" aria-label="Faults of ${system} that met operations"><table><thead><tr><th scope="col">faults</th><th scope="col">planned</th><th scope="col">struck</th><th scope="col">shown</th>${columns.map(({ value }) => markup`<th scope="col">${value}</th>`)}</tr></thead>
+<div class="scroll" tabindex="0" role="group" aria-label="Faults of ${system} that met operations"><table><thead><tr><th scope="col">faults</th><th scope="col">planned</th><th scope="col">struck</th><th scope="col">shown</th>${columns.map(({ value }) => markup`<th scope="col">${value}</th>`)}</tr></thead>
 <tbody>${tried.map(
     ({ kind, planned, struck, shown, met }) =>
       markup`<tr><th scope="row">${kind}</th>${[planned, struck, shown, ...columns.map(({ side, value }) => met[side][value] ?? 0)].map((number) => markup`<td class="n">${formatNumber(number)}</td>`)}</tr>`,

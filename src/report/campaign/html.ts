@@ -85,7 +85,7 @@ function matrixSection({ rows, columns, squares }: Matrix): Markup {
   return markup`
 <section aria-labelledby="matrix-title"><h2 id="matrix-title">What was tested</h2>
 <p class="hint">Cells that came to what was expected, of all; below, the median of their 99th percentiles of latency.</p>
-<div class="scroll" tabindex="0" role="region" aria-labelledby="matrix-title"><table class="matrix"><thead><tr><th scope="col">system, workload</th>${columns.map((column) => markup`<th scope="col">${column}</th>`)}</tr></thead>
+<div class="scroll" tabindex="0" role="group" aria-labelledby="matrix-title"><table class="matrix"><thead><tr><th scope="col">system, workload</th>${columns.map((column) => markup`<th scope="col">${column}</th>`)}</tr></thead>
 <tbody>${rows.map(
     (row) =>
       markup`<tr><th scope="row">${row}</th>${columns.map((column) => squareCell(at(row, column)))}</tr>`,
@@ -128,7 +128,7 @@ function squareDetails({ id, row, column, cells }: Square, linkOf: LinkOf): Mark
   return markup`
 <details class="anomaly" id="${id}"${gate !== 'valid' && markup` open`}><summary><span class="pill ${classOf(gate)}">${gate === 'harness' ? 'failed' : gate}</span> ${row}, ${column}: ${count(cells.length, 'run')}</summary>
 ${points.length > 1 && markup`<div class="trends">${trend('by seed', points)}</div>`}
-<div class="scroll" tabindex="0" role="region" aria-label="${row}, ${column}"><table><thead><tr><th scope="col">status</th><th scope="col">run</th><th scope="col">operations</th><th scope="col">p99</th><th scope="col">took</th><th scope="col">attempts</th></tr></thead>
+<div class="scroll" tabindex="0" role="group" aria-label="${row}, ${column}"><table><thead><tr><th scope="col">status</th><th scope="col">run</th><th scope="col">operations</th><th scope="col">p99</th><th scope="col">took</th><th scope="col">attempts</th></tr></thead>
 <tbody>${worstFirst(cells).map((cell) => cellRow(cell, linkOf))}</tbody></table></div></details>`;
 }
 

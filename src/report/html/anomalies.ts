@@ -129,7 +129,7 @@ ${details.pending.length === 0 ? nothing : pendingList(details)}`;
 function prefixTable({ steps, omittedSteps }: LinearizabilityDetails): Content {
   return markup`
 <details><summary>The longest order that is possible, with the state after each step</summary>
-<div class="scroll" tabindex="0" role="region" aria-label="Longest valid order"><table>
+<div class="scroll" tabindex="0" role="group" aria-label="Longest valid order"><table>
 <thead><tr><th scope="col">Step</th><th scope="col">Operation</th><th scope="col">Process</th><th scope="col">Event</th><th scope="col">State after it</th></tr></thead>
 <tbody>${steps.map(({ operation, state }, index) => markup`<tr data-op="${operation.invokeIndex}"><td class="n">${omittedSteps + index + 1}</td><th scope="row" class="what">${operation.text}</th><td>${operation.process}</td><td>#${operation.invokeIndex}</td><td class="what">${state}</td></tr>`)}</tbody>
 </table></div></details>`;
@@ -173,7 +173,7 @@ function commitTable({ transaction, outcome, participants }: CommitDetails): Mar
     applied === null ? 'not inspected' : applied ? '● applied' : '○ not applied';
   return markup`
 <p>${told} After recovery its participants say:</p>
-<div class="scroll" tabindex="0" role="region" aria-label="Participants of the transaction"><table class="participants">
+<div class="scroll" tabindex="0" role="group" aria-label="Participants of the transaction"><table class="participants">
 <thead><tr><th scope="col">Participant</th><th scope="col">Effect</th><th scope="col">Decision it remembers</th></tr></thead>
 <tbody>${participants.map(({ participant, applied, decision }) => markup`<tr><th scope="row">${participant}</th><td class="${applied === null ? 'info' : applied ? 'ok' : 'fail'}">${state(applied)}</td><td>${decision ?? 'none'}</td></tr>`)}</tbody>
 </table></div>`;
@@ -184,7 +184,7 @@ function insideTable({ promise, source, time, nodes, values }: ShownInside): Mar
   const rows = [['Seen first', formatMoment(time)], ['Nodes', nodes.join(', ')], ...values];
   return markup`
 <p>${promise}${source === null ? nothing : markup` <span class="hint">${source}</span>`}</p>
-<div class="scroll" tabindex="0" role="region" aria-label="What shows it"><table>
+<div class="scroll" tabindex="0" role="group" aria-label="What shows it"><table>
 <tbody>${rows.map(([name = '', value = '']) => markup`<tr><th scope="row">${name}</th><td>${value}</td></tr>`)}</tbody>
 </table></div>`;
 }

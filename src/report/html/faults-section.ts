@@ -20,7 +20,7 @@ export function faultsSection({ results, plan }: ReportData): Markup {
   return markup`
 <section id="faults" aria-labelledby="faults-title">
 <h2 id="faults-title">Faults</h2>
-<div class="scroll" tabindex="0" role="region" aria-label="Faults, and operations under each"><table>
+<div class="scroll" tabindex="0" role="group" aria-label="Faults, and operations under each"><table>
 <thead><tr><th scope="col">Fault</th><th scope="col">From</th><th scope="col">To</th><th scope="col">What</th><th scope="col">Evidence</th>${tallyHead}</tr></thead>
 <tbody>${inOrder.map((fault) => faultRow(fault, tallyOf(statistics, fault.id)))}${outsideRow(statistics)}</tbody>
 </table></div>

@@ -24,7 +24,7 @@ function twinTable(statistics: Json): Markup {
   if (byF === null) return nothing;
   const rows = Object.entries(byF as JsonObject).map(([f, tally]) => row(f, tally));
   return markup`
-<div class="scroll" tabindex="0" role="region" aria-label="Counts and latencies by kind of operation"><table>
+<div class="scroll" tabindex="0" role="group" aria-label="Counts and latencies by kind of operation"><table>
 <caption>Counts and latencies by kind of operation. Latencies are of operations that ended ok.</caption>
 <thead><tr><th scope="col">Kind</th>${tallyHead}</tr></thead>
 <tbody>${rows}${row('all', member(statistics, 'overall'))}</tbody>
@@ -41,7 +41,7 @@ function clockTable({ clocks }: ReportData): Markup {
     one.localeCompare(other, 'en', { numeric: true }),
   );
   return markup`
-<div class="scroll" tabindex="0" role="region" aria-label="Measured clock offsets by node"><table id="clock-offsets">
+<div class="scroll" tabindex="0" role="group" aria-label="Measured clock offsets by node"><table id="clock-offsets">
 <caption>Measured clocks: how far each node's was off, ahead (+) or behind (−).</caption>
 <thead><tr><th scope="col">Node</th><th scope="col">Measured</th><th scope="col">Furthest behind</th><th scope="col">at</th><th scope="col">Furthest ahead</th><th scope="col">at</th><th scope="col">In the end</th></tr></thead>
 <tbody>${nodes.map(([node, samples]) => clockRow(node, samples))}</tbody>
@@ -79,9 +79,9 @@ function measuredTable({ title, unit, times, lines }: OverTime): Markup {
     return markup`<tr><th scope="row">${name}</th>${[...cells, text(last.value)].map((cell) => markup`<td class="n">${cell}</td>`)}</tr>`;
   });
   return markup`
-<div class="scroll" tabindex="0" role="region" aria-label="${title}"><table>
+<div class="scroll" tabindex="0" role="group" aria-label="${title}"><table>
 <caption>${title}</caption>
-<thead><tr><th scope="col"></th><th scope="col">Least</th><th scope="col">at</th><th scope="col">Most</th><th scope="col">at</th><th scope="col">In the end</th></tr></thead>
+<thead><tr><td></td><th scope="col">Least</th><th scope="col">at</th><th scope="col">Most</th><th scope="col">at</th><th scope="col">In the end</th></tr></thead>
 <tbody>${rows}</tbody>
 </table></div>`;
 }

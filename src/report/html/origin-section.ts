@@ -15,7 +15,7 @@ export function originSection({ origin, results }: ReportData): Markup {
 <h2 id="origin-title">Where it comes from</h2>
 <ul>${sentences.map((sentence) => markup`<li>${sentence}</li>`)}</ul>
 <div class="app" data-app="futures"></div>
-<div class="scroll" tabindex="0" role="region" aria-label="Futures that fail, by moment"><table>
+<div class="scroll" tabindex="0" role="group" aria-label="Futures that fail, by moment"><table>
 <thead><tr><th scope="col">Moment</th><th scope="col">Futures that fail</th></tr></thead>
 <tbody>${origin.curve.map(
     ({ time, hits, of }) =>

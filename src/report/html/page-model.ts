@@ -43,6 +43,10 @@ export interface PageModel {
   readonly clocks: readonly ClockSample[];
   /** What checkers and nodes measured. */
   readonly overTime: readonly OverTime[];
+  /** All metrics of nodes, to choose from. */
+  readonly metrics: readonly OverTime[];
+  /** When the first anomaly was complete; null without one. */
+  readonly brokeAt: number | null;
   readonly logs: readonly LogLine[];
   /** Indices of the events that the first anomaly names. */
   readonly accused: readonly number[];
@@ -58,6 +62,7 @@ export function pageModel(data: ReportData): PageModel {
   const { results, test, nodes, endNs } = data;
   const first = results === null ? undefined : findingsOf(results)[0];
   const us = (ns: number): number => Math.floor(ns / 1000);
+  const plotted = (each: OverTime): OverTime => ({ ...each, times: each.times.map(us) });
   return {
     nodes,
     concurrency: test.spec.concurrency,
@@ -73,7 +78,9 @@ export function pageModel(data: ReportData): PageModel {
     })),
     statuses: data.statuses.map((each) => ({ ...each, time: us(each.time) })),
     clocks: data.clocks.map((each) => ({ ...each, time: us(each.time) })),
-    overTime: data.overTime.map((each) => ({ ...each, times: each.times.map(us) })),
+    overTime: data.overTime.map(plotted),
+    metrics: data.metrics.map(plotted),
+    brokeAt: data.brokeAtNs === null ? null : us(data.brokeAtNs),
     logs: data.logs.map((each) => ({ ...each, time: us(each.time) })),
     accused: first?.anomaly.ops ?? [],
     key: first?.anomaly.key ?? null,

@@ -59,6 +59,10 @@ export interface ReportData {
   readonly clocks: readonly ClockSample[];
   /** What checkers measured, and the metrics of nodes that moved most. */
   readonly overTime: readonly OverTime[];
+  /** All metrics of nodes, to choose from. */
+  readonly metrics: readonly OverTime[];
+  /** When the first anomaly was complete; null without one. */
+  readonly brokeAtNs: number | null;
   readonly logs: readonly LogLine[];
   /** Deflated tables; see `format/`. Messages are null where the run stored none. */
   readonly operations: Uint8Array;

@@ -21,7 +21,7 @@ import { findingsOf } from '../account.ts';
 import { eventsOf, insideDetails } from '../anomaly-details.ts';
 import { packMessages } from '../html/format/messages.ts';
 import type { ReportData } from '../html/report-data.ts';
-import { movedMost } from '../metrics.ts';
+import { allMetrics, movedMost } from '../metrics.ts';
 import type { Span } from '../operations.ts';
 import { overTimeOf } from '../over-time.ts';
 import { repeatCommand } from '../repeat-command.ts';
@@ -76,6 +76,8 @@ export function readReportData(directory: string, shownDirectory: string): Repor
     statuses: statuses.samples,
     clocks: clocks.samples,
     overTime: [...overTimeOf(results), ...movedMost(metrics.samples, span)],
+    metrics: allMetrics(metrics.samples),
+    brokeAtNs: span?.to ?? null,
     logs: logs.lines,
     operations: operations.bytes,
     messages: readMessages(directory, span, leftOut),

@@ -1,7 +1,7 @@
 // Which series moved most around what broke.
 
 import { describe, expect, it } from 'vitest';
-import { movedMost } from '../../../src/report/metrics.ts';
+import { allMetrics, movedMost } from '../../../src/report/metrics.ts';
 import type { MetricLine } from '../../../src/run/metrics/metric-log.ts';
 
 const SECOND = 1e9;
@@ -38,5 +38,24 @@ describe('the series that moved most', () => {
 
   it('is nothing where nothing broke', () => {
     expect(movedMost(linesOf('n1', 'queue', [1, 1, 1, 80]), null)).toEqual([]);
+  });
+});
+
+describe('all series', () => {
+  it('are there by name, whether or not they moved', () => {
+    const lines = [...linesOf('n1', 'queue', [3, 3]), ...linesOf('n2', 'load', [2, 1])];
+    expect(allMetrics(lines)).toMatchObject([
+      { title: 'load', times: [0, SECOND], lines: { n2: [2, 1] } },
+      { title: 'queue', lines: { n1: [3, 3] } },
+    ]);
+    expect(allMetrics([])).toEqual([]);
+  });
+
+  it('of a long run are thinned out, and say so', () => {
+    const values = Array.from({ length: 300_000 }, (_, second) => second % 2);
+    const [plot] = allMetrics(linesOf('n1', 'queue', values));
+    expect(plot?.title).toBe('queue (means of 2 s)');
+    expect(plot?.times).toHaveLength(150_000);
+    expect(new Set(plot?.lines['n1'])).toEqual(new Set([0.5]));
   });
 });

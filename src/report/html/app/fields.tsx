@@ -2,6 +2,21 @@
 
 import type { ComponentChildren } from 'preact';
 
+/** Fields that take effect at once; `of` says what they filter. */
+export function FilterForm({
+  of,
+  children,
+}: {
+  readonly of: string;
+  readonly children: ComponentChildren;
+}) {
+  return (
+    <form class="filter" role="search" aria-label={of} onSubmit={(event) => event.preventDefault()}>
+      {children}
+    </form>
+  );
+}
+
 /** One of several values; the empty one stands for all. */
 export function Choice({
   label,

@@ -1,7 +1,7 @@
 // The filter: by key, process, kind of operation, outcome and text.
 
 import type { OperationTable } from '../format/operations.ts';
-import { Choice, TextField } from './fields.tsx';
+import { Choice, FilterForm, TextField } from './fields.tsx';
 import { shown } from './shown.ts';
 import { EVERYTHING, type Filter, type Store, useStore } from './store.ts';
 
@@ -28,7 +28,7 @@ export function FilterBar({
   const change = (part: Partial<Filter>): void => store.set({ filter: { ...filter, ...part } });
   const all = matches === table.size;
   return (
-    <form class="filter" role="search" onSubmit={(event) => event.preventDefault()}>
+    <FilterForm of="Operations">
       {table.keys.length > CHOICES_MAX ? (
         <TextField
           label="Key"
@@ -82,7 +82,7 @@ export function FilterBar({
       <output id="match-count" aria-live="polite">
         {countText(matches, table.size)}
       </output>
-    </form>
+    </FilterForm>
   );
 }
 

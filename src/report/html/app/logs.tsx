@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { PageModel } from '../page-model.ts';
 import type { LogLevel, LogLine } from '../report-data.ts';
-import { Choice, TextField, Tick } from './fields.tsx';
+import { Choice, FilterForm, TextField, Tick } from './fields.tsx';
 import { shown } from './shown.ts';
 import { type Store, useStore, type Window } from './store.ts';
 
@@ -31,7 +31,7 @@ export function Logs({ model, store }: { readonly model: PageModel; readonly sto
   const some = lines.slice(first, first + Math.ceil(HEIGHT / LINE) + 8);
   return (
     <div class="logs">
-      <form class="filter" role="search" onSubmit={(event) => event.preventDefault()}>
+      <FilterForm of="Logs">
         <Choice
           label="Node"
           name="node"
@@ -58,7 +58,7 @@ export function Logs({ model, store }: { readonly model: PageModel; readonly sto
           only in the timeline's window
         </Tick>
         <output aria-live="polite">{lines.length.toLocaleString('en')} lines</output>
-      </form>
+      </FilterForm>
       <div
         ref={box}
         class="log-lines"

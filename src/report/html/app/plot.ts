@@ -1,5 +1,5 @@
-// One plot: uPlot with the page's colours, bands where faults were active, and a selection that
-// moves the timeline.
+// One plot: uPlot with the page's colours, bands where faults were active, a mark where it broke,
+// and a selection that moves the timeline.
 
 import uPlot from 'uplot';
 import type { PageModel } from '../page-model.ts';
@@ -74,7 +74,16 @@ export function makePlot({ host, model, store, series, unit, logarithmic }: Plot
     data,
     host,
   );
+  if (model.brokeAt !== null) plot.over.append(markAt(Math.min(1, model.brokeAt / model.end)));
   return () => plot.destroy();
+}
+
+/** `share` is of the width of the plot, from 0 to 1. */
+function markAt(share: number): HTMLElement {
+  const mark = document.createElement('div');
+  mark.className = 'broke';
+  mark.style.left = `${100 * share}%`;
+  return mark;
 }
 
 function seriesOptions(

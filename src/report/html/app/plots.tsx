@@ -4,6 +4,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { OperationTable } from '../format/operations.ts';
 import type { PageModel } from '../page-model.ts';
+import { Tick } from './fields.tsx';
 import { onSchemeChange, type Palette } from './palette.ts';
 import { makePlot, type PlotSeries } from './plot.ts';
 import { latencyPoints, percentiles, rates } from './series.ts';
@@ -24,6 +25,7 @@ export function Plots({
   readonly table: OperationTable;
   readonly store: Store;
 }) {
+  const [chosen, setChosen] = useState<PageModel['metrics']>([]);
   if (table.size === 0) return <p class="hint">There are no operations to plot.</p>;
   return (
     <div class="plots">
@@ -53,7 +55,7 @@ export function Plots({
           series={() => clockSeries(model)}
         />
       )}
-      {model.overTime.map((measured) => (
+      {[...model.overTime, ...chosen].map((measured) => (
         <Plot
           key={measured.title}
           title={measured.title}
@@ -64,7 +66,39 @@ export function Plots({
           series={() => measuredSeries(measured)}
         />
       ))}
+      {model.metrics.length > 0 && (
+        <MetricChoice all={model.metrics} chosen={chosen} onChange={setChosen} />
+      )}
     </div>
+  );
+}
+
+function MetricChoice({
+  all,
+  chosen,
+  onChange,
+}: {
+  readonly all: PageModel['metrics'];
+  readonly chosen: PageModel['metrics'];
+  readonly onChange: (chosen: PageModel['metrics']) => void;
+}) {
+  return (
+    <details id="metrics">
+      <summary>Plot any of the {all.length} metrics of the nodes</summary>
+      <div class="controls">
+        {all.map((metric) => (
+          <Tick
+            key={metric.title}
+            checked={chosen.includes(metric)}
+            onChange={(isOn) =>
+              onChange(isOn ? [...chosen, metric] : chosen.filter((each) => each !== metric))
+            }
+          >
+            {shown(metric.title, TITLE_LENGTH_MAX)}
+          </Tick>
+        ))}
+      </div>
+    </details>
   );
 }
 

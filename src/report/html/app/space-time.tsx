@@ -165,7 +165,7 @@ function MessageList({
   readonly ends: Ends;
 }) {
   return (
-    <div class="scroll" tabIndex={0} role="region" aria-label="Messages">
+    <div class="scroll" tabIndex={0} role="group" aria-label="Messages">
       <table>
         <thead>
           <tr>

@@ -33,7 +33,7 @@ export function cycleDrawing(nodes: readonly CycleNode[], edges: readonly CycleE
   const names = nodes.map(({ name }) => name);
   const label = `Cycle: ${[...names, names[0]].join(' before ')}`;
   return markup`
-<div class="scroll" tabindex="0" role="region" aria-label="Drawing of the cycle"><svg class="cycle" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="${label}"><defs><marker id="arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0L8 4L0 8Z"/></marker></defs>${arrows}${boxes}</svg></div>`;
+<div class="scroll" tabindex="0" role="group" aria-label="Drawing of the cycle"><svg class="cycle" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="${label}"><defs><marker id="arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0L8 4L0 8Z"/></marker></defs>${arrows}${boxes}</svg></div>`;
 }
 
 interface Place {

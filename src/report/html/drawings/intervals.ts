@@ -35,7 +35,7 @@ export function intervalsDrawing(
     rowOf(operation, top + index * ROW, scale, operation.invoke.index === accused),
   );
   return markup`
-<div class="scroll" tabindex="0" role="region" aria-label="Drawing of the operations"><svg class="intervals" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" role="img" aria-label="${labelOf(operations)}">${bands}${rows}</svg></div>
+<div class="scroll" tabindex="0" role="group" aria-label="Drawing of the operations"><svg class="intervals" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" role="img" aria-label="${labelOf(operations)}">${bands}${rows}</svg></div>
 <p class="hint">Moments are evenly spaced: only what came first counts. Operations that do not overlap take effect in this order.</p>`;
 }
 

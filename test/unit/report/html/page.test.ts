@@ -29,6 +29,8 @@ const data: ReportData = {
   statuses: [],
   clocks: [],
   overTime: [],
+  brokeAtNs: null,
+  metrics: [],
   logs: [],
   operations: deflate(new Uint8Array([1, 2, 3])),
   messages: null,
