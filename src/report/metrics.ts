@@ -149,6 +149,8 @@ export function figuresOf(
   return Object.entries(values).flatMap(([name, value]): [string, number][] => {
     const [, base, kind] = /^(.*)_(total|count|sum)$/.exec(name) ?? [];
     if (kind === undefined) return isBucket(name) ? [] : [[name, value]];
+    // Without a sum it is no histogram, but how many there are of something at the moment.
+    if (kind === 'count' && !(`${base}_sum` in values)) return [[name, value]];
     if (seconds === 0) return [];
     if (kind !== 'sum') return [[`${name} a second`, grownBy(name) / seconds]];
     const times = grownBy(`${base}_count`);

@@ -51,6 +51,12 @@ describe('all series', () => {
     expect(allMetrics([])).toEqual([]);
   });
 
+  it('show a count that is of no histogram as it is', () => {
+    expect(allMetrics(linesOf('n1', 'in_doubt_count', [4, 4, 1]))).toMatchObject([
+      { title: 'in_doubt_count', lines: { n1: [4, 4, 1] } },
+    ]);
+  });
+
   it('of a long run are thinned out, and say so', () => {
     const values = Array.from({ length: 300_000 }, (_, second) => second % 2);
     const [plot] = allMetrics(linesOf('n1', 'queue', values));
