@@ -9,6 +9,7 @@ import type { Survey } from '../run/monitor.ts';
 import type { Doubt, FaultRecord } from '../run/types.ts';
 import type { FaultPlan, Hit, PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 import type { Capabilities, Cluster, NodeExit } from '../runtime/types.ts';
+import { disturbsClocks } from '../runtime/wrong-clocks.ts';
 import type { Moment } from '../system.ts';
 import type { ClockLog } from './clock-log.ts';
 import { Disturbance } from './disturbance.ts';
@@ -31,17 +32,14 @@ import {
   type Turns,
   takeTurns,
 } from './turns.ts';
-import { disturbsClocks, UndisturbedClocks } from './undisturbed-clocks.ts';
+import { UndisturbedClocks } from './undisturbed-clocks.ts';
 import type { Asks } from './vocabulary/asks.ts';
 import type { ClusterView } from './vocabulary/cluster-view.ts';
 import type { EvidenceContext } from './vocabulary/evidence.ts';
 import type { Nemesis } from './vocabulary/nemesis.ts';
 import { isStopped } from './wanted.ts';
 
-/**
- * How often a fault that has shown no effect is looked at once all nodes run, and how long between
- * looks.
- */
+/** How often a fault without an effect is looked at once all nodes run, and at what intervals. */
 const LAST_LOOKS = 5;
 const LAST_LOOK_PAUSE_MS = 300;
 /** How long a node stays down that crashed because of its disk, before it is started again. */

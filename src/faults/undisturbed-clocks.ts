@@ -3,14 +3,6 @@
 
 import type { NodeId } from '../node/types.ts';
 import type { ClockLog } from './clock-log.ts';
-import type { Need } from './vocabulary/nemesis.ts';
-
-const CLOCK_NEEDS: readonly Need[] = ['skew-clock-offset', 'skew-clock-rate'];
-
-/** Whether a fault that needs this of the runtime makes clocks wrong. */
-export function disturbsClocks(need: Need): boolean {
-  return CLOCK_NEEDS.includes(need);
-}
 
 export class UndisturbedClocks {
   readonly #clocks: ClockLog;

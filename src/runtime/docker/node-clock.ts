@@ -8,6 +8,7 @@ import type { Body } from '../../node/types.ts';
 import { measureClock } from '../measure-clock.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import type { ClockOffset, ClockSetting, ClockState } from '../types.ts';
+import { isRight } from '../wrong-clocks.ts';
 import { clockFileText, correctedStart, isDrifting, offsetAt } from './clock-file.ts';
 import { CLOCK_PATH } from './node-image.ts';
 
@@ -51,9 +52,8 @@ export class NodeClockControl {
 
   /** Resolves once the clock is as it should be, or, where the node does not answer, will be. */
   async set(state: ClockState): Promise<void> {
-    const isRight = state.offsetMs === 0 && !isDrifting(state);
     const setting = { ...state, sinceMs: hostWallMs() };
-    this.#setting = isRight ? null : setting;
+    this.#setting = isRight(state) ? null : setting;
     if (this.#parts.faketime) await this.#writeFile(setting);
     await this.#enforce(setting);
   }

@@ -12,6 +12,7 @@ import type {
 } from '../implementation.ts';
 import type { NodeLog } from '../node-log.ts';
 import type { Address, ClockOffset, ClockState, ClusterSpec, NodeState } from '../types.ts';
+import { disturbsClocks } from '../wrong-clocks.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import type { NodePlace } from './container-specs.ts';
 import { call, type Engine } from './engine.ts';
@@ -64,7 +65,7 @@ export class ServerNode implements ClusterNode {
     this.sandbox = sandbox;
     this.log = parts.log;
     const { nodes, needs = [] } = parts.spec;
-    const isSkewed = needs.includes('skew-clock-offset') || needs.includes('skew-clock-rate');
+    const isSkewed = needs.some(disturbsClocks);
     this.#clock = isSkewed && nodes.includes(this.id) ? new ServerClock(parts) : null;
   }
 

@@ -5,8 +5,9 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, writeSync } from 'node:fs';
 import { type ClockTimer, createRealClock, hostMonotonicMs } from '../../../clock.ts';
 import type { ClockSetting } from '../../types.ts';
+import { isRight } from '../../wrong-clocks.ts';
 import { statOf } from '../neighbours.ts';
-import { isRight, patchFor, type Write } from './vdso-patch.ts';
+import { patchFor, type Write } from './vdso-patch.ts';
 
 /** For about so long a program that has just started has the right time. */
 const SWEEP_MS = 50;

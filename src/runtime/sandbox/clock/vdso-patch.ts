@@ -11,6 +11,7 @@
 // reads half of one.
 
 import type { ClockSetting } from '../../types.ts';
+import { isRight } from '../../wrong-clocks.ts';
 
 export interface Write {
   /** Bytes from the start of the vDSO. */
@@ -80,10 +81,6 @@ export function patchFor(vdso: Buffer, setting: ClockSetting): VdsoPatch {
   }
   const choice = { at: room, bytes: quadwords(BigInt(other)) };
   return { writes: [code, { at: room + other, bytes }, choice].filter(isMissing), jumps };
-}
-
-export function isRight({ offsetMs, ratePpm }: ClockSetting): boolean {
-  return offsetMs === 0 && ratePpm === 1_000_000;
 }
 
 function encode({ sinceMs, ratePpm, offsetMs }: ClockSetting): Buffer {
