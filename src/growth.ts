@@ -38,3 +38,11 @@ export function quantileOf(part: number, name: string, now: Values, before: Valu
   // Above the highest bound nothing is known but that.
   return high === Infinity ? low : low + ((high - low) * (rank - below)) / (times - below);
 }
+
+/**
+ * Whether growth can be counted from this reading. A node that did not answer has not begun at 0
+ * for that: after a pause, all that it has ever counted would look like the work of a second.
+ */
+export const isBase = <Reading extends { readonly values: Values }>(
+  reading: Reading | undefined,
+): reading is Reading => reading !== undefined && reading.values['up'] !== 0;

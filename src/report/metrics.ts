@@ -2,7 +2,7 @@
 // broke. Whoever looks for the reason begins there.
 
 import type { OverTime } from '../../checkers/checker.ts';
-import { growthOf, isBucket } from '../growth.ts';
+import { growthOf, isBase, isBucket } from '../growth.ts';
 import type { MetricLine } from '../run/metrics/metric-log.ts';
 import type { Span } from './operations.ts';
 
@@ -144,7 +144,7 @@ export function figuresOf(
   { time, values }: MetricLine,
   before: MetricLine | undefined,
 ): readonly (readonly [name: string, value: number])[] {
-  const seconds = before === undefined ? 0 : (time - before.time) / SECOND_NS;
+  const seconds = isBase(before) ? (time - before.time) / SECOND_NS : 0;
   const grownBy = (name: string): number => growthOf(values[name] ?? 0, before?.values[name]);
   return Object.entries(values).flatMap(([name, value]): [string, number][] => {
     const [, base, kind] = /^(.*)_(total|count|sum)$/.exec(name) ?? [];

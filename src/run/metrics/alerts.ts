@@ -10,7 +10,7 @@
 
 import { parseDuration } from '../../duration.ts';
 import { UsageError } from '../../errors.ts';
-import { growthOf, quantileOf } from '../../growth.ts';
+import { growthOf, isBase, quantileOf } from '../../growth.ts';
 import type { MetricLine } from './metric-log.ts';
 
 const RULE =
@@ -89,7 +89,7 @@ function figureOf(
   before: MetricLine | undefined,
 ): number | null {
   if (change === undefined) return values[name] ?? null;
-  if (before === undefined) return null;
+  if (!isBase(before)) return null;
   if (typeof change === 'number') return quantileOf(change, name, values, before.values);
   const grownBy = (counter: string): number | null => {
     const now = values[counter];

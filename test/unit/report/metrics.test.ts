@@ -57,6 +57,18 @@ describe('all series', () => {
     ]);
   });
 
+  it('do not leap where a node goes on after a pause', () => {
+    const told: Record<string, number>[] = [
+      { sent_total: 900 },
+      { sent_total: 910 },
+      { up: 0 },
+      { sent_total: 920 },
+      { sent_total: 930 },
+    ];
+    const lines = told.map((values, second) => ({ time: second * 1e9, node: 'n1', values }));
+    expect(allMetrics(lines)[0]?.lines).toEqual({ n1: [null, 10, null, null, 10] });
+  });
+
   it('of a long run are thinned out, and say so', () => {
     const values = Array.from({ length: 300_000 }, (_, second) => second % 2);
     const [plot] = allMetrics(linesOf('n1', 'queue', values));

@@ -111,3 +111,15 @@ describe('what an alert makes of faults', () => {
     expect(detectionOf(faults, firings, 5_000)).toEqual({ faults: 2, afterMs: [] });
   });
 });
+
+it('takes no rate of what a node had counted before it was paused', () => {
+  const told: Record<string, number>[] = [
+    { sent_total: 900 },
+    { sent_total: 910 },
+    { up: 0 },
+    { sent_total: 920 },
+    { sent_total: 930 },
+  ];
+  const lines = told.map((values, second) => ({ time: second * 1e9, node: 'n1', values }));
+  expect(firingsOf(parseRule('rate(sent_total) > 10'), lines)).toEqual([]);
+});
