@@ -13,10 +13,11 @@ export function readsAreConfirmed(): WatchReplica {
     let ledIn = 0;
     return () => {
       const { confirmingReads: now } = raft;
-      // Reads come at the end, and go at the beginning.
-      if (now.length === waiting.length && (now.length === 0 || now[0] === waiting[0])) return null;
+      if (waiting.length + now.length === 0) return null;
+      const isSame = now.length === waiting.length && now.every((read, at) => read === waiting[at]);
+      if (isSame && raft.term === ledIn) return null;
       const before = waiting;
-      waiting = [...raft.confirmingReads];
+      waiting = [...now];
       const hasLed = raft.role === 'leader' && raft.term === ledIn;
       ledIn = raft.term;
       const early = waiting.find(
