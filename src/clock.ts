@@ -16,6 +16,12 @@ export interface Clock {
 }
 
 /**
+ * What a signal is aborted with whose reason nobody asks for. Without one Node makes an exception
+ * with a stack each time, which costs as much as a hundred simulated messages.
+ */
+export const OVER = 'over';
+
+/**
  * Resolves after `delayMs` milliseconds of `clock`, or as soon as `signal` aborts (it never
  * rejects).
  */

@@ -16,8 +16,6 @@ export function objectIn(value: Json | undefined): JsonObject {
   return isObject ? (value as JsonObject) : {};
 }
 
-const NOTHING = {};
-
 /**
  * `{...base, ...more}`, for what is done with every message. Where a literal begins with a spread
  * and goes on with new members, Node 20 makes a hidden class for each object: that takes ten times
@@ -27,5 +25,5 @@ export function extended<Base extends object, const More extends object>(
   base: Base,
   more: More,
 ): Base & More {
-  return { ...NOTHING, ...base, ...more };
+  return Object.assign({}, base, more);
 }

@@ -1,7 +1,7 @@
 // Carries out a fault plan against a cluster: resolves targets at the moment of injection, writes
 // them down before acting, measures, heals, and writes down what was measured.
 
-import { sleep } from '../clock.ts';
+import { OVER, sleep } from '../clock.ts';
 import { messageOf } from '../errors.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Random } from '../random.ts';
@@ -365,7 +365,7 @@ export class FaultController {
       this.#overdue.add(id);
       return;
     }
-    carried.rhythm.abort();
+    carried.rhythm.abort(OVER);
     this.#overdue.delete(id);
     this.#active.delete(id);
     try {

@@ -83,8 +83,9 @@ export function isStopped(
   all: readonly Asks[],
   ...ways: readonly ('cut' | 'clogged')[]
 ): boolean {
-  const states = linksOf(all).filter((link) => link.from === from && link.to === to);
-  return states.some((link) => ways.some((way) => link[way] === true));
+  const stops = (ask: LinkAsk): boolean =>
+    ask.from === from && ask.to === to && ways.some((way) => ask[way] === true);
+  return all.some(({ links = [] }) => links.some(stops));
 }
 
 function worseLink(one: LinkState, other: LinkAsk): LinkState {
@@ -109,7 +110,9 @@ function asksOf<K extends 'nodes' | 'clocks' | 'disks'>(
   all: readonly Asks[],
   what: K,
 ): NonNullable<Asks[K]>[number][] {
-  return all.flatMap((asks) => [...(asks[what] ?? [])]).filter((ask) => ask.node === node);
+  const own: NonNullable<Asks[K]>[number][] = [];
+  for (const asks of all) for (const ask of asks[what] ?? []) if (ask.node === node) own.push(ask);
+  return own;
 }
 
 type Numbers<K extends string> = { readonly [field in K]?: number | undefined };

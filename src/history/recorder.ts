@@ -36,7 +36,7 @@ export function createRecorder(
   const history: Op[] = [];
   let gathered: string[] = [];
   const gather = (event: Unplaced): Op => {
-    const op: Op = { index: history.length, time: clock.now(), ...event };
+    const op: Op = Object.assign({ index: history.length, time: clock.now() }, event);
     if (file !== null) gathered.push(formatOp(op));
     history.push(op);
     onRecord(op);

@@ -39,3 +39,12 @@ export interface RunDependencies {
   /** Told of every message, in order. */
   readonly onMessage?: RecordMessage;
 }
+
+/** Whether anybody is told what nodes count and measure. */
+export function readsMetrics({
+  directory,
+  observer,
+  readMetrics = true,
+}: Pick<RunDependencies, 'directory' | 'observer' | 'readMetrics'>): boolean {
+  return readMetrics && (directory !== null || observer.measured !== undefined);
+}

@@ -19,7 +19,7 @@ import type { Client, NodeStatus } from '../system.ts';
 import { expectedError } from '../system-error.ts';
 import { ClientConduct } from './clients/conduct.ts';
 import { healthClient } from './clients/health-client.ts';
-import type { RunDependencies } from './dependencies.ts';
+import { type RunDependencies, readsMetrics } from './dependencies.ts';
 import {
   closeThreads,
   createThreads,
@@ -146,8 +146,8 @@ export class LiveRun {
   }
 
   #openMetrics(): MetricLog | null {
-    const { directory, observer, system, readMetrics = true } = this.#dependencies;
-    if (!readMetrics || (directory === null && observer.measured === undefined)) return null;
+    const { observer, system } = this.#dependencies;
+    if (!readsMetrics(this.#dependencies)) return null;
     const store = this.#files.openJson(RunFile.metrics, this.#gathering);
     return new MetricLog(
       this.cluster,

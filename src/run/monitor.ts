@@ -1,7 +1,7 @@
 // Asks nodes for their status: to find the leader that a fault is to hit, to know when a cluster
 // serves, and for the report's lanes of roles and terms.
 
-import { type Clock, sleep } from '../clock.ts';
+import { type Clock, OVER, sleep } from '../clock.ts';
 import { assert } from '../errors.ts';
 import { noCommands } from '../explain-command.ts';
 import type { JsonObject } from '../json.ts';
@@ -71,7 +71,7 @@ export class Monitor {
    */
   async glance(patienceMs: number): Promise<Statuses> {
     const enough = new AbortController();
-    const polled = this.poll().finally(() => enough.abort());
+    const polled = this.poll().finally(() => enough.abort(OVER));
     await Promise.race([polled, sleep(this.#cluster.clock, patienceMs, enough.signal)]);
     return new Map(this.#newest);
   }

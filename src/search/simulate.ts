@@ -4,6 +4,7 @@
 import { packageVersion } from '../package-root.ts';
 import { createBranchingRandom, createRandom } from '../random.ts';
 import type { Registry } from '../registry/registry.ts';
+import { readsMetrics } from '../run/dependencies.ts';
 import { partsOf } from '../run/parts.ts';
 import { runTest } from '../run/run.ts';
 import type { Branch, RunObserver, RunOutcome, RunSpec } from '../run/types.ts';
@@ -55,9 +56,12 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
   const { directory } = options;
   const parts = partsOf(spec, options.registry);
   const { random, appointments } = streamsOf(spec);
+  const { observer = {}, readMetrics = true } = options;
+  const told = { directory: directory ?? null, observer, readMetrics };
   const runtime = createSimRuntime({
     profile: profileOf(spec),
     keepLogs: directory !== undefined,
+    measures: readsMetrics(told),
     random,
     appointments,
     ...(options.observeNodes === undefined ? {} : { observeNodes: options.observeNodes }),
@@ -68,12 +72,10 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     random,
     intensity: intensityOf(spec),
     runtime,
-    directory: directory ?? null,
-    observer: options.observer ?? {},
+    ...told,
     signal: options.signal ?? new AbortController().signal,
     version: packageVersion(),
     ...(options.keepMessages === undefined ? {} : { keepMessages: options.keepMessages }),
-    ...(options.readMetrics === undefined ? {} : { readMetrics: options.readMetrics }),
     ...(options.onMessage === undefined ? {} : { onMessage: options.onMessage }),
   });
 }

@@ -162,17 +162,21 @@ export class Schedule {
   /** What is left to do for a job, and what was done for that. */
   dueOf(job: Job): readonly Due[] {
     const maps = job.input.map((_, split) => ({
-      ...{ job, work: { split }, isReady: true },
+      job,
+      work: { split },
+      isReady: true,
       task: this.#taskOf(job, `map-${split}`),
     }));
     const isMapped = ({ holders }: Source): boolean => holders.length > 0;
     const all = maps.map(({ work, task: { attempts } }) => ({
-      ...work,
+      split: work.split,
       holders: [...attempts].flatMap(([node, { isDone }]) => (isDone ? [node] : [])),
     }));
     const sources = this.#env.bugs.has('early-reduce') ? all.filter(isMapped) : all;
     const toReduce = ({ number, range }: Part): Due => ({
-      ...{ job, task: this.#taskOf(job, `reduce-${number}`), isReady: sources.every(isMapped) },
+      job,
+      task: this.#taskOf(job, `reduce-${number}`),
+      isReady: sources.every(isMapped),
       work: { part: number, range, partMax: job.partMax, sources },
     });
     const parts = job.parts.filter(({ outputs }) => outputs.length === 0);

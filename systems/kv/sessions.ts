@@ -62,7 +62,8 @@ export class Sessions<Response extends Json> {
     const last = this.#sessions.get(id);
     if (last === undefined) return null;
     this.#sessions.delete(id);
-    this.#sessions.set(id, { ...last, life: last.life && { ...last.life, heard: place } });
+    const { life } = last;
+    this.#sessions.set(id, life === null ? last : { ...last, life: { ...life, heard: place } });
     return last;
   }
 

@@ -20,7 +20,8 @@ export class CorruptRecordError extends Error {
 }
 
 export function frame(json: string): string {
-  return `${checksum(json)} ${json.length} ${json}\n`;
+  // Joined, it is one piece of memory; added up it would be seven, for as long as a journal lives.
+  return [checksum(json), ' ', json.length, ' ', json, '\n'].join('');
 }
 
 /**

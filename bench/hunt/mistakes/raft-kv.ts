@@ -150,8 +150,8 @@ export const raftKvMistakes: readonly Mistake[] = [
     system,
     group: 'commit-rules',
     file: 'raft/core/state.ts',
-    from: 'values.sort((a, b) => b - a);',
-    to: 'values.sort();',
+    from: 'return values[state.quorum - 1]',
+    to: 'return values.sort()[state.quorum - 1]',
     breaks:
       'What is committed is on a majority: numbers are put in order as texts, and 999 comes after 1000. While nodes lag behind such a border the leader commits by itself; then it is lost.',
   },

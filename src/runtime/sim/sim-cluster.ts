@@ -301,7 +301,7 @@ export class SimCluster implements Cluster {
 function createWorld(
   scheduler: Scheduler,
   { onMessage, inspect, implementation }: ClusterSpec,
-  { profile = DEFAULT_SIM_PROFILE, observeNodes, fates = [] }: SimOptions,
+  { profile = DEFAULT_SIM_PROFILE, observeNodes, fates = [], measures = true }: SimOptions,
   logs: SimLogs | null,
 ): World {
   const repeats = implementation.kind === 'program' && implementation.lateRequests === true;
@@ -314,6 +314,7 @@ function createWorld(
     inspect: inspect ?? null,
     writeLog:
       logs === null ? null : (node, event, fields) => logs.add(scheduler.now, node, event, fields),
+    measures,
     events: new NodeEvents(
       (callback) => scheduleForHarness(scheduler, 0, callback),
       observeNodes === undefined

@@ -53,7 +53,7 @@ export class SimLife implements GuardedNode {
   readonly metrics = new MetricRegistry();
   readonly #sent = this.metrics.cell(HostMetric.sent);
   readonly #received = this.metrics.cell(HostMetric.received);
-  readonly #answers = new AnswerTimes(this.metrics, () => this.#parts.world.scheduler.now / 1e6);
+  readonly #answers: AnswerTimes | null;
   #program: NodeProgram | null = null;
   /** Looks inside after each turn; null where nobody wants to, or can. */
   #look: ((time: number) => void) | null = null;
@@ -67,7 +67,9 @@ export class SimLife implements GuardedNode {
     this.name = `${id}#${number}`;
     this.#number = number;
     this.#parts = parts;
-    this.#bornNs = parts.world.scheduler.now;
+    const { scheduler, measures } = parts.world;
+    this.#bornNs = scheduler.now;
+    this.#answers = measures ? new AnswerTimes(this.metrics, () => scheduler.now / 1e6) : null;
   }
 
   /**
@@ -137,7 +139,7 @@ export class SimLife implements GuardedNode {
     const { events } = this.#parts.world;
     if (events.isWatched) events.happened(this.id, 'gets', message.body.type);
     this.#received.value++;
-    this.#answers.received(message);
+    this.#answers?.received(message);
     enterNode(this);
     try {
       // An `async receive` is allowed by the types; what it rejects with is caught here, before it
@@ -229,7 +231,7 @@ export class SimLife implements GuardedNode {
       send: (dest, body) => {
         if (!this.#acts('send')) return;
         this.#sent.value++;
-        this.#answers.sent(dest, body);
+        this.#answers?.sent(dest, body);
         if (world.events.isWatched) world.events.happened(this.id, 'sends', body.type);
         parts.send({ src: this.id, dest, body: copyJson<Body>(body) });
       },
@@ -244,6 +246,11 @@ export class SimLife implements GuardedNode {
 
   #log(event: string, fields: Readonly<Record<string, Json>>): void {
     asHarness(() => this.#parts.world.writeLog?.(this.id, event, fields));
+  }
+
+  /** A sync of this life has ended after so many nanoseconds. */
+  noteSync(tookNs: number): void {
+    if (this.#parts.world.measures) this.metrics.observe(HostMetric.sync, tookNs / 1e9);
   }
 
   /** Says in the storage's name that the node acts; false where it is over. */

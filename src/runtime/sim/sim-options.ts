@@ -10,6 +10,8 @@ export interface SimOptions {
   readonly profile?: SimProfile;
   /** Keeps the nodes' logs and writes them to the run's folder on `stop()`. */
   readonly keepLogs?: boolean;
+  /** False where nobody will ask for metrics: then hosts do not time answers and syncs. */
+  readonly measures?: boolean;
   /** Where the world and the nodes draw from; absent: from the seed's own streams. */
   readonly random?: Random;
   /** Told of everything that nodes do, in the middle of it. */

@@ -1,6 +1,5 @@
 // The `Storage` that one life of a node gets: its node's disk, in virtual time.
 
-import { HostMetric } from '../../node/metrics.ts';
 import type { Storage } from '../../node/types.ts';
 import type { UnsyncedFate } from '../faults.ts';
 import type { SimDisk, SyncPlan } from './disk.ts';
@@ -78,7 +77,7 @@ class SyncEnd implements SimEvent {
       }
     }
     if (this.#life.hold(this)) return;
-    this.#life.metrics.observe(HostMetric.sync, this.#plan.delayNs / 1e9);
+    this.#life.noteSync(this.#plan.delayNs);
     const { resolve, reject } = this.#outcome;
     this.#life.call(() => (error === null ? resolve() : reject(error)));
   }

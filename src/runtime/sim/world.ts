@@ -19,6 +19,8 @@ export interface World {
   readonly writeLog:
     | ((node: NodeId, event: string, fields: Readonly<Record<string, Json>>) => void)
     | null;
+  /** Whether hosts time answers and syncs. */
+  readonly measures: boolean;
   readonly events: NodeEvents;
   /** By number of the message. */
   readonly fates: ReadonlyMap<number, MessageFate['fate']>;

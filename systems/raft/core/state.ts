@@ -130,6 +130,14 @@ export function hearsLeader(state: RaftState): boolean {
 
 /** The largest value that a quorum has reached; `values` holds one per voter. */
 export function quorumValue(state: RaftState, values: number[]): number {
-  values.sort((a, b) => b - a);
+  // By insertion, the greatest first: there are few, and `sort` takes long to begin.
+  for (let next = 1; next < values.length; next++) {
+    const value = values[next] as number;
+    let place = next;
+    for (; place > 0 && (values[place - 1] as number) < value; place--) {
+      values[place] = values[place - 1] as number;
+    }
+    values[place] = value;
+  }
   return values[state.quorum - 1] ?? values[0] ?? 0;
 }

@@ -40,6 +40,7 @@ export class Proposals {
    * knows.
    */
   dropLost(): void {
+    if (this.#waiting.size === 0) return;
     for (const [index, { term, done }] of this.#waiting) {
       if (this.#raft.role === 'leader' && this.#raft.term === term) return;
       this.#waiting.delete(index);

@@ -54,6 +54,7 @@ export class ReadQueue {
 
   /** Finishes the reads for which enough is applied. */
   serve(): void {
+    if (this.#applying.length === 0) return;
     const { applied } = this.#raft;
     if (!this.#applying.some((batch) => (batch.index ?? 0) <= applied)) return;
     const served = this.#applying.filter((batch) => (batch.index ?? 0) <= applied);
