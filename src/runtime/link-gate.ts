@@ -28,6 +28,8 @@ export interface Fate {
 
 interface Passage {
   readonly number: number;
+  /** When its last byte is out, and when it arrives: nanoseconds of the clock. */
+  leavesAt: number;
   arrivesAt: number;
   readonly deliver: () => void;
   readonly fate: Fate;
@@ -129,11 +131,31 @@ class GateLink {
   set(state: LinkState | null): void {
     const before = this.#state;
     this.#state = state;
+    const [was, is] = [before?.bytesPerSecond, state?.bytesPerSecond];
+    if (was !== undefined && was !== is) this.#stretchLine(is === undefined ? 0 : was / is);
     if (before?.clogged === true && state?.clogged !== true) this.#watchQueue();
     if (before?.resetEveryMs === state?.resetEveryMs) return;
     this.#resetTimer?.cancel();
     this.#resetTimer = null;
     if (state?.resetEveryMs !== undefined) this.#reset(state.resetEveryMs);
+  }
+
+  /**
+   * What still waits its turn goes at the speed that the link has now. Else a few seconds of a
+   * narrow link would keep it shut for minutes after it was healed.
+   */
+  #stretchLine(factor: number): void {
+    const now = this.#clock.now();
+    const savedOf = (time: number): number => Math.round(Math.max(0, time - now) * (1 - factor));
+    this.#busyUntil -= savedOf(this.#busyUntil);
+    this.#lastArrival = now;
+    for (const passage of this.#queue) {
+      const saved = savedOf(passage.leavesAt);
+      passage.leavesAt -= saved;
+      passage.arrivesAt = Math.max(passage.arrivesAt - saved, this.#lastArrival);
+      this.#lastArrival = passage.arrivesAt;
+    }
+    this.#watchQueue();
   }
 
   send(bytes: number, holdNs: number, deliver: () => void, fate: Fate): void {
@@ -151,7 +173,9 @@ class GateLink {
     }
     const number = ++this.#sent;
     const arrivesAt = this.#arrivalOf(state, bytes, now) + holdNs;
-    this.#enqueue({ number, arrivesAt, deliver: () => this.#arrive(number, deliver), fate });
+    const leavesAt = this.#busyUntil;
+    const first = (): void => this.#arrive(number, deliver);
+    this.#enqueue({ number, leavesAt, arrivesAt, deliver: first, fate });
     if (this.#chance(state?.duplicatePercent)) {
       const again = arrivesAt + Math.round(this.#random.float() * SECOND_COPY_MS_MAX * 1e6);
       const second = (): void => {
@@ -159,7 +183,7 @@ class GateLink {
         deliver();
       };
       fate.duplicated?.();
-      this.#enqueue({ number, arrivesAt: again, deliver: second, fate });
+      this.#enqueue({ number, leavesAt, arrivesAt: again, deliver: second, fate });
     }
     this.#watchQueue();
   }

@@ -189,6 +189,21 @@ test('faults of a link lose, delay, duplicate, reorder and slow down messages', 
   expect(slow.timesMs.map(Math.round)).toEqual([0, 63, 126]);
 });
 
+test.each(['none', 'fifo'] as const)(
+  'what waits before a narrow link goes at once when that is healed (order: %s)',
+  async (ordering) => {
+    const profile = profileWith({ network: { latency: { type: 'constant', ms: 1 }, ordering } });
+    const links = [link({ bytesPerSecond: 1000 })];
+    const { numbers: got, timesMs } = await send(6, { profile, links, everyMs: 30 }, async (on) => {
+      await sleepVirtually(on, 140);
+      await on.setLinks([]);
+    });
+    expect(got).toEqual(range(6));
+    // The first is out after 63 ms; the last is sent after 150, and has nobody before it.
+    expect(timesMs.map((ms) => Math.round(ms) + 63)).toEqual([63, 126, 140, 140, 140, 150]);
+  },
+);
+
 test('a clogged link holds messages back until it is cleared', async () => {
   const { numbers: got } = await send(10, { links: [link({ clogged: true })] }, async (running) => {
     await sleepVirtually(running, 5_000);

@@ -21,6 +21,19 @@ const PROBE_MESSAGES = 20;
 /** Bytes of a message beside its body: names, framing. */
 const ENVELOPE_BYTES = 40;
 
+/** A message that was sent over a link that a fault has made narrow. Times in nanoseconds. */
+interface InLine {
+  readonly id: number;
+  readonly message: Message;
+  /** Null where it is lost on the way, which does not spare it the wait. */
+  readonly arrival: Arrival | null;
+  readonly latencyNs: number;
+  /** When its last byte is out. */
+  readonly leavesAt: number;
+  /** When the message before it arrives, where the link keeps the order. */
+  readonly behind: number;
+}
+
 export class SimLink {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -47,6 +60,7 @@ export class SimLink {
   #resetBelow = 0;
   /** What a clogged link holds back, with the time it takes from its release on. */
   #held: { readonly arrival: Arrival; readonly delayNs: number }[] = [];
+  #line: InLine[] = [];
 
   constructor(world: World, from: NodeId, target: SimNode, random: Random) {
     this.#world = world;
@@ -64,11 +78,43 @@ export class SimLink {
       this.#resetSince = this.#world.scheduler.now;
       this.#resetBelow = this.#world.messages;
     }
+    const isWidthNew = fault?.bytesPerSecond !== this.#fault?.bytesPerSecond;
     this.#fault = fault;
+    if (isWidthNew) this.#lineUpAnew();
     if (fault?.clogged === true) return;
     const held = this.#held;
     this.#held = [];
     for (const { arrival, delayNs } of held) this.#world.scheduler.after(delayNs, arrival);
+  }
+
+  /**
+   * What still waits its turn goes at the speed that the link has now. Else a few seconds of a
+   * narrow link would keep it shut for minutes after it was healed.
+   */
+  #lineUpAnew(): void {
+    const { scheduler, profile } = this.#world;
+    const waiting = this.#line.filter(({ leavesAt }) => leavesAt > scheduler.now);
+    this.#line = [];
+    if (waiting[0] === undefined) return;
+    this.#busyUntil = scheduler.now;
+    this.#lastArrival = waiting[0].behind;
+    for (const { id, message, arrival, latencyNs } of waiting) {
+      if (arrival === null) continue;
+      arrival.cancelled = true;
+      scheduler.queue.noteCancelled();
+      this.#inFlight--;
+      const behind = this.#lastArrival;
+      const start = Math.max(this.#leavesAt(profile.network, message), this.#cloggedUntil);
+      this.#lastArrival = Math.max(start + latencyNs, behind);
+      const next = this.#deliver(id, message, this.#lastArrival - scheduler.now);
+      if (!this.#hasLine) continue;
+      this.#line.push({ id, message, arrival: next, latencyNs, leavesAt: this.#busyUntil, behind });
+    }
+  }
+
+  /** What a clog holds back takes its time from the release on. */
+  get #hasLine(): boolean {
+    return this.#fault?.bytesPerSecond !== undefined && this.#fault.clogged !== true;
   }
 
   /** Sends harmless messages that no node sees, and counts those that the fault drops. */
@@ -126,12 +172,14 @@ export class SimLink {
     const latencyNs = drawLatencyNs(network.latency, this.#weather);
     const lost = network.lossPpm > 0 && this.#weather.chance(network.lossPpm, MILLION);
     const twice = network.duplicatePpm > 0 && this.#weather.chance(network.duplicatePpm, MILLION);
+    const behind = this.#lastArrival;
     const delayNs = this.#queueNs(network, message, latencyNs);
     const fate = this.#world.fates.get(id);
+    let arrival: Arrival | null = null;
     if (fate === 'lost') this.#lose(id, message, 'loss');
     else if (fate === 'delivered') {
-      const arrival = new Arrival(this.#world, id, message, this.#target, null, null);
-      this.#world.scheduler.after(meanLatencyNs(network.latency), arrival);
+      const direct = new Arrival(this.#world, id, message, this.#target, null, null);
+      this.#world.scheduler.after(meanLatencyNs(network.latency), direct);
     } else if (this.#faultDrops())
       this.#lose(id, message, this.#fault?.cut === true ? 'cut' : 'loss');
     else if (this.#nextResetNs(delayNs) !== null) {
@@ -141,9 +189,11 @@ export class SimLink {
     else if (network.inFlightMax !== null && this.#inFlight >= network.inFlightMax) {
       this.#lose(id, message, 'full');
     } else {
-      this.#deliver(id, message, delayNs);
+      arrival = this.#deliver(id, message, delayNs);
       if (twice || this.#faultDuplicates()) this.#duplicate(id, message, latencyNs);
     }
+    if (!this.#hasLine) return;
+    this.#line.push({ id, message, arrival, latencyNs, leavesAt: this.#busyUntil, behind });
   }
 
   /** A message has come to the end of the link; false where a cut stops it there. */
@@ -162,13 +212,7 @@ export class SimLink {
    */
   #queueNs(network: NetworkProfile, message: Message, latencyNs: number): number {
     const { now } = this.#world.scheduler;
-    let start = now;
-    const bytesPerSecond = this.#fault?.bytesPerSecond ?? network.bytesPerSecond;
-    if (bytesPerSecond !== null) {
-      const bytes = JSON.stringify(message.body).length + ENVELOPE_BYTES;
-      start = Math.max(now, this.#busyUntil) + Math.round((bytes * 1e9) / bytesPerSecond);
-      this.#busyUntil = start;
-    }
+    const start = this.#leavesAt(network, message);
     if (network.clogPpm > 0 && this.#weather.chance(network.clogPpm, MILLION)) {
       const until = now + drawLatencyNs(network.clogDuration, this.#weather);
       this.#cloggedUntil = Math.max(this.#cloggedUntil, until);
@@ -184,6 +228,16 @@ export class SimLink {
       this.#lastArrival = arrival;
     }
     return arrival - now;
+  }
+
+  /** When the last byte of a message is out, behind all that was sent before. */
+  #leavesAt(network: NetworkProfile, message: Message): number {
+    const { now } = this.#world.scheduler;
+    const bytesPerSecond = this.#fault?.bytesPerSecond ?? network.bytesPerSecond;
+    if (bytesPerSecond === null) return now;
+    const bytes = JSON.stringify(message.body).length + ENVELOPE_BYTES;
+    this.#busyUntil = Math.max(now, this.#busyUntil) + Math.round((bytes * 1e9) / bytesPerSecond);
+    return this.#busyUntil;
   }
 
   #faultDrops(): boolean {
@@ -206,11 +260,12 @@ export class SimLink {
     return overtaken;
   }
 
-  #deliver(id: number, message: Message, delayNs: number): void {
+  #deliver(id: number, message: Message, delayNs: number): Arrival {
     this.#inFlight++;
     const arrival = new Arrival(this.#world, id, message, this.#target, this, null);
     if (this.#fault?.clogged === true) this.#held.push({ arrival, delayNs });
     else this.#world.scheduler.after(delayNs, arrival);
+    return arrival;
   }
 
   /** The second copy goes a way of its own. */

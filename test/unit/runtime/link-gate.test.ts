@@ -47,6 +47,20 @@ describe('a link that the harness carries', () => {
     expect(seen).toEqual(['a 0', 'b 0']);
   });
 
+  it.each([
+    { links: [], times: ['a 100', 'b 150', 'c 150', 'd 150'] },
+    { links: [state({ bytesPerSecond: 200 })], times: ['a 100', 'b 175', 'c 225', 'd 275'] },
+  ])('sends what waits its turn at the speed that it has now: $times', async ({ links, times }) => {
+    const { seen, send, gate, clock } = open();
+    gate.setLinks([state({ bytesPerSecond: 100 })]);
+    for (const name of 'abc') send(name);
+    await clock.advance(150);
+    gate.setLinks(links);
+    send('d');
+    await clock.advance(1_000);
+    expect(seen).toEqual(times);
+  });
+
   it('delays each message, with jitter, and keeps their order', async () => {
     const { clock, gate, seen, send } = open();
     gate.setLinks([state({ delayMs: 100, jitterMs: 50 })]);
