@@ -61,7 +61,7 @@ export class ChunkServer implements ChunkServerView {
     if (at >= this.#settings.chunkRecords) return 'full';
     this.copies.add(chunk, at, record);
     // Before anybody else has it: after a crash it must not give the same place to another one.
-    await this.#synced();
+    await this.#disk.synced();
     const others = lease.holders.slice(1);
     const asked = this.#quorum.ask({ type: 'store', chunk, version, at, record }, others, {
       isEnough: (answers) => answers.length === others.length || answers.includes(false),
@@ -97,7 +97,7 @@ export class ChunkServer implements ChunkServerView {
     if (!lease || !next) return;
     this.#preparing.add(chunk);
     const isThere = await this.#bring(chunk, lease, next.version);
-    if (isThere) await this.#synced();
+    if (isThere) await this.#disk.synced();
     this.#preparing.delete(chunk);
     if (isThere) this.#prepared.set(chunk, next.version);
   }
@@ -180,9 +180,5 @@ export class ChunkServer implements ChunkServerView {
       patienceMs: PATIENCE_MS,
     });
     return (answers?.find(isWhole) ?? null) as Records | null;
-  }
-
-  #synced(): Promise<void> {
-    return new Promise((resolve) => this.#disk.afterSync(resolve));
   }
 }

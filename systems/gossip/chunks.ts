@@ -3,8 +3,9 @@
 // what it has and what it lacks (Demers et al. 1987, section 1.3).
 
 import type { Json } from '../../src/json.ts';
-import type { NodeEnv, Storage } from '../../src/node/types.ts';
+import type { NodeEnv } from '../../src/node/types.ts';
 import { checksum } from '../wire/checksum.ts';
+import { Disk } from '../wire/disk.ts';
 import { Journal } from '../wire/journal.ts';
 
 export type Chunk = {
@@ -24,17 +25,17 @@ export type Digest = { readonly [origin: string]: number };
 const CHUNKS_MAX = 100;
 
 export class Chunks {
-  readonly #storage: Storage;
+  readonly #disk: Disk;
   readonly #journal: Journal<Chunk>;
   readonly #bugs: ReadonlySet<string>;
   readonly #byOrigin = new Map<string, Chunk[]>();
   /** By origin: how many the disk has. */
   readonly #synced = new Map<string, number>();
 
-  constructor({ storage, bugs }: Pick<NodeEnv, 'storage' | 'bugs'>) {
-    this.#storage = storage;
-    this.#bugs = bugs;
-    this.#journal = new Journal(storage, 'chunks');
+  constructor(env: NodeEnv) {
+    this.#disk = new Disk(env);
+    this.#bugs = env.bugs;
+    this.#journal = new Journal(env.storage, 'chunks');
   }
 
   /** What a damaged disk has lost comes from the others. */
@@ -65,7 +66,7 @@ export class Chunks {
     const fresh = chunks.filter((chunk) => isWhole(chunk) && this.#keep(chunk));
     if (fresh.length === 0) return;
     this.#journal.append(fresh);
-    if (!this.#bugs.has('unsynced-chunks')) await this.#storage.sync();
+    if (!this.#bugs.has('unsynced-chunks')) await this.#disk.synced();
     for (const { origin, number } of fresh) {
       this.#synced.set(origin, Math.max(number, this.#synced.get(origin) ?? 0));
     }

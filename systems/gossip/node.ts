@@ -83,9 +83,7 @@ class Gossip implements NodeProgram {
 
   async #tell(message: Message): Promise<void> {
     const value: Json = message.body['value'] ?? null;
-    const chunk = await this.#chunks.make(this.#origin, value).catch(() => null);
-    // A disk that fails leaves the question without an answer.
-    if (chunk === null) return;
+    const chunk = await this.#chunks.make(this.#origin, value);
     this.#tellers = [...this.#tellers, { message, number: chunk.number }];
     this.#answer();
   }
@@ -135,11 +133,7 @@ class Gossip implements NodeProgram {
   async #exchange({ src, body }: Message): Promise<void> {
     // Who is dead has to come back first, by the word of the detector.
     if (this.#members.stateOf(src) === 'dead') return;
-    const isStored = await this.#chunks.take(body['chunks'] as unknown as readonly Chunk[]).then(
-      () => true,
-      () => false,
-    );
-    if (!isStored) return;
+    await this.#chunks.take(body['chunks'] as unknown as readonly Chunk[]);
     const digest = body['digest'] as Digest;
     const heard = this.#heard.get(src) ?? new Map<string, number>();
     this.#heard.set(src, heard);

@@ -51,7 +51,7 @@ export class Store implements NodeProgram {
     this.#env = env;
     this.#replies = new Replies(env);
     this.#quorum = new Quorum(env, () => undefined);
-    this.#replica = new Replica(env.storage, isLater);
+    this.#replica = new Replica(env, isLater);
     this.#settings = settingsOf(env.options);
     this.#life = this.#quorum.name();
   }
@@ -108,8 +108,7 @@ export class Store implements NodeProgram {
   async #write(message: Message, key: string, value: Json): Promise<void> {
     const stamp: Stamp = [++this.#written, ''];
     const stored = this.#replica.store([{ key, stamp, value }]);
-    if (this.#env.bugs.has('unsynced-write')) void stored.catch(() => undefined);
-    else if (!(await stored.then(() => true).catch(() => false))) return;
+    if (!this.#env.bugs.has('unsynced-write')) await stored;
     this.#replies.reply(message, { type: 'write_ok' });
     const changes = this.#changesSince(this.#replica.changes.length - 1);
     for (const peer of this.#env.peers) this.#env.send(peer, { type: 'changed', ...changes });

@@ -54,11 +54,11 @@ class QuorumRegister implements NodeProgram {
   readonly #state: { -readonly [Name in keyof QuorumState]: QuorumState[Name] };
 
   constructor(env: NodeEnv) {
-    const { bugs, options, peers, storage } = env;
+    const { bugs, options, peers } = env;
     this.#env = env;
     this.#replies = new Replies(env);
     const byCounter: typeof isLater = ([counter], [other]) => counter > other;
-    this.#replica = new Replica(storage, bugs.has('equal-stamps') ? byCounter : isLater);
+    this.#replica = new Replica(env, bugs.has('equal-stamps') ? byCounter : isLater);
     this.#quorum = new Quorum(env, (body) => void this.#serve({ src: env.id, dest: env.id, body }));
     this.#nodes = inOrder([env.id, ...peers]);
     this.#settings = settingsOf(options, this.#nodes.length);
@@ -103,7 +103,7 @@ class QuorumRegister implements NodeProgram {
     return this.#state;
   }
 
-  /** As a replica. A disk that fails leaves the question without an answer. */
+  /** As a replica. */
   async #serve({ src, body }: Message): Promise<void> {
     const { type, key, version } = body;
     const name = String(key);
@@ -111,8 +111,7 @@ class QuorumRegister implements NodeProgram {
     if (type === 'latest') answer = { ...this.#replica.read(name) };
     else {
       const stored = this.#replica.store([{ key: name, ...(version as unknown as Version) }]);
-      if (this.#env.bugs.has('unsynced-store')) void stored.catch(() => undefined);
-      else if (!(await stored.then(() => true).catch(() => false))) return;
+      if (!this.#env.bugs.has('unsynced-store')) await stored;
     }
     this.#quorum.reply(src, body, answer);
   }

@@ -1,8 +1,8 @@
 // The registry entry of redlock.
 
-import type { System } from '../../src/system.ts';
-import { storeOf } from '../protected-store/roles.ts';
-import { allAnswer, askingFor } from '../replicated/status.ts';
+import type { NodeStatus, System } from '../../src/system.ts';
+import { lockNodesOf, storeOf } from '../protected-store/roles.ts';
+import { askingFor } from '../replicated/status.ts';
 import { REDLOCK_BUGS } from './bugs.ts';
 import { openRedlockClient } from './client.ts';
 import { REDLOCK_INVARIANTS } from './invariants.ts';
@@ -31,5 +31,13 @@ export const redlock: System = {
   assumes: () => ASSUMPTIONS,
   openClient: openRedlockClient,
   status: askingFor(),
-  isReady: allAnswer,
+  isReady,
 };
+
+/** The store answers, and a majority of the others: one whose disk is damaged never will. */
+function isReady(statuses: ReadonlyMap<string, NodeStatus | null>): boolean {
+  const nodes = [...statuses.keys()];
+  const answers = (node: string): boolean => statuses.get(node) !== null;
+  const lockNodes = lockNodesOf(nodes);
+  return answers(storeOf(nodes)) && 2 * lockNodes.filter(answers).length > lockNodes.length;
+}

@@ -1,7 +1,8 @@
 // One copy of the registers. What it answers with is on its disk: nobody is told of a version that
 // a crash could take back.
 
-import type { Storage } from '../../src/node/types.ts';
+import type { NodeEnv } from '../../src/node/types.ts';
+import { Disk } from '../wire/disk.ts';
 import { Journal } from '../wire/journal.ts';
 import { type isLater, type Stamp, UNWRITTEN, type Version } from './stamps.ts';
 
@@ -13,7 +14,7 @@ export interface KeyVersion extends Version {
 const FILE = 'registers.journal';
 
 export class Replica {
-  readonly #storage: Storage;
+  readonly #disk: Disk;
   readonly #journal: Journal<KeyVersion>;
   readonly #order: typeof isLater;
   /** With what is not synced yet. */
@@ -22,9 +23,9 @@ export class Replica {
   /** Keys whose synced version has changed, in the order of the changes. */
   readonly changes: string[] = [];
 
-  constructor(storage: Storage, order: typeof isLater) {
-    this.#storage = storage;
-    this.#journal = new Journal(storage, FILE);
+  constructor(env: NodeEnv, order: typeof isLater) {
+    this.#disk = new Disk(env);
+    this.#journal = new Journal(env.storage, FILE);
     this.#order = order;
   }
 
@@ -55,7 +56,7 @@ export class Replica {
     );
   }
 
-  /** Resolves once the disk has these versions of their keys, or later ones. */
+  /** Resolves once the disk has these versions of their keys, or later ones; never where it fails. */
   async store(versions: readonly KeyVersion[]): Promise<void> {
     const fresh: KeyVersion[] = [];
     for (const { key, ...version } of versions) {
@@ -71,7 +72,7 @@ export class Replica {
       !this.#order(stamp, this.#stampOf(this.#synced, key));
     if (versions.every(isSynced)) return;
     const written = versions.map(({ key }) => [key, this.#written.get(key)] as const);
-    await this.#storage.sync();
+    await this.#disk.synced();
     for (const [key, version] of written) {
       if (version === undefined) continue;
       if (!this.#order(version.stamp, this.#stampOf(this.#synced, key))) continue;

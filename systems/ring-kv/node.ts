@@ -78,7 +78,7 @@ class RingNode implements NodeProgram, RingView {
     this.#env = env;
     this.#settings = settingsOf(env.options, nodes.length);
     this.#placement = new Placement(this.#settings, env.bugs);
-    this.registers = new Registers(env.storage, isLater);
+    this.registers = new Registers(env, isLater);
     const machine = new RingMachine(nodes, this.#settings, (ring) => this.#learn(ring));
     this.ring = machine.ring;
     this.#log = new LogReplica(env, machine, NO_REPLICA_BUGS);
@@ -227,10 +227,9 @@ class RingNode implements NodeProgram, RingView {
     }
   }
 
-  /** As an owner. A disk that fails leaves the question without an answer. */
+  /** As an owner. */
   async #serve(from: NodeId, body: Body): Promise<void> {
-    const answer = await this.#answerTo(body).catch(() => null);
-    if (answer !== null) this.#quorum.reply(from, body, answer);
+    this.#quorum.reply(from, body, await this.#answerTo(body));
   }
 
   async #answerTo(body: Body): Promise<{ readonly [Name in keyof Answer]: Json }> {
@@ -254,8 +253,7 @@ class RingNode implements NodeProgram, RingView {
       return answer(this.registers.written((key) => rangeOf(key) === body['range']));
     }
     const stored = this.registers.store(body['versions'] as unknown as Versions);
-    if (bugs.has('unsynced-store')) void stored.catch(() => undefined);
-    else await stored;
+    if (!bugs.has('unsynced-store')) await stored;
     return answer([]);
   }
 

@@ -188,7 +188,7 @@ class ThreePhaseCommit implements NodeProgram {
     if (state === null) return null;
     this.#site.move(name, state);
     // A crash must not take back what the others are told.
-    await new Promise<void>((resolve) => this.#disk.afterSync(resolve));
+    await this.#disk.synced();
     void this.#ask(sites, { type: QUESTIONS[state], name });
     return state;
   }

@@ -22,6 +22,11 @@ export class Disk {
     if (!this.#isSyncing) this.#sync();
   }
 
+  /** The same as a promise, which never rejects. */
+  synced(): Promise<void> {
+    return new Promise((resolve) => this.afterSync(resolve));
+  }
+
   #sync(): void {
     const callbacks = this.#waiting;
     this.#waiting = [];
