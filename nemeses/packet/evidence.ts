@@ -32,7 +32,7 @@ export function measurePackets(
     case 'bandwidth':
     case 'stall':
     case 'reset':
-      return new TransitEvidence(cluster, mechanism, { links, effect }, knowledge.isStopped);
+      return new TransitEvidence(cluster, mechanism, { links, effect }, knowledge);
     default:
       return unreachable(effect);
   }

@@ -1,7 +1,11 @@
 // Evidence of packet faults: a probe is sent down each link before and during the fault, and its
 // way is measured.
 
-import type { Aftermath, EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
+import type {
+  Aftermath,
+  EvidenceCollector,
+  EvidenceContext,
+} from '../../src/faults/vocabulary/evidence.ts';
 import type { Json } from '../../src/json.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
 import type { Cluster, Transit } from '../../src/runtime/types.ts';
@@ -23,6 +27,7 @@ export class TransitEvidence implements EvidenceCollector {
   readonly #links: readonly Link[];
   readonly #effect: ProbedEffect;
   readonly #isStopped: (link: Link) => boolean;
+  readonly #isCut: (link: Link) => boolean;
   readonly #seen = new Map<string, { readonly during: Transit[]; finding: Finding }>();
   readonly #before = new Map<string, Transit>();
   readonly #after = new Map<string, Transit>();
@@ -31,13 +36,14 @@ export class TransitEvidence implements EvidenceCollector {
     cluster: Cluster,
     mechanism: string,
     fault: { readonly links: readonly Link[]; readonly effect: ProbedEffect },
-    isStopped: (link: Link) => boolean,
+    { isStopped, isCut }: Pick<EvidenceContext['knowledge'], 'isStopped' | 'isCut'>,
   ) {
     this.#cluster = cluster;
     this.#mechanism = mechanism;
     this.#links = fault.links;
     this.#effect = fault.effect;
     this.#isStopped = isStopped;
+    this.#isCut = isCut;
   }
 
   async before(): Promise<void> {
@@ -107,13 +113,22 @@ export class TransitEvidence implements EvidenceCollector {
 
   async #look(link: Link): Promise<void> {
     const seen = this.#seen.get(linkName(link));
-    if (seen === undefined || this.#isStopped(link)) return;
+    if (seen === undefined || this.#isHidden(link)) return;
     seen.finding = 'not known';
     for (let tries = 0; tries < TRIES && seen.finding !== 'as planned'; tries++) {
       const transit = await this.#cluster.transit(link, probeFor(this.#effect));
       seen.during.push(transit);
       seen.finding = judge(this.#effect, transit, this.#before.get(linkName(link)));
     }
+  }
+
+  /**
+   * A second stall hides nothing of the first where the link carried something before: both ask the
+   * same of it, as two kills do of a node. Else each would wait for the end of the other.
+   */
+  #isHidden(link: Link): boolean {
+    const hasCarried = this.#before.get(linkName(link))?.kind === 'arrived';
+    return this.#effect.type === 'stall' && hasCarried ? this.#isCut(link) : this.#isStopped(link);
   }
 
   #times(link: Link): readonly number[] {

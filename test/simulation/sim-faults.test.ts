@@ -144,6 +144,21 @@ test('a stall of links that were cut when it began shows when it ends, and ends 
   expect((stall?.healedAt ?? 0) - main).toBeLessThan(6e9);
 });
 
+// A hunt in raft-kv: each stayed on until the other one would be over.
+test('two stalls of the same links both leave evidence', async () => {
+  const targets = { select: 'nodes', nodes: ['n1'] } as const;
+  const params = { direction: 'out', effect: { type: 'stall' } } as const;
+  const plan: FaultPlan = [
+    { id: 'f1', kind: 'packet', at: 500, until: 2_000, targets, params },
+    { id: 'f2', kind: 'packet', at: 1_000, until: 4_000, targets, params },
+  ];
+  const { results } = await simulate(withPlan(plan));
+  expect(results).toMatchObject({ verdict: 'valid', doubts: [] });
+  const main = results.phasesNs.main ?? 0;
+  const endedAt = results.faults.map(({ healedAt }) => Math.floor((healedAt - main) / 1e9));
+  expect(endedAt).toEqual([2, 4]);
+});
+
 // The clock had gone wrong by itself since it was first measured, and the fault had hardly changed
 // it when the node died.
 test('a clock that was looked at while it had hardly drifted was drifting all the same (seed 30227)', async () => {
