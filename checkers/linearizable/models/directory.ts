@@ -2,6 +2,7 @@
 // matter here, only which file was written to or read. A refusal says that a name was taken, or
 // that there was no such file.
 
+import { canonicalJson } from '../../../src/history/value-pool.ts';
 import { type Json, type JsonObject, objectIn } from '../../../src/json.ts';
 import { type Model, type Operation, outcomeNote } from '../model.ts';
 import { sameJson, unknownFunction } from './same-json.ts';
@@ -17,17 +18,41 @@ const FUNCTIONS = ['create', 'append', 'read', 'rename', 'delete'];
  */
 export function directory(): Model<Entries> {
   return {
+    ...directoryOf((file) => file),
+    // A hundred creations that nobody answered would be a hundred files that a name may stand for.
+    // Those that nobody found are all alike, so the first of them stands for the others.
+    specialize(operations) {
+      const found = new Set(operations.filter(tellsFile).map(({ output }) => nameOfFile(output)));
+      const unfound = operations.find(
+        ({ f, input }) => f === 'create' && !found.has(nameOfFile(input)),
+      );
+      const any = fileIn(unfound?.input);
+      return directoryOf((file) => (found.has(canonicalJson(file)) ? file : any));
+    },
+  };
+}
+
+/** `known` gives the file to go on with in place of one that is created. */
+function directoryOf(known: (file: Json) => Json): Model<Entries> {
+  return {
     name: 'directory',
     strict: true,
     initial: () => ({}),
     step(state, operation) {
-      const after = afterOperation(state, operation);
+      const after = afterOperation(state, operation, known);
       if (operation.outcome === 'refused') return after === undefined ? state : undefined;
       return after;
     },
     // In any order of names.
     identify: (state) => JSON.stringify(Object.entries(state).sort(byName)),
     observes: ({ f, outcome }) => f === 'append' || f === 'read' || outcome === 'refused',
+    effect(operation) {
+      const { f, input, output, outcome } = operation;
+      const { name, to } = objectIn(input);
+      const told = tellsFile(operation) ? [fileIn(output)] : [];
+      const file = f === 'create' ? [known(fileIn(input))] : told;
+      return canonicalJson([f, name ?? null, to ?? null, outcome === 'refused', file]);
+    },
     complaint({ f, input, output, outcome }) {
       const unknown = unknownFunction('directory', f, FUNCTIONS);
       if (unknown !== undefined) return unknown;
@@ -48,15 +73,22 @@ export function directory(): Model<Entries> {
 }
 
 const isUse = (f: string): boolean => f === 'append' || f === 'read';
+const tellsFile = ({ f, outcome }: Operation): boolean => isUse(f) && outcome === 'ok';
+const fileIn = (value: Json | undefined): Json => objectIn(value)['file'] ?? null;
+const nameOfFile = (value: Json | undefined): string => canonicalJson(fileIn(value));
 const text = (value: Json | undefined): string => JSON.stringify(value ?? null);
 const byName = ([one]: [string, Json], [other]: [string, Json]): number => (one < other ? -1 : 1);
 
 /** What is there after it has succeeded; `undefined` where it could not have. */
-function afterOperation(state: Entries, { f, input, output, outcome }: Operation) {
+function afterOperation(
+  state: Entries,
+  { f, input, output, outcome }: Operation,
+  known: (file: Json) => Json,
+) {
   const { name: given, to, file = null } = objectIn(input);
   const name = String(given);
   const found = state[name];
-  if (f === 'create') return found === undefined ? { ...state, [name]: file } : undefined;
+  if (f === 'create') return found === undefined ? { ...state, [name]: known(file) } : undefined;
   if (found === undefined) return undefined;
   if (isUse(f)) {
     return outcome !== 'ok' || sameJson(objectIn(output)['file'], found) ? state : undefined;

@@ -154,6 +154,47 @@ describe('the names of a directory', () => {
     expect(await verdict(wrong)).toBe('invalid');
   });
 
+  it('are judged alike where files that nobody found are not told apart', async () => {
+    const [name, file] = [fc.constantFrom('a', 'a', 'b'), fc.integer({ min: 1, max: 3 })];
+    const asking = (f: string, argument: fc.Arbitrary<JsonObject>) =>
+      argument.map((given) => ({ f, argument: { ...given }, value: { ...given } }));
+    const histories = operations(
+      asking('create', fc.record({ name, file })),
+      asking('create', fc.record({ name, file })),
+      asking('delete', fc.record({ name })),
+      asking('rename', fc.record({ name, to: name })),
+      fc.record({ name, file }).map((one) => ({
+        ...{ f: 'read', argument: { name: one.name } },
+        value: { file: one.file },
+      })),
+    );
+    const { specialize: _, effect: __, ...literal } = directory();
+    const verdicts = new Set<string>();
+    await fc.assert(
+      fc.asyncProperty(histories, async ({ history }) => {
+        const { verdict } = await linearizable({ model: directory() }).check(history, budget);
+        verdicts.add(verdict);
+        expect((await linearizable({ model: literal }).check(history, budget)).verdict).toBe(
+          verdict,
+        );
+      }),
+      { numRuns: 1500 },
+    );
+    expect([...verdicts]).toEqual(expect.arrayContaining(['valid', 'invalid']));
+  });
+
+  it('are decided in spite of a hundred creations that nobody answered', async () => {
+    const names = ['a', 'b', 'c', 'd'];
+    const unanswered = Array.from({ length: 100 }, (_, file): Step => {
+      return ['create', { name: names[file % 4] ?? '', file }, null, 'info'];
+    });
+    const deletions = names.map((name): Step => ['delete', { name }]);
+    const steps = [...unanswered, ...deletions, ...deletions, ...deletions, found('a', 100)];
+    const { check } = linearizable({ model: directory() });
+    const result = await check(historyOf(steps), { ...budget, memoryBytesMax: 5e7 });
+    expect(result.verdict).toBe('invalid');
+  });
+
   it('are told in words, and asked for', () => {
     const model = directory();
     const of = (f: string, input: Json, output?: Json) =>
