@@ -279,3 +279,25 @@ test('requests come a second time, also to the next life of the node, where a sy
   expect(await requestsOf({})).toBe('once\nlook\n');
   expect(await requestsOf({ lateRequests: true }, 'refused')).toBe('refused\nlook\n');
 });
+
+// A hunt in primary-backup: the first copy waited for the backups, the second was told `busy`.
+test('a client is not told that its request was refused where a copy of it was not', async () => {
+  const busy: CreateProgram = (env) => {
+    let isBusy = false;
+    return {
+      start: () => undefined,
+      receive(message) {
+        if (isBusy) reply(env, message, { type: 'error', code: 11 });
+        else env.clock.setTimer(200, () => reply(env, message, { type: 'write_ok' }));
+        isBusy = true;
+      },
+    };
+  };
+  const late = { latePpm: 1_000_000, lateDelay: { type: 'constant', ms: 50 } } as const;
+  const profile = profileWith({ client: late });
+  const cluster = await startSimulation(busy, { nodes: 1, lateRequests: true, profile });
+  const client = await cluster.connect('c1', 'n1');
+  const { type } = bodyOf(await client.request({ type: 'write' }, 500));
+  await cluster.stop();
+  expect(type).toBe('write_ok');
+});

@@ -15,6 +15,8 @@ interface Way {
 export class Arrival implements SimEvent {
   readonly code = 2;
   cancelled = false;
+  /** Whether a node has got it. */
+  hasArrived = false;
   readonly #world: World;
   readonly #id: number;
   readonly #message: Message;
@@ -54,6 +56,7 @@ export class Arrival implements SimEvent {
     }
     if (life.hold(this)) return;
     if (this.#world.onMessage !== null) this.#report('received');
+    this.hasArrived = true;
     life.receive(this.#message);
   }
 

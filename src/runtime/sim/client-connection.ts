@@ -56,11 +56,16 @@ export class ClientPort {
    * A definite error says that a request did not happen and will not. A node cannot know of copies
    * that are still on their way, least of all in its next life, so none is where it said that.
    */
-  #callOff({ type, code, in_reply_to: request }: Body): void {
-    const copy = this.copies.get(request ?? 0);
-    if (copy === undefined || type !== 'error' || !isDefinite(Number(code))) return;
+  #callOff(reply: Body): void {
+    const copy = this.#copyRefusedBy(reply);
+    if (copy === undefined || copy.hasArrived) return;
     copy.cancelled = true;
-    this.copies.delete(request ?? 0);
+    this.copies.delete(reply.in_reply_to ?? 0);
+  }
+
+  /** The second copy of the request to which this is a definite error, where there are both. */
+  #copyRefusedBy({ type, code, in_reply_to: request }: Body): Arrival | undefined {
+    return type === 'error' && isDefinite(Number(code)) ? this.copies.get(request ?? 0) : undefined;
   }
 
   #accept(id: number, message: Message): void {
@@ -68,6 +73,11 @@ export class ClientPort {
     const pending = messageId === undefined ? undefined : this.pending.get(messageId);
     if (pending === undefined || pending.connection.node !== message.src) {
       reportMessage(this.world, 'lost', id, message, 'unknown destination');
+      return;
+    }
+    // That one of two copies was refused says nothing of the other, which may yet be carried out.
+    if (this.#copyRefusedBy(message.body)?.hasArrived === true) {
+      reportMessage(this.world, 'lost', id, message, 'loss');
       return;
     }
     reportMessage(this.world, 'received', id, message);
