@@ -90,6 +90,20 @@ export function lockCycles(options: LockCyclesOptions): Generator {
 /** What is over now frees the process for something new. */
 const ENDS: ReadonlySet<string> = new Set(['release']);
 
+/**
+ * An `await` that fails so is asked again: it is still in the queue, or nobody has answered. Whoever
+ * left then would be granted the lock all the same, and keep all others waiting for a whole lease.
+ */
+const WAITS_ON: ReadonlySet<string> = new Set([
+  'queued',
+  'no-client',
+  'no-reply',
+  'not-sent',
+  'temporarilyUnavailable',
+  'timeout',
+  'unreachable',
+]);
+
 class LockCycles implements Generator {
   private readonly options: LockCyclesOptions;
   private readonly state: State;
@@ -196,7 +210,7 @@ function stageAfter(
     case 'await':
     case 'enqueue': {
       if (type === 'info') return null;
-      if (!isOk) return f === 'await' && error?.code === 'queued' ? (stage ?? null) : null;
+      if (!isOk) return f === 'await' && WAITS_ON.has(error?.code ?? '') ? (stage ?? null) : null;
       return {
         key: key ?? '',
         owner,
