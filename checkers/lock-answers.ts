@@ -82,8 +82,9 @@ function refusedToHolder(grant: Grant): Anomaly[] {
 function refusedThoughFree(grants: readonly Grant[]): Anomaly[] {
   return grants.flatMap(({ key, owner, asked }): Anomaly[] => {
     if (asked.invoke.f !== 'acquire' || !isRefused(asked)) return [];
+    // Who asked at the very moment of the refusal may have come first.
     const others = grants.filter(
-      (other) => other.owner !== owner && other.asked.from < asked.until,
+      (other) => other.owner !== owner && other.asked.from <= asked.until,
     );
     const gaveBack = others.filter((other) => hasGivenBack(other, asked.from));
     const last = gaveBack.reduce<Grant | null>(

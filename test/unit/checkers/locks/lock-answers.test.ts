@@ -47,6 +47,11 @@ describe('nobody is refused a lock that is free', () => {
     expect(await judged(unknown, held, released, refused)).toBe('valid');
   });
 
+  test('which somebody may have got at the very moment of the refusal', async () => {
+    expect(await judged(refused, acquire(3, 'c', [5, 5], 1))).toBe('valid');
+    expect(await judged(refused, acquire(3, 'c', [6, 6], 1))).toEqual(['refused-though-free']);
+  });
+
   test('whose former holders had lost it by the time that the last one got it', async () => {
     const before = acquire(3, 'c', [-20, -19], 0);
     expect(await judged(before, held, released, refused)).toEqual(['refused-though-free']);
