@@ -84,10 +84,12 @@ export class TransitEvidence implements EvidenceCollector {
     const options = { bytes, timeoutMs: Math.max(timeoutMs, CLEAR_MS) };
     await Promise.all(
       silent.map(async (link) => {
-        const transit = await this.#cluster.transit(link, options);
-        this.#after.set(linkName(link), transit);
         const seen = this.#seen.get(linkName(link));
-        if (transit.kind === 'arrived' && seen !== undefined) seen.finding = 'as planned';
+        for (let tries = 0; tries < TRIES && seen?.finding === 'not known'; tries++) {
+          const transit = await this.#cluster.transit(link, options);
+          this.#after.set(linkName(link), transit);
+          if (transit.kind === 'arrived') seen.finding = 'as planned';
+        }
       }),
     );
     const measured = { measurements: this.#measurements(), problem: null };

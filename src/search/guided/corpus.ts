@@ -175,7 +175,8 @@ export class Corpus {
     const others = plan.filter((other) => other !== fault);
     switch (random.int(3)) {
       case 0:
-        return numbered(others.length === 0 ? plan : others);
+        // One at least strikes in any case: a run in which no moment comes would show nothing.
+        return numbered(others.some(({ moment }) => moment === undefined) ? others : plan);
       case 1:
         return numbered([...others, movedTo(fault, newestAt(facts) / 1e6, spec.timeLimitMs)]);
       default: {
