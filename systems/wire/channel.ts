@@ -8,10 +8,13 @@
 import { extended, type Json } from '../../src/json.ts';
 import type { Body, NodeClock } from '../../src/node/types.ts';
 
-/** Messages that are on their way at one time. */
-const WINDOW = 32;
+/**
+ * Messages that are on their way at one time. Each that is lost holds the window up for a heartbeat
+ * and a round trip: with 32, a link that lost one in ten carried less than clients asked for again.
+ */
+const WINDOW = 256;
 /** Messages that are asked for again at one time. */
-const MISSING_MAX = 16;
+const MISSING_MAX = 64;
 
 interface Waiting {
   readonly body: Body;

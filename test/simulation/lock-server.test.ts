@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { drawProfile } from '../../src/search/swarm.ts';
 import { lockServer } from '../../systems/lock-server/index.ts';
 import { simulate } from '../support/bundled.ts';
-import { lockServerSpec } from '../support/run-spec.ts';
+import { HUNTED, lockServerSpec } from '../support/run-spec.ts';
 import { findsPlantedBugs } from './support/planted-bugs.ts';
 
 test.each(lockServer.workloads)(
@@ -73,13 +73,9 @@ test('a log that is behind catches up, however many leases have run out meanwhil
 
 test('a queue moves on though many of those in it got no answer for a while', async () => {
   // Found by a hunt: they had left, and each held the lock for a lease when its turn came.
-  const nemesis = [
-    ...['partition', 'kill', 'pause', 'restart', 'clock'],
-    ...['loss', 'packet', 'swizzle', 'kill-at-sync', 'disk'],
-  ];
   const { results } = await simulate(
     lockServerSpec({
-      ...{ workload: 'lock-queue', nemesis, seed: 381_655_715, timeLimitMs: 15_000 },
+      ...{ workload: 'lock-queue', nemesis: HUNTED, seed: 381_655_715, timeLimitMs: 15_000 },
       ...{ concurrency: 24, rate: 46, operationsPerKeyMax: 200, shape: { keySkew: 4 } },
       options: { lockDelayMs: 63, snapshotEntries: 290, keepEntries: 2, entriesPerMessage: 22 },
       profile: 'swarm',

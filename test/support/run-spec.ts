@@ -2,6 +2,12 @@
 
 import type { RunSpec } from '../../src/run/types.ts';
 
+/** The nemeses of a hunt, in its order: what a seed draws depends on that. */
+export const HUNTED = [
+  ...['partition', 'kill', 'pause', 'restart', 'clock'],
+  ...['loss', 'packet', 'swizzle', 'kill-at-sync', 'disk'],
+];
+
 /** A simulated run of raft-kv: ten simulated seconds in the usual world, without faults. */
 export function runSpec(parts: Partial<RunSpec> = {}): RunSpec {
   return {
