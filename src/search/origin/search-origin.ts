@@ -9,10 +9,12 @@ import { OpEnds } from '../op-ends.ts';
 import { SeedPool } from '../seed-pool.ts';
 import { simulate } from '../simulate.ts';
 import { failedAtNs } from '../simulate-seed.ts';
-import { type Failure, Futures } from './futures.ts';
+import type { FailedRun } from './failed-run.ts';
+import { type Failure, Futures, isMost } from './futures.ts';
 import { findOrigin } from './origin.ts';
 import { sentMessages } from './sent-messages.ts';
 import { shorten } from './shorten.ts';
+import { type Stage, stagesOf } from './stages.ts';
 
 export interface OriginOptions {
   readonly registry: Registry;
@@ -55,7 +57,8 @@ export async function searchOrigin(
     const countMax = Math.min(FUTURES_MAX, Math.floor(MESSAGES_MAX / cost));
     const futures = new Futures(spec, fails, countMax);
     const sent = (from: number, to: number) => sentMessages(spec, { from, to }, options);
-    const origin = await findOrigin({ ...short, sent }, futures);
+    const decided = (await isDecided(short, futures)) ? short : short.whole;
+    const origin = await findOrigin({ ...decided, sent }, futures);
     return signal.aborted ? null : { signature: failure.signature, ...origin };
   } catch (error) {
     if (signal.aborted) return null;
@@ -64,6 +67,15 @@ export async function searchOrigin(
     signal.removeEventListener('abort', stop);
     await pool.close();
   }
+}
+
+/**
+ * Whether it has failed for good by then. A checker may name what was lost and nothing else, and
+ * that was acknowledged before the fault that lost it.
+ */
+async function isDecided(run: Omit<FailedRun, 'sent'>, futures: Futures): Promise<boolean> {
+  const { moment } = stagesOf(run).at(-1) as Stage;
+  return isMost(await futures.failing(moment, 1));
 }
 
 /** Simulates a run that fails, for what its origin depends on. */
@@ -78,8 +90,12 @@ async function lookAt(spec: RunSpec, { registry, signal }: OriginOptions) {
   });
   const failedAt = failedAtNs(results, times);
   assert(failedAt !== null, 'the same spec fails again');
-  const faults = results.faults
-    .filter(({ injectedAt }) => injectedAt < failedAt)
-    .sort((a, b) => a.injectedAt - b.injectedAt);
-  return { failedAt, faults, mainStart: results.phasesNs.main ?? 0, messages };
+  const upTo = (failedAt: number) => ({
+    failedAt,
+    faults: results.faults
+      .filter(({ injectedAt }) => injectedAt < failedAt)
+      .sort((a, b) => a.injectedAt - b.injectedAt),
+  });
+  const whole = upTo(times.at(-1) ?? failedAt);
+  return { ...upTo(failedAt), whole, mainStart: results.phasesNs.main ?? 0, messages };
 }

@@ -10,7 +10,10 @@ export interface Stage {
 }
 
 /** The start, right before and right after each fault, and the failure. */
-export function stagesOf({ faults, failedAt }: FailedRun): readonly [Stage, ...Stage[]] {
+export function stagesOf({
+  faults,
+  failedAt,
+}: Omit<FailedRun, 'sent'>): readonly [Stage, ...Stage[]] {
   const ids = faults.map(({ id }) => id);
   return [
     { moment: { at: 0, faults: [] }, fault: null },

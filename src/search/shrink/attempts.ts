@@ -43,6 +43,8 @@ export class Attempts {
   count = 0;
   /** See `ShrinkProgress`; who makes the passes knows it. */
   share = 0;
+  /** Whether a candidate is a fair test of the system; others are not even tried. */
+  admits: (candidate: RunSpec) => boolean = () => true;
 
   constructor(options: AttemptOptions) {
     this.#options = options;
@@ -67,7 +69,8 @@ export class Attempts {
     candidates: readonly RunSpec[],
     extraSeedsMax = EXTRA_SEEDS_MAX,
   ): Promise<number | null> {
-    const queue = withSeeds(candidates, extraSeedsMax);
+    const isAdmitted = candidates.map((candidate) => this.admits(candidate));
+    const queue = withSeeds(candidates, extraSeedsMax).filter((one) => isAdmitted[one.candidate]);
     let next = 0;
     let first = queue.length;
     const work = async (): Promise<void> => {

@@ -15,6 +15,7 @@ import {
   roundOperations,
 } from './operation-passes.ts';
 import { closeGaps, cutEnd, cutStart } from './time-passes.ts';
+import { keepWaiting } from './waiting.ts';
 import { simplifyWorld } from './world-pass.ts';
 
 export interface ShrinkOptions extends AttemptOptions {
@@ -55,6 +56,7 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
     simplifyWorld,
     roundOperations,
   ];
+  await keepWaiting(attempts);
   for (let round = 0; round < ROUNDS_MAX && !attempts.ended; round++) {
     const before = JSON.stringify(attempts.best);
     for (const [place, pass] of passes.entries()) {
