@@ -7,7 +7,7 @@ import { eachThread } from '../src/generator/each-thread.ts';
 import { type Drawn, evolve } from '../src/generator/evolve.ts';
 import { weightedMix } from '../src/generator/mix.ts';
 import type { Op } from '../src/history/types.ts';
-import type { JsonObject } from '../src/json.ts';
+import type { Json, JsonObject } from '../src/json.ts';
 import type { Random } from '../src/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { type Errand, finalErrands, IN_PEACE_MAX } from './final-reads.ts';
@@ -84,7 +84,7 @@ export const balancing: Workload = {
         }),
       },
     ]),
-    final: () => eachThread(finalErrands([untilNothingIsOpen])),
+    final: () => eachThread(finalErrands([untilNothingIsOpen([])])),
     checkers: [balanceChecker, statsChecker],
     required: ['request'],
   }),
@@ -106,13 +106,24 @@ function noteMaintenance(state: Maintenance, { f, type }: Op): Maintenance {
   return { out: isIn ? null : state.out, isAnswered: true };
 }
 
-const untilNothingIsOpen: Errand = {
-  op: { f: 'tally' },
-  attemptsMax: IN_PEACE_MAX,
-  after: ({ type, value, error }) => {
-    if (error?.code === NOT_OFFERED) return null;
-    const { open = {} } = (value ?? {}) as JsonObject;
-    const isIdle = Object.values(open as JsonObject).every((number) => number === 0);
-    return type === 'ok' && isIdle ? null : untilNothingIsOpen;
-  },
-};
+/**
+ * `busy`: the lives that told of something open when they were last heard. Where a question gets
+ * lost another balancer may answer, and what that has open says nothing of them.
+ */
+function untilNothingIsOpen(busy: readonly Json[]): Errand {
+  const errand: Errand = {
+    op: { f: 'tally' },
+    attemptsMax: IN_PEACE_MAX,
+    after: ({ type, value, error }) => {
+      if (type !== 'ok') return error?.code === NOT_OFFERED ? null : errand;
+      const { life = null, open = {} } = (value ?? {}) as JsonObject;
+      if (Object.values(open as JsonObject).some((number) => number !== 0)) {
+        return busy.includes(life) ? errand : untilNothingIsOpen([...busy, life]);
+      }
+      const left = busy.filter((other) => other !== life);
+      if (left.length === 0) return null;
+      return left.length === busy.length ? errand : untilNothingIsOpen(left);
+    },
+  };
+  return errand;
+}
