@@ -91,7 +91,7 @@ export function lockCycles(options: LockCyclesOptions): Generator {
 const ENDS: ReadonlySet<string> = new Set(['release']);
 
 /**
- * An `await` that fails so is asked again: it is still in the queue, or nobody has answered. Whoever
+ * An `await` that fails so is asked again: it is still in the queue, or nobody has answered. Who
  * left then would be granted the lock all the same, and keep all others waiting for a whole lease.
  */
 const WAITS_ON: ReadonlySet<string> = new Set([

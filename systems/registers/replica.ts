@@ -56,7 +56,7 @@ export class Replica {
     );
   }
 
-  /** Resolves once the disk has these versions of their keys, or later ones; never where it fails. */
+  /** Resolves once the disk has these versions of their keys or later ones; never if it fails. */
   async store(versions: readonly KeyVersion[]): Promise<void> {
     const fresh: KeyVersion[] = [];
     for (const { key, ...version } of versions) {

@@ -1,6 +1,6 @@
 // What hunts found in bundled systems once disks went wrong. A sync that fails has lost what it was
-// to keep, and a later one that succeeds does not bring that back (Rebello et al., "Can Applications
-// Recover from fsync Failures?", 2020).
+// to keep, and a later one that succeeds does not bring that back (Rebello et al., "Can
+// Applications Recover from fsync Failures?", 2020).
 
 import { expect, test } from 'vitest';
 import type { FaultPlan } from '../../src/runtime/faults.ts';
