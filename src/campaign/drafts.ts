@@ -40,7 +40,7 @@ export interface DraftContext {
   readonly file: LocatedFile;
   readonly settings: SettingsTable;
   /** What is used where neither a matrix nor a planted bug names nemeses. */
-  readonly defaultNemesis: readonly string[];
+  readonly defaultNemesis: (system: System) => readonly string[];
 }
 
 /**
@@ -198,7 +198,7 @@ function nemesisSetsOf(
   if (written === undefined) {
     if (hunt !== undefined) return [[DRAWN]];
     const entries = system.bugs.filter((bug) => bugs.includes(bug.name));
-    if (entries.length === 0) return [defaultNemesis];
+    if (entries.length === 0) return [defaultNemesis(system)];
     return [[...new Set(entries.flatMap((bug) => bug.nemesis))]];
   }
   return listOf(written).map((text, place) => {

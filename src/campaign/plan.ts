@@ -9,7 +9,7 @@ import { findSystem, type Registry } from '../registry/registry.ts';
 import { closest } from '../suggest.ts';
 import { count } from '../text.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
-import { CELLS_MAX, type CellDraft, draftCells } from './drafts.ts';
+import { CELLS_MAX, type CellDraft, type DraftContext, draftCells } from './drafts.ts';
 import { type FileMatch, type FileSettings, listOf } from './file-types.ts';
 import { CellNames, cellId, matches } from './matching.ts';
 import type { ReadCampaign } from './read-file.ts';
@@ -25,7 +25,7 @@ import {
 export interface PlanContext {
   readonly registry: Registry;
   readonly version: string;
-  readonly defaultNemesis: readonly string[];
+  readonly defaultNemesis: DraftContext['defaultNemesis'];
   /**
    * What `ordeal run` or `ordeal hunt` would make of it. Throws an `OrdealError` where it cannot
    * be.

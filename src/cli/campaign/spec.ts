@@ -6,10 +6,12 @@ import type { FileSettings } from '../../campaign/file-types.ts';
 import { firstSeedOf } from '../../campaign/hunt.ts';
 import type { CellWork, PlanContext } from '../../campaign/plan.ts';
 import { assert, UsageError } from '../../errors.ts';
+import { borne } from '../../faults/assumptions.ts';
 import { NO_NEMESIS } from '../../registry/named.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import type { Capabilities, Capability } from '../../runtime/types.ts';
+import type { System } from '../../system.ts';
 import { readOptions } from '../command.ts';
 import { planHunt } from '../run/hunt.ts';
 import { runOptions } from '../run/options.ts';
@@ -18,7 +20,8 @@ import { chooseParts, makeSpec } from '../run/spec.ts';
 /** What plans are made with. */
 export function planContext(version: string, registry: Registry): PlanContext {
   const workOf = (draft: CellDraft): CellWork => workOfCell(draft, registry);
-  return { version, registry, defaultNemesis: runDefaults.nemesis, workOf };
+  const defaultNemesis = (system: System) => borne(runDefaults.nemesis, system, {});
+  return { version, registry, defaultNemesis, workOf };
 }
 
 function workOfCell(draft: CellDraft, registry: Registry): CellWork {

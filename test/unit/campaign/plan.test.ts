@@ -26,6 +26,13 @@ describe('a plan', () => {
     ]);
   });
 
+  it('leaves out faults that a system need not bear, unless they are named', () => {
+    const of = (more: string) =>
+      idsOf(`name: x\nmatrix: { systems: three-phase-commit, runtimes: sim, seeds: 1${more} }`);
+    expect(of('')).toEqual(['three-phase-commit/atomic-commit/kill/sim/1']);
+    expect(of(', nemeses: pause')).toEqual(['three-phase-commit/atomic-commit/pause/sim/1']);
+  });
+
   it('is the same for the same file, and another for another file or version', () => {
     const { hash } = planOf(base).plan;
     expect(hash).toMatch(/^[0-9a-f]{64}$/);
