@@ -1,12 +1,12 @@
 // How many mistakes that nobody planted does the search find, and how soon? Each is made in a copy
 // of a checkout, and searched for with nothing told about it. See README.md.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseDuration } from '../../src/duration.ts';
 import { packageRoot } from '../../src/package-root.ts';
-import { machine } from '../support/measure.ts';
+import { storeRows } from '../support/rows.ts';
 import { wholeNumber } from '../support/words.ts';
 import { Checkout } from './checkout.ts';
 import { mistakes } from './mistakes/index.ts';
@@ -107,12 +107,9 @@ function earlierRows(): Row[] {
   return rows;
 }
 
-/** After every search, so that nothing is lost where the rest is cut off. */
 function store(): void {
-  if (options.json === undefined) return;
-  const { command } = options;
-  const document = { command, limitMs, jobs, machine: machine(), rows };
-  writeFileSync(options.json, `${JSON.stringify(document, null, 2)}\n`);
+  const { json, command } = options;
+  if (json !== undefined) storeRows(json, { command, limitMs, jobs }, rows);
 }
 
 function printShares(by: 'system' | 'group'): void {

@@ -1,13 +1,14 @@
 // Does the guided search find hard bugs sooner than random seeds do? Both look for each with
 // nothing told about it, in the same draws, until the first run that is invalid. See README.md.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { parseDuration } from '../../src/duration.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { Corpus } from '../../src/search/guided/corpus.ts';
 import { simulateSeed } from '../../src/search/simulate-seed.ts';
-import { machine, quantile } from '../support/measure.ts';
+import { quantile } from '../support/measure.ts';
+import { storeRows } from '../support/rows.ts';
 import { wholeNumber } from '../support/words.ts';
 import { hardBugs, jobOf, type Target } from './hard-bugs.ts';
 
@@ -108,7 +109,5 @@ function earlierRows(): Row[] {
 }
 
 function store(): void {
-  if (options.json === undefined) return;
-  const document = { limitMs, machine: machine(), rows };
-  writeFileSync(options.json, `${JSON.stringify(document, null, 2)}\n`);
+  if (options.json !== undefined) storeRows(options.json, { limitMs }, rows);
 }
