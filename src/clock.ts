@@ -17,7 +17,7 @@ export interface Clock {
 
 /**
  * What a signal is aborted with whose reason nobody asks for. Without one Node makes an exception
- * with a stack each time, which costs as much as a hundred simulated messages.
+ * with a stack each time, which took one percent of a simulation.
  */
 export const OVER = 'over';
 

@@ -2,6 +2,7 @@
 
 import type { NodeStatus, System } from '../../src/system.ts';
 import { lockNodesOf, storeOf } from '../protected-store/roles.ts';
+import { includeMajority } from '../replicated/group.ts';
 import { askingFor } from '../replicated/status.ts';
 import { REDLOCK_BUGS } from './bugs.ts';
 import { openRedlockClient } from './client.ts';
@@ -37,7 +38,6 @@ export const redlock: System = {
 /** The store answers, and a majority of the others: one whose disk is damaged never will. */
 function isReady(statuses: ReadonlyMap<string, NodeStatus | null>): boolean {
   const nodes = [...statuses.keys()];
-  const answers = (node: string): boolean => statuses.get(node) !== null;
-  const lockNodes = lockNodesOf(nodes);
-  return answers(storeOf(nodes)) && 2 * lockNodes.filter(answers).length > lockNodes.length;
+  const answering = nodes.filter((node) => statuses.get(node) !== null);
+  return answering.includes(storeOf(nodes)) && includeMajority(answering, lockNodesOf(nodes));
 }
