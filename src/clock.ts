@@ -27,17 +27,21 @@ export const OVER = 'over';
  */
 export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    if (signal?.aborted) {
+    if (signal === undefined) {
+      clock.setTimer(delayMs, resolve);
+      return;
+    }
+    if (signal.aborted) {
       resolve();
       return;
     }
     const finish = (): void => {
       timer.cancel();
-      signal?.removeEventListener('abort', finish);
+      signal.removeEventListener('abort', finish);
       resolve();
     };
     const timer = clock.setTimer(delayMs, finish);
-    signal?.addEventListener('abort', finish, { once: true });
+    signal.addEventListener('abort', finish, { once: true });
   });
 }
 

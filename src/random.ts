@@ -100,10 +100,11 @@ class SeededRandom implements Random {
   int(bound: number): number {
     // Rejection keeps the draw uniform: values above the largest multiple of `bound` are drawn
     // again.
-    const limit = 0x100000000 - (0x100000000 % bound);
+    const limit = Math.floor(0x100000000 / bound) * bound;
     let draw = this.uint32();
     while (draw >= limit) draw = this.uint32();
-    return draw % bound;
+    // Not `%`, which calls into the C library for numbers as large as these.
+    return draw - Math.floor(draw / bound) * bound;
   }
 
   float(): number {

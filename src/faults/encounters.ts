@@ -7,15 +7,16 @@ import type { Asks } from './vocabulary/asks.ts';
 
 /** An operation in progress. */
 interface Open {
-  readonly index: number;
   /** Whom its client has asked. */
-  readonly nodes: Set<NodeId>;
+  readonly nodes: NodeId[];
+  /** The faults that it has met. */
+  readonly faults: Met[];
 }
 
 interface Met {
   /** Nodes, and clients by the names that they connect under. */
   readonly places: Set<string>;
-  readonly operations: Set<number>;
+  operations: number;
 }
 
 export class Encounters {
@@ -32,11 +33,11 @@ export class Encounters {
   }
 
   /** An event of the history. */
-  op({ type, process, index }: Op): void {
+  op({ type, process }: Op): void {
     if (process === 'nemesis') return;
     if (type !== 'invoke') this.#open.delete(process);
     else {
-      const open = { index, nodes: new Set<NodeId>() };
+      const open = { nodes: [], faults: [] };
       this.#open.set(process, open);
       this.#look(process, open);
     }
@@ -44,15 +45,16 @@ export class Encounters {
 
   /** A client turns to a node. */
   asked(process: number, node: NodeId): void {
+    if (this.#involvesAll) return;
     const open = this.#open.get(process);
-    if (open === undefined || open.nodes.has(node)) return;
-    open.nodes.add(node);
+    if (open === undefined || open.nodes.includes(node)) return;
+    open.nodes.push(node);
     this.#look(process, open);
   }
 
   /** A fault is on, and acts on this; may be told more of one fault later. */
   begin(fault: string, asks: Asks, actors: readonly NodeId[]): void {
-    const met = this.#faults.get(fault) ?? { places: new Set(), operations: new Set() };
+    const met = this.#faults.get(fault) ?? { places: new Set(), operations: 0 };
     this.#faults.set(fault, met);
     for (const place of [...placesOf(asks), ...actors]) met.places.add(place);
     for (const [process, open] of this.#open) this.#meet(met, process, open);
@@ -62,18 +64,22 @@ export class Encounters {
   end(fault: string): number {
     const met = this.#faults.get(fault);
     this.#faults.delete(fault);
-    return met?.operations.size ?? 0;
+    return met?.operations ?? 0;
   }
 
   #look(process: number, open: Open): void {
     for (const met of this.#faults.values()) this.#meet(met, process, open);
   }
 
-  #meet({ places, operations }: Met, process: number, { index, nodes }: Open): void {
-    const isHit =
-      this.#involvesAll || places.has(`c${process}`) || [...nodes].some((node) => places.has(node));
-    if (isHit) operations.add(index);
+  #meet(met: Met, process: number, { nodes, faults }: Open): void {
+    if (faults.includes(met) || !(this.#involvesAll || isHit(met, process, nodes))) return;
+    faults.push(met);
+    met.operations++;
   }
+}
+
+function isHit({ places }: Met, process: number, nodes: readonly NodeId[]): boolean {
+  return places.has(`c${process}`) || nodes.some((node) => places.has(node));
 }
 
 function placesOf({

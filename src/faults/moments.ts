@@ -1,5 +1,6 @@
 // Faults that lie in wait: for a vote, a sync, an answer, whatever the system declares.
 
+import { OVER } from '../clock.ts';
 import type { NodeId } from '../node/types.ts';
 import type { PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 import type { Cluster } from '../runtime/types.ts';
@@ -23,7 +24,7 @@ export class Moments {
    */
   before({ type, fault }: Action, signal: AbortSignal): Promise<NodeId | null> | null {
     if (type === 'heal') {
-      this.#inWait.get(fault.id)?.abort();
+      this.#inWait.get(fault.id)?.abort(OVER);
       return null;
     }
     const moment = this.#moments.find(({ name }) => name === fault.moment);

@@ -16,11 +16,11 @@ export const RIGHT_CLOCK: ClockState = { offsetMs: 0, ratePpm: 1_000_000 };
 
 /** The status a node should have. Down wins over paused: a dead process cannot be paused. */
 export function statusOf(node: NodeId, all: readonly Asks[]): WantedStatus {
-  const asked = new Set(asksOf(node, all, 'nodes').map(({ status }) => status));
-  if (asked.has('down')) return 'down';
-  if (asked.has('stopped')) return 'stopped';
-  if (asked.has('paused')) return 'paused';
-  return asked.has('doomed') ? 'doomed' : 'running';
+  const asked = asksOf(node, all, 'nodes').map(({ status }) => status);
+  if (asked.includes('down')) return 'down';
+  if (asked.includes('stopped')) return 'stopped';
+  if (asked.includes('paused')) return 'paused';
+  return asked.includes('doomed') ? 'doomed' : 'running';
 }
 
 /**

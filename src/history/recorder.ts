@@ -8,7 +8,9 @@ import { formatOp } from './jsonl.ts';
 import type { Op } from './types.ts';
 
 /** An event that has yet to get its place and time. */
-export type Unplaced = Omit<Op, 'index' | 'time'>;
+export type Unplaced = Pick<Op, 'type' | 'process' | 'f'> & {
+  readonly [Member in 'key' | 'value' | 'error']?: Op[Member] | undefined;
+};
 
 export interface Recorder {
   /**
@@ -36,7 +38,7 @@ export function createRecorder(
   const history: Op[] = [];
   let gathered: string[] = [];
   const gather = (event: Unplaced): Op => {
-    const op: Op = Object.assign({ index: history.length, time: clock.now() }, event);
+    const op = placed(history.length, clock.now(), event);
     if (file !== null) gathered.push(formatOp(op));
     history.push(op);
     onRecord(op);
@@ -62,4 +64,14 @@ export function createRecorder(
       file?.close();
     },
   };
+}
+
+/** Written out: members that are copied by their names take many times as long. */
+function placed(index: number, time: number, event: Unplaced): Op {
+  const { type, process, f, key, value, error } = event;
+  const op: { -readonly [Member in keyof Op]: Op[Member] } =
+    key === undefined ? { index, time, type, process, f } : { index, time, type, process, f, key };
+  if (value !== undefined) op.value = value;
+  if (error !== undefined) op.error = error;
+  return op;
 }

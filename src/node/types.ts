@@ -59,6 +59,16 @@ export interface Storage {
   append(name: string, text: string): void;
   /** Puts `text` in place of the whole file, atomically. */
   replace(name: string, text: string): void;
+  /**
+   * The same two for a text that takes long to make, where the storage can do without it until the
+   * file is read: a simulated one. `make` must give the same text whenever it is called.
+   *
+   * @experimental
+   */
+  readonly lazily?: {
+    append(name: string, make: () => string): void;
+    replace(name: string, make: () => string): void;
+  };
   /** Removes a file; does nothing where there is none. */
   remove(name: string): void;
   /**

@@ -5,12 +5,11 @@
 // `info`, nobody knows whether it is still going on, so process 3 is retired and its thread goes on
 // as process 13.
 
-import { type Clock, sleep } from '../clock.ts';
+import { type Clock, type ClockTimer, sleep } from '../clock.ts';
 import { messageOf } from '../errors.ts';
 import type { GeneratedOp, Generator, GeneratorContext } from '../generator/generator.ts';
 import type { Recorder, Unplaced } from '../history/recorder.ts';
-import type { Op, OpType } from '../history/types.ts';
-import { extended, type Json } from '../json.ts';
+import type { Op } from '../history/types.ts';
 import type { Client, Completion, Invocation } from '../system.ts';
 
 /**
@@ -77,28 +76,24 @@ interface Finished {
 class Interpreter {
   readonly #options: InterpreterOptions;
   readonly #busy = new Map<number, GeneratedOp>();
-  #free: readonly number[] = [];
+  /** In their order. */
+  #free: readonly number[];
   /** Invoked, but not begun: all of one turn begin once it is written down that they do. */
   #invoked: { readonly thread: number; readonly op: GeneratedOp }[] = [];
   #finished: Finished[] = [];
   #generator: Generator;
-  #wake: (() => void) | null = null;
+  /** Of the last wait. */
+  #timer: ClockTimer | null = null;
+  #goOn: (() => void) | null = null;
 
   constructor(options: InterpreterOptions) {
     this.#options = options;
     this.#generator = options.generator;
-    this.#noteFree();
-  }
-
-  #noteFree(): void {
-    const free: number[] = [];
-    const { length } = this.#options.threads.processes;
-    for (let thread = 0; thread < length; thread++) if (!this.#busy.has(thread)) free.push(thread);
-    this.#free = free;
+    this.#free = options.threads.processes.map((_, thread) => thread);
   }
 
   async run(): Promise<Interpreted> {
-    const onAbort = (): void => this.#wake?.();
+    const onAbort = (): void => this.#wake();
     this.#options.signal.addEventListener('abort', onAbort);
     try {
       const ended = await this.#generate();
@@ -159,8 +154,8 @@ class Interpreter {
   #invoke(op: GeneratedOp, context: GeneratorContext): void {
     const thread = context.processes.indexOf(op.process);
     this.#busy.set(thread, op);
-    this.#noteFree();
-    const event = this.#options.recorder.gather(eventOf('invoke', op, op.value));
+    this.#free = without(this.#free, thread);
+    const event = this.#options.recorder.gather(invoked(op));
     this.#generator = this.#generator.update(this.#context(), event);
     this.#invoked.push({ thread, op });
   }
@@ -170,15 +165,10 @@ class Interpreter {
     const invoked = this.#invoked;
     if (invoked.length === 0) return;
     this.#invoked = [];
-    for (const { thread, op } of invoked) {
-      void this.#perform(thread, op).then((completion) => {
-        this.#finished.push({ thread, op, completion });
-        this.#wake?.();
-      });
-    }
+    for (const { thread, op } of invoked) void this.#perform(thread, op);
   }
 
-  async #perform(thread: number, op: GeneratedOp): Promise<Completion> {
+  async #perform(thread: number, op: GeneratedOp): Promise<void> {
     const { clients } = this.#options.threads;
     let client = clients[thread] ?? null;
     if (client === null) {
@@ -189,15 +179,21 @@ class Interpreter {
         // try, or clients without a pace would fail thousands of times a second for as long as no
         // node can be reached.
         await sleep(this.#options.clock, NO_CLIENT_PAUSE_MS, this.#options.signal);
-        return { type: 'fail', error: { code: 'no-client', text: messageOf(error) } };
+        const text = messageOf(error);
+        return this.#finish(thread, op, { type: 'fail', error: { code: 'no-client', text } });
       }
       clients[thread] = client;
     }
     try {
-      return await client.invoke(invocationOf(op));
+      this.#finish(thread, op, await client.invoke(invocationOf(op)));
     } catch (error) {
-      return indeterminate('client-crashed', messageOf(error));
+      this.#finish(thread, op, indeterminate('client-crashed', messageOf(error)));
     }
+  }
+
+  #finish(thread: number, op: GeneratedOp, completion: Completion): void {
+    this.#finished.push({ thread, op, completion });
+    this.#wake();
   }
 
   #takeFinished(): void {
@@ -215,7 +211,7 @@ class Interpreter {
     const { threads, recorder } = this.#options;
     const event = recorder.gather(completed(op, completion));
     this.#busy.delete(thread);
-    this.#noteFree();
+    this.#free = including(this.#free, thread);
     if (completion.type === 'info') {
       threads.clients[thread]?.close();
       threads.clients[thread] = null;
@@ -228,19 +224,40 @@ class Interpreter {
    * Until an operation finishes, or `until` (nanoseconds) has come, or the phase is ended from
    * outside.
    */
-  async #wait(until: number): Promise<void> {
+  #wait(until: number): Promise<void> {
     this.#begin();
-    if (this.#finished.length > 0) return;
+    if (this.#finished.length > 0) return Promise.resolve();
     const { clock } = this.#options;
-    await new Promise<void>((resolve) => {
-      const timer = clock.setTimer((until - clock.now()) / 1e6, resolve);
-      this.#wake = () => {
-        timer.cancel();
-        resolve();
-      };
+    return new Promise<void>((resolve) => {
+      this.#timer = clock.setTimer((until - clock.now()) / 1e6, resolve);
+      this.#goOn = resolve;
     });
-    this.#wake = null;
   }
+
+  /** Does nothing where the last wait is over. */
+  #wake(): void {
+    this.#timer?.cancel();
+    this.#goOn?.();
+  }
+}
+
+function without(threads: readonly number[], thread: number): readonly number[] {
+  const rest = new Array<number>(threads.length - 1);
+  for (let place = 0; place < rest.length; place++) {
+    rest[place] = threads[(threads[place] as number) < thread ? place : place + 1] as number;
+  }
+  return rest;
+}
+
+function including(threads: readonly number[], thread: number): readonly number[] {
+  const all = new Array<number>(threads.length + 1);
+  let place = 0;
+  for (; place < threads.length && (threads[place] as number) < thread; place++) {
+    all[place] = threads[place] as number;
+  }
+  all[place] = thread;
+  for (; place < threads.length; place++) all[place + 1] = threads[place] as number;
+  return all;
 }
 
 function indeterminate(code: string, text: string): Completion {
@@ -252,22 +269,15 @@ function invocationOf({ f, key, value }: GeneratedOp): Invocation {
   return value === undefined ? { f, key } : { f, key, value };
 }
 
-function eventOf(
-  type: OpType,
-  { process, f, key }: GeneratedOp,
-  value: Json | undefined,
-): Unplaced {
-  if (key === undefined)
-    return value === undefined ? { type, process, f } : { type, process, f, value };
-  return value === undefined ? { type, process, f, key } : { type, process, f, key, value };
+function invoked({ process, f, key, value }: GeneratedOp): Unplaced {
+  return { type: 'invoke', process, f, key, value, error: undefined };
 }
 
-function completed(op: GeneratedOp, completion: Completion): Unplaced {
-  if (completion.type !== 'ok') {
-    return extended(eventOf(completion.type, op, op.value), { error: completion.error });
-  }
-  const { value = op.value } = completion;
-  return eventOf('ok', op, value);
+function completed({ process, f, key, value }: GeneratedOp, completion: Completion): Unplaced {
+  const { type } = completion;
+  if (type !== 'ok') return { type, process, f, key, value, error: completion.error };
+  const { value: result = value } = completion;
+  return { type, process, f, key, value: result, error: undefined };
 }
 
 /** Closes every client that is still open. */

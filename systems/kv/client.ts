@@ -29,7 +29,7 @@ export class KvClient implements Client {
     this.#store = store;
   }
 
-  async invoke(invocation: Invocation): Promise<Completion> {
+  invoke(invocation: Invocation): Promise<Completion> {
     switch (invocation.f) {
       case 'read':
         return this.ask({ type: 'read', key: invocation.key ?? '' });
@@ -39,7 +39,7 @@ export class KvClient implements Client {
       case 'delete':
         return this.#command(invocation);
       default:
-        throw new Error(`the store has no operation ${invocation.f}`);
+        return Promise.reject(new Error(`the store has no operation ${invocation.f}`));
     }
   }
 

@@ -29,6 +29,11 @@ export class ConnectionPool {
     throw new Error(`none of ${order.join(', ')} could be reached`);
   }
 
+  /** The connection to `node`, if it is open. */
+  get(node: NodeId): Connection | undefined {
+    return this.#connections.get(node);
+  }
+
   /** The connection to `node`; null where it cannot be opened in time. */
   async open(node: NodeId, timeoutMs: number): Promise<Connection | null> {
     const existing = this.#connections.get(node);

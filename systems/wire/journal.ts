@@ -66,6 +66,36 @@ export class Journal<JournalRecord extends object> {
   }
 }
 
+/**
+ * For records that nobody changes once they are written, and whose owner knows by itself when to
+ * rewrite them: a storage that can wait for their text is not given it before it is read.
+ */
+export class LazyJournal<JournalRecord extends object> {
+  readonly #journal: Journal<JournalRecord>;
+  readonly #lazily: Storage['lazily'];
+  readonly #file: string;
+
+  constructor(storage: Storage, file: string) {
+    this.#journal = new Journal(storage, file);
+    this.#lazily = storage.lazily;
+    this.#file = file;
+  }
+
+  load(): ReturnType<Journal<JournalRecord>['load']> {
+    return this.#journal.load();
+  }
+
+  append(records: readonly JournalRecord[]): void {
+    if (this.#lazily === undefined || records.length === 0) this.#journal.append(records);
+    else this.#lazily.append(this.#file, () => textOf(records));
+  }
+
+  rewrite(records: readonly JournalRecord[]): void {
+    if (this.#lazily === undefined) this.#journal.rewrite(records);
+    else this.#lazily.replace(this.#file, () => textOf(records));
+  }
+}
+
 function textOf(records: readonly object[]): string {
   let text = '';
   for (const record of records) text += frame(JSON.stringify(record));

@@ -72,13 +72,12 @@ export class Requester {
   }
 
   async send(node: NodeId, body: Body, deadline: number): Promise<Sent> {
-    // Asked twice: what opening the connection took is gone.
-    const timeoutMs = () => Math.max(1, Math.min(this.#attemptTimeoutMs, deadline - this.now()));
-    const connection = await this.#pool.open(node, timeoutMs());
+    const connection = await (this.#pool.get(node) ??
+      this.#pool.open(node, this.#timeoutMs(deadline)));
     if (connection === null) {
       return { kind: 'not-sent', error: { code: 'unreachable', text: node } };
     }
-    const reply = await connection.request(body, timeoutMs());
+    const reply = await connection.request(body, this.#timeoutMs(deadline));
     switch (reply.kind) {
       case 'not-sent':
         this.#pool.drop(node);
@@ -102,11 +101,15 @@ export class Requester {
    * Waits a random while that doubles with every turn, so that clients do not come back all at
    * once.
    */
-  async backOff(turn: number, deadline: number): Promise<void> {
+  backOff(turn: number, deadline: number): Promise<void> {
     const { backOffFirstMs = 10, backOffMaxMs = 160 } = this.#options;
     const longest = Math.min(backOffMaxMs, backOffFirstMs * 2 ** Math.min(turn, 10));
     const delay = longest * (0.5 + 0.5 * this.#context.random.float());
-    await sleep(this.#context.clock, Math.max(0, Math.min(delay, deadline - this.now())));
+    return sleep(this.#context.clock, Math.max(0, Math.min(delay, deadline - this.now())));
+  }
+
+  #timeoutMs(deadline: number): number {
+    return Math.max(1, Math.min(this.#attemptTimeoutMs, deadline - this.now()));
   }
 
   #readError(body: Body): Sent {

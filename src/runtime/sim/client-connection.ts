@@ -2,7 +2,6 @@
 // connection is reset.
 
 import type { Clock, ClockTimer } from '../../clock.ts';
-import { extended } from '../../json.ts';
 import { isDefinite } from '../../node/errors.ts';
 import type { Body, Message, NodeId } from '../../node/types.ts';
 import type { Random } from '../../random.ts';
@@ -13,7 +12,7 @@ import { drawLatencyNs } from './latency.ts';
 import { scheduleForHarness } from './scheduler.ts';
 import type { SimLife } from './sim-life.ts';
 import type { SimNode } from './sim-node.ts';
-import { reportMessage, type World } from './world.ts';
+import { fateOf, reportMessage, type World } from './world.ts';
 
 const MILLION = 1_000_000;
 
@@ -93,7 +92,7 @@ export class ClientPort {
   loses(id: number): boolean {
     const { lossPpm } = this.world.profile.client;
     const lost = lossPpm > 0 && this.random.chance(lossPpm, MILLION);
-    const fate = this.world.fates.get(id);
+    const fate = fateOf(this.world, id);
     return fate === undefined ? lost : fate === 'lost';
   }
 
@@ -126,7 +125,8 @@ export class SimConnection implements Connection {
     if (this.#lost !== null) return Promise.resolve({ kind: 'not-sent', reason: this.#lost });
     const port = this.#port;
     const messageId = port.nextMessageId++;
-    const copy: Body = extended(copyJson<Body>(body), { msg_id: messageId });
+    const copy: Body & { msg_id?: number } = copyJson<Body>(body);
+    copy.msg_id = messageId;
     return new Promise<Reply>((resolve) => {
       const timer = this.#clock.setTimer(timeoutMs, () => {
         port.pending.delete(messageId);

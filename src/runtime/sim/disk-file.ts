@@ -1,20 +1,21 @@
 // One file on a simulated disk: what the node reads, and what a crash would leave.
 
 import type { Random } from '../../random.ts';
+import { FileText, type Text, textOf } from './file-text.ts';
 
 /** One change that has not been synced. */
 export type FileChange =
-  | { readonly type: 'append'; readonly text: string }
-  | { readonly type: 'replace'; readonly text: string }
+  | { readonly type: 'append'; readonly text: Text }
+  | { readonly type: 'replace'; readonly text: Text }
   | { readonly type: 'remove' };
 
 export class DiskFile {
   /** What the node reads; null where there is no such file. */
-  live: string | null = null;
+  live: FileText | null = null;
   /** What a crash leaves for certain. */
-  synced: string | null = null;
+  synced: FileText | null = null;
   /** Changes between the two, oldest first. */
-  readonly pending: FileChange[] = [];
+  pending: FileChange[] = [];
   /**
    * True once a change was lost for good though the node did not crash: `live` is no longer where
    * `synced` leads.
@@ -28,13 +29,13 @@ export class DiskFile {
 
   /** The oldest `count` changes are safe from now on. */
   commit(count: number): void {
-    const changes = this.pending.splice(0, count);
-    if (this.pending.length === 0 && !this.#diverged) {
+    if (this.pending.length <= count && !this.#diverged) {
+      this.pending = [];
       this.synced = this.live;
       return;
     }
-    for (const change of changes) this.synced = apply(this.synced, change);
-    if (this.synced === this.live) this.#diverged = false;
+    for (const change of this.pending.splice(0, count)) this.synced = apply(this.synced, change);
+    if (this.#diverged && this.synced?.read() === this.live?.read()) this.#diverged = false;
   }
 
   /**
@@ -51,8 +52,8 @@ export class DiskFile {
    * believes.
    */
   damage(text: string): void {
-    this.synced = text;
-    if (this.pending.length === 0) this.live = text;
+    this.synced = new FileText(null, text);
+    if (this.pending.length === 0) this.live = this.synced;
     else this.#diverged = true;
   }
 
@@ -68,8 +69,9 @@ export class DiskFile {
         this.synced = apply(this.synced, this.pending[index] as FileChange);
       }
       const torn = this.pending[survivors];
-      if (torn?.type === 'append' && torn.text.length > 0) {
-        const text = torn.text.slice(0, random.int(torn.text.length));
+      const whole = torn?.type === 'append' ? textOf(torn.text) : '';
+      if (whole.length > 0) {
+        const text = whole.slice(0, random.int(whole.length));
         if (text !== '') this.synced = apply(this.synced, { type: 'append', text });
       }
     }
@@ -84,12 +86,12 @@ export class DiskFile {
   }
 }
 
-function apply(content: string | null, change: FileChange): string | null {
+function apply(content: FileText | null, change: FileChange): FileText | null {
   switch (change.type) {
     case 'append':
-      return content === null ? change.text : content + change.text;
+      return new FileText(content, change.text);
     case 'replace':
-      return change.text;
+      return new FileText(null, change.text);
     default:
       return null;
   }

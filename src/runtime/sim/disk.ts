@@ -62,7 +62,7 @@ export class SimDisk {
   }
 
   read(name: string): string | null {
-    return this.#files.get(name)?.live ?? null;
+    return this.#files.get(name)?.live?.read() ?? null;
   }
 
   change(name: string, change: FileChange): void {
@@ -157,7 +157,8 @@ export class SimDisk {
     const count = plan.upTo - this.#first;
     if (count <= 0) return; // a sync that began later was faster, and covered these changes too
     if (plan.outcome === 'keep') this.#synced = plan.upTo;
-    const journal = this.#journal.splice(0, count);
+    const journal = this.#journal;
+    this.#journal = count < journal.length ? journal.splice(count) : [];
     this.#first += count;
     for (let index = 0; index < journal.length; index++) {
       const file = journal[index] as DiskFile;
@@ -195,11 +196,11 @@ export class SimDisk {
   /** Damages synced data; says what, or null where there is none or the atlas forbids it. */
   damage(damage: DiskDamage): string | null {
     if (damage.lastCopy !== true && !this.#atlas.mayDamage(this.#node)) return null;
-    const names = [...this.#files.keys()].filter((name) => this.#files.get(name)?.synced);
+    const names = [...this.#files.keys()].filter((name) => this.#files.get(name)?.synced?.read());
     if (names.length === 0) return null;
     const name = this.#damages.pick(names);
     const file = this.#files.get(name) as DiskFile;
-    const { text, what } = damageText(file.synced as string, damage, this.#damages);
+    const { text, what } = damageText(file.synced?.read() ?? '', damage, this.#damages);
     file.damage(text);
     const sentence = `${this.#node}: ${what} of file ${name}`;
     this.#damaged.push(sentence);
@@ -228,7 +229,7 @@ export class SimDisk {
 
   #size(): number {
     let size = 0;
-    for (const file of this.#files.values()) size += file.live?.length ?? 0;
+    for (const file of this.#files.values()) size += file.live?.read().length ?? 0;
     return size;
   }
 

@@ -1,11 +1,12 @@
 // What is still to happen in a simulated world, ordered by (virtual time, order of scheduling). The
 // order is total, so that two simulations of one seed pop the same events in the same order.
 //
-// A 4-ary heap with the keys in typed arrays: comparing keys touches no objects, and four children
-// share a cache line. What is scheduled for the very instant that is being simulated (client
-// messages have no latency) never enters the heap: it goes to a plain queue behind it. That keeps
-// the order, because whatever the heap still holds for this instant was scheduled before the
-// instant began, and so has the lower sequence number.
+// Most events come soon after they were scheduled, but most of those that wait are time-outs. So
+// they wait apart: the far ones, the near ones, and in a plain queue those for the very instant
+// that is being simulated (client messages have no latency). Of events at one time a far one was
+// scheduled before a near one, and that before the instant began: in this order they come.
+
+import { EventHeap } from './event-heap.ts';
 
 /** Something that happens at one instant of virtual time. */
 export interface SimEvent {
@@ -18,6 +19,8 @@ export interface SimEvent {
   happen(): void;
 }
 
+/** More than messages and syncs mostly take. */
+const NEAR_NS = 8_000_000;
 const SWEEP_MIN = 4096;
 
 export class EventQueue {
@@ -25,18 +28,16 @@ export class EventQueue {
   now = 0;
   /** Events that were cancelled while they wait. */
   #cancelled = 0;
-  #size = 0;
-  #times = new Float64Array(1024);
-  #sequences = new Float64Array(1024);
-  #events: (SimEvent | null)[] = [];
   #nextSequence = 0;
+  #far = new EventHeap<SimEvent>();
+  #near = new EventHeap<SimEvent>();
   #present: (SimEvent | null)[] = [];
   #presentHead = 0;
   #presentEnd = 0;
 
   /** Events that wait, the cancelled ones included. */
   get size(): number {
-    return this.#size + this.#presentEnd - this.#presentHead;
+    return this.#far.size + this.#near.size + this.#presentEnd - this.#presentHead;
   }
 
   /** Schedules an event; `time` is in nanoseconds, a whole number, and not before `now`. */
@@ -45,8 +46,8 @@ export class EventQueue {
       this.#present[this.#presentEnd++] = event;
       return;
     }
-    if (this.#size === this.#times.length) this.#grow();
-    this.#siftUp(this.#size++, time, this.#nextSequence++, event);
+    const heap = time - this.now > NEAR_NS ? this.#far : this.#near;
+    heap.push(time, this.#nextSequence++, event);
   }
 
   /**
@@ -67,22 +68,28 @@ export class EventQueue {
    */
   noteCancelled(): void {
     this.#cancelled++;
-    if (this.#size > SWEEP_MIN && this.#cancelled * 2 > this.#size) this.#sweep();
+    const waiting = this.#far.size + this.#near.size;
+    if (waiting <= SWEEP_MIN || this.#cancelled * 2 <= waiting) return;
+    for (const heap of [this.#far, this.#near]) heap.keep((event) => !event.cancelled);
+    this.#cancelled = 0;
   }
 
   clear(): void {
-    this.#size = 0;
     this.#cancelled = 0;
-    this.#events = [];
+    this.#far = new EventHeap();
+    this.#near = new EventHeap();
     this.#present = [];
     this.#presentEnd = 0;
     this.#presentHead = 0;
   }
 
   #popAny(): SimEvent | null {
-    if (this.#size > 0 && this.#times[0] === this.now) return this.#popHeap();
-    if (this.#presentHead < this.#presentEnd) return this.#popPresent();
-    return this.#size > 0 ? this.#popHeap() : null;
+    const heap = this.#far.firstTime <= this.#near.firstTime ? this.#far : this.#near;
+    const time = heap.firstTime;
+    if (time > this.now && this.#presentHead < this.#presentEnd) return this.#popPresent();
+    if (heap.size === 0) return null;
+    this.now = time;
+    return heap.pop();
   }
 
   #popPresent(): SimEvent {
@@ -93,98 +100,5 @@ export class EventQueue {
       this.#presentHead = 0;
     }
     return event;
-  }
-
-  #popHeap(): SimEvent {
-    const event = this.#events[0] as SimEvent;
-    this.now = this.#times[0] as number;
-    const last = --this.#size;
-    const moved = this.#events[last] as SimEvent;
-    this.#events[last] = null;
-    if (last > 0) {
-      this.#siftDown(this.#times[last] as number, this.#sequences[last] as number, moved);
-    }
-    return event;
-  }
-
-  #siftUp(start: number, time: number, sequence: number, event: SimEvent): void {
-    const times = this.#times;
-    const sequences = this.#sequences;
-    const events = this.#events;
-    let index = start;
-    // A new event has the highest sequence number, so that only an earlier time moves it up; a
-    // sweep re-inserts in the order of sequence numbers, for which the same holds.
-    while (index > 0) {
-      const parent = (index - 1) >> 2;
-      const parentTime = times[parent] as number;
-      if (parentTime <= time) break;
-      times[index] = parentTime;
-      sequences[index] = sequences[parent] as number;
-      events[index] = events[parent] as SimEvent;
-      index = parent;
-    }
-    times[index] = time;
-    sequences[index] = sequence;
-    events[index] = event;
-  }
-
-  #siftDown(time: number, sequence: number, event: SimEvent): void {
-    const times = this.#times;
-    const sequences = this.#sequences;
-    const events = this.#events;
-    const size = this.#size;
-    let index = 0;
-    for (;;) {
-      const first = index * 4 + 1;
-      if (first >= size) break;
-      const end = first + 4 < size ? first + 4 : size;
-      let least = first;
-      let leastTime = times[first] as number;
-      for (let child = first + 1; child < end; child++) {
-        const childTime = times[child] as number;
-        if (childTime > leastTime) continue;
-        if (childTime === leastTime && (sequences[child] as number) > (sequences[least] as number))
-          continue;
-        least = child;
-        leastTime = childTime;
-      }
-      if (leastTime > time) break;
-      if (leastTime === time && (sequences[least] as number) > sequence) break;
-      times[index] = leastTime;
-      sequences[index] = sequences[least] as number;
-      events[index] = events[least] as SimEvent;
-      index = least;
-    }
-    times[index] = time;
-    sequences[index] = sequence;
-    events[index] = event;
-  }
-
-  #grow(): void {
-    const times = new Float64Array(this.#times.length * 2);
-    const sequences = new Float64Array(times.length);
-    times.set(this.#times);
-    sequences.set(this.#sequences);
-    this.#times = times;
-    this.#sequences = sequences;
-  }
-
-  /** Throws out what was cancelled. */
-  #sweep(): void {
-    const kept: { time: number; sequence: number; event: SimEvent }[] = [];
-    for (let index = 0; index < this.#size; index++) {
-      const event = this.#events[index] as SimEvent;
-      if (event.cancelled) continue;
-      kept.push({
-        time: this.#times[index] as number,
-        sequence: this.#sequences[index] as number,
-        event,
-      });
-    }
-    kept.sort((a, b) => a.sequence - b.sequence);
-    this.#events = [];
-    this.#cancelled = 0;
-    this.#size = 0;
-    for (const { time, sequence, event } of kept) this.#siftUp(this.#size++, time, sequence, event);
   }
 }

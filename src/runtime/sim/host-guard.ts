@@ -39,11 +39,11 @@ export function runningNode(): GuardedNode | null {
 }
 
 /** Runs harness code that a node's call led to, such as an observer of messages. */
-export function asHarness<T>(action: () => T): T {
+export function asHarness<T, Given = void>(action: (given: Given) => T, given?: Given): T {
   const node = current;
   current = null;
   try {
-    return action();
+    return action(given as Given);
   } finally {
     current = node;
   }

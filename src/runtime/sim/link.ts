@@ -13,7 +13,7 @@ import { drawLatencyNs, meanLatencyNs } from './latency.ts';
 import type { NetworkProfile } from './profile.ts';
 import { scheduleForHarness } from './scheduler.ts';
 import type { SimNode } from './sim-node.ts';
-import { reportMessage, type World } from './world.ts';
+import { fateOf, reportMessage, type World } from './world.ts';
 
 const MILLION = 1_000_000;
 /** Harmless messages that a probe sends down a link that loses some. */
@@ -174,7 +174,7 @@ export class SimLink {
     const twice = network.duplicatePpm > 0 && this.#weather.chance(network.duplicatePpm, MILLION);
     const behind = this.#lastArrival;
     const delayNs = this.#queueNs(network, message, latencyNs);
-    const fate = this.#world.fates.get(id);
+    const fate = fateOf(this.#world, id);
     let arrival: Arrival | null = null;
     if (fate === 'lost') this.#lose(id, message, 'loss');
     else if (fate === 'delivered') {

@@ -45,13 +45,18 @@ export class SimNetwork {
     return port;
   }
 
-  /** Carries a message that a node sends. */
-  route(message: Message): void {
-    const link = this.#links.get(message.src)?.get(message.dest);
-    if (link !== undefined) {
-      link.send(message);
-      return;
-    }
+  /** What carries the messages that a node sends, once the links are laid. */
+  routeFrom(node: NodeId): (message: Message) => void {
+    const links = this.#links.get(node);
+    assert(links !== undefined, `${node} is a node of this cluster`);
+    return (message) => {
+      const link = links.get(message.dest);
+      if (link === undefined) this.#toClient(message);
+      else link.send(message);
+    };
+  }
+
+  #toClient(message: Message): void {
     const port = this.#ports.get(message.dest);
     if (port !== undefined) {
       port.reply(message);

@@ -28,7 +28,7 @@ import type {
 } from '../types.ts';
 import { DamageAtlas } from './atlas.ts';
 import { SimConnection } from './client-connection.ts';
-import { asHarness, holdHostGuard } from './host-guard.ts';
+import { holdHostGuard } from './host-guard.ts';
 import { SimNetwork } from './network.ts';
 import { DEFAULT_SIM_PROFILE } from './profile.ts';
 import { createVirtualClock, Scheduler, scheduleForHarness } from './scheduler.ts';
@@ -100,7 +100,7 @@ export class SimCluster implements Cluster {
       create,
       random,
       atlas,
-      route: this.#network.route.bind(this.#network),
+      routeFrom: (node: NodeId) => this.#network.routeFrom(node),
       exited: (node: NodeId, reason: string) => this.#exited({ node, reason }),
     };
     const nodes = spec.nodes.map((id) => new SimNode(id, parts));
@@ -309,8 +309,7 @@ function createWorld(
     scheduler,
     profile: repeats ? profile : { ...profile, client: { ...profile.client, latePpm: 0 } },
     fates: new Map(fates.map(({ id, fate }) => [id, fate])),
-    // Nodes send in their own name, but whoever records that is harness code.
-    onMessage: onMessage === undefined ? null : (event) => asHarness(() => onMessage(event)),
+    onMessage: onMessage ?? null,
     inspect: inspect ?? null,
     writeLog:
       logs === null ? null : (node, event, fields) => logs.add(scheduler.now, node, event, fields),

@@ -23,8 +23,8 @@ export interface NodeParts {
   readonly atlas: DamageAtlas;
   /** The node's own streams are forked from this. */
   readonly random: Random;
-  /** Carries a message that the node sends. */
-  route(message: Message): void;
+  /** What carries the messages that a node sends. */
+  routeFrom(node: NodeId): (message: Message) => void;
   /** The node stopped though nobody asked it to. */
   exited(node: NodeId, reason: string): void;
 }
@@ -95,7 +95,7 @@ export class SimNode {
       wall: () => this.wall.read(world.scheduler.now),
       storage: (owner) =>
         createSimStorage(this.disk, owner, world, (fate) => this.#crashAtSync(owner, fate)),
-      send: this.#parts.route,
+      send: this.#parts.routeFrom(this.id),
       failed: (owner, cause) => this.#fail(owner, cause),
     });
     this.life = life;

@@ -4,6 +4,7 @@ import type { Storage } from '../../node/types.ts';
 import type { UnsyncedFate } from '../faults.ts';
 import type { SimDisk, SyncPlan } from './disk.ts';
 import type { SimEvent } from './event-queue.ts';
+import type { Text } from './file-text.ts';
 import type { SimLife } from './sim-life.ts';
 import type { World } from './world.ts';
 
@@ -16,14 +17,17 @@ export function createSimStorage(
   world: World,
   onCrash: OnCrashAtSync,
 ): Storage {
+  const append = (name: string, text: Text): void => {
+    if (life.mayUseStorage()) disk.change(name, { type: 'append', text });
+  };
+  const replace = (name: string, text: Text): void => {
+    if (life.mayUseStorage()) disk.change(name, { type: 'replace', text });
+  };
   return {
     read: (name) => (life.mayUseStorage() ? disk.read(name) : null),
-    append(name, text) {
-      if (life.mayUseStorage()) disk.change(name, { type: 'append', text });
-    },
-    replace(name, text) {
-      if (life.mayUseStorage()) disk.change(name, { type: 'replace', text });
-    },
+    append,
+    replace,
+    lazily: { append, replace },
     remove(name) {
       if (life.mayUseStorage()) disk.change(name, { type: 'remove' });
     },
@@ -79,6 +83,6 @@ class SyncEnd implements SimEvent {
     if (this.#life.hold(this)) return;
     this.#life.noteSync(this.#plan.delayNs);
     const { resolve, reject } = this.#outcome;
-    this.#life.call(() => (error === null ? resolve() : reject(error)));
+    this.#life.call(error === null ? resolve : () => reject(error));
   }
 }

@@ -5,6 +5,7 @@ import type { Json } from '../../json.ts';
 import type { Message, NodeId } from '../../node/types.ts';
 import type { MessageFate, RecordMessage } from '../message-trace.ts';
 import type { NodeEvents } from '../node-events.ts';
+import { asHarness } from './host-guard.ts';
 import type { SimProfile } from './profile.ts';
 import type { Scheduler } from './scheduler.ts';
 
@@ -39,6 +40,12 @@ export function reportMessage(
   if (onMessage === null) return;
   const { src, dest, body } = message;
   const time = scheduler.now;
-  if (reason === undefined) onMessage({ time, event, id, src, dest, body });
-  else onMessage({ time, event, id, src, dest, body, reason });
+  // Nodes send in their own name, but whoever records that is harness code.
+  if (reason === undefined) asHarness(onMessage, { time, event, id, src, dest, body });
+  else asHarness(onMessage, { time, event, id, src, dest, body, reason });
+}
+
+/** What is to become of a message whatever is drawn; mostly nothing is said of any. */
+export function fateOf({ fates }: World, id: number): MessageFate['fate'] | undefined {
+  return fates.size === 0 ? undefined : fates.get(id);
 }

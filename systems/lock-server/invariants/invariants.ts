@@ -3,7 +3,7 @@
 import type { Invariant } from '../../../src/system.ts';
 import { fencedWrites } from '../../protected-store/invariants.ts';
 import { RAFT_INVARIANTS } from '../../raft/invariants/invariants.ts';
-import { followReplica } from '../../raft/invariants/replicas.ts';
+import { followLog } from '../../raft/invariants/replicas.ts';
 import { holdersLive, leasesEnd, locksBecomeFree } from './duties.ts';
 import { leasesEndByLog, leasesLast, lockDelayIsKept, oneHolder, tokensGrow } from './locks.ts';
 import { followService, ofService } from './service.ts';
@@ -22,7 +22,7 @@ export const LOCK_SERVER_INVARIANTS: readonly Invariant[] = [
     promise: 'A lease ends on all nodes alike: when its end is committed.',
     source: 'docs/systems/lock-server.md, "Locks"',
     ofStates: ofService(leasesEndByLog),
-    follow: followReplica,
+    follow: followLog,
   },
   {
     name: 'leases-last',

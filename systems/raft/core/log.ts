@@ -32,7 +32,7 @@ export class RaftLog {
   }
 
   get lastTerm(): number {
-    return this.#entries.at(-1)?.term ?? this.offsetTerm;
+    return this.termAt(this.lastIndex) as number;
   }
 
   /** The term of the entry at `index`; null where it is compacted away or does not exist. */

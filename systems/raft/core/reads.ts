@@ -12,8 +12,8 @@ export function broadcastHeartbeat(state: RaftState): void {
   state.heartbeatElapsed = 0;
   state.round++;
   if (state.log.commit >= state.readBarrier) {
-    for (const read of state.queuedReads) {
-      state.confirmingReads.push({ round: state.round, index: state.log.commit, ...read });
+    for (const { from, id } of state.queuedReads) {
+      state.confirmingReads.push({ round: state.round, index: state.log.commit, from, id });
     }
     state.queuedReads = [];
   }

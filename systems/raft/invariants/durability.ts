@@ -11,10 +11,11 @@ const ENTRIES_MAX = 8192;
 class SyncedLog {
   readonly #replica: WatchedReplica;
   /**
-   * The change of the disk that each entry came with, at its index modulo `ENTRIES_MAX`; 0 for what
-   * this life has read from the disk.
+   * The change of the disk that each entry came with, at its `#placeOf`; none for what this life
+   * has read from the disk.
    */
-  readonly #changes = new Float64Array(ENTRIES_MAX);
+  readonly #changes: number[] = [];
+  readonly #offset: number;
   #written: number;
   #lastIndex: number;
   #lastTerm: number;
@@ -22,6 +23,7 @@ class SyncedLog {
   constructor(replica: WatchedReplica) {
     const { disk, raft } = replica;
     this.#replica = replica;
+    this.#offset = raft.log.offset;
     this.#written = disk.written;
     this.#lastIndex = raft.log.lastIndex;
     this.#lastTerm = raft.log.lastTerm;
@@ -40,17 +42,21 @@ class SyncedLog {
     const isLonger = log.termAt(this.#lastIndex) === this.#lastTerm;
     const from = isLonger ? this.#lastIndex : log.commit;
     for (let index = from + 1; index <= lastIndex; index++) {
-      this.#changes[index % ENTRIES_MAX] = change;
+      this.#changes[this.#placeOf(index)] = change;
     }
     this.#lastIndex = lastIndex;
     this.#lastTerm = lastTerm;
+  }
+
+  #placeOf(index: number): number {
+    return (index - this.#offset) % ENTRIES_MAX;
   }
 
   has(index: number, term: number): boolean {
     const { disk, raft } = this.#replica;
     if (index < raft.log.offset) return true;
     return (
-      raft.log.termAt(index) === term && (this.#changes[index % ENTRIES_MAX] ?? 0) <= disk.synced
+      raft.log.termAt(index) === term && (this.#changes[this.#placeOf(index)] ?? 0) <= disk.synced
     );
   }
 }

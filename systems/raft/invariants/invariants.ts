@@ -17,7 +17,7 @@ import {
 } from './elections.ts';
 import { commitNeverFalls, logMatching, sameCommits, sameState } from './logs.ts';
 import { readsAreConfirmed } from './reads.ts';
-import { followReplica, ofReplicas } from './replicas.ts';
+import { followElections, followLeading, followLog, ofReplicas } from './replicas.ts';
 
 const RAFT = 'Raft (extended version)';
 
@@ -27,7 +27,7 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
     promise: 'At most one node leads in a term.',
     source: `${RAFT}, section 5.2, Election Safety`,
     ofStates: ofReplicas(oneLeaderPerTerm),
-    follow: followReplica,
+    follow: followElections,
     ofStatuses: oneLeaderAmongStatuses,
   },
   {
@@ -36,19 +36,21 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
       'A node votes for one candidate in a term and never goes back to an earlier term, whether or not it crashes.',
     source: `${RAFT}, figure 2 and section 5.2`,
     ofStates: ofReplicas(oneVotePerTerm),
-    follow: followReplica,
+    follow: followElections,
   },
   {
     name: 'votes-count-once',
     promise: 'No vote counts for two candidates of one term.',
     source: `${RAFT}, section 5.2`,
     ofStates: ofReplicas(votesCountOnce),
+    follow: followElections,
   },
   {
     name: 'leaders-stay',
     promise: 'Nobody votes for another while it hears its leader.',
     source: 'Ongaro 2014 (dissertation), section 4.2.3',
     ofStates: ofReplicas(leadersStay),
+    follow: followElections,
   },
   {
     name: 'reads-are-confirmed',
@@ -56,55 +58,56 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
       'A leader serves a read once it knows what is committed, and that it still led when the read came in.',
     source: 'Ongaro 2014 (dissertation), section 6.4',
     ofStates: ofReplicas(readsAreConfirmed),
+    follow: followLeading,
   },
   {
     name: 'log-matching',
     promise: 'Two logs that have an entry of the same index and term agree on all before it.',
     source: `${RAFT}, section 5.3, Log Matching`,
     ofStates: ofReplicas(logMatching),
-    follow: followReplica,
+    follow: followLog,
   },
   {
     name: 'leader-completeness',
     promise: 'Whoever leads has every entry that was committed in an earlier term.',
     source: `${RAFT}, section 5.4, Leader Completeness`,
     ofStates: ofReplicas(leaderCompleteness),
-    follow: followReplica,
+    follow: followLog,
   },
   {
     name: 'commits-of-own-term',
     promise: 'A leader counts replicas only of entries of its own term.',
     source: `${RAFT}, section 5.4.2 and figure 8`,
     ofStates: ofReplicas(commitsOfOwnTerm),
-    follow: followReplica,
+    follow: followLog,
   },
   {
     name: 'committed-on-disks',
     promise: 'What counts as committed is on the disks of a majority.',
     source: `${RAFT}, figure 2 and section 5.3`,
     ofStates: ofReplicas(committedOnDisks),
-    follow: followReplica,
+    follow: followLog,
   },
   {
     name: 'commit-never-falls',
     promise: 'As long as a node lives, what it has committed and applied only grows.',
     source: `${RAFT}, figure 2`,
     ofStates: ofReplicas(commitNeverFalls),
-    follow: followReplica,
+    follow: followLog,
   },
   {
     name: 'same-commits',
     promise: 'No two nodes commit different entries at the same index.',
     source: `${RAFT}, section 5.4.3, State Machine Safety`,
     ofStates: ofReplicas(sameCommits),
-    follow: followReplica,
+    follow: followLog,
   },
   {
     name: 'same-state',
     promise: 'Nodes that have applied the same entries are in the same state.',
     source: `${RAFT}, sections 2 and 5.4.3, State Machine Safety`,
     ofStates: ofReplicas(sameState),
-    follow: followReplica,
+    follow: followLog,
   },
   {
     name: 'log-is-compacted',
@@ -112,13 +115,14 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
       'A log is never much longer than the state that it leads to: snapshots take its place.',
     source: `${RAFT}, section 7`,
     ofStates: ofReplicas(logIsCompacted),
-    follow: followReplica,
+    follow: followLog,
   },
   {
     name: 'followers-keep-up',
     promise: 'Whoever answers its leader is sent all entries, also while others are in trouble.',
     source: `${RAFT}, section 5.3`,
     ofStates: ofReplicas(followersKeepUp),
+    follow: followLeading,
   },
   {
     name: 'followers-catch-up',

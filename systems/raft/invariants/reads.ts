@@ -14,27 +14,33 @@ export function readsAreConfirmed(): WatchReplica {
     return () => {
       const { confirmingReads: now } = raft;
       if (waiting.length + now.length === 0) return null;
-      const isSame = now.length === waiting.length && now.every((read, at) => read === waiting[at]);
-      if (isSame && raft.term === ledIn) return null;
+      if (raft.term === ledIn && areSame(now, waiting)) return null;
       const before = waiting;
-      waiting = [...now];
+      waiting = now.slice();
       const hasLed = raft.role === 'leader' && raft.term === ledIn;
       ledIn = raft.term;
-      const early = waiting.find(
-        (read) => !before.includes(read) && raft.log.termAt(read.index) !== raft.term,
-      );
-      if (early !== undefined) {
-        const summary = `${id} leads in term ${ledIn}, and would serve a read at entry ${early.index}, before an entry of its own was committed`;
-        return { summary, nodes: [id], values: { index: early.index, term: ledIn } };
+      for (const read of waiting) {
+        if (raft.log.termAt(read.index) === ledIn || before.includes(read)) continue;
+        const summary = `${id} leads in term ${ledIn}, and would serve a read at entry ${read.index}, before an entry of its own was committed`;
+        return { summary, nodes: [id], values: { index: read.index, term: ledIn } };
       }
       // Who leads no more answers none of them.
-      const served = hasLed ? before.filter((read) => !waiting.includes(read)) : [];
-      const hasty = served.find((read) => 2 * confirmations(raft, read) <= raft.progress.size + 1);
-      if (hasty === undefined) return null;
-      const summary = `${id} served a read that came in before heartbeat ${hasty.round}, which no majority has answered`;
-      return { summary, nodes: [id], values: { round: hasty.round, term: ledIn } };
+      if (!hasLed) return null;
+      for (const read of before) {
+        if (waiting.includes(read) || 2 * confirmations(raft, read) > raft.progress.size + 1)
+          continue;
+        const summary = `${id} served a read that came in before heartbeat ${read.round}, which no majority has answered`;
+        return { summary, nodes: [id], values: { round: read.round, term: ledIn } };
+      }
+      return null;
     };
   };
+}
+
+function areSame(some: readonly ConfirmingRead[], others: readonly ConfirmingRead[]): boolean {
+  if (some.length !== others.length) return false;
+  for (let at = 0; at < some.length; at++) if (some[at] !== others[at]) return false;
+  return true;
 }
 
 /** How many replicas, the leader among them, knew after the read came in that it led. */

@@ -23,12 +23,10 @@ export function ofReplicas(begin: () => WatchReplica): () => WatchLife {
   };
 }
 
-/** Most turns of a replica are heartbeats, and answers to them: nothing that matters changes. */
-export const followReplica: FollowLife = (node) => {
-  const { raft } = node.state as Partial<ReplicaState>;
-  if (raft === undefined) return () => false;
+/** Most turns of a replica are heartbeats, and answers to them: its log stays as it is. */
+export const followLog = following((raft) => {
   const { log } = raft;
-  let [role, term, vote, isDurable] = [raft.role, raft.term, raft.vote, raft.hardStateDurable];
+  let { role, term, vote } = raft;
   let [commit, applied, lastIndex, lastTerm] = [-1, -1, -1, -1];
   return () => {
     if (
@@ -37,17 +35,57 @@ export const followReplica: FollowLife = (node) => {
       log.applied === applied &&
       raft.role === role &&
       raft.term === term &&
-      raft.hardStateDurable === isDurable &&
       log.lastTerm === lastTerm &&
       raft.vote === vote
     ) {
       return false;
     }
     ({ commit, applied, lastIndex, lastTerm } = log);
-    ({ role, term, vote, hardStateDurable: isDurable } = raft);
+    ({ role, term, vote } = raft);
     return true;
   };
-};
+});
+
+/** Fewer still have to do with terms, votes and leaders. */
+export const followElections = following((raft) => {
+  let { role, vote, leader, hardStateDurable } = raft;
+  let [term, votes, isHeard] = [-1, 0, false];
+  return () => {
+    const hears = raft.electionElapsed < raft.config.electionTicks;
+    if (
+      raft.term === term &&
+      raft.role === role &&
+      raft.vote === vote &&
+      raft.leader === leader &&
+      raft.hardStateDurable === hardStateDurable &&
+      raft.granted.size === votes &&
+      hears === isHeard
+    ) {
+      return false;
+    }
+    ({ role, term, vote, leader, hardStateDurable } = raft);
+    votes = raft.granted.size;
+    isHeard = hears;
+    return true;
+  };
+});
+
+/** The turns of a leader, and the one in which it steps down. */
+export const followLeading = following((raft) => {
+  let hasLed = true;
+  return () => {
+    const before = hasLed;
+    hasLed = raft.role === 'leader' || raft.confirmingReads.length > 0;
+    return before || hasLed;
+  };
+});
+
+function following(begin: (raft: ReplicaState['raft']) => () => boolean): FollowLife {
+  return (node) => {
+    const { raft } = node.state as Partial<ReplicaState>;
+    return raft === undefined ? () => false : begin(raft);
+  };
+}
 
 /** Whether a log has this entry, or has put it into a snapshot. */
 export function hasEntry(log: RaftLog, index: number, term: number): boolean {

@@ -8,7 +8,7 @@
 import type { Json } from '../../../src/json.ts';
 import type { Storage } from '../../../src/node/types.ts';
 import { CorruptRecordError } from '../../wire/framing.ts';
-import { Journal } from '../../wire/journal.ts';
+import { LazyJournal } from '../../wire/journal.ts';
 import { BLANK } from '../core/raft.ts';
 import type { Entry, HardState, Restored, Snapshot } from '../core/types.ts';
 
@@ -35,12 +35,12 @@ type EntryRecord = {
 type JournalRecord = HeadRecord | HardRecord | EntryRecord;
 
 export class ReplicaJournal {
-  readonly #journal: Journal<JournalRecord>;
+  readonly #journal: LazyJournal<JournalRecord>;
   /** Planted bug `volatile-vote`: term and vote are not written. */
   readonly #volatileVote: boolean;
 
   constructor(storage: Storage, volatileVote: boolean) {
-    this.#journal = new Journal(storage, FILE);
+    this.#journal = new LazyJournal(storage, FILE);
     this.#volatileVote = volatileVote;
   }
 

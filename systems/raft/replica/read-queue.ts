@@ -75,6 +75,7 @@ export class ReadQueue {
         this.#send(asking);
       }
     }
+    if (this.#applying.length === 0) return;
     for (const batch of this.#applying) batch.ageTicks++;
     const late = this.#applying.filter((batch) => batch.ageTicks > this.#patienceTicks);
     if (late.length === 0) return;

@@ -41,6 +41,7 @@ export class Replica implements ReplicatedLog {
   readonly #settings: ReplicaSettings;
   readonly #journal: ReplicaJournal;
   readonly #gate: SyncGate;
+  readonly #onTick = (): void => this.#tick();
   #raft!: Raft;
   #proposals!: Proposals;
   #reads!: ReadQueue;
@@ -87,7 +88,7 @@ export class Replica implements ReplicatedLog {
     this.#reads = new ReadQueue(this.#raft, 2 * heartbeatTicks, electionTicks);
     // Nodes that start together must not tick together: their election timeouts would collide too
     // often.
-    clock.setTimer(random.float() * tickMs, () => this.#tick());
+    clock.setTimer(random.float() * tickMs, this.#onTick);
     this.#flush();
   }
 
@@ -148,7 +149,7 @@ export class Replica implements ReplicatedLog {
     if (this.#stopped) return;
     // One tick, however late: after a pause the messages that piled up come first, then the
     // election timeout.
-    this.#env.clock.setTimer(this.#settings.tickMs, () => this.#tick());
+    this.#env.clock.setTimer(this.#settings.tickMs, this.#onTick);
     this.#raft.tick();
     this.#reads.tick();
     this.#flush();

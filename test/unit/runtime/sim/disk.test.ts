@@ -31,6 +31,37 @@ test('what was synced survives a crash; of the rest of a file some prefix does',
   );
 });
 
+test('texts that are left for later come to the same, through syncs, tears and damage', () => {
+  const change = fc.record({ type: fc.constantFrom('append', 'replace'), text: fc.string() });
+  const steps = fc.array(fc.oneof(change, change, fc.constantFrom('sync', 'crash', 'read')));
+  const troubles = { failSyncPpm: 200_000, lieSyncPpm: 100_000, bitFlipPpm: 200_000 };
+  fc.assert(
+    fc.property(steps, fc.nat(), (all, seed) => {
+      const [eager, lazy] = [disk(troubles, seed), disk(troubles, seed)];
+      for (const step of [...all, 'crash', 'read'] as const) {
+        if (step === 'read') expect(lazy.read('log')).toBe(eager.read('log'));
+        else if (step === 'crash') for (const each of [eager, lazy]) each.crash();
+        else if (step === 'sync')
+          for (const each of [eager, lazy]) each.finishSync(each.planSync());
+        else {
+          eager.change('log', step);
+          lazy.change('log', { type: step.type, text: () => step.text });
+        }
+      }
+    }),
+  );
+});
+
+test('a text that is replaced before anybody reads it is never made', () => {
+  const under = disk();
+  under.change('log', { type: 'append', text: () => expect.unreachable() });
+  under.finishSync(under.planSync());
+  under.change('log', { type: 'replace', text: () => 'new' });
+  under.finishSync(under.planSync());
+  under.crash();
+  expect(under.read('log')).toBe('new');
+});
+
 // Seed 704874265 of three-phase-commit, whose votes were on disk and did not count.
 test('what is left after a crash is on the disk, though it was never synced', () => {
   const under = disk();

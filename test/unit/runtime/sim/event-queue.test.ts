@@ -36,7 +36,7 @@ const steps = fc.array(
     { weight: 3, arbitrary: fc.record({ do: fc.constant('pop' as const), after: fc.constant(0) }) },
     { weight: 1, arbitrary: fc.record({ do: fc.constant('cancel' as const), after: fc.nat(500) }) },
   ),
-  { maxLength: 500 },
+  { maxLength: 500, size: 'max' },
 );
 
 test('pops in the order of time, and of scheduling within one instant, as a sorted list does', () => {
@@ -49,8 +49,9 @@ test('pops in the order of time, and of scheduling within one instant, as a sort
         if (step.do === 'push') {
           const pushed = event(all.length);
           all.push(pushed);
-          queue.push(queue.now + step.after, pushed);
-          dumb.push(dumb.now + step.after, pushed);
+          // In milliseconds, so that near and far events meet at one time.
+          queue.push(queue.now + step.after * 1e6, pushed);
+          dumb.push(dumb.now + step.after * 1e6, pushed);
         } else if (step.do === 'cancel') {
           const victim = all[step.after];
           if (victim !== undefined && !victim.cancelled) {
