@@ -181,6 +181,20 @@ export interface Duty {
 }
 
 /**
+ * Looks at one file of the nodes' storage, once they were killed at the end of a run.
+ *
+ * @experimental
+ */
+export interface LookAtFiles {
+  readonly name: string;
+  /** `files`: of the nodes that have it; `statuses`: what all said last. */
+  look(
+    files: ReadonlyMap<NodeId, string>,
+    statuses: Parameters<LookAtStatuses>[0],
+  ): Objection | null;
+}
+
+/**
  * A promise about the inside of a system. Each function begins the watch over one run, with a
  * memory of its own; the first objection ends it. Where a run can look into its nodes, `ofStates`
  * goes before `ofStatuses`.
@@ -196,6 +210,13 @@ export interface Invariant {
   /** Shared by all invariants that name the same function. Absent: it looks after every turn. */
   readonly follow?: FollowLife;
   readonly ofStatuses?: () => LookAtStatuses;
+  /**
+   * Told of every node that stops by itself, or does not start again, with its last words; but not
+   * where a fault calls for that, or its disk was damaged.
+   */
+  readonly ofExits?: (exit: { readonly node: NodeId; readonly reason: string }) => Objection | null;
+  /** For programs in containers or processes, whose states a run cannot see. */
+  readonly ofFiles?: LookAtFiles;
   /** Asked at the end of a run that is held to liveness, over and over until it is done. */
   readonly duty?: Duty;
 }

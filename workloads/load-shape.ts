@@ -6,6 +6,8 @@ import type { Random } from '../src/random.ts';
 export interface LoadShape {
   /** Operations come about ten at a time, with silence in between. */
   readonly bursts?: true;
+  /** Each client waits for its answer and thinks, whatever the others do; no bursts then. */
+  readonly closedLoop?: true;
   /** 1: all keys alike; 2: of five keys the first is drawn 45 times in a hundred. */
   readonly keySkew?: number;
   /** Of 100 operations, or parts of transactions, so many are reads. */

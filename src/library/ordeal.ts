@@ -137,6 +137,7 @@ export type {
   Experiment,
   Finding,
   Invariant,
+  LookAtFiles,
   LookAtStatuses,
   Moment,
   NamedTarget,

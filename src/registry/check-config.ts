@@ -22,7 +22,17 @@ const SYSTEM_FIELDS = [
   ...['nemeses', 'usualNemeses', 'workloads', 'client', 'packages'],
 ];
 const NEMESIS_FIELDS = ['name', 'summary', 'durationMs', 'draw', 'inject', 'heal', 'evidence'];
-const INVARIANT_FIELDS = ['name', 'promise', 'source', 'ofStates', 'follow', 'ofStatuses', 'duty'];
+const INVARIANT_FIELDS = [
+  'name',
+  'promise',
+  'source',
+  'ofStates',
+  'follow',
+  'ofStatuses',
+  'ofExits',
+  'ofFiles',
+  'duty',
+];
 const PROCESS_FIELDS = ['run', 'args', 'env', 'files', 'user', 'memory', 'stop'];
 const NODE_FIELDS = [...PROCESS_FIELDS, 'ports', 'sidecars'];
 const NAME = /^[a-z0-9][a-z0-9-]*$/;
@@ -99,7 +109,13 @@ function checkInvariants(file: FoundFile, { name, invariants = [] }: SystemDefin
       );
     }
     if (
-      typeof (invariant.ofStatuses ?? invariant.ofStates ?? invariant.duty?.undone) !== 'function'
+      typeof (
+        invariant.ofStatuses ??
+        invariant.ofStates ??
+        invariant.ofExits ??
+        invariant.ofFiles?.look ??
+        invariant.duty?.undone
+      ) !== 'function'
     ) {
       const hint = 'write it as ofStatuses: () => (statuses) => null';
       throw problem(file, invariant.name, `${invariant.name} looks at nothing`, hint);

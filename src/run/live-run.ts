@@ -62,6 +62,8 @@ export class LiveRun {
   readonly #metrics: MetricLog | null;
   /** Told of the statuses of every poll. */
   onPoll: Monitor['onPoll'] = null;
+  /** Told of every exit that no fault calls for. */
+  onExit: ((exit: NodeExit) => void) | null = null;
   readonly encounters: Encounters;
   /** Which of the system's moments have come, as far as the runtime sees them. */
   readonly moments: Readonly<Record<string, boolean>>;
@@ -132,6 +134,7 @@ export class LiveRun {
           code: 'node-exited',
           text: `${exit.node} stopped by itself: ${exit.reason}`,
         });
+        this.onExit?.(exit);
       }
       observer.nodeExit?.(exit);
       this.exits.push(exit);

@@ -15,7 +15,6 @@ import { OwnFaults } from '../faults/own-faults.ts';
 import { makePlan } from '../faults/plan/make-plan.ts';
 import type { Generator } from '../generator/generator.ts';
 import { script } from '../generator/script.ts';
-import { stagger } from '../generator/stagger.ts';
 import type { History } from '../history/types.ts';
 import type { JsonObject } from '../json.ts';
 import type { NodeId } from '../node/types.ts';
@@ -25,11 +24,13 @@ import { createRandom, type Random, randomSeed } from '../random.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import type { Capabilities } from '../runtime/types.ts';
 import type { RunDependencies } from './dependencies.ts';
+import { lookAtFiles } from './invariants/files.ts';
 import { awaitRest } from './invariants/rest.ts';
 import { type InvariantWatch, watchInvariants } from './invariants/watch.ts';
 import { asksForFaults, asksForLiveness, judgeHistory } from './judge.ts';
 import { describeStatuses, LiveRun, lossOf } from './live-run.ts';
 import { leaveCoreAlone } from './liveness-phase.ts';
+import { mainGenerator } from './main-generator.ts';
 import { surveyOf } from './monitor.ts';
 import { coreOf, placed } from './parts.ts';
 import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from './run-checkers.ts';
@@ -138,6 +139,7 @@ class Run {
       const parts = [this.#dependencies, cluster, this.#random, work.checkers] as const;
       const live = new LiveRun(this.#spec, ...parts);
       live.onPoll = (polled) => this.#invariants.polled(polled, cluster.clock.now());
+      live.onExit = (exit) => this.#invariants.exited(exit, cluster.clock.now());
       try {
         this.#storeTest(capabilities, { ...cluster.facts, ...drawn }, startedAt);
         if (directory !== null) pointLatest(directory);
@@ -204,6 +206,7 @@ class Run {
     this.#statuses = describeStatuses(live.monitor.last);
     live.endWatch();
     await Promise.all([watching, judging]);
+    if (!signal.aborted) await lookAtFiles(live, this.#invariants);
   }
 
   #createController(live: LiveRun, capabilities: Capabilities): FaultController {
@@ -234,11 +237,8 @@ class Run {
 
   /** Returns what is left for the clients to ask. */
   async #mainPhase(live: LiveRun, work: WorkloadRun, faults: FaultController): Promise<Generator> {
-    const { rate, timeLimitMs, shape, script: scripted } = this.#spec;
-    const gaps = shape?.bursts === true ? 'bursts' : 'exponential';
-    const random = this.#random.fork('pace');
-    const generator =
-      scripted === null ? stagger({ random, rate, gaps }, work.generator) : script(scripted.main);
+    const { timeLimitMs, script: scripted } = this.#spec;
+    const generator = mainGenerator(this.#spec, this.#random.fork('pace'), work.generator);
     const injecting = faults.run(live.workSignal);
     // Both must have come to their end, whichever fails first: what a fault still changes cannot be
     // healed behind it.

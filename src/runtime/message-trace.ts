@@ -31,8 +31,10 @@ export type RecordMessage = (event: MessageEvent) => void;
 export interface MessageFate {
   /** As in its events. */
   readonly id: number;
-  /** `delivered`: once, and after the usual time. */
-  readonly fate: 'lost' | 'delivered';
+  /** `delivered`: once, and after the usual time. `late`: as it would be, `delayMs` later. */
+  readonly fate: 'lost' | 'delivered' | 'late';
+  /** Only messages between nodes are late. */
+  readonly delayMs?: number;
 }
 
 /** One message on its way. */

@@ -7,10 +7,16 @@ import type { NodeEvent } from './faults.ts';
 export type Verb = 'logs' | 'sends' | 'syncs' | 'gets' | 'boots' | 'stops' | 'pauses';
 
 /**
- * Takes note of everything that nodes do; `time` is in nanoseconds since the start of the run. It
- * must not throw, and must not settle a promise.
+ * Takes note of everything that nodes do; `time` is in nanoseconds since the start of the run,
+ * `messages` how many were sent until then. It must not throw, and must not settle a promise.
  */
-export type ObserveNodes = (time: number, node: NodeId, verb: Verb, what: string) => void;
+export type ObserveNodes = (
+  time: number,
+  node: NodeId,
+  verb: Verb,
+  what: string,
+  messages: number,
+) => void;
 
 type Observe = (node: NodeId, verb: Verb, what: string) => void;
 

@@ -246,6 +246,8 @@ export interface NodeExit {
   readonly node: NodeId;
   /** One line: exit code or signal, and the node's last words. */
   readonly reason: string;
+  /** Present where the runtime itself has damaged what the node had synced. */
+  readonly isDamaged?: true;
 }
 
 /** Something that a node said against its protocol. */
@@ -339,6 +341,8 @@ export interface Cluster {
    * nobody counts.
    */
   metrics?(node: NodeId): Promise<MetricValues | null>;
+  /** A file that the program of a node that is down has synced; null where it has none. */
+  readStored?(node: NodeId, name: string): Promise<string | null>;
 
   /**
    * Kills a node during its next sync (`kill-at-sync`), and lets what was not synced be kept, lost,

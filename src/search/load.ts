@@ -90,8 +90,9 @@ function drawNodes(random: Random, { default: usual, minimum }: System['nodes'])
 
 function drawShape(random: Random): LoadShape {
   const [bursts, skew, reads] = [random.fork('bursts'), random.fork('keys'), random.fork('reads')];
+  const open: LoadShape = bursts.chance(1, 2) ? { bursts: true } : {};
   return {
-    ...(bursts.chance(1, 2) ? { bursts: true } : {}),
+    ...(random.fork('loop').chance(1, 4) ? { closedLoop: true } : open),
     ...(skew.chance(1, 2) ? { keySkew: drawWhole(skew, { minimum: 1, maximum: 4 }) } : {}),
     ...(reads.chance(1, 2) ? { readPercent: drawWhole(reads, READ_PERCENT) } : {}),
   };

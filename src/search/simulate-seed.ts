@@ -22,13 +22,20 @@ export function specOfSeed({ spec, roughness, open = [] }: SeedJob, registry: Re
 
 export async function simulateSeed(job: SeedJob, registry: Registry): Promise<SeedResult> {
   const spec = specOfSeed(job, registry);
-  const { op, times } = new OpEnds();
+  const ends = new OpEnds();
+  const { times } = ends;
   const collector = job.isGuided === true ? new FactCollector() : null;
   const { results } = await simulate(spec, {
     registry,
-    observer: { op },
+    observer: {
+      op(op) {
+        ends.op(op);
+        collector?.op(op);
+      },
+    },
     ...(collector === null ? {} : { observeNodes: collector.observe }),
   });
+  collector?.struck(results.faults);
   const last = times.at(-1) ?? 0;
   const failedAt = failedAtNs(results, times);
   const insideAt = firstBrokenInside(results);

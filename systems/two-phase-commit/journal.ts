@@ -5,7 +5,7 @@ import type { Storage } from '../../src/node/types.ts';
 import { Journal } from '../wire/journal.ts';
 import type { JournalRecord } from './records.ts';
 
-const FILE = 'transactions.journal';
+export const FILE = 'transactions.journal';
 
 export interface JournalEvents {
   /** Runs what waited for a sync. */

@@ -38,6 +38,8 @@ describe('a run that ends by itself', () => {
     const again = await ordeal([...(command ?? '').split(' '), '--out', folder, '--json']);
     const before = JSON.parse(readFileSync(join(latest(), 'test.json'), 'utf8'));
     expect(JSON.parse(again.stdout)).toMatchObject({ exitCode: 0, spec: before.spec });
+    // From the journals that the nodes have left.
+    expect(JSON.parse(again.stdout).results.reached.invariants['log-matching']).toBe(true);
   });
 
   it('under faults shows their evidence, keeps everything, and checks again to the same code', async () => {

@@ -69,6 +69,9 @@ describeWithEngine('a run in containers', () => {
     expect(stdout).toMatch(
       /register, 5 nodes on docker, partition, kill, pause, clock, 8s, seed 7/,
     );
+    // From the journals that the nodes have left.
+    const { reached } = JSON.parse(readFileSync(join(latest(), 'results.json'), 'utf8'));
+    expect(reached.invariants['log-matching']).toBe(true);
     for (const mechanism of [
       'iptables',
       'SIGKILL by the engine',

@@ -67,7 +67,7 @@ describe('a single message', () => {
     return events;
   }
 
-  const isBetweenNodes = ({ src, dest }: MessageEvent): boolean => /^n.+n/.test(src + dest);
+  const isBetweenNodes = ({ src, dest }: MessageEvent): boolean => /^n\d+n\d/.test(src + dest);
 
   it.each([
     ['received', 'lost', 'lost'],
@@ -81,6 +81,13 @@ describe('a single message', () => {
     expect(ofMessage).toEqual(['sent', now]);
     const sent = usual.findIndex((each) => each.id === id);
     expect(changed.slice(0, sent + 1)).toEqual(usual.slice(0, sent + 1));
+  });
+
+  it('can be late', async () => {
+    const isArrival = (each: MessageEvent) => each.event === 'received' && isBetweenNodes(each);
+    const { id, time } = (await eventsOf([])).find(isArrival) ?? expect.fail();
+    const changed = await eventsOf([{ id, fate: 'late', delayMs: 3 }]);
+    expect(changed.find((each) => each.id === id && isArrival(each))?.time).toBe(time + 3e6);
   });
 });
 

@@ -35,6 +35,7 @@ function loadText(load: Load): string {
     count(concurrency, 'client'),
     rate === null ? 'as fast as they can' : `${rate} a second`,
     ...(shape.bursts === true ? ['in bursts'] : []),
+    ...(shape.closedLoop === true ? ['in a closed loop'] : []),
     ...(shape.readPercent === undefined ? [] : [`${shape.readPercent} % reads`]),
     count(keys, 'key'),
     ...(shape.keySkew === undefined ? [] : [`skew ${shape.keySkew}`]),

@@ -80,10 +80,7 @@ function drawFamily(nemesis: Nemesis, options: PlanOptions): readonly Drawn[] {
   });
 }
 
-/**
- * The same fault, or one that lies in wait for a moment. Most often it then hits the node at which
- * that comes, if it hits nodes.
- */
+/** The same fault, or one that lies in wait for a moment. */
 function inWait(
   fields: FaultFields,
   random: Random,
@@ -91,6 +88,18 @@ function inWait(
 ): Drawn['fields'] {
   const { momentPercent = 0 } = intensity ?? {};
   if (moments.length === 0 || !random.chance(momentPercent, 100)) return fields;
+  return inWaitFor(moments, fields, random);
+}
+
+/**
+ * A fault that waits for one of these moments. Most often it then hits the node at which that
+ * comes, if it hits nodes.
+ */
+export function inWaitFor<Fault extends FaultFields>(
+  moments: readonly string[],
+  fields: Fault,
+  random: Random,
+): Fault & { readonly moment: string } {
   const moment = random.pick(moments);
   const isThere = fields.targets !== undefined && random.chance(2, 3);
   return isThere ? { ...fields, moment, targets: { select: 'there' } } : { ...fields, moment };

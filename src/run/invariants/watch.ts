@@ -13,8 +13,9 @@ import {
   type WatchLife,
 } from '../../invariant.ts';
 import type { JsonObject } from '../../json.ts';
-import type { ClusterSpec } from '../../runtime/types.ts';
-import type { Duty, Invariant, LookAtStatuses, System } from '../../system.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { ClusterSpec, NodeExit } from '../../runtime/types.ts';
+import type { Duty, Invariant, LookAtFiles, LookAtStatuses, System } from '../../system.ts';
 import type { Statuses } from '../monitor.ts';
 import type { RunResults, RunSpec } from '../types.ts';
 
@@ -49,6 +50,8 @@ export function firstBrokenInside({ checkers }: Pick<RunResults, 'checkers'>): n
 export class InvariantWatch {
   readonly #ofStates: Watched<WatchLife>[] = [];
   readonly #ofStatuses: Watched<LookAtStatuses>[] = [];
+  readonly #ofExits: Watched<NonNullable<Invariant['ofExits']>>[] = [];
+  readonly #ofFiles: Watched<LookAtFiles>[] = [];
   readonly #duties: Watched<Duty>[] = [];
   readonly #options: JsonObject;
   readonly #anomalies: Anomaly[] = [];
@@ -61,7 +64,14 @@ export class InvariantWatch {
   constructor(invariants: readonly Invariant[], seesStates: boolean, options: JsonObject = {}) {
     this.#options = options;
     for (const invariant of invariants) {
-      const { ofStates, ofStatuses, duty } = invariant;
+      const { ofStates, ofStatuses, ofExits, ofFiles, duty } = invariant;
+      if (!seesStates && ofFiles !== undefined) {
+        this.#ofFiles.push({ invariant, watch: ofFiles, isOver: false, hasLooked: false });
+      }
+      // That no node stops is what it is to see.
+      if (ofExits !== undefined) {
+        this.#ofExits.push({ invariant, watch: ofExits, isOver: false, hasLooked: true });
+      }
       if (duty !== undefined) {
         this.#duties.push({ invariant, watch: duty, isOver: false, hasLooked: false });
       }
@@ -142,6 +152,29 @@ export class InvariantWatch {
     }
   }
 
+  /** The names of the files that somebody wants to see in the end. */
+  get filesWanted(): readonly string[] {
+    return [...new Set(this.#ofFiles.map(({ watch }) => watch.name))];
+  }
+
+  /** The nodes have left these files of one name, and had said this last. */
+  left(name: string, files: ReadonlyMap<NodeId, string>, statuses: Statuses, time: number): void {
+    for (const watched of this.#ofFiles) {
+      const { invariant, watch } = watched;
+      const isBroken = this.#anomalies.some(({ kind }) => kind === invariant.name);
+      if (watch.name !== name || files.size === 0 || isBroken) continue;
+      this.#look(watched, () => watch.look(files, statuses), time);
+    }
+  }
+
+  /** A node has stopped, and no fault called for it. */
+  exited(exit: NodeExit, time: number): void {
+    if (exit.isDamaged === true) return;
+    for (const watched of this.#ofExits) {
+      if (!watched.isOver) this.#look(watched, () => watched.watch(exit), time);
+    }
+  }
+
   /**
    * Nodes were asked how they are, since `start` in peace; what is not done in its time is a
    * violation. Times in nanoseconds since the start of the run.
@@ -183,13 +216,15 @@ export class InvariantWatch {
 
   /** Whether each had anything to look at, by name. */
   get reached(): Readonly<Record<string, boolean>> {
-    const all = [...this.#ofStates, ...this.#ofStatuses, ...this.#duties];
-    return Object.fromEntries(all.map(({ invariant, hasLooked }) => [invariant.name, hasLooked]));
+    const all = [this.#ofStates, this.#ofStatuses, this.#ofExits, this.#ofFiles, this.#duties];
+    const reached: Record<string, boolean> = {};
+    for (const { invariant, hasLooked } of all.flat()) reached[invariant.name] ||= hasLooked;
+    return reached;
   }
 
   /** Null where there was nothing to watch. */
   get result(): CheckResult | null {
-    const invariants = this.#ofStates.length + this.#ofStatuses.length + this.#duties.length;
+    const invariants = Object.keys(this.reached).length;
     if (invariants + this.#failures.length === 0) return null;
     const statistics = { invariants };
     const anomalies = this.#anomalies;

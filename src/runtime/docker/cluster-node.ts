@@ -18,6 +18,8 @@ export interface ClusterNode extends SandboxedNode {
   clockOffset(): Promise<ClockOffset | null>;
   /** What it has counted and measured; null where nobody knows. */
   metrics(): Promise<MetricValues | null>;
+  /** A file of its storage; null where it has none. Absent: it has no storage of ours. */
+  readStored?(name: string): Promise<string | null>;
   /** Stops talking to it; its containers are removed and its log is closed elsewhere. */
   close(): void;
 }

@@ -313,6 +313,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     return this.member(node).metrics();
   }
 
+  async readStored(node: NodeId, name: string): Promise<string | null> {
+    return (await this.member(node).readStored?.(name)) ?? null;
+  }
+
   protected async remove(): Promise<readonly string[]> {
     if (this.#clients instanceof ClientForwards) await this.#clients.close();
     for (const node of [...this.members.values(), ...this.#helpers]) node.close();

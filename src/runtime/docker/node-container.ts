@@ -2,6 +2,7 @@
 // it is the truth.
 
 import type { Duplex } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 import { InputError, messageOf } from '../../errors.ts';
 import type { MetricValues } from '../../node/types.ts';
@@ -15,6 +16,7 @@ import { statusOf } from './engine-errors.ts';
 import { freeze } from './freeze.ts';
 import type { Resources } from './resources.ts';
 import { runInside } from './run-inside.ts';
+import { firstFileOf } from './tar.ts';
 
 interface End {
   /** Whether it is what a kill of ours looks like. */
@@ -109,6 +111,16 @@ export class NodeContainer {
       if (statusOf(error) !== 409) await call(`killing ${this.#id}`, Promise.reject(error));
     }
     await call(`killing ${this.#id}`, life.ended);
+  }
+
+  /** A file of it, also while it is down; null where there is none. */
+  async readFile(path: string): Promise<string | null> {
+    const archive = this.#container.getArchive({ path }).then(buffer, (error) => {
+      if (statusOf(error) === 404) return null;
+      throw error;
+    });
+    const bytes = await call(`reading ${path} of ${this.#id}`, archive);
+    return bytes === null ? null : (firstFileOf(bytes)?.toString('utf8') ?? null);
   }
 
   /** Asks it to end, and has the engine kill it after `graceMs`; resolves when it is gone. */

@@ -17,7 +17,7 @@ import { NODE_MEMORY_BYTES, NODE_PORT, type NodePlace, nodeSpec } from './contai
 import { call, type Engine } from './engine.ts';
 import { NodeClockControl } from './node-clock.ts';
 import { NodeContainer } from './node-container.ts';
-import { PROGRAM_PATH } from './node-image.ts';
+import { PROGRAM_PATH, STORAGE_PATH } from './node-image.ts';
 import type { Resources } from './resources.ts';
 import { createSandbox, type Sandbox } from './sandbox.ts';
 import { packTar } from './tar.ts';
@@ -149,6 +149,10 @@ export class ProgramNode implements ClusterNode {
     const measured = this.#container.metrics(this.sandbox.container);
     const body = await this.#ask({ type: 'ordeal_metrics' });
     return { ...(await measured), ...(body?.['values'] as MetricValues | undefined) };
+  }
+
+  readStored(name: string): Promise<string | null> {
+    return this.#container.readFile(`${STORAGE_PATH}/${name}`);
   }
 
   /** Stops talking to it; its containers are removed and its log is closed elsewhere. */

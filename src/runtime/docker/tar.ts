@@ -40,6 +40,19 @@ export function packTar(entries: readonly TarEntry[]): Readable {
   return Readable.from(chunks(entries), { objectMode: false });
 }
 
+/** The first plain file in an archive, as the engine hands one out; null where there is none. */
+export function firstFileOf(archive: Buffer): Buffer | null {
+  for (let at = 0; at + BLOCK <= archive.length && archive[at] !== 0; ) {
+    const size = Number.parseInt(archive.toString('latin1', at + 124, at + 136), 8);
+    const start = at + BLOCK;
+    if (archive.toString('latin1', at + 156, at + 157) === '0') {
+      return archive.subarray(start, start + size);
+    }
+    at = start + Math.ceil(size / BLOCK) * BLOCK;
+  }
+  return null;
+}
+
 async function* chunks(entries: readonly TarEntry[]): AsyncGenerator<Buffer> {
   for (const entry of entries) {
     yield* header(entry);

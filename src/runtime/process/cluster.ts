@@ -323,6 +323,10 @@ export class ProcessCluster implements Cluster {
     return this.#host.metrics(id);
   }
 
+  async readStored(id: NodeId, name: string): Promise<string | null> {
+    return (await this.#host.readStored?.(id, name)) ?? null;
+  }
+
   /** What a node syncs is between it and its disk. */
   next(event: NodeEvent, signal: AbortSignal): Promise<NodeId | null> | null {
     return event === 'syncs' ? null : this.#events.next(event, signal);

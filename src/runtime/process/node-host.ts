@@ -29,6 +29,8 @@ export interface NodeHost {
   clockOffset(node: NodeId): Promise<ClockOffset | null>;
   /** What the node has counted and measured; null where nobody knows. */
   metrics(node: NodeId): Promise<MetricValues | null>;
+  /** A file of the node's storage; null where it has none. Absent: it has no storage of ours. */
+  readStored?(node: NodeId, name: string): Promise<string | null>;
 }
 
 /** What a host gets to work with. */

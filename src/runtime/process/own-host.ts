@@ -1,6 +1,7 @@
 // The host that comes with Ordeal: it gives a node program its world, and can skew its clock.
 
-import { mkdir, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { builtFile } from '../../built-files.ts';
 import { hostWallMs } from '../../clock.ts';
@@ -47,6 +48,11 @@ export class OwnHost implements NodeHost {
       transport: { kind: 'stdio' },
     };
     return [process.execPath, builtFile('node-host.mjs'), '--config', JSON.stringify(config)];
+  }
+
+  async readStored(node: NodeId, name: string): Promise<string | null> {
+    const path = join(this.#parts.spec.directory, 'storage', node, name);
+    return existsSync(path) ? readFile(path, 'utf8') : null;
   }
 
   unsettle(node: NodeId): void {

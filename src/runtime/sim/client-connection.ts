@@ -92,8 +92,8 @@ export class ClientPort {
   loses(id: number): boolean {
     const { lossPpm } = this.world.profile.client;
     const lost = lossPpm > 0 && this.random.chance(lossPpm, MILLION);
-    const fate = fateOf(this.world, id);
-    return fate === undefined ? lost : fate === 'lost';
+    const fate = fateOf(this.world, id)?.fate;
+    return fate === undefined || fate === 'late' ? lost : fate === 'lost';
   }
 
   /** Whether a request arrives a second time. */

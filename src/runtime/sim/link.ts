@@ -11,7 +11,7 @@ import { Arrival } from './arrival.ts';
 import { copyJson } from './copy-json.ts';
 import { drawLatencyNs, meanLatencyNs } from './latency.ts';
 import type { NetworkProfile } from './profile.ts';
-import { scheduleForHarness } from './scheduler.ts';
+import { durationNs, scheduleForHarness } from './scheduler.ts';
 import type { SimNode } from './sim-node.ts';
 import { fateOf, reportMessage, type World } from './world.ts';
 
@@ -174,7 +174,8 @@ export class SimLink {
     const twice = network.duplicatePpm > 0 && this.#weather.chance(network.duplicatePpm, MILLION);
     const behind = this.#lastArrival;
     const delayNs = this.#queueNs(network, message, latencyNs);
-    const fate = fateOf(this.#world, id);
+    const given = fateOf(this.#world, id);
+    const fate = given?.fate;
     let arrival: Arrival | null = null;
     if (fate === 'lost') this.#lose(id, message, 'loss');
     else if (fate === 'delivered') {
@@ -189,7 +190,7 @@ export class SimLink {
     else if (network.inFlightMax !== null && this.#inFlight >= network.inFlightMax) {
       this.#lose(id, message, 'full');
     } else {
-      arrival = this.#deliver(id, message, delayNs);
+      arrival = this.#deliver(id, message, delayNs + durationNs(given?.delayMs ?? 0));
       if (twice || this.#faultDuplicates()) this.#duplicate(id, message, latencyNs);
     }
     if (!this.#hasLine) return;

@@ -101,7 +101,7 @@ export class SimCluster implements Cluster {
       random,
       atlas,
       routeFrom: (node: NodeId) => this.#network.routeFrom(node),
-      exited: (node: NodeId, reason: string) => this.#exited({ node, reason }),
+      exited: (exit: NodeExit) => this.#exited(exit),
     };
     const nodes = spec.nodes.map((id) => new SimNode(id, parts));
     this.#nodes = new Map(nodes.map((node) => [node.id, node]));
@@ -305,10 +305,10 @@ function createWorld(
   logs: SimLogs | null,
 ): World {
   const repeats = implementation.kind === 'program' && implementation.lateRequests === true;
-  return {
+  const world: World = {
     scheduler,
     profile: repeats ? profile : { ...profile, client: { ...profile.client, latePpm: 0 } },
-    fates: new Map(fates.map(({ id, fate }) => [id, fate])),
+    fates: new Map(fates.map((fate) => [fate.id, fate])),
     onMessage: onMessage ?? null,
     inspect: inspect ?? null,
     writeLog:
@@ -318,8 +318,9 @@ function createWorld(
       (callback) => scheduleForHarness(scheduler, 0, callback),
       observeNodes === undefined
         ? null
-        : (node, verb, what) => observeNodes(scheduler.now, node, verb, what),
+        : (node, verb, what) => observeNodes(scheduler.now, node, verb, what, world.messages),
     ),
     messages: 0,
   };
+  return world;
 }

@@ -5,7 +5,7 @@ import { NodeError } from '../../errors.ts';
 import type { CreateProgram, Message, NodeId } from '../../node/types.ts';
 import type { Random } from '../../random.ts';
 import type { UnsyncedFate } from '../faults.ts';
-import type { ClusterSpec, NodeState } from '../types.ts';
+import type { ClusterSpec, NodeExit, NodeState } from '../types.ts';
 import type { DamageAtlas } from './atlas.ts';
 import { SimDisk } from './disk.ts';
 import { drawLatencyNs } from './latency.ts';
@@ -26,7 +26,7 @@ export interface NodeParts {
   /** What carries the messages that a node sends. */
   routeFrom(node: NodeId): (message: Message) => void;
   /** The node stopped though nobody asked it to. */
-  exited(node: NodeId, reason: string): void;
+  exited(exit: NodeExit): void;
 }
 
 /** Whoever waits for a boot to be over. */
@@ -161,7 +161,8 @@ export class SimNode {
     const { reason, stack } = describeFailure(cause);
     this.#parts.world.writeLog?.(this.id, 'crash', { error: reason, stack });
     this.kill(reason);
-    this.#parts.exited(this.id, reason);
+    const isDamaged = this.disk.statistics.damages.length > 0;
+    this.#parts.exited({ node: this.id, reason, ...(isDamaged && { isDamaged }) });
   }
 
   #crashAtSync(life: SimLife, fate: UnsyncedFate): void {

@@ -24,7 +24,7 @@ export interface World {
   readonly measures: boolean;
   readonly events: NodeEvents;
   /** By number of the message. */
-  readonly fates: ReadonlyMap<number, MessageFate['fate']>;
+  readonly fates: ReadonlyMap<number, MessageFate>;
   /** Messages sent so far. */
   messages: number;
 }
@@ -46,6 +46,6 @@ export function reportMessage(
 }
 
 /** What is to become of a message whatever is drawn; mostly nothing is said of any. */
-export function fateOf({ fates }: World, id: number): MessageFate['fate'] | undefined {
+export function fateOf({ fates }: World, id: number): MessageFate | undefined {
   return fates.size === 0 ? undefined : fates.get(id);
 }

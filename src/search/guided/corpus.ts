@@ -1,24 +1,17 @@
 // What a guided search learns. Mostly it draws as a random search does, but what has been tried
 // least: kinds of faults that have hardly met operations of a workload. Now and then it goes on
-// from a run that was like no other: with another future from the moment on at which that became
-// new, with other faults or under another load. That finds less than new draws do as long as these
-// find anything (bench/hunt/README.md).
+// from a run that was like no other (successors.ts). That finds less than new draws do as long as
+// these find anything (bench/hunt/README.md).
 
 import { type Sightings, type Situation, situationsMet } from '../../coverage/sightings.ts';
-import { makePlan } from '../../faults/plan/make-plan.ts';
-import { nodeNames } from '../../node-names.ts';
 import { createRandom, type Random } from '../../random.ts';
 import type { Registry } from '../../registry/registry.ts';
-import { partsOf } from '../../run/parts.ts';
 import type { RunSpec } from '../../run/types.ts';
-import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
-import { drawLoad } from '../load.ts';
 import type { SeedJob } from '../seed-job.ts';
-import { branchedAt } from '../simulate.ts';
 import { specOfSeed } from '../simulate-seed.ts';
-import { intensityOf } from '../swarm.ts';
 import type { CorpusFolder, KeptRun } from './corpus-folder.ts';
 import type { Fact } from './facts.ts';
+import { planOf, successorOf } from './successors.ts';
 
 interface Entry extends KeptRun {
   /** How often it was gone on from. */
@@ -33,9 +26,6 @@ const OTHERS = 3;
 const LOOK_EVERY = 20;
 /** Of so many entries drawn, the most promising is gone on from. */
 const DRAWN = 6;
-/** A future branches off at most so long before what was new, and so long after it. */
-const BEFORE_NS = 1_500e6;
-const AFTER_NS = 200e6;
 
 export class Corpus {
   readonly #registry: Registry;
@@ -96,7 +86,9 @@ export class Corpus {
     }
     const entry = this.#promising(random);
     entry.tries++;
-    return { ...job, spec: this.#successor(entry, random, job) };
+    const { spec: other } = random.pick(this.#entries);
+    const parts = { registry: this.#registry, random, open: job.open ?? [], other };
+    return { ...job, spec: successorOf(entry, parts) };
   }
 
   /** Takes in what others have added to the folder. They tell of their own failures themselves. */
@@ -124,7 +116,7 @@ export class Corpus {
 
   /** From 0 to 1: none of its kinds of faults has met an operation of its workload. */
   #noveltyOf(spec: RunSpec): number {
-    const kinds = [...new Set(this.#planOf(spec).map(({ kind }) => kind))];
+    const kinds = [...new Set(planOf(spec, this.#registry).map(({ kind }) => kind))];
     const parts = kinds.map((kind) => 1 / (1 + (this.#met.get(pairOf({ ...spec, kind })) ?? 0)));
     return parts.reduce((sum, part) => sum + part, 0) / Math.max(1, parts.length);
   }
@@ -141,77 +133,8 @@ export class Corpus {
     const worth = ({ facts, tries }: Entry): number => facts.length / (1 + tries) ** 2;
     return drawn.reduce((best, entry) => (worth(entry) > worth(best) ? entry : best));
   }
-
-  #successor(entry: Entry, random: Random, { open = [] }: SeedJob): RunSpec {
-    const { spec } = entry;
-    switch (random.int(4)) {
-      case 0:
-      case 1:
-        return branched(entry, random);
-      case 2:
-        return { ...spec, plan: this.#changedPlan(entry, random) };
-      default: {
-        // The plan names nodes.
-        const drawn = open.filter((setting) => setting !== 'nodes');
-        const { system } = partsOf(spec, this.#registry);
-        const seeded = { ...spec, seed: random.int(2 ** 31) };
-        const { seed: _, ...load } = drawLoad(seeded, drawn, system);
-        return { ...load, seed: spec.seed, plan: this.#planOf(spec) };
-      }
-    }
-  }
-
-  #planOf(spec: RunSpec): FaultPlan {
-    const parts = partsOf(spec, this.#registry);
-    const nodes = nodeNames(spec);
-    return makePlan(spec, { ...parts, nodes, intensity: intensityOf(spec) });
-  }
-
-  /** One fault less, or one more out of another run, or one at the moment that was new. */
-  #changedPlan({ spec, facts }: Entry, random: Random): FaultPlan {
-    const plan = this.#planOf(spec);
-    const fault = plan.length === 0 ? undefined : random.pick(plan);
-    if (fault === undefined) return plan;
-    const others = plan.filter((other) => other !== fault);
-    switch (random.int(3)) {
-      case 0:
-        // One at least strikes in any case: a run in which no moment comes would show nothing.
-        return numbered(others.some(({ moment }) => moment === undefined) ? others : plan);
-      case 1:
-        return numbered([...others, movedTo(fault, newestAt(facts) / 1e6, spec.timeLimitMs)]);
-      default: {
-        const { spec: other } = random.pick(this.#entries);
-        if (other.nodes !== spec.nodes) return plan;
-        return numbered([...plan, random.pick([fault, ...this.#planOf(other)])]);
-      }
-    }
-  }
 }
 
 function pairOf({ workload, kind }: Pick<Situation, 'workload' | 'kind'>): string {
   return `${workload} ${kind}`;
-}
-
-/** When the last of them came to hold; nanoseconds. */
-function newestAt(facts: readonly Fact[]): number {
-  return facts.at(-1)?.[1] ?? 0;
-}
-
-function branched({ spec, facts }: Entry, random: Random): RunSpec {
-  const earliest = newestAt(facts) - BEFORE_NS;
-  const at = Math.max(0, Math.round(earliest + random.float() * (BEFORE_NS + AFTER_NS)));
-  return branchedAt(spec, { at, salt: random.int(2 ** 31) });
-}
-
-function movedTo(fault: PlannedFault, ms: number, timeLimitMs: number): PlannedFault {
-  const length = fault.until - fault.at;
-  const at = Math.max(0, Math.min(Math.round(ms), timeLimitMs - length));
-  return { ...fault, at, until: at + length };
-}
-
-/** In order, with ids of their own. */
-function numbered(plan: FaultPlan): FaultPlan {
-  return [...plan]
-    .sort((a, b) => a.at - b.at)
-    .map((fault, place) => ({ ...fault, id: `f${place + 1}` }));
 }

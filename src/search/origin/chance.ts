@@ -4,7 +4,6 @@
 // which the share is up. Then each message that was sent there is made to fare differently.
 
 import type { Cause } from '../../origin.ts';
-import type { MessageFate } from '../../runtime/message-trace.ts';
 import type { FailedRun } from './failed-run.ts';
 import { type Futures, isMost, type Moment, type Stretch } from './futures.ts';
 import type { SentMessage } from './sent-messages.ts';
@@ -68,6 +67,6 @@ function changing(messages: readonly SentMessage[], moment: Moment): Moment {
   return { ...moment, fates };
 }
 
-function otherFate({ trouble }: SentMessage): MessageFate['fate'] {
+function otherFate({ trouble }: SentMessage): 'lost' | 'delivered' {
   return trouble === null ? 'lost' : 'delivered';
 }

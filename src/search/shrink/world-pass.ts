@@ -28,6 +28,8 @@ const SIMPLER: { readonly [Part in (typeof PARTS)[number]]: readonly SimProfile[
 };
 
 export async function simplifyWorld(attempts: Attempts): Promise<void> {
+  const { fates = [], ...usual } = attempts.best;
+  if (fates.length > 0) await attempts.take([usual]);
   if (PARTS.some((part) => presentChoice(attempts.best, part) < 0)) {
     await attempts.take([{ ...attempts.best, profile: null }]);
   }

@@ -4,6 +4,8 @@
 
 import type { NodeId } from '../../../src/node/types.ts';
 import type { Invariant, LookAtStatuses } from '../../../src/system.ts';
+import { journalParses } from '../../wire/journal-parses.ts';
+import { FILE } from '../replica/journal.ts';
 import { committedOnDisks } from './durability.ts';
 import { followersCatchUp, followersKeepUp, logIsCompacted } from './duties.ts';
 import {
@@ -15,6 +17,7 @@ import {
   twoLeaders,
   votesCountOnce,
 } from './elections.ts';
+import { commitsInJournals, journalsMatch } from './journals.ts';
 import { commitNeverFalls, logMatching, sameCommits, sameState } from './logs.ts';
 import { readsAreConfirmed } from './reads.ts';
 import { followElections, followLeading, followLog, ofReplicas } from './replicas.ts';
@@ -65,6 +68,7 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
     promise: 'Two logs that have an entry of the same index and term agree on all before it.',
     source: `${RAFT}, section 5.3, Log Matching`,
     ofStates: ofReplicas(logMatching),
+    ofFiles: journalsMatch,
     follow: followLog,
   },
   {
@@ -86,6 +90,7 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
     promise: 'What counts as committed is on the disks of a majority.',
     source: `${RAFT}, figure 2 and section 5.3`,
     ofStates: ofReplicas(committedOnDisks),
+    ofFiles: commitsInJournals,
     follow: followLog,
   },
   {
@@ -130,6 +135,7 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
     source: `${RAFT}, section 5.3`,
     duty: followersCatchUp,
   },
+  journalParses(FILE),
 ];
 
 /** A leader knows its term, so answers of different moments can be held against each other. */

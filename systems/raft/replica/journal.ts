@@ -7,12 +7,12 @@
 
 import type { Json } from '../../../src/json.ts';
 import type { Storage } from '../../../src/node/types.ts';
-import { CorruptRecordError } from '../../wire/framing.ts';
+import { CorruptRecordError, unframe } from '../../wire/framing.ts';
 import { LazyJournal } from '../../wire/journal.ts';
 import { BLANK } from '../core/raft.ts';
 import type { Entry, HardState, Restored, Snapshot } from '../core/types.ts';
 
-const FILE = 'raft.journal';
+export const FILE = 'raft.journal';
 
 type HeadRecord = {
   readonly kind: 'head';
@@ -72,6 +72,11 @@ export class ReplicaJournal {
       ? { kind: 'hard', term: 0, vote: null, life }
       : { kind: 'hard', term, vote, life };
   }
+}
+
+/** What a replica would find in a journal. Throws `CorruptRecordError` where that is damaged. */
+export function restoredFrom(text: string): Restored {
+  return replay(unframe(text).records.map((json) => JSON.parse(json) as JournalRecord));
 }
 
 function entryRecords(firstIndex: number, entries: readonly Entry[]): EntryRecord[] {

@@ -2,6 +2,8 @@
 // "Concurrency Control and Recovery in Database Systems" (1987).
 
 import type { Invariant } from '../../../src/system.ts';
+import { journalParses } from '../../wire/journal-parses.ts';
+import { FILE } from '../journal.ts';
 import {
   commitOnDiskFirst,
   committedOnce,
@@ -83,4 +85,5 @@ export const TWO_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
     source: 'docs/systems/two-phase-commit.md, "On disk"',
     ofStates: ofNodes(journalIsCompacted),
   },
+  journalParses(FILE),
 ];

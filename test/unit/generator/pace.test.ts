@@ -1,13 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { closedLoop } from '../../../src/generator/closed-loop.ts';
 import { delay } from '../../../src/generator/delay.ts';
+import type { Generator } from '../../../src/generator/generator.ts';
 import { limit } from '../../../src/generator/limit.ts';
 import { once } from '../../../src/generator/once.ts';
 import { LATE_NS_MAX } from '../../../src/generator/paced.ts';
 import { repeat } from '../../../src/generator/repeat.ts';
 import { type Gaps, stagger } from '../../../src/generator/stagger.ts';
 import { createRandom } from '../../../src/random.ts';
-import { invocations, perfect } from './simulate.ts';
+import { invocations, perfect, type Simulation } from './simulate.ts';
 
 const reads = repeat(once({ f: 'read' }));
 const MS = 1e6;
@@ -101,5 +103,42 @@ describe('delay', () => {
     // It slips: at most the operations of LATE_NS_MAX are made up for, one after the other.
     expect(after.filter((time) => time < 5 * MS)).toHaveLength(LATE_NS_MAX / (5 * MS) + 1);
     expect(after.slice(-2)).toEqual([5 * MS, 10 * MS]);
+  });
+});
+
+describe('a closed loop', () => {
+  const looped = (generator: Generator) => closedLoop(createRandom(1), 100, generator);
+  const simulation = { concurrency: 5, answer: perfect, operationsMax: 2_000 };
+
+  it('holds the rate while answers take no time, and half of the clients are back at once', () => {
+    const ops = invocations(looped(reads), simulation);
+    const rate = (ops.length * 1e9) / (ops.at(-1)?.time ?? 0);
+    expect(rate).toBeGreaterThan(85);
+    expect(rate).toBeLessThan(115);
+    const gaps = gapsOf(ops.filter(({ process }) => process === 0).map(({ time }) => time));
+    const atOnce = gaps.filter((gap) => gap === perfect().latencyNs).length / gaps.length;
+    expect(atOnce).toBeGreaterThan(0.4);
+    expect(atOnce).toBeLessThan(0.6);
+  });
+
+  it('leaves the share of clients that are stuck to nobody', () => {
+    const answer: Simulation['answer'] = (op) => ({
+      type: 'ok',
+      latencyNs: op.process === 0 ? 10 : 1e12,
+    });
+    const ops = invocations(looped(reads), { ...simulation, answer, operationsMax: 500 });
+    expect((ops.length * 1e9) / (ops.at(-1)?.time ?? 0)).toBeLessThan(25);
+  });
+
+  it('comes to the same however often it is asked, and keeps the times of what it is made of', () => {
+    const made = () =>
+      looped(limit(50, stagger({ random: createRandom(2), rate: 50, gaps: 'uniform' }, reads)));
+    const ops = invocations(made(), simulation);
+    expect(ops).toHaveLength(50);
+    const moments = (all: typeof ops) => all.map(({ time }) => time);
+    const free = invocations(looped(reads), { ...simulation, operationsMax: 200 });
+    const nagged = invocations(looped(reads), { ...simulation, operationsMax: 200, nagNs: 3 * MS });
+    expect(moments(nagged)).toEqual(moments(free));
+    expect(ops.at(-1)?.time).toBeGreaterThan(800 * MS);
   });
 });

@@ -77,6 +77,7 @@ export const ordealNames: Names = {
     'LoadShape',
     'LockOwner',
     'LockRequest',
+    'LookAtFiles',
     'LookAtStatuses',
     'LookInside',
     'MaelstromSettings',

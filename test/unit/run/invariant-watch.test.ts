@@ -123,3 +123,30 @@ describe('the watch over invariants', () => {
     expect(other.result?.verdict).toBe('invalid');
   });
 });
+
+describe('what nodes leave', () => {
+  const files = new Map([['n1', 'text']]);
+  const watching = (seesStates: boolean) =>
+    new InvariantWatch(
+      [invariant({ ofExits: () => wrong, ofFiles: { name: 'journal', look: () => wrong } })],
+      seesStates,
+    );
+
+  it('is looked at where their states cannot be seen, and where there is any', () => {
+    expect(watching(true).filesWanted).toEqual([]);
+    const watch = watching(false);
+    expect(watch.filesWanted).toEqual(['journal']);
+    watch.left('journal', new Map(), new Map(), 1);
+    watch.left('other', files, new Map(), 1);
+    expect(watch.result).toEqual({ verdict: 'valid', statistics: { invariants: 1 } });
+    watch.left('journal', files, new Map(), 1);
+    expect(watch.result).toMatchObject({ anomalies: [{ kind: 'rightness' }] });
+  });
+
+  it('breaks no invariant a second time', () => {
+    const watch = watching(false);
+    watch.exited({ node: 'n1', reason: 'it fell' }, 1);
+    watch.left('journal', files, new Map(), 2);
+    expect(watch.result).toMatchObject({ anomalies: [{ details: { time: 1 } }] });
+  });
+});

@@ -1,14 +1,19 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { planProblems, unbearableFaults } from '../../../src/faults/plan/rules.ts';
+import type { Op } from '../../../src/history/types.ts';
 import { nodeNames } from '../../../src/node-names.ts';
+import { createRandom } from '../../../src/random.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { usualSpec } from '../../../src/run/defaults.ts';
 import type { RunSpec } from '../../../src/run/types.ts';
+import type { FaultPlan } from '../../../src/runtime/faults.ts';
 import { Corpus } from '../../../src/search/guided/corpus.ts';
 import { CorpusFolder } from '../../../src/search/guided/corpus-folder.ts';
 import { FactCollector } from '../../../src/search/guided/facts.ts';
+import { planOf, successorOf } from '../../../src/search/guided/successors.ts';
 import type { SeedJob } from '../../../src/search/seed-job.ts';
+import { profileOf } from '../../../src/search/simulate.ts';
 import { specOfSeed } from '../../../src/search/simulate-seed.ts';
 import { lockServer } from '../../../systems/lock-server/index.ts';
 import { raftKv } from '../../../systems/raft-kv/index.ts';
@@ -18,7 +23,7 @@ describe('the facts of a run', () => {
   function factsOf(deeds: readonly (readonly [node: string, what: string])[]): readonly number[] {
     const collector = new FactCollector();
     for (const [time, [node, what]] of deeds.entries()) {
-      collector.observe(time, node, 'logs', what);
+      collector.observe(time, node, 'logs', what, 0);
     }
     return collector.facts.map(([fact]) => fact);
   }
@@ -52,6 +57,75 @@ describe('the facts of a run', () => {
     const oftener = factsOf(Array.from({ length: 9 }, () => ['n1', 'a'] as const));
     expect(oftener).toEqual(often);
     expect(factsOf(Array.from({ length: 7 }, () => ['n1', 'a'] as const))).not.toEqual(often);
+  });
+});
+
+describe('the facts of a history and of faults', () => {
+  const ok = (ms: number, f: string, value: number): Op => {
+    return { index: 0, time: ms * 1e6, type: 'ok', process: 0, f, key: 'k', value };
+  };
+  function factsOf(...ops: readonly Op[]): readonly number[] {
+    const collector = new FactCollector();
+    for (const op of ops) collector.op(op);
+    return collector.facts.map(([fact]) => fact);
+  }
+
+  it('say by orders of magnitude for how long an old value could be read', () => {
+    const stale = (ms: number) => factsOf(ok(0, 'write', 2), ok(ms, 'read', 1));
+    expect(factsOf(ok(0, 'write', 2), ok(500, 'read', 2))).toEqual([]);
+    expect(stale(1)).toEqual([]);
+    expect(stale(70)).toHaveLength(1);
+    expect(stale(70)).toEqual(stale(120));
+    expect(stale(70)).not.toEqual(stale(140));
+  });
+
+  it('and for how long nothing of a kind succeeded', () => {
+    const still = (ms: number) => factsOf(ok(0, 'add', 1), ok(ms, 'add', 2));
+    expect(new Set([still(1), still(100), still(3_000)].map(String)).size).toBe(3);
+  });
+
+  it('tell apart whom a fault struck, and how the system was', () => {
+    const collector = new FactCollector();
+    const hit = { size: 'one', phase: 'healthy', roles: ['leader'] } as const;
+    const hits = [hit, hit, { ...hit, roles: ['follower'] }, { ...hit, phase: 'stalled' }] as const;
+    collector.struck(hits.map((each, place) => ({ kind: 'kill', hit: each, injectedAt: place })));
+    expect(collector.facts.map(([, time]) => time)).toEqual([0, 2, 3]);
+  });
+});
+
+describe('what goes on from a run', () => {
+  const spec: RunSpec = { ...usualSpec(raftKv, 'sim', 1), nemesis: ['kill'], profile: 'swarm' };
+  const successorsOf = (from: RunSpec): readonly RunSpec[] =>
+    Array.from({ length: 300 }, (_, seed) => {
+      const parts = { registry: bundled, random: createRandom(seed), open: [], other: from };
+      return successorOf({ spec: from, facts: [[1, 5e9, 700]] }, parts);
+    });
+  const waiting = (plan: FaultPlan | null): number =>
+    plan?.filter(({ moment }) => moment !== undefined).length ?? 0;
+
+  it('may have the same faults in another world', () => {
+    const elsewhere = successorsOf(spec).find(({ seed }) => seed !== spec.seed) ?? expect.fail();
+    expect(elsewhere.plan).toEqual(planOf(spec, bundled));
+    expect(profileOf(elsewhere)).not.toEqual(profileOf(spec));
+  });
+
+  it('may have one more fault in wait for a moment, but never all', () => {
+    const [first = expect.fail(), second = expect.fail()] = planOf(
+      { ...spec, profile: null },
+      bundled,
+    );
+    const plans = (plan: FaultPlan) =>
+      successorsOf({ ...spec, plan }).flatMap((each) => (each.plan === null ? [] : [each.plan]));
+    expect(plans([first, second]).map(waiting)).toContain(1);
+    for (const plan of plans([first])) expect(plan.length).toBeGreaterThan(waiting(plan));
+  });
+
+  it('may hold up a message from just before what was new, unless none may be late', () => {
+    const fates = successorsOf(spec).flatMap((each) => each.fates ?? []);
+    expect(fates.length).toBeGreaterThan(0);
+    for (const { id, fate } of fates) expect([fate, id >= 680 && id < 700]).toEqual(['late', true]);
+    const prompt = successorsOf({ ...spec, promptNetwork: true });
+    expect(prompt.flatMap((each) => each.fates ?? [])).toEqual([]);
   });
 });
 

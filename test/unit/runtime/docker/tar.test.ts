@@ -5,7 +5,7 @@ import { readFileSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { packTar, type TarEntry } from '../../../../src/runtime/docker/tar.ts';
+import { firstFileOf, packTar, type TarEntry } from '../../../../src/runtime/docker/tar.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 let folder = '';
@@ -66,4 +66,12 @@ describe('an archive', () => {
     const entry: TarEntry = { kind: 'file', path: 'x', mode: 0o644, source, size: 6 };
     await expect(buffer(packTar([entry]))).rejects.toThrow('changed while it was being read');
   });
+});
+
+it.each(['ustar', 'pax'])('the first file of an archive is found, in the format %s', (format) => {
+  const content = 'é'.repeat(700);
+  writeFileSync(join(folder, 'file'), content);
+  const archive = execFileSync('tar', ['-c', `--format=${format}`, '-C', folder, '.']);
+  expect(firstFileOf(archive)?.toString()).toBe(content);
+  expect(firstFileOf(Buffer.alloc(1_024))).toBeNull();
 });

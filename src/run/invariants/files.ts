@@ -1,0 +1,23 @@
+// What nodes have left on their disks, for the invariants that could not look into them.
+
+import type { NodeId } from '../../node/types.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { InvariantWatch } from './watch.ts';
+
+/** Kills all nodes first, so that nothing is written meanwhile; does nothing where none asks. */
+export async function lookAtFiles(live: LiveRun, invariants: InvariantWatch): Promise<void> {
+  const { cluster, monitor } = live;
+  const names = invariants.filesWanted;
+  if (cluster.readStored === undefined || names.length === 0) return;
+  const statuses = monitor.last;
+  live.closeClients();
+  await Promise.all(cluster.nodes.map((node) => cluster.kill(node)));
+  for (const name of names) {
+    const texts = await Promise.all(cluster.nodes.map((node) => cluster.readStored?.(node, name)));
+    const files = cluster.nodes.flatMap((node, place): [NodeId, string][] => {
+      const text = texts[place];
+      return typeof text === 'string' ? [[node, text]] : [];
+    });
+    invariants.left(name, new Map(files), statuses, cluster.clock.now());
+  }
+}

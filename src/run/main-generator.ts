@@ -1,0 +1,17 @@
+// When clients do what in the main phase of a run.
+
+import { closedLoop } from '../generator/closed-loop.ts';
+import type { Generator } from '../generator/generator.ts';
+import { script } from '../generator/script.ts';
+import { stagger } from '../generator/stagger.ts';
+import type { Random } from '../random.ts';
+import type { RunSpec } from './types.ts';
+
+/** The operations of a workload at the pace of the spec; its script instead, where it has one. */
+export function mainGenerator(spec: RunSpec, random: Random, operations: Generator): Generator {
+  const { rate, shape = {} } = spec;
+  if (spec.script !== null) return script(spec.script.main);
+  if (shape.closedLoop === true && rate !== null) return closedLoop(random, rate, operations);
+  const gaps = shape.bursts === true ? 'bursts' : 'exponential';
+  return stagger({ random, rate, gaps }, operations);
+}

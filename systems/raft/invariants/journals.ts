@@ -1,0 +1,90 @@
+// What must hold of the journals that replicas have left, where nobody could look into them.
+
+import type { Objection } from '../../../src/invariant.ts';
+import type { NodeId } from '../../../src/node/types.ts';
+import type { LookAtFiles } from '../../../src/system.ts';
+import { sameJson } from '../../kv/same-json.ts';
+import { CorruptRecordError } from '../../wire/framing.ts';
+import { RaftLog } from '../core/log.ts';
+import { FILE, restoredFrom } from '../replica/journal.ts';
+
+/** Log Matching: up to the last entry that two logs share they are the same, commands included. */
+export const journalsMatch: LookAtFiles = {
+  name: FILE,
+  look(files) {
+    const logs = logsIn(files);
+    for (const [place, one] of logs.entries()) {
+      for (const other of logs.slice(place + 1)) {
+        const objection = mismatch(one, other);
+        if (objection !== null) return objection;
+      }
+    }
+    return null;
+  },
+};
+
+/** What any replica has called committed is in a majority of the journals, with one term. */
+export const commitsInJournals: LookAtFiles = {
+  name: FILE,
+  look(files, statuses) {
+    const logs = logsIn(files);
+    if (logs.length < files.size) return null;
+    for (const { id, log } of logs) {
+      const index = statuses.get(id)?.details['commit'];
+      if (typeof index !== 'number') continue;
+      // Its own disk need not be among those that made it so.
+      const terms = [...new Set(logs.map((each) => each.log.termAt(index)))];
+      const holdersOf = (term: number | null): readonly NodeId[] =>
+        logs.filter((each) => holds(each.log, index, term)).map((each) => each.id);
+      if (terms.some((term) => 2 * holdersOf(term).length > logs.length)) continue;
+      const holders = holdersOf(log.termAt(index));
+      const summary = `${id} took entry ${index} for committed, which is in the journals of ${holders.length} of ${logs.length} replicas`;
+      return { summary, nodes: [id], values: { index, onDisk: holders } };
+    }
+    return null;
+  },
+};
+
+interface Left {
+  readonly id: NodeId;
+  readonly log: RaftLog;
+}
+
+/** A journal that cannot be read is another invariant's matter. */
+function logsIn(files: ReadonlyMap<NodeId, string>): readonly Left[] {
+  return [...files].flatMap(([id, text]) => {
+    try {
+      const { offset, offsetTerm, entries } = restoredFrom(text);
+      return [{ id, log: new RaftLog(offset, offsetTerm, entries, 0) }];
+    } catch (error) {
+      if (error instanceof CorruptRecordError) return [];
+      throw error;
+    }
+  });
+}
+
+/** In its entries, or in its snapshot. */
+function holds(log: RaftLog, index: number, term: number | null): boolean {
+  return index < log.offset || (term !== null && log.termAt(index) === term);
+}
+
+function mismatch(one: Left, other: Left): Objection | null {
+  const first = Math.max(one.log.offset, other.log.offset);
+  let shared: number | null = null;
+  for (let index = Math.min(one.log.lastIndex, other.log.lastIndex); index >= first; index--) {
+    const isOfOneTerm = one.log.termAt(index) === other.log.termAt(index);
+    if (isOfOneTerm) shared ??= index;
+    if (shared === null) continue;
+    // Of the entry before a log only its term is left.
+    if (isOfOneTerm && (index === first || sameJson(dataAt(one, index), dataAt(other, index)))) {
+      continue;
+    }
+    const summary = `the journals of ${one.id} and ${other.id} have entry ${shared} of the same term, and differ in entry ${index}`;
+    return { summary, nodes: [one.id, other.id], values: { shared, index } };
+  }
+  return null;
+}
+
+function dataAt({ log }: Left, index: number) {
+  return log.slice(index, 1)[0]?.data ?? null;
+}
