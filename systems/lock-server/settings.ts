@@ -3,6 +3,7 @@
 import type { JsonObject } from '../../src/json.ts';
 import type { SystemOption } from '../../src/system.ts';
 import { numbersOf } from '../option-values.ts';
+import { STORE_OPTIONS } from '../protected-store/store.ts';
 import { REPLICA_OPTIONS } from '../raft/replica/settings.ts';
 import type { Ordering } from './lock-record.ts';
 
@@ -46,6 +47,7 @@ export const LOCK_SERVER_OPTIONS: readonly SystemOption[] = [
     drawn: { minimum: 1, maximum: 200 },
   },
   ...REPLICA_OPTIONS,
+  ...STORE_OPTIONS,
 ];
 
 /** What is not given is as declared above. Throws where one is not what it should be. */

@@ -1,27 +1,47 @@
 // What must hold of the protected store, whatever the lock service does.
 
-import type { WatchLife } from '../../src/invariant.ts';
-import type { ProtectedStoreState } from './store.ts';
+import type { Objection, WatchLife } from '../../src/invariant.ts';
+import type { NodeId } from '../../src/node/types.ts';
+import type { Cell, ProtectedStoreState } from './store.ts';
 
-/** As long as it lives, no key goes back to an older token. */
+/**
+ * No key goes back to an older write: as long as the store lives, and in its next life as far as
+ * its disk had them.
+ */
 export function fencedWrites(): WatchLife {
+  const synced = new Map<string, Cell>();
   return ({ id, state, disk }) => {
     const { cells } = state as Partial<ProtectedStoreState>;
     if (cells === undefined) return null;
-    const tokens = new Map<string, number>();
+    const latest = new Map(synced);
+    /** With the change of the disk from which on each is safe. */
+    const unsynced: { readonly cell: Cell; readonly change: number }[] = [];
     let written = -1;
     return () => {
+      while (unsynced[0] !== undefined && unsynced[0].change <= disk.synced) {
+        synced.set(unsynced[0].cell.key, unsynced[0].cell);
+        unsynced.shift();
+      }
       if (disk.written === written) return null;
       written = disk.written;
-      for (const { key, token } of cells.values()) {
-        const before = tokens.get(key) ?? 0;
-        if (token < before) {
-          const summary = `${id} took a write of ${key} under token ${token}, after one under token ${before}`;
-          return { summary, nodes: [id], values: { key, token, before } };
-        }
-        if (token > before) tokens.set(key, token);
+      for (const before of latest.values()) {
+        const objection = stepBack(id, before, cells.get(before.key));
+        if (objection !== null) return objection;
+      }
+      for (const cell of cells.values()) {
+        if (latest.get(cell.key) !== cell) unsynced.push({ cell, change: written });
+        latest.set(cell.key, cell);
       }
       return null;
     };
   };
+}
+
+function stepBack(id: NodeId, before: Cell, now: Cell | undefined): Objection | null {
+  const { key } = before;
+  const { token = 0, sequence = 0 } = now ?? {};
+  if (token > before.token || (token === before.token && sequence >= before.sequence)) return null;
+  const held = now === undefined ? 'nothing' : `write ${sequence} under token ${token}`;
+  const summary = `${id} holds ${held} of ${key}, after write ${before.sequence} under token ${before.token}`;
+  return { summary, nodes: [id], values: { key, token, before: before.token } };
 }

@@ -11,6 +11,8 @@
 import type { Json } from '../../src/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Message, NodeEnv, NodeProgram } from '../../src/node/types.ts';
+import type { SystemOption } from '../../src/system.ts';
+import { numbersOf } from '../option-values.ts';
 import { Disk } from '../wire/disk.ts';
 import { Journal } from '../wire/journal.ts';
 import { Replies } from '../wire/replies.ts';
@@ -22,11 +24,21 @@ export const StoreError = {
 } as const;
 
 const FILE = 'protected.journal';
-/** The journal is compacted when it has grown to so many records per key, and so many in all. */
+/** The journal is compacted when it has grown to so many records per key, and `storeRecords`. */
 const RECORDS_PER_KEY_MAX = 4;
-const RECORDS_MIN = 1_000;
 
-type Cell = {
+/** What of the store can be set; every system that has one has these options. */
+export const STORE_OPTIONS: readonly SystemOption[] = [
+  {
+    name: 'storeRecords',
+    summary: 'records that the journal of the protected store gains before it is compacted',
+    default: 1_000,
+    minimum: 1,
+    drawn: { minimum: 1, maximum: 100 },
+  },
+];
+
+export type Cell = {
   readonly key: string;
   readonly token: number;
   readonly sequence: number;
@@ -44,6 +56,7 @@ export class ProtectedStore implements NodeProgram {
   readonly #journal: Journal<Cell>;
   /** Planted bug `no-fencing`: tokens are not looked at. */
   readonly #noFencing: boolean;
+  readonly #recordsMin: number;
   readonly #cells = new Map<string, Cell>();
   #records = 0;
 
@@ -51,6 +64,7 @@ export class ProtectedStore implements NodeProgram {
     this.#replies = new Replies(env);
     this.#disk = new Disk(env);
     this.#journal = new Journal(env.storage, FILE);
+    this.#recordsMin = numbersOf(STORE_OPTIONS, env.options)('storeRecords');
     this.#noFencing = env.bugs.has('no-fencing');
   }
 
@@ -109,7 +123,8 @@ export class ProtectedStore implements NodeProgram {
       this.#cells.set(key, cell);
       this.#journal.append([cell]);
       this.#records++;
-      if (this.#records > RECORDS_MIN + RECORDS_PER_KEY_MAX * this.#cells.size) this.#compact();
+      if (this.#records > this.#recordsMin + RECORDS_PER_KEY_MAX * this.#cells.size)
+        this.#compact();
     }
     this.#disk.afterSync(() => this.#replies.reply(message, { type: 'protected_write_ok' }));
   }

@@ -17,7 +17,8 @@ export const REDLOCK_INVARIANTS: readonly Invariant[] = [
   },
   {
     name: 'fenced-writes',
-    promise: 'The protected store takes no write under an older token than it has seen.',
+    promise:
+      'The protected store never goes back to an older write than it has taken, or than its disk had.',
     source: 'Kleppmann 2016, "How to do distributed locking"',
     ofStates: fencedWrites,
   },

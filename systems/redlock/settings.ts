@@ -3,6 +3,7 @@
 import type { JsonObject } from '../../src/json.ts';
 import type { Assumption, SystemOption } from '../../src/system.ts';
 import { numbersOf } from '../option-values.ts';
+import { STORE_OPTIONS } from '../protected-store/store.ts';
 
 export const REDLOCK_OPTIONS: readonly SystemOption[] = [
   {
@@ -12,6 +13,7 @@ export const REDLOCK_OPTIONS: readonly SystemOption[] = [
     minimum: 1,
     drawn: { minimum: 400, maximum: 2_000 },
   },
+  ...STORE_OPTIONS,
 ];
 
 export const leaseMsOf = (options: JsonObject): number =>

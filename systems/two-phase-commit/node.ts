@@ -99,9 +99,6 @@ class TwoPhaseCommit implements NodeProgram {
   #restore(record: JournalRecord): void {
     this.#coordinator.restore(record);
     switch (record.kind) {
-      case 'life':
-        this.#life = record.life;
-        break;
       case 'snapshot':
         this.#life = record.life;
         this.#participant.restoreSnapshot(record);

@@ -58,8 +58,6 @@ export type ClosedRecord = {
   readonly sequence: number;
 };
 
-export type LifeRecord = { readonly kind: 'life'; readonly life: number };
-
 /** The outcome of a client's latest transaction; `result` is null where it was aborted. */
 export type ClientOutcome = readonly [client: string, sequence: number, result: Json];
 
@@ -86,5 +84,4 @@ export type JournalRecord =
   | DecisionRecord
   | EndRecord
   | ClosedRecord
-  | LifeRecord
   | SnapshotRecord;

@@ -15,6 +15,6 @@ export const TWO_PHASE_COMMIT_OPTIONS: readonly SystemOption[] = [
     summary: 'clients whose latest transaction a coordinator remembers',
     default: 2_000,
     minimum: 1,
-    drawn: { minimum: 10, maximum: 2_000 },
+    drawn: { minimum: 1, maximum: 2_000 },
   },
 ];

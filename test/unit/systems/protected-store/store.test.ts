@@ -2,7 +2,12 @@
 
 import { expect, test } from 'vitest';
 import type { Body } from '../../../../src/node/types.ts';
-import { ProtectedStore, StoreError } from '../../../../systems/protected-store/store.ts';
+import { fencedWrites } from '../../../../systems/protected-store/invariants.ts';
+import {
+  type Cell,
+  ProtectedStore,
+  StoreError,
+} from '../../../../systems/protected-store/store.ts';
 import { ManualEnv, settle } from '../../../support/manual-env.ts';
 
 async function ask(store: ProtectedStore, env: ManualEnv, body: Body): Promise<Body | undefined> {
@@ -57,4 +62,41 @@ test('with the planted bug no-fencing it takes anything', async () => {
   await ask(store, env, write(8, 1, 'y'));
   expect(await ask(store, env, write(7, 2, 'z'))).toMatchObject(OK);
   expect(await ask(store, env, READ)).toMatchObject({ value: 'z', token: 7 });
+});
+
+test('a journal is compacted as soon as it is set to be, and nothing is lost by that', async () => {
+  const [store, env] = open(new ManualEnv({ options: { storeRecords: 1 } }));
+  for (let token = 1; token <= 20; token++) await ask(store, env, write(token, 1, 'x'));
+  expect(env.storage.read('protected.journal')?.split('\n').length).toBeLessThan(8);
+  const [again, after] = open(new ManualEnv({ storage: env.storage.afterCrash() }));
+  expect(await ask(again, after, READ)).toMatchObject({ token: 20 });
+});
+
+test('its invariant objects to a step back, and after a crash to one behind its disk', () => {
+  const cell = (token: number, sequence: number): Cell => ({ key: 'l', token, sequence, value: 0 });
+  /** A life writes (7, 1), syncs, writes (8, 2) and goes on; or the next one begins with `next`. */
+  const objection = (next: Cell | null, isNewLife: boolean): string | undefined => {
+    const [watch, cells, disk] = [
+      fencedWrites(),
+      new Map<string, Cell>(),
+      { written: 0, synced: 0 },
+    ];
+    const begin = () => watch({ id: 'n4', life: 1, state: { cells }, disk }) ?? expect.fail();
+    const look = begin();
+    for (const each of [cell(7, 1), cell(8, 2)]) {
+      cells.set('l', each);
+      disk.synced = disk.written++;
+      expect(look(0)).toBeNull();
+    }
+    if (next === null) cells.clear();
+    else cells.set('l', next);
+    disk.written++;
+    return (isNewLife ? begin() : look)(0)?.summary;
+  };
+  expect(objection(cell(8, 3), false)).toBeUndefined();
+  expect(objection(cell(8, 1), false)).toMatch('write 1 under token 8 of l, after write 2');
+  expect(objection(cell(7, 9), false)).toMatch('under token 7 of l, after write 2 under token 8');
+  expect(objection(cell(7, 1), true)).toBeUndefined();
+  expect(objection(cell(6, 1), true)).toMatch('after write 1 under token 7');
+  expect(objection(null, true)).toMatch('holds nothing of l');
 });
