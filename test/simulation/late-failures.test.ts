@@ -16,6 +16,7 @@ import { sizeOf } from '../../src/search/shrink/size.ts';
 import { writtenOut } from '../../src/search/shrink/written-out.ts';
 import type { System } from '../../src/system.ts';
 import { checkpointPipeline } from '../../systems/checkpoint-pipeline/index.ts';
+import { fileStore } from '../../systems/file-store/index.ts';
 import { gossip } from '../../systems/gossip/index.ts';
 import { partsOf, simulate } from '../support/bundled.ts';
 
@@ -36,6 +37,17 @@ async function failureOf(system: System, name: string) {
   return expect.fail(`${name} is not found`);
 }
 
+async function smallest(failure: Awaited<ReturnType<typeof failureOf>>): Promise<RunSpec> {
+  const { spec } = await shrink({
+    spec: writtenOut(failure.spec, failure),
+    signature: failure.signature,
+    ...{ jobs: 1, attemptsMax: 400, signal },
+    run: async (candidate) => signatureOf((await simulate(candidate)).results),
+    observe: (candidate) => observe(candidate, bundled, signal),
+  });
+  return spec;
+}
+
 test('what was lost is put down to the fault that came after it was acknowledged', async () => {
   const failure = await failureOf(checkpointPipeline, 'offset-late');
   expect(failure.signature).toBe('delivery/lost-element');
@@ -46,14 +58,16 @@ test('what was lost is put down to the fault that came after it was acknowledged
 test('the smallest run in which something never arrives still waits for it', async () => {
   const failure = await failureOf(gossip, 'no-refutation');
   expect(failure.signature).toBe('convergence/not-converged');
-  const { spec } = await shrink({
-    spec: writtenOut(failure.spec, failure),
-    signature: failure.signature,
-    ...{ jobs: 1, attemptsMax: 400, signal },
-    run: async (candidate) => signatureOf((await simulate(candidate)).results),
-    observe: (candidate) => observe(candidate, bundled, signal),
-  });
+  const spec = await smallest(failure);
   expect(sizeOf(spec).operations).toBeLessThanOrEqual(12);
   expect(spec.script?.final[0]?.at).toBeGreaterThan(9e9);
+  expect((await simulate({ ...spec, bugs: [] })).results.verdict).not.toBe('invalid');
+});
+
+test('the smallest run without progress asks for nothing that a right system refuses', async () => {
+  const failure = await failureOf(fileStore, 'no-re-replication');
+  expect(failure.signature).toBe('liveness/no-progress');
+  const spec = await smallest(failure);
+  expect(sizeOf(spec).operations).toBeLessThanOrEqual(12);
   expect((await simulate({ ...spec, bugs: [] })).results.verdict).not.toBe('invalid');
 });

@@ -144,6 +144,7 @@ function shrinkIn(pool: SeedPool, failure: Failure, limits: Limits): Promise<Shr
   signal.addEventListener('abort', stop, { once: true });
   return shrink({
     ...failure,
+    nodesMin: systemNamed(failure.spec.system, registry).nodes.minimum,
     jobs,
     attemptsMax,
     signal,

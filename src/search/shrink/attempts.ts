@@ -45,6 +45,8 @@ export class Attempts {
   share = 0;
   /** Whether a candidate is a fair test of the system; others are not even tried. */
   admits: (candidate: RunSpec) => boolean = () => true;
+  /** The same for what only its run can tell; asked of those that fail in the same way. */
+  confirms: (candidate: RunSpec) => Promise<boolean> = async () => true;
 
   constructor(options: AttemptOptions) {
     this.#options = options;
@@ -94,7 +96,7 @@ export class Attempts {
     this.count++;
     const signature = await this.#options.run(spec);
     this.#tell();
-    if (signature === this.#options.signature) return true;
+    if (signature === this.#options.signature && (await this.confirms(spec))) return true;
     this.#failed.add(digest);
     return false;
   }

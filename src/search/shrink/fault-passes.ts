@@ -78,9 +78,9 @@ function rounder(fault: PlannedFault): readonly PlannedFault[] {
 }
 
 /** The smallest part of the cluster that still fails, with the names of a small cluster. */
-export async function cutNodes(attempts: Attempts): Promise<void> {
+export async function cutNodes(attempts: Attempts, nodesMin: number): Promise<void> {
   const { best } = attempts;
-  for (let count = 1; count < best.nodes; count++) {
+  for (let count = nodesMin; count < best.nodes; count++) {
     const candidates = subsets(best.nodes, count).map((kept) => onNodes(best, kept));
     if ((await attempts.take(candidates)) !== null) return;
   }

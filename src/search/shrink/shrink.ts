@@ -14,11 +14,14 @@ import {
   type Observed,
   roundOperations,
 } from './operation-passes.ts';
+import { keepErrors } from './same-errors.ts';
 import { closeGaps, cutEnd, cutStart } from './time-passes.ts';
 import { keepWaiting } from './waiting.ts';
 import { simplifyWorld } from './world-pass.ts';
 
 export interface ShrinkOptions extends AttemptOptions {
+  /** With fewer nodes the system promises nothing; 1 unless given. */
+  readonly nodesMin?: number;
   /** Runs a spec and keeps what came of it; null where it could not be run. */
   readonly observe: (spec: RunSpec) => Promise<Observed | null>;
 }
@@ -49,7 +52,7 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
     (each) => cutGroups(each, (step) => step.key ?? ''),
     (each) => cutGroups(each, (step) => String(step.thread)),
     cutOperations,
-    cutNodes,
+    (each) => cutNodes(each, options.nodesMin ?? 1),
     closeGaps,
     joinThreads,
     simplifyFaults,
@@ -57,6 +60,7 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
     roundOperations,
   ];
   await keepWaiting(attempts);
+  await keepErrors(attempts, options.observe);
   for (let round = 0; round < ROUNDS_MAX && !attempts.ended; round++) {
     const before = JSON.stringify(attempts.best);
     for (const [place, pass] of passes.entries()) {

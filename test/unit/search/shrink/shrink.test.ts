@@ -36,13 +36,14 @@ interface Tried {
 
 async function shrunk(
   fails: (spec: RunSpec) => boolean,
-  { jobs = 1, attemptsMax = 5_000, stopAfter = Number.POSITIVE_INFINITY } = {},
+  { jobs = 1, attemptsMax = 5_000, stopAfter = Number.POSITIVE_INFINITY, nodesMin = 1 } = {},
 ): Promise<Tried> {
   const controller = new AbortController();
   let tried = 0;
   const result = await shrink({
     spec: failing,
     signature: 'linearizable/nonlinearizable',
+    nodesMin,
     jobs,
     attemptsMax,
     signal: controller.signal,
@@ -71,6 +72,13 @@ const needsThree = (spec: RunSpec): boolean =>
   hasKill(spec) && does(spec, 'write', 'k3') && does(spec, 'read', 'k3') && spec.nodes >= 4;
 
 describe('shrinking', () => {
+  // saga-outbox on one node has no services, and finishes no order however right it is.
+  it('leaves as many nodes as the system needs', async () => {
+    const writes = (spec: RunSpec): boolean => does(spec, 'write', 'k3');
+    expect((await shrunk(writes)).spec.nodes).toBe(1);
+    expect((await shrunk(writes, { nodesMin: 3 })).spec.nodes).toBe(3);
+  });
+
   it('leaves what the failure needs and nothing else', async () => {
     const { spec } = await shrunk(needsThree);
     expect(needsThree(spec)).toBe(true);
