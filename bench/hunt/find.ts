@@ -2,10 +2,13 @@
 // of a checkout, and searched for with nothing told about it. See README.md.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseDuration } from '../../src/duration.ts';
 import { packageRoot } from '../../src/package-root.ts';
+import { bundled } from '../../src/registry/registry.ts';
+import { RunFile, type StoredTest } from '../../src/run/stored-run.ts';
+import { simulate } from '../../src/search/simulate.ts';
 import { storeRows } from '../support/rows.ts';
 import { wholeNumber } from '../support/words.ts';
 import { Checkout } from './checkout.ts';
@@ -86,12 +89,20 @@ async function measure(mistake: Mistake, start: number): Promise<void> {
       firstSeed: (start - 1) * SEEDS_PER_START + 1,
       seedsMax,
       limit: (limitMs as number) / 1_000,
+      blamesRight,
     });
     rows.push({ id, system, group, start, ...found });
     print(`${id.padEnd(8)} ${group.padEnd(13)} ${start}  ${resultText(found)}`);
     store();
   });
   if (!fits) print(`${id.padEnd(8)} ${group.padEnd(13)} does not fit this checkout`);
+}
+
+/** Not known of another checkout, in which a spec means another run. */
+async function blamesRight(directory: string): Promise<boolean> {
+  if (resolve(options.tree) !== resolve(packageRoot())) return false;
+  const { spec }: StoredTest = JSON.parse(readFileSync(join(directory, RunFile.test), 'utf8'));
+  return (await simulate(spec, { registry: bundled })).results.verdict === 'invalid';
 }
 
 function resultText({ result, seeds, seconds, signature }: Found): string {

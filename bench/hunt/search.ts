@@ -1,6 +1,6 @@
 // One search for what is wrong, by the command itself, until it finds something or time is over.
 
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { cpuSeconds } from '../support/processor-time.ts';
 
@@ -21,14 +21,17 @@ export interface Search {
   readonly seedsMax: number | null;
   /** CPU seconds: the machine may do other work as well. */
   readonly limit: number;
+  /** Whether the run that is stored in a folder is `invalid` without the mistake too. */
+  readonly blamesRight: (directory: string) => Promise<boolean>;
 }
 
 export interface Found {
   /**
    * `found`: a run was `invalid`. `doubted`: none was, but some were `unknown`, which those of the
-   * right system hardly ever are. `missed`: all were `valid`.
+   * right system hardly ever are. `missed`: all were `valid`. `blamed`: the run that was `invalid` is
+   * so for the right system too, which is a mistake of ours.
    */
-  readonly result: 'found' | 'doubted' | 'missed';
+  readonly result: 'found' | 'doubted' | 'missed' | 'blamed';
   /** Seeds that were tried, the one that found it included. */
   readonly seeds: number;
   /** CPU time of the command, from its start to its end, checking and storing included. */
@@ -43,11 +46,13 @@ export interface Found {
 interface Printed {
   readonly exitCode: number;
   readonly seeds?: readonly {
+    readonly seed: number;
     readonly verdict: string;
     readonly signature: string | null;
     readonly text: string;
     readonly simulatedSeconds: number;
   }[];
+  readonly stored?: readonly { readonly seed: number; readonly directory: string }[];
   readonly error?: { readonly code: string; readonly message: string };
 }
 
@@ -73,11 +78,16 @@ export async function search(options: Search): Promise<Found> {
     const asked = [...words, ...range];
     // It says nothing where it was stopped while it stored what it had found: it finds it again.
     const printed = (await run(asked, limit - seconds)) ?? (await run(asked, limit + STORING_S));
-    const { error, seeds: tried = [] } = printed ?? {};
+    const { error, seeds: tried = [], stored = [] } = printed ?? {};
     seeds += tried.length;
     for (const { simulatedSeconds } of tried) simulated += simulatedSeconds;
     const failed = tried.find(({ verdict }) => verdict === 'invalid');
-    if (failed !== undefined) return found('found', failed.signature);
+    if (failed !== undefined) {
+      const kept = stored.findLast(({ seed }) => seed === failed.seed);
+      const isBlame =
+        kept !== undefined && (await options.blamesRight(resolve(folder, kept.directory)));
+      return found(isBlame ? 'blamed' : 'found', failed.signature);
+    }
     doubt ??= tried.find(({ verdict }) => verdict === 'unknown')?.text ?? null;
     if (printed === null) break;
     if (error === undefined) continue;

@@ -30,7 +30,7 @@ const OVERDUE_ELECTION_TIMEOUTS = 20;
 
 /**
  * The same while faults last: whoever leads all the while has a majority, and can have the end of a
- * lease committed.
+ * lease committed. Time in which it is paused does not count.
  */
 export function leasesEnd(): (service: FollowedService) => LookInside {
   return ({ id, state }) => {
@@ -40,9 +40,12 @@ export function leasesEnd(): (service: FollowedService) => LookInside {
     let running = new Map<string, number>();
     let next = 0;
     let ledIn = 0;
-    return (time) => {
-      if (time < next) return null;
-      next = time + LOOK_NS;
+    let time = 0;
+    return (now) => {
+      if (now < next) return null;
+      // A node that runs has many turns from one look to the next.
+      time += LOOK_NS + Math.min(now - next, LOOK_NS);
+      next = now + LOOK_NS;
       const before = raft.role === 'leader' && raft.term === ledIn ? running : new Map();
       ledIn = raft.term;
       running = new Map();

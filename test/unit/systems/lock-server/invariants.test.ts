@@ -34,12 +34,18 @@ function service(over: object = {}) {
 it('ends leases as long as one node leads', () => {
   const fake = service();
   const look = leasesEnd()(fake);
-  expect([0, 10, 20].map((seconds) => look(seconds * 1e9))).toEqual([null, null, null]);
-  expect(look(22e9)?.summary).toBe(
-    'n1 has led for 22000 ms, and has not ended lock/l, which was to last 1000 ms',
+  for (let time = 0; time <= 21e9; time += 250e6) expect(look(time)).toBeNull();
+  expect(look(21.25e9)?.summary).toBe(
+    'n1 has led for 21250 ms, and has not ended lock/l, which was to last 1000 ms',
   );
   Object.assign(fake.state.raft, { term: 2 });
   expect(look(44e9), 'it has just begun to lead').toBeNull();
+});
+
+// Seed 1000133 of a swarm: nobody else could be elected, and it went on as the leader.
+it('ends none while it is paused', () => {
+  const look = leasesEnd()(service());
+  expect([0, 1, 60, 61].map((seconds) => look(seconds * 1e9))).toEqual([null, null, null, null]);
 });
 
 it('keeps nothing for those whose session has ended', () => {
