@@ -28,8 +28,8 @@ export interface Search {
 export interface Found {
   /**
    * `found`: a run was `invalid`. `doubted`: none was, but some were `unknown`, which those of the
-   * right system hardly ever are. `missed`: all were `valid`. `blamed`: the run that was `invalid` is
-   * so for the right system too, which is a mistake of ours.
+   * right system hardly ever are. `missed`: all were `valid`. `blamed`: the run that was `invalid`
+   * is so for the right system too, which is a mistake of ours.
    */
   readonly result: 'found' | 'doubted' | 'missed' | 'blamed';
   /** Seeds that were tried, the one that found it included. */
