@@ -36,7 +36,6 @@ class ClosedLoop implements Generator {
     const step = this.generator.next({ ...context, free });
     if (step.kind === 'done') return done;
     const rest = new ClosedLoop(this.random, this.rate, this.back, step.rest);
-    if (step.kind === 'op' && step.op.time <= context.time) return perform(step.op, rest);
     // Whoever comes back sooner may have something to do sooner.
     const later = context.free.map(backOf).filter((time) => time > context.time);
     const due = step.kind === 'op' ? step.op.time : step.wake;

@@ -76,8 +76,7 @@ interface Finished {
 class Interpreter {
   readonly #options: InterpreterOptions;
   readonly #busy = new Map<number, GeneratedOp>();
-  /** In their order. */
-  #free: readonly number[];
+  #free: readonly number[] = [];
   /** Invoked, but not begun: all of one turn begin once it is written down that they do. */
   #invoked: { readonly thread: number; readonly op: GeneratedOp }[] = [];
   #finished: Finished[] = [];
@@ -89,7 +88,14 @@ class Interpreter {
   constructor(options: InterpreterOptions) {
     this.#options = options;
     this.#generator = options.generator;
-    this.#free = options.threads.processes.map((_, thread) => thread);
+    this.#noteFree();
+  }
+
+  #noteFree(): void {
+    const free: number[] = [];
+    const { length } = this.#options.threads.processes;
+    for (let thread = 0; thread < length; thread++) if (!this.#busy.has(thread)) free.push(thread);
+    this.#free = free;
   }
 
   async run(): Promise<Interpreted> {
@@ -154,8 +160,8 @@ class Interpreter {
   #invoke(op: GeneratedOp, context: GeneratorContext): void {
     const thread = context.processes.indexOf(op.process);
     this.#busy.set(thread, op);
-    this.#free = without(this.#free, thread);
-    const event = this.#options.recorder.gather(invoked(op));
+    this.#noteFree();
+    const event = this.#options.recorder.gather(begun(op));
     this.#generator = this.#generator.update(this.#context(), event);
     this.#invoked.push({ thread, op });
   }
@@ -211,7 +217,7 @@ class Interpreter {
     const { threads, recorder } = this.#options;
     const event = recorder.gather(completed(op, completion));
     this.#busy.delete(thread);
-    this.#free = including(this.#free, thread);
+    this.#noteFree();
     if (completion.type === 'info') {
       threads.clients[thread]?.close();
       threads.clients[thread] = null;
@@ -241,25 +247,6 @@ class Interpreter {
   }
 }
 
-function without(threads: readonly number[], thread: number): readonly number[] {
-  const rest = new Array<number>(threads.length - 1);
-  for (let place = 0; place < rest.length; place++) {
-    rest[place] = threads[(threads[place] as number) < thread ? place : place + 1] as number;
-  }
-  return rest;
-}
-
-function including(threads: readonly number[], thread: number): readonly number[] {
-  const all = new Array<number>(threads.length + 1);
-  let place = 0;
-  for (; place < threads.length && (threads[place] as number) < thread; place++) {
-    all[place] = threads[place] as number;
-  }
-  all[place] = thread;
-  for (; place < threads.length; place++) all[place + 1] = threads[place] as number;
-  return all;
-}
-
 function indeterminate(code: string, text: string): Completion {
   return { type: 'info', error: { code, text } };
 }
@@ -269,7 +256,7 @@ function invocationOf({ f, key, value }: GeneratedOp): Invocation {
   return value === undefined ? { f, key } : { f, key, value };
 }
 
-function invoked({ process, f, key, value }: GeneratedOp): Unplaced {
+function begun({ process, f, key, value }: GeneratedOp): Unplaced {
   return { type: 'invoke', process, f, key, value, error: undefined };
 }
 

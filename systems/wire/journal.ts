@@ -26,8 +26,7 @@ export class Journal<JournalRecord extends object> {
   load(): { readonly records: readonly JournalRecord[]; readonly torn: boolean } {
     const text = this.#storage.read(this.#file) ?? '';
     this.#size = text.length;
-    const { records, torn } = unframe(text);
-    return { records: records.map((json) => JSON.parse(json) as JournalRecord), torn };
+    return recordsIn<JournalRecord>(text);
   }
 
   /**
@@ -94,6 +93,12 @@ export class LazyJournal<JournalRecord extends object> {
     if (this.#lazily === undefined) this.#journal.rewrite(records);
     else this.#lazily.replace(this.#file, () => textOf(records));
   }
+}
+
+/** What `Journal.load` makes of the text of a journal. */
+export function recordsIn<JournalRecord>(text: string) {
+  const { records, torn } = unframe(text);
+  return { records: records.map((json) => JSON.parse(json) as JournalRecord), torn };
 }
 
 function textOf(records: readonly object[]): string {

@@ -39,20 +39,24 @@ export class OwnHost implements NodeHost {
   }
 
   commandOf(id: NodeId): readonly string[] {
-    const { runId, system, nodes, bugs, options, seed, directory } = this.#parts.spec;
+    const { runId, system, nodes, bugs, options, seed } = this.#parts.spec;
     const config: HostConfig = {
       run: runId,
       program: this.#program,
       ...{ system, id, nodes, bugs, options, seed },
-      storage: join(directory, 'storage', id),
+      storage: this.#storageOf(id),
       transport: { kind: 'stdio' },
     };
     return [process.execPath, builtFile('node-host.mjs'), '--config', JSON.stringify(config)];
   }
 
   async readStored(node: NodeId, name: string): Promise<string | null> {
-    const path = join(this.#parts.spec.directory, 'storage', node, name);
+    const path = join(this.#storageOf(node), name);
     return existsSync(path) ? readFile(path, 'utf8') : null;
+  }
+
+  #storageOf(node: NodeId): string {
+    return join(this.#parts.spec.directory, 'storage', node);
   }
 
   unsettle(node: NodeId): void {

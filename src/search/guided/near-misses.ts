@@ -4,7 +4,7 @@
 import type { Op } from '../../history/types.ts';
 import type { Json } from '../../json.ts';
 
-/** `stale 6`, and when it was so: nanoseconds since the start of the run. */
+/** `stale read 6`, and when it was so: nanoseconds since the start of the run. */
 type Tell = (what: string, time: number) => void;
 
 /** Less than so many milliseconds is how any run is. */

@@ -7,6 +7,10 @@ import { sameJson } from '../../kv/same-json.ts';
 import { CorruptRecordError } from '../../wire/framing.ts';
 import { RaftLog } from '../core/log.ts';
 import { FILE, restoredFrom } from '../replica/journal.ts';
+import { hasEntry } from './replicas.ts';
+
+/** Of an entry that a log lacks, or has in its snapshot alone. */
+const NO_TERM = -1;
 
 /** Log Matching: up to the last entry that two logs share they are the same, commands included. */
 export const journalsMatch: LookAtFiles = {
@@ -33,11 +37,11 @@ export const commitsInJournals: LookAtFiles = {
       const index = statuses.get(id)?.details['commit'];
       if (typeof index !== 'number') continue;
       // Its own disk need not be among those that made it so.
-      const terms = [...new Set(logs.map((each) => each.log.termAt(index)))];
-      const holdersOf = (term: number | null): readonly NodeId[] =>
-        logs.filter((each) => holds(each.log, index, term)).map((each) => each.id);
+      const terms = [...new Set(logs.map((each) => each.log.termAt(index) ?? NO_TERM))];
+      const holdersOf = (term: number): readonly NodeId[] =>
+        logs.filter((each) => hasEntry(each.log, index, term)).map((each) => each.id);
       if (terms.some((term) => 2 * holdersOf(term).length > logs.length)) continue;
-      const holders = holdersOf(log.termAt(index));
+      const holders = holdersOf(log.termAt(index) ?? NO_TERM);
       const summary = `${id} took entry ${index} for committed, which is in the journals of ${holders.length} of ${logs.length} replicas`;
       return { summary, nodes: [id], values: { index, onDisk: holders } };
     }
@@ -61,11 +65,6 @@ function logsIn(files: ReadonlyMap<NodeId, string>): readonly Left[] {
       throw error;
     }
   });
-}
-
-/** In its entries, or in its snapshot. */
-function holds(log: RaftLog, index: number, term: number | null): boolean {
-  return index < log.offset || (term !== null && log.termAt(index) === term);
 }
 
 function mismatch(one: Left, other: Left): Objection | null {

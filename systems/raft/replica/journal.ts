@@ -7,8 +7,8 @@
 
 import type { Json } from '../../../src/json.ts';
 import type { Storage } from '../../../src/node/types.ts';
-import { CorruptRecordError, unframe } from '../../wire/framing.ts';
-import { LazyJournal } from '../../wire/journal.ts';
+import { CorruptRecordError } from '../../wire/framing.ts';
+import { LazyJournal, recordsIn } from '../../wire/journal.ts';
 import { BLANK } from '../core/raft.ts';
 import type { Entry, HardState, Restored, Snapshot } from '../core/types.ts';
 
@@ -76,7 +76,7 @@ export class ReplicaJournal {
 
 /** What a replica would find in a journal. Throws `CorruptRecordError` where that is damaged. */
 export function restoredFrom(text: string): Restored {
-  return replay(unframe(text).records.map((json) => JSON.parse(json) as JournalRecord));
+  return replay(recordsIn<JournalRecord>(text).records);
 }
 
 function entryRecords(firstIndex: number, entries: readonly Entry[]): EntryRecord[] {
