@@ -15,6 +15,8 @@ class SyncedLog {
    * has read from the disk.
    */
   readonly #changes: number[] = [];
+  /** The term of each entry that is not committed, likewise. */
+  readonly #terms: (number | null)[] = [];
   readonly #offset: number;
   #written: number;
   #lastIndex: number;
@@ -27,6 +29,9 @@ class SyncedLog {
     this.#written = disk.written;
     this.#lastIndex = raft.log.lastIndex;
     this.#lastTerm = raft.log.lastTerm;
+    for (let index = this.#offset + 1; index <= this.#lastIndex; index++) {
+      this.#terms[this.#placeOf(index)] = raft.log.termAt(index);
+    }
   }
 
   /** After a turn. Whatever was written in it, the first change of it is the one that counts. */
@@ -38,11 +43,14 @@ class SyncedLog {
     const { log } = raft;
     const { lastIndex, lastTerm } = log;
     if (lastIndex === this.#lastIndex && lastTerm === this.#lastTerm) return;
-    // What was cut back is written anew, and never was committed.
+    // What was cut back is written anew, and never was committed; what is before it stays.
     const isLonger = log.termAt(this.#lastIndex) === this.#lastTerm;
     const from = isLonger ? this.#lastIndex : log.commit;
     for (let index = from + 1; index <= lastIndex; index++) {
-      this.#changes[this.#placeOf(index)] = change;
+      const [place, term] = [this.#placeOf(index), log.termAt(index)];
+      if (index <= this.#lastIndex && this.#terms[place] === term) continue;
+      this.#terms[place] = term;
+      this.#changes[place] = change;
     }
     this.#lastIndex = lastIndex;
     this.#lastTerm = lastTerm;

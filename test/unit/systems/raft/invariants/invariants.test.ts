@@ -153,6 +153,18 @@ describe('what is committed', () => {
     expect(look(a.commit(2))).toContain('on the disk of n1 only');
   });
 
+  // Seed 359740808 of a hunt: a leader that was paused heard late of what a follower had synced.
+  it.each(['read', 'synced'])('counts what was %s and stayed when a log was cut back', (how) => {
+    const [a, b] = replicas();
+    const look = watching(committedOnDisks);
+    if (how === 'synced') expect(look(b)).toBeNull();
+    expect([look(a.append(1, 1)), look(b.append(1, 1).sync())]).toEqual([null, null]);
+    b.raft.log.merge(1, [{ term: 2, data: null }]);
+    b.disk.written++;
+    expect([look(b), look(a.commit(1))]).toEqual([null, null]);
+    expect(look(a.commit(2))).toContain('on the disk of n1 only');
+  });
+
   it('never falls while a node lives', () => {
     const [a] = replicas();
     const look = watching(commitNeverFalls);
