@@ -48,6 +48,15 @@ export interface NodeClock {
 }
 
 /**
+ * Stands for a text until somebody needs it. It is the same text whenever it is asked for.
+ *
+ * @experimental
+ */
+export interface LazyText {
+  text(): string;
+}
+
+/**
  * Durable storage: named files of text. Reads see every write made so far. A crash loses what was
  * not synced: appended text may survive as any prefix (a torn write), a replaced file is the old
  * one or the new one whole.
@@ -61,13 +70,18 @@ export interface Storage {
   replace(name: string, text: string): void;
   /**
    * The same two for a text that takes long to make, where the storage can do without it until the
-   * file is read: a simulated one. `make` must give the same text whenever it is called.
+   * file is read: a simulated one.
    *
    * @experimental
    */
   readonly lazily?: {
-    append(name: string, make: () => string): void;
-    replace(name: string, make: () => string): void;
+    append(name: string, part: LazyText): void;
+    replace(name: string, part: LazyText): void;
+    /**
+     * What a file consists of, as it was handed over. Null where only `read` can tell: a crash has
+     * torn it, it is damaged, or there is no such file.
+     */
+    parts(name: string): readonly LazyText[] | null;
   };
   /** Removes a file; does nothing where there is none. */
   remove(name: string): void;

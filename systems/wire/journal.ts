@@ -2,7 +2,7 @@
 // crash tore is told from what is damaged, and replaced as a whole when it is compacted, so that
 // one atomic step leads from one whole state to the next.
 
-import type { Storage } from '../../src/node/types.ts';
+import type { LazyText, Storage } from '../../src/node/types.ts';
 import { frame, salvage, unframe } from './framing.ts';
 
 const GROWTH_FACTOR = 3;
@@ -67,7 +67,8 @@ export class Journal<JournalRecord extends object> {
 
 /**
  * For records that nobody changes once they are written, and whose owner knows by itself when to
- * rewrite them: a storage that can wait for their text is not given it before it is read.
+ * rewrite them. A simulated disk is given the records, and gives them back as they are, just as a
+ * simulated network carries no text. A journal that is torn or damaged is read as text, all of it.
  */
 export class LazyJournal<JournalRecord extends object> {
   readonly #journal: Journal<JournalRecord>;
@@ -81,17 +82,33 @@ export class LazyJournal<JournalRecord extends object> {
   }
 
   load(): ReturnType<Journal<JournalRecord>['load']> {
-    return this.#journal.load();
+    const parts = this.#lazily?.parts(this.#file) as readonly Written<JournalRecord>[] | null;
+    if (!parts) return this.#journal.load();
+    const records: JournalRecord[] = [];
+    for (const part of parts) for (const record of part.records) records.push(record);
+    return { records, torn: false };
   }
 
   append(records: readonly JournalRecord[]): void {
     if (this.#lazily === undefined || records.length === 0) this.#journal.append(records);
-    else this.#lazily.append(this.#file, () => textOf(records));
+    else this.#lazily.append(this.#file, new Written(records));
   }
 
   rewrite(records: readonly JournalRecord[]): void {
     if (this.#lazily === undefined) this.#journal.rewrite(records);
-    else this.#lazily.replace(this.#file, () => textOf(records));
+    else this.#lazily.replace(this.#file, new Written(records));
+  }
+}
+
+class Written<JournalRecord extends object> implements LazyText {
+  readonly records: readonly JournalRecord[];
+
+  constructor(records: readonly JournalRecord[]) {
+    this.records = records;
+  }
+
+  text(): string {
+    return textOf(this.records);
   }
 }
 

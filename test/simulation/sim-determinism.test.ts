@@ -2,12 +2,17 @@
 
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import type { CreateProgram } from '../../src/node/types.ts';
+import { assert } from '../../src/errors.ts';
+import type { CreateProgram, Storage } from '../../src/node/types.ts';
+import { bundled } from '../../src/registry/registry.ts';
 import { runTest } from '../../src/run/run.ts';
 import type { SimCluster } from '../../src/runtime/sim/sim-cluster.ts';
 import { createSimRuntime } from '../../src/runtime/sim/sim-runtime.ts';
 import type { Runtime } from '../../src/runtime/types.ts';
+import { simulate } from '../../src/search/simulate.ts';
 import { systems } from '../../systems/index.ts';
+import { createLockServer } from '../../systems/lock-server/node.ts';
+import { createRaftKv } from '../../systems/raft-kv/node.ts';
 import { partsOf } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';
 import { sleepVirtually, startSimulation } from './support/clusters.ts';
@@ -159,3 +164,43 @@ test('a harness that waits for ever is told so when the host has nothing left to
   const { stdout } = await execa(process.execPath, ['--import', 'tsx', script]);
   expect(stdout).toMatch(/^nothing is left to happen at \d+ ns of virtual time/);
 });
+
+test.each([
+  ['raft-kv', 'register', createRaftKv, [1, 2]],
+  ['lock-server', 'lock', createLockServer, [4, 5, 6, 7]],
+])(
+  '%s does the same with journals of records as of text',
+  async (name, workload, create, seeds) => {
+    const restarts = { fromRecords: 0, fromText: 0 };
+    function counting({ lazily, ...eager }: Storage): Storage {
+      assert(lazily !== undefined, 'a simulated disk can wait for a text');
+      const parts = (file: string) => {
+        const found = lazily.parts(file);
+        if (found !== null) restarts.fromRecords++;
+        else if (eager.read(file) !== null) restarts.fromText++;
+        return found;
+      };
+      return { ...eager, lazily: { ...lazily, parts } };
+    }
+    async function messagesOf(seed: number, change: (storage: Storage) => Storage) {
+      const nemesis = ['kill', 'kill-at-sync'];
+      const spec = raftKvSpec({ system: name, workload, seed, nemesis, nodes: 5 });
+      const { system } = partsOf(spec);
+      const changed: CreateProgram = (env) => create({ ...env, storage: change(env.storage) });
+      const implementation = { ...system.implementation, create: changed };
+      const registry = { ...bundled, systems: new Map([[name, { ...system, implementation }]]) };
+      const lines: string[] = [];
+      await simulate(spec, {
+        registry,
+        onMessage: (line) => void lines.push(JSON.stringify(line)),
+      });
+      return lines;
+    }
+    for (const seed of seeds) {
+      const asText = await messagesOf(seed, ({ lazily: _, ...eager }) => eager);
+      expect(await messagesOf(seed, counting)).toEqual(asText);
+    }
+    expect(restarts.fromRecords).toBeGreaterThan(0);
+    expect(restarts.fromText).toBeGreaterThan(0);
+  },
+);

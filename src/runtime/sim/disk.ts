@@ -3,7 +3,7 @@
 // only that the atlas allows.
 
 import { StorageError } from '../../errors.ts';
-import type { NodeId } from '../../node/types.ts';
+import type { LazyText, NodeId } from '../../node/types.ts';
 import type { Random } from '../../random.ts';
 import type { UnsyncedFate } from '../faults.ts';
 import type { DiskDamage, DiskState, DiskStatistics } from '../types.ts';
@@ -65,6 +65,10 @@ export class SimDisk {
     return this.#files.get(name)?.live?.read() ?? null;
   }
 
+  parts(name: string): readonly LazyText[] | null {
+    return this.#files.get(name)?.live?.parts() ?? null;
+  }
+
   change(name: string, change: FileChange): void {
     let file = this.#files.get(name);
     if (file === undefined) {
@@ -72,7 +76,9 @@ export class SimDisk {
       this.#files.set(name, file);
     }
     file.change(change);
-    this.#journal.push(file);
+    // Mostly it stays the only one, and `push` would make room for 17.
+    if (this.#journal.length === 0) this.#journal = [file];
+    else this.#journal.push(file);
   }
 
   /** Sets how the disk misbehaves; `{}` is right again. */

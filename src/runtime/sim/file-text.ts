@@ -1,11 +1,12 @@
 // What a file of a simulated disk holds. Most of a journal is replaced before anybody reads it, so
-// a text that a node leaves for later is made only where a restart, a tear or damage needs it.
+// a text that a node leaves for later is made only where a tear, damage or the node needs it.
 
-/** A text, or what makes it: the same each time. */
-export type Text = string | (() => string);
+import type { LazyText } from '../../node/types.ts';
+
+export type Text = string | LazyText;
 
 export function textOf(text: Text): string {
-  return typeof text === 'string' ? text : text();
+  return typeof text === 'string' ? text : text.text();
 }
 
 /** It never changes: what is appended makes another one. */
@@ -26,5 +27,15 @@ export class FileText {
     this.#before = null;
     this.#last = text;
     return text;
+  }
+
+  /** Null where some of it is text already. */
+  parts(): LazyText[] | null {
+    const parts: LazyText[] = [];
+    for (let part: FileText | null = this; part !== null; part = part.#before) {
+      if (typeof part.#last === 'string') return null;
+      parts.push(part.#last);
+    }
+    return parts.reverse();
   }
 }

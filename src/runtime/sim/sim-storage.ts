@@ -27,7 +27,7 @@ export function createSimStorage(
     read: (name) => (life.mayUseStorage() ? disk.read(name) : null),
     append,
     replace,
-    lazily: { append, replace },
+    lazily: { append, replace, parts: (name) => (life.mayUseStorage() ? disk.parts(name) : null) },
     remove(name) {
       if (life.mayUseStorage()) disk.change(name, { type: 'remove' });
     },

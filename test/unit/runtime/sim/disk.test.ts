@@ -39,13 +39,15 @@ test('texts that are left for later come to the same, through syncs, tears and d
     fc.property(steps, fc.nat(), (all, seed) => {
       const [eager, lazy] = [disk(troubles, seed), disk(troubles, seed)];
       for (const step of [...all, 'crash', 'read'] as const) {
+        const parts = lazy.parts('log')?.map((part) => part.text());
+        if (parts !== undefined) expect(parts.join('')).toBe(eager.read('log'));
         if (step === 'read') expect(lazy.read('log')).toBe(eager.read('log'));
         else if (step === 'crash') for (const each of [eager, lazy]) each.crash();
         else if (step === 'sync')
           for (const each of [eager, lazy]) each.finishSync(each.planSync());
         else {
           eager.change('log', step);
-          lazy.change('log', { type: step.type, text: () => step.text });
+          lazy.change('log', { type: step.type, text: { text: () => step.text } });
         }
       }
     }),
@@ -54,12 +56,24 @@ test('texts that are left for later come to the same, through syncs, tears and d
 
 test('a text that is replaced before anybody reads it is never made', () => {
   const under = disk();
-  under.change('log', { type: 'append', text: () => expect.unreachable() });
+  under.change('log', { type: 'append', text: { text: () => expect.unreachable() } });
   under.finishSync(under.planSync());
-  under.change('log', { type: 'replace', text: () => 'new' });
+  under.change('log', { type: 'replace', text: { text: () => 'new' } });
   under.finishSync(under.planSync());
   under.crash();
   expect(under.read('log')).toBe('new');
+});
+
+test('a file gives its parts back after a crash, unless it is damaged', () => {
+  const under = disk();
+  const parts = [{ text: () => 'one' }, { text: () => 'two' }];
+  for (const text of parts) under.change('log', { type: 'append', text });
+  under.finishSync(under.planSync());
+  under.change('log', append('lost'));
+  under.crash('lost');
+  expect(under.parts('log')).toEqual(parts);
+  under.damage({ type: 'bit-flip' });
+  expect(under.parts('log')).toBeNull();
 });
 
 // Seed 704874265 of three-phase-commit, whose votes were on disk and did not count.
