@@ -43,51 +43,60 @@ export class EventHeap<Event> {
     const slot = this.#slots[0] as number;
     const event = this.#events[slot] as Event;
     this.#events[slot] = null;
-    if (--this.size > 0) this.#siftDownLast();
-    this.#slots[this.size] = slot;
+    const last = --this.size;
+    if (last > 0) this.#siftDown(0, last);
+    this.#slots[last] = slot;
     return event;
   }
 
-  /** Throws out all others. */
+  /** Throws out all others, in linear time (Floyd 1964). */
   keep(isKept: (event: Event) => boolean): void {
-    const kept: { time: number; sequence: number; event: Event }[] = [];
-    while (this.size > 0) {
-      const [time, sequence, event] = [this.firstTime, this.#sequenceAt(0), this.pop()];
-      if (isKept(event)) kept.push({ time, sequence, event });
+    const slots = this.#slots;
+    let kept = 0;
+    for (let index = 0; index < this.size; index++) {
+      const slot = slots[index] as number;
+      if (isKept(this.#events[slot] as Event)) {
+        slots[index] = slots[kept] as number;
+        slots[kept] = slot;
+        this.#times[kept++] = this.#times[index] as number;
+      } else this.#events[slot] = null;
     }
-    // In this order none has to move up.
-    for (const { time, sequence, event } of kept) this.push(time, sequence, event);
+    this.size = kept;
+    for (let index = (kept - 2) >> 2; index >= 0; index--) this.#siftDown(index, index);
   }
 
-  /** What lies just behind the heap takes the place of its first. */
-  #siftDownLast(): void {
+  /** What lies at `from` goes to `top`, or as far below it as it belongs. */
+  #siftDown(top: number, from: number): void {
     const times = this.#times;
     const slots = this.#slots;
     const { size } = this;
-    let index = 0;
-    for (let first = 1; first < size; first = index * 4 + 1) {
+    const time = times[from] as number;
+    const slot = slots[from] as number;
+    let index = top;
+    for (let first = index * 4 + 1; first < size; first = index * 4 + 1) {
       const end = first + 4 < size ? first + 4 : size;
       let least = first;
+      let leastTime = times[first] as number;
       for (let child = first + 1; child < end; child++) {
-        if (this.#isBefore(child, least)) least = child;
+        const childTime = times[child] as number;
+        if (childTime > leastTime) continue;
+        if (childTime === leastTime && this.#isOlder(slots[least] as number, child)) continue;
+        least = child;
+        leastTime = childTime;
       }
-      if (this.#isBefore(size, least)) break;
-      times[index] = times[least] as number;
+      if (time < leastTime || (time === leastTime && this.#isOlder(slot, least))) break;
+      times[index] = leastTime;
       slots[index] = slots[least] as number;
       index = least;
     }
-    times[index] = times[size] as number;
-    slots[index] = slots[size] as number;
+    times[index] = time;
+    slots[index] = slot;
   }
 
-  #isBefore(one: number, other: number): boolean {
-    const time = this.#times[one] as number;
-    const otherTime = this.#times[other] as number;
-    return time === otherTime ? this.#sequenceAt(one) < this.#sequenceAt(other) : time < otherTime;
-  }
-
-  #sequenceAt(index: number): number {
-    return this.#sequences[this.#slots[index] as number] as number;
+  /** Whether the event in `slot` was scheduled before the one at `index` of the heap. */
+  #isOlder(slot: number, index: number): boolean {
+    const other = this.#slots[index] as number;
+    return (this.#sequences[slot] as number) < (this.#sequences[other] as number);
   }
 
   #grow(): void {

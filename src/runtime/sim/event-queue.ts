@@ -21,7 +21,8 @@ export interface SimEvent {
 
 /** More than messages and syncs mostly take. */
 const NEAR_NS = 8_000_000;
-const SWEEP_MIN = 4096;
+/** Nearly all time-outs are cancelled, and to sweep one out takes less than to pop it. */
+const SWEEP_MIN = 24;
 
 export class EventQueue {
   /** Virtual time of the last popped event, in nanoseconds. */
@@ -55,8 +56,11 @@ export class EventQueue {
    * left.
    */
   pop(): SimEvent | null {
+    const { now } = this;
     for (;;) {
       const event = this.#popAny();
+      // Else the time would depend on whether cancelled events were swept out.
+      if (event === null) this.now = now;
       if (event === null || !event.cancelled) return event;
       if (this.#cancelled > 0) this.#cancelled--;
     }
@@ -70,7 +74,8 @@ export class EventQueue {
     this.#cancelled++;
     const waiting = this.#far.size + this.#near.size;
     if (waiting <= SWEEP_MIN || this.#cancelled * 2 <= waiting) return;
-    for (const heap of [this.#far, this.#near]) heap.keep((event) => !event.cancelled);
+    this.#far.keep(isWanted);
+    this.#near.keep(isWanted);
     this.#cancelled = 0;
   }
 
@@ -101,4 +106,8 @@ export class EventQueue {
     }
     return event;
   }
+}
+
+function isWanted(event: SimEvent): boolean {
+  return !event.cancelled;
 }

@@ -24,8 +24,9 @@ class DumbQueue {
     for (;;) {
       const first = this.#waiting.shift();
       if (first === undefined) return null;
+      if (first.event.cancelled) continue;
       this.now = first.time;
-      if (!first.event.cancelled) return first.event;
+      return first.event;
     }
   }
 }
@@ -33,8 +34,9 @@ class DumbQueue {
 const steps = fc.array(
   fc.oneof(
     { weight: 5, arbitrary: fc.record({ do: fc.constant('push' as const), after: fc.nat(20) }) },
-    { weight: 3, arbitrary: fc.record({ do: fc.constant('pop' as const), after: fc.constant(0) }) },
-    { weight: 1, arbitrary: fc.record({ do: fc.constant('cancel' as const), after: fc.nat(500) }) },
+    { weight: 1, arbitrary: fc.record({ do: fc.constant('pop' as const), after: fc.constant(0) }) },
+    // Often enough for sweeps.
+    { weight: 6, arbitrary: fc.record({ do: fc.constant('cancel' as const), after: fc.nat(30) }) },
   ),
   { maxLength: 500, size: 'max' },
 );
@@ -53,7 +55,7 @@ test('pops in the order of time, and of scheduling within one instant, as a sort
           queue.push(queue.now + step.after * 1e6, pushed);
           dumb.push(dumb.now + step.after * 1e6, pushed);
         } else if (step.do === 'cancel') {
-          const victim = all[step.after];
+          const victim = all.at(-1 - step.after);
           if (victim !== undefined && !victim.cancelled) {
             victim.cancelled = true;
             queue.noteCancelled();
