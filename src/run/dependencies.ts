@@ -34,6 +34,8 @@ export interface RunDependencies {
   readonly keepMessages?: boolean;
   /** Whether nodes are asked what they count and measure; absent: they are. */
   readonly readMetrics?: boolean;
+  /** Whether operations are tallied, which no verdict depends on; absent: they are. */
+  readonly tally?: boolean;
   /** Clients of servers go through forwarders also where no fault needs them. */
   readonly watchClients?: boolean;
   /** Told of every message, in order. */

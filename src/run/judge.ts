@@ -4,6 +4,7 @@
 import { AVAILABILITY, checkAvailability } from '../../checkers/availability.ts';
 import type { CheckBudget, CheckResult } from '../../checkers/checker.ts';
 import { type LivenessAttempt, withLiveness } from '../../checkers/liveness.ts';
+import { statsChecker } from '../../checkers/stats.ts';
 import type { WorkloadRun } from '../../workloads/workload.ts';
 import type { History } from '../history/types.ts';
 import { INSIDE } from '../invariant.ts';
@@ -42,6 +43,11 @@ export function asksForFaults({ plan, nemesis }: RunSpec): boolean {
 /** Without faults there is nothing to recover from. */
 export function asksForLiveness(spec: RunSpec): boolean {
   return spec.liveness === 'core' && asksForFaults(spec);
+}
+
+/** Without the checker that has no opinion. */
+export function untallied({ checkers, required }: JudgedRun['work']): JudgedRun['work'] {
+  return { checkers: checkers.filter((checker) => checker !== statsChecker), required };
 }
 
 /** Judges the history of a run. */

@@ -27,7 +27,7 @@ import type { RunDependencies } from './dependencies.ts';
 import { lookAtFiles } from './invariants/files.ts';
 import { awaitRest } from './invariants/rest.ts';
 import { type InvariantWatch, watchInvariants } from './invariants/watch.ts';
-import { asksForFaults, asksForLiveness, judgeHistory } from './judge.ts';
+import { asksForFaults, asksForLiveness, judgeHistory, untallied } from './judge.ts';
 import { describeStatuses, LiveRun, lossOf } from './live-run.ts';
 import { leaveCoreAlone } from './liveness-phase.ts';
 import { mainGenerator } from './main-generator.ts';
@@ -301,7 +301,7 @@ class Run {
   }
 
   async #judge(live: LiveRun, work: WorkloadRun): Promise<RunOutcome> {
-    const { signal, directory } = this.#dependencies;
+    const { signal, directory, tally = true } = this.#dependencies;
     const { history } = live.recorder;
     if (signal.aborted) {
       this.#doubts.push({ code: 'interrupted', text: 'the run was interrupted' });
@@ -313,7 +313,7 @@ class Run {
     }
     this.#enter('check', `${history.length} events`);
     const about = {
-      work,
+      work: tally ? work : untallied(work),
       plan: asksForFaults(this.#spec) ? this.#plan : null,
       faults: live.faults,
       liveness: this.#liveness,

@@ -27,6 +27,7 @@ export async function simulateSeed(job: SeedJob, registry: Registry): Promise<Se
   const collector = job.isGuided === true ? new FactCollector() : null;
   const { results } = await simulate(spec, {
     registry,
+    tally: false,
     observer: {
       op(op) {
         ends.op(op);

@@ -24,6 +24,8 @@ export interface SimulateOptions {
   readonly keepMessages?: boolean;
   /** Whether nodes are asked what they count and measure; absent: they are. */
   readonly readMetrics?: boolean;
+  /** Whether operations are tallied, which no verdict depends on; absent: they are. */
+  readonly tally?: boolean;
   /** Told of every message, in order. */
   readonly onMessage?: RecordMessage;
   /** Told of everything that nodes do. */
@@ -56,7 +58,7 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
   const { directory } = options;
   const parts = partsOf(spec, options.registry);
   const { random, appointments } = streamsOf(spec);
-  const { observer = {}, readMetrics = true } = options;
+  const { observer = {}, readMetrics = true, tally = true } = options;
   const told = { directory: directory ?? null, observer, readMetrics };
   const runtime = createSimRuntime({
     profile: profileOf(spec),
@@ -73,6 +75,7 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     intensity: intensityOf(spec),
     runtime,
     ...told,
+    tally,
     signal: options.signal ?? new AbortController().signal,
     version: packageVersion(),
     ...(options.keepMessages === undefined ? {} : { keepMessages: options.keepMessages }),
