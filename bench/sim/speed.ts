@@ -1,12 +1,15 @@
 // How many simulated seconds a second of CPU time is worth: raft-kv with 100 operations per second
-// and the default faults, by number of nodes; and what invariants take of that. Checking is not
-// counted. `npx tsx bench/sim/speed.ts [SECONDS] [JSON]`
+// and the default faults, by number of nodes; and what invariants and coverage take of that.
+// Checking is not counted. `npx tsx bench/sim/speed.ts [SECONDS] [JSON]`
 //
 // What limits it, and how it falls with the number of nodes: see bench/sim/README.md.
 
+import { bundled } from '../../src/registry/registry.ts';
+import { simulate } from '../../src/search/simulate.ts';
+import { raftKv } from '../../systems/raft-kv/index.ts';
 import { type Figure, report } from '../support/measure.ts';
 import { wholeNumber, wordsOf } from '../support/words.ts';
-import { holdHostGuard, timedRun } from './timed-run.ts';
+import { holdHostGuard, type Timed, timedRun } from './timed-run.ts';
 
 const NODES = [3, 5, 7, 15, 31];
 const RUNS = 5;
@@ -14,19 +17,26 @@ const RUNS = 5;
 const [seconds = '60', json = null] = wordsOf('[SECONDS] [JSON]');
 const timeLimitMs = wholeNumber(seconds) * 1000;
 
-async function cpuSeconds(seed: number, invariants: boolean): Promise<number> {
-  return (await timedRun({ nodes: 5, seed, timeLimitMs, invariants })).cpuSeconds;
-}
+/** All that coverage asks of a run while it goes on is which of the system's moments come. */
+const unwatched = { ...bundled, systems: new Map([['raft-kv', { ...raftKv, moments: [] }]]) };
+
+const WITHOUT: Readonly<Record<string, (seed: number) => Promise<Timed>>> = {
+  invariants: (seed) => timedRun({ nodes: 5, seed, timeLimitMs, invariants: false }),
+  coverage: (seed) =>
+    timedRun({ nodes: 5, seed, timeLimitMs }, (spec, options) =>
+      simulate(spec, { registry: unwatched, ...options }),
+    ),
+};
 
 /**
- * How much longer a simulation takes with invariants, in percent. Of each seed the quickest of
- * several runs counts, on and off in turns: others may use the machine meanwhile.
+ * How much longer a simulation takes than one without something, in percent. Of each seed the
+ * quickest of several runs counts, on and off in turns: others may use the machine meanwhile.
  */
-async function costOfInvariants(seed: number): Promise<number> {
+async function costOf(without: (seed: number) => Promise<Timed>, seed: number): Promise<number> {
   let [on, off] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
   for (let run = 0; run < RUNS; run++) {
-    on = Math.min(on, await cpuSeconds(seed, true));
-    off = Math.min(off, await cpuSeconds(seed, false));
+    on = Math.min(on, (await timedRun({ nodes: 5, seed, timeLimitMs })).cpuSeconds);
+    off = Math.min(off, (await without(seed)).cpuSeconds);
   }
   return 100 * (on / off - 1);
 }
@@ -50,8 +60,10 @@ for (const nodes of NODES) {
     values: runs.map((run) => run.messages / run.simulatedSeconds),
   });
 }
-const costs: number[] = [];
-for (let seed = 1; seed <= RUNS; seed++) costs.push(await costOfInvariants(seed));
-figures.push({ name: '5 nodes: invariants take', unit: '%', values: costs });
+for (const [what, without] of Object.entries(WITHOUT)) {
+  const values: number[] = [];
+  for (let seed = 1; seed <= RUNS; seed++) values.push(await costOf(without, seed));
+  figures.push({ name: `5 nodes: the cost of ${what}`, unit: '%', values });
+}
 release();
 report(`simulation, raft-kv, ${timeLimitMs / 1000} s each`, figures, json);

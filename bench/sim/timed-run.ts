@@ -16,11 +16,12 @@ export interface Timed {
 /** With 100 operations a second, ten clients and the default faults. */
 export async function timedRun(
   parts: Pick<RunSpec, 'nodes' | 'seed' | 'timeLimitMs' | 'invariants'>,
+  run: typeof simulate = simulate,
 ): Promise<Timed> {
   const keys = Math.ceil(parts.timeLimitMs / 10_000) * 5;
   const start = process.cpuUsage();
   let [cpu, messages, lastNs] = [start, 0, 0];
-  await simulate(raftKvSpec({ rate: 100, concurrency: 10, keys, ...parts }), {
+  await run(raftKvSpec({ rate: 100, concurrency: 10, keys, ...parts }), {
     onMessage({ event, time }) {
       if (event === 'sent') messages++;
       lastNs = time;
