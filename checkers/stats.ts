@@ -42,11 +42,11 @@ function summarize(history: History): Json {
     overall.add(span.ending, latency);
     tallyOf(byF, span.f).add(span.ending, latency);
     let met = false;
-    faults.forEach((fault, index) => {
-      if (!overlaps(span, fault)) return;
+    for (let index = 0; index < faults.length; index++) {
+      if (!overlaps(span, faults[index] as RecordedFault)) continue;
       met = true;
       byFault[index]?.add(span.ending, latency);
-    });
+    }
     if (!met) outside.add(span.ending, latency);
   }
   return {

@@ -136,7 +136,7 @@ class FinalErrands implements Generator {
     const turn = this.position + attempt.failed;
     const op = fillIn(attempt.errand.op, context, turn);
     if (op === null) return pending(this);
-    const outstanding = [...this.outstanding, { ...attempt, process: op.process }];
+    const outstanding = [...this.outstanding, { process: op.process, ...attempt }];
     const rest =
       fresh === undefined
         ? new FinalErrands(this.errands, this.position, this.waiting.slice(1), outstanding)

@@ -75,8 +75,8 @@ interface Carried {
   readonly injectedAt: number;
   /** What it asks of the cluster at the moment. */
   asks: Asks;
-  /** Ends what it changes by itself. */
-  readonly rhythm: AbortController;
+  /** Ends what it changes by itself, if anything. */
+  rhythm: AbortController | null;
   /** Where it acts. */
   readonly places: ReadonlySet<Place>;
 }
@@ -244,10 +244,9 @@ export class FaultController {
     const injectedAt = cluster.clock.now();
     this.#log.injected(fault, resolved, injectedAt);
     const asks = nemesis.asks(resolved);
-    const rhythm = new AbortController();
     const [disturbance, log] = [this.#disturbance, this.#log];
-    const measurement = new Measurement({ ...parts, collector, disturbance, log });
-    const carried: Carried = { ...parts, measurement, injectedAt, asks, rhythm };
+    const measurement = new Measurement({ collector, disturbance, log, ...parts });
+    const carried: Carried = { measurement, injectedAt, asks, rhythm: null, ...parts };
     this.#active.set(fault.id, carried);
     this.#options.encounters.begin(fault.id, asks, nemesis.actors(resolved));
     try {
@@ -269,7 +268,8 @@ export class FaultController {
   #startRhythm(carried: Carried): void {
     const { fault, nemesis, resolved, injectedAt } = carried;
     const rhythm = nemesis.rhythm?.(resolved) ?? null;
-    if (rhythm === null) return;
+    if (rhythm === null || !this.#active.has(fault.id)) return;
+    carried.rhythm = new AbortController();
     const { signal } = carried.rhythm;
     const change = async (asks: Asks, here: Places): Promise<void> => {
       if (signal.aborted) return;
@@ -365,7 +365,7 @@ export class FaultController {
       this.#overdue.add(id);
       return;
     }
-    carried.rhythm.abort(OVER);
+    carried.rhythm?.abort(OVER);
     this.#overdue.delete(id);
     this.#active.delete(id);
     try {

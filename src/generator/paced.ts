@@ -11,6 +11,7 @@ import type { Op } from '../history/types.ts';
 import type { Random } from '../random.ts';
 import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
+import { dueAt } from './template.ts';
 
 /** Draws a gap between two operations, in nanoseconds: a whole number. */
 export type DrawGap = (random: Random) => number;
@@ -51,7 +52,7 @@ class Paced implements Generator {
         const time = Math.max(due, step.op.time);
         const random = this.random.clone();
         const following = Math.max(due, time - LATE_NS_MAX) + this.drawGap(random);
-        const op = time === step.op.time ? step.op : { ...step.op, time };
+        const op = time === step.op.time ? step.op : dueAt(step.op, time);
         return perform(op, new Paced(random, this.drawGap, following, step.rest));
       }
       case 'pending':

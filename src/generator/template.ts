@@ -25,9 +25,16 @@ export function fillIn(
   const { free, processes, time } = context;
   if (free.length === 0) return null;
   const thread = free[scatter(time, turn, free.length)] as number;
-  // The template's own fields, not the template: it may carry more than an operation may.
-  const { f, key, value } = template;
-  const process = processes[thread] as number;
+  return operationOf(template, time, processes[thread] as number);
+}
+
+/** The same operation at another time; nanoseconds. */
+export function dueAt(op: GeneratedOp, time: number): GeneratedOp {
+  return operationOf(op, time, op.process);
+}
+
+/** The template's own fields, not the template: it may carry more than an operation may. */
+function operationOf({ f, key, value }: OpTemplate, time: number, process: number): GeneratedOp {
   if (key === undefined) {
     return value === undefined ? { time, process, f } : { time, process, f, value };
   }

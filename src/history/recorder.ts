@@ -69,6 +69,10 @@ export function createRecorder(
 /** Written out: members that are copied by their names take many times as long. */
 function placed(index: number, time: number, event: Unplaced): Op {
   const { type, process, f, key, value, error } = event;
+  // The usual one in one piece: a member that is added later takes memory of its own.
+  if (key !== undefined && value !== undefined && error === undefined) {
+    return { index, time, type, process, f, key, value };
+  }
   const op: { -readonly [Member in keyof Op]: Op[Member] } =
     key === undefined ? { index, time, type, process, f } : { index, time, type, process, f, key };
   if (value !== undefined) op.value = value;

@@ -81,6 +81,8 @@ class Interpreter {
   #invoked: { readonly thread: number; readonly op: GeneratedOp }[] = [];
   #finished: Finished[] = [];
   #generator: Generator;
+  /** As the signal says, which is slow to ask for every operation. */
+  #isAborted: boolean;
   /** Of the last wait. */
   #timer: ClockTimer | null = null;
   #goOn: (() => void) | null = null;
@@ -88,6 +90,7 @@ class Interpreter {
   constructor(options: InterpreterOptions) {
     this.#options = options;
     this.#generator = options.generator;
+    this.#isAborted = options.signal.aborted;
     this.#noteFree();
   }
 
@@ -99,7 +102,10 @@ class Interpreter {
   }
 
   async run(): Promise<Interpreted> {
-    const onAbort = (): void => this.#wake();
+    const onAbort = (): void => {
+      this.#isAborted = true;
+      this.#wake();
+    };
     this.#options.signal.addEventListener('abort', onAbort);
     try {
       const ended = await this.#generate();
@@ -112,11 +118,11 @@ class Interpreter {
   }
 
   async #generate(): Promise<boolean> {
-    const { clock, deadline, signal } = this.#options;
+    const { clock, deadline } = this.#options;
     for (;;) {
       this.#takeFinished();
       const context = this.#context();
-      if (signal.aborted || context.time >= deadline) return false;
+      if (this.#isAborted || context.time >= deadline) return false;
       const step = this.#generator.next(context);
       if (step.kind === 'done') return true;
       if (step.kind === 'pending') {
@@ -149,7 +155,7 @@ class Interpreter {
   }
 
   #isAbandoned(): boolean {
-    return this.#options.signal.aborted && this.#options.mayAbandon();
+    return this.#isAborted && this.#options.mayAbandon();
   }
 
   #context(): GeneratorContext {

@@ -4,6 +4,7 @@
 import { setMaxListeners } from 'node:events';
 import type { Checker } from '../../checkers/checker.ts';
 import type { ClientRun } from '../client-run.ts';
+import { OVER } from '../clock.ts';
 import { noteMoments } from '../coverage/reached.ts';
 import { HarnessError, messageOf, NodeError, type OrdealError } from '../errors.ts';
 import { ClockLog } from '../faults/clock-log.ts';
@@ -320,8 +321,8 @@ export class LiveRun {
   }
 
   endWatch(): void {
-    this.#watch.abort();
-    this.#endWork.abort();
+    this.#watch.abort(OVER);
+    this.#endWork.abort(OVER);
   }
 
   closeClients(): void {

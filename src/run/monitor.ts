@@ -166,12 +166,13 @@ export class Monitor {
     signal: AbortSignal,
     onChange: (node: NodeId, status: NodeStatus | null) => void,
   ): Promise<void> {
-    const seen = new Map<NodeId, string>();
+    const seen = new Map<NodeId, NodeStatus | null>();
     while (!signal.aborted) {
       for (const [node, status] of await this.poll()) {
-        const now = JSON.stringify(status === null ? null : [status.role, status.leader]);
-        if (seen.get(node) === now) continue;
-        seen.set(node, now);
+        const before = seen.get(node);
+        const isSame = before?.role === status?.role && before?.leader === status?.leader;
+        if (before !== undefined && isSame) continue;
+        seen.set(node, status);
         onChange(node, status);
       }
       await sleep(clock, intervalMs, signal);

@@ -32,11 +32,11 @@ export function judgeRun(
 
 /** How many operations of clients were invoked, and what came of them. */
 export function countOperations(history: History): RunResults['operations'] {
-  const count = (type: Op['type']): number =>
-    history.filter((op) => op.process !== 'nemesis' && op.type === type).length;
-  const [ok, fail, info] = [count('ok'), count('fail'), count('info')];
+  const counts = { invoke: 0, ok: 0, fail: 0, info: 0 };
+  for (const { process, type } of history) if (process !== 'nemesis') counts[type]++;
+  const { invoke, ok, fail, info } = counts;
   // Some who record transactions keep their completions only.
-  return { invoked: Math.max(count('invoke'), ok + fail + info), ok, fail, info };
+  return { invoked: Math.max(invoke, ok + fail + info), ok, fail, info };
 }
 
 /** Every kind of operation that a checker needs must have succeeded at least once. */

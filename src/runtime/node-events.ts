@@ -62,7 +62,10 @@ export class NodeEvents {
 
   happened(node: NodeId, verb: Verb, what: string): void {
     this.#observe?.(node, verb, what);
-    if (!this.#isAwaited(verb, what)) return;
+    if (this.#isAwaited(verb, what)) this.#meet(node, verb, what);
+  }
+
+  #meet(node: NodeId, verb: Verb, what: string): void {
     const met = this.#waiting.filter((each) => each.verb === verb && fits(each, what));
     this.#waiting = this.#waiting.filter((each) => !met.includes(each));
     this.#wake(() => {

@@ -18,7 +18,9 @@ export interface LastCommand<Response> {
 type Life = { readonly lengthMs: number; readonly heard: number };
 
 interface Session<Response> extends LastCommand<Response> {
-  readonly life: Life | null;
+  sequence: number;
+  response: Response | null;
+  life: Life | null;
 }
 
 /**
@@ -62,14 +64,16 @@ export class Sessions<Response extends Json> {
     const last = this.#sessions.get(id);
     if (last === undefined) return null;
     this.#sessions.delete(id);
-    const { life } = last;
-    this.#sessions.set(id, life === null ? last : { ...last, life: { ...life, heard: place } });
+    if (last.life !== null) last.life = { lengthMs: last.life.lengthMs, heard: place };
+    this.#sessions.set(id, last);
     return last;
   }
 
   record(id: number, sequence: number, response: Response): void {
-    const life = this.#sessions.get(id)?.life ?? null;
-    this.#sessions.set(id, { sequence, response, life });
+    const session = this.#sessions.get(id);
+    if (session === undefined) return;
+    session.sequence = sequence;
+    session.response = response;
   }
 
   has(id: number): boolean {

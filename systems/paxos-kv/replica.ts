@@ -1,7 +1,7 @@
 // A replica is acceptor, proposer and learner at once. This is what they stand on: timers, disk,
 // messages, and the state machine whose commands are the values that were chosen.
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import { extended, type Json, type JsonObject } from '../../src/json.ts';
 import type { NodeEnv, NodeId } from '../../src/node/types.ts';
 import type { ProposalDone, ReadDone, ReplicatedLog } from '../replicated/log.ts';
 import type { StateMachine } from '../replicated/machine.ts';
@@ -128,7 +128,7 @@ export class PaxosReplica implements ReplicatedLog {
     if (!this.#promise(from, ballot)) return;
     if (from !== this.#env.id) this.#stepDown();
     this.acceptor.lease(from, this.#now);
-    const votes = proposals.map((proposal) => ({ ...proposal, ballot }));
+    const votes = proposals.map((proposal) => extended(proposal, { ballot }));
     this.acceptor.vote(votes);
     this.ledger.voted(votes);
     this.#learnOwnVotes(ballot, chosen);

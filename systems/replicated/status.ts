@@ -1,5 +1,6 @@
 // What replicas say of themselves, whatever protocol they follow.
 
+import type { Json } from '../../src/json.ts';
 import type { Body } from '../../src/node/types.ts';
 import type { NodeStatus, System } from '../../src/system.ts';
 import { statusOf } from '../wire/status.ts';
@@ -16,11 +17,9 @@ export function askingFor(...details: readonly string[]): System['status'] {
 export function readStatus(body: Body, details: readonly string[]): NodeStatus | null {
   const { type, role, leader } = body;
   if (type !== 'status_ok' || typeof role !== 'string') return null;
-  return {
-    role,
-    leader: typeof leader === 'string' ? leader : null,
-    details: Object.fromEntries(details.map((name) => [name, body[name] ?? null])),
-  };
+  const told: Record<string, Json> = {};
+  for (const name of details) told[name] = body[name] ?? null;
+  return { role, leader: typeof leader === 'string' ? leader : null, details: told };
 }
 
 /**

@@ -16,12 +16,20 @@ export function attemptId(coordinator: string, { life, count }: AttemptNumber): 
 }
 
 export function coordinatorOf(attempt: AttemptId): string {
-  return attempt.slice(0, attempt.lastIndexOf('.', attempt.lastIndexOf('.') - 1));
+  return attempt.slice(0, dotBefore(attempt, dotBefore(attempt, attempt.length)));
 }
 
 export function numberOf(attempt: AttemptId): AttemptNumber {
-  const [life, count] = attempt.slice(coordinatorOf(attempt).length + 1).split('.');
-  return { life: Number(life), count: Number(count) };
+  const last = dotBefore(attempt, attempt.length);
+  const life = attempt.slice(dotBefore(attempt, last) + 1, last);
+  return { life: Number(life), count: Number(attempt.slice(last + 1)) };
+}
+
+/** Names are taken apart for every message, and `lastIndexOf` takes several times as long. */
+function dotBefore(attempt: AttemptId, end: number): number {
+  let place = end - 1;
+  while (place >= 0 && attempt[place] !== '.') place--;
+  return place;
 }
 
 /** Negative where `a` was made before `b`; both of one coordinator. */

@@ -180,8 +180,8 @@ export const raftKvMistakes: readonly Mistake[] = [
     system,
     group: 'recovery',
     file: 'raft/replica/sync-gate.ts',
-    from: 'if (this.#dirty || this.#syncing) this.#held.push(...outgoing);',
-    to: 'if (this.#dirty) this.#held.push(...outgoing);',
+    from: 'if (this.#dirty || this.#syncing)',
+    to: 'if (this.#dirty)',
     breaks:
       'What was confirmed survives a crash: during a sync, the second copy of a message is answered at once, since it brings nothing new. Killed before the sync ends, the node lacks what it confirmed.',
   },

@@ -96,7 +96,9 @@ function* regrouped(
   yield;
   const { size, functions, keys, values } = columns;
   const moved = { size, f, key, input, input2, output, call, return: returned, outcome, line };
-  return { ...moved, functions, keys, values };
+  // With the spread in front each would be of a hidden class of its own, and the engine would
+  // compile all of the search anew for the next history.
+  return { functions, keys, values, ...moved };
 }
 
 // One copy for each element type: a shared one would see three types of arrays and be slow for all

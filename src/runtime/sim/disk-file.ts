@@ -24,7 +24,9 @@ export class DiskFile {
 
   change(change: FileChange): void {
     this.live = apply(this.live, change);
-    this.pending.push(change);
+    // Mostly it stays the only one, and `push` would make room for 17.
+    if (this.pending.length === 0) this.pending = [change];
+    else this.pending.push(change);
   }
 
   /** The oldest `count` changes are safe from now on. */

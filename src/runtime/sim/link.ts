@@ -107,13 +107,13 @@ export class SimLink {
       const start = Math.max(this.#leavesAt(profile.network, message), this.#cloggedUntil);
       this.#lastArrival = Math.max(start + latencyNs, behind);
       const next = this.#deliver(id, message, this.#lastArrival - scheduler.now);
-      if (!this.#hasLine) continue;
+      if (!this.#hasLine()) continue;
       this.#line.push({ id, message, arrival: next, latencyNs, leavesAt: this.#busyUntil, behind });
     }
   }
 
   /** What a clog holds back takes its time from the release on. */
-  get #hasLine(): boolean {
+  #hasLine(): boolean {
     return this.#fault?.bytesPerSecond !== undefined && this.#fault.clogged !== true;
   }
 
@@ -193,7 +193,7 @@ export class SimLink {
       arrival = this.#deliver(id, message, delayNs + durationNs(given?.delayMs ?? 0));
       if (twice || this.#faultDuplicates()) this.#duplicate(id, message, latencyNs);
     }
-    if (!this.#hasLine) return;
+    if (!this.#hasLine()) return;
     this.#line.push({ id, message, arrival, latencyNs, leavesAt: this.#busyUntil, behind });
   }
 

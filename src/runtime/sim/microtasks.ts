@@ -25,7 +25,7 @@ export function createDrain(): () => void {
       hint: 'use Node.js 20.19 or newer',
     });
   }
-  return tickCallback.bind(process);
+  return tickCallback;
 }
 
 /** Throws unless `drain` really runs a chain of microtasks to its end when called from here. */

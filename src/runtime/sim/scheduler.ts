@@ -11,7 +11,7 @@ import { checkDrains, createDrain } from './microtasks.ts';
 /** How long the host waits for its turn, in milliseconds. */
 const SLICE_MS = 8;
 /** Events between two looks at the host's clock. */
-const EVENTS_PER_LOOK = 64;
+const EVENTS_PER_LOOK = 256;
 /** So many events without time going by are a loop that never ends. */
 const EVENTS_PER_INSTANT_MAX = 2_000_000;
 /**

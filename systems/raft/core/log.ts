@@ -38,7 +38,8 @@ export class RaftLog {
   /** The term of the entry at `index`; null where it is compacted away or does not exist. */
   termAt(index: number): number | null {
     if (index === this.offset) return this.offsetTerm;
-    return this.#entries[index - this.offset - 1]?.term ?? null;
+    if (index < this.offset || index > this.lastIndex) return null;
+    return (this.#entries[index - this.offset - 1] as Entry).term;
   }
 
   /** At most `max` entries from `from` on, which must be after `offset`. */
@@ -60,7 +61,7 @@ export class RaftLog {
     for (let i = 0; i < entries.length; i++) {
       const index = prev + 1 + i;
       if (this.termAt(index) === entries[i]?.term) continue;
-      this.#entries.length = index - this.offset - 1;
+      if (index <= this.lastIndex) this.#entries.length = index - this.offset - 1;
       for (let rest = i; rest < entries.length; rest++) this.#entries.push(entries[rest] as Entry);
       this.unpersisted = Math.min(this.unpersisted, index);
       return;

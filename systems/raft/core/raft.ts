@@ -17,7 +17,6 @@ import { broadcastAppend, maybeCommit } from './replication.ts';
 import { RaftState } from './state.ts';
 import { step } from './step.ts';
 import type {
-  Entry,
   HardState,
   PersistMark,
   RaftConfig,
@@ -27,7 +26,7 @@ import type {
   Role,
 } from './types.ts';
 
-const NO_ENTRIES: readonly Entry[] = [];
+const NONE: readonly never[] = [];
 
 /** A node that has never run. */
 export const BLANK: Restored = {
@@ -144,31 +143,31 @@ export class Raft {
       state.messagesAfterSync.length === 0 &&
       state.readStates.length === 0;
     if (idle) return null;
+    const { messages, messagesAfterSync, readStates } = state;
     const firstIndex = log.unpersisted;
     const committedFrom = log.applied + 1;
     const ready: Ready = {
-      messages: state.messages,
+      messages: messages.length === 0 ? NONE : messages,
       hardState: state.hardStateChanged ? this.hardState : null,
       snapshot: state.snapshotToInstall,
       firstIndex,
-      entries:
-        firstIndex > log.lastIndex ? NO_ENTRIES : log.slice(firstIndex, Number.POSITIVE_INFINITY),
-      messagesAfterSync: state.messagesAfterSync,
+      entries: firstIndex > log.lastIndex ? NONE : log.slice(firstIndex, Number.POSITIVE_INFINITY),
+      messagesAfterSync: messagesAfterSync.length === 0 ? NONE : messagesAfterSync,
       committedFrom,
       committed:
         log.commit < committedFrom
-          ? NO_ENTRIES
+          ? NONE
           : log.slice(committedFrom, log.commit - committedFrom + 1),
-      readStates: state.readStates,
+      readStates: readStates.length === 0 ? NONE : readStates,
       mark: { term: state.term, version: state.hardStateVersion, lastIndex: log.lastIndex },
     };
     log.unpersisted = log.lastIndex + 1;
     log.applied = log.commit;
     state.hardStateChanged = false;
     state.snapshotToInstall = null;
-    state.messages = [];
-    state.messagesAfterSync = [];
-    state.readStates = [];
+    if (messages.length > 0) state.messages = [];
+    if (messagesAfterSync.length > 0) state.messagesAfterSync = [];
+    if (readStates.length > 0) state.readStates = [];
     return ready;
   }
 

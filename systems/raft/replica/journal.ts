@@ -100,7 +100,7 @@ function replay(records: readonly JournalRecord[]): Restored {
         if (position < 0 || position > entries.length) {
           throw new CorruptRecordError(number + 1, `entry ${record.index} does not follow`);
         }
-        entries.length = position;
+        if (position < entries.length) entries.length = position;
         entries.push({ term: record.term, data: record.data });
         break;
       }

@@ -54,9 +54,10 @@ export class ReadQueue {
 
   /** Finishes the reads for which enough is applied. */
   serve(): void {
-    if (this.#applying.length === 0) return;
-    const { applied } = this.#raft;
-    if (!this.#applying.some((batch) => (batch.index ?? 0) <= applied)) return;
+    if (this.#applying.length > 0) this.#serveUpTo(this.#raft.applied);
+  }
+
+  #serveUpTo(applied: number): void {
     const served = this.#applying.filter((batch) => (batch.index ?? 0) <= applied);
     this.#applying = this.#applying.filter((batch) => (batch.index ?? 0) > applied);
     for (const batch of served) finish(batch, 'ready');

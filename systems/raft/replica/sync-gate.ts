@@ -46,7 +46,10 @@ export class SyncGate {
 
   /** Begins a sync where one is needed and none is under way. */
   pump(): void {
-    if (!this.#dirty || this.#syncing || this.#closed) return;
+    if (this.#dirty && !this.#syncing && !this.#closed) this.#begin();
+  }
+
+  #begin(): void {
     const held = this.#held;
     const mark = this.#mark;
     this.#held = [];
