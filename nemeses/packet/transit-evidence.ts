@@ -17,6 +17,8 @@ const TRIES = 3;
 /** On a link that is clear again other faults may still delay a probe by so much. */
 const CLEAR_MS = 2_500;
 
+type OtherFaults = Pick<EvidenceContext['knowledge'], 'isStopped' | 'isCut' | 'isLossy'>;
+
 /**
  * Delay, bandwidth, stall and reset: how a probe fares. Links that another fault cuts or stalls say
  * nothing.
@@ -26,8 +28,7 @@ export class TransitEvidence implements EvidenceCollector {
   readonly #mechanism: string;
   readonly #links: readonly Link[];
   readonly #effect: ProbedEffect;
-  readonly #isStopped: (link: Link) => boolean;
-  readonly #isCut: (link: Link) => boolean;
+  readonly #others: OtherFaults;
   readonly #seen = new Map<string, { readonly during: Transit[]; finding: Finding }>();
   readonly #before = new Map<string, Transit>();
   readonly #after = new Map<string, Transit>();
@@ -36,14 +37,13 @@ export class TransitEvidence implements EvidenceCollector {
     cluster: Cluster,
     mechanism: string,
     fault: { readonly links: readonly Link[]; readonly effect: ProbedEffect },
-    { isStopped, isCut }: Pick<EvidenceContext['knowledge'], 'isStopped' | 'isCut'>,
+    others: OtherFaults,
   ) {
     this.#cluster = cluster;
     this.#mechanism = mechanism;
     this.#links = fault.links;
     this.#effect = fault.effect;
-    this.#isStopped = isStopped;
-    this.#isCut = isCut;
+    this.#others = others;
   }
 
   async before(): Promise<void> {
@@ -52,7 +52,7 @@ export class TransitEvidence implements EvidenceCollector {
       this.#links.map(async (link) => {
         this.#seen.set(linkName(link), { during: [], finding: 'not known' });
         // Waiting for a probe that a cut swallows would hold up the fault.
-        if (this.#isStopped(link)) return;
+        if (this.#others.isStopped(link)) return;
         this.#before.set(linkName(link), await this.#cluster.transit(link, options));
       }),
     );
@@ -70,16 +70,21 @@ export class TransitEvidence implements EvidenceCollector {
   /**
    * Links that carry nothing now, and of which nobody knows whether they carried anything before:
    * another fault had cut them. Only if they carry something once this fault is healed, it was this
-   * fault.
+   * fault. There is one chance to see that, and it is not taken while probes may be lost anyway.
    */
   endTells(): boolean {
+    return this.#open().some((link) => !this.#others.isLossy(link));
+  }
+
+  /** The links that are silent, as long as no link has shown anything. */
+  #open(): readonly Link[] {
     const findings = this.#links.map((link) => this.#seen.get(linkName(link))?.finding);
     const isOpen = findings.every((finding) => finding === 'not known');
-    return isOpen && this.#links.some((link) => this.#isSilent(link));
+    return isOpen ? this.#links.filter((link) => this.#isSilent(link)) : [];
   }
 
   async after(): Promise<Aftermath> {
-    const silent = this.endTells() ? this.#links.filter((link) => this.#isSilent(link)) : [];
+    const silent = this.#open();
     const { bytes, timeoutMs } = probeFor(this.#effect);
     const options = { bytes, timeoutMs: Math.max(timeoutMs, CLEAR_MS) };
     await Promise.all(
@@ -88,7 +93,8 @@ export class TransitEvidence implements EvidenceCollector {
         for (let tries = 0; tries < TRIES && seen?.finding === 'not known'; tries++) {
           const transit = await this.#cluster.transit(link, options);
           this.#after.set(linkName(link), transit);
-          if (transit.kind === 'arrived') seen.finding = 'as planned';
+          // One that another fault resets is no longer swallowed either.
+          if (transit.kind !== 'late') seen.finding = 'as planned';
         }
       }),
     );
@@ -98,7 +104,7 @@ export class TransitEvidence implements EvidenceCollector {
 
   #isSilent(link: Link): boolean {
     const { type } = this.#effect;
-    if ((type !== 'stall' && type !== 'bandwidth') || this.#isStopped(link)) return false;
+    if ((type !== 'stall' && type !== 'bandwidth') || this.#others.isStopped(link)) return false;
     return this.#seen.get(linkName(link))?.during.at(-1)?.kind === 'late';
   }
 
@@ -130,7 +136,9 @@ export class TransitEvidence implements EvidenceCollector {
    */
   #isHidden(link: Link): boolean {
     const hasCarried = this.#before.get(linkName(link))?.kind === 'arrived';
-    return this.#effect.type === 'stall' && hasCarried ? this.#isCut(link) : this.#isStopped(link);
+    return this.#effect.type === 'stall' && hasCarried
+      ? this.#others.isCut(link)
+      : this.#others.isStopped(link);
   }
 
   #times(link: Link): readonly number[] {

@@ -37,7 +37,7 @@ import type { Asks } from './vocabulary/asks.ts';
 import type { ClusterView } from './vocabulary/cluster-view.ts';
 import type { EvidenceContext } from './vocabulary/evidence.ts';
 import type { Nemesis } from './vocabulary/nemesis.ts';
-import { isStopped } from './wanted.ts';
+import { isLossy, isStopped } from './wanted.ts';
 
 /** How often a fault without an effect is looked at once all nodes run, and at what intervals. */
 const LAST_LOOKS = 5;
@@ -324,6 +324,7 @@ export class FaultController {
         outcomeOf: (ask) => own.outcomeOf(ask),
         isCut: (link) => isStopped(link, this.#asked(), 'cut'),
         isStopped: (link) => isStopped(link, this.#asked(id), 'cut', 'clogged'),
+        isLossy: (link) => isLossy(link, this.#asked(id)),
       },
     };
   }

@@ -88,6 +88,11 @@ export function isStopped(
   return all.some(({ links = [] }) => links.some(stops));
 }
 
+/** Whether any of them has a link lose some of its messages. */
+export function isLossy({ from, to }: Link, all: readonly Asks[]): boolean {
+  return linksOf(all).some((link) => link.from === from && link.to === to && link.lossPercent > 0);
+}
+
 function worseLink(one: LinkState, other: LinkAsk): LinkState {
   return {
     from: one.from,

@@ -144,6 +144,25 @@ test('a stall of links that were cut when it began shows when it ends, and ends 
   expect((stall?.healedAt ?? 0) - main).toBeLessThan(6e9);
 });
 
+// Seed 9 of raft-kv with nine nemeses: the stall was ended, and the probes after it were lost too.
+test('a stall of links that lose nearly everything stays on until they do not', async () => {
+  const targets = { select: 'nodes', nodes: ['n1'] } as const;
+  const cut = ['n3', 'n4', 'n5'].map((to) => ({ from: 'n1', to }));
+  const plan: FaultPlan = [
+    { id: 'f1', kind: 'partition', at: 200, until: 5_000, params: { shape: 'links', cut } },
+    { id: 'f2', kind: 'loss', at: 500, until: 4_000, targets, params: { percent: 99 } },
+    {
+      ...{ id: 'f3', kind: 'packet', at: 1_000, until: 2_000, targets },
+      params: { direction: 'out', effect: { type: 'stall' } },
+    },
+  ];
+  const { results } = await simulate(withPlan(plan));
+  expect(results).toMatchObject({ verdict: 'valid', doubts: [] });
+  // Nor have probes in vain held up the rest of the plan.
+  const main = results.phasesNs.main ?? 0;
+  for (const { healedAt } of results.faults) expect(healedAt - main).toBeLessThan(6e9);
+});
+
 // A hunt in raft-kv: each stayed on until the other one would be over.
 test('two stalls of the same links both leave evidence', async () => {
   const targets = { select: 'nodes', nodes: ['n1'] } as const;

@@ -60,6 +60,8 @@ export interface Knowledge extends ClockKnowledge {
   isCut(link: Link): boolean;
   /** Whether another fault than the one that is measured keeps everything from passing a link. */
   isStopped(link: Link): boolean;
+  /** Whether another fault than the one that is measured has a link lose some of its messages. */
+  isLossy(link: Link): boolean;
   /** What came, so far, of what the system's own definition was asked to do. */
   outcomeOf(ask: OwnAsk): Promise<OwnOutcome>;
 }
