@@ -163,6 +163,26 @@ test('a stall of links that lose nearly everything stays on until they do not', 
   for (const { healedAt } of results.faults) expect(healedAt - main).toBeLessThan(6e9);
 });
 
+test('probes between nodes hold up no fault', async () => {
+  const targets = { select: 'nodes', nodes: ['n1'] } as const;
+  const effects = [
+    { type: 'bandwidth', bytesPerSecond: 2_000 },
+    { type: 'reset', everyMs: 300 },
+    { type: 'delay', delayMs: 400, jitterMs: 0 },
+    { type: 'stall' },
+  ] as const;
+  const plan: FaultPlan = effects.map((effect, place) => ({
+    ...{ id: `f${place + 1}`, kind: 'packet', at: 500 + 600 * place, until: 1_000 + 600 * place },
+    ...{ targets, params: { direction: 'out', effect } },
+  }));
+  const { results } = await simulate(withPlan(plan));
+  expect(results).toMatchObject({ verdict: 'valid', doubts: [] });
+  expect(results.faults).toHaveLength(4);
+  for (const { injectedAt, healedAt, planned } of results.faults) {
+    expect({ at: injectedAt, until: healedAt }).toEqual(planned);
+  }
+});
+
 // A hunt in raft-kv: each stayed on until the other one would be over.
 test('two stalls of the same links both leave evidence', async () => {
   const targets = { select: 'nodes', nodes: ['n1'] } as const;

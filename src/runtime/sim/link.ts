@@ -11,7 +11,7 @@ import { Arrival } from './arrival.ts';
 import { copyJson } from './copy-json.ts';
 import { drawLatencyNs, meanLatencyNs } from './latency.ts';
 import type { NetworkProfile } from './profile.ts';
-import { durationNs, scheduleForHarness } from './scheduler.ts';
+import { durationNs } from './scheduler.ts';
 import type { SimNode } from './sim-node.ts';
 import { fateOf, reportMessage, type World } from './world.ts';
 
@@ -129,8 +129,11 @@ export class SimLink {
     }
   }
 
-  /** How a harmless message would fare that is sent now: nothing else notices it. */
-  transit({ bytes, timeoutMs, holdMs = 0 }: ProbeOptions): Promise<Transit> {
+  /**
+   * How a harmless message would fare that is sent now: nothing else notices it. That is known at
+   * once, and to wait for it would hold up the plan.
+   */
+  transit({ bytes, timeoutMs, holdMs = 0 }: ProbeOptions): Transit {
     const { scheduler, profile } = this.#world;
     const fault = this.#fault;
     const transferNs =
@@ -141,28 +144,16 @@ export class SimLink {
       start - scheduler.now + drawLatencyNs(profile.network.latency, this.#probes) + delayNs;
     const stopped = fault?.cut === true || fault?.clogged === true;
     const late = stopped || percent(this.#probes, fault?.lossPercent ?? 0);
-    return new Promise((resolve) => {
-      const after = (ns: number, transit: Transit): void => {
-        scheduleForHarness(scheduler, ns, () => resolve(transit));
-      };
-      const resetNs = this.#nextResetNs(takesNs);
-      if (late || takesNs > timeoutMs * 1e6) after(timeoutMs * 1e6, { kind: 'late' });
-      else if (resetNs !== null) after(resetNs, { kind: 'reset' });
-      else after(takesNs, { kind: 'arrived', ms: takesNs / 1e6 });
-    });
+    if (late || takesNs > timeoutMs * 1e6) return { kind: 'late' };
+    return this.#meetsReset(takesNs) ? { kind: 'reset' } : { kind: 'arrived', ms: takesNs / 1e6 };
   }
 
-  /**
-   * How long until a reset hits a message that is sent now and takes so long, or null where none
-   * does.
-   */
-  #nextResetNs(takesNs: number): number | null {
+  /** Whether a reset hits a message that is sent now and takes so long. */
+  #meetsReset(takesNs: number): boolean {
     const everyMs = this.#fault?.resetEveryMs;
-    if (everyMs === undefined) return null;
+    if (everyMs === undefined) return false;
     const sinceLast = (this.#world.scheduler.now - this.#resetSince) % (everyMs * 1e6);
-    if (sinceLast < RECONNECT_MS * 1e6) return 0;
-    const untilNext = everyMs * 1e6 - sinceLast;
-    return takesNs >= untilNext ? untilNext : null;
+    return sinceLast < RECONNECT_MS * 1e6 || takesNs >= everyMs * 1e6 - sinceLast;
   }
 
   send(message: Message): void {
@@ -183,7 +174,7 @@ export class SimLink {
       this.#world.scheduler.after(meanLatencyNs(network.latency), direct);
     } else if (this.#faultDrops())
       this.#lose(id, message, this.#fault?.cut === true ? 'cut' : 'loss');
-    else if (this.#nextResetNs(delayNs) !== null) {
+    else if (this.#meetsReset(delayNs)) {
       this.dropped++;
       this.#lose(id, message, 'reset');
     } else if (lost) this.#lose(id, message, 'loss');
