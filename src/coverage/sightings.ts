@@ -58,14 +58,12 @@ export function situationOf(text: string): Situation {
   return { kind, size: size as Size, phase: phase as Phase, workload, role: role.join(' ') };
 }
 
-/** Where faults of a run met operations, and how many did. */
-export function situationsMet(
-  sightings: Sightings,
-): readonly { readonly situation: Situation; readonly times: number }[] {
+/** Where faults of a run met operations. */
+export function situationsMet(sightings: Sightings): readonly Situation[] {
   const start = nameOf('met', '');
-  return Object.entries(sightings)
-    .filter(([name]) => name.startsWith(start))
-    .map(([name, times]) => ({ situation: situationOf(name.slice(start.length)), times }));
+  return Object.keys(sightings)
+    .filter((name) => name.startsWith(start))
+    .map((name) => situationOf(name.slice(start.length)));
 }
 
 /** Nothing for a run of an older version, which did not write down what it reached. */

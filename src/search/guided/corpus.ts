@@ -1,5 +1,5 @@
-// What a guided search learns. Mostly it draws as a random search does, but what has been tried
-// least: kinds of faults that have hardly met operations of a workload. Now and then it goes on
+// What a guided search learns. Mostly it draws as a random search does, but what has not been
+// tried: kinds of faults that have not met operations of a workload. Now and then it goes on
 // from a run that was like no other (successors.ts). That finds less than new draws do as long as
 // these find anything (bench/hunt/README.md).
 
@@ -31,8 +31,8 @@ export class Corpus {
   readonly #registry: Registry;
   readonly #known = new Set<number>();
   readonly #entries: Entry[] = [];
-  /** By workload and kind of fault: how often such a fault met operations. */
-  readonly #met = new Map<string, number>();
+  /** Workloads, each with a kind of fault that met its operations. */
+  readonly #met = new Set<string>();
   /** Ways to fail that are known. */
   readonly #failures = new Set<string>();
   /** Runs that failed in earlier searches: these come first. */
@@ -68,10 +68,7 @@ export class Corpus {
 
   /** Takes in what the faults of a run met. */
   reached(sightings: Sightings): void {
-    for (const { situation, times } of situationsMet(sightings)) {
-      const pair = pairOf(situation);
-      this.#met.set(pair, (this.#met.get(pair) ?? 0) + times);
-    }
+    for (const situation of situationsMet(sightings)) this.#met.add(pairOf(situation));
   }
 
   /** The next run, given what a random search would do. */
@@ -104,7 +101,7 @@ export class Corpus {
     }
   }
 
-  /** The same with another seed, where that draws what was met less often. */
+  /** The same with another seed, where that draws more that has not been met. */
   #anew(job: SeedJob, random: Random): SeedJob {
     const seeds = [job.spec.seed, ...Array.from({ length: OTHERS }, () => random.int(2 ** 31))];
     const draws = seeds.map((seed) => {
@@ -114,11 +111,13 @@ export class Corpus {
     return draws.reduce((best, draw) => (draw.novelty > best.novelty ? draw : best)).seeded;
   }
 
-  /** From 0 to 1: none of its kinds of faults has met an operation of its workload. */
+  /**
+   * How many of its kinds of faults have not met an operation of its workload. To prefer what has
+   * done so less often would prefer, for good, the kinds that strike seldom and find little.
+   */
   #noveltyOf(spec: RunSpec): number {
     const kinds = [...new Set(planOf(spec, this.#registry).map(({ kind }) => kind))];
-    const parts = kinds.map((kind) => 1 / (1 + (this.#met.get(pairOf({ ...spec, kind })) ?? 0)));
-    return parts.reduce((sum, part) => sum + part, 0) / Math.max(1, parts.length);
+    return kinds.filter((kind) => !this.#met.has(pairOf({ ...spec, kind }))).length;
   }
 
   /** Those that no run before had shown; from now on they are known. */

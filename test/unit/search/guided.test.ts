@@ -209,4 +209,18 @@ describe('a corpus', () => {
     expect(new Set(drawn)).toEqual(new Set(lockServer.workloads));
     expect(drawn.filter((workload) => workload === often).length).toBeLessThan(5);
   });
+
+  it('draws as a random search does once all have met, however unevenly', () => {
+    const corpus = new Corpus(bundled);
+    const nemesis = ['partition', 'kill', 'pause', 'clock', 'loss', 'disk'];
+    const usual = { ...usualSpec(lockServer, 'sim', 1), nemesis };
+    for (const [place, kind] of nemesis.entries()) {
+      corpus.reached({ [`met ${kind} one healthy ${usual.workload} leader`]: 10 ** place });
+    }
+    const seeds = Array.from({ length: 20 }, (_, place) => place + 1);
+    const drawn = seeds.map((seed) =>
+      corpus.next({ spec: { ...usual, seed }, roughness: 'swarm' }),
+    );
+    expect(drawn.map(({ spec }) => spec.seed)).toEqual(seeds);
+  });
 });
