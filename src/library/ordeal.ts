@@ -49,6 +49,7 @@ export { MaelstromError } from '../node/errors.ts';
 export type {
   Body,
   CreateProgram,
+  LazyText,
   Message,
   Metrics,
   NodeClock,

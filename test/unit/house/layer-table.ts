@@ -235,6 +235,7 @@ export const layers: readonly Layer[] = [
       ...registries,
       'checkers/availability.ts',
       'checkers/liveness.ts',
+      'checkers/stats.ts',
       'nemeses/',
       'src/coverage/reached.ts',
       'src/faults/',

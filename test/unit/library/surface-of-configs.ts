@@ -73,6 +73,7 @@ export const ordealNames: Names = {
     'Jobs',
     'Json',
     'JsonObject',
+    'LazyText',
     'Links',
     'LoadShape',
     'LockOwner',
