@@ -1,13 +1,14 @@
 // Events by (time, sequence number): a 4-ary heap in typed arrays, of times and of the slots in
 // which events wait. Moving them touches no objects, and four children share a cache line.
 
-const CAPACITY_FIRST = 64;
+/** Enough for most runs: when the first heap grows, the engine compiles all its callers anew. */
+const CAPACITY_FIRST = 512;
 
 export class EventHeap<Event> {
   size = 0;
   #times = new Float64Array(CAPACITY_FIRST);
   /** Those of the heap, and behind them the free ones. */
-  #slots = Int32Array.from(this.#times.keys());
+  #slots = inOrder(CAPACITY_FIRST);
   /** By slot, both. */
   #sequences = new Float64Array(CAPACITY_FIRST);
   readonly #events: (Event | null)[] = [];
@@ -101,7 +102,7 @@ export class EventHeap<Event> {
 
   #grow(): void {
     const times = new Float64Array(this.#times.length * 2);
-    const slots = Int32Array.from(times.keys());
+    const slots = inOrder(times.length);
     const sequences = new Float64Array(times.length);
     times.set(this.#times);
     slots.set(this.#slots);
@@ -110,4 +111,10 @@ export class EventHeap<Event> {
     this.#slots = slots;
     this.#sequences = sequences;
   }
+}
+
+function inOrder(length: number): Int32Array {
+  const numbers = new Int32Array(length);
+  for (let index = 0; index < length; index++) numbers[index] = index;
+  return numbers;
 }

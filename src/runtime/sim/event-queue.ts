@@ -30,9 +30,9 @@ export class EventQueue {
   /** Events that were cancelled while they wait. */
   #cancelled = 0;
   #nextSequence = 0;
-  #far = new EventHeap<SimEvent>();
-  #near = new EventHeap<SimEvent>();
-  #present: (SimEvent | null)[] = [];
+  readonly #far = new EventHeap<SimEvent>();
+  readonly #near = new EventHeap<SimEvent>();
+  readonly #present: (SimEvent | null)[] = [];
   #presentHead = 0;
   #presentEnd = 0;
 
@@ -81,9 +81,9 @@ export class EventQueue {
 
   clear(): void {
     this.#cancelled = 0;
-    this.#far = new EventHeap();
-    this.#near = new EventHeap();
-    this.#present = [];
+    this.#far.keep(() => false);
+    this.#near.keep(() => false);
+    this.#present.fill(null);
     this.#presentEnd = 0;
     this.#presentHead = 0;
   }

@@ -31,19 +31,24 @@ class DumbQueue {
   }
 }
 
-const steps = fc.array(
-  fc.oneof(
-    { weight: 5, arbitrary: fc.record({ do: fc.constant('push' as const), after: fc.nat(20) }) },
-    { weight: 1, arbitrary: fc.record({ do: fc.constant('pop' as const), after: fc.constant(0) }) },
-    // Often enough for sweeps.
-    { weight: 6, arbitrary: fc.record({ do: fc.constant('cancel' as const), after: fc.nat(30) }) },
-  ),
-  { maxLength: 500, size: 'max' },
-);
+/** How often each step comes. */
+const mixes = [
+  { name: 'cancelled often enough for sweeps', push: 5, pop: 1, cancel: 6 },
+  { name: 'popped often enough for time to go by', push: 3, pop: 2, cancel: 1 },
+];
 
-test('pops in the order of time, and of scheduling within one instant, as a sorted list does', () => {
+function stepsOf({ push, pop, cancel }: (typeof mixes)[number]) {
+  const step = <Name extends string>(name: Name, weight: number, afterMax: number) => ({
+    weight,
+    arbitrary: fc.record({ do: fc.constant(name), after: fc.nat(afterMax) }),
+  });
+  const any = fc.oneof(step('push', push, 20), step('pop', pop, 0), step('cancel', cancel, 30));
+  return fc.array(any, { maxLength: 500, size: 'max' });
+}
+
+test.each(mixes)('pops by time, then by scheduling, as a sorted list does: $name', (mix) => {
   fc.assert(
-    fc.property(steps, (list) => {
+    fc.property(stepsOf(mix), (list) => {
       const queue = new EventQueue();
       const dumb = new DumbQueue();
       const all: Numbered[] = [];
@@ -100,4 +105,14 @@ test('a sweep of cancelled events keeps the order of the others', () => {
     .sort((a, b) => ((a.number * 7919) % 101) - ((b.number * 7919) % 101) || a.number - b.number);
   for (const each of expected) expect(queue.pop()).toBe(each);
   expect(queue.pop()).toBeNull();
+});
+
+test('nothing is left of near, far and present events once it is cleared', () => {
+  const queue = new EventQueue();
+  for (const time of [0, 1e6, 1e9]) queue.push(time, event(time));
+  queue.clear();
+  expect(queue.size).toBe(0);
+  const later = event(1);
+  queue.push(2e9, later);
+  expect([queue.pop(), queue.pop()]).toEqual([later, null]);
 });
