@@ -3,7 +3,7 @@
 
 import type { Op } from '../history/types.ts';
 import type { NodeId } from '../node/types.ts';
-import type { Asks } from './vocabulary/asks.ts';
+import { type Asks, nodesIn } from './vocabulary/asks.ts';
 
 /** An operation in progress. */
 interface Open {
@@ -56,7 +56,8 @@ export class Encounters {
   begin(fault: string, asks: Asks, actors: readonly NodeId[]): void {
     const met = this.#faults.get(fault) ?? { places: new Set(), operations: 0 };
     this.#faults.set(fault, met);
-    for (const place of [...placesOf(asks), ...actors]) met.places.add(place);
+    const ends = asks.links?.flatMap(({ from, to }) => [from, to]) ?? [];
+    for (const place of nodesIn(asks).concat(ends, actors)) met.places.add(place);
     for (const [process, open] of this.#open) this.#meet(met, process, open);
   }
 
@@ -80,17 +81,4 @@ export class Encounters {
 
 function isHit({ places }: Met, process: number, nodes: readonly NodeId[]): boolean {
   return places.has(`c${process}`) || nodes.some((node) => places.has(node));
-}
-
-function placesOf({
-  nodes = [],
-  links = [],
-  clocks = [],
-  disks = [],
-  own = [],
-}: Asks): readonly string[] {
-  return [
-    ...[...nodes, ...clocks, ...disks, ...own].map(({ node }) => node),
-    ...links.flatMap(({ from, to }) => [from, to]),
-  ];
 }

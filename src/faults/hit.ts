@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../node/types.ts';
 import type { Hit, Size } from '../runtime/faults.ts';
-import type { Asks, Deed } from './vocabulary/asks.ts';
+import { type Asks, type Deed, nodesIn } from './vocabulary/asks.ts';
 import type { ClusterView } from './vocabulary/cluster-view.ts';
 
 /** What a fault does, to whom it may do it, and how that was right before. */
@@ -38,10 +38,7 @@ function sizeOf(struck: number, all: number): Size {
 }
 
 function namesOf(asks: readonly Asks[], deeds: readonly Deed[]): readonly string[] {
-  const places = asks.flatMap(({ nodes = [], clocks = [], disks = [], own = [] }) => [
-    ...[...nodes, ...clocks, ...disks, ...own].map(({ node }) => node),
-  ]);
-  const names = new Set([...places, ...deeds.map(({ node }) => node)]);
+  const names = new Set(asks.flatMap(nodesIn).concat(deeds.map(({ node }) => node)));
   return names.size > 0 ? [...names] : mostCutOff(asks);
 }
 

@@ -34,21 +34,15 @@ export function unsyncedOf(node: NodeId, all: readonly Asks[]): UnsyncedFate {
 
 /** How a node's disk should misbehave. */
 export function diskOf(node: NodeId, all: readonly Asks[]): DiskState {
-  let state: DiskState = {};
-  for (const { node: _, ...ask } of asksOf(node, all, 'disks')) state = worseDisk(state, ask);
-  return state;
-}
-
-function worseDisk(one: DiskState, other: DiskState): DiskState {
-  const either = (field: 'full' | 'lastCopy') =>
-    one[field] === true || other[field] === true ? { [field]: true } : {};
-  return {
-    ...greater(one, other, 'syncDelayMs'),
-    ...greater(one, other, 'syncFailPercent'),
-    ...greater(one, other, 'syncLiePercent'),
-    ...either('full'),
-    ...either('lastCopy'),
-  };
+  const disk: Changing<DiskState> = {};
+  for (const ask of asksOf(node, all, 'disks')) {
+    join(disk, 'syncDelayMs', ask.syncDelayMs, Math.max);
+    join(disk, 'syncFailPercent', ask.syncFailPercent, Math.max);
+    join(disk, 'syncLiePercent', ask.syncLiePercent, Math.max);
+    if (ask.full === true) disk.full = true;
+    if (ask.lastCopy === true) disk.lastCopy = true;
+  }
+  return disk;
 }
 
 /**
@@ -72,41 +66,42 @@ export function linksOf(all: readonly Asks[]): readonly LinkState[] {
   for (const ask of all.flatMap(({ links = [] }) => links)) {
     const { from, to } = ask;
     const key = `${from}>${to}`;
-    states.set(key, worseLink(states.get(key) ?? { from, to, cut: false, lossPercent: 0 }, ask));
+    const link = states.get(key) ?? { from, to, cut: false, lossPercent: 0 };
+    worsen(link, ask);
+    states.set(key, link);
   }
   return [...states.keys()].sort().map((key) => states.get(key) as LinkState);
 }
 
 /** Whether these asks bring any of this about on a link. */
 export function isStopped(
-  { from, to }: Link,
+  link: Link,
   all: readonly Asks[],
   ...ways: readonly ('cut' | 'clogged')[]
 ): boolean {
-  const stops = (ask: LinkAsk): boolean =>
-    ask.from === from && ask.to === to && ways.some((way) => ask[way] === true);
-  return all.some(({ links = [] }) => links.some(stops));
+  return isAsked(link, all, (ask) => ways.some((way) => ask[way] === true));
 }
 
 /** Whether any of them has a link lose some of its messages. */
-export function isLossy({ from, to }: Link, all: readonly Asks[]): boolean {
-  return linksOf(all).some((link) => link.from === from && link.to === to && link.lossPercent > 0);
+export function isLossy(link: Link, all: readonly Asks[]): boolean {
+  return isAsked(link, all, ({ lossPercent = 0 }) => lossPercent > 0);
 }
 
-function worseLink(one: LinkState, other: LinkAsk): LinkState {
-  return {
-    from: one.from,
-    to: one.to,
-    cut: one.cut || other.cut === true,
-    lossPercent: Math.max(one.lossPercent, other.lossPercent ?? 0),
-    ...sum(one, other, 'delayMs'),
-    ...sum(one, other, 'jitterMs'),
-    ...less(one, other, 'bytesPerSecond'),
-    ...(one.clogged === true || other.clogged === true ? { clogged: true } : {}),
-    ...less(one, other, 'resetEveryMs'),
-    ...greater(one, other, 'duplicatePercent'),
-    ...greater(one, other, 'reorderPercent'),
-  };
+function isAsked({ from, to }: Link, all: readonly Asks[], is: (ask: LinkAsk) => boolean): boolean {
+  const fits = (ask: LinkAsk): boolean => ask.from === from && ask.to === to && is(ask);
+  return all.some(({ links = [] }) => links.some(fits));
+}
+
+function worsen(link: Changing<LinkState>, ask: LinkAsk): void {
+  link.cut ||= ask.cut === true;
+  link.lossPercent = Math.max(link.lossPercent, ask.lossPercent ?? 0);
+  join(link, 'delayMs', ask.delayMs, sum);
+  join(link, 'jitterMs', ask.jitterMs, sum);
+  join(link, 'bytesPerSecond', ask.bytesPerSecond, Math.min);
+  if (ask.clogged === true) link.clogged = true;
+  join(link, 'resetEveryMs', ask.resetEveryMs, Math.min);
+  join(link, 'duplicatePercent', ask.duplicatePercent, Math.max);
+  join(link, 'reorderPercent', ask.reorderPercent, Math.max);
 }
 
 /** What all ask of one node, in their order. */
@@ -120,28 +115,20 @@ function asksOf<K extends 'nodes' | 'clocks' | 'disks'>(
   return own;
 }
 
-type Numbers<K extends string> = { readonly [field in K]?: number | undefined };
+type Changing<State> = { -readonly [Field in keyof State]: State[Field] };
 
-/** One field of two states joined into one; absent where both lack it. */
-function joined<K extends string>(
-  one: Numbers<K>,
-  other: Numbers<K>,
-  field: K,
-  join: (a: number, b: number) => number,
-): { readonly [field in K]?: number } {
-  const [a, b] = [one[field], other[field]];
-  const value = a === undefined ? b : b === undefined ? a : join(a, b);
-  return (value === undefined ? {} : { [field]: value }) as { readonly [field in K]?: number };
+/** Joins what is asked into one field of a state, which stays absent as long as nobody asks. */
+function join<Field extends string>(
+  state: { [field in Field]?: number | undefined },
+  field: Field,
+  asked: number | undefined,
+  rule: (one: number, other: number) => number,
+): void {
+  if (asked === undefined) return;
+  const before = state[field];
+  state[field] = before === undefined ? asked : rule(before, asked);
 }
 
-function greater<K extends string>(one: Numbers<K>, other: Numbers<K>, field: K) {
-  return joined(one, other, field, Math.max);
-}
-
-function less<K extends string>(one: Numbers<K>, other: Numbers<K>, field: K) {
-  return joined(one, other, field, Math.min);
-}
-
-function sum<K extends string>(one: Numbers<K>, other: Numbers<K>, field: K) {
-  return joined(one, other, field, (a, b) => a + b);
+function sum(one: number, other: number): number {
+  return one + other;
 }

@@ -62,3 +62,11 @@ export interface Beat {
   /** What the fault asks from then on. */
   readonly asks: Asks;
 }
+
+/** The nodes of which anything is asked, but for their links; one may come several times. */
+export function nodesIn({ nodes, clocks, disks, own }: Asks): NodeId[] {
+  const named: NodeId[] = [];
+  for (const asked of [nodes, clocks, disks, own])
+    asked?.forEach(({ node }) => void named.push(node));
+  return named;
+}
