@@ -3,6 +3,7 @@
 
 import { OVER, sleep } from '../clock.ts';
 import { messageOf } from '../errors.ts';
+import { hook } from '../hook.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Random } from '../random.ts';
 import type { Survey } from '../run/monitor.ts';
@@ -105,10 +106,10 @@ export class FaultController {
     this.#moments = new Moments(options.cluster, options.moments);
     this.#undisturbed = new UndisturbedClocks(options.clocks);
     this.#turns = takeTurns(options.oneByOne, options.cluster.nodes);
-    options.clocks.plannedMs = (node, time) => {
+    hook(options.clocks, 'plannedMs', (node, time) => {
       const { offsetMs, driftedMs } = this.#disturbance.skewOf(node, time);
       return offsetMs + driftedMs;
-    };
+    });
   }
 
   get records(): readonly FaultRecord[] {

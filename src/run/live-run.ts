@@ -11,6 +11,7 @@ import { ClockLog } from '../faults/clock-log.ts';
 import { Encounters } from '../faults/encounters.ts';
 import type { Generator } from '../generator/generator.ts';
 import { createRecorder, type Recorder } from '../history/recorder.ts';
+import { hook } from '../hook.ts';
 import type { Json, JsonObject } from '../json.ts';
 import type { LineFileOptions } from '../line-file.ts';
 import type { NodeId } from '../node/types.ts';
@@ -92,7 +93,7 @@ export class LiveRun {
     dependencies: RunDependencies,
     cluster: Cluster,
     random: Random,
-    checkers: readonly Checker[],
+    { checkers }: { readonly checkers: readonly Checker[] },
   ) {
     const { directory, observer, signal, system } = dependencies;
     this.#files = new RunFiles(directory, (doubt) => this.#give(doubt));
@@ -122,10 +123,10 @@ export class LiveRun {
     const askTime = wallClock && ((node: NodeId) => wallClock(this.monitor.accessTo(node)));
     this.clocks = new ClockLog(cluster, this.#files.openJson(RunFile.clocks), askTime);
     this.#metrics = this.#openMetrics();
-    this.monitor.onPoll = (polled) => {
+    hook(this.monitor, 'onPoll', (polled) => {
       this.onPoll?.(polled);
       this.#metrics?.polled(polled);
-    };
+    });
     if (signal.aborted) this.#abort();
     else signal.addEventListener('abort', this.#onAbort, { once: true });
     cluster.onNodeExit((exit) => {
@@ -312,7 +313,8 @@ export class LiveRun {
    */
   async watch(intervalMs: number): Promise<void> {
     const { clock } = this.cluster;
-    const clocks = this.clocks.watch(intervalMs, this.#watch.signal);
+    const isKept = this.#dependencies.directory !== null;
+    const clocks = isKept ? this.clocks.watch(intervalMs, this.#watch.signal) : null;
     await this.monitor.watch(clock, intervalMs, this.#watch.signal, (node, status) => {
       this.#storeStatus({ time: clock.now(), node, ...describeStatus(status) });
       this.#dependencies.observer.nodeStatus?.(node, status);

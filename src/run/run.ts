@@ -16,6 +16,7 @@ import { makePlan } from '../faults/plan/make-plan.ts';
 import type { Generator } from '../generator/generator.ts';
 import { script } from '../generator/script.ts';
 import type { History } from '../history/types.ts';
+import { hook } from '../hook.ts';
 import type { JsonObject } from '../json.ts';
 import type { NodeId } from '../node/types.ts';
 import { nodeNames } from '../node-names.ts';
@@ -136,10 +137,9 @@ class Run {
       );
       const { intensity = null } = this.#dependencies;
       const drawn = intensity === null ? {} : { intensity: { ...intensity } };
-      const parts = [this.#dependencies, cluster, this.#random, work.checkers] as const;
-      const live = new LiveRun(this.#spec, ...parts);
-      live.onPoll = (polled) => this.#invariants.polled(polled, cluster.clock.now());
-      live.onExit = (exit) => this.#invariants.exited(exit, cluster.clock.now());
+      const live = new LiveRun(this.#spec, this.#dependencies, cluster, this.#random, work);
+      hook(live, 'onPoll', (polled) => this.#invariants.polled(polled, cluster.clock.now()));
+      hook(live, 'onExit', (exit) => this.#invariants.exited(exit, cluster.clock.now()));
       try {
         this.#storeTest(capabilities, { ...cluster.facts, ...drawn }, startedAt);
         if (directory !== null) pointLatest(directory);
@@ -183,7 +183,7 @@ class Run {
     const watching = live.watch(STATUS_INTERVAL_MS).catch((error) => live.fail(error));
     const judging = live.watchViolations();
     const faults = this.#createController(live, capabilities);
-    live.excuses = (exit) => faults.excuses(exit);
+    hook(live, 'excuses', (exit) => faults.excuses(exit));
     try {
       this.#enter('main', `${this.#plan.length} faults planned`, live);
       const rest = await this.#mainPhase(live, work, faults);

@@ -4,6 +4,7 @@
 
 import type { Clock } from '../clock.ts';
 import { NodeError } from '../errors.ts';
+import { hook } from '../hook.ts';
 import type { Body, NodeId } from '../node/types.ts';
 import type { Random } from '../random.ts';
 import type { Link } from './faults.ts';
@@ -56,7 +57,7 @@ export class ClientLinks {
     const parts = { gate, clock: this.#clock, trace: this.#trace };
     const connection = new FaultyConnection(client, await open(), parts);
     this.#open.add(connection);
-    connection.onClose = () => void this.#open.delete(connection);
+    hook(connection, 'onClose', () => void this.#open.delete(connection));
     if (connection.node === node) return connection;
     connection.close();
     throw new NodeError({ message: `a connection to ${node} led to ${connection.node}` });

@@ -2,6 +2,7 @@
 // is the master (Ghemawat, Gobioff and Leung, "The Google File System", 2003; Shvachko et al., "The
 // Hadoop Distributed File System", 2010).
 
+import { hook } from '../../src/hook.ts';
 import type { Json } from '../../src/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, CreateProgram, Message, NodeEnv, NodeProgram } from '../../src/node/types.ts';
@@ -35,7 +36,7 @@ class FileStore implements NodeProgram {
     this.#server = new ChunkServer(env, this.#metadata, settings);
     this.#master = new Master(env, this.#replica, this.#metadata, settings);
     // Not while the log is being applied.
-    this.#metadata.planned = () => env.clock.setTimer(0, () => this.#prepare());
+    hook(this.#metadata, 'planned', () => env.clock.setTimer(0, () => this.#prepare()));
   }
 
   start(): void {

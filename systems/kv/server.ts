@@ -1,5 +1,6 @@
 // Serves clients of the key–value store from a replicated log, whatever protocol that has.
 
+import { hook } from '../../src/hook.ts';
 import { extended, type Json } from '../../src/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, Message, NodeEnv } from '../../src/node/types.ts';
@@ -30,8 +31,8 @@ export class KvServer {
       this.#front.reply(message, { type: 'watch_ok', value });
     });
     const silent = new SilentSessions(env, log, machine);
-    machine.changed = () => this.#watches.look();
-    machine.leased = () => silent.watch();
+    hook(machine, 'changed', () => this.#watches.look());
+    hook(machine, 'leased', () => silent.watch());
   }
 
   /** Takes what comes from clients and from other replicas. */

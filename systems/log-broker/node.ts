@@ -1,6 +1,7 @@
 // The node program: a Raft replica whose commands are those of producers and consumers. Reads are
 // served by any node, once it has what was done before they were asked.
 
+import { hook } from '../../src/hook.ts';
 import type { Json } from '../../src/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, CreateProgram, Message, NodeEnv, NodeProgram } from '../../src/node/types.ts';
@@ -26,7 +27,7 @@ class LogBroker implements NodeProgram {
     this.#replica = new Replica(env, this.#machine, NO_REPLICA_BUGS);
     this.#front = new ReplicaFront(env, this.#replica, peers);
     const silent = new SilentSessions(env, this.#replica, this.#machine);
-    this.#machine.changed = () => silent.watch();
+    hook(this.#machine, 'changed', () => silent.watch());
   }
 
   start(): void {

@@ -4,6 +4,7 @@
 // Whoever asks later asks for a later time, and waits until the node has all that came before;
 // where nobody writes for a while, it asks the leader as others do.
 
+import { hook } from '../../src/hook.ts';
 import type { Json } from '../../src/json.ts';
 import type { NodeEnv } from '../../src/node/types.ts';
 import type { ProposalDone, ReadDone, ReplicatedLog } from '../replicated/log.ts';
@@ -79,12 +80,12 @@ export function clockReads(
     });
   };
   let waiting: readonly { readonly time: number; readonly done: ReadDone }[] = [];
-  machine.onTime = () => {
+  hook(machine, 'onTime', () => {
     const due = waiting.filter(({ time }) => time <= machine.time);
     if (due.length === 0) return;
     waiting = waiting.filter(({ time }) => time > machine.time);
     for (const { done } of due) done('ready');
-  };
+  });
   const read = (done: ReadDone): void => {
     const reader = { time: latest(), done };
     waiting = [...waiting, reader];

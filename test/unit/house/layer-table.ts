@@ -35,7 +35,7 @@ const runtimeTypes = [
 export const layers: readonly Layer[] = [
   {
     files: 'systems/',
-    values: ['src/node/errors.ts', 'src/json.ts', 'src/clock.ts'],
+    values: ['src/node/errors.ts', 'src/json.ts', 'src/clock.ts', 'src/hook.ts'],
     types: [
       'src/invariant.ts',
       'src/node-access.ts',

@@ -94,11 +94,12 @@ describe('what is loaded', () => {
   it('by a node program is bundled systems and the types of nodes, nothing else', () => {
     const programs = sources.filter((path) => /^systems\/[^/]+\/node\.ts$/.test(path));
     expect(programs).not.toEqual([]);
+    const values = ['src/node/errors.ts', 'src/json.ts', 'src/hook.ts'];
     const types = ['src/node/types.ts', 'src/random.ts', 'src/system.ts'];
     const strangers = [...loadedBy(programs)].flatMap(([path, imports]) =>
       imports
         .filter(({ target }) => !target.startsWith('systems/'))
-        .filter(({ target }) => target !== 'src/node/errors.ts' && target !== 'src/json.ts')
+        .filter(({ target }) => !values.includes(target))
         .filter(({ target, isTypeOnly }) => !isTypeOnly || !types.includes(target))
         .map(({ target }) => `${path} imports ${target}`),
     );

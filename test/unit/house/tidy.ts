@@ -95,6 +95,40 @@ function isReference(node: ts.Identifier): boolean {
   );
 }
 
+/** The members that a function is written straight into: `owner.name = () => …`. */
+function assignedFunctions(file: ts.SourceFile): readonly string[] {
+  const members: string[] = [];
+  const visit = (node: ts.Node): void => {
+    if (
+      ts.isBinaryExpression(node) &&
+      node.operatorToken.kind === ts.SyntaxKind.EqualsToken &&
+      !ts.isIdentifier(node.left) &&
+      ts.isFunctionLike(node.right)
+    ) {
+      members.push(node.left.getText());
+    }
+    ts.forEachChild(node, visit);
+  };
+  visit(file);
+  return members;
+}
+
+describe('callbacks', () => {
+  const simulated = /^(systems|workloads|nemeses|src\/(run|faults|runtime\/sim))\/|client-links/;
+
+  it('of a simulated run are set by `hook`, which says why', () => {
+    const offenders = product
+      .filter((path) => simulated.test(path))
+      .flatMap((path) => assignedFunctions(parsed(path)).map((member) => `${path}: ${member}`));
+    expect(offenders).toEqual([]);
+  });
+
+  it('are told from variables and from values', () => {
+    const text = 'a.b = () => 1; a.c = function () {}; d = () => 1; a.e = f;';
+    expect(assignedFunctions(parse('example.ts', text))).toEqual(['a.b', 'a.c']);
+  });
+});
+
 describe('time and randomness', () => {
   // The guard of the simulator names what it takes away; it lies below src/runtime/sim/.
   const mayTouch = [
