@@ -6,6 +6,7 @@ import { type Registry, sourceOf } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { hintOfCrash } from '../system-error.ts';
 import { startThread } from '../worker-thread.ts';
+import { tuneEngine } from './engine.ts';
 import type { SeedJob, SeedResult } from './seed-job.ts';
 
 /**
@@ -25,6 +26,8 @@ export class SeedPool {
   constructor(size: number, registry: Registry) {
     this.size = size;
     this.#registry = registry;
+    // Before there are threads that read the flags.
+    tuneEngine();
   }
 
   /**

@@ -1,0 +1,25 @@
+// How V8 is set for searches. Its defaults suit a program that runs for long, or hardly at all; a
+// search runs some 600 functions a few thousand times each, and forgets every run when it is over.
+
+import { setFlagsFromString } from 'node:v8';
+
+/** None changes what a program computes. bench/sim/README.md has what they gain. */
+export const ENGINE_FLAGS: readonly string[] = [
+  // The default, 920, has the same chain of calls compiled anew into each of its callers.
+  '--max-inlined-bytecode-size-cumulative=400',
+  // Skips the interpreter, in which the first runs would spend most of their time.
+  '--always-sparkplug',
+  // What lasts as long as a run looks old, and is not.
+  '--no-allocation-site-pretenuring',
+  // Messages and operations have more shapes than the four that a call site remembers.
+  '--max-valid-polymorphic-map-count=10',
+];
+
+/** That of Node 24, the newest that was measured. A later one may not know the flags. */
+const V8_MAJOR_MAX = 13;
+
+/** Holds for the whole process, from now on. */
+export function tuneEngine(): void {
+  if (Number.parseInt(process.versions.v8, 10) > V8_MAJOR_MAX) return;
+  setFlagsFromString(ENGINE_FLAGS.join(' '));
+}
