@@ -25,5 +25,8 @@ export function extended<Base extends object, const More extends object>(
   base: Base,
   more: More,
 ): Base & More {
-  return Object.assign({}, base, more);
+  const whole: Record<string, unknown> = {};
+  for (const name in base) whole[name] = base[name];
+  for (const name in more) whole[name] = more[name];
+  return whole as Base & More;
 }

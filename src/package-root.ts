@@ -17,8 +17,12 @@ export function packageRoot(): string {
   return folder;
 }
 
-/** Ordeal's version. */
+let manifest: { readonly version: string } | undefined;
+
+/** Ordeal's version. Every simulated run asks for it, so it is read once. */
 export function packageVersion(): string {
-  const manifest = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8'));
-  return (manifest as { version: string }).version;
+  manifest ??= JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as {
+    readonly version: string;
+  };
+  return manifest.version;
 }

@@ -4,7 +4,7 @@
 import { eachThread } from '../src/generator/each-thread.ts';
 import type { Generator, GeneratorContext, Step } from '../src/generator/generator.ts';
 import { done, pending, perform } from '../src/generator/step.ts';
-import { fillIn, type OpTemplate } from '../src/generator/template.ts';
+import { dueAt, fillIn, type OpTemplate } from '../src/generator/template.ts';
 import type { Op, Process } from '../src/history/types.ts';
 import type { Json } from '../src/json.ts';
 import { NOT_OFFERED } from './workload.ts';
@@ -141,7 +141,7 @@ class FinalErrands implements Generator {
       fresh === undefined
         ? new FinalErrands(this.errands, this.position, this.waiting.slice(1), outstanding)
         : new FinalErrands(this.errands, this.position + 1, this.waiting, outstanding);
-    return perform({ ...op, time: Math.max(op.time, attempt.due) }, rest);
+    return perform(dueAt(op, Math.max(op.time, attempt.due)), rest);
   }
 
   update(context: GeneratorContext, event: Op): Generator {

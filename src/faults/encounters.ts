@@ -17,12 +17,16 @@ interface Met {
   /** Nodes, and clients by the names that they connect under. */
   readonly places: Set<string>;
   operations: number;
+  /** Of the operations that are only counted, those that were over before it began. */
+  readonly missed: number;
 }
 
 export class Encounters {
   readonly #open = new Map<number, Open>();
   readonly #faults = new Map<string, Met>();
   readonly #involvesAll: boolean;
+  /** Where every fault meets every operation, it is enough to count them. */
+  readonly #counts = { begun: 0, over: 0 };
 
   /**
    * `involvesAll`: no node can serve by itself, as where a majority has to agree: then every
@@ -35,7 +39,8 @@ export class Encounters {
   /** An event of the history. */
   op({ type, process }: Op): void {
     if (process === 'nemesis') return;
-    if (type !== 'invoke') this.#open.delete(process);
+    if (this.#involvesAll) this.#counts[type === 'invoke' ? 'begun' : 'over']++;
+    else if (type !== 'invoke') this.#open.delete(process);
     else {
       const open = { nodes: [], faults: [] };
       this.#open.set(process, open);
@@ -54,7 +59,11 @@ export class Encounters {
 
   /** A fault is on, and acts on this; may be told more of one fault later. */
   begin(fault: string, asks: Asks, actors: readonly NodeId[]): void {
-    const met = this.#faults.get(fault) ?? { places: new Set(), operations: 0 };
+    const met = this.#faults.get(fault) ?? {
+      places: new Set(),
+      operations: 0,
+      missed: this.#counts.over,
+    };
     this.#faults.set(fault, met);
     const ends = asks.links?.flatMap(({ from, to }) => [from, to]) ?? [];
     for (const place of nodesIn(asks).concat(ends, actors)) met.places.add(place);
@@ -65,7 +74,7 @@ export class Encounters {
   end(fault: string): number {
     const met = this.#faults.get(fault);
     this.#faults.delete(fault);
-    return met?.operations ?? 0;
+    return met === undefined ? 0 : met.operations + this.#counts.begun - met.missed;
   }
 
   #look(process: number, open: Open): void {
@@ -73,7 +82,7 @@ export class Encounters {
   }
 
   #meet(met: Met, process: number, { nodes, faults }: Open): void {
-    if (faults.includes(met) || !(this.#involvesAll || isHit(met, process, nodes))) return;
+    if (faults.includes(met) || !isHit(met, process, nodes)) return;
     faults.push(met);
     met.operations++;
   }

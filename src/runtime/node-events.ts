@@ -45,6 +45,11 @@ export class NodeEvents {
     return this.#observe !== null || this.#waiting.length > 0;
   }
 
+  /** Whether anybody wants to be told of what no fault can wait for. */
+  get isObserved(): boolean {
+    return this.#observe !== null;
+  }
+
   /** The node that does this next; null where the signal comes first. */
   next(event: NodeEvent, signal: AbortSignal): Promise<NodeId | null> {
     const [verb = '', ...words] = event.split(' ');

@@ -1,6 +1,7 @@
 // One seed of a search: nothing is kept but what came of it.
 
 import { sightingsOf } from '../coverage/sightings.ts';
+import type { History, Op } from '../history/types.ts';
 import type { Registry } from '../registry/registry.ts';
 import { firstBrokenInside } from '../run/invariants/watch.ts';
 import { partsOf } from '../run/parts.ts';
@@ -22,23 +23,22 @@ export function specOfSeed({ spec, roughness, open = [] }: SeedJob, registry: Re
 
 export async function simulateSeed(job: SeedJob, registry: Registry): Promise<SeedResult> {
   const spec = specOfSeed(job, registry);
-  const ends = new OpEnds();
-  const { times } = ends;
+  const history: Op[] = [];
   const collector = job.isGuided === true ? new FactCollector() : null;
   const { results } = await simulate(spec, {
     registry,
     tally: false,
     observer: {
       op(op) {
-        ends.op(op);
+        history.push(op);
         collector?.op(op);
       },
     },
     ...(collector === null ? {} : { observeNodes: collector.observe }),
   });
   collector?.struck(results.faults);
-  const last = times.at(-1) ?? 0;
-  const failedAt = failedAtNs(results, times);
+  const last = history.at(-1)?.time ?? 0;
+  const failedAt = results.verdict === 'valid' ? null : failedAtNs(results, endsOf(history));
   const insideAt = firstBrokenInside(results);
   return {
     seed: spec.seed,
@@ -53,6 +53,12 @@ export async function simulateSeed(job: SeedJob, registry: Registry): Promise<Se
     sightings: sightingsOf(results),
     ...(collector === null ? {} : { spec, facts: collector.facts }),
   };
+}
+
+function endsOf(history: History): readonly number[] {
+  const ends = new OpEnds();
+  for (const op of history) ends.op(op);
+  return ends.times;
 }
 
 function firstAnomaly(results: RunResults) {

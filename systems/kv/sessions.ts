@@ -49,6 +49,7 @@ export class Sessions<Response extends Json> {
   open(id: number, lengthMs: number | null): number | null {
     const life = lengthMs === null ? null : { lengthMs, heard: id };
     this.#sessions.set(id, { sequence: 0, response: null, life });
+    if (this.#sessions.size <= this.#max) return null;
     const forgettable = [...this.#sessions].filter(([, session]) => session.life === null);
     const oldest = forgettable.length > this.#max ? forgettable[0]?.[0] : undefined;
     if (oldest === undefined) return null;

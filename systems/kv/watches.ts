@@ -34,6 +34,7 @@ export class Watches {
 
   /** To be called when the store may have changed. */
   look(): void {
+    if (this.#waiting.size === 0) return;
     for (const watch of this.#waiting) this.#look(watch);
   }
 

@@ -125,13 +125,18 @@ export class InvariantWatch {
     }
     const all = [...groups.values()];
     return (time) => {
-      for (const group of all) {
-        if (!this.#hasHappened(group)) continue;
-        for (const { watched, look } of group.looks) {
-          if (!watched.isOver) this.#look(watched, look, time);
-        }
+      for (let at = 0; at < all.length; at++) {
+        const group = all[at] as Group;
+        if (this.#hasHappened(group)) this.#lookAll(group, time);
       }
     };
+  }
+
+  #lookAll({ looks }: Group, time: number): void {
+    for (let at = 0; at < looks.length; at++) {
+      const { watched, look } = looks[at] as Group['looks'][number];
+      if (!watched.isOver) this.#look(watched, look, time);
+    }
   }
 
   #hasHappened({ hasHappened, looks }: Group): boolean {

@@ -17,6 +17,7 @@ import { fateOf, reportMessage, type World } from './world.ts';
 const MILLION = 1_000_000;
 
 interface Pending {
+  readonly messageId: number;
   readonly connection: SimConnection;
   readonly resolve: (reply: Reply) => void;
   readonly timer: ClockTimer;
@@ -26,7 +27,8 @@ interface Pending {
 export class ClientPort {
   readonly client: string;
   readonly world: World;
-  readonly pending = new Map<number, Pending>();
+  /** Oldest first, and seldom more than one. */
+  readonly pending: Pending[] = [];
   /** The client's side of the network draws from a stream of its own. */
   readonly random: Random;
   nextMessageId = 1;
@@ -69,7 +71,7 @@ export class ClientPort {
 
   #accept(id: number, message: Message): void {
     const messageId = message.body.in_reply_to;
-    const pending = messageId === undefined ? undefined : this.pending.get(messageId);
+    const pending = this.pending.find((each) => each.messageId === messageId);
     if (pending === undefined || pending.connection.node !== message.src) {
       reportMessage(this.world, 'lost', id, message, 'unknown destination');
       return;
@@ -80,9 +82,15 @@ export class ClientPort {
       return;
     }
     reportMessage(this.world, 'received', id, message);
-    this.pending.delete(messageId as number);
+    this.settle(pending, { kind: 'reply', body: message.body });
+  }
+
+  /** Ends the wait for a reply. */
+  settle(pending: Pending, reply: Reply): void {
+    if (this.pending.at(-1) === pending) this.pending.pop();
+    else this.pending.splice(this.pending.indexOf(pending), 1);
     pending.timer.cancel();
-    pending.resolve({ kind: 'reply', body: message.body });
+    pending.resolve(reply);
   }
 
   latencyNs(): number {
@@ -129,10 +137,10 @@ export class SimConnection implements Connection {
     copy.msg_id = messageId;
     return new Promise<Reply>((resolve) => {
       const timer = this.#clock.setTimer(timeoutMs, () => {
-        port.pending.delete(messageId);
-        resolve({ kind: 'no-reply', reason: `no reply within ${timeoutMs} ms` });
+        port.settle(pending, { kind: 'no-reply', reason: `no reply within ${timeoutMs} ms` });
       });
-      port.pending.set(messageId, { connection: this, resolve, timer });
+      const pending: Pending = { messageId, connection: this, resolve, timer };
+      port.pending.push(pending);
       this.#send({ src: port.client, dest: this.node, body: copy });
     });
   }
@@ -170,11 +178,8 @@ export class SimConnection implements Connection {
     if (this.#lost !== null) return;
     this.#lost = reason;
     this.#target.onDown.delete(this.#onDown);
-    for (const [messageId, pending] of [...this.#port.pending]) {
-      if (pending.connection !== this) continue;
-      this.#port.pending.delete(messageId);
-      pending.timer.cancel();
-      pending.resolve({ kind: 'no-reply', reason });
+    for (const pending of this.#port.pending.filter(({ connection }) => connection === this)) {
+      this.#port.settle(pending, { kind: 'no-reply', reason });
     }
   }
 }

@@ -9,9 +9,9 @@ import { EventQueue, type SimEvent } from './event-queue.ts';
 import { checkDrains, createDrain } from './microtasks.ts';
 
 /** How long the host waits for its turn, in milliseconds. */
-const SLICE_MS = 8;
+const SLICE_MS = 16;
 /** Events between two looks at the host's clock. */
-const EVENTS_PER_LOOK = 256;
+const EVENTS_PER_LOOK = 1_024;
 /** So many events without time going by are a loop that never ends. */
 const EVENTS_PER_INSTANT_MAX = 2_000_000;
 /**

@@ -137,7 +137,7 @@ export class SimLife implements GuardedNode {
       return;
     }
     const { events } = this.#parts.world;
-    if (events.isWatched) events.happened(this.id, 'gets', message.body.type);
+    if (events.isObserved) events.happened(this.id, 'gets', message.body.type);
     this.#received.value++;
     this.#answers?.received(message);
     enterNode(this);

@@ -95,7 +95,7 @@ function releaseConfirmed(state: RaftState): void {
     release(state, read, read.index);
     released++;
   }
-  state.confirmingReads.splice(0, released);
+  if (released > 0) state.confirmingReads.splice(0, released);
 }
 
 function release(state: RaftState, read: PendingRead, index: number): void {

@@ -47,7 +47,8 @@ class SyncedLog {
     const isLonger = log.termAt(this.#lastIndex) === this.#lastTerm;
     const from = isLonger ? this.#lastIndex : log.commit;
     for (let index = from + 1; index <= lastIndex; index++) {
-      const [place, term] = [this.#placeOf(index), log.termAt(index)];
+      const place = this.#placeOf(index);
+      const term = log.termAt(index);
       if (index <= this.#lastIndex && this.#terms[place] === term) continue;
       this.#terms[place] = term;
       this.#changes[place] = change;

@@ -87,7 +87,8 @@ function replay(records: readonly JournalRecord[]): Restored {
   let { hardState, offset, offsetTerm } = BLANK;
   let snapshot: Snapshot | null = null;
   const entries: Entry[] = [];
-  for (const [number, record] of records.entries()) {
+  for (let number = 0; number < records.length; number++) {
+    const record = records[number] as JournalRecord;
     switch (record.kind) {
       case 'head':
         ({ offset, offset_term: offsetTerm, snapshot } = record);

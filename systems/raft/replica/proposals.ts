@@ -29,6 +29,7 @@ export class Proposals {
 
   /** The entry at `index` was applied, with this result. */
   applied(index: number, entry: Entry, result: Json): void {
+    if (this.#waiting.size === 0) return;
     const waiting = this.#waiting.get(index);
     if (waiting === undefined) return;
     this.#waiting.delete(index);

@@ -49,6 +49,19 @@ describe('a fault meets an operation', () => {
     majority.op(event(1, 'invoke'));
     expect(majority.end('f1')).toBe(1);
   });
+
+  it('once where all have to agree, if it was not over before', () => {
+    const encounters = new Encounters(true);
+    encounters.op(event(1, 'invoke'));
+    encounters.op(event(1, 'info'));
+    encounters.op(event(2, 'invoke'));
+    encounters.begin('f1', down, []);
+    encounters.op(event(2, 'ok'));
+    encounters.begin('f1', down, []);
+    encounters.begin('f2', down, []);
+    encounters.op(event(2, 'invoke'));
+    expect([encounters.end('f1'), encounters.end('f2')]).toEqual([2, 1]);
+  });
 });
 
 function fault(lateMs: number, lengthMs: number, operationsMet: number): FaultRecord {
