@@ -7,10 +7,14 @@ import { setFlagsFromString } from 'node:v8';
 export const ENGINE_FLAGS: readonly string[] = [
   // The default, 920, has the same chain of calls compiled anew into each of its callers.
   '--max-inlined-bytecode-size-cumulative=400',
+  // Most loops are over nodes or faults, and too short to be worth a second copy.
+  '--no-turbo-loop-peeling',
   // Skips the interpreter, in which the first runs would spend most of their time.
   '--always-sparkplug',
   // What lasts as long as a run looks old, and is not.
   '--no-allocation-site-pretenuring',
+  // Little survives, and the other cores have runs of their own.
+  '--no-parallel-scavenge',
   // Messages and operations have more shapes than the four that a call site remembers.
   '--max-valid-polymorphic-map-count=10',
 ];
