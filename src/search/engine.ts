@@ -1,5 +1,5 @@
 // How V8 is set for searches. Its defaults suit a program that runs for long, or hardly at all; a
-// search runs some 600 functions a few thousand times each, and forgets every run when it is over.
+// search has some 600 functions compiled within seconds, and forgets every run when it is over.
 
 import { setFlagsFromString } from 'node:v8';
 
