@@ -22,13 +22,14 @@ export async function decisiveFault(
   });
   const last = begun.slice(-FAULTS_MAX).toReversed();
   for (const { fault, before, after } of last) {
-    if (futures.areSpent) return null;
+    if (futures.areSpent) break;
     const difference = await futures.compare(before, after);
     if (difference !== null) return causeOf(fault, before, difference);
   }
   const turn = stages.at(-1)?.moment as Moment;
   for (const { fault } of last) {
-    if (futures.areSpent) return null;
+    // Many faults that did no harm at once use up the futures before this is asked at all.
+    if (futures.isReserveSpent) return null;
     const without = { ...turn, faults: turn.faults.filter((id) => id !== fault) };
     const difference = await futures.compare(without, turn);
     if (difference !== null) return causeOf(fault, turn, difference);

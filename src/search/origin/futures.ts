@@ -35,6 +35,8 @@ const MORE = 12;
 export const SURE = 20;
 /** A smaller difference of two shares may be luck. */
 const LEAP = 0.3;
+/** Futures beyond the limit, as a share of it, that are kept for the last search for a fault. */
+const RESERVE = 0.5;
 
 export class Futures {
   readonly #spec: RunSpec;
@@ -45,7 +47,7 @@ export class Futures {
   readonly #countMax: number;
   #count = 0;
 
-  /** `spec` has its plan written out. After `countMax` futures nothing more is looked into. */
+  /** `spec` has its plan written out. After `countMax` futures only the reserve is left. */
   constructor(spec: RunSpec, fails: Fails, countMax: number) {
     this.#spec = spec;
     this.#fails = fails;
@@ -54,6 +56,10 @@ export class Futures {
 
   get areSpent(): boolean {
     return this.#count >= this.#countMax;
+  }
+
+  get isReserveSpent(): boolean {
+    return this.#count >= this.#countMax * (1 + RESERVE);
   }
 
   knows(moment: Moment): boolean {

@@ -92,6 +92,15 @@ describe('the origin of a failure', () => {
     expect(cause?.time).toBeGreaterThan(2 * SECOND);
   });
 
+  it.each([
+    [20, 'fault'],
+    [12, 'undecided'],
+  ])('is, where later faults have used up all %i futures: %s', async (futuresMax, kind) => {
+    const fails = ({ at, faults }: Future) => faults.includes('f2') && at > 3.55 * SECOND;
+    const { causes } = await originWhere(fails, futuresMax);
+    expect(causes.map(({ what }) => what.kind)).toEqual([kind]);
+  });
+
   it('is known to lie between two moments, where there are not futures enough', async () => {
     const { causes } = await originWhere(({ at }) => at > 3.55 * SECOND, 20);
     const what = { kind: 'undecided', since: 3 * SECOND + 1 };
