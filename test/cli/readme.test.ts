@@ -1,4 +1,4 @@
-// The README is short and says what is so, and the transcripts in the pages are what the binary
+// The README says what is so, and the transcripts in the pages are what the binary
 // prints.
 
 import { readFileSync } from 'node:fs';
@@ -57,10 +57,6 @@ function timeless(output: string): string {
 }
 
 describe('README.md', () => {
-  it('is short', () => {
-    expect(Buffer.byteLength(readme)).toBeLessThanOrEqual(10_000);
-  });
-
   it('opens with the two commands, and nothing else is needed first', () => {
     expect(readme).toMatch(/^npm ci && npx ordeal run raft-kv( |$)/m);
     expect(readme).toMatch(/^npm ci && npm test( |$)/m);

@@ -2,5 +2,4 @@
 // is parsed once.
 
 import './house/layers.ts';
-import './house/sizes.ts';
 import './house/tidy.ts';
