@@ -6,8 +6,8 @@
 // workers, one after the other.
 
 import { expectedOf, type JobKind, wrongOutput } from '../checkers/jobs-output.ts';
-import type { Json, JsonObject } from '../src/json.ts';
-import { createRandom, type Random } from '../src/random.ts';
+import type { Json, JsonObject } from '../src/base/json.ts';
+import { createRandom, type Random } from '../src/base/random.ts';
 import { DEFAULT_SIM_PROFILE } from '../src/runtime/sim/profile.ts';
 import { createSimRuntime } from '../src/runtime/sim/sim-runtime.ts';
 import { openJobClient } from '../systems/job-runner/client.ts';

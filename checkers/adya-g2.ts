@@ -5,8 +5,8 @@
 // Operation: `insert`, whose value is `[a, b]`, the id of one row and null for the other, for a
 // key; or `[key, [a, b]]`.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { opNames } from './op-names.ts';

@@ -1,7 +1,7 @@
 // Reads the operations of an atomic-commit history; their forms are in atomic-commit.ts.
 
+import type { Json } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 
 export interface Transaction {
   readonly participants: readonly string[];

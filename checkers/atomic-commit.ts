@@ -10,8 +10,8 @@
 //             decisions: {id: 'committed' | 'aborted' | 'in-doubt'}}: what one participant holds
 //             and remembers; the last inspection of each counts as its state after recovery
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import {
   type Inspection,
   readInspection,

@@ -5,8 +5,8 @@
 //    shares, sharesSinceChange: {n1: [chosen, fair] …},
 //    open: {n1: 0 …}, waiting: {n1: 3 …}}
 
+import type { JsonObject } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
-import type { JsonObject } from '../src/json.ts';
 import type { Anomaly, OverTime } from './checker.ts';
 import type { OpNames } from './op-names.ts';
 

@@ -6,8 +6,8 @@
 //   drain, restore  of a node that a number draws: ok with its name
 //   tally           ok with what a balancer has done (balance-tallies.ts)
 
+import type { Json, JsonObject } from '../src/base/json.ts';
 import type { History, Op, Process } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
 import { judgeTallies, readTally, type Tally, waitingOverTime } from './balance-tallies.ts';
 import {
   type Anomaly,

@@ -5,9 +5,9 @@
 //
 // What may have been taken away counts, however late; what was put in counts once it was answered.
 
+import type { Json, JsonObject } from '../src/base/json.ts';
 import { isRefusal } from '../src/history/refusal.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
 import type { Anomaly } from './checker.ts';
 
 interface Span {

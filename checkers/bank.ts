@@ -4,8 +4,8 @@
 // their sum is always the same. Whether transfers were right shows in the reads, but for those that
 // were refused (bank-refusals.ts).
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import { wronglyRefused } from './bank-refusals.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { type OpNames, opNames } from './op-names.ts';

@@ -5,8 +5,8 @@
 // which position it goes on from: that of the operation before it, or `init`. Writes count from 1;
 // the first read shows 0, and later ones what was written last. Reads that show null say nothing.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { sameValue } from './elle/interner.ts';
 import { groupBy } from './group-by.ts';

@@ -4,8 +4,8 @@
 //
 // Operations: `write` of a unique value, `read` that returns all values written so far.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { opNames } from './op-names.ts';

@@ -1,8 +1,8 @@
 // What a checker is: a pure function from a history to a result. Counterpart:
 // jepsen.checker/Checker.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 
 /** `unknown` is never rounded to `valid`. */
 export type Verdict = 'valid' | 'invalid' | 'unknown';

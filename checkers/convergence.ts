@@ -2,8 +2,8 @@
 // Maelstrom judges such sets, passes an element that some nodes never get, as long as the last read
 // of all happens to show it; here everybody's last read counts.
 
+import type { Json } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { doubtOf, type FinalReading, finalReadings } from './final-readings.ts';

@@ -6,8 +6,8 @@
 //
 // 2 never came out, but it may be what the fourth operation took. Without that it would be lost.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 

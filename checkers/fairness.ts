@@ -8,8 +8,8 @@
 // granted later follows, since A held it for certain at a later moment (its release succeeded too),
 // or heard afterwards that it still waits.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { type Grant, ownerOf, readLockHistory } from './lock-grants.ts';
 

@@ -15,8 +15,8 @@
 //
 // A write that is indeterminate counts where it was read.
 
+import type { Json, JsonObject } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { groupBy } from './group-by.ts';
 import { type Grant, readLockHistory } from './lock-grants.ts';

@@ -8,8 +8,8 @@
 //   append   {name, record}: ok {file, offset}
 //   read     {name}: ok {file, records: [[offset, record] …]}
 
+import { type Json, objectIn } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import { type Json, objectIn } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { type OpNames, opNames } from './op-names.ts';
 import { operationsOf } from './operations.ts';

@@ -5,7 +5,7 @@
 //   fetches → {leaseMs: 200, fetches: [["cache 3", 1000], ["cache 3", 1004]]}
 //                                      └─ two within the time of one
 
-import type { Json, JsonObject } from '../src/json.ts';
+import type { Json, JsonObject } from '../src/base/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { groupBy } from './group-by.ts';
 import { opNames } from './op-names.ts';

@@ -2,8 +2,8 @@
 // every key has a history of its own, and each is judged by itself. Counterpart:
 // jepsen.independent/checker.
 
+import type { Json, JsonObject } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
 import { type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 
 /**

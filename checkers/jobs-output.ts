@@ -1,7 +1,7 @@
 // What a job has to come to, and what is wrong with what it came to. Records are counted, so that
 // it can be said which are missing, and which are there more often than they should be.
 
-import type { Json } from '../src/json.ts';
+import type { Json } from '../src/base/json.ts';
 
 export type JobKind = 'word-count' | 'sort';
 

@@ -9,8 +9,8 @@
 //
 // A job with a record that is nothing to its kind has to fail.
 
+import { type Json, type JsonObject, objectIn } from '../src/base/json.ts';
 import type { History, Op, Process } from '../src/history/types.ts';
-import { type Json, type JsonObject, objectIn } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { countsOf, expectedOf, type JobKind, wrongOutput } from './jobs-output.ts';
 import { type OpNames, opNames } from './op-names.ts';

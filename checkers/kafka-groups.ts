@@ -2,8 +2,8 @@
 // but together they skip nothing. Beyond jepsen.tests.kafka, which does not look at what
 // subscribers miss between two polls.
 
+import type { JsonObject } from '../src/base/json.ts';
 import type { History, Op, Process } from '../src/history/types.ts';
-import type { JsonObject } from '../src/json.ts';
 import type { OpNames } from './op-names.ts';
 
 /** A message at its place, as somebody told of it. */

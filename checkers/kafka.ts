@@ -4,8 +4,8 @@
 // What sends and polls say of a key is put together into one log, message by offset. Offsets may
 // have gaps that nobody ever sees; a message is skipped only where somebody else has seen it there.
 
+import type { Json, JsonObject } from '../src/base/json.ts';
 import type { History, Op, Process } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { findSkippedByAll, type Placed, type Say, type Way, wayAfter } from './kafka-groups.ts';

@@ -1,7 +1,7 @@
 // No two clients can both prove that they held a lock at one moment. What a client can prove is in
 // lease-bounds.ts. It needs no model and no search, and it says by how much leases overlap.
 
-import type { Json } from '../src/json.ts';
+import type { Json } from '../src/base/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { leaseEndNs } from './lease-bounds.ts';
 import { type Grant, leaseNsOf, readLockHistory, type Span } from './lock-grants.ts';

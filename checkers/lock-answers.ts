@@ -8,8 +8,8 @@
 // the latest of its holders has given it back, and everybody else who ever asked for it was
 // refused, gave it back too, or held it before that one did.
 
+import type { Json } from '../src/base/json.ts';
 import { isRefusal } from '../src/history/refusal.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { groupBy } from './group-by.ts';
 import { leaseEndNs } from './lease-bounds.ts';

@@ -8,9 +8,9 @@
 //   holder   ok {owner, token}, or null where nobody holds it
 // Everything else is passed over.
 
+import type { Json, JsonObject } from '../src/base/json.ts';
 import { isRefusal } from '../src/history/refusal.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
 import { leaseEndNs } from './lease-bounds.ts';
 
 /**

@@ -5,8 +5,8 @@
 // key, value|null]…]`. Of any two reads of a group, one must have seen everything that the other
 // saw.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { type OpNames, opNames } from './op-names.ts';

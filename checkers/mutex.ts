@@ -8,8 +8,8 @@
 // which nothing was heard again may be left out: it could only have been in others' way, and to
 // assume that it never happened explains at least as much.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { linearizable } from './linearizable/checker.ts';
 import { ownedLock } from './linearizable/models/locks.ts';

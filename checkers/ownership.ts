@@ -6,8 +6,8 @@
 //   join, leave   of a number; ok with the name of a node
 //   owners        ok {version, isMoving, owners: [[node …] …], most}: as one node knows it
 
+import type { Json, JsonObject } from '../src/base/json.ts';
 import type { History, Op, Process } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
 import {
   type Anomaly,
   type Checker,

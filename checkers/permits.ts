@@ -9,8 +9,8 @@
 //
 // Counting finds what is certain, and needs neither a model nor a search.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { groupBy } from './group-by.ts';
 import { type Grant, mayEndNs, readLockHistory } from './lock-grants.ts';

@@ -5,8 +5,8 @@
 //   health  ✗ ✗ ✗ ✓ ✓ ✓ ✓ ✗ ✗ ✗ ✗ ✗ ✗ ✗ ✗     back after the first, not after the second
 //               └ bound ┘        └ bound ┘
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { recordedFaults } from './fault-windows.ts';
 

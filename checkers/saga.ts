@@ -9,8 +9,8 @@
 //
 // The last `outcomes` counts as the end, and of the looks those that began after it.
 
+import { type Json, type JsonObject, objectIn } from '../src/base/json.ts';
 import type { History, Op, Process } from '../src/history/types.ts';
-import { type Json, type JsonObject, objectIn } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { type OpNames, opNames } from './op-names.ts';
 

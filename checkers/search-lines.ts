@@ -1,7 +1,7 @@
 // What a history says of lines that were logged, deleted and searched for.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import { operationsOf } from './operations.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;

@@ -8,8 +8,8 @@
 // Jepsen's, this checker notices duplicates (there the test can never be true) and elements that
 // nobody tried to add.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { type FailedCalls, failedCalls } from './failed-calls.ts';

@@ -3,8 +3,8 @@
 // Operations: `add` of a value, `read` that returns all values. The last ok read decides: every
 // added value that was acknowledged must be there, and nothing that nobody tried to add.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { failedCalls } from './failed-calls.ts';

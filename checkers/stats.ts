@@ -7,8 +7,8 @@
 // belongs to a fault when it was in progress at some moment of it, so one may belong to several;
 // `outside` are those that met none.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Checker } from './checker.ts';
 import { type RecordedFault, recordedFaults } from './fault-windows.ts';
 import { type Ending, Tally } from './tally.ts';

@@ -1,6 +1,6 @@
 // Counting operations and their latencies.
 
-import type { Json } from '../src/json.ts';
+import type { Json } from '../src/base/json.ts';
 import { summarizeLatencies } from './percentiles.ts';
 
 /** How an operation ended; `open` where the history ends before it did. */

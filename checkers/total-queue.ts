@@ -6,8 +6,8 @@
 // are unexpected. Values that came out more than once (duplicated), or though their enqueue was not
 // acknowledged (recovered), are only counted.
 
+import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { failedCalls } from './failed-calls.ts';

@@ -1,8 +1,8 @@
 // Identifiers that must never repeat. Counterpart: jepsen.checker/unique-ids. Operation:
 // `generate`, which returns one.
 
+import type { Json } from '../src/base/json.ts';
 import type { History } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { opNames } from './op-names.ts';

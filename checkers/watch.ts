@@ -10,8 +10,8 @@
 // The log must agree with the order of the writes in time: what was acknowledged before another was
 // asked for comes before it.
 
+import type { Json, JsonObject } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { canonical } from './elle/interner.ts';
 import { type OpNames, opNames } from './op-names.ts';

@@ -1,9 +1,9 @@
 // The registry of fault kinds: `ordeal list`, `--nemesis`, the schemas of plans and faults, the
 // evidence that is taken, reports and tables are made of these records.
 
-import { assert } from '../src/errors.ts';
+import { assert } from '../src/base/errors.ts';
 import type { Nemesis } from '../src/faults/vocabulary/nemesis.ts';
-import type { System } from '../src/system.ts';
+import type { System } from '../src/system/system.ts';
 import { clock } from './clock/clock.ts';
 import { disk } from './disk/disk.ts';
 import { kill } from './kill.ts';

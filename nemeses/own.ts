@@ -1,12 +1,12 @@
 // What a system's own definition does to its nodes: takes a snapshot, fails over, compacts. Of what
 // it does nothing is known here but its name; the system carries it out, and says whether it did.
 
+import type { Json } from '../src/base/json.ts';
 import type { EvidenceCollector, EvidenceContext } from '../src/faults/vocabulary/evidence.ts';
 import { defineNemesis, type Nemesis, type Targeted } from '../src/faults/vocabulary/nemesis.ts';
-import type { Json } from '../src/json.ts';
 import type { NodeId } from '../src/node/types.ts';
-import type { OwnFault } from '../src/own-fault.ts';
 import type { Evidence } from '../src/runtime/faults.ts';
+import type { OwnFault } from '../src/system/own-fault.ts';
 import { nameSchema, nodesSchema, targetSchema } from './parts/schemas.ts';
 import { aimedAt, chooseTargets } from './parts/targets.ts';
 import { nodesText } from './parts/words.ts';

@@ -1,6 +1,6 @@
 // What the fields of a service in a Compose file come to, as docs/compose.md shows it.
 
-import { FIELDS, LEFT_OUT, REFUSED } from '../src/registry/compose/fields.ts';
+import { FIELDS, LEFT_OUT, REFUSED } from '../src/config/compose/fields.ts';
 import type { Texts } from './page-tables.ts';
 
 export function composeTables(): Texts {

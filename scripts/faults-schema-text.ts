@@ -2,7 +2,7 @@
 // written in that file, their names and what each comes down to are from their records.
 
 import { faultKinds } from '../nemeses/index.ts';
-import type { JsonObject } from '../src/json.ts';
+import type { JsonObject } from '../src/base/json.ts';
 
 const note: JsonObject = {
   type: 'string',

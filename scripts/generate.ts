@@ -7,7 +7,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageRoot } from '../src/package-root.ts';
+import { packageRoot } from '../src/base/package-root.ts';
 import { campaignSchemaText } from './campaign-schema-text.ts';
 import { configSchemaText } from './config-schema-text.ts';
 import { faultsSchemaText } from './faults-schema-text.ts';

@@ -4,6 +4,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { clipToWidth } from '../src/base/text.ts';
 import type { Output } from '../src/cli/output.ts';
 import { createProgram } from '../src/cli/program.ts';
 import { liveLines } from '../src/cli/run/live-view.ts';
@@ -12,7 +13,6 @@ import { type Line, plainText } from '../src/report/line.ts';
 import { wrapLine } from '../src/report/wrap.ts';
 import { readStoredRun } from '../src/run/stored-run.ts';
 import type { RunSpec } from '../src/run/types.ts';
-import { clipToWidth } from '../src/text.ts';
 import { simulate } from '../test/support/bundled.ts';
 
 const COLUMNS = [60, 80, 120] as const;

@@ -2,11 +2,11 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { medianOf } from '../src/base/median.ts';
+import { packageRoot } from '../src/base/package-root.ts';
 import { type FindingRow, isOfSame } from '../src/cli/selftest-record.ts';
-import { medianOf } from '../src/median.ts';
-import { packageRoot } from '../src/package-root.ts';
 import type { SelftestRow } from '../src/search/selftest.ts';
-import type { Finding, System } from '../src/system.ts';
+import type { Finding, System } from '../src/system/system.ts';
 import { systems } from '../systems/index.ts';
 
 /** How the stored document is made anew. */

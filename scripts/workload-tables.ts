@@ -2,7 +2,7 @@
 // it asks of a client.
 
 import type { Checker } from '../checkers/checker.ts';
-import { createRandom } from '../src/random.ts';
+import { createRandom } from '../src/base/random.ts';
 import { workloads } from '../workloads/index.ts';
 import type { OperationShape, Workload } from '../workloads/workload.ts';
 import { type Texts, table } from './page-tables.ts';

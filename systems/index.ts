@@ -1,6 +1,6 @@
 // The bundled systems by name.
 
-import type { System } from '../src/system.ts';
+import type { System } from '../src/system/system.ts';
 import { checkpointPipeline } from './checkpoint-pipeline/index.ts';
 import { fileStore } from './file-store/index.ts';
 import { gossip } from './gossip/index.ts';

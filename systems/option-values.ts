@@ -1,7 +1,7 @@
 // Numbers among a system's own settings, read from `env.options` as they are declared.
 
-import type { JsonObject } from '../src/json.ts';
-import type { SystemOption } from '../src/system.ts';
+import type { JsonObject } from '../src/base/json.ts';
+import type { SystemOption } from '../src/system/system.ts';
 
 /** Reads options by name; what is not given is as declared. Throws where it is no such number. */
 export function numbersOf(

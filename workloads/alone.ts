@@ -2,8 +2,8 @@
 // transactions and their models holds for them too.
 
 import type { Checker } from '../checkers/checker.ts';
+import type { Json } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 
 /**
  * Judges every operation as a transaction of its own. `performed`: its reads and writes, as an

@@ -1,7 +1,7 @@
 // What answers of clients must be for those who judge them: a `'5'` where 5 was written is another
 // value, and would make a right system look wrong.
 
-import type { Json } from '../src/json.ts';
+import type { Json } from '../src/base/json.ts';
 
 export const isNumber = (value: Json): boolean => typeof value === 'number';
 

@@ -4,8 +4,8 @@
 
 import { listAppendChecker } from '../checkers/elle/list-append.ts';
 import { statsChecker } from '../checkers/stats.ts';
+import type { Json } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import { asTransactions, readOf } from './alone.ts';
 import { isNumbersOrNull } from './answers.ts';
 import type { OperationsOf } from './client-types.ts';

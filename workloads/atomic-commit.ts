@@ -7,11 +7,11 @@
 
 import { atomicCommitChecker } from '../checkers/atomic-commit.ts';
 import { statsChecker } from '../checkers/stats.ts';
+import type { JsonObject } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import { type Drawn, evolve } from '../src/generator/evolve.ts';
 import { phases } from '../src/generator/phases.ts';
 import type { Op } from '../src/history/types.ts';
-import type { JsonObject } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { finalOperations } from './final-reads.ts';
 import type { Workload } from './workload.ts';

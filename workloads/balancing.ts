@@ -3,12 +3,12 @@
 
 import { balanceChecker } from '../checkers/balance.ts';
 import { statsChecker } from '../checkers/stats.ts';
+import type { Json, JsonObject } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import { eachThread } from '../src/generator/each-thread.ts';
 import { type Drawn, evolve } from '../src/generator/evolve.ts';
 import { weightedMix } from '../src/generator/mix.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { type Errand, finalErrands, IN_PEACE_MAX } from './final-reads.ts';
 import { NOT_OFFERED, type Workload } from './workload.ts';

@@ -8,9 +8,9 @@
 
 import { bankChecker } from '../checkers/bank.ts';
 import { statsChecker } from '../checkers/stats.ts';
+import type { Random } from '../src/base/random.ts';
 import { generate } from '../src/generator/generate.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
-import type { Random } from '../src/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { finalOperations } from './final-reads.ts';
 import type { Workload } from './workload.ts';

@@ -3,8 +3,8 @@
 
 import { herdChecker } from '../checkers/herd.ts';
 import { statsChecker } from '../checkers/stats.ts';
+import type { Random } from '../src/base/random.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
-import type { Random } from '../src/random.ts';
 import { boundOnStaleness } from './bounded-staleness.ts';
 import type { OperationsOf } from './client-types.ts';
 import { finalReads } from './final-reads.ts';

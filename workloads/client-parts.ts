@@ -1,7 +1,7 @@
 // What clients of several workloads take and give: locks, transactions, registers, queues and
 // counters.
 
-import type { Answer, Call } from '../src/outcome.ts';
+import type { Answer, Call } from '../src/system/outcome.ts';
 
 /** What a lock tells of itself when it is granted or extended: `{}` where it has neither. */
 export interface Grant {

@@ -2,10 +2,10 @@
 //
 // Arguments are the key, where the operation concerns one, then the value, where it takes one, then
 // the call. A function returns or promises the result itself, or `ok`, `fail` or `info` of
-// src/outcome.ts. Values that are written are unique whole numbers, and must be read as what was
+// src/system/outcome.ts. Values that are written are unique whole numbers, and must be read as what was
 // written: 5, not '5'.
 
-import type { Answer, Call } from '../src/outcome.ts';
+import type { Answer, Call } from '../src/system/outcome.ts';
 import type {
   Append,
   Grant,

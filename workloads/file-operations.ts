@@ -1,6 +1,6 @@
 // What a client of the workload `files` provides.
 
-import type { Answer, Call } from '../src/outcome.ts';
+import type { Answer, Call } from '../src/system/outcome.ts';
 
 /** Files in directories, which are the keys. */
 export interface FileOperations {

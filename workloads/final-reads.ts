@@ -1,12 +1,12 @@
 // What is asked after all faults are healed, such as a read of every key: what was acknowledged
 // must still be there.
 
+import type { Json } from '../src/base/json.ts';
 import { eachThread } from '../src/generator/each-thread.ts';
 import type { Generator, GeneratorContext, Step } from '../src/generator/generator.ts';
 import { done, pending, perform } from '../src/generator/step.ts';
 import { dueAt, fillIn, type OpTemplate } from '../src/generator/template.ts';
 import type { Op, Process } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
 import { NOT_OFFERED } from './workload.ts';
 
 /**

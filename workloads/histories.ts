@@ -18,7 +18,7 @@ import { setChecker } from '../checkers/set.ts';
 import { setFullChecker } from '../checkers/set-full.ts';
 import { totalQueueChecker } from '../checkers/total-queue.ts';
 import { uniqueIdsChecker } from '../checkers/unique-ids.ts';
-import type { Json } from '../src/json.ts';
+import type { Json } from '../src/base/json.ts';
 
 /** What may be assumed of registers; see RegisterAssumptions. */
 export const registerAssumptions = [

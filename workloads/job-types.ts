@@ -1,6 +1,6 @@
 // The functions of whoever tests a system that does jobs.
 
-import type { Answer, Call } from '../src/outcome.ts';
+import type { Answer, Call } from '../src/system/outcome.ts';
 
 /** Jobs over words or numbers, which are accepted first and done later. */
 export interface Jobs {

@@ -3,10 +3,10 @@
 
 import { jobsChecker } from '../checkers/jobs.ts';
 import { statsChecker } from '../checkers/stats.ts';
+import type { Json, JsonObject } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import { type Drawn, evolve } from '../src/generator/evolve.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { type Errand, finalErrands, IN_PEACE_MAX } from './final-reads.ts';
 import type { Workload } from './workload.ts';

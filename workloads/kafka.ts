@@ -3,10 +3,10 @@
 
 import { kafkaChecker } from '../checkers/kafka.ts';
 import { statsChecker } from '../checkers/stats.ts';
+import type { Json, JsonObject } from '../src/base/json.ts';
 import { eachThread } from '../src/generator/each-thread.ts';
 import { type Drawn, evolve } from '../src/generator/evolve.ts';
 import type { Op, Process } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
 import type { OperationsOf } from './client-types.ts';
 import { type Errand, finalErrands } from './final-reads.ts';
 import { drawPlace } from './load-shape.ts';

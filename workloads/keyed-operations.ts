@@ -1,10 +1,10 @@
 // Operations on keys, each of which is retired after a number of them: then what a checker must
 // look at stays small, and so does what a read returns.
 
+import type { Random } from '../src/base/random.ts';
 import { evolve } from '../src/generator/evolve.ts';
 import type { Generator } from '../src/generator/generator.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
-import type { Random } from '../src/random.ts';
 import { drawPlace } from './load-shape.ts';
 import type { WorkloadOptions } from './workload.ts';
 

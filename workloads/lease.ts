@@ -5,7 +5,7 @@ import { leaseExclusionChecker } from '../checkers/lease-exclusion.ts';
 import { lockAnswersChecker } from '../checkers/lock-answers.ts';
 import { mutexChecker } from '../checkers/mutex.ts';
 import { statsChecker } from '../checkers/stats.ts';
-import type { Random } from '../src/random.ts';
+import type { Random } from '../src/base/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { lockCycles, type Move, type Stage } from './lock-cycles.ts';
 import { acquire, extend, release } from './lock-operations.ts';

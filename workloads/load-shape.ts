@@ -1,6 +1,6 @@
 // How the operations of a run are spread over time, over keys and over kinds.
 
-import type { Random } from '../src/random.ts';
+import type { Random } from '../src/base/random.ts';
 
 /** Plain JSON, part of what decides a run; what is absent is as usual. */
 export interface LoadShape {

@@ -6,13 +6,13 @@
 // which grant an extension, a release or a look at the holder belongs to. A lock is retired after a
 // number of requests.
 
+import { extended, type Json, type JsonObject } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import type { GeneratedOp, Generator, GeneratorContext, Step } from '../src/generator/generator.ts';
 import { scatter } from '../src/generator/scatter.ts';
 import { pending, perform } from '../src/generator/step.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
 import type { Op, Process } from '../src/history/types.ts';
-import { extended, type Json, type JsonObject } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import { NOT_OFFERED } from './workload.ts';
 
 /** What a process is up to with one lock. */

@@ -10,7 +10,7 @@ import { fencingChecker } from '../checkers/fencing.ts';
 import { lockAnswersChecker } from '../checkers/lock-answers.ts';
 import { mutexChecker } from '../checkers/mutex.ts';
 import { statsChecker } from '../checkers/stats.ts';
-import type { Random } from '../src/random.ts';
+import type { Random } from '../src/base/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { finalOperations } from './final-reads.ts';
 import { lockCycles, type Move, type Stage } from './lock-cycles.ts';

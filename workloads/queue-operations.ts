@@ -1,7 +1,7 @@
 // What workloads ask of queues.
 
+import type { Random } from '../src/base/random.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
-import type { Random } from '../src/random.ts';
 import { isNumberOrNull } from './answers.ts';
 import type { OperationShape } from './workload.ts';
 

@@ -6,13 +6,13 @@
 // key is retired after a number of operations, since what a checker must search grows with the
 // operations on one key that are never decided.
 
-import { assert } from '../src/errors.ts';
+import { assert } from '../src/base/errors.ts';
+import type { Json } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import { type Drawn, evolve } from '../src/generator/evolve.ts';
 import type { Generator } from '../src/generator/generator.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import { drawPlace, type LoadShape } from './load-shape.ts';
 
 export interface RegisterOptions {

@@ -2,9 +2,9 @@
 
 import { searchChecker } from '../checkers/search.ts';
 import { statsChecker } from '../checkers/stats.ts';
+import type { Json } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
-import type { Json } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { type Errand, finalErrands, IN_PEACE_MAX } from './final-reads.ts';
 import { keyedOperations } from './keyed-operations.ts';

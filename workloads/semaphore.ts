@@ -3,7 +3,7 @@
 
 import { permitsChecker } from '../checkers/permits.ts';
 import { statsChecker } from '../checkers/stats.ts';
-import type { Random } from '../src/random.ts';
+import type { Random } from '../src/base/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { lockCycles, type Move, type Stage } from './lock-cycles.ts';
 import { acquire, release } from './lock-operations.ts';

@@ -1,13 +1,13 @@
 // What is told to one node and has to reach all: what these workloads have in common. Nobody
 // expects a read to be up to date while faults last; in the end every client must see everything.
 
+import type { Json } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import { eachThread } from '../src/generator/each-thread.ts';
 import { type Drawn, evolve } from '../src/generator/evolve.ts';
 import type { Generator } from '../src/generator/generator.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import { type Errand, finalErrands, IN_PEACE_MAX } from './final-reads.ts';
 import type { WorkloadOptions } from './workload.ts';
 

@@ -5,11 +5,11 @@
 // Some keys are drawn more often than others, as in life, and a key is retired after a number of
 // writes, since lists grow with them.
 
+import type { Json } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import { type Drawn, evolve } from '../src/generator/evolve.ts';
 import type { Generator } from '../src/generator/generator.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
-import type { Json } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import { finalOperations } from './final-reads.ts';
 import { drawPlace, type LoadShape } from './load-shape.ts';
 import type { OperationShape, WorkloadOptions } from './workload.ts';

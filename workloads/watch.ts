@@ -4,10 +4,10 @@
 
 import { statsChecker } from '../checkers/stats.ts';
 import { watchChecker } from '../checkers/watch.ts';
+import type { Json, JsonObject } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import { evolve } from '../src/generator/evolve.ts';
 import type { Op } from '../src/history/types.ts';
-import type { Json, JsonObject } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { type Errand, finalErrands } from './final-reads.ts';
 import type { Workload, WorkloadOptions } from './workload.ts';

@@ -2,9 +2,9 @@
 // belong to the system, which lists the workloads it can serve.
 
 import type { Checker } from '../checkers/checker.ts';
+import type { Json, JsonObject } from '../src/base/json.ts';
+import type { Random } from '../src/base/random.ts';
 import type { Generator } from '../src/generator/generator.ts';
-import type { Json, JsonObject } from '../src/json.ts';
-import type { Random } from '../src/random.ts';
 import type { LoadShape } from './load-shape.ts';
 
 /**

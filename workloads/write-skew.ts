@@ -4,8 +4,8 @@
 
 import { registerModelsChecker } from '../checkers/elle/register-soundness.ts';
 import { statsChecker } from '../checkers/stats.ts';
+import type { Json } from '../src/base/json.ts';
 import { evolve } from '../src/generator/evolve.ts';
-import type { Json } from '../src/json.ts';
 import type { OperationsOf } from './client-types.ts';
 import { finalOperations } from './final-reads.ts';
 import { finalTransactions, noteKeys, registerTransaction } from './transactions.ts';

@@ -6,8 +6,8 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { assert } from '../../src/errors.ts';
-import { packageRoot } from '../../src/package-root.ts';
+import { assert } from '../../src/base/errors.ts';
+import { packageRoot } from '../../src/base/package-root.ts';
 import { machine } from '../support/measure.ts';
 
 const SEEDS_MAX = 100;

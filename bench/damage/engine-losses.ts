@@ -8,8 +8,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { hostMonotonicMs } from '../../src/clock.ts';
-import { createRandom } from '../../src/random.ts';
+import { hostMonotonicMs } from '../../src/base/clock.ts';
+import { createRandom } from '../../src/base/random.ts';
 import { inPlace, type Place, pause, stackIn, untilPhase } from './place.ts';
 
 const { values } = parseArgs({

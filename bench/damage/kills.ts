@@ -9,8 +9,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { hostMonotonicMs } from '../../src/clock.ts';
-import { createRandom } from '../../src/random.ts';
+import { hostMonotonicMs } from '../../src/base/clock.ts';
+import { createRandom } from '../../src/base/random.ts';
 import { processesNaming } from '../../test/cli/support/processes.ts';
 import { inPlace, type Place, pause } from './place.ts';
 

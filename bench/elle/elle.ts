@@ -16,10 +16,10 @@ import { parseArgs } from 'node:util';
 import { checkListAppend } from '../../checkers/elle/list-append.ts';
 import type { TransactionReport } from '../../checkers/elle/report.ts';
 import { checkRwRegister, type RegisterCheckOptions } from '../../checkers/elle/rw-register.ts';
-import { hostMonotonicMs } from '../../src/clock.ts';
+import { hostMonotonicMs } from '../../src/base/clock.ts';
+import { createRandom } from '../../src/base/random.ts';
 import { readHistory } from '../../src/history/import/read-history.ts';
 import type { History } from '../../src/history/types.ts';
-import { createRandom } from '../../src/random.ts';
 import { type Figure, report } from '../support/measure.ts';
 import { defaultLoad, type SimulatedLoad, simulate } from './simulate.ts';
 

@@ -1,9 +1,9 @@
 // Histories of a database that does everything right: each transaction takes effect as a whole at
 // one moment between its invocation and its completion. Same seed, same history.
 
+import type { Json } from '../../src/base/json.ts';
+import type { Random } from '../../src/base/random.ts';
 import type { History, Op } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
-import type { Random } from '../../src/random.ts';
 
 export interface SimulatedLoad {
   readonly kind: 'list-append' | 'rw-register';

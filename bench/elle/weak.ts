@@ -13,9 +13,9 @@
 
 import { parseArgs } from 'node:util';
 import { checkSessionIsolation } from '../../checkers/sessions/session-isolation.ts';
+import type { Json } from '../../src/base/json.ts';
+import { createRandom } from '../../src/base/random.ts';
 import type { History, Op } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
-import { createRandom } from '../../src/random.ts';
 import { type Figure, quantile, report } from '../support/measure.ts';
 import { simulate } from './simulate.ts';
 

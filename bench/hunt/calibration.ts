@@ -5,16 +5,16 @@
 // `npx tsx bench/hunt/calibration.ts [SYSTEM] [RUNS] [random|guided] [JOBS]`
 
 import { nemeses } from '../../nemeses/index.ts';
+import { assert } from '../../src/base/errors.ts';
+import { createRandom } from '../../src/base/random.ts';
 import { chanceOf, NEW_FAILURE, NEWS } from '../../src/coverage/chance.ts';
 import { Coverage } from '../../src/coverage/coverage.ts';
 import type { Counted, Sightings } from '../../src/coverage/sightings.ts';
-import { assert } from '../../src/errors.ts';
-import { createRandom } from '../../src/random.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { usualSpec } from '../../src/run/defaults.ts';
 import { Corpus } from '../../src/search/guided/corpus.ts';
 import { searchSeeds } from '../../src/search/seeds.ts';
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { machine } from '../support/measure.ts';
 import { wholeNumber, wordsOf } from '../support/words.ts';
 

@@ -4,8 +4,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { parseDuration } from '../../src/duration.ts';
-import { packageRoot } from '../../src/package-root.ts';
+import { parseDuration } from '../../src/base/duration.ts';
+import { packageRoot } from '../../src/base/package-root.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { RunFile, type StoredTest } from '../../src/run/stored-run.ts';
 import { simulate } from '../../src/search/simulate.ts';

@@ -3,7 +3,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { parseDuration } from '../../src/duration.ts';
+import { parseDuration } from '../../src/base/duration.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { Corpus } from '../../src/search/guided/corpus.ts';
 import { simulateSeed } from '../../src/search/simulate-seed.ts';

@@ -4,7 +4,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nemeses } from '../../nemeses/index.ts';
-import { packageRoot } from '../../src/package-root.ts';
+import { packageRoot } from '../../src/base/package-root.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { runDefaults, usualSpec } from '../../src/run/defaults.ts';
 import type { SeedJob } from '../../src/search/seed-job.ts';

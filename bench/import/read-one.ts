@@ -3,7 +3,7 @@
 import { parseArgs } from 'node:util';
 import { checkAsync as checkLinearizable } from '../../checkers/linearizable/check.ts';
 import { casRegister } from '../../checkers/linearizable/models/register.ts';
-import { hostMonotonicMs } from '../../src/clock.ts';
+import { hostMonotonicMs } from '../../src/base/clock.ts';
 import { readHistory } from '../../src/history/import/read-history.ts';
 
 /** What is printed. */

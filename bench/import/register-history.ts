@@ -1,8 +1,8 @@
 // A linearizable history of registers, of any length: every operation takes effect at the moment it
 // returns.
 
+import type { Random } from '../../src/base/random.ts';
 import type { Op } from '../../src/history/types.ts';
-import type { Random } from '../../src/random.ts';
 
 export interface RegisterLoad {
   readonly operations: number;

@@ -6,7 +6,7 @@
 
 import { parseArgs } from 'node:util';
 import { checkAsync } from '../../checkers/linearizable/check.ts';
-import { hostMonotonicMs } from '../../src/clock.ts';
+import { hostMonotonicMs } from '../../src/base/clock.ts';
 import { type Figure, report } from '../support/measure.ts';
 import { namedModel } from './named-model.ts';
 import { CASES, type Case, LARGE_CASES } from './object-rows.ts';

@@ -3,9 +3,9 @@
 // takes effect at a uniform moment of its interval, and one that has to wait (an acquire) when that
 // becomes possible.
 
+import type { Json } from '../../src/base/json.ts';
 import { ColumnsBuilder, type OperationColumns, OUTCOME_OK } from '../../src/history/columns.ts';
 import { ABSENT } from '../../src/history/value-pool.ts';
-import type { Json } from '../../src/json.ts';
 import { mulberry32 } from './mulberry32.ts';
 
 export type ObjectKind = 'kv' | 'append-log' | 'queue' | 'stack' | 'mutex' | 'owned-lock';

@@ -1,6 +1,6 @@
 import type { Model } from '../../checkers/linearizable/model.ts';
 import { modelNamed } from '../../checkers/linearizable/models/registry.ts';
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 
 /** The model of that name. Throws where there is none. */
 export function namedModel(name: string, options: Json = {}): Model<unknown> {

@@ -7,9 +7,9 @@
 import { parseArgs } from 'node:util';
 import { casRegister } from '../../checkers/linearizable/models/register.ts';
 import { OnlineLinearizability } from '../../checkers/linearizable/online/online.ts';
-import { hostMonotonicMs } from '../../src/clock.ts';
+import { hostMonotonicMs } from '../../src/base/clock.ts';
+import { createRandom } from '../../src/base/random.ts';
 import type { Op } from '../../src/history/types.ts';
-import { createRandom } from '../../src/random.ts';
 import { quantile, report } from '../support/measure.ts';
 
 const { values: flags } = parseArgs({

@@ -5,10 +5,10 @@
 
 import { parseArgs } from 'node:util';
 import { checkSync } from '../../checkers/linearizable/check.ts';
-import { hostMonotonicMs } from '../../src/clock.ts';
+import { hostMonotonicMs } from '../../src/base/clock.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import type { OperationColumns } from '../../src/history/columns.ts';
 import { readHistory } from '../../src/history/import/read-history.ts';
-import type { JsonObject } from '../../src/json.ts';
 import { type Figure, report } from '../support/measure.ts';
 import { namedModel } from './named-model.ts';
 

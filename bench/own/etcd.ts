@@ -13,10 +13,10 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { findNemesis } from '../../nemeses/index.ts';
+import { packageRoot } from '../../src/base/package-root.ts';
+import { createRandom } from '../../src/base/random.ts';
 import { planFaults } from '../../src/faults/plan/draw-plan.ts';
-import { nodeNames } from '../../src/node-names.ts';
-import { packageRoot } from '../../src/package-root.ts';
-import { createRandom } from '../../src/random.ts';
+import { nodeNames } from '../../src/system/node-names.ts';
 
 const { values: flags } = parseArgs({
   options: {

@@ -8,9 +8,9 @@
 
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
-import { createRealClock, hostMonotonicMs, sleep } from '../../src/clock.ts';
-import { nodeNames } from '../../src/node-names.ts';
+import { createRealClock, hostMonotonicMs, sleep } from '../../src/base/clock.ts';
 import { debianImageName } from '../../src/runtime/docker/debian-image.ts';
+import { nodeNames } from '../../src/system/node-names.ts';
 import { timeCommand } from '../runtimes/time-command.ts';
 import { report } from '../support/measure.ts';
 

@@ -4,8 +4,8 @@
 
 import { closeSync, mkdirSync, openSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import { createRandom } from '../../src/base/random.ts';
 import type { Op } from '../../src/history/types.ts';
-import { createRandom } from '../../src/random.ts';
 import { runSpec } from '../../test/support/run-spec.ts';
 
 const THREADS = 30;

@@ -2,7 +2,7 @@
 // all at once, that do nothing but run node.
 
 import { execa } from 'execa';
-import { hostMonotonicMs } from '../../src/clock.ts';
+import { hostMonotonicMs } from '../../src/base/clock.ts';
 
 const IDLE = ['node', '-e', 'setInterval(() => {}, 1e6)'];
 

@@ -3,13 +3,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sleep } from '../../src/clock.ts';
-import { nodeNames } from '../../src/node-names.ts';
-import { packageVersion } from '../../src/package-root.ts';
-import { createRandom, type Random } from '../../src/random.ts';
+import { sleep } from '../../src/base/clock.ts';
+import { packageVersion } from '../../src/base/package-root.ts';
+import { createRandom, type Random } from '../../src/base/random.ts';
 import { runTest } from '../../src/run/run.ts';
 import type { Cluster, Runtime } from '../../src/runtime/types.ts';
-import type { Client, Invocation, MessagingContext } from '../../src/system.ts';
+import { nodeNames } from '../../src/system/node-names.ts';
+import type { Client, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { openKvClient } from '../../systems/kv/client.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { runSpec } from '../../test/support/run-spec.ts';

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { hostMonotonicMs } from '../../src/clock.ts';
-import { packageRoot } from '../../src/package-root.ts';
+import { hostMonotonicMs } from '../../src/base/clock.ts';
+import { packageRoot } from '../../src/base/package-root.ts';
 
 /**
  * Milliseconds until the clients begin; starts what `npm run build` made. `system` is its name, and

@@ -3,9 +3,9 @@
 // kept: what is measured is the simulator and the system. `npx tsx --expose-gc bench/sim/day.ts
 // [SECONDS] [OPERATIONS PER SECOND]`
 
-import { createRandom } from '../../src/random.ts';
+import { createRandom } from '../../src/base/random.ts';
 import { createSimRuntime } from '../../src/runtime/sim/sim-runtime.ts';
-import type { Client } from '../../src/system.ts';
+import type { Client } from '../../src/system/system.ts';
 import { openKvClient } from '../../systems/kv/client.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { wholeNumber, wordsOf } from '../support/words.ts';

@@ -1,6 +1,6 @@
 // Why one list-append transaction precedes another, read off the version orders again.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { appendOfSlot, slotBefore, slotOfRead, writerOfRead } from './append-graph.ts';
 import type { AppendOrders } from './append-orders.ts';
 import { RW, WR, WW } from './edge-list.ts';

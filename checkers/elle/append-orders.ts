@@ -4,7 +4,7 @@
 // 2 and 2 before 3. So the longest read of a key is its version order, and every other read must be
 // a prefix of it.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { sameValue } from './interner.ts';
 import { type MicroOpColumns, READ, WRITE } from './micro-ops.ts';
 import { FAIL, INFO, OK, type TransactionTable } from './transactions.ts';

@@ -7,7 +7,7 @@
 //   duplicate-elements  [1 1]
 //   incompatible-order  [1 2] and [1 3] of the same key: no list that only grows was ever both
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { appendOfSlot, slotOfRead } from './append-graph.ts';
 import { type AppendOrders, appendOf } from './append-orders.ts';
 import { type Findings, show, showApart, showKey } from './findings.ts';

@@ -7,8 +7,8 @@
 //   If #0 wrote before #2, #6 should have read 2 in key x, not 1: #6 read 2 in key y, which …
 //   If #2 wrote before #0, #6 should have read 1 in key y, not 2: #6 read 1 in key x, which …
 
+import type { Json } from '../../src/base/json.ts';
 import type { History } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
 import type { Anomaly } from '../checker.ts';
 import { listed, showMops } from './findings.ts';
 import { MODELS, type Model, type ModelRecord } from './model-table.ts';

@@ -5,7 +5,7 @@
 //   #0 comes before #1, because #0 did not see #1's append of 1 to key x: it read [].
 //   But #1 comes before #0, because #1 did not see #0's append of 1 to key y: it read [].
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Cycle, Ring } from './cycles.ts';
 import { PROCESS, REALTIME, RW, WR, WW } from './edge-list.ts';
 import { type Finding, showMops } from './findings.ts';

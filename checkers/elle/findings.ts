@@ -1,7 +1,7 @@
 // What a check has found, kept small: every anomaly is counted, the first few of each kind are
 // described.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Anomaly } from '../checker.ts';
 
 /** How many anomalies of one kind are described unless told otherwise. */

@@ -1,7 +1,7 @@
 // In which order writes came that may be half done, as read-uncommitted asks (G0): told by the
 // lists that completed transactions read, without what only failed ones appended.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { type AppendOrders, appendOf } from './append-orders.ts';
 import { show, showKey } from './findings.ts';
 import { WRITE } from './micro-ops.ts';

@@ -1,6 +1,6 @@
 // Small integers for JSON values, so that a million transactions fit into typed arrays.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 
 /** The code of null: for a register, the initial state. */
 export const NIL_CODE = 0x7fffffff;

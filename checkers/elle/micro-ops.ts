@@ -2,8 +2,8 @@
 // `['append', key, value]` and `['r', key, list | null]`; register transactions of `['w', key,
 // value]` and `['r', key, value | null]`.
 
+import type { Json } from '../../src/base/json.ts';
 import type { Op } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
 import { canonical, NIL_CODE, PairIndex, ValueInterner } from './interner.ts';
 import { int32Column } from './large-columns.ts';
 import { MalformedHistory } from './malformed.ts';

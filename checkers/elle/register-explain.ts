@@ -1,6 +1,6 @@
 // Why one register transaction precedes another, read off the versions again.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { type Adjacency, WR, WW } from './edge-list.ts';
 import type { EdgeReason, ExplainEdge } from './explain.ts';
 import { show, showKey } from './findings.ts';

@@ -5,7 +5,7 @@
 // each of which may be wrong. They are tried one after the other; one that contradicts what is
 // there already is reported as cyclic-versions and left out.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { components } from './components.ts';
 import { type Adjacency, EdgeList } from './edge-list.ts';
 import { type Findings, show, showKey } from './findings.ts';

@@ -2,7 +2,7 @@
 // internal-cases, g1a-cases, g1b-cases and elle.txn/lost-update-cases; `garbage-read` is ours, Elle
 // takes it for valid.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { isBuiltOn, readUpdatedBy } from './append-updates.ts';
 import { type Findings, listed, show, showKey } from './findings.ts';
 import { NIL_CODE } from './interner.ts';

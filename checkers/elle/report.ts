@@ -1,6 +1,6 @@
 // The result of a transactional check, and how it follows from what was found.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Anomaly, CheckBudget, CheckResult } from '../checker.ts';
 import { anomaliesImplying, anomalyNames } from './anomaly-kinds.ts';
 import type { Findings } from './findings.ts';

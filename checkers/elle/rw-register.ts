@@ -4,8 +4,8 @@
 // much can be concluded depends on what may be assumed of the order of versions
 // (RegisterAssumptions).
 
+import type { Json } from '../../src/base/json.ts';
 import type { History } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
 import type { Checker } from '../checker.ts';
 import {
   withContradictions,

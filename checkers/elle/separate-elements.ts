@@ -5,7 +5,7 @@
 //   #0 appends 1 and 2, #2 appends 1, somebody read [1 1 2]: the first 1 is of #2, since nothing
 //   comes between two appends of one transaction
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { type AppendOrders, appendOrders, sharedWith } from './append-orders.ts';
 import { show } from './findings.ts';
 import { WRITE, writesOf } from './micro-ops.ts';

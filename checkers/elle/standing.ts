@@ -1,6 +1,6 @@
 // How the models stand after one reading of a history, and what a check of a single model answers.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Findings } from './findings.ts';
 import type { TransactionKind } from './micro-ops.ts';
 import type { Model } from './models.ts';

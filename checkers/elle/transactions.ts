@@ -6,8 +6,8 @@
 // may have happened, so it is a transaction of unknown outcome that carries what its invocation
 // asked for.
 
+import type { Json } from '../../src/base/json.ts';
 import type { History, Op } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
 import { PairIndex } from './interner.ts';
 import { int32Column } from './large-columns.ts';
 import { MalformedHistory } from './malformed.ts';

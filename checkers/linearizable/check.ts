@@ -2,6 +2,7 @@
 // together.
 
 import { MessageChannel } from 'node:worker_threads';
+import type { Json } from '../../src/base/json.ts';
 import type { OperationColumns } from '../../src/history/columns.ts';
 import {
   columnsInSteps,
@@ -10,7 +11,6 @@ import {
   isColumns,
 } from '../../src/history/event-columns.ts';
 import { HistoryError } from '../../src/history/history-error.ts';
-import type { Json } from '../../src/json.ts';
 import type { Method, PartitionDecision, PortfolioLimits, StopReason } from './decision.ts';
 import type { Model } from './model.ts';
 import { decideHistory, type PortfolioResult } from './portfolio.ts';

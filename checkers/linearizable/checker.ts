@@ -1,8 +1,8 @@
 // The linearizability checker in the shape that a run knows.
 
+import type { Json } from '../../src/base/json.ts';
 import type { OperationColumns } from '../../src/history/columns.ts';
 import { HistoryError } from '../../src/history/history-error.ts';
-import type { Json } from '../../src/json.ts';
 import type {
   Anomaly,
   CheckBudget,

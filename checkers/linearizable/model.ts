@@ -2,7 +2,7 @@
 // knows nothing else, so a user's own model needs nothing more. Counterpart: porcupine's Model,
 // with deterministic steps.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 
 /**
  * How an operation ended. `refused` reaches a model only when it is strict (see `Model.strict`).

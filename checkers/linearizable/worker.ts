@@ -3,7 +3,7 @@
 // memory stops it.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Method, PartitionDecision } from './decision.ts';
 import { modelNamed } from './models/registry.ts';
 import { decidePartitions } from './portfolio.ts';

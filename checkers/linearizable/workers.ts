@@ -1,7 +1,7 @@
 // Decides the partitions that are left over several threads. Each has a share of them, or, when
 // there is only one partition, one of the two searches. The first illegal partition ends it all.
 
-import { startThread } from '../../src/worker-thread.ts';
+import { startThread } from '../../src/base/worker-thread.ts';
 import type { Method, PartitionDecision, StopReason } from './decision.ts';
 import type { Model } from './model.ts';
 import type { Partitions } from './tables/partitions.ts';

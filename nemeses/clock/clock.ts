@@ -1,6 +1,7 @@
 // Makes clocks wrong: by a jump, by a strobe between right and wrong, by running at the wrong rate.
 // Counterpart: jepsen.nemesis.time.
 
+import type { Random } from '../../src/base/random.ts';
 import type { Asks, ClockAsk, Rhythm } from '../../src/faults/vocabulary/asks.ts';
 import {
   defineNemesis,
@@ -9,7 +10,6 @@ import {
   type Targeted,
 } from '../../src/faults/vocabulary/nemesis.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Random } from '../../src/random.ts';
 import type { Target } from '../../src/runtime/faults.ts';
 import { nodesSchema, targetSchema } from '../parts/schemas.ts';
 import { aimedAt, chooseTargets } from '../parts/targets.ts';

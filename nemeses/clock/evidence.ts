@@ -1,13 +1,13 @@
 // Evidence of wrong clocks: how far off they were measured to be, against how far off they should
 // have been.
 
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import type {
   Aftermath,
   ClockKnowledge,
   EvidenceCollector,
   EvidenceRule,
 } from '../../src/faults/vocabulary/evidence.ts';
-import type { Json, JsonObject } from '../../src/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence } from '../../src/runtime/faults.ts';
 import type { Cluster } from '../../src/runtime/types.ts';

@@ -1,6 +1,6 @@
 // How a clock may be wrong, as JSON Schema: in a plan, and in what a fault came down to.
 
-import type { JsonObject } from '../../src/json.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import type { ClockSkew } from './skew.ts';
 
 const offsetSchema: JsonObject = { type: 'integer', not: { const: 0 } };

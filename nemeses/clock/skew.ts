@@ -1,7 +1,7 @@
 // How a clock is wrong, as data and in words.
 
-import { formatDuration } from '../../src/duration.ts';
-import { unreachable } from '../../src/errors.ts';
+import { formatDuration } from '../../src/base/duration.ts';
+import { unreachable } from '../../src/base/errors.ts';
 
 export type ClockSkew =
   /** Off by `offsetMs` from the moment of injection on. */

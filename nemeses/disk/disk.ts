@@ -3,6 +3,7 @@
 // the last good copy is not on. A plan may ask for more. Counterpart: the storage faults of
 // TigerBeetle's simulator.
 
+import type { Random } from '../../src/base/random.ts';
 import type { Asks, Deed } from '../../src/faults/vocabulary/asks.ts';
 import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import {
@@ -11,7 +12,6 @@ import {
   type Targeted,
 } from '../../src/faults/vocabulary/nemesis.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Random } from '../../src/random.ts';
 import type { Target } from '../../src/runtime/faults.ts';
 import type { DiskTolerance } from '../../src/runtime/types.ts';
 import { nodesSchema, targetSchema } from '../parts/schemas.ts';

@@ -1,8 +1,8 @@
 // Evidence of a misbehaving disk: what the disk itself counts.
 
-import { unreachable } from '../../src/errors.ts';
+import { unreachable } from '../../src/base/errors.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { EvidenceCollector, EvidenceRule } from '../../src/faults/vocabulary/evidence.ts';
-import type { Json } from '../../src/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence } from '../../src/runtime/faults.ts';
 import type { Cluster, DiskStatistics } from '../../src/runtime/types.ts';

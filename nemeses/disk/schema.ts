@@ -1,6 +1,6 @@
 // Troubles of disks as JSON Schema: in a plan, and in what a fault came down to.
 
-import type { JsonObject } from '../../src/json.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import { percentSchema } from '../parts/schemas.ts';
 import type { DiskTrouble } from './trouble.ts';
 

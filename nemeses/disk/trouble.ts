@@ -1,7 +1,7 @@
 // How a disk misbehaves, as data and in words, and what systems must bear of it.
 
-import { formatDuration } from '../../src/duration.ts';
-import { unreachable } from '../../src/errors.ts';
+import { formatDuration } from '../../src/base/duration.ts';
+import { unreachable } from '../../src/base/errors.ts';
 import type { DiskAsk } from '../../src/faults/vocabulary/asks.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { DiskDamage, DiskTolerance } from '../../src/runtime/types.ts';

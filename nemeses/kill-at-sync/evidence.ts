@@ -1,8 +1,8 @@
 // Evidence of a kill during a sync: the node was executing, and was then seen down or in another
 // life.
 
+import type { Json } from '../../src/base/json.ts';
 import type { EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
-import type { Json } from '../../src/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence } from '../../src/runtime/faults.ts';
 import type { Cluster } from '../../src/runtime/types.ts';

@@ -1,7 +1,7 @@
 // What happens to packets, as data and in words.
 
-import { formatDuration } from '../../src/duration.ts';
-import { unreachable } from '../../src/errors.ts';
+import { formatDuration } from '../../src/base/duration.ts';
+import { unreachable } from '../../src/base/errors.ts';
 import type { LinkAsk } from '../../src/faults/vocabulary/asks.ts';
 import type { Need } from '../../src/faults/vocabulary/nemesis.ts';
 

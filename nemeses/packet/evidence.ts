@@ -1,6 +1,6 @@
 // What measures a fault of packets, by its effect, and what counts as evidence of it.
 
-import { unreachable } from '../../src/errors.ts';
+import { unreachable } from '../../src/base/errors.ts';
 import type {
   EvidenceCollector,
   EvidenceContext,

@@ -1,9 +1,9 @@
 // Does to packets what networks do: delays, loses, throttles, holds up, duplicates and reorders
 // them, and resets connections. Counterparts: jepsen.net's shape!, toxiproxy's toxics.
 
-import { unreachable } from '../../src/errors.ts';
+import { unreachable } from '../../src/base/errors.ts';
+import type { Random } from '../../src/base/random.ts';
 import { defineNemesis, type Targeted } from '../../src/faults/vocabulary/nemesis.ts';
-import type { Random } from '../../src/random.ts';
 import type { Link, Target } from '../../src/runtime/faults.ts';
 import { askOf, chooseLinks, type Direction, sendersOf } from '../parts/links.ts';
 import { linksSchema } from '../parts/schemas.ts';

@@ -1,6 +1,6 @@
 // What a probe of a link must show: how long it may take, and what its way says of an effect.
 
-import { unreachable } from '../../src/errors.ts';
+import { unreachable } from '../../src/base/errors.ts';
 import type { ProbeOptions, Transit } from '../../src/runtime/types.ts';
 import type { PacketEffect } from './effect.ts';
 

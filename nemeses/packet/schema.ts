@@ -1,6 +1,6 @@
 // Faults of packets as JSON Schema: in a plan, and in what a fault came down to.
 
-import type { JsonObject } from '../../src/json.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import { percentSchema, targetSchema, variantsSchema } from '../parts/schemas.ts';
 import type { PacketEffect } from './effect.ts';
 

@@ -1,12 +1,12 @@
 // Evidence of packet faults: a probe is sent down each link before and during the fault, and its
 // way is measured.
 
+import type { Json } from '../../src/base/json.ts';
 import type {
   Aftermath,
   EvidenceCollector,
   EvidenceContext,
 } from '../../src/faults/vocabulary/evidence.ts';
-import type { Json } from '../../src/json.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
 import type { Cluster, Transit } from '../../src/runtime/types.ts';
 import { linkName } from '../parts/link-evidence.ts';

@@ -1,9 +1,9 @@
 // The shapes of partitions, and what each comes down to in a cluster.
 
-import { unreachable } from '../../src/errors.ts';
+import { unreachable } from '../../src/base/errors.ts';
+import type { Random } from '../../src/base/random.ts';
 import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Random } from '../../src/random.ts';
 import type { Link } from '../../src/runtime/faults.ts';
 import { chooseTargets } from '../parts/targets.ts';
 import { cutBetween, cutBridge, cutMajorityRing, cutOneWay } from './grudges.ts';

@@ -1,6 +1,6 @@
 // Evidence of cuts and losses: what links dropped.
 
-import { sleep } from '../../src/clock.ts';
+import { sleep } from '../../src/base/clock.ts';
 import type { EvidenceCollector, EvidenceRule } from '../../src/faults/vocabulary/evidence.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';

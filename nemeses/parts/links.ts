@@ -1,10 +1,10 @@
 // Which links a fault of the network hits: those between its targets and the other ends, in the
 // directions asked for.
 
+import type { Random } from '../../src/base/random.ts';
 import type { LinkAsk } from '../../src/faults/vocabulary/asks.ts';
 import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Random } from '../../src/random.ts';
 import type { Link, Target } from '../../src/runtime/faults.ts';
 import { chooseTargets } from './targets.ts';
 

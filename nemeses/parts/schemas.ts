@@ -1,6 +1,6 @@
 // What several kinds of faults have in their plans and results, as JSON Schema.
 
-import type { JsonObject } from '../../src/json.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import type { Target } from '../../src/runtime/faults.ts';
 
 const SELECTIONS: readonly Target['select'][] = [

@@ -1,7 +1,7 @@
 // Evidence of kills and pauses: what the operating system or engine says of a node's process.
 
+import type { Json } from '../../src/base/json.ts';
 import type { EvidenceCollector, EvidenceRule } from '../../src/faults/vocabulary/evidence.ts';
-import type { Json } from '../../src/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence } from '../../src/runtime/faults.ts';
 import type { Cluster, NodeState } from '../../src/runtime/types.ts';

@@ -1,10 +1,10 @@
 // Which nodes a fault hits, decided when it is injected.
 
-import { unreachable } from '../../src/errors.ts';
+import { unreachable } from '../../src/base/errors.ts';
+import type { Random } from '../../src/base/random.ts';
 import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import type { Targeted } from '../../src/faults/vocabulary/nemesis.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Random } from '../../src/random.ts';
 import type { Target } from '../../src/runtime/faults.ts';
 
 /**

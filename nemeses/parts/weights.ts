@@ -1,6 +1,6 @@
 // Drawing: with unequal chances, within bounds.
 
-import type { Random } from '../../src/random.ts';
+import type { Random } from '../../src/base/random.ts';
 
 /** Something and its share of the draws: a whole number above 0. */
 export type Weighted<T> = readonly [weight: number, item: T];

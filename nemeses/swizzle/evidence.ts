@@ -1,7 +1,7 @@
 // Evidence of links that are cut one by one: each is looked at while it is cut, since at the end
 // all are healed.
 
-import { sleep } from '../../src/clock.ts';
+import { sleep } from '../../src/base/clock.ts';
 import type { EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
 import type { Cluster } from '../../src/runtime/types.ts';

@@ -2,10 +2,10 @@
 // goes through many shapes of network in a row. Counterpart: the "swizzle" of FoundationDB's
 // simulation (W. Wilson, Strange Loop 2014).
 
+import type { Random } from '../../src/base/random.ts';
 import type { Asks, Rhythm } from '../../src/faults/vocabulary/asks.ts';
 import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import { defineNemesis, type Targeted } from '../../src/faults/vocabulary/nemesis.ts';
-import type { Random } from '../../src/random.ts';
 import type { Link, Target } from '../../src/runtime/faults.ts';
 import { droppedMeasured } from '../parts/link-evidence.ts';
 import { askOf, sendersOf } from '../parts/links.ts';

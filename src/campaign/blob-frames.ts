@@ -2,7 +2,7 @@
 // lines that no log driver cuts, numbered, so that what is missing is seen.
 
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { InputError, messageOf } from '../errors.ts';
+import { InputError, messageOf } from '../base/errors.ts';
 
 const MARK = 'ordeal-blob';
 /** Docker's log drivers cut lines at 16 KiB. */

@@ -2,7 +2,7 @@
 // merge` needs nothing else, and a checksum tells it where a file was cut short or edited.
 
 import { readFileSync } from 'node:fs';
-import { InputError, messageOf } from '../errors.ts';
+import { InputError, messageOf } from '../base/errors.ts';
 import { unframeBlobs } from './blob-frames.ts';
 import { hashOf } from './plan.ts';
 import { CAMPAIGN_FORMAT, type CampaignPlan, type CellResult } from './types.ts';

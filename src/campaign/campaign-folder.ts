@@ -11,8 +11,15 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { hostTimestamp } from '../clock.ts';
-import { assert, HarnessError, InputError, messageOf, OrdealError, UsageError } from '../errors.ts';
+import { hostTimestamp } from '../base/clock.ts';
+import {
+  assert,
+  HarnessError,
+  InputError,
+  messageOf,
+  OrdealError,
+  UsageError,
+} from '../base/errors.ts';
 import { createRunDirectory, hasBegun, RunFile } from '../run/stored-run.ts';
 import type { RunResults } from '../run/types.ts';
 import { Journal, type ReadJournal, readJournal, readJournalHeader } from './journal.ts';

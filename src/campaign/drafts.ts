@@ -3,11 +3,11 @@
 // stand.
 
 import { findNemesis, nemeses } from '../../nemeses/index.ts';
-import { parseDuration } from '../duration.ts';
+import { parseDuration } from '../base/duration.ts';
+import { closest } from '../base/suggest.ts';
+import { count, formatNumber, sentenceList } from '../base/text.ts';
 import { canServe, findSystem, type Registry } from '../registry/registry.ts';
-import { closest } from '../suggest.ts';
-import type { System } from '../system.ts';
-import { count, formatNumber, sentenceList } from '../text.ts';
+import type { System } from '../system/system.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
 import { type FileMatrix, type FileSettings, listOf } from './file-types.ts';
 import type { SettingsTable } from './settings.ts';

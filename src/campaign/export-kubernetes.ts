@@ -3,7 +3,7 @@
 // merge`. https://kubernetes.io/docs/concepts/workloads/controllers/job/#completion-mode
 
 import { stringify } from 'yaml';
-import { safeJson, sanitize } from '../text.ts';
+import { safeJson, sanitize } from '../base/text.ts';
 import type { CampaignPlan } from './types.ts';
 
 export interface KubernetesJob {

@@ -2,7 +2,7 @@
 // (schemas/campaign.schema.json). Names of systems and the like are checked apart, against the
 // registries.
 
-import type { JsonObject } from '../json.ts';
+import type { JsonObject } from '../base/json.ts';
 
 const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 const duration = (description: string): JsonObject => ({

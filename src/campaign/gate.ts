@@ -2,7 +2,7 @@
 // another cell, and not by a known failure that has expired or that looks different. What did not
 // run is unknown.
 
-import { unreachable } from '../errors.ts';
+import { unreachable } from '../base/errors.ts';
 import type {
   Attempt,
   CellResult,

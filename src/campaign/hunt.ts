@@ -1,8 +1,8 @@
 // A hunt as a cell of a campaign: a guided search in one thread. Hunts of one campaign, on whatever
 // machines, learn from each other through a folder.
 
+import { InterruptedError } from '../base/errors.ts';
 import { Coverage } from '../coverage/coverage.ts';
-import { InterruptedError } from '../errors.ts';
 import { findSystem, type Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { Corpus } from '../search/guided/corpus.ts';

@@ -4,9 +4,9 @@
 // was.
 
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, truncateSync } from 'node:fs';
-import { hostMonotonicMs } from '../clock.ts';
-import { HarnessError, InputError, messageOf } from '../errors.ts';
-import { writeWhole } from '../line-file.ts';
+import { hostMonotonicMs } from '../base/clock.ts';
+import { HarnessError, InputError, messageOf } from '../base/errors.ts';
+import { writeWhole } from '../base/line-file.ts';
 import { type Attempt, CAMPAIGN_FORMAT } from './types.ts';
 
 /** The first line. */

@@ -1,6 +1,6 @@
 // From the blobs of shards to the result that one machine would have had.
 
-import { InputError } from '../errors.ts';
+import { InputError } from '../base/errors.ts';
 import type { Blob } from './blob.ts';
 import type { CampaignPlan, CellResult, RunEnd } from './types.ts';
 

@@ -3,11 +3,11 @@
 // be merged and campaigns be resumed.
 
 import { createHash } from 'node:crypto';
-import { parseDuration } from '../duration.ts';
-import { messageOf, OrdealError } from '../errors.ts';
+import { parseDuration } from '../base/duration.ts';
+import { messageOf, OrdealError } from '../base/errors.ts';
+import { closest } from '../base/suggest.ts';
+import { count } from '../base/text.ts';
 import { findSystem, type Registry } from '../registry/registry.ts';
-import { closest } from '../suggest.ts';
-import { count } from '../text.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
 import { CELLS_MAX, type CellDraft, type DraftContext, draftCells } from './drafts.ts';
 import { type FileMatch, type FileSettings, listOf } from './file-types.ts';

@@ -1,9 +1,9 @@
 // Reads a campaign file: checked against its schema, and complained about by file, line and column.
 
 import { Ajv, type ErrorObject } from 'ajv';
-import type { InputError } from '../errors.ts';
-import { closest } from '../suggest.ts';
-import { clip, sentenceList } from '../text.ts';
+import type { InputError } from '../base/errors.ts';
+import { closest } from '../base/suggest.ts';
+import { clip, sentenceList } from '../base/text.ts';
 import { type FilePath, LocatedFile, pathOf } from '../yaml/located-file.ts';
 import { campaignSchema } from './file-schema.ts';
 import type { CampaignFile } from './file-types.ts';

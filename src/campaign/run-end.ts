@@ -1,13 +1,13 @@
 // What a run, or what it threw, comes to for a campaign.
 
+import { CapabilityError, messageOf } from '../base/errors.ts';
+import type { Json } from '../base/json.ts';
+import { stackOf } from '../base/stack.ts';
+import { expectedError } from '../base/system-error.ts';
+import { clip } from '../base/text.ts';
 import { sightingsOf } from '../coverage/sightings.ts';
-import { CapabilityError, messageOf } from '../errors.ts';
-import type { Json } from '../json.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
-import { stackOf } from '../stack.ts';
-import { expectedError } from '../system-error.ts';
-import { clip } from '../text.ts';
 import type { RunEnd } from './types.ts';
 
 /**

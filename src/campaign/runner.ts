@@ -2,8 +2,8 @@
 // clusters in real time, and writes down each before the next begins.
 
 import pLimit from 'p-limit';
-import { createRealClock, hostMonotonicMs } from '../clock.ts';
-import { InterruptedError } from '../errors.ts';
+import { createRealClock, hostMonotonicMs } from '../base/clock.ts';
+import { InterruptedError } from '../base/errors.ts';
 import type { RunSpec } from '../run/types.ts';
 import { gateCell, gateOf, isEndOfHunt } from './gate.ts';
 import type {

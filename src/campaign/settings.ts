@@ -1,7 +1,7 @@
 // Named settings of a campaign file: what they extend, and what comes of using several.
 
-import { closest } from '../suggest.ts';
-import { sentenceList } from '../text.ts';
+import { closest } from '../base/suggest.ts';
+import { sentenceList } from '../base/text.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
 import { type CampaignFile, type FileSettings, listOf, type OneOrMore } from './file-types.ts';
 

@@ -1,10 +1,10 @@
 // Worker threads that simulate cells. A thread is made when it is first needed, and used again.
 
 import type { Worker } from 'node:worker_threads';
-import { InterruptedError } from '../errors.ts';
+import { InterruptedError } from '../base/errors.ts';
+import { startThread } from '../base/worker-thread.ts';
 import { type Registry, sourceOf } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
-import { startThread } from '../worker-thread.ts';
 import { endOfError } from './run-end.ts';
 import type { RunEnd } from './types.ts';
 

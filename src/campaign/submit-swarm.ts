@@ -2,8 +2,8 @@
 // stays lost, and is unknown in the merged result; a shard is never judged by anything but its own
 // blob.
 
-import { createRealClock, hostMonotonicMs, sleep } from '../clock.ts';
-import { messageOf } from '../errors.ts';
+import { createRealClock, hostMonotonicMs, sleep } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
 import type { Engine } from '../runtime/docker/engine.ts';
 import {
   createJob,

@@ -15,7 +15,9 @@ import {
 } from '../../checkers/linearizable/explain/explain.ts';
 import { explanationText } from '../../checkers/linearizable/explain/text.ts';
 import { type Model, ModelError, withArticle } from '../../checkers/linearizable/model.ts';
-import { assert, InputError, messageOf, OrdealError } from '../errors.ts';
+import { assert, InputError, messageOf, OrdealError } from '../base/errors.ts';
+import type { Json } from '../base/json.ts';
+import { formatNumber } from '../base/text.ts';
 import type { OperationColumns } from '../history/columns.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { FormatName } from '../history/import/formats.ts';
@@ -23,8 +25,6 @@ import { withProcessNames } from '../history/import/process-names.ts';
 import { readHistory } from '../history/import/read-history.ts';
 import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
-import type { Json } from '../json.ts';
-import { formatNumber } from '../text.ts';
 import { hintForFunctions, type ModelChoice, modelFor } from './model-names.ts';
 import { type CheckObserver, USUAL_EFFORT, watchedSource } from './watched-source.ts';
 

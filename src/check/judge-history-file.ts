@@ -6,7 +6,7 @@ import {
   type CheckResult,
   MALFORMED_OPERATION,
 } from '../../checkers/checker.ts';
-import { assert, InputError } from '../errors.ts';
+import { assert, InputError } from '../base/errors.ts';
 import type { FormatName } from '../history/import/formats.ts';
 import type { ProcessNames } from '../history/import/process-names.ts';
 import { readHistory } from '../history/import/read-history.ts';

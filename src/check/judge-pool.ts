@@ -2,9 +2,9 @@
 
 import { once } from 'node:events';
 import type { Worker } from 'node:worker_threads';
-import { HarnessError } from '../errors.ts';
-import { hintOfCrash } from '../system-error.ts';
-import { startThread } from '../worker-thread.ts';
+import { HarnessError } from '../base/errors.ts';
+import { hintOfCrash } from '../base/system-error.ts';
+import { startThread } from '../base/worker-thread.ts';
 import {
   type FileJudgement,
   type JudgeSettings,

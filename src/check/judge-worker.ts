@@ -1,8 +1,8 @@
 // A thread that judges files one after another, as it is told.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { hostMonotonicMs } from '../clock.ts';
-import { assert } from '../errors.ts';
+import { hostMonotonicMs } from '../base/clock.ts';
+import { assert } from '../base/errors.ts';
 import { type FileJudgement, type JudgeSettings, judgeFile } from './judge-file.ts';
 
 /** What the thread is told: which file is next. */

@@ -2,11 +2,11 @@
 
 import type { Model } from '../../checkers/linearizable/model.ts';
 import { MODELS, modelNamed } from '../../checkers/linearizable/models/registry.ts';
-import { assert, UsageError } from '../errors.ts';
+import { assert, UsageError } from '../base/errors.ts';
+import type { Json, JsonObject } from '../base/json.ts';
+import { hintFor } from '../base/suggest.ts';
 import type { FormatName } from '../history/import/formats.ts';
 import { quoted } from '../history/place.ts';
-import type { Json, JsonObject } from '../json.ts';
-import { hintFor } from '../suggest.ts';
 
 /** What may be said about a model besides its name. */
 export interface ModelChoice {

@@ -4,10 +4,9 @@ import { readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CheckBudget, CheckResult } from '../../checkers/checker.ts';
 import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
+import { createRandom } from '../base/random.ts';
 import { readHistoryFile } from '../history/jsonl.ts';
 import type { History } from '../history/types.ts';
-import { INSIDE } from '../invariant.ts';
-import { createRandom } from '../random.ts';
 import type { Registry } from '../registry/registry.ts';
 import { asksForFaults, judgeHistory } from '../run/judge.ts';
 import { workloadOf } from '../run/parts.ts';
@@ -21,6 +20,7 @@ import {
 } from '../run/stored-run.ts';
 import type { Doubt, FaultRecord, RunResults, RunSpec } from '../run/types.ts';
 import { countOperations, judgeRun } from '../run/verdict.ts';
+import { INSIDE } from '../system/invariant.ts';
 import { type CheckObserver, USUAL_EFFORT } from './watched-source.ts';
 
 export interface Rejudged {

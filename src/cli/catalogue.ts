@@ -2,12 +2,12 @@
 
 import { checkers } from '../../checkers/index.ts';
 import { nemeses } from '../../nemeses/index.ts';
-import { formatDuration } from '../duration.ts';
+import { formatDuration } from '../base/duration.ts';
+import { count } from '../base/text.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { bundled, canServe, type Registry } from '../registry/registry.ts';
 import type { RuntimeName } from '../runtime/types.ts';
-import type { Moment, System, SystemOption } from '../system.ts';
-import { count } from '../text.ts';
+import type { Moment, System, SystemOption } from '../system/system.ts';
 
 export const catalogueNames = [
   'systems',

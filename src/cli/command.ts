@@ -1,7 +1,7 @@
 // What a command is: one record. Flags, help with examples, the README's tables and shell
 // completion come from it.
 
-import { UsageError } from '../errors.ts';
+import { UsageError } from '../base/errors.ts';
 import type { ExitCode } from './exit-codes.ts';
 import type { Output } from './output.ts';
 

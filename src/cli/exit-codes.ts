@@ -7,7 +7,7 @@ import {
   InterruptedError,
   OrdealError,
   UsageError,
-} from '../errors.ts';
+} from '../base/errors.ts';
 
 export const exitCodes = {
   valid: 0,

@@ -1,9 +1,9 @@
 // What went wrong, in words: for people and for programs.
 
-import { messageOf } from '../errors.ts';
+import { messageOf } from '../base/errors.ts';
+import { stackOf } from '../base/stack.ts';
+import { BUG_HINT, causesOf, expectedError } from '../base/system-error.ts';
 import { type Line, span } from '../report/line.ts';
-import { stackOf } from '../stack.ts';
-import { BUG_HINT, causesOf, expectedError } from '../system-error.ts';
 
 /**
  * One line that says what and where, one for each cause, one that says what to do. Where a mistake

@@ -1,9 +1,9 @@
 // What a run says of what was known of its system.
 
-import type { JsonObject } from '../json.ts';
+import type { JsonObject } from '../base/json.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
-import type { Finding } from '../system.ts';
+import type { Finding } from '../system/system.ts';
 
 /** Runs within which a violation has to show: few show in every run. */
 export const FINDING_TRIES = 5;

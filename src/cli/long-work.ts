@@ -3,7 +3,7 @@
 //
 //   seeds  ━━━━━━━━──────────── 400 of 1,000, about 12s left: 3 not valid
 
-import { type ClockTimer, createRealClock } from '../clock.ts';
+import { type ClockTimer, createRealClock } from '../base/clock.ts';
 import { type Line, span } from '../report/line.ts';
 import type { Output } from './output.ts';
 

@@ -3,8 +3,8 @@
 // code.
 
 import { CommanderError } from 'commander';
-import { packageVersion } from '../package-root.ts';
-import { expectedError } from '../system-error.ts';
+import { packageVersion } from '../base/package-root.ts';
+import { expectedError } from '../base/system-error.ts';
 import { type ExitCode, exitCodeOfError, exitCodes } from './exit-codes.ts';
 import { describeFailure, failureLines } from './failure.ts';
 import { createOutput, type Output } from './output.ts';

@@ -1,8 +1,8 @@
 // Texts after flags, and what they mean.
 
-import { parseDuration } from '../duration.ts';
-import { hintFor } from '../suggest.ts';
-import { formatNumber } from '../text.ts';
+import { parseDuration } from '../base/duration.ts';
+import { hintFor } from '../base/suggest.ts';
+import { formatNumber } from '../base/text.ts';
 import type { Parsed } from './command.ts';
 
 type Parser<T> = (text: string) => Parsed<T>;

@@ -3,10 +3,10 @@
 // terminal.
 
 import { writeSync } from 'node:fs';
-import { HarnessError, messageOf } from '../errors.ts';
+import { HarnessError, messageOf } from '../base/errors.ts';
+import { clipToWidth, displayWidth, safeJson, sanitize } from '../base/text.ts';
 import { type Line, plainText } from '../report/line.ts';
 import { wrapLine } from '../report/wrap.ts';
-import { clipToWidth, displayWidth, safeJson, sanitize } from '../text.ts';
 import { createPainter, type Painter, wantsColor } from './color.ts';
 
 /** What Ordeal needs of `process.stdout` and `process.stderr`. */

@@ -1,10 +1,10 @@
 // The command line: commander, fed from the registry of commands.
 
 import { type CommanderError, Help, Option, Command as Program } from 'commander';
-import { UsageError } from '../errors.ts';
+import { UsageError } from '../base/errors.ts';
+import { sanitize } from '../base/text.ts';
 import { plainText } from '../report/line.ts';
 import { wrapLine } from '../report/wrap.ts';
-import { sanitize } from '../text.ts';
 import type { Command, CommandContext } from './command.ts';
 import { flagUsage, readOptions } from './command.ts';
 import { commands } from './commands/index.ts';

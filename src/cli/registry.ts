@@ -6,7 +6,7 @@ import { workloads } from '../../workloads/index.ts';
 import { bundled, findSystem } from '../registry/registry.ts';
 import { suiteNames } from '../registry/suites.ts';
 import type { RunSpec } from '../run/types.ts';
-import type { PlantedBug, System } from '../system.ts';
+import type { PlantedBug, System } from '../system/system.ts';
 
 export function systemNames(): readonly string[] {
   return [...systems.keys(), ...suiteNames];

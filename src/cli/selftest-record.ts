@@ -2,7 +2,7 @@
 // that what takes hours can be done in parts.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { InputError, messageOf } from '../errors.ts';
+import { InputError, messageOf } from '../base/errors.ts';
 
 /** How often a finding was as it is known to be. */
 export interface FindingRow {

@@ -5,7 +5,7 @@
 //
 //   runs  1: a b   2: b   3: b c   4: b   →   1 and 3 were news: 2 of 4
 
-import { intervalOf } from '../proportion.ts';
+import { intervalOf } from '../base/proportion.ts';
 import type { Coverage } from './coverage.ts';
 import type { Counted } from './sightings.ts';
 

@@ -4,7 +4,7 @@ import type { RunDependencies } from '../run/dependencies.ts';
 import type { Reached } from '../run/types.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import type { Cluster } from '../runtime/types.ts';
-import type { Moment } from '../system.ts';
+import type { Moment } from '../system/system.ts';
 
 /**
  * Whether each moment has come, whether or not a fault lay in wait for it. One that the runtime

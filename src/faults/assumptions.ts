@@ -2,9 +2,9 @@
 // what was never promised, and yet one may want to see what happens.
 
 import { nemesisOf } from '../../nemeses/index.ts';
-import type { JsonObject } from '../json.ts';
+import type { JsonObject } from '../base/json.ts';
 import type { FaultRecord, RunResults } from '../run/types.ts';
-import type { System } from '../system.ts';
+import type { System } from '../system/system.ts';
 
 type Assuming = Pick<System, 'assumes'>;
 

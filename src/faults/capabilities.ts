@@ -1,7 +1,7 @@
 // Refuses a plan that the runtime cannot carry out, before anything is started.
 
 import { nemesisOf } from '../../nemeses/index.ts';
-import { CapabilityError } from '../errors.ts';
+import { CapabilityError } from '../base/errors.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 import type { Capabilities, Capability, RuntimeName } from '../runtime/types.ts';
 import type { Need } from './vocabulary/nemesis.ts';

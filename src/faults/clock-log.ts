@@ -1,8 +1,8 @@
 // The measured clock of every node over time (`clocks.jsonl`): looked at every so often, and
 // whenever a fault is.
 
-import { sleep } from '../clock.ts';
-import type { Json } from '../json.ts';
+import { sleep } from '../base/clock.ts';
+import type { Json } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
 import { measureClock } from '../runtime/measure-clock.ts';
 import type { ClockOffset, Cluster } from '../runtime/types.ts';

@@ -1,17 +1,17 @@
 // Carries out a fault plan against a cluster: resolves targets at the moment of injection, writes
 // them down before acting, measures, heals, and writes down what was measured.
 
-import { OVER, sleep } from '../clock.ts';
-import { messageOf } from '../errors.ts';
-import { hook } from '../hook.ts';
+import { OVER, sleep } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
+import { hook } from '../base/hook.ts';
+import type { Random } from '../base/random.ts';
 import type { NodeId } from '../node/types.ts';
-import type { Random } from '../random.ts';
 import type { Survey } from '../run/monitor.ts';
 import type { Doubt, FaultRecord } from '../run/types.ts';
 import type { FaultPlan, Hit, PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 import type { Capabilities, Cluster, NodeExit } from '../runtime/types.ts';
 import { disturbsClocks } from '../runtime/wrong-clocks.ts';
-import type { Moment } from '../system.ts';
+import type { Moment } from '../system/system.ts';
 import type { ClockLog } from './clock-log.ts';
 import { Disturbance } from './disturbance.ts';
 import type { Encounters } from './encounters.ts';

@@ -1,8 +1,8 @@
 // What is written down of the faults of a run: in the history, in `faults.jsonl`, for whoever
 // watches, and for the verdict.
 
+import type { Json } from '../base/json.ts';
 import type { Recorder } from '../history/recorder.ts';
-import type { Json } from '../json.ts';
 import type { Doubt, FaultRecord, RunObserver } from '../run/types.ts';
 import type { PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 

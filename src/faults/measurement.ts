@@ -1,7 +1,7 @@
 // What is measured of one fault that is on, whatever goes wrong with the measuring: a fault that
 // could not be measured left no evidence, and says why.
 
-import { messageOf } from '../errors.ts';
+import { messageOf } from '../base/errors.ts';
 import type { Evidence, PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 import type { Disturbance } from './disturbance.ts';
 import type { FaultLog } from './fault-log.ts';

@@ -1,12 +1,12 @@
 // Carries out what a system's own definition does to its nodes. It may take as long as it likes:
 // other faults do not wait for it. What came of it is by its own word.
 
-import { within } from '../clock.ts';
-import { messageOf } from '../errors.ts';
-import type { Json } from '../json.ts';
+import { within } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
+import type { Json } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
-import type { NodeAccess } from '../node-access.ts';
-import type { OwnFault } from '../own-fault.ts';
+import type { NodeAccess } from '../system/node-access.ts';
+import type { OwnFault } from '../system/own-fault.ts';
 import type { OwnAsk } from './vocabulary/asks.ts';
 import type { OwnOutcome } from './vocabulary/evidence.ts';
 

@@ -1,10 +1,10 @@
 // Which nemeses can strike a system where it runs, and what stands in the way of the others.
 
 import { findNemesis, nemeses } from '../../nemeses/index.ts';
-import { usualNodes } from '../node-names.ts';
-import { createRandom } from '../random.ts';
+import { createRandom } from '../base/random.ts';
 import type { Capabilities } from '../runtime/types.ts';
-import type { System } from '../system.ts';
+import { usualNodes } from '../system/node-names.ts';
+import type { System } from '../system/system.ts';
 import { type Lack, missingFor } from './capabilities.ts';
 import { NO_TOLERANCE } from './vocabulary/nemesis.ts';
 

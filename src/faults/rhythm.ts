@@ -1,6 +1,6 @@
 // Keeps the rhythm of a fault that changes by itself while it is on: a strobe, a swizzle.
 
-import { type Clock, sleep } from '../clock.ts';
+import { type Clock, sleep } from '../base/clock.ts';
 import type { Asks, Rhythm } from './vocabulary/asks.ts';
 
 export interface RhythmOptions {

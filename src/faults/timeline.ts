@@ -1,6 +1,6 @@
 // A plan as a list of things to do.
 
-import { assert } from '../errors.ts';
+import { assert } from '../base/errors.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 
 export interface Action {

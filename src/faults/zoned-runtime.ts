@@ -2,9 +2,9 @@
 // runtime and whatever else faults do to the links. How long it takes is measured before anything
 // begins.
 
-import { CapabilityError } from '../errors.ts';
+import { CapabilityError } from '../base/errors.ts';
 import type { Cluster, ClusterSpec, LinkState, Runtime } from '../runtime/types.ts';
-import { linksBetween, type Zones } from '../zones.ts';
+import { linksBetween, type Zones } from '../system/zones.ts';
 import { linksOf } from './wanted.ts';
 
 /** A probe that takes less shows that messages are not held up. */

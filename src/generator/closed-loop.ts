@@ -2,8 +2,8 @@
 // makes an open one (Schroeder, Wierman and Harchol-Balter, "Open Versus Closed", NSDI 2006). A
 // client that is stuck leaves its share to nobody, and one that is served may be back at once.
 
+import type { Random } from '../base/random.ts';
 import type { Op } from '../history/types.ts';
-import type { Random } from '../random.ts';
 import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 import { threadOf } from './threads.ts';

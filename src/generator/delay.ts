@@ -1,6 +1,6 @@
 // Operations at a fixed interval. Counterpart: jepsen.generator/delay.
 
-import { createRandom } from '../random.ts';
+import { createRandom } from '../base/random.ts';
 import type { Generator } from './generator.ts';
 import { paced } from './paced.ts';
 

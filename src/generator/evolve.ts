@@ -1,8 +1,8 @@
 // Operations drawn from what it has come to: which keys are in use, what was written last. No
 // counterpart in Jepsen, whose generators of this kind are functions over an atom.
 
+import type { Random } from '../base/random.ts';
 import type { Op } from '../history/types.ts';
-import type { Random } from '../random.ts';
 import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 import { fillIn, type OpTemplate } from './template.ts';

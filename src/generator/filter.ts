@@ -1,6 +1,6 @@
 // Some of the operations. Counterpart: jepsen.generator/filter.
 
-import { assert } from '../errors.ts';
+import { assert } from '../base/errors.ts';
 import type { Op } from '../history/types.ts';
 import type { GeneratedOp, Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';

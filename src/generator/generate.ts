@@ -1,6 +1,6 @@
 // Operations made by a function. Counterpart: functions as generators in jepsen.generator.
 
-import type { Random } from '../random.ts';
+import type { Random } from '../base/random.ts';
 import { evolve } from './evolve.ts';
 import type { Generator, GeneratorContext } from './generator.ts';
 import type { OpTemplate } from './template.ts';

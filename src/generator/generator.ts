@@ -2,8 +2,8 @@
 // operation and the generator that is left. Counterpart: jepsen.generator (0.3), whose protocol
 // this is: `op` and `update`.
 
+import type { Json } from '../base/json.ts';
 import type { Op } from '../history/types.ts';
-import type { Json } from '../json.ts';
 
 /** What a generator may know when it is asked. */
 export interface GeneratorContext {

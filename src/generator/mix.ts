@@ -1,8 +1,8 @@
 // A random mixture. Counterpart: jepsen.generator/mix, to which weights are added.
 
-import { assert } from '../errors.ts';
+import { assert } from '../base/errors.ts';
+import type { Random } from '../base/random.ts';
 import type { Op } from '../history/types.ts';
-import type { Random } from '../random.ts';
 import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 

@@ -7,8 +7,8 @@
 // `LATE_NS_MAX`. What is later than that slips as in Jepsen: when all clients were stuck for
 // seconds, the operations missed meanwhile are not made up for in one burst.
 
+import type { Random } from '../base/random.ts';
 import type { Op } from '../history/types.ts';
-import type { Random } from '../random.ts';
 import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 import { dueAt } from './template.ts';

@@ -1,6 +1,6 @@
 // Threads split among generators. Counterpart: jepsen.generator/reserve.
 
-import { assert } from '../errors.ts';
+import { assert } from '../base/errors.ts';
 import type { Op } from '../history/types.ts';
 import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { type Candidate, soonest } from './soonest.ts';

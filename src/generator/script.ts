@@ -1,8 +1,8 @@
 // Operations written down beforehand: what a run is repeated and shrunk from. A script is plain
 // JSON.
 
+import type { Json } from '../base/json.ts';
 import type { Op } from '../history/types.ts';
-import type { Json } from '../json.ts';
 import type { GeneratedOp, Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 

@@ -2,9 +2,9 @@
 // operation that is not due yet is thrown away and asked for again, an `info` retires its process.
 // Shows what a generator does before any system has to bear it. Counterpart: jepsen.generator.test.
 
-import { assert } from '../errors.ts';
+import { assert } from '../base/errors.ts';
+import type { Json } from '../base/json.ts';
 import type { Op, OpError } from '../history/types.ts';
-import type { Json } from '../json.ts';
 import type { GeneratedOp, Generator, GeneratorContext, Step } from './generator.ts';
 
 /** How a worker answers an operation. */

@@ -1,8 +1,8 @@
 // So many operations a second, at random moments. Counterpart: jepsen.generator/stagger (uniform
 // gaps).
 
-import { assert } from '../errors.ts';
-import type { Random } from '../random.ts';
+import { assert } from '../base/errors.ts';
+import type { Random } from '../base/random.ts';
 import type { Generator } from './generator.ts';
 import { paced } from './paced.ts';
 

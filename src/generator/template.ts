@@ -1,7 +1,7 @@
 // An operation without a time and a process: what the leaves of a generator are made of.
 // Counterpart: the operation maps of jepsen.generator, and its `fill-in-op`.
 
-import type { Json } from '../json.ts';
+import type { Json } from '../base/json.ts';
 import type { GeneratedOp, GeneratorContext } from './generator.ts';
 import { scatter } from './scatter.ts';
 

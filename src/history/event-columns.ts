@@ -3,7 +3,7 @@
 // go backwards, because two events may carry the same nanosecond while the recorder still knows
 // which came first.
 
-import type { Json } from '../json.ts';
+import type { Json } from '../base/json.ts';
 import {
   ColumnsBuilder,
   type OperationColumns,

@@ -1,6 +1,6 @@
 // Clients that say of an operation that it did nothing, where it did something.
 
-import type { Json } from '../json.ts';
+import type { Json } from '../base/json.ts';
 import type { History, Op, Process } from './types.ts';
 
 /**

@@ -5,8 +5,8 @@
 
 import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
-import { InputError, messageOf } from '../errors.ts';
-import type { Json } from '../json.ts';
+import { InputError, messageOf } from '../base/errors.ts';
+import type { Json } from '../base/json.ts';
 import { opOfJson } from './op-shape.ts';
 import { badInput, type Place, shortened } from './place.ts';
 import type { Op } from './types.ts';

@@ -1,7 +1,7 @@
 // What a line of `history.jsonl` must look like once its JSON has been read. Used wherever an `Op`
 // comes in from outside, so that every reader says the same thing about the same mistake.
 
-import type { Json, JsonObject } from '../json.ts';
+import type { Json, JsonObject } from '../base/json.ts';
 import { badInput, type Place, quoted } from './place.ts';
 import type { Op, OpError, OpType, Process } from './types.ts';
 

@@ -1,8 +1,8 @@
 // Where in a file something is wrong. Every complaint about a history starts with `file:line`,
 // which editors and terminals turn into a link.
 
-import { InputError } from '../errors.ts';
-import type { Json } from '../json.ts';
+import { InputError } from '../base/errors.ts';
+import type { Json } from '../base/json.ts';
 
 /** A line of a file; `line` counts from 1. */
 export interface Place {

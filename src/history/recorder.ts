@@ -2,8 +2,8 @@
 // before anything that follows from it is done, so a `kill -9` of the harness loses nothing that
 // had completed.
 
-import type { Clock } from '../clock.ts';
-import type { LineFile } from '../line-file.ts';
+import type { Clock } from '../base/clock.ts';
+import type { LineFile } from '../base/line-file.ts';
 import { formatOp } from './jsonl.ts';
 import type { Op } from './types.ts';
 

@@ -1,7 +1,7 @@
 // The history: what clients asked for and what they were told, in the order in which it happened.
 // Counterpart: jepsen.history's Op.
 
-import type { Json } from '../json.ts';
+import type { Json } from '../base/json.ts';
 
 /**
  * `invoke` starts an operation. `ok`: it happened. `fail`: it certainly did not happen.

@@ -2,7 +2,7 @@
 // from 0 to 2^31 - 1 is its own code and needs no table; everything else is numbered downwards from
 // below the constants.
 
-import type { Json } from '../json.ts';
+import type { Json } from '../base/json.ts';
 
 /** Code of a value that was not given at all, which is not the same as `null`. */
 export const ABSENT = -1;

@@ -48,6 +48,6 @@ export { statsChecker } from '../../checkers/stats.ts';
 export { totalQueueChecker } from '../../checkers/total-queue.ts';
 export { uniqueIdsChecker } from '../../checkers/unique-ids.ts';
 export { watchChecker } from '../../checkers/watch.ts';
+export type { Json, JsonObject } from '../base/json.ts';
 export type { History, Op, OpError, OpType, Process } from '../history/types.ts';
-export type { Json, JsonObject } from '../json.ts';
 export { type CheckLimits, checkBudget, judge } from './limits.ts';

@@ -24,6 +24,6 @@ export {
   checkSessionIsolation,
   type SessionModel,
 } from '../../checkers/sessions/session-isolation.ts';
+export type { Json, JsonObject } from '../base/json.ts';
 export type { History, Op, OpError, OpType, Process } from '../history/types.ts';
-export type { Json, JsonObject } from '../json.ts';
 export { type CheckLimits, checkBudget } from './limits.ts';

@@ -1,6 +1,8 @@
 // `ordeal/generator`: what clients do next, as pure values that combine. Source: jepsen.generator
 // (0.3).
 
+export type { Json, JsonObject } from '../base/json.ts';
+export { createRandom, type Random } from '../base/random.ts';
 export { any } from '../generator/any.ts';
 export { cycle } from '../generator/cycle.ts';
 export { delay } from '../generator/delay.ts';
@@ -30,5 +32,3 @@ export { allFree, restrict, threadOf, threadsOf } from '../generator/threads.ts'
 export { timeLimit } from '../generator/time-limit.ts';
 export { untilOk } from '../generator/until-ok.ts';
 export type { History, Op, OpError, OpType, Process } from '../history/types.ts';
-export type { Json, JsonObject } from '../json.ts';
-export { createRandom, type Random } from '../random.ts';

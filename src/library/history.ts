@@ -1,6 +1,7 @@
 // `ordeal/history`: what a history is, and how it is read and written in every format.
 
-export { type ErrorParts, InputError, OrdealError } from '../errors.ts';
+export { type ErrorParts, InputError, OrdealError } from '../base/errors.ts';
+export type { Json, JsonObject } from '../base/json.ts';
 export type { OperationColumns } from '../history/columns.ts';
 export { historyOfColumns } from '../history/columns-events.ts';
 export { columnsOfHistory, type EventsOrColumns } from '../history/event-columns.ts';
@@ -21,4 +22,3 @@ export { formatOp, type ReadHistoryOptions, readHistoryFile } from '../history/j
 export { PRECONDITION_FAILED } from '../history/refusal.ts';
 export type { History, Op, OpError, OpType, Process } from '../history/types.ts';
 export type { ValuePool } from '../history/value-pool.ts';
-export type { Json, JsonObject } from '../json.ts';

@@ -1,7 +1,7 @@
 // What a check may cost, and checks within that.
 
 import type { CheckBudget, Checker, CheckResult } from '../../checkers/checker.ts';
-import { hostMonotonicMs } from '../clock.ts';
+import { hostMonotonicMs } from '../base/clock.ts';
 import type { History } from '../history/types.ts';
 import {
   DEFAULT_CHECK_MEMORY_BYTES,

@@ -15,7 +15,7 @@ import {
   type InvalidResult,
 } from '../../checkers/linearizable/explain/explain.ts';
 import type { Model } from '../../checkers/linearizable/model.ts';
-import { hostMonotonicMs } from '../clock.ts';
+import { hostMonotonicMs } from '../base/clock.ts';
 import type { EventsOrColumns } from '../history/event-columns.ts';
 
 /**

@@ -59,12 +59,12 @@ export {
   type OnlineOptions,
   type OnlineStatus,
 } from '../../checkers/linearizable/online/online.ts';
+export type { Json, JsonObject } from '../base/json.ts';
 export type { OperationColumns } from '../history/columns.ts';
 export type { EventsOrColumns } from '../history/event-columns.ts';
 export { HistoryError, type HistoryErrorCode } from '../history/history-error.ts';
 export type { History, Op, OpError, OpType, Process } from '../history/types.ts';
 export type { ValuePool } from '../history/value-pool.ts';
-export type { Json, JsonObject } from '../json.ts';
 export {
   checkLinearizable,
   checkLinearizableSync,

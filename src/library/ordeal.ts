@@ -34,61 +34,27 @@ export type {
   WorkloadRun,
   WorkloadSettings,
 } from '../../workloads/workload.ts';
-export type { ClientRun } from '../client-run.ts';
-export type { GeneratedOp, Generator, GeneratorContext, Step } from '../generator/generator.ts';
-export type { History, Op, OpError, OpType, Process } from '../history/types.ts';
-export type {
-  FollowLife,
-  InspectedNode,
-  LookInside,
-  Objection,
-  WatchLife,
-} from '../invariant.ts';
-export type { Json, JsonObject } from '../json.ts';
-export { MaelstromError } from '../node/errors.ts';
-export type {
-  Body,
-  CreateProgram,
-  LazyText,
-  Message,
-  Metrics,
-  NodeClock,
-  NodeEnv,
-  NodeId,
-  NodeProgram,
-  Storage,
-  Timer,
-} from '../node/types.ts';
-export {
-  type Answer,
-  type AttemptOptions,
-  attempt,
-  type Call,
-  fail,
-  info,
-  type Outcome,
-  ok,
-} from '../outcome.ts';
-export type { Random } from '../random.ts';
-export type { ClientMaker, ClientProblem } from '../registry/clients/client-maker.ts';
-export { httpClient } from '../registry/clients/http-client.ts';
+export type { Json, JsonObject } from '../base/json.ts';
+export type { Random } from '../base/random.ts';
+export type { ClientMaker, ClientProblem } from '../config/clients/client-maker.ts';
+export { httpClient } from '../config/clients/http-client.ts';
 export type {
   HttpMapping,
   HttpOperations,
   HttpRequest,
   HttpSettings,
-} from '../registry/clients/http-mapping.ts';
-export { httpClientSchema } from '../registry/clients/http-schema.ts';
+} from '../config/clients/http-mapping.ts';
+export { httpClientSchema } from '../config/clients/http-schema.ts';
 export {
   type ProcessClientSettings,
   processClient,
   processClientSchema,
-} from '../registry/clients/process-client.ts';
+} from '../config/clients/process-client.ts';
 export {
   type ReadyClient,
   readyClient,
   readyClients,
-} from '../registry/clients/ready-client.ts';
+} from '../config/clients/ready-client.ts';
 export {
   build,
   command,
@@ -101,7 +67,7 @@ export {
   defineSystem,
   defineWorkload,
   image,
-} from '../registry/define.ts';
+} from '../config/define.ts';
 export type {
   ClientDefinition,
   ClientLinks,
@@ -123,8 +89,24 @@ export type {
   SystemDefinition,
   UnservedDefinition,
   WorkloadName,
-} from '../registry/definition.ts';
-export { type MaelstromSettings, maelstrom } from '../registry/maelstrom/maelstrom.ts';
+} from '../config/definition.ts';
+export { type MaelstromSettings, maelstrom } from '../config/maelstrom/maelstrom.ts';
+export type { GeneratedOp, Generator, GeneratorContext, Step } from '../generator/generator.ts';
+export type { History, Op, OpError, OpType, Process } from '../history/types.ts';
+export { MaelstromError } from '../node/errors.ts';
+export type {
+  Body,
+  CreateProgram,
+  LazyText,
+  Message,
+  Metrics,
+  NodeClock,
+  NodeEnv,
+  NodeId,
+  NodeProgram,
+  Storage,
+  Timer,
+} from '../node/types.ts';
 export type { FaultFields, FaultPlan, NodeEvent, PlannedFault, Target } from '../runtime/faults.ts';
 export type {
   ServerRuntime,
@@ -132,6 +114,24 @@ export type {
   SpeakerPlace,
 } from '../runtime/implementation.ts';
 export type { Address, RuntimeName } from '../runtime/types.ts';
+export type { ClientRun } from '../system/client-run.ts';
+export type {
+  FollowLife,
+  InspectedNode,
+  LookInside,
+  Objection,
+  WatchLife,
+} from '../system/invariant.ts';
+export {
+  type Answer,
+  type AttemptOptions,
+  attempt,
+  type Call,
+  fail,
+  info,
+  type Outcome,
+  ok,
+} from '../system/outcome.ts';
 export type {
   Alert,
   Duty,
@@ -145,6 +145,6 @@ export type {
   NodeStatus,
   PlantedBug,
   SystemOption,
-} from '../system.ts';
+} from '../system/system.ts';
 export type { RunReport, RunRequest } from './run-request.ts';
 export { run } from './start-run.ts';

@@ -1,8 +1,8 @@
 // What a program asks of `run`, and what it gets.
 
 import type { Verdict } from '../../checkers/checker.ts';
-import type { JsonObject } from '../json.ts';
-import type { SystemDefinition } from '../registry/definition.ts';
+import type { JsonObject } from '../base/json.ts';
+import type { SystemDefinition } from '../config/definition.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 
 /** What to run. Whatever is absent is as `ordeal run` has it. */

@@ -1,11 +1,11 @@
 // One test from a program: what `run` of the library does.
 
 import { join } from 'node:path';
-import { hostTimestamp } from '../clock.ts';
-import type { JsonObject } from '../json.ts';
-import { packageVersion } from '../package-root.ts';
-import { randomSeed } from '../random.ts';
-import { registryOf } from '../registry/load-config.ts';
+import { hostTimestamp } from '../base/clock.ts';
+import type { JsonObject } from '../base/json.ts';
+import { packageVersion } from '../base/package-root.ts';
+import { randomSeed } from '../base/random.ts';
+import { registryOf } from '../config/load-config.ts';
 import { nemesesNamed, systemNamed, workloadNamed } from '../registry/named.ts';
 import { registryFor } from '../registry/open.ts';
 import {

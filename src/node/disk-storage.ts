@@ -14,7 +14,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { assert, messageOf, StorageError } from '../errors.ts';
+import { assert, messageOf, StorageError } from '../base/errors.ts';
 import type { Storage } from './types.ts';
 
 type Write =

@@ -4,10 +4,10 @@
 
 import { readFileSync } from 'node:fs';
 import { findSystem } from '../../systems/index.ts';
-import { hostWallMs } from '../clock.ts';
-import { messageOf } from '../errors.ts';
-import type { Json } from '../json.ts';
-import { placeInProgram } from '../stack.ts';
+import { hostWallMs } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
+import type { Json } from '../base/json.ts';
+import { placeInProgram } from '../base/stack.ts';
 import { type HostConfig, runHost } from './host.ts';
 import { openProgram, type PackedProgram } from './own-program.ts';
 import { createStdioTransport } from './stdio-transport.ts';

@@ -2,9 +2,9 @@
 // and the real clocks. Messages whose type starts with `ordeal_` are for the host, and the program
 // never sees them.
 
-import { type Clock, createRealClock, hostMonotonicMs, hostWallMs } from '../clock.ts';
-import type { Json, JsonObject } from '../json.ts';
-import { createRandom, randomSeed } from '../random.ts';
+import { type Clock, createRealClock, hostMonotonicMs, hostWallMs } from '../base/clock.ts';
+import type { Json, JsonObject } from '../base/json.ts';
+import { createRandom, randomSeed } from '../base/random.ts';
 import { createDiskStorage } from './disk-storage.ts';
 import { AnswerTimes, HostMetric, MetricRegistry } from './metrics.ts';
 import type { OnMessage, Transport } from './transport.ts';

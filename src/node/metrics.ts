@@ -1,6 +1,6 @@
 // What a node counts and measures, kept where it happens. Reading it disturbs nobody.
 
-import { bucketName } from '../growth.ts';
+import { bucketName } from '../base/growth.ts';
 import type { Body, Message, Metrics, MetricValues } from './types.ts';
 
 /** One figure, for those who change it often. */

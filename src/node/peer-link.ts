@@ -7,8 +7,8 @@
 // progress for `STALL_TICKS` is reset and dialled anew.
 
 import { createConnection, type Socket } from 'node:net';
-import type { Clock, ClockTimer } from '../clock.ts';
-import type { Json } from '../json.ts';
+import type { Clock, ClockTimer } from '../base/clock.ts';
+import type { Json } from '../base/json.ts';
 import { createLineSplitter } from './line-splitter.ts';
 
 export interface PeerLink {

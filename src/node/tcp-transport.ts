@@ -4,8 +4,8 @@
 // and their replies go back the way they came.
 
 import { createServer, type Server, type Socket } from 'node:net';
-import { type Clock, createRealClock } from '../clock.ts';
-import type { Json } from '../json.ts';
+import { type Clock, createRealClock } from '../base/clock.ts';
+import type { Json } from '../base/json.ts';
 import { createLineSplitter } from './line-splitter.ts';
 import { ackLine, createPeerLink, helloOf, type PeerLink } from './peer-link.ts';
 import { isMessage, type OnMessage, type Transport } from './transport.ts';

@@ -1,8 +1,8 @@
 // All that a node program may see of the world. A program over these types, and nothing else, runs
 // unchanged in a container, as a local process and inside the simulator.
 
-import type { Json, JsonObject } from '../json.ts';
-import type { Random } from '../random.ts';
+import type { Json, JsonObject } from '../base/json.ts';
+import type { Random } from '../base/random.ts';
 
 /** `n1`, `n2` … as in Maelstrom. Clients are `c1`, `c2` … */
 export type NodeId = string;

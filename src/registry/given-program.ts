@@ -1,14 +1,14 @@
 // `--image` and `--binary`: a system whose nodes run another build of their program.
 
 import { basename, delimiter, dirname, resolve } from 'node:path';
-import { UsageError } from '../errors.ts';
+import { UsageError } from '../base/errors.ts';
 import type {
   GivenProgram,
   ServerNode,
   ServerProcess,
   ServerSource,
 } from '../runtime/implementation.ts';
-import type { System } from '../system.ts';
+import type { System } from '../system/system.ts';
 
 /** Throws a `UsageError` where the nodes of the system are no servers. */
 export function withProgram(system: System, given: GivenProgram | undefined): System {

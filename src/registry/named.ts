@@ -2,10 +2,10 @@
 
 import { findNemesis, nemeses } from '../../nemeses/index.ts';
 import type { Workload } from '../../workloads/workload.ts';
-import { UsageError } from '../errors.ts';
+import { UsageError } from '../base/errors.ts';
+import { hintFor } from '../base/suggest.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
-import { hintFor } from '../suggest.ts';
-import type { Finding, PlantedBug, System } from '../system.ts';
+import type { Finding, PlantedBug, System } from '../system/system.ts';
 import { canServe, findSystem, type Registry } from './registry.ts';
 
 /** The word that means: no faults. */

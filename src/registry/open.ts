@@ -3,8 +3,8 @@
 
 import { readFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { assert, InputError, UsageError } from '../errors.ts';
-import { closest, hintFor } from '../suggest.ts';
+import { assert, InputError, UsageError } from '../base/errors.ts';
+import { closest, hintFor } from '../base/suggest.ts';
 import {
   COMPOSE_NAMES,
   CONFIG_NAMES,
@@ -12,14 +12,14 @@ import {
   findConfig,
   isYaml,
   systemNameOf,
-} from './find-config.ts';
+} from '../config/find-config.ts';
 import { BUNDLED, bundled, isBundled, type Registry, type RegistrySource } from './registry.ts';
 import { suiteNames } from './suites.ts';
 
 /** Rejects with an `InputError` where the config file cannot be read or holds a mistake. */
 export async function openRegistry({ config, suites }: RegistrySource): Promise<Registry> {
   if (config === null && suites.length === 0) return bundled;
-  const { loadConfig, withSuites } = await import('./load-config.ts');
+  const { loadConfig, withSuites } = await import('../config/load-config.ts');
   const known = await withSuites(suites);
   return config === null ? known : loadConfig(config, known);
 }

@@ -4,7 +4,7 @@
 import { systems } from '../../systems/index.ts';
 import { workloads } from '../../workloads/index.ts';
 import type { Workload } from '../../workloads/workload.ts';
-import type { System } from '../system.ts';
+import type { System } from '../system/system.ts';
 import { suiteNames } from './suites.ts';
 
 export interface Registry {

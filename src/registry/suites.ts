@@ -1,8 +1,8 @@
 // The databases that come with Ordeal as systems to be tested. Each is defined as a user would
 // define it, in a config file below `suites/`, and is loaded only where it is asked for.
 
-import { runsFromSources } from '../worker-thread.ts';
-import type { Config } from './definition.ts';
+import { runsFromSources } from '../base/worker-thread.ts';
+import type { Config } from '../config/definition.ts';
 
 export const suiteNames: readonly string[] = [
   'bullmq',

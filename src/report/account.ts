@@ -4,11 +4,11 @@
 
 import type { Anomaly } from '../../checkers/checker.ts';
 import { promiseOf } from '../../checkers/index.ts';
-import { formatMoment } from '../duration.ts';
+import { formatMoment } from '../base/duration.ts';
+import { count, sentenceList } from '../base/text.ts';
 import type { History } from '../history/types.ts';
-import { INSIDE } from '../invariant.ts';
 import type { FaultRecord, RunResults } from '../run/types.ts';
-import { count, sentenceList } from '../text.ts';
+import { INSIDE } from '../system/invariant.ts';
 import {
   type CycleDetails,
   cycleDetails,

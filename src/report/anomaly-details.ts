@@ -3,8 +3,8 @@
 // it is null here.
 
 import type { Anomaly } from '../../checkers/checker.ts';
-import { INSIDE, type InsideDetails } from '../invariant.ts';
-import type { Json, JsonObject } from '../json.ts';
+import type { Json, JsonObject } from '../base/json.ts';
+import { INSIDE, type InsideDetails } from '../system/invariant.ts';
 
 /**
  * Operations of a contradiction that the checker names in `ops` (`OPS_MAX` of

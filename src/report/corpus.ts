@@ -1,7 +1,7 @@
 // What became of the files of a corpus, in words.
 
+import { formatNumber } from '../base/text.ts';
 import type { Hunted } from '../campaign/types.ts';
-import { formatNumber } from '../text.ts';
 
 type Counts = NonNullable<Hunted['corpus']>;
 

@@ -1,8 +1,8 @@
 // What a number of runs have reached, for terminals: first what they never did.
 
+import { count, formatNumber } from '../base/text.ts';
 import type { Chance } from '../coverage/chance.ts';
 import { type KindOverview, type Overview, RUNS_AHEAD, sides } from '../coverage/overview.ts';
-import { count, formatNumber } from '../text.ts';
 import { type Line, span } from './line.ts';
 import { wrapLine } from './wrap.ts';
 

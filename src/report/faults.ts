@@ -1,11 +1,11 @@
 // Faults as a person reads them: what was done, to whom, when, and what shows that it took effect.
 
 import { kindNamed } from '../../nemeses/index.ts';
-import { formatElapsed, formatMoment } from '../duration.ts';
+import { formatElapsed, formatMoment } from '../base/duration.ts';
+import { count } from '../base/text.ts';
 import { latenessNs, metNothing } from '../faults/punctuality.ts';
 import type { FaultRecord } from '../run/types.ts';
 import type { ResolvedFault } from '../runtime/faults.ts';
-import { count } from '../text.ts';
 import { type Line, span } from './line.ts';
 
 /** Whether a fault was in force at some moment from `from` to `to` (nanoseconds, both included). */

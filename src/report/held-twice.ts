@@ -1,6 +1,6 @@
 // Two holds of one lock at once, in a sentence.
 
-import { formatMoment } from '../duration.ts';
+import { formatMoment } from '../base/duration.ts';
 import type { Hold } from './anomaly-details.ts';
 
 /**

@@ -1,7 +1,7 @@
 // The latency that the `stats` checker measured, in a few words.
 
-import { formatElapsed } from '../duration.ts';
-import type { Json } from '../json.ts';
+import { formatElapsed } from '../base/duration.ts';
+import type { Json } from '../base/json.ts';
 import type { RunResults } from '../run/types.ts';
 
 /** `p50 1.2ms, p99 14ms`; null where nothing succeeded, or where no statistics were made. */

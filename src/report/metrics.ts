@@ -2,7 +2,7 @@
 // broke. Whoever looks for the reason begins there.
 
 import type { OverTime } from '../../checkers/checker.ts';
-import { growthOf, isBase, isBucket } from '../growth.ts';
+import { growthOf, isBase, isBucket } from '../base/growth.ts';
 import type { MetricLine } from '../run/metrics/metric-log.ts';
 import type { Span } from './operations.ts';
 

@@ -1,9 +1,9 @@
 // Which alerts told of which faults, as a table for terminals.
 
-import { formatElapsed } from '../duration.ts';
-import { medianOf } from '../median.ts';
+import { formatElapsed } from '../base/duration.ts';
+import { medianOf } from '../base/median.ts';
 import type { Detection } from '../run/metrics/detection.ts';
-import type { Alert } from '../system.ts';
+import type { Alert } from '../system/system.ts';
 import { type Line, span } from './line.ts';
 
 /** What the alerts made of one run, in their order. */

@@ -3,10 +3,10 @@
 //   #41  1.203s to 1.210s  process 3  write k1 7 → ok
 //   #44  1.205s to 6.205s  process 4  read k1 → unknown (no-reply)
 
-import { formatMoment } from '../duration.ts';
+import { formatMoment } from '../base/duration.ts';
+import type { Json } from '../base/json.ts';
+import { clip } from '../base/text.ts';
 import type { History, Op, OpType } from '../history/types.ts';
-import type { Json } from '../json.ts';
-import { clip } from '../text.ts';
 import { type Line, span } from './line.ts';
 
 /** Characters of a value on one line. */

@@ -1,11 +1,11 @@
 // Where the failure of a simulated run comes from, in sentences: for terminals and for browsers.
 
-import { formatMoment } from '../duration.ts';
-import { unreachable } from '../errors.ts';
-import type { Cause, Origin } from '../origin.ts';
-import type { Proportion } from '../proportion.ts';
+import { formatMoment } from '../base/duration.ts';
+import { unreachable } from '../base/errors.ts';
+import type { Proportion } from '../base/proportion.ts';
+import { sentenceList } from '../base/text.ts';
+import type { Cause, Origin } from '../run/origin.ts';
 import type { FaultRecord } from '../run/types.ts';
-import { sentenceList } from '../text.ts';
 import { faultText } from './faults.ts';
 
 /** To be said once wherever futures are counted. */

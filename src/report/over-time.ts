@@ -1,7 +1,7 @@
 // What checkers measured over time, as it stands in the results of a run.
 
 import type { OverTime } from '../../checkers/checker.ts';
-import type { Json, JsonObject } from '../json.ts';
+import type { Json, JsonObject } from '../base/json.ts';
 import type { RunResults } from '../run/types.ts';
 
 /** All that stand as `over-time` in the statistics of a check, in the order of the checkers. */

@@ -1,8 +1,8 @@
 // The one line that repeats a run. It names every setting that decides the run, also those that
 // were defaults, so that it means the same after the defaults have changed.
 
+import { formatDuration } from '../base/duration.ts';
 import type { Hunt } from '../campaign/types.ts';
-import { formatDuration } from '../duration.ts';
 import type { RunSpec } from '../run/types.ts';
 
 /**

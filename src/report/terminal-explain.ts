@@ -2,10 +2,10 @@
 // end: also why the operations cannot be put in order, and what else was found.
 
 import type { OverTime } from '../../checkers/checker.ts';
-import { formatMoment } from '../duration.ts';
-import type { Origin } from '../origin.ts';
+import { formatMoment } from '../base/duration.ts';
+import { count } from '../base/text.ts';
+import type { Origin } from '../run/origin.ts';
 import type { FaultRecord } from '../run/types.ts';
-import { count } from '../text.ts';
 import { findingsOf } from './account.ts';
 import {
   commitDetails,

@@ -2,13 +2,13 @@
 // involved, the faults that were active then, and the promise that was broken.
 
 import type { Anomaly } from '../../checkers/checker.ts';
-import { formatMoment } from '../duration.ts';
-import { unreachable } from '../errors.ts';
+import { formatMoment } from '../base/duration.ts';
+import { unreachable } from '../base/errors.ts';
+import { count } from '../base/text.ts';
 import type { History } from '../history/types.ts';
-import { INSIDE } from '../invariant.ts';
 import type { RunResults } from '../run/types.ts';
-import type { PlantedBug } from '../system.ts';
-import { count } from '../text.ts';
+import { INSIDE } from '../system/invariant.ts';
+import type { PlantedBug } from '../system/system.ts';
 import { type Account, accountOf, type FaultsThen, findingsOf } from './account.ts';
 import { contradictionReasons, type Finding } from './anomaly-details.ts';
 import { faultLines } from './faults.ts';

@@ -1,7 +1,7 @@
 // A run in a few lines: what each client and each fault did, in order. For runs small enough to be
 // read whole.
 
-import { formatMoment } from '../duration.ts';
+import { formatMoment } from '../base/duration.ts';
 import type { History } from '../history/types.ts';
 import type { FaultRecord } from '../run/types.ts';
 import { faultText } from './faults.ts';

@@ -3,13 +3,13 @@
 // said, so what grows with the run comes before it, and only where it is asked for.
 
 import type { Verdict } from '../../checkers/checker.ts';
-import { formatDuration, formatMoment } from '../duration.ts';
+import { formatDuration, formatMoment } from '../base/duration.ts';
+import type { Json } from '../base/json.ts';
+import { count, formatNumber } from '../base/text.ts';
 import type { History } from '../history/types.ts';
-import { INSIDE } from '../invariant.ts';
-import type { Json } from '../json.ts';
 import type { RunResults, RunSpec } from '../run/types.ts';
-import type { PlantedBug } from '../system.ts';
-import { count, formatNumber } from '../text.ts';
+import { INSIDE } from '../system/invariant.ts';
+import type { PlantedBug } from '../system/system.ts';
 import { findingsOf } from './account.ts';
 import { clientSuspicions, otherDoubts } from './client-suspicion.ts';
 import { faultLines, faultSummary, punctualityLine } from './faults.ts';

@@ -2,9 +2,9 @@
 // which models it rules out.
 
 import type { Anomaly } from '../../checkers/checker.ts';
-import type { Json, JsonObject } from '../json.ts';
+import type { Json, JsonObject } from '../base/json.ts';
+import { count } from '../base/text.ts';
 import type { RunResults } from '../run/types.ts';
-import { count } from '../text.ts';
 import { type Line, span } from './line.ts';
 
 /** Lines of one cycle that are shown unless all are asked for. */

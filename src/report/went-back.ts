@@ -4,8 +4,8 @@
 //
 //   write 1 |--|   write 2 |--|   read → 2 |--|   read → 1 |--|
 
-import { formatMoment } from '../duration.ts';
-import type { Json } from '../json.ts';
+import { formatMoment } from '../base/duration.ts';
+import type { Json } from '../base/json.ts';
 import type { LinearizabilityDetails } from './anomaly-details.ts';
 import type { Operation } from './operations.ts';
 

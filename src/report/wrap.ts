@@ -4,7 +4,7 @@
 //   partition  cuts links: halves, one node,
 //              the leader
 
-import { displayWidth, sanitize } from '../text.ts';
+import { displayWidth, sanitize } from '../base/text.ts';
 import { type Line, plainText, type Style, span } from './line.ts';
 
 interface Piece {

@@ -2,11 +2,11 @@
 
 import { findNemesis } from '../../nemeses/index.ts';
 import type { Workload, WorkloadSettings } from '../../workloads/workload.ts';
-import { UsageError } from '../errors.ts';
+import { UsageError } from '../base/errors.ts';
 import { borne } from '../faults/assumptions.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import type { Capabilities, RuntimeName } from '../runtime/types.ts';
-import type { System } from '../system.ts';
+import type { System } from '../system/system.ts';
 import type { RunSpec } from './types.ts';
 
 /** What is used where nothing else is said: neither on the command line nor by a planted bug. */

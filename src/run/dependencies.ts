@@ -1,12 +1,12 @@
 // What a run is handed: everything that its spec only names, and where its results go.
 
 import type { Workload } from '../../workloads/workload.ts';
+import type { Random } from '../base/random.ts';
 import type { FaultIntensity } from '../faults/plan/intensity.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
-import type { Random } from '../random.ts';
 import type { RecordMessage } from '../runtime/message-trace.ts';
 import type { Runtime } from '../runtime/types.ts';
-import type { System } from '../system.ts';
+import type { System } from '../system/system.ts';
 import type { RunObserver } from './types.ts';
 
 /** What a run needs besides its spec. */

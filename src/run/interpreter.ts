@@ -5,12 +5,12 @@
 // `info`, nobody knows whether it is still going on, so process 3 is retired and its thread goes on
 // as process 13.
 
-import { type Clock, type ClockTimer, sleep } from '../clock.ts';
-import { messageOf } from '../errors.ts';
+import { type Clock, type ClockTimer, sleep } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
 import type { GeneratedOp, Generator, GeneratorContext } from '../generator/generator.ts';
 import type { Recorder, Unplaced } from '../history/recorder.ts';
 import type { Op } from '../history/types.ts';
-import type { Client, Completion, Invocation } from '../system.ts';
+import type { Client, Completion, Invocation } from '../system/system.ts';
 
 /**
  * How long after an operation's own time-out we still wait for a client that breaks its contract.

@@ -4,11 +4,11 @@
 import { LIVENESS_BOUND_MS, type LivenessAttempt, stuckSubjects } from '../../checkers/liveness.ts';
 import { majorityOf } from '../../nemeses/parts/targets.ts';
 import type { WorkloadRun } from '../../workloads/workload.ts';
+import type { Random } from '../base/random.ts';
 import type { FaultController } from '../faults/controller.ts';
 import type { Generator } from '../generator/generator.ts';
-import type { Random } from '../random.ts';
 import type { Capabilities } from '../runtime/types.ts';
-import type { ProgressCore } from '../system.ts';
+import type { ProgressCore } from '../system/system.ts';
 import type { LiveRun } from './live-run.ts';
 import { breakagesOf, drawCore, type Suffices, untilServed } from './liveness.ts';
 

@@ -5,12 +5,12 @@
 // swizzled cores; what a system needs to be obliged to serve it says itself.
 
 import { type LivenessAttempt, subjectsOf } from '../../checkers/liveness.ts';
+import type { Random } from '../base/random.ts';
 import type { Asks, LinkAsk, NodeAsk } from '../faults/vocabulary/asks.ts';
 import type { GeneratedOp, Generator, GeneratorContext, Step } from '../generator/generator.ts';
 import { done, pending, perform } from '../generator/step.ts';
 import type { Op } from '../history/types.ts';
 import type { NodeId } from '../node/types.ts';
-import type { Random } from '../random.ts';
 import type { Capabilities } from '../runtime/types.ts';
 
 /** A kind of operation that was not asked within this time need not be waited for. */

@@ -1,10 +1,10 @@
 // When clients do what in the main phase of a run.
 
+import type { Random } from '../base/random.ts';
 import { closedLoop } from '../generator/closed-loop.ts';
 import type { Generator } from '../generator/generator.ts';
 import { script } from '../generator/script.ts';
 import { stagger } from '../generator/stagger.ts';
-import type { Random } from '../random.ts';
 import type { RunSpec } from './types.ts';
 
 /** The operations of a workload at the pace of the spec; its script instead, where it has one. */

@@ -1,15 +1,15 @@
 // Asks nodes for their status: to find the leader that a fault is to hit, to know when a cluster
 // serves, and for the report's lanes of roles and terms.
 
-import { type Clock, OVER, sleep } from '../clock.ts';
-import { assert } from '../errors.ts';
-import { noCommands } from '../explain-command.ts';
-import type { JsonObject } from '../json.ts';
+import { type Clock, OVER, sleep } from '../base/clock.ts';
+import { assert } from '../base/errors.ts';
+import type { JsonObject } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
-import type { NodeAccess } from '../node-access.ts';
 import type { Phase } from '../runtime/faults.ts';
 import type { Address, Cluster, Connection } from '../runtime/types.ts';
-import type { NamedTarget, NodeStatus, System } from '../system.ts';
+import { noCommands } from '../system/explain-command.ts';
+import type { NodeAccess } from '../system/node-access.ts';
+import type { NamedTarget, NodeStatus, System } from '../system/system.ts';
 
 /** How long a node may take to say how it is. */
 const STATUS_TIMEOUT_MS = 400;

@@ -2,14 +2,14 @@
 
 import { findNemesis } from '../../nemeses/index.ts';
 import type { Workload } from '../../workloads/workload.ts';
-import { InputError } from '../errors.ts';
+import { InputError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { inZones } from '../faults/zoned-runtime.ts';
-import { nodeNames } from '../node-names.ts';
 import { withProgram } from '../registry/given-program.ts';
 import { findSystem, type Registry } from '../registry/registry.ts';
-import type { ProgressCore, System } from '../system.ts';
-import type { Zones } from '../zones.ts';
+import { nodeNames } from '../system/node-names.ts';
+import type { ProgressCore, System } from '../system/system.ts';
+import type { Zones } from '../system/zones.ts';
 import type { RunDependencies } from './dependencies.ts';
 import type { RunSpec } from './types.ts';
 

@@ -2,7 +2,7 @@
 // takes the others down with it.
 
 import type { CheckBudget, Checker, CheckResult } from '../../checkers/checker.ts';
-import { messageOf } from '../errors.ts';
+import { messageOf } from '../base/errors.ts';
 import type { History } from '../history/types.ts';
 
 /** Past these a check is `unknown`. */

@@ -4,11 +4,11 @@
 
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { HarnessError, messageOf } from '../errors.ts';
-import type { Json } from '../json.ts';
-import { type LineFile, type LineFileOptions, openLineFile } from '../line-file.ts';
+import { HarnessError, messageOf } from '../base/errors.ts';
+import type { Json } from '../base/json.ts';
+import { type LineFile, type LineFileOptions, openLineFile } from '../base/line-file.ts';
+import { causesOf } from '../base/system-error.ts';
 import type { RecordMessage } from '../runtime/message-trace.ts';
-import { causesOf } from '../system-error.ts';
 import { RunFile } from './stored-run.ts';
 import type { Doubt } from './types.ts';
 

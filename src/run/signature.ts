@@ -1,6 +1,6 @@
 // What makes two failures the same failure: which checker objected, and to what kind of anomaly.
 
-import { INSIDE } from '../invariant.ts';
+import { INSIDE } from '../system/invariant.ts';
 import type { RunResults } from './types.ts';
 
 /** Everything of one signature that went wrong in a run. */

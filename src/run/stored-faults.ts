@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError, messageOf } from '../errors.ts';
+import { InputError, messageOf } from '../base/errors.ts';
 import { storedProblem } from './stored-json.ts';
 import { RunFile } from './stored-run.ts';
 import type { FaultRecord } from './types.ts';

@@ -3,9 +3,9 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError, messageOf } from '../errors.ts';
-import type { JsonObject } from '../json.ts';
-import { packageRoot } from '../package-root.ts';
+import { InputError, messageOf } from '../base/errors.ts';
+import type { JsonObject } from '../base/json.ts';
+import { packageRoot } from '../base/package-root.ts';
 import { problemIn, type SchemaDocuments } from '../schema/problem.ts';
 
 /** The name of a schema: `schemas/<name>.schema.json`. */

@@ -12,15 +12,15 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
-import { hostWallMs } from '../clock.ts';
-import { HarnessError, InputError, messageOf, UsageError } from '../errors.ts';
-import type { JsonObject } from '../json.ts';
-import type { Origin } from '../origin.ts';
-import { stateOfOwner } from '../owner.ts';
+import { hostWallMs } from '../base/clock.ts';
+import { HarnessError, InputError, messageOf, UsageError } from '../base/errors.ts';
+import type { JsonObject } from '../base/json.ts';
+import { stateOfOwner } from '../base/owner.ts';
+import { expectedError } from '../base/system-error.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import type { Capabilities } from '../runtime/types.ts';
-import type { SystemSource } from '../system.ts';
-import { expectedError } from '../system-error.ts';
+import type { SystemSource } from '../system/system.ts';
+import type { Origin } from './origin.ts';
 import { parseStoredJson, readStoredJson } from './stored-json.ts';
 import type { RunResults, RunSpec } from './types.ts';
 
@@ -35,7 +35,7 @@ export interface StoredTest {
   readonly runId: string;
   /** ISO 8601, UTC. */
   readonly startedAt: string;
-  /** The harness that runs it (src/owner.ts); absent in runs of older versions. */
+  /** The harness that runs it (src/base/owner.ts); absent in runs of older versions. */
   readonly owner?: string;
   /** The file that defines the system, where it does not come with Ordeal. */
   readonly source?: SystemSource;

@@ -6,17 +6,17 @@ import type { CheckResult, Verdict } from '../../checkers/checker.ts';
 import type { LivenessAttempt } from '../../checkers/liveness.ts';
 import type { LoadShape } from '../../workloads/load-shape.ts';
 import type { WorkloadSettings } from '../../workloads/workload.ts';
+import type { JsonObject } from '../base/json.ts';
 import type { Script } from '../generator/script.ts';
 import type { Op } from '../history/types.ts';
-import type { JsonObject } from '../json.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Evidence, FaultPlan, Hit, PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 import type { GivenProgram } from '../runtime/implementation.ts';
 import type { MessageFate } from '../runtime/message-trace.ts';
 import type { SimProfile } from '../runtime/sim/profile.ts';
 import type { NodeExit, RuntimeName } from '../runtime/types.ts';
-import type { NodeStatus } from '../system.ts';
-import type { Zones } from '../zones.ts';
+import type { NodeStatus } from '../system/system.ts';
+import type { Zones } from '../system/zones.ts';
 import type { MetricLine } from './metrics/metric-log.ts';
 
 /** Everything that decides a run. Two simulated runs of one spec are identical, byte for byte. */

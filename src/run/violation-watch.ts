@@ -3,7 +3,7 @@
 // other.
 
 import type { Checker, OnlineCheck, OnlineViolation } from '../../checkers/checker.ts';
-import { type Clock, sleep } from '../clock.ts';
+import { type Clock, sleep } from '../base/clock.ts';
 import type { Op } from '../history/types.ts';
 import type { EarlyStop } from './types.ts';
 

@@ -1,6 +1,6 @@
 // Which runtime a run gets, and why.
 
-import { HarnessError } from '../errors.ts';
+import { HarnessError } from '../base/errors.ts';
 import { findEngine } from './docker/engine.ts';
 import { createDockerRuntime } from './docker/runtime.ts';
 import type { NodeKind } from './implementation.ts';

@@ -2,11 +2,11 @@
 // end of each, so it can delay, throttle, hold or lose what goes either way, and reset a
 // connection, whatever the node behind it is.
 
-import type { Clock } from '../clock.ts';
-import { NodeError } from '../errors.ts';
-import { hook } from '../hook.ts';
+import type { Clock } from '../base/clock.ts';
+import { NodeError } from '../base/errors.ts';
+import { hook } from '../base/hook.ts';
+import type { Random } from '../base/random.ts';
 import type { Body, NodeId } from '../node/types.ts';
-import type { Random } from '../random.ts';
 import type { Link } from './faults.ts';
 import { LinkGate } from './link-gate.ts';
 import type { MessageTrace, TracedMessage } from './message-trace.ts';

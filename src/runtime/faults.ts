@@ -3,7 +3,7 @@
 // nemeses/; here is what all have in common. Counterpart: jepsen.nemesis, with plans where Jepsen
 // has code.
 
-import type { Json } from '../json.ts';
+import type { Json } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
 
 /** Which nodes a fault hits, decided when it is injected. */

@@ -1,9 +1,9 @@
 // How the nodes of a system come to life: declared by the system, read by runtimes, and passed on
 // unseen by everybody between them.
 
-import type { JsonObject } from '../json.ts';
+import type { JsonObject } from '../base/json.ts';
+import type { Random } from '../base/random.ts';
 import type { Body, CreateProgram, NodeId } from '../node/types.ts';
-import type { Random } from '../random.ts';
 
 export type Implementation = ProgramImplementation | ServerImplementation | SpeakerImplementation;
 

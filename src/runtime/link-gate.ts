@@ -2,8 +2,8 @@
 // drops, delays, throttles, holds, resets, duplicates, reorders. A link without a fault costs one
 // look-up. Counterpart: turmoil's links, with real or virtual time passed in.
 
-import type { Clock, ClockTimer } from '../clock.ts';
-import type { Random } from '../random.ts';
+import type { Clock, ClockTimer } from '../base/clock.ts';
+import type { Random } from '../base/random.ts';
 import type { Link } from './faults.ts';
 import type { LinkEffects, LinkState, ProbeOptions, Transit } from './types.ts';
 

@@ -4,8 +4,8 @@
 
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { messageOf } from '../errors.ts';
-import { openLineFile } from '../line-file.ts';
+import { messageOf } from '../base/errors.ts';
+import { openLineFile } from '../base/line-file.ts';
 import { createLineSplitter } from '../node/line-splitter.ts';
 
 /** Longest line that is kept; the rest of it is cut off. UTF-16 units. */

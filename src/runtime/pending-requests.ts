@@ -1,7 +1,7 @@
 // Requests of one connection that wait for their replies, matched by `msg_id`. Shared by all
 // runtimes.
 
-import type { Clock, ClockTimer } from '../clock.ts';
+import type { Clock, ClockTimer } from '../base/clock.ts';
 import type { Body } from '../node/types.ts';
 import type { Reply } from './types.ts';
 

@@ -2,8 +2,8 @@
 // answers cannot crash us: what is no reply to a request of ours is ignored.
 
 import { createConnection, type Socket } from 'node:net';
-import type { Clock } from '../clock.ts';
-import { messageOf, NodeError } from '../errors.ts';
+import type { Clock } from '../base/clock.ts';
+import { messageOf, NodeError } from '../base/errors.ts';
 import { createLineSplitter } from '../node/line-splitter.ts';
 import { isMessage } from '../node/transport.ts';
 import type { Body, NodeId } from '../node/types.ts';

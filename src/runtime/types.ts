@@ -2,10 +2,10 @@
 // node, and disturb and measure nodes, links and clocks. What a fault *means* is decided above it
 // (src/faults), once for all runtimes.
 
-import type { Clock } from '../clock.ts';
-import type { InspectedNode } from '../invariant.ts';
-import type { JsonObject } from '../json.ts';
+import type { Clock } from '../base/clock.ts';
+import type { JsonObject } from '../base/json.ts';
 import type { Body, MetricValues, NodeId } from '../node/types.ts';
+import type { InspectedNode } from '../system/invariant.ts';
 import type { Link, NodeEvent, UnsyncedFate } from './faults.ts';
 import type { Implementation, NodeKind } from './implementation.ts';
 import type { RecordMessage } from './message-trace.ts';

@@ -2,7 +2,7 @@
 // was meant: that an event of a fault is neither an injection nor a healing helps nobody who
 // misspelt one of its fields.
 
-import type { Json, JsonObject } from '../json.ts';
+import type { Json, JsonObject } from '../base/json.ts';
 import { isOfType, notOfType, notOneOf, type SchemaProblem, typeOf } from './words.ts';
 
 /** An alternative, and why it does not fit. */

@@ -3,8 +3,8 @@
 // a handful of small documents, and compiling their schemas takes longer than all else together.
 // The keywords are those that `schemas/` uses; a test compares every answer with ajv's.
 
-import type { Json, JsonObject } from '../json.ts';
-import { clip, sentenceList } from '../text.ts';
+import type { Json, JsonObject } from '../base/json.ts';
+import { clip, sentenceList } from '../base/text.ts';
 import { type Alternative, noneFits } from './alternatives.ts';
 import {
   isOfType,

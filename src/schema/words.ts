@@ -1,8 +1,8 @@
 // How a value that is not as its schema says is complained about.
 
-import type { Json, JsonObject } from '../json.ts';
-import { hintFor } from '../suggest.ts';
-import { clip } from '../text.ts';
+import type { Json, JsonObject } from '../base/json.ts';
+import { hintFor } from '../base/suggest.ts';
+import { clip } from '../base/text.ts';
 
 /** A whole schema, or a part of one. */
 export type Schema = JsonObject | boolean;

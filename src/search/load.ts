@@ -4,12 +4,12 @@
 
 import { drawMagnitude, drawWhole } from '../../nemeses/parts/weights.ts';
 import type { LoadShape } from '../../workloads/load-shape.ts';
+import type { Json, JsonObject } from '../base/json.ts';
+import { createRandom, type Random } from '../base/random.ts';
 import { borne } from '../faults/assumptions.ts';
-import type { Json, JsonObject } from '../json.ts';
-import { createRandom, type Random } from '../random.ts';
 import { keptWorkloads } from '../run/defaults.ts';
 import type { RunSpec } from '../run/types.ts';
-import type { System, SystemOption } from '../system.ts';
+import type { System, SystemOption } from '../system/system.ts';
 
 /** Settings of a run that a swarm may draw. */
 export type DrawnSetting =

@@ -3,8 +3,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createRealClock } from '../clock.ts';
-import { InputError, InterruptedError, messageOf } from '../errors.ts';
+import { createRealClock } from '../base/clock.ts';
+import { InputError, InterruptedError, messageOf } from '../base/errors.ts';
 import { formatOp } from '../history/jsonl.ts';
 import { RunFile, type StoredRun } from '../run/stored-run.ts';
 import type { RunOutcome } from '../run/types.ts';

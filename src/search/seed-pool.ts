@@ -1,11 +1,11 @@
 // Worker threads that simulate: one run at a time each, several at once.
 
 import type { Worker } from 'node:worker_threads';
-import { HarnessError } from '../errors.ts';
+import { HarnessError } from '../base/errors.ts';
+import { hintOfCrash } from '../base/system-error.ts';
+import { startThread } from '../base/worker-thread.ts';
 import { type Registry, sourceOf } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
-import { hintOfCrash } from '../system-error.ts';
-import { startThread } from '../worker-thread.ts';
 import { tuneEngine } from './engine.ts';
 import type { SeedJob, SeedResult } from './seed-job.ts';
 

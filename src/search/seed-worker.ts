@@ -1,7 +1,7 @@
 // A worker thread that simulates one seed after another.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { assert } from '../errors.ts';
+import { assert } from '../base/errors.ts';
 import { openRegistry } from '../registry/open.ts';
 import type { RegistrySource } from '../registry/registry.ts';
 import { holdHostGuard } from '../runtime/sim/host-guard.ts';

@@ -2,7 +2,7 @@
 // there are: every seed is a run of its own, and results come back in the order of the seeds. A
 // guided search learns from what is over, so with several threads no two are alike.
 
-import { hostMonotonicMs } from '../clock.ts';
+import { hostMonotonicMs } from '../base/clock.ts';
 import type { Coverage } from '../coverage/coverage.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';

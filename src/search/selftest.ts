@@ -4,12 +4,12 @@
 // one sees which faults find what.
 
 import pLimit from 'p-limit';
+import { medianOf } from '../base/median.ts';
 import { borne } from '../faults/assumptions.ts';
-import { medianOf } from '../median.ts';
 import type { Registry } from '../registry/registry.ts';
 import { isInside } from '../run/signature.ts';
 import type { RunSpec } from '../run/types.ts';
-import type { PlantedBug, System } from '../system.ts';
+import type { PlantedBug, System } from '../system/system.ts';
 import type { SeedResult } from './seed-job.ts';
 import { SeedPool } from './seed-pool.ts';
 import type { Roughness } from './swarm.ts';

@@ -1,8 +1,8 @@
 // One simulated run, from its spec alone: what a search, a replay, a shrinking and a self-test have
 // in common.
 
-import { packageVersion } from '../package-root.ts';
-import { createBranchingRandom, createRandom } from '../random.ts';
+import { packageVersion } from '../base/package-root.ts';
+import { createBranchingRandom, createRandom } from '../base/random.ts';
 import type { Registry } from '../registry/registry.ts';
 import { readsMetrics } from '../run/dependencies.ts';
 import { partsOf } from '../run/parts.ts';

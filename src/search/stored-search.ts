@@ -3,8 +3,8 @@
 
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { HarnessError, messageOf } from '../base/errors.ts';
 import { Coverage, type StoredCoverage } from '../coverage/coverage.ts';
-import { HarnessError, messageOf } from '../errors.ts';
 import { readStoredJson } from '../run/stored-json.ts';
 import { writeRunFile } from '../run/stored-run.ts';
 

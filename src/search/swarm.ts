@@ -3,8 +3,8 @@
 // "Swarm Testing", ISSTA 2012).
 
 import { drawMagnitude } from '../../nemeses/parts/weights.ts';
+import { createRandom, type Random } from '../base/random.ts';
 import { drawIntensity, type FaultIntensity } from '../faults/plan/intensity.ts';
-import { createRandom, type Random } from '../random.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { Latency } from '../runtime/sim/latency.ts';
 import {

@@ -1,6 +1,6 @@
 // What somebody who follows a run has chosen to see over time, of all that its nodes measure.
 
-import { clip, sanitize } from '../text.ts';
+import { clip, sanitize } from '../base/text.ts';
 
 /** One figure on all nodes. */
 export interface FigurePlot {

@@ -1,9 +1,9 @@
 // Two runs side by side: what differs in how they were set up, and in what came of them.
 
-import { formatDuration } from '../duration.ts';
-import type { Json } from '../json.ts';
+import { formatDuration } from '../base/duration.ts';
+import type { Json } from '../base/json.ts';
+import { formatNumber } from '../base/text.ts';
 import { type Content, type Markup, markup } from '../report/html/markup.ts';
-import { formatNumber } from '../text.ts';
 import { elapsedOrDash, runAddress, standingOf } from './list-page.ts';
 import type { RunSummary } from './run-summaries.ts';
 

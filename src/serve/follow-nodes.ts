@@ -2,12 +2,12 @@
 // and measured, and the last line of each log.
 
 import { join } from 'node:path';
-import type { JsonObject } from '../json.ts';
+import type { JsonObject } from '../base/json.ts';
+import { clip, sanitize } from '../base/text.ts';
 import { figuresOf } from '../report/metrics.ts';
 import { logLineOf } from '../report/stored/node-lines.ts';
 import type { MetricLine } from '../run/metrics/metric-log.ts';
 import { RunFile } from '../run/stored-run.ts';
-import { clip, sanitize } from '../text.ts';
 import { type ChosenFigures, shownName } from './chosen-figures.ts';
 import { Tail } from './tail.ts';
 

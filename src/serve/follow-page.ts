@@ -1,7 +1,7 @@
 // A run that is going on: the page asks the server for its progress, which sends a line whenever
 // there is news.
 
-import { formatDuration } from '../duration.ts';
+import { formatDuration } from '../base/duration.ts';
 import { type Content, markup } from '../report/html/markup.ts';
 import type { RunSummary } from './run-summaries.ts';
 

@@ -2,13 +2,13 @@
 // read on from where they were read before.
 
 import { join } from 'node:path';
-import type { JsonObject } from '../json.ts';
-import { nodeNames } from '../node-names.ts';
+import type { JsonObject } from '../base/json.ts';
 import { faultText } from '../report/faults.ts';
 import { storedProblem } from '../run/stored-json.ts';
 import { RunFile, readStoredRun } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { ResolvedFault } from '../runtime/faults.ts';
+import { nodeNames } from '../system/node-names.ts';
 import { ChosenFigures, type FigurePlot } from './chosen-figures.ts';
 import { type NodeProgress, NodesFollower } from './follow-nodes.ts';
 import { Tail } from './tail.ts';

@@ -1,9 +1,9 @@
 // The list of all runs: filtered and sorted by the address, so that a view can be kept as a
 // bookmark and needs no script; with trends of what is listed.
 
-import { formatDuration, formatElapsed } from '../duration.ts';
+import { formatDuration, formatElapsed } from '../base/duration.ts';
+import { clip, count, formatNumber } from '../base/text.ts';
 import { type Content, type Markup, markup, nothing } from '../report/html/markup.ts';
-import { clip, count, formatNumber } from '../text.ts';
 import type { DamagedRun, ListedRuns, RunSummary } from './run-summaries.ts';
 import { trends } from './trends.ts';
 

@@ -2,8 +2,8 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { messageOf, OrdealError } from '../errors.ts';
-import type { Json, JsonObject } from '../json.ts';
+import { messageOf, OrdealError } from '../base/errors.ts';
+import type { Json, JsonObject } from '../base/json.ts';
 import { findingsOf } from '../report/account.ts';
 import { listRuns, RunFile, readStoredRun } from '../run/stored-run.ts';
 import type { RunResults, RunSpec } from '../run/types.ts';

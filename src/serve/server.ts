@@ -4,8 +4,8 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { join } from 'node:path';
-import type { Clock } from '../clock.ts';
-import { messageOf, OrdealError } from '../errors.ts';
+import type { Clock } from '../base/clock.ts';
+import { messageOf, OrdealError } from '../base/errors.ts';
 import { type Content, nothing } from '../report/html/markup.ts';
 import { documentText } from '../report/html/page.ts';
 import { writeReport } from '../report/stored/write-report.ts';

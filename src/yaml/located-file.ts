@@ -3,7 +3,7 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { type Document, isMap, isNode, isPair, LineCounter, parseDocument } from 'yaml';
-import { InputError, messageOf } from '../errors.ts';
+import { InputError, messageOf } from '../base/errors.ts';
 
 /** Keys and positions from the root: `['include', 0, 'seeds']`. */
 export type FilePath = readonly (string | number)[];

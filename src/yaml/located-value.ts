@@ -1,8 +1,8 @@
 // A value of a YAML file that knows where it stands: whoever reads it complains by file, line and
 // column without carrying paths around.
 
-import type { InputError } from '../errors.ts';
-import { clip } from '../text.ts';
+import type { InputError } from '../base/errors.ts';
+import { clip } from '../base/text.ts';
 import type { FilePath, LocatedFile } from './located-file.ts';
 
 export class LocatedValue {

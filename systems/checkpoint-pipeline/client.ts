@@ -1,7 +1,7 @@
 // A client of checkpoint-pipeline: puts elements in at the first node, and takes them
 // out at the last.
 
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { type Asked, askUntilCertain } from '../wire/asking.ts';
 import { inOrder } from '../wire/node-order.ts';
 import { Requester } from '../wire/requester.ts';

@@ -1,6 +1,6 @@
 // The registry entry of checkpoint-pipeline.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { CHECKPOINT_PIPELINE_BUGS } from './bugs.ts';
 import { openPipelineClient } from './client.ts';

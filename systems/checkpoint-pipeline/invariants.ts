@@ -1,8 +1,8 @@
 // What must hold inside: a checkpoint that counts is there, and nothing is let out before it.
 
-import type { InspectedNode, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { InspectedNode, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import type { SourceState } from './source.ts';
 import type { StageState } from './stage.ts';
 

@@ -5,7 +5,7 @@
 // What the last node lets out cannot be taken back, so it does so only once a checkpoint has it
 // (Elnozahy et al. 2002, "output commit").
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, Message, NodeEnv, NodeId, NodeProgram } from '../../src/node/types.ts';
 import { FifoLinks } from '../wire/fifo-links.ts';

@@ -1,6 +1,6 @@
 // What flows through the pipeline, and what its nodes tell each other of it.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 
 /** An element of a queue. */
 export type Item = {

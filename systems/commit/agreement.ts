@@ -2,8 +2,8 @@
 // Hadzilacos and Goodman, "Concurrency Control and Recovery in Database Systems" (1987), section
 // 7.3, rules AC1 and AC2.
 
-import type { Objection } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
+import type { Objection } from '../../src/system/invariant.ts';
 
 /** So much is remembered of what is over. */
 const REMEMBERED_MAX = 10_000;

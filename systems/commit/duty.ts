@@ -2,7 +2,7 @@
 // "Concurrency Control and Recovery in Database Systems" (1987), section 7.3, AC5: once all
 // failures are repaired, all processes come to a decision.
 
-import type { Duty } from '../../src/system.ts';
+import type { Duty } from '../../src/system/system.ts';
 
 /**
  * `counts` are details of a status that must come to nothing. A node that is missing may be the

@@ -1,9 +1,9 @@
 // Asks one participant what it holds and what it remembers, for the workload `atomic-commit`.
 
+import type { JsonObject } from '../../src/base/json.ts';
 import type { OpError } from '../../src/history/types.ts';
-import type { JsonObject } from '../../src/json.ts';
 import type { Body, NodeId } from '../../src/node/types.ts';
-import type { Completion } from '../../src/system.ts';
+import type { Completion } from '../../src/system/system.ts';
 import type { Requester } from '../wire/requester.ts';
 
 /**

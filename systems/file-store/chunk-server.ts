@@ -2,7 +2,7 @@
 // the primary (GFS, section 3.1), and gets what it is to have and has not from others (section
 // 4.3).
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Body, NodeEnv, NodeId } from '../../src/node/types.ts';
 import { Disk } from '../wire/disk.ts';
 import { Quorum } from '../wire/quorum.ts';

@@ -1,11 +1,11 @@
 // A client of file-store: it asks the replicas of the metadata where a file is, and chunk servers
 // for what is in it (GFS, section 2.3).
 
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import type { OpError } from '../../src/history/types.ts';
-import type { Json, JsonObject } from '../../src/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, NodeId } from '../../src/node/types.ts';
-import type { Client, ClientContext, Completion, Invocation } from '../../src/system.ts';
+import type { Client, ClientContext, Completion, Invocation } from '../../src/system/system.ts';
 import { type Attempt, attemptOf } from '../replicated/attempt.ts';
 import { codeName, Requester } from '../wire/requester.ts';
 import type { Records } from './copies.ts';

@@ -6,7 +6,7 @@
 // Of two records at one place the later one counts: what only some had taken when a lease ended is
 // written over in the next.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv } from '../../src/node/types.ts';
 import { CorruptRecordError } from '../wire/framing.ts';
 import { Journal } from '../wire/journal.ts';

@@ -1,8 +1,8 @@
 // What must hold inside of file-store, besides what holds of the log of its metadata.
 
-import type { LookInside, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { LookInside, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import { comeToNothing } from '../commit/duty.ts';
 import { replicaPatienceMs } from '../raft/invariants/duties.ts';
 import { RAFT_INVARIANTS } from '../raft/invariants/invariants.ts';

@@ -1,7 +1,7 @@
 // What the leader does as GFS's master (sections 4.3 to 4.5): it hears who is there, chooses who
 // keeps a chunk, and has a chunk get other holders where some are gone or have lost it.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Body, NodeEnv, NodeId } from '../../src/node/types.ts';
 import type { ReplicatedLog } from '../replicated/log.ts';
 import { inOrder } from '../wire/node-order.ts';

@@ -5,7 +5,7 @@
 // which is the primary. The next lease is planned first. It begins once all of its holders have the
 // chunk on disk under its version; none of them takes anything under the old lease any more.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, NodeId } from '../../src/node/types.ts';
 import type { StateMachine } from '../replicated/machine.ts';

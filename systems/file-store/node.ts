@@ -2,8 +2,8 @@
 // is the master (Ghemawat, Gobioff and Leung, "The Google File System", 2003; Shvachko et al., "The
 // Hadoop Distributed File System", 2010).
 
-import { hook } from '../../src/hook.ts';
-import type { Json } from '../../src/json.ts';
+import { hook } from '../../src/base/hook.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, CreateProgram, Message, NodeEnv, NodeProgram } from '../../src/node/types.ts';
 import { NO_REPLICA_BUGS } from '../raft/replica/bugs.ts';

@@ -2,7 +2,7 @@
 // was first told to. Of every such life a node has the first so many, so one number for each says
 // what it has and what it lacks (Demers et al. 1987, section 1.3).
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv } from '../../src/node/types.ts';
 import { checksum } from '../wire/checksum.ts';
 import { Disk } from '../wire/disk.ts';

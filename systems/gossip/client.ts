@@ -1,6 +1,6 @@
 // A client of gossip: tells and asks its home node, and others where that does not answer.
 
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { askUntilCertain } from '../wire/asking.ts';
 import { Requester } from '../wire/requester.ts';
 

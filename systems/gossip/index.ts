@@ -1,6 +1,6 @@
 // The registry entry of gossip.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { GOSSIP_BUGS } from './bugs.ts';
 import { openGossipClient } from './client.ts';

@@ -1,8 +1,8 @@
 // What must hold inside: of what nodes have, and of what they think of each other.
 
-import type { InspectedNode, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant, LookAtStatuses, NodeStatus } from '../../src/system.ts';
+import type { InspectedNode, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant, LookAtStatuses, NodeStatus } from '../../src/system/system.ts';
 import { isWhole } from './chunks.ts';
 import type { Table } from './members.ts';
 import type { GossipState } from './node.ts';

@@ -1,7 +1,7 @@
 // Peers without a centre: each tells others what it has, and learns what it lacks (push and pull,
 // Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", 1987).
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { CreateProgram, Message, NodeEnv, NodeId, NodeProgram } from '../../src/node/types.ts';
 import { Replies } from '../wire/replies.ts';

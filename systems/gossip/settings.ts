@@ -1,7 +1,7 @@
 // What of gossip can be set.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { SystemOption } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { SystemOption } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
 import type { DetectorSettings } from './detector.ts';
 

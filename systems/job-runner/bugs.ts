@@ -1,6 +1,6 @@
 // The planted bugs: what each breaks and what finds it.
 
-import type { PlantedBug } from '../../src/system.ts';
+import type { PlantedBug } from '../../src/system/system.ts';
 
 const settings = { nodes: 5, rate: 100, concurrency: 10, timeLimitMs: 15_000 };
 const common = { workload: 'jobs', seedsMax: 20, settings } as const;

@@ -1,6 +1,6 @@
 // A client of job-runner: the manager knows all jobs, and takes one that comes again for the same.
 
-import type { JsonObject } from '../../src/json.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type {
   Client,
@@ -8,7 +8,7 @@ import type {
   Completion,
   Invocation,
   MessagingContext,
-} from '../../src/system.ts';
+} from '../../src/system/system.ts';
 import { askUntilCertain } from '../wire/asking.ts';
 import { codeName, Requester } from '../wire/requester.ts';
 import { managerOf } from './node.ts';

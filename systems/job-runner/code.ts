@@ -1,7 +1,7 @@
 // What jobs do with their records: the two functions that a user of MapReduce writes (Dean and
 // Ghemawat 2004, section 2). Between them keys are sorted, so `sort` has nothing left to do.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Key } from './keys.ts';
 
 export interface Code {

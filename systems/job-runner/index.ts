@@ -1,6 +1,6 @@
 // The registry entry of job-runner.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { JOB_RUNNER_BUGS } from './bugs.ts';
 import { openJobClient } from './client.ts';

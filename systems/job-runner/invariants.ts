@@ -1,8 +1,8 @@
 // What must hold inside: of all attempts of a task one counts, and nobody is left alone with one
 // for as long as it takes while others have nothing to do.
 
-import type { LookInside, Objection, WatchLife } from '../../src/invariant.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { LookInside, Objection, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import { comeToNothing } from '../commit/duty.ts';
 import type { InspectedManager } from './manager.ts';
 import type { Due } from './schedule.ts';

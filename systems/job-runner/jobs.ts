@@ -1,7 +1,7 @@
 // What is known of jobs for good: what the journal says, read in its order. So who reads it again
 // after a crash comes to the same.
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import { byKey, EVERYTHING, type Key, type Range, rangesOf, sample } from './keys.ts';
 import type { Sort } from './settings.ts';
 

@@ -1,7 +1,7 @@
 // A node that does tasks: a node manager and its containers (Vavilapalli et al. 2013, section 3.3).
 // What it has mapped stays with it, and is gone when it crashes.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, Message, NodeEnv, NodeId, NodeProgram } from '../../src/node/types.ts';
 import { Quorum } from '../wire/quorum.ts';

@@ -6,10 +6,10 @@
 //   come of it later, and its process may live on. (Jepsen's clients do the same for idempotent
 //   operations.)
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body } from '../../src/node/types.ts';
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { SessionClient } from '../replicated/session-client.ts';
 import { SessionError } from '../replicated/session-error.ts';
 import { codeName } from '../wire/requester.ts';

@@ -12,10 +12,10 @@
 // Where nobody can tell what became of a node, the operation is `info`: then its process is
 // retired, the signs of life end, and the node goes with the session.
 
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import type { OpError } from '../../src/history/types.ts';
-import type { Json, JsonObject } from '../../src/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
-import type { Client, ClientContext, Completion, Invocation } from '../../src/system.ts';
+import type { Client, ClientContext, Completion, Invocation } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
 import { type Outcome, SessionClient } from '../replicated/session-client.ts';
 import { SessionError } from '../replicated/session-error.ts';

@@ -2,7 +2,7 @@
 // sessions through which a retried command takes effect once. Pure: the state depends on nothing
 // but the commands and their places in the log.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Lease } from '../replicated/lease-watch.ts';
 import type { StateMachine } from '../replicated/machine.ts';

@@ -1,6 +1,6 @@
 // What clients may ask, and how it is told apart from nonsense.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Body } from '../../src/node/types.ts';
 import type { KvCommand, KvOperation } from './machine.ts';
 

@@ -1,6 +1,6 @@
 // Equality of JSON values: objects by their members, in any order.
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
 
 export function sameJson(a: Json, b: Json): boolean {
   if (a === b) return true;

@@ -1,7 +1,7 @@
 // Serves clients of the key–value store from a replicated log, whatever protocol that has.
 
-import { hook } from '../../src/hook.ts';
-import { extended, type Json } from '../../src/json.ts';
+import { hook } from '../../src/base/hook.ts';
+import { extended, type Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, Message, NodeEnv } from '../../src/node/types.ts';
 import { ReplicaFront } from '../replicated/front.ts';

@@ -5,7 +5,7 @@
 // every replica decides alike because all see the same log. A session that was opened with a
 // timeout is not among those: it lives until a command ends it.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Lease } from '../replicated/lease-watch.ts';
 
 export interface LastCommand<Response> {

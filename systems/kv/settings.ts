@@ -1,6 +1,6 @@
 // What of the key–value store can be set, whatever replicates it.
 
-import type { SystemOption } from '../../src/system.ts';
+import type { SystemOption } from '../../src/system/system.ts';
 
 export const KV_OPTIONS: readonly SystemOption[] = [
   {

@@ -1,7 +1,7 @@
 // Ends sessions whose clients have been silent for too long. Every node watches them by its own
 // clock, and the leader has the end carried out by all, so that they agree on who lives.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv } from '../../src/node/types.ts';
 import { type Lease, LeaseWatch } from '../replicated/lease-watch.ts';
 import type { ReplicatedLog } from '../replicated/log.ts';

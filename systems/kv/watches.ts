@@ -1,7 +1,7 @@
 // Watches: who waits for something to change is told as soon as it has, or that it has not for a
 // while.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Message, NodeEnv } from '../../src/node/types.ts';
 
 /** Less than a client waits for an answer. */

@@ -1,7 +1,7 @@
 // A client of the store for those who watch keys. What was written to such a key is a list, so that
 // who looks away misses nothing.
 
-import type { Client, MessagingContext } from '../../src/system.ts';
+import type { Client, MessagingContext } from '../../src/system/system.ts';
 import { openKvClient } from './client.ts';
 
 export async function openWatchingClient(context: MessagingContext): Promise<Client> {

@@ -1,6 +1,6 @@
 // A client of load-balancer: any node takes its requests; what concerns one node is asked of that.
 
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { askUntilCertain, type Outcome } from '../wire/asking.ts';
 import { inOrder } from '../wire/node-order.ts';
 import { Requester } from '../wire/requester.ts';

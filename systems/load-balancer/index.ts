@@ -1,6 +1,6 @@
 // The registry entry of load-balancer.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { LOAD_BALANCER_BUGS } from './bugs.ts';
 import { openBalancerClient } from './client.ts';

@@ -6,7 +6,7 @@
 //
 // A request changes nothing, so it may be done twice; it is answered once.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type {
   Body,

@@ -1,7 +1,7 @@
 // Those among whom a node chooses, and what has come of its choices. A node is in the pool while it
 // answers and takes requests.
 
-import type { JsonObject } from '../../src/json.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import type { NodeEnv, NodeId } from '../../src/node/types.ts';
 import { type Backend, choose, type Scheme } from './schemes.ts';
 import type { Settings } from './settings.ts';

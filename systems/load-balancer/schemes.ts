@@ -7,8 +7,8 @@
 //   two-choices        of two by lot, the one with fewer (Mitzenmacher 2001, "The Power of Two
 //                      Choices in Randomized Load Balancing")
 
+import type { Random } from '../../src/base/random.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Random } from '../../src/random.ts';
 
 export const SCHEMES = [
   'round-robin',

@@ -1,7 +1,7 @@
 // What is balanced: does one request after the other, and says no where it has too many, or is not
 // to have any.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv } from '../../src/node/types.ts';
 import { StableState } from '../wire/stable-state.ts';
 

@@ -14,9 +14,9 @@
 // - Questions (holder, read, await of a queued request) have no effect, so without an answer they
 //   are a `fail`.
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import type { Body } from '../../src/node/types.ts';
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { ProtectedStoreClient } from '../protected-store/client.ts';
 import { lockHomeOf, lockNodesOf, storeOf } from '../protected-store/roles.ts';
 import { type Outcome, SessionClient } from '../replicated/session-client.ts';

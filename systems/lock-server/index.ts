@@ -1,7 +1,7 @@
 // The registry entry of lock-server.
 
-import type { NodeAccess } from '../../src/node-access.ts';
-import type { NodeStatus, System } from '../../src/system.ts';
+import type { NodeAccess } from '../../src/system/node-access.ts';
+import type { NodeStatus, System } from '../../src/system/system.ts';
 import { storeOf } from '../protected-store/roles.ts';
 import { REPLICA_ALERTS } from '../raft/replica/alerts.ts';
 import { REPLICA_MOMENTS } from '../raft/replica/moments.ts';

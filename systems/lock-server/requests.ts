@@ -1,6 +1,6 @@
 // What clients may ask of the lock service, and how it is told apart from nonsense.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Body } from '../../src/node/types.ts';
 import type { LockCommand } from './commands.ts';
 import type { LockName, Owner } from './lock-record.ts';

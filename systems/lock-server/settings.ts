@@ -1,7 +1,7 @@
 // The system's own settings, read from `env.options`.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { SystemOption } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { SystemOption } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
 import { STORE_OPTIONS } from '../protected-store/store.ts';
 import { REPLICA_OPTIONS } from '../raft/replica/settings.ts';

@@ -1,6 +1,6 @@
 // The planted bugs: what each breaks and what finds it.
 
-import type { PlantedBug } from '../../src/system.ts';
+import type { PlantedBug } from '../../src/system/system.ts';
 
 const settings = { nodes: 3, rate: 200, concurrency: 10, timeLimitMs: 10_000 };
 const logs = { workload: 'kafka', seedsMax: 20, settings } as const;

@@ -2,10 +2,10 @@
 // through those that its group leaves to it; what it has been given is done with when it asks for
 // more.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body } from '../../src/node/types.ts';
-import type { Client, ClientContext, Completion, Invocation } from '../../src/system.ts';
+import type { Client, ClientContext, Completion, Invocation } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
 import { type Outcome, SessionClient } from '../replicated/session-client.ts';
 import { SessionError } from '../replicated/session-error.ts';

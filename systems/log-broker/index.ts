@@ -1,6 +1,6 @@
 // The registry entry of log-broker.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { RAFT_INVARIANTS } from '../raft/invariants/invariants.ts';
 import { REPLICA_ALERTS } from '../raft/replica/alerts.ts';
 import { REPLICA_MOMENTS } from '../raft/replica/moments.ts';

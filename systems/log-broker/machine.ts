@@ -2,7 +2,7 @@
 // sends, so that what is sent again is there once (Kafka's idempotent producer, KIP-98); that of a
 // consumer ends when it is silent, and its logs go to others.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import { type LastCommand, Sessions, type SessionsState } from '../kv/sessions.ts';
 import type { Lease } from '../replicated/lease-watch.ts';

@@ -1,8 +1,8 @@
 // The node program: a Raft replica whose commands are those of producers and consumers. Reads are
 // served by any node, once it has what was done before they were asked.
 
-import { hook } from '../../src/hook.ts';
-import type { Json } from '../../src/json.ts';
+import { hook } from '../../src/base/hook.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, CreateProgram, Message, NodeEnv, NodeProgram } from '../../src/node/types.ts';
 import { SilentSessions } from '../kv/silent-sessions.ts';

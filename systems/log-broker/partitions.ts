@@ -1,7 +1,7 @@
 // Logs of messages, each with an offset that is its own for good, and groups of consumers: how far
 // each has come in which log, and who of its members goes through which.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 
 export type Offsets = Readonly<Record<string, number>>;
 /** By log: messages with their offsets, in order. */

@@ -1,8 +1,8 @@
 // A client of log-search: a line goes to the agent of its source, a deletion to the shard that has
 // it, and a search to any node.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { type Asked, askUntilCertain } from '../wire/asking.ts';
 import { Requester } from '../wire/requester.ts';
 import { agentOf, shardOf } from './roles.ts';

@@ -1,6 +1,6 @@
 // The registry entry of log-search.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { comeToNothing } from '../commit/duty.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { LOG_SEARCH_BUGS } from './bugs.ts';

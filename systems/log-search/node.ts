@@ -7,7 +7,7 @@
 // Whoever has taken a line keeps it until the next one has it on its disk (the file channels and
 // acknowledgements of Apache Flume), over links that keep the order.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type {
   Body,

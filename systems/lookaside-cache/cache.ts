@@ -8,7 +8,7 @@
 // it. Whoever asks while another one has the lease waits for a moment, and does not go to the
 // store. What is here may be old only as long as the store was not heard of.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, Message, NodeEnv, NodeId, NodeProgram } from '../../src/node/types.ts';
 import { Quorum } from '../wire/quorum.ts';

@@ -1,9 +1,9 @@
 // A client of lookaside-cache: it looks into the cache first, and fills it where nothing is there.
 // Where the cache is away, or has not heard of the store for too long, it asks the store alone.
 
-import type { JsonObject } from '../../src/json.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import type { Body } from '../../src/node/types.ts';
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { askUntilCertain } from '../wire/asking.ts';
 import { Requester } from '../wire/requester.ts';
 import { cacheOf, storeOf } from './roles.ts';

@@ -1,6 +1,6 @@
 // The registry entry of lookaside-cache.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { LOOKASIDE_CACHE_BUGS } from './bugs.ts';
 import { openLookasideClient } from './client.ts';

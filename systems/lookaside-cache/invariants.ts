@@ -1,7 +1,7 @@
 // What must hold inside: of each value in a cache, whether or not anybody reads it there.
 
-import type { WatchLife } from '../../src/invariant.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import type { CacheState } from './cache.ts';
 import type { StoreState } from './store.ts';
 

@@ -2,7 +2,7 @@
 // caches of each change, and whoever was not told what it has missed (Nishtala et al. 2013, section
 // 4.1, whose daemons read the log of the database).
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Message, NodeEnv, NodeProgram } from '../../src/node/types.ts';
 import { Replica } from '../registers/replica.ts';

@@ -1,6 +1,6 @@
 // The registry entry of paxos-kv.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { openKvClient } from '../kv/client.ts';
 import { askingFor, followOneLeader } from '../replicated/status.ts';
 import { PAXOS_KV_BUGS } from './bugs.ts';

@@ -1,9 +1,9 @@
 // What must hold inside: what the proof of Paxos stands on, and what it proves.
 
-import type { InspectedNode, WatchLife } from '../../src/invariant.ts';
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { InspectedNode, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import { sameJson } from '../kv/same-json.ts';
 import { numbersOf } from '../option-values.ts';
 import { agreement, lagging, type News, neverFalls } from '../replicated/invariants.ts';

@@ -1,6 +1,6 @@
 // The learner: hears in any order what was chosen, and hands it out in that of the slots.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Proposal } from './messages.ts';
 
 export class Learner {

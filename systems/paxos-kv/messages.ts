@@ -4,7 +4,7 @@
 //   candidate   prepare ─► promised by a majority: it leads
 //   leader      accept ─► accepted by a majority: chosen
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 
 /** Null is a no-op, which closes a gap. */
 export type Proposal = { readonly slot: number; readonly value: Json };

@@ -1,7 +1,7 @@
 // The proposer: gets a majority to promise it a ballot, takes over what they report, and then has
 // one value after the other chosen ("Paxos Made Simple", sections 2.2 and 3).
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Proposal, Vote } from './messages.ts';
 

@@ -1,7 +1,7 @@
 // A replica is acceptor, proposer and learner at once. This is what they stand on: timers, disk,
 // messages, and the state machine whose commands are the values that were chosen.
 
-import { extended, type Json, type JsonObject } from '../../src/json.ts';
+import { extended, type Json, type JsonObject } from '../../src/base/json.ts';
 import type { NodeEnv, NodeId } from '../../src/node/types.ts';
 import type { ProposalDone, ReadDone, ReplicatedLog } from '../replicated/log.ts';
 import type { StateMachine } from '../replicated/machine.ts';

@@ -1,7 +1,7 @@
 // What of paxos-kv can be set.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { SystemOption } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { SystemOption } from '../../src/system/system.ts';
 import { KV_OPTIONS } from '../kv/settings.ts';
 import { numbersOf } from '../option-values.ts';
 

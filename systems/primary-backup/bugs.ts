@@ -1,6 +1,6 @@
 // The planted bugs: what each breaks and what finds it.
 
-import type { PlantedBug } from '../../src/system.ts';
+import type { PlantedBug } from '../../src/system/system.ts';
 
 const settings = { rate: 300, concurrency: 20, timeLimitMs: 20_000 };
 /** Two data nodes that are soon missed: each is often the only one. */

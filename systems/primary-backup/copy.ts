@@ -1,7 +1,7 @@
 // A node's copy of the store, and how much of it is on its disk: a snapshot, and the operations
 // that were written since. What is written is carried out later, once the primary may answer it.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv } from '../../src/node/types.ts';
 import type { StateMachine } from '../replicated/machine.ts';
 import { Disk } from '../wire/disk.ts';

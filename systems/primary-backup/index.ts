@@ -1,7 +1,7 @@
 // The registry entry of primary-backup.
 
 import type { NodeId } from '../../src/node/types.ts';
-import type { NodeStatus, System } from '../../src/system.ts';
+import type { NodeStatus, System } from '../../src/system/system.ts';
 import { openKvClient } from '../kv/client.ts';
 import { REPLICA_MOMENTS } from '../raft/replica/moments.ts';
 import { includeMajority } from '../replicated/group.ts';

@@ -1,8 +1,8 @@
 // What must hold inside, of the data nodes; the view service keeps what every replica of Raft does.
 
-import type { LookInside, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { LookInside, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import { replicaPatienceMs } from '../raft/invariants/duties.ts';
 import { RAFT_INVARIANTS } from '../raft/invariants/invariants.ts';
 import { sameStates } from '../replicated/same-states.ts';

@@ -3,7 +3,7 @@
 //   heartbeats of all ─► view service: "view 4: n5, with n6" ─► n5 joins view 4 ─► its state ─►
 //   n6 joins view 4 ─► heartbeats of n5 and n6 ─► view service: "view 4 is established"
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import type { Body, NodeEnv, NodeId } from '../../src/node/types.ts';
 import type { ProposalDone, ReadDone, ReplicatedLog } from '../replicated/log.ts';
 import type { StateMachine } from '../replicated/machine.ts';

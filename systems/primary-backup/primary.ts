@@ -3,7 +3,7 @@
 // too, that change nothing. The primary of the next view that serves is one of the backups, or this
 // node: so a primary that was replaced finds one that obeys it no more, and answers nobody.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv, NodeId } from '../../src/node/types.ts';
 import type { ProposalDone, ReadDone } from '../replicated/log.ts';
 import type { Copy, Extent } from './copy.ts';

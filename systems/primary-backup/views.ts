@@ -9,7 +9,7 @@
 //   view 4  n5 with n6       named when n4 fell silent; n5 falls silent before n6 has its state
 //   view 5  n6               named next: n6 has everything too, as a member of view 3
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { StateMachine } from '../replicated/machine.ts';
 

@@ -1,9 +1,9 @@
 // A client's side of the protected store: writes under the token of a lock, and reads.
 
+import type { JsonObject } from '../../src/base/json.ts';
 import type { OpError } from '../../src/history/types.ts';
-import type { JsonObject } from '../../src/json.ts';
 import type { Body, NodeId } from '../../src/node/types.ts';
-import type { Completion } from '../../src/system.ts';
+import type { Completion } from '../../src/system/system.ts';
 import type { Attempt } from '../replicated/attempt.ts';
 import { codeName } from '../wire/requester.ts';
 import { StoreError } from './store.ts';

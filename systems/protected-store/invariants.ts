@@ -1,7 +1,7 @@
 // What must hold of the protected store, whatever the lock service does.
 
-import type { Objection, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
+import type { Objection, WatchLife } from '../../src/system/invariant.ts';
 import type { Cell, ProtectedStoreState } from './store.ts';
 
 /**

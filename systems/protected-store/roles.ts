@@ -2,7 +2,7 @@
 // the protected store, which knows nothing of the others but the tokens that clients bring.
 
 import type { NodeId } from '../../src/node/types.ts';
-import type { MessagingContext } from '../../src/system.ts';
+import type { MessagingContext } from '../../src/system/system.ts';
 import { inOrder } from '../wire/node-order.ts';
 
 /** The nodes that give out the lock, in order. There are at least two nodes. */

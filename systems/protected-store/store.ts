@@ -8,10 +8,10 @@
 // Under one token writes are numbered by its holder, so that a message that comes a second time
 // does nothing.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Message, NodeEnv, NodeProgram } from '../../src/node/types.ts';
-import type { SystemOption } from '../../src/system.ts';
+import type { SystemOption } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
 import { Disk } from '../wire/disk.ts';
 import { Journal } from '../wire/journal.ts';

@@ -1,6 +1,6 @@
 // The planted bugs: what each breaks and what finds it.
 
-import type { PlantedBug } from '../../src/system.ts';
+import type { PlantedBug } from '../../src/system/system.ts';
 
 const settings = { nodes: 5, rate: 300, concurrency: 20, timeLimitMs: 20_000 };
 

@@ -1,6 +1,6 @@
 // The registry entry of quorum-register.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { openingRegisterClients } from '../registers/client.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { QUORUM_REGISTER_BUGS } from './bugs.ts';

@@ -1,8 +1,8 @@
 // What must hold inside: of each copy, and of all of them when a client is told something.
 
-import type { InspectedNode, LookInside, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { InspectedNode, LookInside, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import { isLater, type Stamp, UNWRITTEN } from '../registers/stamps.ts';
 import type { QuorumState } from './node.ts';
 

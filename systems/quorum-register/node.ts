@@ -5,7 +5,7 @@
 //   write   ask a quorum for its latest version ─► store a later one at a quorum ─► done
 //   read    ask a quorum for its latest version ─► store that at a quorum ─► return it
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type {
   Body,

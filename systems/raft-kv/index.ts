@@ -1,6 +1,6 @@
 // The registry entry of raft-kv.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { openKvClient } from '../kv/client.ts';
 import { RAFT_INVARIANTS } from '../raft/invariants/invariants.ts';
 import { REPLICA_ALERTS } from '../raft/replica/alerts.ts';

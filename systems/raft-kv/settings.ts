@@ -1,6 +1,6 @@
 // What of raft-kv can be set.
 
-import type { SystemOption } from '../../src/system.ts';
+import type { SystemOption } from '../../src/system/system.ts';
 import { KV_OPTIONS } from '../kv/settings.ts';
 import { REPLICA_OPTIONS } from '../raft/replica/settings.ts';
 

@@ -2,11 +2,11 @@
 // store. Whether a lock is still its own it tells by its own clock: stores that it has again have
 // had others in between.
 
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import type { OpError } from '../../src/history/types.ts';
-import type { Json, JsonObject } from '../../src/json.ts';
 import { isDefinite, MaelstromError } from '../../src/node/errors.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { ProtectedStoreClient } from '../protected-store/client.ts';
 import { lockHomeOf, lockNodesOf, storeOf } from '../protected-store/roles.ts';
 import { StoreError } from '../protected-store/store.ts';

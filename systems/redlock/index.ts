@@ -1,6 +1,6 @@
 // The registry entry of redlock.
 
-import type { NodeStatus, System } from '../../src/system.ts';
+import type { NodeStatus, System } from '../../src/system/system.ts';
 import { lockNodesOf, storeOf } from '../protected-store/roles.ts';
 import { includeMajority } from '../replicated/group.ts';
 import { askingFor } from '../replicated/status.ts';

@@ -1,9 +1,9 @@
 // What must hold inside: of each store, and of all of them when somebody is told that it has a
 // lock.
 
-import type { WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import { fencedWrites } from '../protected-store/invariants.ts';
 import type { RedlockState } from './node.ts';
 

@@ -7,7 +7,7 @@
 //   extend    the value gets more time wherever it is still there
 //   release   the value is taken away wherever it is
 
-import { extended } from '../../src/json.ts';
+import { extended } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type {
   Body,

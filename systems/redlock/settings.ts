@@ -1,7 +1,7 @@
 // What of redlock can be set, and what it takes for granted.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { Assumption, SystemOption } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { Assumption, SystemOption } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
 import { STORE_OPTIONS } from '../protected-store/store.ts';
 

@@ -1,9 +1,9 @@
 // A client of regional-kv: one client of the store for each group of nodes, and each key goes to
 // that which has it.
 
-import { extended } from '../../src/json.ts';
+import { extended } from '../../src/base/json.ts';
 import type { Connection } from '../../src/runtime/types.ts';
-import type { Client, MessagingContext } from '../../src/system.ts';
+import type { Client, MessagingContext } from '../../src/system/system.ts';
 import { openKvClient } from '../kv/client.ts';
 import { type Places, placeOf } from './zones.ts';
 

@@ -4,8 +4,8 @@
 // Whoever asks later asks for a later time, and waits until the node has all that came before;
 // where nobody writes for a while, it asks the leader as others do.
 
-import { hook } from '../../src/hook.ts';
-import type { Json } from '../../src/json.ts';
+import { hook } from '../../src/base/hook.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv } from '../../src/node/types.ts';
 import type { ProposalDone, ReadDone, ReplicatedLog } from '../replicated/log.ts';
 import type { StateMachine } from '../replicated/machine.ts';

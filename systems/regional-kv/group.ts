@@ -1,7 +1,7 @@
 // Some of the nodes, which agree on some of the keys: a Raft group of their own, whose messages and
 // files are kept apart from those of other groups by its name.
 
-import { extended } from '../../src/json.ts';
+import { extended } from '../../src/base/json.ts';
 import type { NodeEnv, NodeId, Storage } from '../../src/node/types.ts';
 import { KvMachine } from '../kv/machine.ts';
 import { KvServer } from '../kv/server.ts';

@@ -1,7 +1,7 @@
 // What of regional-kv can be set, and what it promises then.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { Assumption, Promises, SystemOption } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { Assumption, Promises, SystemOption } from '../../src/system/system.ts';
 import { KV_OPTIONS } from '../kv/settings.ts';
 import { numbersOf } from '../option-values.ts';
 import { REPLICA_OPTIONS } from '../raft/replica/settings.ts';

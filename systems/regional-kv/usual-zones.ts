@@ -1,7 +1,7 @@
 // Where nodes are unless a run says otherwise.
 
 import type { NodeId } from '../../src/node/types.ts';
-import type { Zones } from '../../src/zones.ts';
+import type { Zones } from '../../src/system/zones.ts';
 
 const NAMES = ['north', 'east', 'south'] as const;
 const LATENCY_MS = { north: { east: 15, south: 30 }, east: { south: 25 } };

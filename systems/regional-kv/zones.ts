@@ -1,6 +1,6 @@
 // Where things are: nodes in zones, and every key with a zone of its own or with all of them.
 
-import type { JsonObject } from '../../src/json.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import { checksum } from '../wire/checksum.ts';
 

@@ -7,7 +7,7 @@ import type {
   Completion,
   Invocation,
   MessagingContext,
-} from '../../src/system.ts';
+} from '../../src/system/system.ts';
 import { askUntilCertain } from '../wire/asking.ts';
 import { Requester } from '../wire/requester.ts';
 

@@ -1,7 +1,7 @@
 // Which of two writes to a key is the later one: a counter decides and, where two writers took the
 // same, who they are (Lynch and Shvartsman 1997).
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 
 /** `writer` names one write: no other has it. */
 export type Stamp = readonly [counter: number, writer: string];

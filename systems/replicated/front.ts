@@ -2,7 +2,7 @@
 // comes of a client's command goes back to the client. What the commands are is the system's own
 // matter.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, Message, NodeEnv, NodeId } from '../../src/node/types.ts';
 import { Replies } from '../wire/replies.ts';

@@ -1,10 +1,10 @@
 // What must hold of replicas, whatever protocol they follow. A system says what there is to look
 // at.
 
-import type { InspectedNode, Objection, WatchLife } from '../../src/invariant.ts';
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { NodeStatus } from '../../src/system.ts';
+import type { InspectedNode, Objection, WatchLife } from '../../src/system/invariant.ts';
+import type { NodeStatus } from '../../src/system/system.ts';
 import { sameJson } from '../kv/same-json.ts';
 
 /** What a node has come to hold since it was asked last: of what, and the value. */

@@ -1,7 +1,7 @@
 // A log of commands that all replicas carry out in the same order: what a system needs of it,
 // whatever protocol agrees on the order.
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import type { Body, NodeId } from '../../src/node/types.ts';
 
 /**

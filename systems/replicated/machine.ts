@@ -1,6 +1,6 @@
 // The deterministic state machine that a replica feeds with committed commands.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 
 export interface StateMachine {
   /**

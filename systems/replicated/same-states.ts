@@ -1,8 +1,8 @@
 // Replicas that have carried out the same commands are in the same state: an invariant of every
 // replicated state machine.
 
-import type { Objection } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
+import type { Objection } from '../../src/system/invariant.ts';
 import type { StateMachine } from './machine.ts';
 
 /**

@@ -2,11 +2,11 @@
 // the leader, and commands that are repeated under one sequence number until their fate is known,
 // so that each takes effect once however many of the attempts arrive (Ongaro's dissertation, 6.3).
 
-import type { ClockTimer } from '../../src/clock.ts';
+import type { ClockTimer } from '../../src/base/clock.ts';
+import { extended } from '../../src/base/json.ts';
 import type { OpError } from '../../src/history/types.ts';
-import { extended } from '../../src/json.ts';
 import type { Body, NodeId } from '../../src/node/types.ts';
-import type { MessagingContext } from '../../src/system.ts';
+import type { MessagingContext } from '../../src/system/system.ts';
 import { codeName, Requester } from '../wire/requester.ts';
 import { type Attempt, attemptOf } from './attempt.ts';
 import { SessionError } from './session-error.ts';

@@ -1,8 +1,8 @@
 // What replicas say of themselves, whatever protocol they follow.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Body } from '../../src/node/types.ts';
-import type { NodeStatus, System } from '../../src/system.ts';
+import type { NodeStatus, System } from '../../src/system/system.ts';
 import { statusOf } from '../wire/status.ts';
 
 /** Asks a node for its status, with these details; null where it gives none in time. */

@@ -1,6 +1,6 @@
 // Those who wait for the leader of a replicated log: for what comes of a command, or to read.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { ProposalDone, ReadDone } from './log.ts';
 
 export class Waiting {

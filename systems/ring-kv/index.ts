@@ -1,6 +1,6 @@
 // The registry entry of ring-kv.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { REPLICA_MOMENTS } from '../raft/replica/moments.ts';
 import { followsOneLeader, readReplicaStatus } from '../raft/replica/status.ts';
 import { openingRegisterClients } from '../registers/client.ts';

@@ -1,8 +1,8 @@
 // What must hold inside of the ring, besides what holds of the log on which its changes stand.
 
-import type { InspectedNode, LookInside, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { InspectedNode, LookInside, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import { RAFT_INVARIANTS } from '../raft/invariants/invariants.ts';
 import { isLater, UNWRITTEN } from '../registers/stamps.ts';
 import { includeMajority } from '../replicated/group.ts';

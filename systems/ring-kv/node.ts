@@ -10,7 +10,7 @@
 // An owner notes a ring on disk before it answers by it. So whoever still goes by the ring of
 // before meets an owner that does not, or is done before the range is read.
 
-import { extended, type Json } from '../../src/json.ts';
+import { extended, type Json } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type {
   Body,

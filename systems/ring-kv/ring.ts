@@ -4,7 +4,7 @@
 //   join n5   ─►  {members: n1 … n4, next: n1 … n5}   ranges are handed over
 //   settle    ─►  {members: n1 … n5, next: null}
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { StateMachine } from '../replicated/machine.ts';
 import { tooFewFor } from './settings.ts';

@@ -1,7 +1,7 @@
 // A client of saga-outbox: each question has one node that can answer it.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { askUntilCertain } from '../wire/asking.ts';
 import { Requester } from '../wire/requester.ts';
 import { homeOf, ordersOf } from './roles.ts';

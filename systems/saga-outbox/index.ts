@@ -1,6 +1,6 @@
 // The registry entry of saga-outbox.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { SAGA_OUTBOX_BUGS } from './bugs.ts';
 import { openSagaClient } from './client.ts';

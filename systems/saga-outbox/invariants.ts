@@ -1,8 +1,8 @@
 // What must hold inside: each service is right by itself, and an order that has ended stays so.
 
-import type { InspectedNode, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { InspectedNode, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import type { InspectedService } from './node.ts';
 import type { OrdersState } from './orders.ts';
 

@@ -1,6 +1,6 @@
 // A client of sharded-counter: asks its home node, or the one that a counter belongs to.
 
-import type { Client, ClientContext, Completion, Invocation } from '../../src/system.ts';
+import type { Client, ClientContext, Completion, Invocation } from '../../src/system/system.ts';
 import { askUntilCertain } from '../wire/asking.ts';
 import { placeOf } from '../wire/checksum.ts';
 import { inOrder } from '../wire/node-order.ts';

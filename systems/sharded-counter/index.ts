@@ -1,6 +1,6 @@
 // The registry entry of sharded-counter.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { SHARDED_COUNTER_BUGS } from './bugs.ts';
 import { openCounterClient } from './client.ts';

@@ -1,8 +1,8 @@
 // What must hold inside: parts only grow, and nobody knows of more than their owner has.
 
-import type { InspectedNode, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { InspectedNode, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import type { CounterState } from './node.ts';
 import { type Counters, merge, NOTHING } from './tallies.ts';
 

@@ -1,8 +1,8 @@
 // A client of snapshot-bank. Transfers go to the node that has the account which pays, reads to
 // any.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { ownerOf } from '../commit/shards.ts';
 import { askUntilCertain } from '../wire/asking.ts';
 import { inOrder } from '../wire/node-order.ts';

@@ -1,6 +1,6 @@
 // The registry entry of snapshot-bank.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { allAnswer, askingFor } from '../replicated/status.ts';
 import { SNAPSHOT_BANK_BUGS } from './bugs.ts';
 import { openBankClient } from './client.ts';

@@ -1,8 +1,8 @@
 // What must hold inside: no money is made or lost, neither in truth nor in a snapshot.
 
-import type { InspectedNode, WatchLife } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { InspectedNode, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import type { BankState, InspectedBank } from './node.ts';
 
 const SOURCE = 'Chandy and Lamport 1985, section 3';

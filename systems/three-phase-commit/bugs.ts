@@ -1,6 +1,6 @@
 // The planted bugs: what each breaks and what finds it.
 
-import type { PlantedBug } from '../../src/system.ts';
+import type { PlantedBug } from '../../src/system/system.ts';
 
 const settings = { rate: 200, concurrency: 20, timeLimitMs: 10_000 };
 const found = { workload: 'atomic-commit', seedsMax: 20, settings };

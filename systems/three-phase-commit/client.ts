@@ -1,8 +1,8 @@
 // A client of three-phase-commit. A transaction that was aborted is tried again for as long as
 // there is time; one whose answer is missing may have been committed, and is left alone.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { inspect } from '../commit/inspection.ts';
 import { ownerOf } from '../commit/shards.ts';
 import { askUntilCertain } from '../wire/asking.ts';

@@ -1,6 +1,6 @@
 // The registry entry of three-phase-commit.
 
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { askingFor } from '../replicated/status.ts';
 import { THREE_PHASE_COMMIT_BUGS } from './bugs.ts';
 import { openThreePhaseCommitClient } from './client.ts';

@@ -1,9 +1,9 @@
 // What must hold inside: of each change of a transaction, and of what the others have of it.
 
-import type { Objection, WatchLife } from '../../src/invariant.ts';
-import { extended } from '../../src/json.ts';
+import { extended } from '../../src/base/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { Objection, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import { agreement } from '../commit/agreement.ts';
 import { comeToNothing } from '../commit/duty.ts';
 import type { ThreePhaseState } from './node.ts';

@@ -4,7 +4,7 @@
 //
 //   vote? ─► all yes ─► committable? ─► all that are up are ─► committed
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type {
   Body,

@@ -1,7 +1,7 @@
 // What of three-phase-commit can be set, and what it takes for granted then.
 
-import type { JsonObject } from '../../src/json.ts';
-import type { Assumption, SystemOption } from '../../src/system.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { Assumption, SystemOption } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
 
 export const THREE_PHASE_COMMIT_OPTIONS: readonly SystemOption[] = [

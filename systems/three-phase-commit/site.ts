@@ -2,7 +2,7 @@
 // moves from state to state as it is asked to. All of it is in a journal; who is told anything
 // waits until the disk has it.
 
-import { extended, type Json, type JsonObject } from '../../src/json.ts';
+import { extended, type Json, type JsonObject } from '../../src/base/json.ts';
 import type { Body, NodeEnv, NodeId } from '../../src/node/types.ts';
 import { Journal } from '../wire/journal.ts';
 import { isDecision, mayMove, type State, type Word } from './states.ts';

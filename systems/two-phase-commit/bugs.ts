@@ -1,7 +1,7 @@
 // The planted bugs: what each breaks and what finds it. Where a bug acts, the code reads its switch
 // in one line.
 
-import type { PlantedBug } from '../../src/system.ts';
+import type { PlantedBug } from '../../src/system/system.ts';
 
 const SETTINGS = { nodes: 5, rate: 300, concurrency: 20, timeLimitMs: 20_000 } as const;
 

@@ -11,11 +11,11 @@
 // `fail` only where no try can have committed, now or later. A transaction that only reads has no
 // effect, so one that got no answer in time is a `fail`, not an `info`.
 
+import type { Json } from '../../src/base/json.ts';
 import type { OpError } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
 import { isDefinite, MaelstromError } from '../../src/node/errors.ts';
 import type { Body } from '../../src/node/types.ts';
-import type { Client, Completion, Invocation, MessagingContext } from '../../src/system.ts';
+import type { Client, Completion, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { inspect } from '../commit/inspection.ts';
 import { ownerOf } from '../commit/shards.ts';
 import { inOrder } from '../wire/node-order.ts';

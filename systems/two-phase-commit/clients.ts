@@ -1,7 +1,7 @@
 // What clients were told: of each, the latest transaction and what came of it. A client that asks
 // again, because an answer was lost, gets the answer that there is; nothing is run a second time.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { AttemptId } from './attempts.ts';
 import type { ClientOutcome } from './records.ts';
 

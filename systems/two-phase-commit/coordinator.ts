@@ -3,7 +3,7 @@
 // is on its disk before anybody is told; aborts are not recorded (presumed abort), so after a crash
 // whatever it has no record of is aborted.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { ownerOf } from '../commit/shards.ts';
 import {
   type AttemptId,

@@ -1,7 +1,7 @@
 // The registry entry of two-phase-commit.
 
-import type { NodeAccess } from '../../src/node-access.ts';
-import type { NodeStatus, System } from '../../src/system.ts';
+import type { NodeAccess } from '../../src/system/node-access.ts';
+import type { NodeStatus, System } from '../../src/system/system.ts';
 import { statusOf } from '../wire/status.ts';
 import { TWO_PHASE_COMMIT_BUGS } from './bugs.ts';
 import { openTwoPhaseCommitClient } from './client.ts';

@@ -6,7 +6,7 @@
 //   T1 (older) holds x, T2 holds y. T2 wants x: it dies, and releases y. T1 wants y: it waits,
 //   and gets it.
 
-import { extended } from '../../src/json.ts';
+import { extended } from '../../src/base/json.ts';
 import { type Age, type AttemptId, isOlder } from './attempts.ts';
 
 export type LockMode = 'read' | 'write';

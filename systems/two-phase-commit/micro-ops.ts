@@ -3,7 +3,7 @@
 // least]]`, which takes the amount away and is refused, with the whole transaction, where less than
 // `least` would be left.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 
 export type MicroOp = readonly [
   name: 'r' | 'w' | 'append' | 'incr' | 'debit',

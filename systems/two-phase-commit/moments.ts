@@ -1,6 +1,6 @@
 // What faults can lie in wait for in two-phase-commit.
 
-import type { Moment } from '../../src/system.ts';
+import type { Moment } from '../../src/system/system.ts';
 
 export const TWO_PHASE_COMMIT_MOMENTS: readonly Moment[] = [
   { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },

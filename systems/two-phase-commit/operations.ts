@@ -9,8 +9,8 @@
 //   transact  {id, participants: […]}: leaves the id at each of them
 //   inspect   {participant}: not a transaction; asked of the node itself
 
-import type { Json, JsonObject } from '../../src/json.ts';
-import type { Invocation } from '../../src/system.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
+import type { Invocation } from '../../src/system/system.ts';
 import type { MicroOp } from './micro-ops.ts';
 
 export type Plan =

@@ -2,7 +2,7 @@
 // and carries out what is decided. Between its yes and the decision it is in doubt, and holds its
 // locks: it asks (termination.ts), and never guesses.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import { type AttemptId, coordinatorOf } from './attempts.ts';
 import type { Bugs } from './bugs.ts';
 import { Finished } from './finished.ts';

@@ -3,7 +3,7 @@
 // only commits are recorded by a coordinator; of what it has no record of, it says that it was
 // aborted.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { AttemptId, AttemptNumber } from './attempts.ts';
 import type { LockMode } from './locks.ts';
 

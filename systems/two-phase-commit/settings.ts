@@ -1,6 +1,6 @@
 // What of two-phase-commit can be set.
 
-import type { SystemOption } from '../../src/system.ts';
+import type { SystemOption } from '../../src/system/system.ts';
 
 export const TWO_PHASE_COMMIT_OPTIONS: readonly SystemOption[] = [
   {

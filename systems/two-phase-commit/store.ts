@@ -1,7 +1,7 @@
 // The values of a node's shards, changed in place while a transaction runs, with what is needed to
 // undo it. In memory only: what survives a crash is in the journal.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { AttemptId } from './attempts.ts';
 import { type MicroOp, valueAfter } from './micro-ops.ts';
 

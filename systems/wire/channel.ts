@@ -5,7 +5,7 @@
 // Messages have numbers. Each end tells with every heartbeat which of them it lacks, and only those
 // are sent again: a slow link is not kept busy with what is still on its way.
 
-import { extended, type Json } from '../../src/json.ts';
+import { extended, type Json } from '../../src/base/json.ts';
 import type { Body, NodeClock } from '../../src/node/types.ts';
 
 /**

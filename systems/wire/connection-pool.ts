@@ -1,9 +1,9 @@
 // A client's connections, one per node, opened when they are needed.
 
-import type { ClockTimer } from '../../src/clock.ts';
+import type { ClockTimer } from '../../src/base/clock.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Connection } from '../../src/runtime/types.ts';
-import type { MessagingContext } from '../../src/system.ts';
+import type { MessagingContext } from '../../src/system/system.ts';
 
 export class ConnectionPool {
   readonly #context: MessagingContext;

@@ -2,7 +2,7 @@
 // overtaken, and however often nodes crash: what many algorithms take for granted. Messages have
 // numbers, are sent until the other side says that it has them, and are part of the node's state.
 
-import { extended } from '../../src/json.ts';
+import { extended } from '../../src/base/json.ts';
 import type { Body, Message, NodeEnv, NodeId } from '../../src/node/types.ts';
 
 const TICK_MS = 100;

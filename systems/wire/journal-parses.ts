@@ -1,8 +1,8 @@
 // An invariant of every node that keeps framed records on its disk.
 
-import type { Objection } from '../../src/invariant.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { Objection } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import { CorruptRecordError, unframe } from './framing.ts';
 
 /** `file` is the name of the journal. */

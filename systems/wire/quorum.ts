@@ -1,6 +1,6 @@
 // Asks nodes the same, over and over, until enough of them have answered.
 
-import { extended, type Json } from '../../src/json.ts';
+import { extended, type Json } from '../../src/base/json.ts';
 import type { Body, NodeEnv, NodeId, Timer } from '../../src/node/types.ts';
 
 const AGAIN_MS = 50;

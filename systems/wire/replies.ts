@@ -1,6 +1,6 @@
 // A node's answers to its clients.
 
-import { extended } from '../../src/json.ts';
+import { extended } from '../../src/base/json.ts';
 import type { Body, Message, NodeEnv } from '../../src/node/types.ts';
 
 export class Replies {

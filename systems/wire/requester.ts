@@ -2,11 +2,11 @@
 // random wait before the next. What an answer means, and whom to ask next, is the client's own
 // matter.
 
-import { sleep } from '../../src/clock.ts';
+import { sleep } from '../../src/base/clock.ts';
 import type { OpError } from '../../src/history/types.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { Body, NodeId } from '../../src/node/types.ts';
-import type { MessagingContext } from '../../src/system.ts';
+import type { MessagingContext } from '../../src/system/system.ts';
 import { ConnectionPool } from './connection-pool.ts';
 
 const NANOSECONDS_PER_MS = 1e6;

@@ -2,7 +2,7 @@
 // a crash leaves what was or what is, and nothing in between. What depends on a change is done once
 // the disk has it.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv } from '../../src/node/types.ts';
 import { frame, unframe } from './framing.ts';
 

@@ -1,7 +1,7 @@
 // Carries out what is delivered, and tells those that wait for it: requests of this node, and
 // readers that have seen more on another one.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { ProposalDone, ReadDone } from '../replicated/log.ts';
 import type { StateMachine } from '../replicated/machine.ts';
 import type { History } from './history.ts';

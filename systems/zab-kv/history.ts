@@ -3,7 +3,7 @@
 // place in the history. Leaders only add to what they began with, so two histories that have the
 // same zxid are the same up to there.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv, NodeId } from '../../src/node/types.ts';
 import { Disk } from '../wire/disk.ts';
 import { Journal } from '../wire/journal.ts';

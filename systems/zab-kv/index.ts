@@ -1,7 +1,7 @@
 // The registry entry of zab-kv.
 
-import type { NodeAccess } from '../../src/node-access.ts';
-import type { NodeStatus, System } from '../../src/system.ts';
+import type { NodeAccess } from '../../src/system/node-access.ts';
+import type { NodeStatus, System } from '../../src/system/system.ts';
 import { openKvClient } from '../kv/client.ts';
 import { openLockClient } from '../kv/lock-client.ts';
 import { openWatchingClient } from '../kv/watching-client.ts';

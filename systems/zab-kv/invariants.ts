@@ -1,8 +1,8 @@
 // What must hold inside: the properties of a primary-order broadcast, what they stand on, and what
 // they are there for.
 
-import type { InspectedNode, Objection, WatchLife } from '../../src/invariant.ts';
-import type { Invariant } from '../../src/system.ts';
+import type { InspectedNode, Objection, WatchLife } from '../../src/system/invariant.ts';
+import type { Invariant } from '../../src/system/system.ts';
 import type { KvMachine } from '../kv/machine.ts';
 import { agreement, neverFalls } from '../replicated/invariants.ts';
 import { sameStates } from '../replicated/same-states.ts';

@@ -8,7 +8,7 @@
 // of its quorum. This one begins with its own, and counts only followers that have nothing later:
 // that is why the latest history is elected, as in ZooKeeper.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv, NodeId } from '../../src/node/types.ts';
 import { quorumOf } from './election.ts';
 import { type History, isLater } from './history.ts';

@@ -1,7 +1,7 @@
 // What a leader and its followers tell each other, in order and without loss. With each is its
 // name in the paper.
 
-import type { Json } from '../../src/json.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { Difference, EpochEnds, Standing, Transaction } from './history.ts';
 
 export type ToLeader =

@@ -1,7 +1,7 @@
 // One replica: looks for a leader, then leads or follows until that is over. Zab itself is in
 // leader.ts and follower.ts.
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
 import type { Body, NodeEnv, NodeId } from '../../src/node/types.ts';
 import type { ProposalDone, ReadDone, ReplicatedLog } from '../replicated/log.ts';
 import type { StateMachine } from '../replicated/machine.ts';

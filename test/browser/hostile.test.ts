@@ -4,8 +4,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import type { Json } from '../../src/base/json.ts';
 import type { Op } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
 import { writeReport } from '../../src/report/stored/write-report.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { axeFindings, openReport } from './support/browser.ts';

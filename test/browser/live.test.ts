@@ -5,7 +5,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { createRealClock } from '../../src/clock.ts';
+import { createRealClock } from '../../src/base/clock.ts';
 import { readServeAssets } from '../../src/report/stored/write-report.ts';
 import { type RunningServer, serveRuns } from '../../src/serve/server.ts';
 import { startOrdeal } from '../cli/support/ordeal.ts';

@@ -6,7 +6,7 @@ import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createRealClock } from '../../src/clock.ts';
+import { createRealClock } from '../../src/base/clock.ts';
 import { readServeAssets } from '../../src/report/stored/write-report.ts';
 import { Follower } from '../../src/serve/follow.ts';
 import { type RunningServer, serveRuns } from '../../src/serve/server.ts';

@@ -3,8 +3,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ownerName } from '../../src/owner.ts';
-import { createRandom } from '../../src/random.ts';
+import { ownerName } from '../../src/base/owner.ts';
+import { createRandom } from '../../src/base/random.ts';
 import { readOutcome, surviveKills } from '../support/campaign-kills.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { ordeal, startOrdeal } from './support/ordeal.ts';

@@ -6,9 +6,9 @@ import { gunzipSync } from 'node:zlib';
 import { MODELS } from '../../checkers/elle/model-table.ts';
 import { modelNamed } from '../../checkers/elle/models.ts';
 import type { RegisterCheckOptions } from '../../checkers/elle/rw-register.ts';
+import type { Json } from '../../src/base/json.ts';
 import { parseEdn } from '../../src/history/import/edn.ts';
 import type { History, Op } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
 
 const root = new URL('../../../shared/data/elle/', import.meta.url);
 

@@ -19,8 +19,8 @@ import {
   checkSessionIsolation,
   type SessionModel,
 } from '../../checkers/sessions/session-isolation.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { History } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
 import { judgeByDefinition } from '../support/isolation/oracle.ts';
 import { type ObjectKind, smallHistory } from '../support/isolation/small-history.ts';
 import {

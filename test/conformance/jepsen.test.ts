@@ -12,8 +12,8 @@ import { setChecker } from '../../checkers/set.ts';
 import { setFullChecker } from '../../checkers/set-full.ts';
 import { totalQueueChecker } from '../../checkers/total-queue.ts';
 import { uniqueIdsChecker } from '../../checkers/unique-ids.ts';
+import type { Json } from '../../src/base/json.ts';
 import type { History } from '../../src/history/types.ts';
-import type { Json } from '../../src/json.ts';
 import {
   hasRecordedHistories,
   readCases,

@@ -2,9 +2,9 @@
 // kv lines.
 
 import { readFileSync } from 'node:fs';
+import type { Json } from '../../src/base/json.ts';
 import type { OperationColumns } from '../../src/history/columns.ts';
 import { EventColumnsBuilder, type HistoryEvent } from '../../src/history/event-columns.ts';
-import type { Json } from '../../src/json.ts';
 
 const LOG_LINE = /(\d+)\s+:(invoke|ok|fail|info)\s+:(read|write|cas)\s+(.*)$/;
 const KV_LINE = /:process (\d+), :type :(\w+), :f :(\w+), :key "([^"]*)", :value (nil|"[^"]*")/;

@@ -2,7 +2,7 @@
 // nothing else moves.
 
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import { hostMonotonicMs, hostWallMs } from '../../src/clock.ts';
+import { hostMonotonicMs, hostWallMs } from '../../src/base/clock.ts';
 import { findHostFiles } from '../../src/runtime/docker/host-files.ts';
 import { type Parrots, startParrots } from './support/cluster.ts';
 import { describeWithEngine } from './support/engine.ts';

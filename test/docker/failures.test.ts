@@ -4,7 +4,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { HarnessError, InterruptedError, NodeError } from '../../src/errors.ts';
+import { HarnessError, InterruptedError, NodeError } from '../../src/base/errors.ts';
 import { findLeftovers } from '../../src/runtime/docker/clean.ts';
 import { findEngine } from '../../src/runtime/docker/engine.ts';
 import { removeAll } from '../../src/runtime/docker/removal.ts';

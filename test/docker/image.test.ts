@@ -3,15 +3,15 @@
 
 import { appendFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { createRealClock } from '../../src/clock.ts';
-import type { NodeAccess } from '../../src/node-access.ts';
-import { randomSeed } from '../../src/random.ts';
+import { createRealClock } from '../../src/base/clock.ts';
+import { randomSeed } from '../../src/base/random.ts';
 import { checkDocker } from '../../src/runtime/docker/doctor.ts';
 import { findHostFiles } from '../../src/runtime/docker/host-files.ts';
 import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
 import { removeAll } from '../../src/runtime/docker/removal.ts';
 import { createDockerRuntime } from '../../src/runtime/docker/runtime.ts';
 import type { Connection } from '../../src/runtime/types.ts';
+import type { NodeAccess } from '../../src/system/node-access.ts';
 import { findSystem } from '../../systems/index.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { newRunId } from './support/cluster.ts';

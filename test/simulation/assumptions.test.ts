@@ -6,7 +6,7 @@ import { DEFAULT_SIM_PROFILE } from '../../src/runtime/sim/profile.ts';
 import { drawLoad } from '../../src/search/load.ts';
 import { simulate } from '../../src/search/simulate.ts';
 import { drawnBy } from '../../src/search/swarm.ts';
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { runSpec } from '../support/run-spec.ts';
 

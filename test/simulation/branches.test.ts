@@ -2,8 +2,8 @@
 // because one message fares differently.
 
 import { describe, expect, it, test } from 'vitest';
+import { createBranchingRandom, createRandom } from '../../src/base/random.ts';
 import { formatOp } from '../../src/history/jsonl.ts';
-import { createBranchingRandom, createRandom } from '../../src/random.ts';
 import type { Branch, RunSpec } from '../../src/run/types.ts';
 import type { MessageEvent, MessageFate } from '../../src/runtime/message-trace.ts';
 import { systems } from '../../systems/index.ts';

@@ -12,21 +12,24 @@ import { systems } from '../../systems/index.ts';
 import { simulate } from '../support/bundled.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-test.each([...systems.values()])('seed 1 of $name gives the recorded history and faults', async (system) => {
-  const directory = temporaryFolder('hashes');
-  const spec = {
-    ...usualSpec(system, 'sim', 1),
-    nemesis: nemesesFor(system),
-    timeLimitMs: 8_000,
-    liveness: 'core',
-  } as const;
-  const { results } = await simulate(spec, { directory });
-  const hashOf = (file) =>
-    createHash('sha256')
-      .update(readFileSync(join(directory, file)))
-      .digest('hex');
+test.each([...systems.values()])(
+  'seed 1 of $name gives the recorded history and faults',
+  async (system) => {
+    const directory = temporaryFolder('hashes');
+    const spec = {
+      ...usualSpec(system, 'sim', 1),
+      nemesis: nemesesFor(system),
+      timeLimitMs: 8_000,
+      liveness: 'core',
+    } as const;
+    const { results } = await simulate(spec, { directory });
+    const hashOf = (file) =>
+      createHash('sha256')
+        .update(readFileSync(join(directory, file)))
+        .digest('hex');
 
-  expect(results.operations.ok).toBeGreaterThan(0);
-  expect(results.faults.length).toBeGreaterThan(0);
-  expect({ history: hashOf('history.jsonl'), faults: hashOf('faults.jsonl') }).toMatchSnapshot();
-});
+    expect(results.operations.ok).toBeGreaterThan(0);
+    expect(results.faults.length).toBeGreaterThan(0);
+    expect({ history: hashOf('history.jsonl'), faults: hashOf('faults.jsonl') }).toMatchSnapshot();
+  },
+);

@@ -4,12 +4,12 @@
 import { describe, expect, it } from 'vitest';
 import { nemeses } from '../../nemeses/index.ts';
 import { formatOp } from '../../src/history/jsonl.ts';
-import { INSIDE } from '../../src/invariant.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import type { RunSpec } from '../../src/run/types.ts';
 import { specOfBug } from '../../src/search/selftest.ts';
 import { simulate as simulateIn } from '../../src/search/simulate.ts';
-import type { Invariant, PlantedBug } from '../../src/system.ts';
+import { INSIDE } from '../../src/system/invariant.ts';
+import type { Invariant, PlantedBug } from '../../src/system/system.ts';
 import { findSystem } from '../../systems/index.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { simulate } from '../support/bundled.ts';

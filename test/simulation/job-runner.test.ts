@@ -2,10 +2,10 @@
 // done.
 
 import { describe, expect, it } from 'vitest';
-import type { Json, JsonObject } from '../../src/json.ts';
-import { createRandom } from '../../src/random.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
+import { createRandom } from '../../src/base/random.ts';
 import type { RunSpec } from '../../src/run/types.ts';
-import type { Client } from '../../src/system.ts';
+import type { Client } from '../../src/system/system.ts';
 import { openJobClient } from '../../systems/job-runner/client.ts';
 import { jobRunner } from '../../systems/job-runner/index.ts';
 import { createJobRunner } from '../../systems/job-runner/node.ts';

@@ -3,7 +3,6 @@
 
 import { expect, test } from 'vitest';
 import { makePlan } from '../../src/faults/plan/make-plan.ts';
-import { nodeNames } from '../../src/node-names.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { usualSpec } from '../../src/run/defaults.ts';
 import { signatureOf } from '../../src/run/signature.ts';
@@ -14,7 +13,8 @@ import { observe } from '../../src/search/shrink/observe.ts';
 import { shrink } from '../../src/search/shrink/shrink.ts';
 import { sizeOf } from '../../src/search/shrink/size.ts';
 import { writtenOut } from '../../src/search/shrink/written-out.ts';
-import type { System } from '../../src/system.ts';
+import { nodeNames } from '../../src/system/node-names.ts';
+import type { System } from '../../src/system/system.ts';
 import { checkpointPipeline } from '../../systems/checkpoint-pipeline/index.ts';
 import { fileStore } from '../../systems/file-store/index.ts';
 import { gossip } from '../../systems/gossip/index.ts';

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import type { CreateProgram } from '../../src/node/types.ts';
 import { Monitor } from '../../src/run/monitor.ts';
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { startSimulation } from './support/clusters.ts';
 import { reply } from './support/programs.ts';

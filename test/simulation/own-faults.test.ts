@@ -2,10 +2,10 @@
 // believed by its own word.
 
 import { expect, it } from 'vitest';
-import type { OwnFault } from '../../src/own-fault.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import type { RunOutcome } from '../../src/run/types.ts';
 import { simulate } from '../../src/search/simulate.ts';
+import type { OwnFault } from '../../src/system/own-fault.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { runSpec } from '../support/run-spec.ts';
 

@@ -2,11 +2,11 @@
 // a search of many seeds goes on.
 
 import { expect, test } from 'vitest';
-import { INSIDE } from '../../src/invariant.ts';
 import type { CreateProgram } from '../../src/node/types.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { DEFAULT_SIM_PROFILE } from '../../src/runtime/sim/profile.ts';
 import { simulate } from '../../src/search/simulate.ts';
+import { INSIDE } from '../../src/system/invariant.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { runSpec } from '../support/run-spec.ts';
 

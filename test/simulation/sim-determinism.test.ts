@@ -2,7 +2,7 @@
 
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { assert } from '../../src/errors.ts';
+import { assert } from '../../src/base/errors.ts';
 import type { CreateProgram, Storage } from '../../src/node/types.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { runTest } from '../../src/run/run.ts';

@@ -8,7 +8,7 @@ import { runTest } from '../../src/run/run.ts';
 import { signatureOf } from '../../src/run/signature.ts';
 import type { RunResults, RunSpec } from '../../src/run/types.ts';
 import { createSimRuntime } from '../../src/runtime/sim/sim-runtime.ts';
-import type { System } from '../../src/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { createRaftKv } from '../../systems/raft-kv/node.ts';
 import { register } from '../../workloads/register.ts';

@@ -1,10 +1,10 @@
 // The bundled three-phase-commit in virtual time, with the whole run around it.
 
 import { expect, test } from 'vitest';
-import { INSIDE } from '../../src/invariant.ts';
 import type { RunSpec } from '../../src/run/types.ts';
 import { specOfBug } from '../../src/search/selftest.ts';
-import type { PlantedBug } from '../../src/system.ts';
+import { INSIDE } from '../../src/system/invariant.ts';
+import type { PlantedBug } from '../../src/system/system.ts';
 import { threePhaseCommit } from '../../systems/three-phase-commit/index.ts';
 import { simulate } from '../support/bundled.ts';
 import { runSpec } from '../support/run-spec.ts';

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import type { Random } from '../../src/random.ts';
+import type { Random } from '../../src/base/random.ts';
 import { root } from './imports.ts';
 
 export type KillSignal = 'SIGINT' | 'SIGTERM' | 'SIGKILL';

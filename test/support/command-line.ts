@@ -1,10 +1,10 @@
 // The command line inside of this process: a thousand commands in the time that starting twenty
 // takes.
 
+import { packageVersion } from '../../src/base/package-root.ts';
 import { describeFailure } from '../../src/cli/failure.ts';
 import type { Output } from '../../src/cli/output.ts';
 import { createProgram } from '../../src/cli/program.ts';
-import { packageVersion } from '../../src/package-root.ts';
 import { plainText } from '../../src/report/line.ts';
 
 export interface Outcome {

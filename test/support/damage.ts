@@ -3,8 +3,8 @@
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { Json, JsonObject } from '../../src/json.ts';
-import type { Random } from '../../src/random.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
+import type { Random } from '../../src/base/random.ts';
 
 /** Values that are seldom what a field should hold. */
 const strangers: readonly Json[] = [

@@ -19,7 +19,7 @@ export const productFolders = [
 
 export interface Import {
   /**
-   * A path from the root (`src/json.ts`) for our own modules, else the name as written: `node:fs`,
+   * A path from the root (`src/base/json.ts`) for our own modules, else the name as written: `node:fs`,
    * `chalk`.
    */
   readonly target: string;

@@ -1,10 +1,10 @@
 // An environment for a node program in which nothing happens by itself: timers fire and syncs end
 // when a test says so.
 
-import type { Json, JsonObject } from '../../src/json.ts';
+import type { Json, JsonObject } from '../../src/base/json.ts';
+import { createRandom } from '../../src/base/random.ts';
 import { MetricRegistry } from '../../src/node/metrics.ts';
 import type { Body, NodeEnv, Storage, Timer } from '../../src/node/types.ts';
-import { createRandom } from '../../src/random.ts';
 
 export interface ManualEnvOptions {
   readonly id?: string;

@@ -1,13 +1,13 @@
 // A client of a user's own, opened as a run opens it, for nodes that a test stands in for.
 
-import { createRealClock } from '../../src/clock.ts';
-import type { JsonObject } from '../../src/json.ts';
+import { createRealClock } from '../../src/base/clock.ts';
+import type { JsonObject } from '../../src/base/json.ts';
+import type { ClientMaker } from '../../src/config/clients/client-maker.ts';
+import { openClient } from '../../src/config/open-client.ts';
 import { defineSystem, image } from '../../src/library/ordeal.ts';
-import type { ClientMaker } from '../../src/registry/clients/client-maker.ts';
-import { openClient } from '../../src/registry/open-client.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import type { Address } from '../../src/runtime/types.ts';
-import type { Client, ClientContext } from '../../src/system.ts';
+import type { Client, ClientContext } from '../../src/system/system.ts';
 
 export interface OwnClients {
   /** Opens one more. */

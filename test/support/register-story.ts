@@ -2,7 +2,7 @@
 // tried by it.
 
 import { expect } from 'vitest';
-import type { Client, Completion, Invocation } from '../../src/system.ts';
+import type { Client, Completion, Invocation } from '../../src/system/system.ts';
 
 const STORY: readonly (readonly [Omit<Invocation, 'key'>, Completion['type'], unknown?])[] = [
   [{ f: 'read' }, 'ok', null],

@@ -1,6 +1,6 @@
 // Time that moves only when it is told to. For tests of code that is passed a `Clock`.
 
-import type { Clock, ClockTimer } from '../../src/clock.ts';
+import type { Clock, ClockTimer } from '../../src/base/clock.ts';
 
 export interface VirtualClock extends Clock {
   /** Fires timers in order, letting every promise settle in between, until `action` has settled. */

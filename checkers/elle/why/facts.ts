@@ -1,8 +1,8 @@
 // What a few transactions did to each other's keys, ready to be reasoned about: who wrote what, and
 // whom each read may have seen. As Parts leaves them: small, and without reads of anybody else.
 
+import type { Json } from '../../../src/base/json.ts';
 import type { History } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import { microOpsOf, numberOf, type Pair } from './part.ts';
 
 /** In the place of a transaction: the initial state. */

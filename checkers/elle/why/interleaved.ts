@@ -5,8 +5,8 @@
 //   #0 comes before #1, because #1 wrote 2 to key x after it had read the 1 of #0.
 //   But #1 comes before #0, because #0 wrote 3 to key x after it had read the 2 of #1.
 
+import type { Json } from '../../../src/base/json.ts';
 import type { History } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import { show, showKey } from '../findings.ts';
 import type { OrderNeeded } from '../models.ts';
 import { type MicroOp, microOpsOf, numberOf, type Pair, pairsOf } from './part.ts';

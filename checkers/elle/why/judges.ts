@@ -1,8 +1,8 @@
 // Parts of a history are judged to find the fewest transactions that contradict each other. What
 // is wrong is known by then: to tell it must not take longer than to find it was allowed to.
 
+import type { Json } from '../../../src/base/json.ts';
 import type { History } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import type { Anomaly, CheckBudget, Verdict } from '../../checker.ts';
 import type { Model } from '../models.ts';
 import type { TransactionCheckOptions, TransactionReport } from '../report.ts';

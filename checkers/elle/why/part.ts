@@ -2,8 +2,8 @@
 // other. What the others did is not known then, so that a part contradicts itself only if the whole
 // history does, whatever else it contains.
 
+import type { Json } from '../../../src/base/json.ts';
 import type { History, Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 
 /** A transaction's events; one of them may not have been recorded. */
 export interface Pair {

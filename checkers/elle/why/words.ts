@@ -1,6 +1,6 @@
 // A proof in words, a line for each step of the thought.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import { show, showKey } from '../findings.ts';
 import type { Case, Proof } from './cases.ts';
 import { type Facts, INITIAL, type Read } from './facts.ts';

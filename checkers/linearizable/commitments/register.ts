@@ -2,8 +2,8 @@
 // that others were written many times; so this helps where the chains (see decide/chains.ts) cannot
 // decide.
 
+import type { Json } from '../../../src/base/json.ts';
 import { OUTCOME_INFO, OUTCOME_OK, OUTCOME_REFUSED } from '../../../src/history/columns.ts';
-import type { Json } from '../../../src/json.ts';
 import { CAS, kindsOf, READ, WRITE } from '../decide/chain-values.ts';
 import { ValueIndex } from '../decide/value-index.ts';
 import { TURN_ITEMS, TURN_QUESTIONS } from '../in-turns.ts';

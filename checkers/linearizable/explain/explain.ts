@@ -2,6 +2,7 @@
 // far a linearization gets, why nothing that is pending can come next, and which operations
 // contradict one another.
 
+import type { Json } from '../../../src/base/json.ts';
 import {
   type OperationColumns,
   OUTCOME_FAIL,
@@ -9,7 +10,6 @@ import {
   OUTCOME_REFUSED,
 } from '../../../src/history/columns.ts';
 import { columnsOf, type EventsOrColumns } from '../../../src/history/event-columns.ts';
-import type { Json } from '../../../src/json.ts';
 import { type CheckOptions, checkSync, type LinearizabilityResult } from '../check.ts';
 import { describeOperation, describeState, type Model, type Operation } from '../model.ts';
 import { operationOf } from '../tables/classes.ts';

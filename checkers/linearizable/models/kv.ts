@@ -1,7 +1,7 @@
 // A key–value store of strings: get, put, append, delete. Keys are independent, so each is a
 // partition of its own. Counterpart: porcupine's kvModel.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import { type Model, type Operation, outcomeNote } from '../model.ts';
 import { Prefixes } from './prefixes.ts';
 import { unknownFunction } from './same-json.ts';

@@ -3,7 +3,7 @@
 // release found nothing to release. Counterparts: knossos.model/mutex; the fenced and owner-aware
 // mutexes of jepsen's hazelcast tests.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Model, Operation } from '../model.ts';
 import { sameJson, unknownFunction } from './same-json.ts';
 

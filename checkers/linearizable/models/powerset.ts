@@ -2,8 +2,8 @@
 // model deterministic: its state is the set of states that are possible, and an operation is
 // impossible when that set becomes empty. Counterpart: porcupine's NondeterministicModel.ToModel.
 
+import type { Json } from '../../../src/base/json.ts';
 import { canonicalJson } from '../../../src/history/value-pool.ts';
-import type { Json } from '../../../src/json.ts';
 import type { Model, Operation } from '../model.ts';
 
 /**

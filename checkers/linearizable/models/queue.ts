@@ -2,7 +2,7 @@
 // queue and a deque. Taking from an empty one returns `null`.
 // Counterpart: knossos.model/fifo-queue.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Model } from '../model.ts';
 import { comesBefore, sameJson, unknownFunction } from './same-json.ts';
 

@@ -1,7 +1,7 @@
 // The bundled models by name, for whoever has a name and not a function: the command line, and
 // other threads.
 
-import type { Json, JsonObject } from '../../../src/json.ts';
+import type { Json, JsonObject } from '../../../src/base/json.ts';
 import type { Model } from '../model.ts';
 import { kv } from './kv.ts';
 import { mutex, ownedLock, semaphore } from './locks.ts';

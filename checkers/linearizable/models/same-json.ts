@@ -1,7 +1,7 @@
 // Equality of JSON values, quick where they are plain.
 
+import type { Json } from '../../../src/base/json.ts';
 import { canonicalJson } from '../../../src/history/value-pool.ts';
-import type { Json } from '../../../src/json.ts';
 
 /** True when both are the same JSON value, whatever the order of object keys. */
 export function sameJson(a: Json | undefined, b: Json | undefined): boolean {

@@ -1,7 +1,7 @@
 // A set whose operations each concern one element (so every element is a partition of its own), and
 // a counter. Counterparts: knossos.model/set for one element; jepsen.checker/counter, but exact.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Model } from '../model.ts';
 import { unknownFunction } from './same-json.ts';
 

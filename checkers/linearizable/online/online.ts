@@ -6,10 +6,10 @@
 // all, the second lane begins anew with what is known then, so nothing is missed for good. The last
 // word has the check of the whole history.
 
+import type { Json } from '../../../src/base/json.ts';
 import { PAIR_FUNCTIONS } from '../../../src/history/columns.ts';
 import { isRefusal } from '../../../src/history/refusal.ts';
 import type { Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import type { Model, Operation } from '../model.ts';
 import { type LaneEvent, type LaneViolation, OnlineLane } from './lane.ts';
 

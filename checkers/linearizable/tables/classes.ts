@@ -2,6 +2,7 @@
 // after this file works on class numbers and state numbers, and the model is asked once per (state,
 // class).
 
+import type { Json } from '../../../src/base/json.ts';
 import {
   OUTCOME_FAIL,
   OUTCOME_INFO,
@@ -10,7 +11,6 @@ import {
   PAIR_FUNCTIONS,
 } from '../../../src/history/columns.ts';
 import { HistoryError } from '../../../src/history/history-error.ts';
-import type { Json } from '../../../src/json.ts';
 import { type Model, ModelError, type Operation, type OperationOutcome } from '../model.ts';
 import type { CheckedColumns } from './checked-columns.ts';
 import { doubled } from './doubled.ts';

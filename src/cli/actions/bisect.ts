@@ -2,11 +2,11 @@
 // bad.
 
 import { spawn, spawnSync } from 'node:child_process';
+import { HarnessError, InterruptedError, UsageError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
 import { type Bisected, bisect, type Shown } from '../../campaign/bisect.ts';
-import { HarnessError, InterruptedError, UsageError } from '../../errors.ts';
 import { type Line, span } from '../../report/line.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
-import { count } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import type { Output } from '../output.ts';

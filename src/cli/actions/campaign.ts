@@ -1,16 +1,16 @@
 // What `ordeal campaign FILE` does: a matrix of runs, as a gate.
 
+import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
+import { messageOf, OrdealError, UsageError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
 import { CampaignFolder } from '../../campaign/campaign-folder.ts';
 import { type PlannedCampaign, planCampaign, systemsIn } from '../../campaign/plan.ts';
 import { runCells } from '../../campaign/runner.ts';
 import { cellsOfShard, shardText } from '../../campaign/shard.ts';
 import type { CampaignBudget, CellResult, PlannedCell } from '../../campaign/types.ts';
-import { hostMonotonicMs, hostTimestamp } from '../../clock.ts';
-import { messageOf, OrdealError, UsageError } from '../../errors.ts';
 import { registryFor } from '../../registry/open.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
-import { count } from '../../text.ts';
 import { createCellMaker } from '../campaign/cells.ts';
 import type { CampaignOptions } from '../campaign/options.ts';
 import { reportCampaign, today } from '../campaign/report.ts';

@@ -1,14 +1,14 @@
 // What `ordeal compare A B` does: two stored runs side by side.
 
-import { formatElapsed } from '../../duration.ts';
-import { InputError } from '../../errors.ts';
-import type { Json } from '../../json.ts';
+import { formatElapsed } from '../../base/duration.ts';
+import { InputError } from '../../base/errors.ts';
+import type { Json } from '../../base/json.ts';
+import { count, formatNumber } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { findRun, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
 import type { RunResults, RunSpec } from '../../run/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
-import { count, formatNumber } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { shownPath } from '../shown-path.ts';

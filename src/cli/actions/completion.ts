@@ -1,7 +1,7 @@
 // What `ordeal completion` does: a script for the shell, made from the commands' own records.
 
-import { UsageError } from '../../errors.ts';
-import { hintFor } from '../../suggest.ts';
+import { UsageError } from '../../base/errors.ts';
+import { hintFor } from '../../base/suggest.ts';
 import type { Action, Command, OptionTable, ValueRow } from '../command.ts';
 import { flagName } from '../command.ts';
 import {

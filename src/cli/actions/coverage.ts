@@ -1,10 +1,10 @@
 // What `ordeal coverage [RUNS…]` does: sums up what runs have reached, for each system.
 
+import { InputError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
 import { overviewsOf } from '../../coverage/overview.ts';
-import { InputError } from '../../errors.ts';
 import { coverageLines } from '../../report/coverage.ts';
 import { type Line, span } from '../../report/line.ts';
-import { count } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { collectCoverage } from '../coverage/collect.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';

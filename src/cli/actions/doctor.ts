@@ -1,6 +1,5 @@
 // What `ordeal doctor` does: what this machine can do, what it cannot, and what to do about that.
 
-import type { DoctorCheck } from '../../doctor-check.ts';
 import { chancesOf } from '../../faults/possible.ts';
 import { systemNamed } from '../../registry/named.ts';
 import { registryFor } from '../../registry/open.ts';
@@ -8,6 +7,7 @@ import type { Line, Style } from '../../report/line.ts';
 import { span } from '../../report/line.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { checkDocker } from '../../runtime/docker/doctor.ts';
+import type { DoctorCheck } from '../../runtime/doctor-check.ts';
 import { checkServers } from '../../runtime/process/doctor.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';

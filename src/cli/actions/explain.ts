@@ -3,9 +3,8 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError } from '../../errors.ts';
+import { InputError } from '../../base/errors.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
-import type { Origin } from '../../origin.ts';
 import { accountOf, findingsOf } from '../../report/account.ts';
 import { movedMost } from '../../report/metrics.ts';
 import { readMetrics } from '../../report/stored/node-lines.ts';
@@ -16,6 +15,7 @@ import {
   originLines,
   placeLines,
 } from '../../report/terminal-explain.ts';
+import type { Origin } from '../../run/origin.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { findRun, RunFile, readStoredRun } from '../../run/stored-run.ts';
 import type { CommandContext } from '../command.ts';

@@ -2,15 +2,15 @@
 // already. `ordeal export traces RUN`: a run as OpenTelemetry has it.
 
 import { readFileSync } from 'node:fs';
+import { InputError, UsageError } from '../../base/errors.ts';
+import { hintFor } from '../../base/suggest.ts';
 import { slurmJob } from '../../campaign/export-slurm.ts';
 import { planCampaign } from '../../campaign/plan.ts';
-import { InputError, UsageError } from '../../errors.ts';
 import { bundled } from '../../registry/registry.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
 import { readTraced } from '../../report/stored/read-traces.ts';
 import { tracesOf } from '../../report/traces.ts';
 import { findRun } from '../../run/stored-run.ts';
-import { hintFor } from '../../suggest.ts';
 import { planContext } from '../campaign/spec.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';

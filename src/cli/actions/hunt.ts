@@ -1,12 +1,12 @@
 // What `ordeal hunt SYSTEM` does: a guided search with everything that the system bears.
 
-import { randomSeed } from '../../random.ts';
+import { randomSeed } from '../../base/random.ts';
 import { systemNamed } from '../../registry/named.ts';
 import { registryFor } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
 import { createSimRuntime } from '../../runtime/sim/sim-runtime.ts';
 import { openCorpus } from '../../search/guided/corpus-folder.ts';
-import type { System } from '../../system.ts';
+import type { System } from '../../system/system.ts';
 import { type CommandContext, readOptions } from '../command.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import type { HuntOptions } from '../options/hunt.ts';

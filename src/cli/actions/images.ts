@@ -1,15 +1,15 @@
 // What `ordeal images build` does: finds or makes the images of databases.
 
-import { hostMonotonicMs } from '../../clock.ts';
-import { formatElapsed } from '../../duration.ts';
-import { CapabilityError, UsageError } from '../../errors.ts';
-import { usualNodes } from '../../node-names.ts';
+import { hostMonotonicMs } from '../../base/clock.ts';
+import { formatElapsed } from '../../base/duration.ts';
+import { CapabilityError, UsageError } from '../../base/errors.ts';
 import { systemNamed } from '../../registry/named.ts';
 import { registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
 import { type Engine, findEngine } from '../../runtime/docker/engine.ts';
 import { imagesAhead } from '../../runtime/docker/images-ahead.ts';
-import type { System } from '../../system.ts';
+import { usualNodes } from '../../system/node-names.ts';
+import type { System } from '../../system/system.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 

@@ -3,9 +3,9 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { UsageError } from '../../errors.ts';
-import { draftConfig } from '../../registry/draft-config.ts';
-import { CONFIG_NAMES } from '../../registry/find-config.ts';
+import { UsageError } from '../../base/errors.ts';
+import { draftConfig } from '../../config/draft-config.ts';
+import { CONFIG_NAMES } from '../../config/find-config.ts';
 import { registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { CommandContext } from '../command.ts';

@@ -1,11 +1,11 @@
 // What `ordeal list [WHAT]` does: what there is, from the registries.
 
 import { resolve } from 'node:path';
-import { UsageError } from '../../errors.ts';
+import { UsageError } from '../../base/errors.ts';
+import { hintFor } from '../../base/suggest.ts';
 import { openRegistry } from '../../registry/open.ts';
 import { suiteNames } from '../../registry/suites.ts';
 import { type Line, span } from '../../report/line.ts';
-import { hintFor } from '../../suggest.ts';
 import { type Catalogue, catalogue, catalogueNames } from '../catalogue.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';

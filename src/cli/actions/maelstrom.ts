@@ -2,18 +2,18 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { UsageError } from '../../errors.ts';
-import type { Json, JsonObject } from '../../json.ts';
-import { packageRoot } from '../../package-root.ts';
-import { workloadsByName } from '../../registry/maelstrom/clients.ts';
+import { UsageError } from '../../base/errors.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import { packageRoot } from '../../base/package-root.ts';
+import { hintFor } from '../../base/suggest.ts';
+import { formatNumber } from '../../base/text.ts';
+import { workloadsByName } from '../../config/maelstrom/clients.ts';
 import { openRegistry, registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
 import { readJsonLines } from '../../report/stored/read-lines.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import { ClientLinks } from '../../runtime/client-links.ts';
 import type { RecordMessage } from '../../runtime/message-trace.ts';
-import { hintFor } from '../../suggest.ts';
-import { formatNumber } from '../../text.ts';
 import { type CommandContext, readOptions } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { type MaelstromOptions, maelstromActions } from '../options/maelstrom.ts';

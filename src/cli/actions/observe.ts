@@ -1,11 +1,11 @@
 // What `ordeal observe SYSTEM` does: one run in peace and one for each kind of fault, and what the
 // alerts made of them.
 
-import { hostTimestamp } from '../../clock.ts';
-import { CapabilityError, UsageError } from '../../errors.ts';
+import { hostTimestamp } from '../../base/clock.ts';
+import { CapabilityError, UsageError } from '../../base/errors.ts';
+import { randomSeed } from '../../base/random.ts';
 import { borne } from '../../faults/assumptions.ts';
 import { nemesesFor } from '../../faults/possible.ts';
-import { randomSeed } from '../../random.ts';
 import { systemNamed } from '../../registry/named.ts';
 import { registryFor } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
@@ -15,7 +15,7 @@ import { firingsOf, parseRule, type Rule } from '../../run/metrics/alerts.ts';
 import { detectionOf } from '../../run/metrics/detection.ts';
 import { createRunDirectory } from '../../run/stored-run.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
-import type { Alert, System } from '../../system.ts';
+import type { Alert, System } from '../../system/system.ts';
 import { type CommandContext, readOptions } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';

@@ -3,14 +3,14 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { hostTimestamp } from '../../clock.ts';
+import { hostTimestamp } from '../../base/clock.ts';
+import { count } from '../../base/text.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
 import { createRunDirectory, hasBegun, RunFile, type StoredRun } from '../../run/stored-run.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import { type Comparison, replaySimulated } from '../../search/replay.ts';
-import { count } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import type { Output } from '../output.ts';

@@ -1,10 +1,10 @@
 // What `ordeal run SYSTEM` does: one test, from start to verdict.
 
 import { join } from 'node:path';
-import { hostTimestamp } from '../../clock.ts';
+import { hostTimestamp } from '../../base/clock.ts';
+import { randomSeed } from '../../base/random.ts';
+import { isYaml } from '../../config/find-config.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
-import { randomSeed } from '../../random.ts';
-import { isYaml } from '../../registry/find-config.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { BUNDLED, isBundled } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';

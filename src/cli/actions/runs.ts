@@ -3,12 +3,12 @@
 import { rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { Verdict } from '../../../checkers/checker.ts';
-import { hostWallMs, timestampOf } from '../../clock.ts';
-import { InputError, messageOf, UsageError } from '../../errors.ts';
+import { hostWallMs, timestampOf } from '../../base/clock.ts';
+import { InputError, messageOf, UsageError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { listRuns, mayGoOn, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
-import { count } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import type { RunsOptions } from '../options/runs.ts';

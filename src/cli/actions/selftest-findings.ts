@@ -3,15 +3,15 @@
 // their rates.
 
 import pLimit from 'p-limit';
-import { hostTimestamp } from '../../clock.ts';
-import { InterruptedError } from '../../errors.ts';
-import { medianOf } from '../../median.ts';
+import { hostTimestamp } from '../../base/clock.ts';
+import { InterruptedError } from '../../base/errors.ts';
+import { medianOf } from '../../base/median.ts';
 import { findingNamed } from '../../registry/named.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
 import { createRunDirectory } from '../../run/stored-run.ts';
 import { type ChosenRuntime, chooseRuntime } from '../../runtime/choose-runtime.ts';
-import type { Finding, System } from '../../system.ts';
+import type { Finding, System } from '../../system/system.ts';
 import { type CommandContext, readOptions } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';

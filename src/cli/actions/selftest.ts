@@ -1,6 +1,7 @@
 // What `ordeal selftest [SYSTEM]` does: would the harness catch what it is there to catch?
 
-import { InterruptedError, UsageError } from '../../errors.ts';
+import { InterruptedError, UsageError } from '../../base/errors.ts';
+import { formatNumber } from '../../base/text.ts';
 import { bugsNamed, nemesesNamed, systemNamed } from '../../registry/named.ts';
 import { registryFor } from '../../registry/open.ts';
 import { bundled } from '../../registry/registry.ts';
@@ -8,7 +9,6 @@ import { suiteNames } from '../../registry/suites.ts';
 import { type Line, span } from '../../report/line.ts';
 import { usualSpec } from '../../run/defaults.ts';
 import { type NemesisProfile, type SelftestRow, selftest } from '../../search/selftest.ts';
-import { formatNumber } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { type Standing, showWork } from '../long-work.ts';

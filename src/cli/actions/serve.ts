@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { createRealClock } from '../../clock.ts';
-import { HarnessError, InputError, messageOf } from '../../errors.ts';
+import { createRealClock } from '../../base/clock.ts';
+import { HarnessError, InputError, messageOf } from '../../base/errors.ts';
 import { span } from '../../report/line.ts';
 import { readServeAssets } from '../../report/stored/write-report.ts';
 import { serveRuns } from '../../serve/server.ts';

@@ -3,9 +3,10 @@
 // (src/cli/run/shrink-real.ts).
 
 import { join } from 'node:path';
-import { hostMonotonicMs, hostTimestamp } from '../../clock.ts';
-import { formatDuration } from '../../duration.ts';
-import { UsageError } from '../../errors.ts';
+import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
+import { formatDuration } from '../../base/duration.ts';
+import { UsageError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import { systemNamed } from '../../registry/named.ts';
 import type { Registry } from '../../registry/registry.ts';
@@ -21,7 +22,6 @@ import { type Shrunk, shrink } from '../../search/shrink/shrink.ts';
 import { type RunSize, sizeOf } from '../../search/shrink/size.ts';
 import { writtenOut } from '../../search/shrink/written-out.ts';
 import { simulate } from '../../search/simulate.ts';
-import { count } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes } from '../exit-codes.ts';
 import { readPlanFile } from '../given/plan-file.ts';

@@ -2,13 +2,14 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
+import { HarnessError, UsageError } from '../../base/errors.ts';
+import { hintFor } from '../../base/suggest.ts';
 import { readBlob } from '../../campaign/blob.ts';
 import { mergeBlobs } from '../../campaign/merge.ts';
 import { planCampaign } from '../../campaign/plan.ts';
 import { runSwarmJob, type ShardBlob } from '../../campaign/submit-swarm.ts';
 import type { CampaignPlan } from '../../campaign/types.ts';
-import { hostMonotonicMs, hostTimestamp } from '../../clock.ts';
-import { HarnessError, UsageError } from '../../errors.ts';
 import { bundled } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { BASE_IMAGE_VARIABLE } from '../../runtime/docker/base-image.ts';
@@ -16,7 +17,6 @@ import { type Engine, findEngine, openEngine } from '../../runtime/docker/engine
 import { listEngineAddresses } from '../../runtime/docker/engine-address.ts';
 import { copyImages, ensureHarnessImage } from '../../runtime/docker/harness-image.ts';
 import { isSwarmManager, type Mount, notAManager } from '../../runtime/docker/swarm-job.ts';
-import { hintFor } from '../../suggest.ts';
 import { keepFoundRuns } from '../campaign/found-runs.ts';
 import { reportCampaign } from '../campaign/report.ts';
 import { planContext } from '../campaign/spec.ts';

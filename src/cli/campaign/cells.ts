@@ -1,12 +1,12 @@
 // How a campaign does what is in a cell: simulations and hunts in threads of their own, anything
 // else right here, by the code of `ordeal run`.
 
+import { InterruptedError } from '../../base/errors.ts';
 import { hunt } from '../../campaign/hunt.ts';
 import { endOfError, endOfResults } from '../../campaign/run-end.ts';
 import type { RunnerOptions } from '../../campaign/runner.ts';
 import { SimPool } from '../../campaign/sim-pool.ts';
 import type { PlannedCell } from '../../campaign/types.ts';
-import { InterruptedError } from '../../errors.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { partsOf } from '../../run/parts.ts';
 import { runTest } from '../../run/run.ts';

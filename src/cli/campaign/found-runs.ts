@@ -3,9 +3,9 @@
 
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { hostTimestamp } from '../../base/clock.ts';
 import type { Merged } from '../../campaign/merge.ts';
 import type { Attempt, CellResult } from '../../campaign/types.ts';
-import { hostTimestamp } from '../../clock.ts';
 import { bundled, findSystem } from '../../registry/registry.ts';
 import { createRunDirectory } from '../../run/stored-run.ts';
 import { simulate } from '../../search/simulate.ts';

@@ -2,11 +2,11 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { hostTimestamp } from '../../base/clock.ts';
+import { messageOf } from '../../base/errors.ts';
 import { makeBlob } from '../../campaign/blob.ts';
 import { type SummaryCell, summarize } from '../../campaign/summary.ts';
 import type { CampaignPlan, CellResult, PlannedCell } from '../../campaign/types.ts';
-import { hostTimestamp } from '../../clock.ts';
-import { messageOf } from '../../errors.ts';
 import { span } from '../../report/line.ts';
 import { huntCommand, repeatCommand, shellQuote } from '../../report/repeat-command.ts';
 import { writeReport } from '../../report/stored/write-report.ts';

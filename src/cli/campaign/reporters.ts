@@ -2,17 +2,17 @@
 
 import { appendFileSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { HarnessError, messageOf } from '../../base/errors.ts';
+import { hintFor } from '../../base/suggest.ts';
+import { safeJson } from '../../base/text.ts';
 import { frameBlob } from '../../campaign/blob-frames.ts';
 import type { CampaignSummary } from '../../campaign/summary.ts';
-import { HarnessError, messageOf } from '../../errors.ts';
 import { githubAnnotations } from '../../report/campaign/github.ts';
 import { htmlCampaign } from '../../report/campaign/html.ts';
 import { junitCampaign } from '../../report/campaign/junit.ts';
 import { markdownCampaign } from '../../report/campaign/markdown.ts';
 import { terminalCampaign } from '../../report/campaign/terminal.ts';
 import { readPageStyle } from '../../report/stored/write-report.ts';
-import { hintFor } from '../../suggest.ts';
-import { safeJson } from '../../text.ts';
 import type { Parsed } from '../command.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';

@@ -1,17 +1,17 @@
 // From a cell of a campaign to its run or its hunt, by the same code as that of `ordeal run` and
 // `ordeal hunt`.
 
+import { assert, UsageError } from '../../base/errors.ts';
 import { type CellDraft, DRAWN } from '../../campaign/drafts.ts';
 import type { FileSettings } from '../../campaign/file-types.ts';
 import { firstSeedOf } from '../../campaign/hunt.ts';
 import type { CellWork, PlanContext } from '../../campaign/plan.ts';
-import { assert, UsageError } from '../../errors.ts';
 import { borne } from '../../faults/assumptions.ts';
 import { NO_NEMESIS } from '../../registry/named.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import type { Capabilities, Capability } from '../../runtime/types.ts';
-import type { System } from '../../system.ts';
+import type { System } from '../../system/system.ts';
 import { readOptions } from '../command.ts';
 import { planHunt } from '../run/hunt.ts';
 import { runOptions } from '../run/options.ts';

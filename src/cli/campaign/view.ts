@@ -1,12 +1,12 @@
 // What is shown of a campaign while it goes on: a live table on a terminal, lines elsewhere.
 
+import { hostMonotonicMs } from '../../base/clock.ts';
+import { formatElapsed } from '../../base/duration.ts';
+import { formatNumber } from '../../base/text.ts';
 import { type CellStatus, gateCell, gateOf } from '../../campaign/gate.ts';
 import type { CampaignObserver } from '../../campaign/runner.ts';
 import type { CellResult, PlannedCell } from '../../campaign/types.ts';
-import { hostMonotonicMs } from '../../clock.ts';
-import { formatElapsed } from '../../duration.ts';
 import { type Line, type Style, span } from '../../report/line.ts';
-import { formatNumber } from '../../text.ts';
 import { type Standing, showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
 

@@ -2,11 +2,11 @@
 // for anything, and meanwhile somebody has to show how far it is and to hear Ctrl-C.
 
 import { statSync } from 'node:fs';
+import { hostMonotonicMs } from '../../base/clock.ts';
+import { CapabilityError, InputError, InterruptedError, UsageError } from '../../base/errors.ts';
+import { formatNumber } from '../../base/text.ts';
+import { startThread } from '../../base/worker-thread.ts';
 import type { CheckObserver } from '../../check/watched-source.ts';
-import { hostMonotonicMs } from '../../clock.ts';
-import { CapabilityError, InputError, InterruptedError, UsageError } from '../../errors.ts';
-import { formatNumber } from '../../text.ts';
-import { startThread } from '../../worker-thread.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { showWork } from '../long-work.ts';
 import type { CheckOptions } from '../options/check.ts';

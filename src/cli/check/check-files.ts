@@ -1,5 +1,7 @@
 // `ordeal check FILES… --model M`: one line for each file, the worst exit code of all.
 
+import { InputError, InterruptedError, UsageError } from '../../base/errors.ts';
+import { formatNumber } from '../../base/text.ts';
 import type {
   FileJudgement,
   JudgedFile,
@@ -8,9 +10,7 @@ import type {
 } from '../../check/judge-file.ts';
 import { judgeFiles } from '../../check/judge-pool.ts';
 import { checkModelChoice } from '../../check/model-names.ts';
-import { InputError, InterruptedError, UsageError } from '../../errors.ts';
 import { type Line, span } from '../../report/line.ts';
-import { formatNumber } from '../../text.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 

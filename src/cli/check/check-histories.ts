@@ -3,13 +3,13 @@
 
 import { basename } from 'node:path';
 import type { CheckBudget } from '../../../checkers/checker.ts';
+import { InterruptedError } from '../../base/errors.ts';
 import {
   type HistoryFileJudgement,
   type HistoryFileSettings,
   type JudgedHistoryFile,
   judgeHistoryFile,
 } from '../../check/judge-history-file.ts';
-import { InterruptedError } from '../../errors.ts';
 import { withProcessNames } from '../../history/import/process-names.ts';
 import { type Line, span } from '../../report/line.ts';
 import { summaryLine } from '../../report/terminal.ts';

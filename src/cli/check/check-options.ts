@@ -1,10 +1,10 @@
 // The flags of `ordeal check --model`, which are about histories that come from anywhere.
 
-import { formatByteSize, parseByteSize } from '../../byte-size.ts';
+import { formatByteSize, parseByteSize } from '../../base/byte-size.ts';
+import type { Json } from '../../base/json.ts';
 import type { JudgeSettings } from '../../check/judge-file.ts';
 import { modelNames } from '../../check/model-names.ts';
 import { FORMATS, type FormatName } from '../../history/import/formats.ts';
-import type { Json } from '../../json.ts';
 import { DEFAULT_CHECK_MEMORY_BYTES } from '../../run/run-checkers.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, oneOf, wholeNumber } from '../option-values.ts';

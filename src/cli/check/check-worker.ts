@@ -1,8 +1,8 @@
 // A thread that does one `ordeal check` and says what is to be printed.
 
 import { parentPort, workerData } from 'node:worker_threads';
+import { assert } from '../../base/errors.ts';
 import type { CheckObserver } from '../../check/watched-source.ts';
-import { assert } from '../../errors.ts';
 import { prepareCheck } from '../actions/check.ts';
 import type { Output } from '../output.ts';
 import type { CheckRequest, Said } from './apart.ts';

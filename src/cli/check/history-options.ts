@@ -7,9 +7,9 @@ import {
   type RegisterAssumption,
   registerAssumptions,
 } from '../../../workloads/histories.ts';
-import { UsageError } from '../../errors.ts';
-import type { Json } from '../../json.ts';
-import { hintFor } from '../../suggest.ts';
+import { UsageError } from '../../base/errors.ts';
+import type { Json } from '../../base/json.ts';
+import { hintFor } from '../../base/suggest.ts';
 import { flagName, flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { names, oneOf } from '../option-values.ts';
 import { consistencyModelNames, consistencyModels } from '../run/workload-settings.ts';

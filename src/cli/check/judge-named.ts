@@ -4,16 +4,16 @@
 import { independentKeys } from '../../../checkers/independent.ts';
 import { findHistoryJudge, type HistorySettings } from '../../../workloads/histories.ts';
 import { findWorkload } from '../../../workloads/index.ts';
+import { UsageError } from '../../base/errors.ts';
+import { hintFor } from '../../base/suggest.ts';
+import { count, sentenceList } from '../../base/text.ts';
 import type { HistoryJudging } from '../../check/judge-history-file.ts';
 import { modelNames } from '../../check/model-names.ts';
 import { createWork } from '../../check/rejudge.ts';
 import { USUAL_EFFORT } from '../../check/watched-source.ts';
-import { UsageError } from '../../errors.ts';
 import type { History, Op } from '../../history/types.ts';
 import type { Doubt } from '../../run/types.ts';
 import { doubtRequired } from '../../run/verdict.ts';
-import { hintFor } from '../../suggest.ts';
-import { count, sentenceList } from '../../text.ts';
 import { type CheckOptions, judgedNames } from '../options/check.ts';
 import { historySettings } from './history-options.ts';
 

@@ -2,8 +2,8 @@
 // who gave it expects something else than what would be answered.
 
 import { modelNamed } from '../../../checkers/elle/models.ts';
+import { UsageError } from '../../base/errors.ts';
 import { modelNames } from '../../check/model-names.ts';
-import { UsageError } from '../../errors.ts';
 import { flagName } from '../command.ts';
 import { type CheckOptions, checkOptions, judgedNames } from '../options/check.ts';
 

@@ -3,10 +3,10 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { InputError } from '../../base/errors.ts';
 import { readJournal } from '../../campaign/journal.ts';
 import { Coverage } from '../../coverage/coverage.ts';
 import { type Sightings, sightingsOf } from '../../coverage/sightings.ts';
-import { InputError } from '../../errors.ts';
 import { findRun, isRun, readStoredRun } from '../../run/stored-run.ts';
 import { COVERAGE_FILE, readSearch } from '../../search/stored-search.ts';
 

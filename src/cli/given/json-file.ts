@@ -2,10 +2,10 @@
 // file, line and path, with what would do.
 
 import { readFileSync } from 'node:fs';
-import { InputError, messageOf } from '../../errors.ts';
-import type { JsonObject } from '../../json.ts';
+import { InputError, messageOf } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { clip } from '../../base/text.ts';
 import { problemIn } from '../../schema/problem.ts';
-import { clip } from '../../text.ts';
 
 /** Something of the right shape, for whoever got it wrong; `path` is where the mistake is. */
 export type ExampleFor = (path: string, value: unknown) => unknown;

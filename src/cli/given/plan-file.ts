@@ -1,15 +1,15 @@
 // Reads the fault plan that `--plan` names.
 
 import { faultKinds, kindNamed } from '../../../nemeses/index.ts';
-import { assert, InputError } from '../../errors.ts';
+import { assert, InputError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
 import { makePlan } from '../../faults/plan/make-plan.ts';
 import { planProblems, unbearableFaults } from '../../faults/plan/rules.ts';
 import { planSchema } from '../../faults/plan/schema.ts';
 import { NO_TOLERANCE } from '../../faults/vocabulary/nemesis.ts';
-import { type NamedNodes, nodeNames } from '../../node-names.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
-import type { System } from '../../system.ts';
-import { count } from '../../text.ts';
+import { type NamedNodes, nodeNames } from '../../system/node-names.ts';
+import type { System } from '../../system/system.ts';
 import { readJsonFile } from './json-file.ts';
 
 /**

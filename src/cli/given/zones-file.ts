@@ -1,9 +1,9 @@
 // Reads what `--zones` names: which nodes are in which zone, and how far apart those are.
 
-import { InputError } from '../../errors.ts';
-import type { JsonObject } from '../../json.ts';
+import { InputError } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
-import { problemOfZones, type Zones } from '../../zones.ts';
+import { problemOfZones, type Zones } from '../../system/zones.ts';
 import { readJsonFile } from './json-file.ts';
 
 const SCHEMA: JsonObject = {

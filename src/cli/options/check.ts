@@ -1,8 +1,8 @@
 // The options of `ordeal check`.
 
 import { historyJudges } from '../../../workloads/histories.ts';
-import { formatDuration } from '../../duration.ts';
-import type { Json } from '../../json.ts';
+import { formatDuration } from '../../base/duration.ts';
+import type { Json } from '../../base/json.ts';
 import { DEFAULT_CHECK_TIME_MS } from '../../run/run-checkers.ts';
 import { modelOptions } from '../check/check-options.ts';
 import { historyOptions } from '../check/history-options.ts';

@@ -1,6 +1,6 @@
 // The options of `ordeal hunt`.
 
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../base/duration.ts';
 import { type OptionValues, valueRow } from '../command.ts';
 import { anyText, duration } from '../option-values.ts';
 import { runOptions } from '../run/options.ts';

@@ -1,8 +1,8 @@
 // The options of `ordeal maelstrom`: Maelstrom's own, by their names and with their defaults.
 
-import { workloadsByName } from '../../registry/maelstrom/clients.ts';
-import { latencyKinds } from '../../registry/maelstrom/maelstrom.ts';
-import { topologyNames } from '../../registry/maelstrom/topologies.ts';
+import { workloadsByName } from '../../config/maelstrom/clients.ts';
+import { latencyKinds } from '../../config/maelstrom/maelstrom.ts';
+import { topologyNames } from '../../config/maelstrom/topologies.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, duration, names, oneOf, wholeNumber } from '../option-values.ts';
 import { runOptions } from '../run/options.ts';

@@ -1,6 +1,6 @@
 // The options of `ordeal runs`.
 
-import { parseDuration } from '../../duration.ts';
+import { parseDuration } from '../../base/duration.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, oneOf, wholeNumber } from '../option-values.ts';
 import { systemNames } from '../registry.ts';

@@ -1,6 +1,6 @@
 // The options of `ordeal shrink`.
 
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../base/duration.ts';
 import { flagRow, type OptionValues, valueRow } from '../command.ts';
 import { duration, wholeNumber } from '../option-values.ts';
 import { configRow, outRow } from '../run/options.ts';

@@ -3,7 +3,7 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { hostTimestamp } from '../../clock.ts';
+import { hostTimestamp } from '../../base/clock.ts';
 import { checkCapabilities } from '../../faults/capabilities.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';

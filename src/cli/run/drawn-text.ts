@@ -1,14 +1,14 @@
 // What a seed drew for itself, in one line: its load, how hard its faults are, and the world around
 // them, of which only what is not as usual is said.
 
-import { formatDuration } from '../../duration.ts';
-import { unreachable } from '../../errors.ts';
+import { formatDuration } from '../../base/duration.ts';
+import { unreachable } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
 import type { FaultIntensity } from '../../faults/plan/intensity.ts';
 import type { Latency } from '../../runtime/sim/latency.ts';
 import type { SimProfile } from '../../runtime/sim/profile.ts';
 import type { Load } from '../../search/load.ts';
 import type { Drawn } from '../../search/swarm.ts';
-import { count } from '../../text.ts';
 import { systemOptionsText } from './system-options.ts';
 
 /** `3 nodes, 30 clients …; faults partition, kill …; latency 0.3ms …; sync 1ms`. */

@@ -2,9 +2,11 @@
 // and stored with the run.
 
 import { availableParallelism } from 'node:os';
-import { InputError } from '../../errors.ts';
-import type { Origin } from '../../origin.ts';
+import { InputError } from '../../base/errors.ts';
+import { expectedError } from '../../base/system-error.ts';
+import { count } from '../../base/text.ts';
 import { span } from '../../report/line.ts';
+import type { Origin } from '../../run/origin.ts';
 import {
   RunFile,
   readStoredOrigin,
@@ -13,8 +15,6 @@ import {
   writeRunFile,
 } from '../../run/stored-run.ts';
 import { searchOrigin } from '../../search/origin/search-origin.ts';
-import { expectedError } from '../../system-error.ts';
-import { count } from '../../text.ts';
 import { showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
 import { readRepeatableRun, refuseChanged, registryForRun } from './repeatable-run.ts';

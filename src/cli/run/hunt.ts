@@ -6,7 +6,7 @@ import { systemNamed } from '../../registry/named.ts';
 import type { Registry } from '../../registry/registry.ts';
 import type { SeedJob } from '../../search/seed-job.ts';
 import { HUNT_SEEDS_MAX } from '../../search/seeds.ts';
-import type { System } from '../../system.ts';
+import type { System } from '../../system/system.ts';
 import type { RunOptions } from './options.ts';
 import { chooseParts, makeSpec, type Surroundings } from './spec.ts';
 

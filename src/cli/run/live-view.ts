@@ -1,10 +1,10 @@
 // What a person sees while a run goes on, on a terminal: drawn in place, taken away at the end.
 
-import type { Clock, ClockTimer } from '../../clock.ts';
-import { formatDuration, formatElapsed } from '../../duration.ts';
+import type { Clock, ClockTimer } from '../../base/clock.ts';
+import { formatDuration, formatElapsed } from '../../base/duration.ts';
+import { formatNumber } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { RunSpec } from '../../run/types.ts';
-import { formatNumber } from '../../text.ts';
 import { barOf } from '../long-work.ts';
 import type { LiveArea } from '../output.ts';
 import type { RunProgress } from './progress.ts';

@@ -1,6 +1,6 @@
 // The options of `ordeal run`.
 
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../base/duration.ts';
 import { NO_NEMESIS } from '../../registry/named.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import { flagRow, type OptionValues, valueRow } from '../command.ts';

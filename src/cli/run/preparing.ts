@@ -3,8 +3,8 @@
 
 import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { hostTimestamp } from '../../clock.ts';
-import { ownerName } from '../../owner.ts';
+import { hostTimestamp } from '../../base/clock.ts';
+import { ownerName } from '../../base/owner.ts';
 import {
   createRunDirectory,
   RUN_FORMAT,

@@ -7,7 +7,7 @@ import { faultText } from '../../report/faults.ts';
 import type { FaultRecord, RunObserver, RunPhase } from '../../run/types.ts';
 import type { PlannedFault, ResolvedFault } from '../../runtime/faults.ts';
 import type { NodeExit } from '../../runtime/types.ts';
-import type { NodeStatus } from '../../system.ts';
+import type { NodeStatus } from '../../system/system.ts';
 
 /** The rate shown is that of the last so many whole seconds. */
 const RATE_SECONDS = 3;

@@ -2,8 +2,8 @@
 // has to be right.
 
 import { join } from 'node:path';
-import { InputError } from '../../errors.ts';
-import { packageVersion } from '../../package-root.ts';
+import { InputError } from '../../base/errors.ts';
+import { packageVersion } from '../../base/package-root.ts';
 import { registryFor } from '../../registry/open.ts';
 import { findSystem, type Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';

@@ -2,12 +2,12 @@
 // fails, and how often in the same way.
 
 import type { Verdict } from '../../../checkers/checker.ts';
-import { intervalOf, intervalText, type Proportion } from '../../proportion.ts';
+import { intervalOf, intervalText, type Proportion } from '../../base/proportion.ts';
+import { expectedError } from '../../base/system-error.ts';
+import { count } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
 import { signatureOf, violationsOf } from '../../run/signature.ts';
 import type { StoredRun } from '../../run/stored-run.ts';
-import { expectedError } from '../../system-error.ts';
-import { count } from '../../text.ts';
 import { type ExitCode, exitCodeOfGate, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';

@@ -2,7 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError } from '../../errors.ts';
+import { InputError } from '../../base/errors.ts';
+import { expectedError } from '../../base/system-error.ts';
 import type { History } from '../../history/types.ts';
 import { span } from '../../report/line.ts';
 import { repeatCommand, shellQuote } from '../../report/repeat-command.ts';
@@ -10,7 +11,6 @@ import { writeReport } from '../../report/stored/write-report.ts';
 import { terminalReport } from '../../report/terminal.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import type { RunOutcome } from '../../run/types.ts';
-import { expectedError } from '../../system-error.ts';
 import { type ExitCode, exitCodeOfVerdict } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { bugsOfRun } from '../registry.ts';

@@ -1,10 +1,10 @@
 // What the runs of a search have reached, stored for `ordeal coverage` and told in a sentence.
 
 import { basename } from 'node:path';
+import { HarnessError } from '../../base/errors.ts';
+import { packageVersion } from '../../base/package-root.ts';
 import type { Coverage } from '../../coverage/coverage.ts';
 import { type Overview, overviewOf } from '../../coverage/overview.ts';
-import { HarnessError } from '../../errors.ts';
-import { packageVersion } from '../../package-root.ts';
 import { chanceText } from '../../report/coverage.ts';
 import { type Line, span } from '../../report/line.ts';
 import { storeSearch } from '../../search/stored-search.ts';

@@ -1,8 +1,9 @@
 // `ordeal run SYSTEM --runtime sim --seeds N`: many seeds, the failures grouped by what failed.
 
-import { hostMonotonicMs, hostTimestamp } from '../../clock.ts';
+import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
+import { formatDuration } from '../../base/duration.ts';
+import { count, formatNumber } from '../../base/text.ts';
 import { Coverage } from '../../coverage/coverage.ts';
-import { formatDuration } from '../../duration.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { corpusText } from '../../report/corpus.ts';
 import { type Line, span } from '../../report/line.ts';
@@ -15,7 +16,6 @@ import { failureNameOf, type SeedJob, type SeedResult } from '../../search/seed-
 import { searchSeeds } from '../../search/seeds.ts';
 import { simulate } from '../../search/simulate.ts';
 import { specOfSeed } from '../../search/simulate-seed.ts';
-import { count, formatNumber } from '../../text.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
 import { showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';

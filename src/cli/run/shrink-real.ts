@@ -2,18 +2,18 @@
 // so the result says how often.
 
 import { rmSync } from 'node:fs';
-import { hostMonotonicMs } from '../../clock.ts';
-import { formatDuration, formatElapsed } from '../../duration.ts';
-import { InterruptedError, type OrdealError, UsageError } from '../../errors.ts';
-import { intervalOf, intervalText } from '../../proportion.ts';
+import { hostMonotonicMs } from '../../base/clock.ts';
+import { formatDuration, formatElapsed } from '../../base/duration.ts';
+import { InterruptedError, type OrdealError, UsageError } from '../../base/errors.ts';
+import { intervalOf, intervalText } from '../../base/proportion.ts';
+import { expectedError } from '../../base/system-error.ts';
+import { count } from '../../base/text.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { violationsOf } from '../../run/signature.ts';
 import { pointLatest, RunFile, type StoredRun, writeRunFile } from '../../run/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { type RealRun, shrinkReal, type Tally } from '../../search/shrink/shrink-real.ts';
-import { expectedError } from '../../system-error.ts';
-import { count } from '../../text.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { type Standing, showWork } from '../long-work.ts';

@@ -3,10 +3,10 @@
 // in.
 
 import type { Workload, WorkloadSettings } from '../../../workloads/workload.ts';
-import { formatDuration } from '../../duration.ts';
-import { UsageError } from '../../errors.ts';
+import { formatDuration } from '../../base/duration.ts';
+import { UsageError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
 import type { Nemesis } from '../../faults/vocabulary/nemesis.ts';
-import { nodeNames } from '../../node-names.ts';
 import { withProgram } from '../../registry/given-program.ts';
 import {
   bugsNamed,
@@ -29,9 +29,9 @@ import type { GivenProgram } from '../../runtime/implementation.ts';
 import type { Capabilities, RuntimeName } from '../../runtime/types.ts';
 import { type DrawnSetting, drawLoad } from '../../search/load.ts';
 import type { Roughness } from '../../search/swarm.ts';
-import type { Experiment, Finding, PlantedBug, System } from '../../system.ts';
-import { count } from '../../text.ts';
-import type { Zones } from '../../zones.ts';
+import { nodeNames } from '../../system/node-names.ts';
+import type { Experiment, Finding, PlantedBug, System } from '../../system/system.ts';
+import type { Zones } from '../../system/zones.ts';
 import { readZonesFile } from '../given/zones-file.ts';
 import type { RunOptions } from './options.ts';
 import { systemOptionsFrom, systemOptionsText } from './system-options.ts';

@@ -1,10 +1,10 @@
 // A system's own settings, as they are given on the command line: `--option
 // ordering=ticket,leaseMs=500`.
 
-import { UsageError } from '../../errors.ts';
-import type { JsonObject } from '../../json.ts';
-import { hintFor } from '../../suggest.ts';
-import type { System, SystemOption } from '../../system.ts';
+import { UsageError } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { hintFor } from '../../base/suggest.ts';
+import type { System, SystemOption } from '../../system/system.ts';
 
 /**
  * From the texts `name=value`. Throws a `UsageError` where the system knows no such setting, or not

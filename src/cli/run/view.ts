@@ -1,6 +1,6 @@
 // What is shown of a run while it goes on: the live view on a terminal, plain lines elsewhere.
 
-import { createRealClock, hostMonotonicMs } from '../../clock.ts';
+import { createRealClock, hostMonotonicMs } from '../../base/clock.ts';
 import { span } from '../../report/line.ts';
 import type { RunObserver, RunSpec } from '../../run/types.ts';
 import { drawnBy } from '../../search/swarm.ts';

@@ -4,8 +4,8 @@
 import { ALIASES } from '../../../checkers/elle/model-table.ts';
 import { modelNamed, modelNames } from '../../../checkers/elle/models.ts';
 import type { Workload, WorkloadSettings } from '../../../workloads/workload.ts';
-import { UsageError } from '../../errors.ts';
-import { closest, hintFor } from '../../suggest.ts';
+import { UsageError } from '../../base/errors.ts';
+import { closest, hintFor } from '../../base/suggest.ts';
 import { flagName, type Parsed } from '../command.ts';
 import { names } from '../option-values.ts';
 

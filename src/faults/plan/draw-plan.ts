@@ -1,9 +1,9 @@
 // From a seed to a fault plan. Counterpart: jepsen.nemesis.combined's packages, with data where
 // they have generators.
 
-import { UsageError } from '../../errors.ts';
+import { UsageError } from '../../base/errors.ts';
+import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import type { FaultFields, FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import type { DiskTolerance } from '../../runtime/types.ts';
 import { type FaultWindow, type Nemesis, NO_TOLERANCE } from '../vocabulary/nemesis.ts';

@@ -4,7 +4,7 @@
 // once (Groce et al., "Swarm Testing", ISSTA 2012).
 
 import { drawMagnitude, pickWeighted, type Weighted } from '../../../nemeses/parts/weights.ts';
-import type { Random } from '../../random.ts';
+import type { Random } from '../../base/random.ts';
 
 /** Plain JSON, stored with a run that drew it. */
 export interface FaultIntensity {

@@ -1,10 +1,10 @@
 // The faults of a run: those that were given, or those that its nemeses draw.
 
-import { InputError } from '../../errors.ts';
+import { InputError } from '../../base/errors.ts';
+import { createRandom } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
-import { createRandom } from '../../random.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
-import type { System } from '../../system.ts';
+import type { System } from '../../system/system.ts';
 import { type Nemesis, NO_TOLERANCE } from '../vocabulary/nemesis.ts';
 import { planFaults } from './draw-plan.ts';
 import type { FaultIntensity } from './intensity.ts';

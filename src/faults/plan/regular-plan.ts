@@ -2,8 +2,8 @@
 // again, and the next kind has its turn. Counterpart: the `--nemesis-interval` of Jepsen's tests
 // and of Maelstrom.
 
+import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import type { DiskTolerance } from '../../runtime/types.ts';
 import { type Nemesis, NO_TOLERANCE } from '../vocabulary/nemesis.ts';

@@ -3,7 +3,7 @@
 // nodes) is in rules.ts.
 
 import { faultKinds } from '../../../nemeses/index.ts';
-import type { JsonObject } from '../../json.ts';
+import type { JsonObject } from '../../base/json.ts';
 
 const common: JsonObject = {
   id: { type: 'string', minLength: 1 },

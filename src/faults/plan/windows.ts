@@ -2,7 +2,7 @@
 // before it. Every family has a rhythm of its own, so that families overlap in every way.
 
 import { drawMagnitude } from '../../../nemeses/parts/weights.ts';
-import type { Random } from '../../random.ts';
+import type { Random } from '../../base/random.ts';
 import type { FaultWindow, Nemesis } from '../vocabulary/nemesis.ts';
 import type { FaultIntensity } from './intensity.ts';
 

@@ -2,7 +2,7 @@
 // on. Where several faults ask something of the same node or link, src/faults joins what they ask;
 // no kind knows of the others.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { UnsyncedFate } from '../../runtime/faults.ts';
 import type { ClockState, DiskDamage, DiskState, LinkState } from '../../runtime/types.ts';

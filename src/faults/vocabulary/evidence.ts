@@ -1,6 +1,6 @@
 // What measures one fault, the same way in every runtime, and what it may know of the others.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Evidence, Link } from '../../runtime/faults.ts';
 import type {

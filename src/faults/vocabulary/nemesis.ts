@@ -2,9 +2,9 @@
 // evidence, search, reports and docs read the record, so that adding a kind is a record and a line
 // in the registry.
 
-import type { JsonObject } from '../../json.ts';
+import type { JsonObject } from '../../base/json.ts';
+import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import type { FaultFields } from '../../runtime/faults.ts';
 import type { Ability, DiskTolerance, ExtraAbility } from '../../runtime/types.ts';
 import type { Asks, Deed, Rhythm } from './asks.ts';

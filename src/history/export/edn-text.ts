@@ -1,6 +1,6 @@
 // JSON values as EDN text. The counterpart of `import/edn.ts`, which reads back the same value.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 
 /** Names that are keywords without doubt in every reader of EDN. */
 const KEYWORD = /^[A-Za-z][\w.*+!?-]*$/;

@@ -2,7 +2,7 @@
 //   {:type :ok, :f :read, :value ["k1" 4], :process 3, :time 1203377000, :index 7}
 // Keys become the tuples of jepsen.independent when every operation of a client has one.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { isTransaction } from '../import/jepsen-op.ts';
 import type { History, Op } from '../types.ts';
 import { ednText, keyword } from './edn-text.ts';

@@ -2,7 +2,7 @@
 // `import/operation-lines.ts`). What certainly did not happen is left out, except what was refused
 // (see `refusal.ts`).
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { PAIR_FUNCTIONS } from '../columns.ts';
 import { isRefusal, REFUSED_BY_FALSE } from '../refusal.ts';
 import type { History, Op } from '../types.ts';

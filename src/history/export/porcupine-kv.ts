@@ -2,7 +2,7 @@
 //   {:process 0, :type :invoke, :f :append, :key "k", :value "x 0 0 y"}
 // It has gets, puts and appends of strings that all return, and nothing else.
 
-import { InputError } from '../../errors.ts';
+import { InputError } from '../../base/errors.ts';
 import { quoted } from '../place.ts';
 import type { History, Op } from '../types.ts';
 

@@ -1,6 +1,6 @@
 // Arrays for values that are kept by the million.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 
 /**
  * `items[first, end)` as an array of just its size. One that grows by `push` has room for seventeen

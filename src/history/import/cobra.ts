@@ -15,7 +15,7 @@ import {
   statSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { badInput } from '../place.ts';
 import type { EventSink } from './event.ts';
 import { SessionTransactions } from './session-transactions.ts';

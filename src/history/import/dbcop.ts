@@ -6,7 +6,7 @@
 //   5 numbers  text  start  end  sessions of transactions of events
 //   an event: is a write: 1  variable: 8  value: 8  succeeded: 1;  after the events: committed: 1
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { parseJsonLine } from '../jsonl.ts';
 import { isObject } from '../op-shape.ts';
 import { badInput, quoted } from '../place.ts';

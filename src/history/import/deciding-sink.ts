@@ -6,7 +6,7 @@
 //     value.
 // It also gives every process a number, and counts what is left out.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import type { OperationColumns } from '../columns.ts';
 import { badInput, quoted } from '../place.ts';
 import type { Op } from '../types.ts';

@@ -4,7 +4,7 @@
 import { Readable, type Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import zlib from 'node:zlib';
-import { InputError, messageOf } from '../../errors.ts';
+import { InputError, messageOf } from '../../base/errors.ts';
 
 export type Compression = 'gzip' | 'zstd';
 

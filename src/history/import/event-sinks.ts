@@ -1,7 +1,7 @@
 // What becomes of the events of a file: columns for the linearizability checker, ops for every
 // other.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import type { OperationColumns } from '../columns.ts';
 import { EventColumnsBuilder } from '../event-columns.ts';
 import { HistoryError } from '../history-error.ts';

@@ -1,6 +1,6 @@
 // One event as an importer read it, before it is known what the history is made of.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import type { OpError, OpType } from '../types.ts';
 
 export interface ImportedEvent {

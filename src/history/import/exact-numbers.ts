@@ -1,7 +1,7 @@
 // Beyond 2^53 JSON.parse rounds, and two different numbers of a history could become one. A checker
 // would then call a stale read fresh, so a whole number that a double does not hold is refused.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { badInput, type Place, shortened } from '../place.ts';
 
 const STRING = /"(?:[^"\\]|\\.)*"/g;

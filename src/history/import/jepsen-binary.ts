@@ -8,8 +8,8 @@
 // The root is a map whose `history` refers to the block of the operations, which may refer to more.
 
 import { crc32 } from 'node:zlib';
-import { InputError } from '../../errors.ts';
-import type { Json } from '../../json.ts';
+import { InputError } from '../../base/errors.ts';
+import type { Json } from '../../base/json.ts';
 import { isObject } from '../op-shape.ts';
 import type { EventSink } from './event.ts';
 import { FressianError, FressianReader } from './fressian.ts';

@@ -1,6 +1,6 @@
 // Jepsen's histories as files: EDN or JSON, one map after another or in one list.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { parseJsonLine } from '../jsonl.ts';
 import { badInput, type Place } from '../place.ts';
 import { EdnError, parseEdn } from './edn.ts';

@@ -7,8 +7,8 @@
 // After `:fail` and `:info` a keyword in place of the value is the error.
 
 import { isUtf8 } from 'node:buffer';
-import { InputError } from '../../errors.ts';
-import type { Json } from '../../json.ts';
+import { InputError } from '../../base/errors.ts';
+import type { Json } from '../../base/json.ts';
 import { badInput, type Place, shortened } from '../place.ts';
 import { isRefusal } from '../refusal.ts';
 import type { OpError, OpType } from '../types.ts';

@@ -2,7 +2,7 @@
 //   {:index 3, :time 9, :type :ok, :process 0, :f :read, :value 4}
 // Only `:type` is always there.
 
-import type { Json, JsonObject } from '../../json.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
 import { isObject } from '../op-shape.ts';
 import { badInput, type Place, quoted } from '../place.ts';
 import { isRefusal } from '../refusal.ts';

@@ -6,7 +6,7 @@
 //
 // Every line ends with a newline, and no step goes past one. So there are no bounds to check.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { arrayOf } from './array-of.ts';
 import { ByteInterner } from './byte-interner.ts';
 

@@ -2,7 +2,7 @@
 // where it is not.
 
 import { isUtf8 } from 'node:buffer';
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { parseJsonLine } from '../jsonl.ts';
 import { badInput, type Place } from '../place.ts';
 import { checkExact } from './exact-numbers.ts';

@@ -1,7 +1,7 @@
 // Cuts a stream of chunks into blocks of whole lines, copying only the one line that straddles two
 // chunks.
 
-import { InputError } from '../../errors.ts';
+import { InputError } from '../../base/errors.ts';
 
 /** Takes whole lines. */
 export interface BlockParser {

@@ -1,7 +1,7 @@
 // One object on a line, read field by field straight from its bytes: what the readers of whole
 // operations and of Ordeal's events share.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import type { Place } from '../place.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import type { LineReader } from './json-lines.ts';

@@ -4,7 +4,7 @@
 // whether it did, and so may what acquires, extends or releases a lock. Fields may come in any
 // order, and `key` may be missing. Times are whole nanoseconds on one scale.
 
-import type { Json, JsonObject } from '../../json.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
 import {
   type ColumnsBuilder,
   OUTCOME_INFO,

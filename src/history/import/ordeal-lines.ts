@@ -2,7 +2,7 @@
 // is the same as in `readHistoryFile`, but for what other tools do in lines of this form: processes
 // may have names, and times may go backwards.
 
-import type { Json, JsonObject } from '../../json.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
 import { checkSequence } from '../jsonl.ts';
 import { isObject, opOfJson } from '../op-shape.ts';
 import type { Place } from '../place.ts';

@@ -1,6 +1,6 @@
 // Any recorded history, from any source, in the form that its checker wants.
 
-import { InputError } from '../../errors.ts';
+import { InputError } from '../../base/errors.ts';
 import type { OperationColumns } from '../columns.ts';
 import { HistoryError } from '../history-error.ts';
 import { badInput } from '../place.ts';

@@ -1,8 +1,8 @@
 // In which format a file is, told from its beginning.
 
 import { isUtf8 } from 'node:buffer';
-import { InputError } from '../../errors.ts';
-import type { Json } from '../../json.ts';
+import { InputError } from '../../base/errors.ts';
+import type { Json } from '../../base/json.ts';
 import { isObject } from '../op-shape.ts';
 import { badInput, shortened } from '../place.ts';
 import { isCobra } from './cobra.ts';

@@ -1,7 +1,7 @@
 // What a reader left out of a history, and where it did not take a file at its word. Each kind is
 // counted and said once, with the first place: nobody shall have to guess what a verdict is about.
 
-import { formatNumber } from '../../text.ts';
+import { formatNumber } from '../../base/text.ts';
 
 /** Given how many, and the verb that goes with it. */
 const KINDS = {

@@ -9,7 +9,7 @@
 //   r 0 1
 //   =====
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { badInput, type Place, shortened } from '../place.ts';
 import type { EventSink } from './event.ts';
 import { isExact } from './exact-numbers.ts';

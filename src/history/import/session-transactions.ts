@@ -4,7 +4,7 @@
 //
 // In all of them a key that nobody wrote reads as 0.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import type { Place } from '../place.ts';
 import type { OpType } from '../types.ts';
 import type { EventSink } from './event.ts';

@@ -2,7 +2,7 @@
 // with gzip or zstd. Compression is told by the first bytes, never by the name.
 
 import { createReadStream } from 'node:fs';
-import { InputError, messageOf } from '../../errors.ts';
+import { InputError, messageOf } from '../../base/errors.ts';
 import { isLogFolder, logChunks } from './cobra.ts';
 import { compressionOf, decompressed, MAGIC_BYTES } from './decompress.ts';
 import type { HistorySource } from './history-source.ts';

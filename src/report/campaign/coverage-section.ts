@@ -1,8 +1,8 @@
 // What a campaign has tried and what it never reached, for its page: the same as `ordeal coverage`
 // says of it, and every side of a situation in a table.
 
+import { count, formatNumber } from '../../base/text.ts';
 import { type KindOverview, type SystemOverview, sides } from '../../coverage/overview.ts';
-import { count, formatNumber } from '../../text.ts';
 import { chanceText, neverReached } from '../coverage.ts';
 import { type Markup, markup, nothing } from '../html/markup.ts';
 

@@ -1,8 +1,8 @@
 // Annotations of a GitHub Actions step: workflow commands on standard output.
 // https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands
 
+import { clip, count, sanitize } from '../../base/text.ts';
 import type { CampaignSummary, SummaryGroup } from '../../campaign/summary.ts';
-import { clip, count, sanitize } from '../../text.ts';
 
 /** GitHub shows ten of each kind for a step, and drops the rest. */
 const ANNOTATIONS_MAX = 10;

@@ -2,10 +2,10 @@
 // grouped by how it failed; then a matrix of what was tested and how it went, which leads to every
 // run; then what was expected to fail, and did.
 
+import { formatElapsed } from '../../base/duration.ts';
+import { medianOf } from '../../base/median.ts';
+import { count, formatNumber } from '../../base/text.ts';
 import type { CampaignSummary, SummaryCell, SummaryGroup } from '../../campaign/summary.ts';
-import { formatElapsed } from '../../duration.ts';
-import { medianOf } from '../../median.ts';
-import { count, formatNumber } from '../../text.ts';
 import { trend } from '../html/drawings/trend.ts';
 import { type Markup, markup, nothing } from '../html/markup.ts';
 import { documentText } from '../html/page.ts';

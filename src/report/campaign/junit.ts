@@ -1,8 +1,8 @@
 // A campaign as JUnit XML, as GitLab and Jenkins read it. What did not run or showed nothing is an
 // error, so that no dashboard can take it for a pass; a known failure is skipped, with its issue.
 
+import { sanitize } from '../../base/text.ts';
 import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
-import { sanitize } from '../../text.ts';
 
 /** One suite for each system and workload, one case for each cell. */
 export function junitCampaign(summary: CampaignSummary): string {

@@ -1,8 +1,8 @@
 // A campaign in Markdown: for the step summary of a pipeline, a comment, a wiki.
 
+import { formatDuration } from '../../base/duration.ts';
+import { clip, count, sanitize } from '../../base/text.ts';
 import type { CampaignSummary, SummaryCell, SummaryGroup } from '../../campaign/summary.ts';
-import { formatDuration } from '../../duration.ts';
-import { clip, count, sanitize } from '../../text.ts';
 import { countTexts, verdictOf } from './words.ts';
 
 /** Platforms cut summaries at a size; groups tell what cells would only repeat. */

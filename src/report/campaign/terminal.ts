@@ -1,8 +1,8 @@
 // A campaign for a terminal: the worst first, then what failed and how to do it again.
 
+import { formatDuration } from '../../base/duration.ts';
+import { count, formatNumber } from '../../base/text.ts';
 import type { CampaignSummary, SummaryCell, SummaryGroup } from '../../campaign/summary.ts';
-import { formatDuration } from '../../duration.ts';
-import { count, formatNumber } from '../../text.ts';
 import { corpusText } from '../corpus.ts';
 import { type Line, type Style, span } from '../line.ts';
 import { countTexts, verdictOf } from './words.ts';

@@ -1,7 +1,7 @@
 // The words that all reports of a campaign have in common.
 
+import { formatNumber } from '../../base/text.ts';
 import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
-import { formatNumber } from '../../text.ts';
 
 /** What each status is called where cells are counted. */
 const statusWords: Readonly<Record<SummaryCell['status'], string>> = {

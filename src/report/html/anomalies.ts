@@ -1,9 +1,9 @@
 // The explanation of each anomaly: drawn where there is a drawing for it, and in words.
 
 import type { Anomaly } from '../../../checkers/checker.ts';
-import { formatMoment } from '../../duration.ts';
+import { formatMoment } from '../../base/duration.ts';
+import { count } from '../../base/text.ts';
 import type { RunResults } from '../../run/types.ts';
-import { count } from '../../text.ts';
 import { findingsOf } from '../account.ts';
 import {
   type CommitDetails,

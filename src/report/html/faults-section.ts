@@ -1,11 +1,11 @@
 // Every fault that was carried out: what, to whom, when, and what shows that it took effect; and
 // what the clients had of the system meanwhile.
 
-import { formatMoment } from '../../duration.ts';
+import { formatMoment } from '../../base/duration.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import { count } from '../../base/text.ts';
 import { notCarriedOut } from '../../faults/punctuality.ts';
-import type { Json, JsonObject } from '../../json.ts';
 import type { FaultRecord } from '../../run/types.ts';
-import { count } from '../../text.ts';
 import { faultText } from '../faults.ts';
 import { type Markup, markup, nothing } from './markup.ts';
 import type { ReportData } from './report-data.ts';

@@ -1,9 +1,9 @@
 // The plots, and their text twin: counts and latencies by kind of operation.
 
 import type { OverTime } from '../../../checkers/checker.ts';
-import { formatMoment } from '../../duration.ts';
-import type { Json, JsonObject } from '../../json.ts';
-import { formatNumber } from '../../text.ts';
+import { formatMoment } from '../../base/duration.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import { formatNumber } from '../../base/text.ts';
 import { type Markup, markup, nothing } from './markup.ts';
 import type { ClockSample, ReportData } from './report-data.ts';
 import { member, tallyCells, tallyHead } from './tally.ts';

@@ -1,10 +1,10 @@
 // What happened, on the first screen and in plain sentences: what broke, on what, by which
 // operations, under which faults, against which promise, and how to see it again.
 
-import { formatMoment } from '../../duration.ts';
-import { unreachable } from '../../errors.ts';
-import { INSIDE } from '../../invariant.ts';
-import { count, formatNumber } from '../../text.ts';
+import { formatMoment } from '../../base/duration.ts';
+import { unreachable } from '../../base/errors.ts';
+import { count, formatNumber } from '../../base/text.ts';
+import { INSIDE } from '../../system/invariant.ts';
 import { type Account, accountOf, type FaultsThen, findingsOf } from '../account.ts';
 import { clientSuspicions, otherDoubts } from '../client-suspicion.ts';
 import { faultText } from '../faults.ts';

@@ -1,7 +1,7 @@
 // The first line of the page: the verdict, and what was tested.
 
-import { formatDuration } from '../../duration.ts';
-import { count } from '../../text.ts';
+import { formatDuration } from '../../base/duration.ts';
+import { count } from '../../base/text.ts';
 import { type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 import { sentenceOf, standingOf, standingSigns } from './titles.ts';

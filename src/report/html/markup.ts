@@ -2,7 +2,7 @@
 // characters that hide or turn text around are spelled out. There is no other way from data into
 // the page.
 
-import { sanitize } from '../../text.ts';
+import { sanitize } from '../../base/text.ts';
 
 /** Markup that is safe to put into the page as it is. */
 export interface Markup {

@@ -1,6 +1,6 @@
 // Operations as a table: what was asked, what came of it, when, and by whom.
 
-import { formatMoment } from '../../duration.ts';
+import { formatMoment } from '../../base/duration.ts';
 import { type Operation, outcomeText, requestText } from '../operations.ts';
 import { type Markup, markup } from './markup.ts';
 

@@ -1,8 +1,8 @@
 // Where the failure of a simulated run comes from: in sentences, as a curve over the run that the
 // script draws, and as the table that the curve is made from.
 
-import { formatMoment } from '../../duration.ts';
-import { intervalText } from '../../proportion.ts';
+import { formatMoment } from '../../base/duration.ts';
+import { intervalText } from '../../base/proportion.ts';
 import { FUTURES_EXPLAINED, originSentences } from '../origin.ts';
 import { type Markup, markup, nothing } from './markup.ts';
 import type { ReportData } from './report-data.ts';

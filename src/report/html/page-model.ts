@@ -2,8 +2,8 @@
 // imports the type.
 
 import type { OverTime } from '../../../checkers/checker.ts';
-import type { CurvePoint } from '../../origin.ts';
-import { intervalOf } from '../../proportion.ts';
+import { intervalOf } from '../../base/proportion.ts';
+import type { CurvePoint } from '../../run/origin.ts';
 import { findingsOf } from '../account.ts';
 import { faultText } from '../faults.ts';
 import type { ClockSample, LogLine, NodeState, ReportData } from './report-data.ts';

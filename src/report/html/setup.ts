@@ -1,7 +1,7 @@
 // How the run was set up, what the checkers said, and what this page leaves out.
 
-import { formatDuration } from '../../duration.ts';
-import { formatNumber } from '../../text.ts';
+import { formatDuration } from '../../base/duration.ts';
+import { formatNumber } from '../../base/text.ts';
 import { type Content, type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 

@@ -1,8 +1,8 @@
 // What the `stats` checker counted, as cells of a table: the text twin of the plots.
 
-import { formatElapsed } from '../../duration.ts';
-import type { Json, JsonObject } from '../../json.ts';
-import { formatNumber } from '../../text.ts';
+import { formatElapsed } from '../../base/duration.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import { formatNumber } from '../../base/text.ts';
 import { type Markup, markup } from './markup.ts';
 
 export function member(json: Json, name: string): Json {

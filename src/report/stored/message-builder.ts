@@ -1,8 +1,8 @@
 // The table of a run's messages, from the lines of `messages.jsonl`: one row per message that was
 // sent, with what became of it.
 
-import type { JsonObject } from '../../json.ts';
-import { clip } from '../../text.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { clip } from '../../base/text.ts';
 import { DUPLICATE, IN_FLIGHT, LOST, type MessageRows, RECEIVED } from '../html/format/messages.ts';
 import { Growing, Names } from './growing.ts';
 

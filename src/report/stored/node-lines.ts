@@ -2,10 +2,10 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JsonObject } from '../../json.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { clip } from '../../base/text.ts';
 import type { MetricLine } from '../../run/metrics/metric-log.ts';
 import { RunFile } from '../../run/stored-run.ts';
-import { clip } from '../../text.ts';
 import type { ClockSample, LogLevel, LogLine, NodeState } from '../html/report-data.ts';
 import { readJsonLines } from './read-lines.ts';
 

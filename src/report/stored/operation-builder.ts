@@ -1,8 +1,8 @@
 // The table of a run's operations, built from its events one by one.
 
+import type { Json } from '../../base/json.ts';
+import { clip } from '../../base/text.ts';
 import type { Op } from '../../history/types.ts';
-import type { Json } from '../../json.ts';
-import { clip } from '../../text.ts';
 import { FAIL, INFO, NONE, OK, OPEN, type OperationRows } from '../html/format/operations.ts';
 import { Growing, Names } from './growing.ts';
 

@@ -2,7 +2,7 @@
 // cut first and operations are left out last, and what was left out is said.
 
 import { deflateRawSync } from 'node:zlib';
-import { clip, count, formatNumber } from '../../text.ts';
+import { clip, count, formatNumber } from '../../base/text.ts';
 import { type OperationRows, packOperations } from '../html/format/operations.ts';
 
 /** Bytes after compression, before base64. A million operations then weigh less than 25 MB. */

@@ -4,10 +4,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { systems } from '../../../systems/index.ts';
+import type { Json } from '../../base/json.ts';
+import { count } from '../../base/text.ts';
 import { opOfJson } from '../../history/op-shape.ts';
 import type { Op } from '../../history/types.ts';
-import type { Json } from '../../json.ts';
-import { nodeNames } from '../../node-names.ts';
 import {
   RunFile,
   readStoredOrigin,
@@ -16,7 +16,7 @@ import {
   type StoredRun,
 } from '../../run/stored-run.ts';
 import type { RunResults } from '../../run/types.ts';
-import { count } from '../../text.ts';
+import { nodeNames } from '../../system/node-names.ts';
 import { findingsOf } from '../account.ts';
 import { eventsOf, insideDetails } from '../anomaly-details.ts';
 import { packMessages } from '../html/format/messages.ts';

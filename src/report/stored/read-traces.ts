@@ -1,7 +1,7 @@
 // Reads what a run's traces are made from.
 
 import { join } from 'node:path';
-import { epochMsOf } from '../../clock.ts';
+import { epochMsOf } from '../../base/clock.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import { RunFile, readStoredRun } from '../../run/stored-run.ts';
 import type { MessageEvent } from '../../runtime/message-trace.ts';

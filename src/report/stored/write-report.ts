@@ -2,8 +2,8 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { HarnessError } from '../../errors.ts';
-import { packageRoot } from '../../package-root.ts';
+import { HarnessError } from '../../base/errors.ts';
+import { packageRoot } from '../../base/package-root.ts';
 import { RunFile, writeWholeFile } from '../../run/stored-run.ts';
 import { type PageAssets, reportPage } from '../html/page.ts';
 import { readReportData } from './read-run.ts';

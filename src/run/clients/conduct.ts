@@ -2,7 +2,7 @@
 // the time for an operation tries again by itself, and a write that is tried again may take effect
 // twice: what a checker finds then may be the client's doing.
 
-import { formatElapsed } from '../../duration.ts';
+import { formatElapsed } from '../../base/duration.ts';
 import type { History } from '../../history/types.ts';
 import type { Doubt } from '../types.ts';
 

@@ -1,7 +1,7 @@
 // The client of a workload that needs none: it asks the nodes how they are, as the run does anyway.
 
 import type { NodeId } from '../../node/types.ts';
-import type { Client, Completion, System } from '../../system.ts';
+import type { Client, Completion, System } from '../../system/system.ts';
 import type { Monitor } from '../monitor.ts';
 
 export interface HealthClientParts {

@@ -2,7 +2,10 @@
 // clients may come to see it too. What was found is the result of `inside`, beside the checkers'.
 
 import type { Anomaly, CheckResult } from '../../../checkers/checker.ts';
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { ClusterSpec, NodeExit } from '../../runtime/types.ts';
 import {
   type FollowLife,
   INSIDE,
@@ -11,11 +14,8 @@ import {
   type LookInside,
   type Objection,
   type WatchLife,
-} from '../../invariant.ts';
-import type { JsonObject } from '../../json.ts';
-import type { NodeId } from '../../node/types.ts';
-import type { ClusterSpec, NodeExit } from '../../runtime/types.ts';
-import type { Duty, Invariant, LookAtFiles, LookAtStatuses, System } from '../../system.ts';
+} from '../../system/invariant.ts';
+import type { Duty, Invariant, LookAtFiles, LookAtStatuses, System } from '../../system/system.ts';
 import type { Statuses } from '../monitor.ts';
 import type { RunResults, RunSpec } from '../types.ts';
 

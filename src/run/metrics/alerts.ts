@@ -8,9 +8,9 @@
 //
 // Without `sum`, `max` or `min` a rule holds as soon as it does for one node.
 
-import { parseDuration } from '../../duration.ts';
-import { UsageError } from '../../errors.ts';
-import { growthOf, isBase, quantileOf } from '../../growth.ts';
+import { parseDuration } from '../../base/duration.ts';
+import { UsageError } from '../../base/errors.ts';
+import { growthOf, isBase, quantileOf } from '../../base/growth.ts';
 import type { MetricLine } from './metric-log.ts';
 
 const RULE =

@@ -2,7 +2,7 @@
 // of them.
 
 import { createServer } from 'node:http';
-import { UsageError } from '../../errors.ts';
+import { UsageError } from '../../base/errors.ts';
 import type { MetricLine } from './metric-log.ts';
 
 const LOOPBACK = '127.0.0.1';

@@ -2,10 +2,10 @@
 // their statuses. They are read when nodes are asked for their status anyway, once a second at
 // most.
 
-import type { JsonObject } from '../../json.ts';
+import type { JsonObject } from '../../base/json.ts';
 import type { MetricValues, NodeId } from '../../node/types.ts';
 import type { Cluster } from '../../runtime/types.ts';
-import type { NodeStatus } from '../../system.ts';
+import type { NodeStatus } from '../../system/system.ts';
 
 const INTERVAL_NS = 1e9;
 

@@ -2,7 +2,7 @@
 
 import type { Duplex } from 'node:stream';
 import type Docker from 'dockerode';
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import { type Agent, type AgentEars, talkTo } from '../sandbox/agent.ts';
 import { createDemultiplexer } from './demultiplex.ts';
 

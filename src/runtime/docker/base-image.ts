@@ -4,8 +4,8 @@
 
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { HarnessError } from '../../errors.ts';
-import { clip, sanitize } from '../../text.ts';
+import { HarnessError } from '../../base/errors.ts';
+import { clip, sanitize } from '../../base/text.ts';
 import { shortHash } from '../short-hash.ts';
 import { call, type Engine } from './engine.ts';
 import {

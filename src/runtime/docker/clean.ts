@@ -1,7 +1,7 @@
 // What killed harnesses left in an engine: found by label, and removed. A run that is still going
 // on is left alone unless everything is asked for.
 
-import { createRealClock, sleep } from '../../clock.ts';
+import { createRealClock, sleep } from '../../base/clock.ts';
 import { call, type Engine } from './engine.ts';
 import { BUILDING, IMAGE_LABEL, type Labels, ownerState, RUN_LABEL, TOOL_LABEL } from './labels.ts';
 import { type ResourceKind, type ResourceName, removeAll } from './removal.ts';

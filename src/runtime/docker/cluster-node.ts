@@ -1,6 +1,6 @@
 // What a cluster in containers asks of each of its nodes, whatever runs in them.
 
-import type { JsonObject } from '../../json.ts';
+import type { JsonObject } from '../../base/json.ts';
 import type { MetricValues } from '../../node/types.ts';
 import type { NodeLog } from '../node-log.ts';
 import type { SandboxedNode } from '../sandbox/sandboxed-cluster.ts';

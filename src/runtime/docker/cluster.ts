@@ -1,12 +1,12 @@
 // A cluster in containers.
 
-import { assert, HarnessError } from '../../errors.ts';
-import { noCommands } from '../../explain-command.ts';
-import type { JsonObject } from '../../json.ts';
+import { assert, HarnessError } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { createRandom } from '../../base/random.ts';
+import { sanitize } from '../../base/text.ts';
 import type { HostConfig } from '../../node/host.ts';
 import type { MetricValues, NodeId } from '../../node/types.ts';
-import { createRandom } from '../../random.ts';
-import { sanitize } from '../../text.ts';
+import { noCommands } from '../../system/explain-command.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { NodeLog } from '../node-log.ts';
 import type { MessageIds } from '../pending-requests.ts';

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
-import { InputError, messageOf } from '../../errors.ts';
+import { InputError, messageOf } from '../../base/errors.ts';
 import type { ServerSource } from '../implementation.ts';
 import { shortHash } from '../short-hash.ts';
 import type { Engine } from './engine.ts';

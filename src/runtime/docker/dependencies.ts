@@ -1,7 +1,7 @@
 // Waits for what a server must have before it is started: `depends_on` of Compose.
 
-import { type Clock, sleep } from '../../clock.ts';
-import { InputError } from '../../errors.ts';
+import { type Clock, sleep } from '../../base/clock.ts';
+import { InputError } from '../../base/errors.ts';
 import type { Dependency } from '../implementation.ts';
 import type { ServerNode } from './server-node.ts';
 

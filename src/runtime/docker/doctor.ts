@@ -1,8 +1,8 @@
 // What `ordeal doctor` says of the Docker engine: data only, the command line shows it.
 
 import { statfsSync } from 'node:fs';
-import type { DoctorCheck } from '../../doctor-check.ts';
-import { messageOf, OrdealError } from '../../errors.ts';
+import { messageOf, OrdealError } from '../../base/errors.ts';
+import type { DoctorCheck } from '../doctor-check.ts';
 import type { Facilities, FacilityName } from '../sandbox/facilities.ts';
 import { describeMechanisms, packetAbilities, packetCapability } from '../sandbox/mechanisms.ts';
 import { findLeftovers } from './clean.ts';

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import { EngineLostError, HarnessError, messageOf } from '../../errors.ts';
+import { EngineLostError, HarnessError, messageOf } from '../../base/errors.ts';
 import { withDeadline } from '../with-deadline.ts';
 import { describeAddress, type EngineAddress, listEngineAddresses } from './engine-address.ts';
 import { hintFor } from './engine-errors.ts';

@@ -1,6 +1,6 @@
 // Pausing a container until it holds.
 
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 
 /** Each try takes runc a good tenth of a second. */
 const TRIES_MAX = 50;

@@ -4,8 +4,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { HarnessError } from '../../errors.ts';
-import { packageRoot } from '../../package-root.ts';
+import { HarnessError } from '../../base/errors.ts';
+import { packageRoot } from '../../base/package-root.ts';
 import { describeBaseImage } from './base-image.ts';
 import { call, type Engine } from './engine.ts';
 import { findImage } from './find-image.ts';

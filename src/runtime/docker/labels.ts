@@ -1,7 +1,7 @@
 // The labels on everything we make in an engine: they say that it is ours, of which run, and of
 // which process.
 
-import { type OwnerState, ownerName, stateOfOwner } from '../../owner.ts';
+import { type OwnerState, ownerName, stateOfOwner } from '../../base/owner.ts';
 
 /** On everything but images. */
 export const TOOL_LABEL = 'dev.ordeal';

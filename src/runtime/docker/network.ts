@@ -1,7 +1,7 @@
 // A run's own network: a bridge with a subnet that nobody else uses, and no way out.
 
 import { networkInterfaces } from 'node:os';
-import { HarnessError, messageOf } from '../../errors.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
 import { candidateSubnets, overlaps, type Subnet } from '../sandbox/subnet.ts';
 import { withDeadline } from '../with-deadline.ts';
 import { call, type Engine } from './engine.ts';

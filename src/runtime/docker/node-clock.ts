@@ -2,8 +2,8 @@
 // through the node host's own skew. A setting outlives the node: a machine's clock does not get
 // right because a process died.
 
-import { type Clock, hostWallMs } from '../../clock.ts';
-import { HarnessError } from '../../errors.ts';
+import { type Clock, hostWallMs } from '../../base/clock.ts';
+import { HarnessError } from '../../base/errors.ts';
 import type { Body } from '../../node/types.ts';
 import { measureClock } from '../measure-clock.ts';
 import type { Agent } from '../sandbox/agent.ts';

@@ -4,7 +4,7 @@
 import type { Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
-import { InputError, messageOf } from '../../errors.ts';
+import { InputError, messageOf } from '../../base/errors.ts';
 import type { MetricValues } from '../../node/types.ts';
 import type { NodeLog } from '../node-log.ts';
 import type { NodeState } from '../types.ts';

@@ -1,6 +1,6 @@
 // Finds the built files of this package that go into the node image.
 
-import { builtFile } from '../../built-files.ts';
+import { builtFile } from '../../base/built-files.ts';
 
 /** What the image holds beside Node.js and tools. */
 export interface Payload {

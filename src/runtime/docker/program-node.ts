@@ -1,13 +1,13 @@
 // One node that is a program of ours: its sandbox, its own container, its clock, and the way to it.
 
 import { basename, dirname } from 'node:path';
-import type { Clock } from '../../clock.ts';
-import { hostMonotonicMs, sleep } from '../../clock.ts';
-import { messageOf, NodeError } from '../../errors.ts';
-import type { JsonObject } from '../../json.ts';
+import type { Clock } from '../../base/clock.ts';
+import { hostMonotonicMs, sleep } from '../../base/clock.ts';
+import { messageOf, NodeError } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { clip, sanitize } from '../../base/text.ts';
 import type { HostConfig } from '../../node/host.ts';
 import type { Body, MetricValues } from '../../node/types.ts';
-import { clip, sanitize } from '../../text.ts';
 import type { NodeLog } from '../node-log.ts';
 import type { MessageIds } from '../pending-requests.ts';
 import { openTcpConnection } from '../tcp-connection.ts';

@@ -1,8 +1,8 @@
 // Removing containers, networks and volumes, whatever state they are in: running, half made, or
 // being removed by somebody else. Shared by the end of a run and by `ordeal clean`.
 
-import { createRealClock, sleep } from '../../clock.ts';
-import { messageOf } from '../../errors.ts';
+import { createRealClock, sleep } from '../../base/clock.ts';
+import { messageOf } from '../../base/errors.ts';
 import { withDeadline } from '../with-deadline.ts';
 import type { Engine } from './engine.ts';
 import { statusOf } from './engine-errors.ts';

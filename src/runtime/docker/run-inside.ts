@@ -2,7 +2,7 @@
 
 import type { Duplex } from 'node:stream';
 import type Docker from 'dockerode';
-import { explainCommand } from '../../explain-command.ts';
+import { explainCommand } from '../../system/explain-command.ts';
 import { createDemultiplexer } from './demultiplex.ts';
 
 /** Resolves to what it printed; see `Cluster.execute`. */

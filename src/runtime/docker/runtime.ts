@@ -1,8 +1,8 @@
 // Nodes as containers of a Docker engine: real processes, real network, real clocks, real disks.
 // Counterpart: Jepsen's docker set-up, without SSH, privileged containers or a registry.
 
-import { CapabilityError, HarnessError, InterruptedError } from '../../errors.ts';
-import { untilAborted } from '../../until-aborted.ts';
+import { CapabilityError, HarnessError, InterruptedError } from '../../base/errors.ts';
+import { untilAborted } from '../../base/until-aborted.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { fromFacility, linkCapabilities } from '../sandbox/mechanisms.ts';
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';

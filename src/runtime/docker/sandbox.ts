@@ -2,7 +2,7 @@
 // the node is killed.
 
 import type Docker from 'dockerode';
-import { HarnessError } from '../../errors.ts';
+import { HarnessError } from '../../base/errors.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
 import type { Address } from '../types.ts';

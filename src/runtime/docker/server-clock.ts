@@ -1,7 +1,7 @@
 // The wall clock of a server in containers. An agent beside each of them sets it, which sees the
 // processes of that container and no others, and ends with them. A setting outlives both.
 
-import { hostWallMs } from '../../clock.ts';
+import { hostWallMs } from '../../base/clock.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import type { ClockSetting, ClockState } from '../types.ts';
 import { attachAgent } from './attach-agent.ts';

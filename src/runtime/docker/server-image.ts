@@ -1,7 +1,7 @@
 // Images of systems that are not Ordeal's: taken as they are, pulled or built by the engine.
 
 import { dirname, relative } from 'node:path';
-import { assert, CapabilityError, InputError, messageOf } from '../../errors.ts';
+import { assert, CapabilityError, InputError, messageOf } from '../../base/errors.ts';
 import type { ServerNode, ServerProcess, ServerSource } from '../implementation.ts';
 import { shortHash } from '../short-hash.ts';
 import { buildContext } from './build-context.ts';

@@ -2,8 +2,8 @@
 // container in the sandbox's network. Containers are made anew where a life is described otherwise
 // than the one before.
 
-import { assert, messageOf } from '../../errors.ts';
-import type { JsonObject } from '../../json.ts';
+import { assert, messageOf } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
 import type { MetricValues, NodeId } from '../../node/types.ts';
 import type {
   Dependency,

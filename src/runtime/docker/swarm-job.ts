@@ -3,7 +3,7 @@
 // ever, though the restart policy says none; a task of a node that is lost stays `running`, and is
 // not started elsewhere.
 
-import { HarnessError } from '../../errors.ts';
+import { HarnessError } from '../../base/errors.ts';
 import { createDemultiplexer } from './demultiplex.ts';
 import { call, type Engine } from './engine.ts';
 import { toolLabels } from './labels.ts';

@@ -1,7 +1,7 @@
 // A container that serves to build an image and is removed again, whatever happens.
 
 import type Docker from 'dockerode';
-import { HarnessError, messageOf } from '../../errors.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
 import { call, type Engine } from './engine.ts';
 import { BUILDING, RUN_LABEL, toolLabels } from './labels.ts';
 import { removeAll } from './removal.ts';

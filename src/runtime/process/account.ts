@@ -2,7 +2,7 @@
 // and none should be able to change this machine.
 
 import { chownSync, readFileSync } from 'node:fs';
-import { InputError } from '../../errors.ts';
+import { InputError } from '../../base/errors.ts';
 import { runTool } from '../sandbox/run-tool.ts';
 import { enter } from './namespace.ts';
 

@@ -2,8 +2,8 @@
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { createRealClock } from '../../clock.ts';
-import { NodeError } from '../../errors.ts';
+import { createRealClock } from '../../base/clock.ts';
+import { NodeError } from '../../base/errors.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { NodeLog } from '../node-log.ts';

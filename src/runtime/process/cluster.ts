@@ -3,12 +3,12 @@
 
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Clock, createRealClock } from '../../clock.ts';
-import { assert, messageOf, NodeError } from '../../errors.ts';
-import type { JsonObject } from '../../json.ts';
+import { type Clock, createRealClock } from '../../base/clock.ts';
+import { assert, messageOf, NodeError } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { createRandom } from '../../base/random.ts';
 import { isMessage } from '../../node/transport.ts';
 import type { Message, MetricValues, NodeId } from '../../node/types.ts';
-import { createRandom } from '../../random.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link, NodeEvent } from '../faults.ts';
 import type { LinkGate } from '../link-gate.ts';

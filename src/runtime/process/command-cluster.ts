@@ -3,12 +3,12 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { hostWallMs } from '../../clock.ts';
-import { HarnessError, messageOf } from '../../errors.ts';
-import type { JsonObject } from '../../json.ts';
+import { hostWallMs } from '../../base/clock.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { createRandom } from '../../base/random.ts';
+import { sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
-import { createRandom } from '../../random.ts';
-import { sanitize } from '../../text.ts';
 import type { ServerImplementation } from '../implementation.ts';
 import { ClientForwards } from '../sandbox/client-forwards.ts';
 import type { Facilities } from '../sandbox/facilities.ts';

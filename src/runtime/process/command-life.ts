@@ -2,7 +2,7 @@
 // processes.
 
 import { type ChildProcess, spawn } from 'node:child_process';
-import { createRealClock, sleep } from '../../clock.ts';
+import { createRealClock, sleep } from '../../base/clock.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import type { GracefulStop, ServerProcess } from '../implementation.ts';
 import type { NodeLog } from '../node-log.ts';

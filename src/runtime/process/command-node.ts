@@ -4,9 +4,9 @@
 import { execFile } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { assert } from '../../errors.ts';
-import { explainCommand } from '../../explain-command.ts';
+import { assert } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
+import { explainCommand } from '../../system/explain-command.ts';
 import type { ServerImplementation, ServerNode } from '../implementation.ts';
 import type { NodeLog } from '../node-log.ts';
 import type { Facilities } from '../sandbox/facilities.ts';

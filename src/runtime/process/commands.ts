@@ -2,7 +2,7 @@
 
 import { accessSync, constants, statSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
-import { CapabilityError, InputError } from '../../errors.ts';
+import { CapabilityError, InputError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { ServerImplementation, ServerNode, ServerProcess } from '../implementation.ts';
 

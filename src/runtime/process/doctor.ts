@@ -1,7 +1,7 @@
 // What `ordeal doctor` says of servers that are to be nodes without an engine.
 
-import type { DoctorCheck } from '../../doctor-check.ts';
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
+import type { DoctorCheck } from '../doctor-check.ts';
 import { probeFacilities } from '../sandbox/facilities.ts';
 import { runTool } from '../sandbox/run-tool.ts';
 import { findPrivilege } from './privilege.ts';

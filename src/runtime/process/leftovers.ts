@@ -5,8 +5,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { messageOf } from '../../errors.ts';
-import { ownerName, stateOfOwner } from '../../owner.ts';
+import { messageOf } from '../../base/errors.ts';
+import { ownerName, stateOfOwner } from '../../base/owner.ts';
 import { Household } from '../sandbox/household.ts';
 import { networkOf } from '../sandbox/neighbours.ts';
 

@@ -3,7 +3,7 @@
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { builtFile } from '../../built-files.ts';
+import { builtFile } from '../../base/built-files.ts';
 import { type Agent, type AgentEars, talkTo } from '../sandbox/agent.ts';
 import { Household } from '../sandbox/household.ts';
 import { networkOf } from '../sandbox/neighbours.ts';

@@ -1,9 +1,9 @@
 // What stands at the other end of a node's pipes. The cluster carries messages and ends processes;
 // what is special about the program in them is known here.
 
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
+import type { Random } from '../../base/random.ts';
 import type { Body, Message, MetricValues, NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import type { ClockOffset, ClockState, ClusterSpec, Misspoken, Reply } from '../types.ts';
 import type { Router } from './router.ts';
 

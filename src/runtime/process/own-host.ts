@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { builtFile } from '../../built-files.ts';
-import { hostWallMs } from '../../clock.ts';
+import { builtFile } from '../../base/built-files.ts';
+import { hostWallMs } from '../../base/clock.ts';
 import type { HostConfig } from '../../node/host.ts';
 import type { Body, MetricValues, NodeId } from '../../node/types.ts';
 import type { ClockOffset, ClockState } from '../types.ts';

@@ -1,9 +1,9 @@
 // The network of the process runtime: every message between nodes and clients passes through here,
 // and here is where links are broken.
 
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
+import type { Random } from '../../base/random.ts';
 import type { Message } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import { LinkGate, type LossReason } from '../link-gate.ts';
 import type { TracedMessage } from '../message-trace.ts';
 

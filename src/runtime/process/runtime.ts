@@ -1,8 +1,8 @@
 // Nodes as local processes, with Ordeal as their network: no root, no engine, no container.
 // Counterpart: Maelstrom.
 
-import { hostTimestamp } from '../../clock.ts';
-import { InterruptedError } from '../../errors.ts';
+import { hostTimestamp } from '../../base/clock.ts';
+import { InterruptedError } from '../../base/errors.ts';
 import type { NodeKind } from '../implementation.ts';
 import { CLOCK } from '../server-capabilities.ts';
 import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '../types.ts';

@@ -3,7 +3,7 @@
 // one port of its bridges to another.
 
 import { networkInterfaces } from 'node:os';
-import { HarnessError, messageOf } from '../../errors.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { runTool } from '../sandbox/run-tool.ts';
 import { candidateSubnets, overlaps, type Subnet } from '../sandbox/subnet.ts';

@@ -1,6 +1,6 @@
 // Servers of this machine as nodes: what can be done to them here, and how they are started.
 
-import { CapabilityError, HarnessError, messageOf } from '../../errors.ts';
+import { CapabilityError, HarnessError, messageOf } from '../../base/errors.ts';
 import type { ServerImplementation } from '../implementation.ts';
 import { type Facilities, probeFacilities } from '../sandbox/facilities.ts';
 import { linkCapabilities } from '../sandbox/mechanisms.ts';

@@ -2,10 +2,10 @@
 // after and nothing more, and a clock that never says the same twice. No fault reaches them.
 // Counterpart: Maelstrom's services, by their documentation (doc/services.md).
 
-import type { Json, JsonObject } from '../../json.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import type { Random } from '../../base/random.ts';
 import { MaelstromError } from '../../node/errors.ts';
 import type { Body } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 
 /** Answers a request of `client`. */
 export type Service = (client: string, body: Body) => Body;

@@ -3,9 +3,9 @@
 // write their first node need.
 
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
-import { InputError, NodeError, UsageError } from '../../errors.ts';
+import { InputError, NodeError, UsageError } from '../../base/errors.ts';
+import type { Random } from '../../base/random.ts';
 import type { Message, NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { SpeakerImplementation } from '../implementation.ts';
 import type { ClockOffset, Misspoken } from '../types.ts';

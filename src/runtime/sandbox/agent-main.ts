@@ -11,7 +11,7 @@ import { createSocket } from 'node:dgram';
 import { renameSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { assert } from '../../errors.ts';
+import { assert } from '../../base/errors.ts';
 import type { ClockSetting } from '../types.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';

@@ -1,6 +1,6 @@
 // The harness's end of the line to a sandbox's agent, which is its stdin and stdout.
 
-import { HarnessError, messageOf } from '../../errors.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import type { ClockSetting, Transit } from '../types.ts';
 import { withDeadline } from '../with-deadline.ts';

@@ -3,9 +3,9 @@
 // speak in messages: src/runtime/client-links.ts.
 
 import { createConnection, createServer, type Server, type Socket } from 'node:net';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
+import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
 import { LinkGate } from '../link-gate.ts';

@@ -2,7 +2,7 @@
 // trying each thing in a throwaway container, because neither a tool's presence nor a kernel's
 // version settles it.
 
-import { messageOf } from '../../errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import type { RunTool } from './run-tool.ts';
 
 /** One thing that was tried. */

@@ -3,7 +3,7 @@
 // answering clients for a while after its end.
 
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { createRealClock, sleep } from '../../clock.ts';
+import { createRealClock, sleep } from '../../base/clock.ts';
 
 export interface Neighbour {
   readonly pid: number;

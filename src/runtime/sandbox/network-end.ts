@@ -1,7 +1,7 @@
 // One node's end of its cluster's network: the links that end there are broken in its firewall, by
 // the agent that lives there.
 
-import { HarnessError } from '../../errors.ts';
+import { HarnessError } from '../../base/errors.ts';
 import type { LinkState } from '../types.ts';
 import type { Agent } from './agent.ts';
 import { type Facilities, restore } from './facilities.ts';

@@ -1,8 +1,8 @@
 // The links of a cluster whose nodes have networks of their own. Those between nodes are broken and
 // measured at their ends, those of clients where the harness begins them.
 
-import { type Clock, sleep } from '../../clock.ts';
-import { assert } from '../../errors.ts';
+import { type Clock, sleep } from '../../base/clock.ts';
+import { assert } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';

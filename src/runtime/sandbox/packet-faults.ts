@@ -1,7 +1,7 @@
 // One sandbox's packet faults: prepared before the node starts, so that its connections go through
 // the relay from the first one on, and then set as often as wanted.
 
-import { assert, HarnessError } from '../../errors.ts';
+import { assert, HarnessError } from '../../base/errors.ts';
 import type { Ability, ExtraAbility, LinkState } from '../types.ts';
 import type { Agent } from './agent.ts';
 import { type Facilities, restore, TC_BATCH } from './facilities.ts';

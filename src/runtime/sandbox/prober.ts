@@ -4,7 +4,7 @@
 
 import { createSocket, type Socket as DatagramSocket } from 'node:dgram';
 import { createConnection, createServer, type Socket } from 'node:net';
-import { createRealClock } from '../../clock.ts';
+import { createRealClock } from '../../base/clock.ts';
 import type { Transit } from '../types.ts';
 
 /**

@@ -4,8 +4,8 @@
 // without the system having to be told of it.
 
 import { createConnection, createServer, type Socket } from 'node:net';
-import { createRealClock } from '../../clock.ts';
-import { createRandom, randomSeed } from '../../random.ts';
+import { createRealClock } from '../../base/clock.ts';
+import { createRandom, randomSeed } from '../../base/random.ts';
 import type { Link } from '../faults.ts';
 import { LinkGate } from '../link-gate.ts';
 import type { LinkState } from '../types.ts';

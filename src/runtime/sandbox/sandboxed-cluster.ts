@@ -1,10 +1,10 @@
 // What clusters have in common whose nodes have a network each, whatever it is that carries them.
 
 import { join } from 'node:path';
-import { type Clock, createRealClock } from '../../clock.ts';
-import { assert } from '../../errors.ts';
+import { type Clock, createRealClock } from '../../base/clock.ts';
+import { assert } from '../../base/errors.ts';
+import { clip, sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
-import { clip, sanitize } from '../../text.ts';
 import type { Link, NodeEvent } from '../faults.ts';
 import { NodeEvents } from '../node-events.ts';
 import { type NodeLog, openNodeLog } from '../node-log.ts';

@@ -3,8 +3,8 @@
 // have prevented. Counterpart: TigerBeetle's ClusterFaultAtlas, which keeps its map by sector of
 // the disk; here a copy is a node's disk.
 
+import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 
 export class DamageAtlas {
   readonly #damageable: ReadonlySet<NodeId>;

@@ -1,10 +1,10 @@
 // A client's connection to a node. It belongs to one life of the node: when that ends, the
 // connection is reset.
 
-import type { Clock, ClockTimer } from '../../clock.ts';
+import type { Clock, ClockTimer } from '../../base/clock.ts';
+import type { Random } from '../../base/random.ts';
 import { isDefinite } from '../../node/errors.ts';
 import type { Body, Message, NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import type { Connection, Reply } from '../types.ts';
 import { Arrival } from './arrival.ts';
 import { copyJson } from './copy-json.ts';

@@ -5,7 +5,7 @@
 // One function that copies objects of all shapes has to look each member up by its name. So a list
 // of names that comes often gets a function of its own, in which they are written out.
 
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import { MessageShapeError } from './errors.ts';
 import { asHarness } from './host-guard.ts';
 

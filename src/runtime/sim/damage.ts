@@ -1,7 +1,7 @@
 // What can happen to data at rest.
 
-import { unreachable } from '../../errors.ts';
-import type { Random } from '../../random.ts';
+import { unreachable } from '../../base/errors.ts';
+import type { Random } from '../../base/random.ts';
 import type { DiskDamage } from '../types.ts';
 
 /** Damages a text that is not empty; `what` says how, in a few words. */

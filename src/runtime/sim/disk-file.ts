@@ -1,6 +1,6 @@
 // One file on a simulated disk: what the node reads, and what a crash would leave.
 
-import type { Random } from '../../random.ts';
+import type { Random } from '../../base/random.ts';
 import { FileText, type Text, textOf } from './file-text.ts';
 
 /** One change that has not been synced. */

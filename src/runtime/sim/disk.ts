@@ -2,9 +2,9 @@
 // certain; what faults and the profile do beyond that, it does with draws of its own, and to nodes
 // only that the atlas allows.
 
-import { StorageError } from '../../errors.ts';
+import { StorageError } from '../../base/errors.ts';
+import type { Random } from '../../base/random.ts';
 import type { LazyText, NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import type { UnsyncedFate } from '../faults.ts';
 import type { DiskDamage, DiskState, DiskStatistics } from '../types.ts';
 import type { DamageAtlas } from './atlas.ts';

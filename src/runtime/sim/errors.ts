@@ -1,6 +1,6 @@
 // What can go wrong inside a simulation, by name.
 
-import { OrdealError } from '../../errors.ts';
+import { OrdealError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 
 /**

@@ -1,7 +1,7 @@
 // Everything of the host that a node program could reach for, and how each is trapped.
 
 import { scheduler } from 'node:timers/promises';
-import { assert } from '../../errors.ts';
+import { assert } from '../../base/errors.ts';
 
 /** Called whenever a trapped thing is touched; throws where that is forbidden. */
 export type Touch = (name: string) => void;

@@ -1,7 +1,7 @@
 // How long something takes, as plain data, and how to draw from it.
 
-import { unreachable } from '../../errors.ts';
-import type { Random } from '../../random.ts';
+import { unreachable } from '../../base/errors.ts';
+import type { Random } from '../../base/random.ts';
 
 /** A distribution of durations, in milliseconds (fractions are fine). */
 export type Latency =

@@ -3,8 +3,8 @@
 // message of a link takes the same time whatever is injected, and taking one fault out of a plan
 // moves nothing else.
 
+import type { Random } from '../../base/random.ts';
 import type { Message, NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import { RECONNECT_MS } from '../link-gate.ts';
 import type { LinkState, ProbeOptions, Transit } from '../types.ts';
 import { Arrival } from './arrival.ts';

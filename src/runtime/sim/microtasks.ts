@@ -7,7 +7,7 @@
 // event loop empties both queues to the bottom, costs about 20 ns when they are empty, and is
 // reachable from outside as `process._tickCallback`.
 
-import { HarnessError } from '../../errors.ts';
+import { HarnessError } from '../../base/errors.ts';
 
 interface ProcessWithTicks {
   readonly _tickCallback?: () => void;

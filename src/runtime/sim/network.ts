@@ -1,8 +1,8 @@
 // Who is connected with whom: a link for every ordered pair of nodes, and a port for every client.
 
-import { assert } from '../../errors.ts';
+import { assert } from '../../base/errors.ts';
+import type { Random } from '../../base/random.ts';
 import type { Message, NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import type { Link } from '../faults.ts';
 import type { LinkState } from '../types.ts';
 import { ClientPort } from './client-connection.ts';

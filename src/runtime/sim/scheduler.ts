@@ -3,8 +3,8 @@
 // that the host's event loop (Ctrl-C, live views, files) gets its turns; nothing virtual depends on
 // when those are.
 
-import { type Clock, type ClockTimer, hostMonotonicMs, onNextTurn } from '../../clock.ts';
-import { HarnessError } from '../../errors.ts';
+import { type Clock, type ClockTimer, hostMonotonicMs, onNextTurn } from '../../base/clock.ts';
+import { HarnessError } from '../../base/errors.ts';
 import { EventQueue, type SimEvent } from './event-queue.ts';
 import { checkDrains, createDrain } from './microtasks.ts';
 

@@ -2,11 +2,11 @@
 // harness awaits nothing but promises of this cluster meanwhile, what happens depends on the seed
 // and the spec alone.
 
-import type { Clock } from '../../clock.ts';
-import { assert, messageOf, NodeError } from '../../errors.ts';
-import type { JsonObject } from '../../json.ts';
+import type { Clock } from '../../base/clock.ts';
+import { assert, messageOf, NodeError } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { createRandom } from '../../base/random.ts';
 import type { CreateProgram, MetricValues, NodeId } from '../../node/types.ts';
-import { createRandom } from '../../random.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link, NodeEvent, UnsyncedFate } from '../faults.ts';
 import { NodeEvents } from '../node-events.ts';

@@ -2,9 +2,10 @@
 // one of the calls here, with the host closed to it and its own name on it; its microtasks are
 // drained before the call returns.
 
-import { messageOf } from '../../errors.ts';
-import type { InspectedNode } from '../../invariant.ts';
-import type { Json } from '../../json.ts';
+import { messageOf } from '../../base/errors.ts';
+import type { Json } from '../../base/json.ts';
+import type { Random } from '../../base/random.ts';
+import { placeInProgram } from '../../base/stack.ts';
 import { AnswerTimes, HostMetric, MetricRegistry } from '../../node/metrics.ts';
 import type {
   Body,
@@ -15,8 +16,7 @@ import type {
   NodeProgram,
   Timer,
 } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
-import { placeInProgram } from '../../stack.ts';
+import type { InspectedNode } from '../../system/invariant.ts';
 import { copyJson } from './copy-json.ts';
 import { HostAccessError } from './errors.ts';
 import type { EventQueue, SimEvent } from './event-queue.ts';

@@ -3,7 +3,7 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
 
 /** Characters kept of each node's log; what comes later is counted only. */

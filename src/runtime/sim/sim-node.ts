@@ -1,9 +1,9 @@
 // A node of a simulated cluster: its disk and wall clock, which outlive its crashes, and its life,
 // which does not.
 
-import { NodeError } from '../../errors.ts';
+import { NodeError } from '../../base/errors.ts';
+import type { Random } from '../../base/random.ts';
 import type { CreateProgram, Message, NodeId } from '../../node/types.ts';
-import type { Random } from '../../random.ts';
 import type { UnsyncedFate } from '../faults.ts';
 import type { ClusterSpec, NodeExit, NodeState } from '../types.ts';
 import type { DamageAtlas } from './atlas.ts';

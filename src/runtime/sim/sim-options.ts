@@ -1,6 +1,6 @@
 // What a simulation is made with.
 
-import type { Random } from '../../random.ts';
+import type { Random } from '../../base/random.ts';
 import type { MessageFate } from '../message-trace.ts';
 import type { ObserveNodes } from '../node-events.ts';
 import type { SimProfile } from './profile.ts';

@@ -1,7 +1,7 @@
 // The runtime `sim`: clusters in virtual time, inside this very process.
 
-import { CapabilityError, InterruptedError } from '../../errors.ts';
-import { untilAborted } from '../../until-aborted.ts';
+import { CapabilityError, InterruptedError } from '../../base/errors.ts';
+import { untilAborted } from '../../base/until-aborted.ts';
 import type {
   Ability,
   Capabilities,

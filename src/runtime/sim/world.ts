@@ -1,8 +1,8 @@
 // What the parts of one simulation share.
 
-import type { InspectedNode } from '../../invariant.ts';
-import type { Json } from '../../json.ts';
+import type { Json } from '../../base/json.ts';
 import type { Message, NodeId } from '../../node/types.ts';
+import type { InspectedNode } from '../../system/invariant.ts';
 import type { MessageFate, RecordMessage } from '../message-trace.ts';
 import type { NodeEvents } from '../node-events.ts';
 import { asHarness } from './host-guard.ts';

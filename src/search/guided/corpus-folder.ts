@@ -5,8 +5,8 @@
 
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError, messageOf } from '../../errors.ts';
-import { randomSeed } from '../../random.ts';
+import { InputError, messageOf } from '../../base/errors.ts';
+import { randomSeed } from '../../base/random.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { shortHash } from '../../runtime/short-hash.ts';
 import type { SeedJob } from '../seed-job.ts';

@@ -3,8 +3,8 @@
 // from a run that was like no other (successors.ts). That finds less than new draws do as long as
 // these find anything (bench/hunt/README.md).
 
+import { createRandom, type Random } from '../../base/random.ts';
 import { type Sightings, type Situation, situationsMet } from '../../coverage/sightings.ts';
-import { createRandom, type Random } from '../../random.ts';
 import type { Registry } from '../../registry/registry.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { SeedJob } from '../seed-job.ts';

@@ -1,8 +1,8 @@
 // How near a history comes to what checkers object to. Each is told by its order of magnitude, so
 // that a run that comes twice as near as any before it is a new one.
 
+import type { Json } from '../../base/json.ts';
 import type { Op } from '../../history/types.ts';
-import type { Json } from '../../json.ts';
 
 /** `stale read 6`, and when it was so: nanoseconds since the start of the run. */
 type Tell = (what: string, time: number) => void;

@@ -2,14 +2,14 @@
 // the moment at which the run became new.
 
 import { drawMagnitude } from '../../../nemeses/parts/weights.ts';
+import type { Random } from '../../base/random.ts';
 import { inWaitFor } from '../../faults/plan/draw-plan.ts';
 import { makePlan } from '../../faults/plan/make-plan.ts';
-import { nodeNames } from '../../node-names.ts';
-import type { Random } from '../../random.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { partsOf } from '../../run/parts.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
+import { nodeNames } from '../../system/node-names.ts';
 import { type DrawnSetting, drawLoad } from '../load.ts';
 import { branchedAt } from '../simulate.ts';
 import { intensityOf } from '../swarm.ts';

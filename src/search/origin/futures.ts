@@ -2,8 +2,8 @@
 // nodes and the clients draw anew, and no fault begins but those that had begun. So the share that
 // still fails says how far the failure was decided by then.
 
-import type { Difference } from '../../origin.ts';
-import type { Proportion } from '../../proportion.ts';
+import type { Proportion } from '../../base/proportion.ts';
+import type { Difference } from '../../run/origin.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { MessageFate } from '../../runtime/message-trace.ts';
 import { branchedAt } from '../simulate.ts';

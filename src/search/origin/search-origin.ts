@@ -1,9 +1,9 @@
 // From a failing simulated run to its origin: the run is made short, looked at once more, and then
 // its futures are simulated in worker threads. What is found does not depend on how many there are.
 
-import { assert } from '../../errors.ts';
-import type { Origin } from '../../origin.ts';
+import { assert } from '../../base/errors.ts';
 import type { Registry } from '../../registry/registry.ts';
+import type { Origin } from '../../run/origin.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { OpEnds } from '../op-ends.ts';
 import { SeedPool } from '../seed-pool.ts';

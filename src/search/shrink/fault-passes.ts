@@ -3,9 +3,9 @@
 
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { NodeId } from '../../node/types.ts';
-import { nodeNames } from '../../node-names.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
+import { nodeNames } from '../../system/node-names.ts';
 import type { Attempts } from './attempts.ts';
 import { leaveOut, type Trials } from './leave-out.ts';
 import { changed } from './operation-passes.ts';

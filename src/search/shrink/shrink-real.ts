@@ -7,7 +7,7 @@
 //
 // Operations are never cut one by one: what each meets is different every time.
 
-import type { Proportion } from '../../proportion.ts';
+import type { Proportion } from '../../base/proportion.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { cutFaults } from './fault-passes.ts';
 import type { Trials } from './leave-out.ts';

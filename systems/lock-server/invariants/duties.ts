@@ -1,7 +1,7 @@
 // What the lock service has to do by itself: let go of what clients left behind.
 
-import type { LookInside } from '../../../src/invariant.ts';
-import type { Duty } from '../../../src/system.ts';
+import type { LookInside } from '../../../src/system/invariant.ts';
+import type { Duty } from '../../../src/system/system.ts';
 import { replicaPatienceMs } from '../../raft/invariants/duties.ts';
 import { readLockSettings } from '../settings.ts';
 import type { FollowedService } from './service.ts';

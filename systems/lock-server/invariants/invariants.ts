@@ -1,6 +1,6 @@
 // The invariants of the lock server: those of the replica that it stands on, and its own.
 
-import type { Invariant } from '../../../src/system.ts';
+import type { Invariant } from '../../../src/system/system.ts';
 import { fencedWrites } from '../../protected-store/invariants.ts';
 import { RAFT_INVARIANTS } from '../../raft/invariants/invariants.ts';
 import { followLog } from '../../raft/invariants/replicas.ts';

@@ -1,6 +1,6 @@
 // What must hold of locks, as each node of the service has them.
 
-import type { LookInside } from '../../../src/invariant.ts';
+import type { LookInside } from '../../../src/system/invariant.ts';
 import type { LockCommand } from '../commands.ts';
 import { type Holder, type LockName, leaseGeneration } from '../lock-record.ts';
 import { commandsOf, type FollowedService } from './service.ts';

@@ -1,7 +1,12 @@
 // What happened to the locks of a node in its last turn, entry by entry of the log. The invariants
 // of the lock service ask for that, so it is found out once.
 
-import type { FollowLife, InspectedNode, LookInside, WatchLife } from '../../../src/invariant.ts';
+import type {
+  FollowLife,
+  InspectedNode,
+  LookInside,
+  WatchLife,
+} from '../../../src/system/invariant.ts';
 import type { RaftLog } from '../../raft/core/log.ts';
 import type { LockCommand } from '../commands.ts';
 import type { LockNodeState } from '../lock-node.ts';

@@ -9,7 +9,7 @@
 //   … once the disk has them: send ready.messagesAfterSync, raft.persisted(ready.mark),
 //   and again ready()
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { NodeId } from '../../../src/node/types.ts';
 import { askPreVotes, checkQuorum, ownVoteDurable, tickElection } from './election.ts';
 import { broadcastHeartbeat, pumpReads, requestRead } from './reads.ts';

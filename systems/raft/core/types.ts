@@ -2,9 +2,9 @@
 // clock, disk or network inside: ticks and messages go in, a `Ready` comes out, and its driver does
 // what that says, in the order it says.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
+import type { Random } from '../../../src/base/random.ts';
 import type { NodeId } from '../../../src/node/types.ts';
-import type { Random } from '../../../src/random.ts';
 
 /**
  * One entry of the log. Its index is its place: 1, 2, 3 … `data` is null for the entry that opens a

@@ -1,7 +1,7 @@
 // What must be on disks before it counts.
 
-import type { Objection } from '../../../src/invariant.ts';
 import type { NodeId } from '../../../src/node/types.ts';
+import type { Objection } from '../../../src/system/invariant.ts';
 import type { WatchedReplica, WatchReplica } from './replicas.ts';
 
 /** More entries than a leader has on the way. */

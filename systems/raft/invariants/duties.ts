@@ -1,7 +1,7 @@
 // What replicas have to do by themselves: take snapshots, and catch up.
 
-import type { JsonObject } from '../../../src/json.ts';
-import type { Duty } from '../../../src/system.ts';
+import type { JsonObject } from '../../../src/base/json.ts';
+import type { Duty } from '../../../src/system/system.ts';
 import { numbersOf } from '../../option-values.ts';
 import { lagging } from '../../replicated/invariants.ts';
 import { REPLICA_OPTIONS } from '../replica/settings.ts';

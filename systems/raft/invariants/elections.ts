@@ -1,7 +1,7 @@
 // What must hold of votes and leaders.
 
-import type { Objection } from '../../../src/invariant.ts';
 import type { NodeId } from '../../../src/node/types.ts';
+import type { Objection } from '../../../src/system/invariant.ts';
 import type { RaftState } from '../core/state.ts';
 import { hasEntry, type WatchReplica } from './replicas.ts';
 

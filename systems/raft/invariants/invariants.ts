@@ -3,7 +3,7 @@
 // Consensus Algorithm" (extended version).
 
 import type { NodeId } from '../../../src/node/types.ts';
-import type { Invariant, LookAtStatuses } from '../../../src/system.ts';
+import type { Invariant, LookAtStatuses } from '../../../src/system/system.ts';
 import { journalParses } from '../../wire/journal-parses.ts';
 import { FILE } from '../replica/journal.ts';
 import { committedOnDisks } from './durability.ts';

@@ -1,8 +1,8 @@
 // What must hold of the journals that replicas have left, where nobody could look into them.
 
-import type { Objection } from '../../../src/invariant.ts';
 import type { NodeId } from '../../../src/node/types.ts';
-import type { LookAtFiles } from '../../../src/system.ts';
+import type { Objection } from '../../../src/system/invariant.ts';
+import type { LookAtFiles } from '../../../src/system/system.ts';
 import { sameJson } from '../../kv/same-json.ts';
 import { CorruptRecordError } from '../../wire/framing.ts';
 import { RaftLog } from '../core/log.ts';

@@ -1,7 +1,7 @@
 // What must hold of logs, and of what is applied of them.
 
-import type { Objection } from '../../../src/invariant.ts';
 import type { NodeId } from '../../../src/node/types.ts';
+import type { Objection } from '../../../src/system/invariant.ts';
 import { sameStates } from '../../replicated/same-states.ts';
 import type { WatchedReplica, WatchReplica } from './replicas.ts';
 

@@ -1,8 +1,13 @@
 // How the invariants of Raft look at nodes: those that are no replicas, such as the store of the
 // lock server, are none of their business.
 
-import type { FollowLife, InspectedNode, LookInside, WatchLife } from '../../../src/invariant.ts';
-import { extended } from '../../../src/json.ts';
+import { extended } from '../../../src/base/json.ts';
+import type {
+  FollowLife,
+  InspectedNode,
+  LookInside,
+  WatchLife,
+} from '../../../src/system/invariant.ts';
 import type { RaftLog } from '../core/log.ts';
 import type { ReplicaState } from '../replica/replica.ts';
 

@@ -1,6 +1,6 @@
 // What the operators of a replicated log are told by.
 
-import type { Alert } from '../../../src/system.ts';
+import type { Alert } from '../../../src/system/system.ts';
 
 export const REPLICA_ALERTS: readonly Alert[] = [
   { name: 'node-down', rule: 'up < 1 for 1s' },

@@ -5,7 +5,7 @@
 //   hard   term, vote and life: the last one counts
 //   entry  index, term, data: an entry at an index that is there already voids it and all after it
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Storage } from '../../../src/node/types.ts';
 import { CorruptRecordError } from '../../wire/framing.ts';
 import { LazyJournal, recordsIn } from '../../wire/journal.ts';

@@ -1,6 +1,6 @@
 // What faults can lie in wait for in every system that stands on a replica.
 
-import type { Moment } from '../../../src/system.ts';
+import type { Moment } from '../../../src/system/system.ts';
 
 export const REPLICA_MOMENTS: readonly Moment[] = [
   { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },

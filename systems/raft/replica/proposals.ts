@@ -1,6 +1,6 @@
 // Commands that this node put into the log as leader and whose clients wait for what comes of them.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { ProposalDone } from '../../replicated/log.ts';
 import type { Raft } from '../core/raft.ts';
 import type { Entry } from '../core/types.ts';

@@ -4,7 +4,7 @@
 // The order that matters: text goes to the disk when the core hands it out; what depends on it
 // leaves only after a sync that began later (sync-gate.ts). Meanwhile the core goes on.
 
-import type { Json, JsonObject } from '../../../src/json.ts';
+import type { Json, JsonObject } from '../../../src/base/json.ts';
 import type { NodeEnv, NodeId } from '../../../src/node/types.ts';
 import type { ProposalDone, ReadDone, ReplicatedLog } from '../../replicated/log.ts';
 import type { StateMachine } from '../../replicated/machine.ts';

@@ -1,7 +1,7 @@
 // A replica's settings, read from `env.options`.
 
-import type { JsonObject } from '../../../src/json.ts';
-import type { SystemOption } from '../../../src/system.ts';
+import type { JsonObject } from '../../../src/base/json.ts';
+import type { SystemOption } from '../../../src/system/system.ts';
 import { numbersOf } from '../../option-values.ts';
 
 export interface ReplicaSettings {

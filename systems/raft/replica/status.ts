@@ -1,8 +1,8 @@
 // What replicas say of themselves, as every system that is built on them asks for it.
 
 import type { Body } from '../../../src/node/types.ts';
-import type { NodeAccess } from '../../../src/node-access.ts';
-import type { NodeStatus } from '../../../src/system.ts';
+import type { NodeAccess } from '../../../src/system/node-access.ts';
+import type { NodeStatus } from '../../../src/system/system.ts';
 import { followOneLeader, readStatus } from '../../replicated/status.ts';
 import { statusOf } from '../../wire/status.ts';
 

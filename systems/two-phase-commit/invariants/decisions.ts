@@ -1,8 +1,8 @@
 // What must hold of decisions: Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery
 // in Database Systems" (1987), section 7.3, rules AC1 to AC3.
 
-import type { Objection } from '../../../src/invariant.ts';
 import type { NodeId } from '../../../src/node/types.ts';
+import type { Objection } from '../../../src/system/invariant.ts';
 import { agreement, remember } from '../../commit/agreement.ts';
 import { type AttemptId, coordinatorOf } from '../attempts.ts';
 import type { Ended, FollowedNode, WatchNode } from './nodes.ts';

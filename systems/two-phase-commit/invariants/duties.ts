@@ -1,7 +1,7 @@
 // What the nodes of two-phase-commit have to do by themselves: bring all that was begun to its end.
 
-import type { LookInside } from '../../../src/invariant.ts';
-import type { Duty } from '../../../src/system.ts';
+import type { LookInside } from '../../../src/system/invariant.ts';
+import type { Duty } from '../../../src/system/system.ts';
 import { comeToNothing } from '../../commit/duty.ts';
 import type { FollowedNode } from './nodes.ts';
 

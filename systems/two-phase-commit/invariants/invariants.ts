@@ -1,7 +1,7 @@
 // The invariants of two-phase commit. "Bernstein" is Bernstein, Hadzilacos and Goodman,
 // "Concurrency Control and Recovery in Database Systems" (1987).
 
-import type { Invariant } from '../../../src/system.ts';
+import type { Invariant } from '../../../src/system/system.ts';
 import { journalParses } from '../../wire/journal-parses.ts';
 import { FILE } from '../journal.ts';
 import {

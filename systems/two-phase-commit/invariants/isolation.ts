@@ -1,7 +1,7 @@
 // What must hold of transactions that are under way: strict two-phase locking, and nothing left of
 // what was aborted.
 
-import type { Objection } from '../../../src/invariant.ts';
+import type { Objection } from '../../../src/system/invariant.ts';
 import { isOlder } from '../attempts.ts';
 import type { Branch } from '../participant.ts';
 import type { FollowedNode, WatchNode } from './nodes.ts';

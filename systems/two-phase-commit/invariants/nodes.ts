@@ -1,8 +1,13 @@
 // What happened to the transactions of a node in its last turn. All invariants of two-phase commit
 // ask for that, so it is found out once.
 
-import type { FollowLife, InspectedNode, LookInside, WatchLife } from '../../../src/invariant.ts';
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
+import type {
+  FollowLife,
+  InspectedNode,
+  LookInside,
+  WatchLife,
+} from '../../../src/system/invariant.ts';
 import type { AttemptId } from '../attempts.ts';
 import type { TwoPhaseCommitState } from '../node.ts';
 import type { Branch } from '../participant.ts';

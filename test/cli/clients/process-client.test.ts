@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { processClient } from '../../../src/library/ordeal.ts';
-import type { Client } from '../../../src/system.ts';
+import type { Client } from '../../../src/system/system.ts';
 import { clientsOf, type OwnClients } from '../../support/own-client.ts';
 
 const address = { host: '127.0.0.1', port: 80 };

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { randomSeed } from '../../../src/base/random.ts';
 import type { Body, NodeId } from '../../../src/node/types.ts';
-import { randomSeed } from '../../../src/random.ts';
 import { DockerCluster } from '../../../src/runtime/docker/cluster.ts';
 import type { Engine } from '../../../src/runtime/docker/engine.ts';
 import { ensureNodeImage } from '../../../src/runtime/docker/node-image.ts';

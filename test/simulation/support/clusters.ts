@@ -1,6 +1,6 @@
 // Starts simulated clusters of the small programs, for tests.
 
-import type { JsonObject } from '../../../src/json.ts';
+import type { JsonObject } from '../../../src/base/json.ts';
 import type { CreateProgram } from '../../../src/node/types.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../../../src/runtime/sim/profile.ts';
 import type { SimCluster } from '../../../src/runtime/sim/sim-cluster.ts';

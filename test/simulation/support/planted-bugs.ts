@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { RunSpec } from '../../../src/run/types.ts';
 import { specOfBug } from '../../../src/search/selftest.ts';
 import { drawProfile } from '../../../src/search/swarm.ts';
-import type { System } from '../../../src/system.ts';
+import type { System } from '../../../src/system/system.ts';
 import { simulate } from '../../support/bundled.ts';
 
 /** In the usual world and in rough ones, under faults of many kinds. */

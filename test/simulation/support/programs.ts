@@ -1,6 +1,6 @@
 // Small node programs for tests of the simulator.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Body, CreateProgram, Message, NodeEnv } from '../../../src/node/types.ts';
 
 /** Sends the reply to a request. */

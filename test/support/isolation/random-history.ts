@@ -3,8 +3,8 @@
 // afterwards. There are blind writes, values written twice, failed and indeterminate transactions,
 // processes that go on, and transactions that overlap or do not.
 
+import type { Json } from '../../../src/base/json.ts';
 import type { History, Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import { type Draw, pick } from './draws.ts';
 import { type Plan, performed } from './simulated-store.ts';
 import type { ObjectKind } from './small-history.ts';

@@ -1,7 +1,7 @@
 // The smallest part of a history that still has some property.
 
+import type { Json } from '../../../src/base/json.ts';
 import type { History, Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 
 /** Takes away transactions and operations for as long as `keeps` says yes of what is left. */
 export function shrink(history: History, keeps: (history: History) => boolean): History {

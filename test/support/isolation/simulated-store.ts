@@ -1,7 +1,7 @@
 // What transactions read in a store that isolates them as a level says. Nothing depends on this
 // being right: histories are judged by definitions, and this only makes all kinds of them.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import { type Draw, pick } from './draws.ts';
 import type { ObjectKind } from './small-history.ts';
 

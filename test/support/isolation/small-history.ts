@@ -1,8 +1,8 @@
 // A small history of transactions as the oracle reads it: nothing is shared with the checkers but
 // the form in which histories are recorded.
 
+import type { Json } from '../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 
 /** Registers are written, lists are appended to. */
 export type ObjectKind = 'rw-register' | 'list-append';

@@ -1,9 +1,9 @@
 // Raft cores joined by a network and disks that do only what a test tells them to. Everything that
 // happens is told to `trace`, one line each.
 
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
+import { createRandom, type Random } from '../../../src/base/random.ts';
 import type { NodeId } from '../../../src/node/types.ts';
-import { createRandom, type Random } from '../../../src/random.ts';
 import { BLANK, Raft } from '../../../systems/raft/core/raft.ts';
 import type {
   Entry,

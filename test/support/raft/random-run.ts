@@ -1,8 +1,8 @@
 // A random life of a cluster of cores: messages are lost, duplicated, delayed and reordered, nodes
 // crash between writing and syncing, links are cut. Everything is drawn from one seed.
 
+import { createRandom, type Random } from '../../../src/base/random.ts';
 import type { NodeId } from '../../../src/node/types.ts';
-import { createRandom, type Random } from '../../../src/random.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
 import { SafetyWatch } from './safety.ts';
 

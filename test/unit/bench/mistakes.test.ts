@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { occurrences } from '../../../bench/hunt/checkout.ts';
 import { mistakes } from '../../../bench/hunt/mistakes/index.ts';
-import { packageRoot } from '../../../src/package-root.ts';
+import { packageRoot } from '../../../src/base/package-root.ts';
 
 test('every mistake changes one place of one file', () => {
   const misfits = mistakes.filter(({ file, from, to }) => {

@@ -1,7 +1,7 @@
 // What is wrong with a campaign file is said with line and column, and what would do.
 
 import { describe, expect, it } from 'vitest';
-import { InputError } from '../../../src/errors.ts';
+import { InputError } from '../../../src/base/errors.ts';
 import { planOf } from './support/campaigns.ts';
 
 const matrix =

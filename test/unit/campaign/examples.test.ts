@@ -6,6 +6,7 @@ import { Ajv } from 'ajv';
 import { describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { campaignSchemaText } from '../../../scripts/campaign-schema-text.ts';
+import { sanitize } from '../../../src/base/text.ts';
 import { kubernetesJob } from '../../../src/campaign/export-kubernetes.ts';
 import { slurmJob } from '../../../src/campaign/export-slurm.ts';
 import { planCampaign } from '../../../src/campaign/plan.ts';
@@ -16,7 +17,6 @@ import { flagName } from '../../../src/cli/command.ts';
 import { commands } from '../../../src/cli/commands/index.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { shellQuote } from '../../../src/report/repeat-command.ts';
-import { sanitize } from '../../../src/text.ts';
 import { root } from '../../support/imports.ts';
 
 const examples = join(root, 'examples');

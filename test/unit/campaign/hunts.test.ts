@@ -1,9 +1,9 @@
 // Hunts among the cells of a campaign: how they are planned, and what becomes of what they find.
 
 import { describe, expect, it } from 'vitest';
+import { InterruptedError } from '../../../src/base/errors.ts';
 import { type RunnerOptions, runCells } from '../../../src/campaign/runner.ts';
 import type { Attempt, Hunted, RunEnd } from '../../../src/campaign/types.ts';
-import { InterruptedError } from '../../../src/errors.ts';
 import { huntCommand } from '../../../src/report/repeat-command.ts';
 import type { RunSpec } from '../../../src/run/types.ts';
 import { judged, planOf, ran, summaryOf } from './support/campaigns.ts';

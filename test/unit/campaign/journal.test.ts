@@ -6,10 +6,10 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { UsageError } from '../../../src/base/errors.ts';
 import { CampaignFolder } from '../../../src/campaign/campaign-folder.ts';
 import { readJournal } from '../../../src/campaign/journal.ts';
 import type { PlannedCell } from '../../../src/campaign/types.ts';
-import { UsageError } from '../../../src/errors.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { harnessFailure, judged, planOfSeeds } from './support/campaigns.ts';
 

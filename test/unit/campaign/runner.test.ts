@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { createRealClock, sleep } from '../../../src/base/clock.ts';
+import { InterruptedError } from '../../../src/base/errors.ts';
 import { type RunnerOptions, runCells } from '../../../src/campaign/runner.ts';
 import type { Attempt, CellResult, RunEnd } from '../../../src/campaign/types.ts';
-import { createRealClock, sleep } from '../../../src/clock.ts';
-import { InterruptedError } from '../../../src/errors.ts';
 import { attempt, harnessFailure, judged, planOf, planOfSeeds, ran } from './support/campaigns.ts';
 
 /** Cells in real time, which may be tried again. */

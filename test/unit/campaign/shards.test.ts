@@ -4,11 +4,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { InputError } from '../../../src/base/errors.ts';
 import { type Blob, makeBlob, readBlob } from '../../../src/campaign/blob.ts';
 import { mergeBlobs } from '../../../src/campaign/merge.ts';
 import { cellsOfShard, parseShard, shardOfTask, shardText } from '../../../src/campaign/shard.ts';
 import type { CampaignPlan, CellResult } from '../../../src/campaign/types.ts';
-import { InputError } from '../../../src/errors.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import {
   harnessFailure,

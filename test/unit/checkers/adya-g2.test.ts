@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { adyaG2Checker } from '../../../checkers/adya-g2.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Op, OpType } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 
 /** How an insert ended, its value, and its key where the value does not hold it. */
 type Insert = readonly [type: OpType, value: Json, key?: string];

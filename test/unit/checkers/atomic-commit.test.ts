@@ -4,8 +4,8 @@
 import { describe, expect, test } from 'vitest';
 import { atomicCommitChecker } from '../../../checkers/atomic-commit.ts';
 import type { CheckResult } from '../../../checkers/checker.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Op, OpType } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 
 type Event = readonly [OpType, string, Json];
 

@@ -4,8 +4,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { balanceChecker } from '../../../checkers/balance.ts';
+import type { JsonObject } from '../../../src/base/json.ts';
 import type { Op } from '../../../src/history/types.ts';
-import type { JsonObject } from '../../../src/json.ts';
 import { agree, budget, type Done, ok, operations } from './small-histories.ts';
 
 const node = fc.constantFrom('a', 'b');

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { type BankOptions, bankChecker } from '../../../checkers/bank.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 
 async function judge(reads: readonly Json[], options: BankOptions = {}) {
   const history = reads.map(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { causalRegisterChecker } from '../../../checkers/causal-register.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 
 type Row = readonly [f: string, value: Json, position: Json, link: Json];
 

@@ -7,8 +7,8 @@ import { filesChecker } from '../../../checkers/files.ts';
 import { linearizable } from '../../../checkers/linearizable/checker.ts';
 import { describeOperation } from '../../../checkers/linearizable/model.ts';
 import { directory } from '../../../checkers/linearizable/models/directory.ts';
+import type { Json, JsonObject } from '../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../src/history/types.ts';
-import type { Json, JsonObject } from '../../../src/json.ts';
 import { agree, budget, type Done, ok, operations } from './small-histories.ts';
 
 type Step = readonly [f: string, asked: JsonObject, result?: Json, type?: OpType];

@@ -4,8 +4,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { jobsChecker } from '../../../checkers/jobs.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { History, Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import { agree, budget, type Done, operations } from './small-histories.ts';
 
 const words = { id: 'j', kind: 'word-count', input: [['b', 'a'], ['b']] };

@@ -4,8 +4,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { kafkaChecker } from '../../../checkers/kafka.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { History, Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import { budget } from './small-histories.ts';
 
 /** `[process, f, argument, result]`; a result of `fail` or `info` is a type. */

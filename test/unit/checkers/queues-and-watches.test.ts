@@ -7,7 +7,7 @@ import { fifoChecker } from '../../../checkers/fifo.ts';
 import { linearizable } from '../../../checkers/linearizable/checker.ts';
 import { fifoQueue } from '../../../checkers/linearizable/models/queue.ts';
 import { watchChecker } from '../../../checkers/watch.ts';
-import type { Json, JsonObject } from '../../../src/json.ts';
+import type { Json, JsonObject } from '../../../src/base/json.ts';
 import {
   agree,
   budget,

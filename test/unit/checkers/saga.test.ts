@@ -4,8 +4,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sagaChecker } from '../../../checkers/saga.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { History, Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import { budget } from './small-histories.ts';
 
 const OPENING = 5;

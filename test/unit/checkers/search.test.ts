@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { searchChecker } from '../../../checkers/search.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import { agree, budget, type Done, giving, ok, operations, taking } from './small-histories.ts';
 
 type Name = readonly [source: string, id: number];

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import type { Checker } from '../../../checkers/checker.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 
 /** An operation put together: where it begins and ends in the history. */
 export interface Done {

@@ -4,8 +4,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stalenessChecker } from '../../../checkers/staleness.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { History } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import { agree, budget, type Done, operations, taking } from './small-histories.ts';
 
 /** Every write has a value of its own, and a read returns one of them or null. */

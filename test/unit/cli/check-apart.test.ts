@@ -3,10 +3,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { InputError, InterruptedError } from '../../../src/base/errors.ts';
 import { checkApart } from '../../../src/cli/check/apart.ts';
 import { readOptions } from '../../../src/cli/command.ts';
 import { checkOptions } from '../../../src/cli/options/check.ts';
-import { InputError, InterruptedError } from '../../../src/errors.ts';
 import { type Line, plainText } from '../../../src/report/line.ts';
 import { runCommand } from '../../support/command-line.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

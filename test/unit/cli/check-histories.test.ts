@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { InterruptedError } from '../../../src/base/errors.ts';
 import { checkHistories } from '../../../src/cli/check/check-histories.ts';
-import { InterruptedError } from '../../../src/errors.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it('an interrupted check is an error, not an unknown history', async () => {

@@ -4,8 +4,8 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { JsonObject } from '../../../src/json.ts';
-import { createRandom } from '../../../src/random.ts';
+import type { JsonObject } from '../../../src/base/json.ts';
+import { createRandom } from '../../../src/base/random.ts';
 import { createRunDirectory } from '../../../src/run/stored-run.ts';
 import { simulate } from '../../support/bundled.ts';
 import { runCommand } from '../../support/command-line.ts';

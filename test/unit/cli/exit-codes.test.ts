@@ -1,13 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  type ExitCode,
-  exitCodeOfError,
-  exitCodeOfVerdict,
-  exitCodes,
-  worstExitCode,
-} from '../../../src/cli/exit-codes.ts';
-import {
   CapabilityError,
   HarnessError,
   InputError,
@@ -15,7 +8,14 @@ import {
   NodeError,
   StorageError,
   UsageError,
-} from '../../../src/errors.ts';
+} from '../../../src/base/errors.ts';
+import {
+  type ExitCode,
+  exitCodeOfError,
+  exitCodeOfVerdict,
+  exitCodes,
+  worstExitCode,
+} from '../../../src/cli/exit-codes.ts';
 
 describe('exit codes', () => {
   it('of verdicts', () => {

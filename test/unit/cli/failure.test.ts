@@ -2,10 +2,10 @@
 
 import { Worker } from 'node:worker_threads';
 import { describe, expect, it } from 'vitest';
+import { HarnessError, InputError } from '../../../src/base/errors.ts';
+import { BUG_HINT } from '../../../src/base/system-error.ts';
 import { describeFailure, failureLines } from '../../../src/cli/failure.ts';
-import { HarnessError, InputError } from '../../../src/errors.ts';
 import { plainText } from '../../../src/report/line.ts';
-import { BUG_HINT } from '../../../src/system-error.ts';
 
 const shown = (error: unknown): readonly string[] => failureLines(error).map(plainText);
 

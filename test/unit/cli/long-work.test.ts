@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { sleep } from '../../../src/base/clock.ts';
 import { type Standing, showWork } from '../../../src/cli/long-work.ts';
-import { sleep } from '../../../src/clock.ts';
 import { type Line, plainText } from '../../../src/report/line.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 

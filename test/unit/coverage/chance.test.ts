@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { createRandom, type Random } from '../../../src/base/random.ts';
 import { chanceOf, NEW_FAILURE, NEWS } from '../../../src/coverage/chance.ts';
 import { Coverage } from '../../../src/coverage/coverage.ts';
-import { createRandom, type Random } from '../../../src/random.ts';
 
 function coverageOf(runs: readonly (readonly string[])[]): Coverage {
   const coverage = new Coverage();

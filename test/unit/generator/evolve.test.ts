@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import { evolve } from '../../../src/generator/evolve.ts';
-import { createRandom } from '../../../src/random.ts';
 import { imperfect, invocations, perfect } from './simulate.ts';
 
 const random = createRandom(1);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import { cycle } from '../../../src/generator/cycle.ts';
 import { filter } from '../../../src/generator/filter.ts';
 import { generate } from '../../../src/generator/generate.ts';
@@ -8,7 +9,6 @@ import { nothing } from '../../../src/generator/nothing.ts';
 import { once } from '../../../src/generator/once.ts';
 import { repeat } from '../../../src/generator/repeat.ts';
 import { sequence } from '../../../src/generator/sequence.ts';
-import { createRandom } from '../../../src/random.ts';
 import { invocations, perfect, simulate } from './simulate.ts';
 
 const one = { concurrency: 1, answer: perfect };

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import { limit } from '../../../src/generator/limit.ts';
 import { mix, weightedMix } from '../../../src/generator/mix.ts';
 import { once } from '../../../src/generator/once.ts';
 import { repeat } from '../../../src/generator/repeat.ts';
 import { untilOk } from '../../../src/generator/until-ok.ts';
-import { createRandom } from '../../../src/random.ts';
 import { imperfect, invocations, perfect } from './simulate.ts';
 
 const endless = (f: string) => repeat(once({ f }));

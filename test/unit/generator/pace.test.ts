@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import { closedLoop } from '../../../src/generator/closed-loop.ts';
 import { delay } from '../../../src/generator/delay.ts';
 import type { Generator } from '../../../src/generator/generator.ts';
@@ -8,7 +9,6 @@ import { once } from '../../../src/generator/once.ts';
 import { LATE_NS_MAX } from '../../../src/generator/paced.ts';
 import { repeat } from '../../../src/generator/repeat.ts';
 import { type Gaps, stagger } from '../../../src/generator/stagger.ts';
-import { createRandom } from '../../../src/random.ts';
 import { invocations, perfect, type Simulation } from './simulate.ts';
 
 const reads = repeat(once({ f: 'read' }));

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import { limit } from '../../../src/generator/limit.ts';
 import { once } from '../../../src/generator/once.ts';
 import { andThen, phases } from '../../../src/generator/phases.ts';
@@ -7,7 +8,6 @@ import { repeat } from '../../../src/generator/repeat.ts';
 import { stagger } from '../../../src/generator/stagger.ts';
 import { timeLimit } from '../../../src/generator/time-limit.ts';
 import { untilOk } from '../../../src/generator/until-ok.ts';
-import { createRandom } from '../../../src/random.ts';
 import { imperfect, invocations, perfect, simulate } from './simulate.ts';
 
 const endless = (f: string) => repeat(once({ f }));

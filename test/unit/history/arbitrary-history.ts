@@ -2,8 +2,8 @@
 // outstanding, and a process whose operation is indeterminate is retired.
 
 import fc from 'fast-check';
+import type { Json } from '../../../src/base/json.ts';
 import type { Op, OpType } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 
 /** Values as JSON knows them; -0 is left out because JSON text cannot tell it from 0. */
 export const arbitraryJson: fc.Arbitrary<Json> = fc

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { InputError } from '../../../src/errors.ts';
+import { InputError } from '../../../src/base/errors.ts';
 import { formatOp, parseHistoryLine, readHistoryFile } from '../../../src/history/jsonl.ts';
 import type { Op } from '../../../src/history/types.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

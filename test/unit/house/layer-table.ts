@@ -17,8 +17,8 @@ export interface Layer {
   readonly builtins: 'all' | readonly string[];
 }
 
-/** Modules right below `src/`: the base that everything stands on. */
-const base = ['src/*', 'src/schema/', 'src/yaml/'];
+/** What every layer may use: the helpers, the system's contract, and readers of structured data. */
+const base = ['src/base/', 'src/system/', 'src/schema/', 'src/yaml/'];
 /** What there is, by name. Systems and workloads may be the user's own, so they are handed on. */
 const registries = [
   'src/registry/registry.ts',
@@ -35,14 +35,14 @@ const runtimeTypes = [
 export const layers: readonly Layer[] = [
   {
     files: 'systems/',
-    values: ['src/node/errors.ts', 'src/json.ts', 'src/clock.ts', 'src/hook.ts'],
+    values: ['src/node/errors.ts', 'src/base/json.ts', 'src/base/clock.ts', 'src/base/hook.ts'],
     types: [
-      'src/invariant.ts',
-      'src/node-access.ts',
+      'src/system/invariant.ts',
+      'src/system/node-access.ts',
       'src/node/types.ts',
-      'src/random.ts',
-      'src/system.ts',
-      'src/zones.ts',
+      'src/base/random.ts',
+      'src/system/system.ts',
+      'src/system/zones.ts',
       'src/history/',
       ...runtimeTypes,
     ],
@@ -62,7 +62,7 @@ export const layers: readonly Layer[] = [
   },
   {
     files: 'checkers/',
-    values: ['src/history/', 'src/json.ts', 'src/worker-thread.ts'],
+    values: ['src/history/', 'src/base/json.ts', 'src/base/worker-thread.ts'],
     types: [],
     packages: [],
     builtins: ['node:worker_threads'],
@@ -82,12 +82,14 @@ export const layers: readonly Layer[] = [
     packages: [],
     builtins: [],
   },
+  { files: 'src/base/', values: [], types: [], packages: ['pure-rand'], builtins: 'all' },
   {
-    files: 'src/',
-    values: base,
+    // The contract between a system under test and the harness.
+    files: 'src/system/',
+    values: ['src/base/'],
     types: ['src/history/', 'src/node/types.ts', ...runtimeTypes],
-    packages: ['pure-rand'],
-    builtins: 'all',
+    packages: [],
+    builtins: [],
   },
   { files: 'src/history/', values: base, types: [], packages: ['fzstd'], builtins: 'all' },
   { files: 'src/yaml/', values: base, types: [], packages: ['yaml'], builtins: ['node:fs'] },
@@ -103,10 +105,10 @@ export const layers: readonly Layer[] = [
       'src/history/',
       'src/node/errors.ts',
       'src/library/start-run.ts',
-      'src/registry/clients/',
-      'src/registry/define.ts',
-      'src/registry/definition.ts',
-      'src/registry/maelstrom/maelstrom.ts',
+      'src/config/clients/',
+      'src/config/define.ts',
+      'src/config/definition.ts',
+      'src/config/maelstrom/maelstrom.ts',
       'src/run/run-checkers.ts',
     ],
     types: ['workloads/', 'src/node/types.ts', ...runtimeTypes],
@@ -126,6 +128,7 @@ export const layers: readonly Layer[] = [
     files: 'src/library/run.ts',
     values: [
       ...base,
+      'src/config/',
       'src/library/',
       'src/registry/',
       'src/run/',
@@ -137,12 +140,28 @@ export const layers: readonly Layer[] = [
     builtins: ['node:path'],
   },
   {
-    // What comes with Ordeal and what a user's config file adds: the only room besides the runtimes
-    // that knows how nodes come to life.
+    // Looks up systems, workloads and nemeses by name. A config file is loaded only on demand.
     files: 'src/registry/',
     values: [
       ...base,
+      'src/config/find-config.ts',
+      'src/config/load-config.ts',
       'systems/index.ts',
+      'workloads/index.ts',
+      'nemeses/index.ts',
+    ],
+    types: ['workloads/', 'src/config/definition.ts', 'src/faults/vocabulary/', ...runtimeTypes],
+    packages: [],
+    builtins: 'all',
+  },
+  {
+    // Turns a user's config file into systems. Besides the runtimes, only this module and the
+    // registry know how nodes are started.
+    files: 'src/config/',
+    values: [
+      ...base,
+      'src/registry/registry.ts',
+      'src/registry/suites.ts',
       'workloads/index.ts',
       'workloads/recovery.ts',
       'nemeses/index.ts',
@@ -351,7 +370,7 @@ export const layers: readonly Layer[] = [
   {
     // Runs in a browser: bundled into every page by scripts/build.mjs.
     files: 'src/report/html/app/',
-    values: ['src/report/html/format/', 'src/text.ts'],
+    values: ['src/report/html/format/', 'src/base/text.ts'],
     types: ['src/report/html/'],
     packages: ['preact', 'uplot'],
     builtins: [],

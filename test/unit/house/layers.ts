@@ -73,7 +73,7 @@ describe('imports', () => {
   });
 
   it('nobody but runtimes, nodes and the registry looks at how nodes come to life', () => {
-    const knowing = ['src/runtime/', 'src/node/', 'src/registry/', 'systems/'];
+    const knowing = ['src/runtime/', 'src/node/', 'src/registry/', 'src/config/', 'systems/'];
     // A field of it, or its fields by name.
     const look = /(?<!\/)\bimplementation\??\.\w|\}\s*=\s*[\w.]*\bimplementation\b/;
     const others = sources.filter((path) => !knowing.some((room) => path.startsWith(room)));
@@ -94,8 +94,8 @@ describe('what is loaded', () => {
   it('by a node program is bundled systems and the types of nodes, nothing else', () => {
     const programs = sources.filter((path) => /^systems\/[^/]+\/node\.ts$/.test(path));
     expect(programs).not.toEqual([]);
-    const values = ['src/node/errors.ts', 'src/json.ts', 'src/hook.ts'];
-    const types = ['src/node/types.ts', 'src/random.ts', 'src/system.ts'];
+    const values = ['src/node/errors.ts', 'src/base/json.ts', 'src/base/hook.ts'];
+    const types = ['src/node/types.ts', 'src/base/random.ts', 'src/system/system.ts'];
     const strangers = [...loadedBy(programs)].flatMap(([path, imports]) =>
       imports
         .filter(({ target }) => !target.startsWith('systems/'))
@@ -147,7 +147,7 @@ describe('this test', () => {
     ['checkers/x.ts', "import { readFileSync } from 'node:fs';"],
     ['systems/raft-kv/node.ts', "import { setTimeout } from 'node:timers';"],
     ['systems/raft-kv/node.ts', "const { now } = await import('node:perf_hooks');"],
-    ['systems/raft-kv/node.ts', "import { createRandom } from '../../src/random.ts';"],
+    ['systems/raft-kv/node.ts', "import { createRandom } from '../../src/base/random.ts';"],
     ['nemeses/x.ts', "import { type A, b } from '../src/runtime/types.ts';"],
     ['nemeses/x.ts', "import {} from '../src/runtime/types.ts';"],
     ['workloads/x.ts', "export { runTest } from '../src/run/run.ts';"],
@@ -168,7 +168,7 @@ describe('this test', () => {
 
   it.each([
     ['checkers/x.ts', "import type { Op } from '../src/history/types.ts';"],
-    ['systems/raft-kv/node.ts', "import { type Random } from '../../src/random.ts';"],
+    ['systems/raft-kv/node.ts', "import { type Random } from '../../src/base/random.ts';"],
     ['nemeses/x.ts', "import { type A, type B } from '../src/runtime/types.ts';"],
     ['workloads/x.ts', "import type { Checker } from '../checkers/checker.ts';"],
     ['src/cli/x.ts', "import { runTest } from '../run/run.ts';"],

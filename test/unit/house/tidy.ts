@@ -132,14 +132,14 @@ describe('callbacks', () => {
 describe('time and randomness', () => {
   // The guard of the simulator names what it takes away; it lies below src/runtime/sim/.
   const mayTouch = [
-    'src/clock.ts',
-    'src/random.ts',
+    'src/base/clock.ts',
+    'src/base/random.ts',
     'src/runtime/sim/host-guard.ts',
     'src/runtime/sim/host-traps.ts',
     'src/runtime/sim/microtasks.ts',
   ];
 
-  it('come from src/clock.ts and src/random.ts alone', () => {
+  it('come from src/base/clock.ts and src/base/random.ts alone', () => {
     const offenders = product
       // Databases keep real time, and so do their clients.
       .filter((path) => !mayTouch.includes(path) && !path.startsWith('suites/'))

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { disk } from '../../../nemeses/disk/disk.ts';
 import type { DiskTrouble } from '../../../nemeses/disk/trouble.ts';
+import { createRandom } from '../../../src/base/random.ts';
 import { unbearableFaults } from '../../../src/faults/plan/rules.ts';
 import type { ClusterView } from '../../../src/faults/vocabulary/cluster-view.ts';
-import { createRandom } from '../../../src/random.ts';
 import type { FaultPlan, Target } from '../../../src/runtime/faults.ts';
 import type { DiskTolerance } from '../../../src/runtime/types.ts';
 import { resolveFault } from './support/resolve.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Cut, cutLinks, type PartitionShape } from '../../../nemeses/partition/shapes.ts';
 import { majorityOf } from '../../../nemeses/parts/targets.ts';
-import { createRandom } from '../../../src/random.ts';
+import { createRandom } from '../../../src/base/random.ts';
 
 const shapes: readonly PartitionShape[] = [
   'halves',

@@ -4,10 +4,10 @@
 import { Ajv } from 'ajv';
 import { describe, expect, it } from 'vitest';
 import { findNemesis, nemeses, nemesisOf } from '../../../nemeses/index.ts';
+import { createRandom } from '../../../src/base/random.ts';
 import { planSchema } from '../../../src/faults/plan/schema.ts';
 import type { ClusterView } from '../../../src/faults/vocabulary/cluster-view.ts';
 import type { Nemesis } from '../../../src/faults/vocabulary/nemesis.ts';
-import { createRandom } from '../../../src/random.ts';
 import type { PlannedFault } from '../../../src/runtime/faults.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { TimedCut } from '../../../nemeses/swizzle/evidence.ts';
 import { swizzle } from '../../../nemeses/swizzle/swizzle.ts';
+import { createRandom } from '../../../src/base/random.ts';
 import type { ClusterView } from '../../../src/faults/vocabulary/cluster-view.ts';
-import { createRandom } from '../../../src/random.ts';
 import { resolveFault } from './support/resolve.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];

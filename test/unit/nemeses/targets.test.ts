@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseTargets, majorityOf, minorityOf } from '../../../nemeses/parts/targets.ts';
+import { createRandom } from '../../../src/base/random.ts';
 import type { ClusterView } from '../../../src/faults/vocabulary/cluster-view.ts';
-import { createRandom } from '../../../src/random.ts';
 import type { Target } from '../../../src/runtime/faults.ts';
 import { resolveFault } from './support/resolve.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { StorageError } from '../../../src/errors.ts';
+import { StorageError } from '../../../src/base/errors.ts';
 import { createDiskStorage } from '../../../src/node/disk-storage.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

@@ -10,7 +10,7 @@ import { nemesesNamed, systemNamed, workloadNamed } from '../../../src/registry/
 import { openRegistry, registryFor } from '../../../src/registry/open.ts';
 import { bundled, findSystem } from '../../../src/registry/registry.ts';
 import { suiteNames } from '../../../src/registry/suites.ts';
-import type { Finding, System } from '../../../src/system.ts';
+import type { Finding, System } from '../../../src/system/system.ts';
 import { root } from '../../support/imports.ts';
 
 const registry = await openRegistry({ config: null, suites: suiteNames });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Anomaly } from '../../../checkers/checker.ts';
+import type { Json } from '../../../src/base/json.ts';
 import type { Op, OpType } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
 import { accountOf, findingsOf } from '../../../src/report/account.ts';
 import type { Finding } from '../../../src/report/anomaly-details.ts';
 import type { FaultRecord, RunResults } from '../../../src/run/types.ts';

@@ -1,7 +1,7 @@
 // What a report says of the models of transactions.
 
 import { expect, it } from 'vitest';
-import type { Json } from '../../../src/json.ts';
+import type { Json } from '../../../src/base/json.ts';
 import { plainText } from '../../../src/report/line.ts';
 import { modelLines } from '../../../src/report/transactions.ts';
 import type { RunResults } from '../../../src/run/types.ts';

@@ -3,7 +3,7 @@ import type { Generator, GeneratorContext, Step } from '../../../src/generator/g
 import { createRecorder } from '../../../src/history/recorder.ts';
 import type { Op } from '../../../src/history/types.ts';
 import { createThreads, interpret } from '../../../src/run/interpreter.ts';
-import type { Client, Completion, Invocation } from '../../../src/system.ts';
+import type { Client, Completion, Invocation } from '../../../src/system/system.ts';
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts';
 
 /**

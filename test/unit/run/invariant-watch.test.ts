@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { InspectedNode, Objection } from '../../../src/invariant.ts';
 import { InvariantWatch } from '../../../src/run/invariants/watch.ts';
-import type { Invariant } from '../../../src/system.ts';
+import type { InspectedNode, Objection } from '../../../src/system/invariant.ts';
+import type { Invariant } from '../../../src/system/system.ts';
 
 const node: InspectedNode = { id: 'n1', life: 1, state: null, disk: { written: 0, synced: 0 } };
 const wrong: Objection = { summary: 'n1 is wrong', nodes: ['n1'], values: { term: 3 } };

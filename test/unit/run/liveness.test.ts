@@ -2,12 +2,12 @@
 // nobody more.
 
 import { expect, test } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import type { NodeId } from '../../../src/node/types.ts';
-import { createRandom } from '../../../src/random.ts';
 import { drawCore } from '../../../src/run/liveness.ts';
 import { coreOf } from '../../../src/run/parts.ts';
 import type { Capabilities } from '../../../src/runtime/types.ts';
-import type { NodeStatus, System } from '../../../src/system.ts';
+import type { NodeStatus, System } from '../../../src/system/system.ts';
 import { primaryBackup } from '../../../systems/primary-backup/index.ts';
 import { regionalKv } from '../../../systems/regional-kv/index.ts';
 import { runSpec } from '../../support/run-spec.ts';

@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { HarnessError } from '../../../src/errors.ts';
+import { HarnessError } from '../../../src/base/errors.ts';
 import { readStoredRun } from '../../../src/run/stored-run.ts';
 import { simulate } from '../../support/bundled.ts';
 import { raftKvSpec, runSpec } from '../../support/run-spec.ts';

@@ -1,7 +1,7 @@
 // Threads that simulate: from the sources they run the sources, and one that breaks says why.
 
 import { afterAll, expect, it } from 'vitest';
-import { HarnessError } from '../../../src/errors.ts';
+import { HarnessError } from '../../../src/base/errors.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { SeedPool } from '../../../src/search/seed-pool.ts';
 import { runSpec } from '../../support/run-spec.ts';

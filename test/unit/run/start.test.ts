@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { EngineLostError, HarnessError, NodeError } from '../../../src/errors.ts';
+import { EngineLostError, HarnessError, NodeError } from '../../../src/base/errors.ts';
 import { readHistoryFile } from '../../../src/history/jsonl.ts';
 import { runTest } from '../../../src/run/run.ts';
 import { readStoredRun } from '../../../src/run/stored-run.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { sleep } from '../../../src/clock.ts';
+import { sleep } from '../../../src/base/clock.ts';
+import { createRandom } from '../../../src/base/random.ts';
 import type { Body } from '../../../src/node/types.ts';
-import { createRandom } from '../../../src/random.ts';
 import { ClientLinks, type TraceableConnection } from '../../../src/runtime/client-links.ts';
 import { LinkGate } from '../../../src/runtime/link-gate.ts';
 import { MessageTrace, type TracedMessage } from '../../../src/runtime/message-trace.ts';

@@ -1,9 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import { planProblems, unbearableFaults } from '../../../src/faults/plan/rules.ts';
 import type { Op } from '../../../src/history/types.ts';
-import { nodeNames } from '../../../src/node-names.ts';
-import { createRandom } from '../../../src/random.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { usualSpec } from '../../../src/run/defaults.ts';
 import type { RunSpec } from '../../../src/run/types.ts';
@@ -15,6 +14,7 @@ import { planOf, successorOf } from '../../../src/search/guided/successors.ts';
 import type { SeedJob } from '../../../src/search/seed-job.ts';
 import { profileOf } from '../../../src/search/simulate.ts';
 import { specOfSeed } from '../../../src/search/simulate-seed.ts';
+import { nodeNames } from '../../../src/system/node-names.ts';
 import { lockServer } from '../../../systems/lock-server/index.ts';
 import { raftKv } from '../../../systems/raft-kv/index.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import type { Generator } from '../../../src/generator/generator.ts';
 import type { Op } from '../../../src/history/types.ts';
-import { createRandom } from '../../../src/random.ts';
 import type { OperationsOf, WorkloadClients } from '../../../workloads/client-types.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { imperfect, invocations, perfect, type Simulation } from '../generator/simulate.ts';

@@ -2,7 +2,7 @@
 // that breaks it in the way that matters.
 
 import { describe, expect, test } from 'vitest';
-import { fail, ok } from '../../../src/outcome.ts';
+import { fail, ok } from '../../../src/system/outcome.ts';
 import type { LockOwner } from '../../../workloads/client-parts.ts';
 import type { WorkloadClients } from '../../../workloads/client-types.ts';
 import { oneIn, play, told } from './play.ts';

@@ -1,16 +1,16 @@
 // Plays a workload against a client in memory, in made-up time: operations overlap, some fail, and
 // of some nobody hears again, whether they happened or not.
 
+import type { Json } from '../../../src/base/json.ts';
+import { createRandom } from '../../../src/base/random.ts';
 import type { GeneratedOp, Generator } from '../../../src/generator/generator.ts';
 import { limit } from '../../../src/generator/limit.ts';
 import { andThen } from '../../../src/generator/phases.ts';
 import { type Answer, simulate } from '../../../src/generator/simulate.ts';
 import type { History } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
-import { type Call, isOutcome } from '../../../src/outcome.ts';
-import { createRandom } from '../../../src/random.ts';
 import { runCheckers } from '../../../src/run/run-checkers.ts';
 import { judgeRun } from '../../../src/run/verdict.ts';
+import { type Call, isOutcome } from '../../../src/system/outcome.ts';
 import type { WorkloadClients } from '../../../workloads/client-types.ts';
 import { findWorkload } from '../../../workloads/index.ts';
 import {

@@ -1,8 +1,8 @@
 // Registers judged by other models than linearizability: a compare-and-set reads and writes.
 
 import { expect, it } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import type { Op } from '../../../src/history/types.ts';
-import { createRandom } from '../../../src/random.ts';
 import { register } from '../../../workloads/register.ts';
 import { budget } from '../checkers/small-histories.ts';
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Json } from '../../../src/base/json.ts';
+import { createRandom } from '../../../src/base/random.ts';
 import type { GeneratedOp, Generator } from '../../../src/generator/generator.ts';
 import { limit } from '../../../src/generator/limit.ts';
 import { andThen } from '../../../src/generator/phases.ts';
 import type { Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
-import { createRandom } from '../../../src/random.ts';
 import { findWorkload } from '../../../workloads/index.ts';
 import type { WorkloadRun } from '../../../workloads/workload.ts';
 import { type Answer, invocations, perfect } from '../generator/simulate.ts';

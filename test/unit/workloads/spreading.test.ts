@@ -2,7 +2,7 @@
 // come to agree, and against such as do not.
 
 import { describe, expect, test } from 'vitest';
-import type { Call } from '../../../src/outcome.ts';
+import type { Call } from '../../../src/system/outcome.ts';
 import type { WorkloadClients } from '../../../workloads/client-types.ts';
 import { oneIn, play, told } from './play.ts';
 

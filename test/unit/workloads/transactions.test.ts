@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { Json } from '../../../src/base/json.ts';
+import { createRandom } from '../../../src/base/random.ts';
 import type { Op } from '../../../src/history/types.ts';
-import type { Json } from '../../../src/json.ts';
-import { createRandom } from '../../../src/random.ts';
 import { findSystem } from '../../../systems/index.ts';
 import { findWorkload } from '../../../workloads/index.ts';
 import type { WorkloadRun } from '../../../workloads/workload.ts';

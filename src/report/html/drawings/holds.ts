@@ -1,7 +1,7 @@
 // Two holds of one lock that overlap, on a true scale: from when to when each owner could prove
 // that the lock was its. Places are shares of the width, so that it fits a phone as well as a desk.
 
-import { formatMoment } from '../../../duration.ts';
+import { formatMoment } from '../../../base/duration.ts';
 import type { Hold } from '../../anomaly-details.ts';
 import { type Markup, markup } from '../markup.ts';
 

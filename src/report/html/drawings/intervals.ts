@@ -2,9 +2,9 @@
 // effect in that order, and two that do may take effect in either. Moments are spaced evenly,
 // because what counts is which came first; the times are written beside the names.
 
-import { formatMoment } from '../../../duration.ts';
+import { formatMoment } from '../../../base/duration.ts';
+import { clip } from '../../../base/text.ts';
 import type { FaultRecord } from '../../../run/types.ts';
-import { clip } from '../../../text.ts';
 import { isActive } from '../../faults.ts';
 import { type Operation, outcomeText, requestText } from '../../operations.ts';
 import { type Markup, markup, nothing } from '../markup.ts';

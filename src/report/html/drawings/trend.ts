@@ -1,8 +1,8 @@
 // How one run after the other came out: a mark for the verdict of each, and a line of its latency.
 
 import type { Verdict } from '../../../../checkers/checker.ts';
-import { formatElapsed } from '../../../duration.ts';
-import { count } from '../../../text.ts';
+import { formatElapsed } from '../../../base/duration.ts';
+import { count } from '../../../base/text.ts';
 import { type Markup, markup } from '../markup.ts';
 
 const RUNS_MAX = 60;

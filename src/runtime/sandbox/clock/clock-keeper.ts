@@ -3,7 +3,7 @@
 // it, and a program that is started does not: while a clock is wrong, all are looked at again.
 
 import { closeSync, openSync, readdirSync, readFileSync, readSync, writeSync } from 'node:fs';
-import { type ClockTimer, createRealClock, hostMonotonicMs } from '../../../clock.ts';
+import { type ClockTimer, createRealClock, hostMonotonicMs } from '../../../base/clock.ts';
 import type { ClockSetting } from '../../types.ts';
 import { isRight } from '../../wrong-clocks.ts';
 import { statOf } from '../neighbours.ts';

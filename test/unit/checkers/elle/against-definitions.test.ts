@@ -4,8 +4,8 @@
 import { expect, test } from 'vitest';
 import { checkListAppend } from '../../../../checkers/elle/list-append.ts';
 import { modelNames } from '../../../../checkers/elle/models.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import type { Op } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 import { compareStandings, compareVerdicts } from '../../../support/isolation/disagreements.ts';
 import { drawsFrom } from '../../../support/isolation/draws.ts';
 import { DEFINITIONS } from '../../../support/isolation/oracle.ts';

@@ -10,7 +10,7 @@ import { proofOf } from '../../../../checkers/elle/why/cases.ts';
 import { factsOf } from '../../../../checkers/elle/why/facts.ts';
 import { judgesOf } from '../../../../checkers/elle/why/judges.ts';
 import { Parts, pairsOf } from '../../../../checkers/elle/why/part.ts';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { drawsFrom } from '../../../support/isolation/draws.ts';
 import { judgeByDefinition } from '../../../support/isolation/oracle.ts';
 import { randomHistory } from '../../../support/isolation/random-history.ts';

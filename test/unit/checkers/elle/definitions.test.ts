@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { impliedModels, modelNames } from '../../../../checkers/elle/models.ts';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { drawsFrom } from '../../../support/isolation/draws.ts';
 import { DEFINITIONS, judgeByDefinition } from '../../../support/isolation/oracle.ts';
 import { randomHistory } from '../../../support/isolation/random-history.ts';

@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { checkListAppend } from '../../../../checkers/elle/list-append.ts';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { allAtOnce } from './transactions-of.ts';
 
 const verdictOf = (...done: Parameters<typeof allAtOnce>[0]) =>

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { checkListAppend, listAppendChecker } from '../../../../checkers/elle/list-append.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import type { History, OpType } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 import { allAtOnce, oneAfterTheOther } from './transactions-of.ts';
 
 type Txns = readonly (readonly [OpType, readonly Json[]])[];

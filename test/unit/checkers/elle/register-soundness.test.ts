@@ -6,8 +6,8 @@ import {
   checkRegisterModels,
   impliedAssumptions,
 } from '../../../../checkers/elle/register-soundness.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import type { History } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 import { hasSerialOrder } from './serial-orders.ts';
 import { smallHistories } from './small-histories.ts';
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { checkListAppend } from '../../../../checkers/elle/list-append.ts';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { allAtOnce, oneAfterTheOther } from './transactions-of.ts';
 
 const ok = (...mops: Json[]) => ['ok', mops] as const;

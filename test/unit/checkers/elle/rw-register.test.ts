@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { checkRwRegister, rwRegisterChecker } from '../../../../checkers/elle/rw-register.ts';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { allAtOnce, oneAfterTheOther } from './transactions-of.ts';
 
 const ok = (...mops: Json[]) => ['ok', mops] as const;

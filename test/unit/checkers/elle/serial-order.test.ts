@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultLoad, simulate } from '../../../../bench/elle/simulate.ts';
 import { isPlainlySerial } from '../../../../checkers/elle/serial-order.ts';
 import { readTransactions, repeatedValue } from '../../../../checkers/elle/transactions.ts';
-import { createRandom } from '../../../../src/random.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { drawsFrom } from '../../../support/isolation/draws.ts';
 import { judgeByDefinition } from '../../../support/isolation/oracle.ts';
 import { randomHistory } from '../../../support/isolation/random-history.ts';

@@ -2,8 +2,8 @@
 // it.
 
 import { FAIL, OK, readTransactions } from '../../../../checkers/elle/transactions.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import type { History, Op } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 import { precedes } from './time.ts';
 
 type Mop = readonly [string, string, Json];

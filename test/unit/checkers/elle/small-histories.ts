@@ -1,8 +1,8 @@
 // Small random histories of databases that are more or less isolated, for comparing checkers.
 
 import fc from 'fast-check';
+import type { Json } from '../../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 
 interface Plan {
   /** Micro-operations: whether it writes, and which key. */

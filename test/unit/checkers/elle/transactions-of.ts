@@ -1,7 +1,7 @@
 // Histories in the shorthand of this folder's tests.
 
+import type { Json } from '../../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 
 /**
  * Each transaction is invoked and ends before the next begins; reads ask for null. Indices are 0,

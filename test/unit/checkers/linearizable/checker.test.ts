@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { linearizable } from '../../../../checkers/linearizable/checker.ts';
 import { register } from '../../../../checkers/linearizable/models/register.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import type { Op } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 import { plainRegister } from './plain-register.ts';
 
 /** Two writes that overlap, and a read of neither; each event with a key, if there is one. */

@@ -1,5 +1,6 @@
 // Histories written by hand: each operation a process of its own, at the moments given.
 
+import type { Json } from '../../../../src/base/json.ts';
 import {
   ColumnsBuilder,
   type OperationColumns,
@@ -8,7 +9,6 @@ import {
   OUTCOME_OK,
   OUTCOME_REFUSED,
 } from '../../../../src/history/columns.ts';
-import type { Json } from '../../../../src/json.ts';
 
 export interface Drawn {
   readonly f: string;

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { checkSync as checkLinearizableSync } from '../../../../checkers/linearizable/check.ts';
 import type { Model } from '../../../../checkers/linearizable/model.ts';
 import { casRegister } from '../../../../checkers/linearizable/models/register.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import {
   ColumnsBuilder,
   type OperationColumns,
@@ -13,7 +14,6 @@ import {
   OUTCOME_OK,
 } from '../../../../src/history/columns.ts';
 import { ABSENT } from '../../../../src/history/value-pool.ts';
-import type { Json } from '../../../../src/json.ts';
 import { flawOf } from './brute-force.ts';
 import { type Draw, drawsFrom, histories, printed } from './random-histories.ts';
 import { SUBJECTS, type Subject } from './random-models.ts';

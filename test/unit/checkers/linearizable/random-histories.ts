@@ -1,6 +1,7 @@
 // Small random histories, legal or not, for holding the procedures against each other. All
 // randomness is one seeded stream, so a failure is reproduced by its seed.
 
+import type { Json } from '../../../../src/base/json.ts';
 import {
   ColumnsBuilder,
   type OperationColumns,
@@ -10,7 +11,6 @@ import {
   OUTCOME_REFUSED,
 } from '../../../../src/history/columns.ts';
 import { ABSENT, NULL } from '../../../../src/history/value-pool.ts';
-import type { Json } from '../../../../src/json.ts';
 
 /**
  * How many random histories a test draws where `count` is right for the suite. The one place that

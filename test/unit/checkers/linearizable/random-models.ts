@@ -16,6 +16,7 @@ import {
 } from '../../../../checkers/linearizable/models/queue.ts';
 import { casRegister } from '../../../../checkers/linearizable/models/register.ts';
 import { counter, elementSet } from '../../../../checkers/linearizable/models/sets.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import {
   ColumnsBuilder,
   type OperationColumns,
@@ -25,7 +26,6 @@ import {
   OUTCOME_REFUSED,
 } from '../../../../src/history/columns.ts';
 import { ABSENT } from '../../../../src/history/value-pool.ts';
-import type { Json } from '../../../../src/json.ts';
 import { columnsOfDrafts, type Draft, type Draw } from './random-histories.ts';
 
 /**

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fairnessChecker } from '../../../../checkers/fairness.ts';
-import type { JsonObject } from '../../../../src/json.ts';
-import { createRandom } from '../../../../src/random.ts';
+import type { JsonObject } from '../../../../src/base/json.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { type Done, judge, kinds, step } from './histories.ts';
 
 const strict = fairnessChecker({ overtakenMax: 0 });

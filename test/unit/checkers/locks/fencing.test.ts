@@ -4,8 +4,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fencingChecker } from '../../../../checkers/fencing.ts';
-import type { JsonObject } from '../../../../src/json.ts';
-import { createRandom } from '../../../../src/random.ts';
+import type { JsonObject } from '../../../../src/base/json.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import {
   acquire,
   type Done,

@@ -2,9 +2,9 @@
 // alike.
 
 import type { Checker, CheckResult } from '../../../../checkers/checker.ts';
+import type { Json } from '../../../../src/base/json.ts';
+import { createRandom, type Random } from '../../../../src/base/random.ts';
 import type { Op, OpType } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
-import { createRandom, type Random } from '../../../../src/random.ts';
 
 export const LEASE_MS = 10;
 const MS = 1e6;

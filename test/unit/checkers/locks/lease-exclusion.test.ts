@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { RATE_BOUND_PPM } from '../../../../checkers/lease-bounds.ts';
 import { leaseExclusionChecker } from '../../../../checkers/lease-exclusion.ts';
-import type { JsonObject } from '../../../../src/json.ts';
+import type { JsonObject } from '../../../../src/base/json.ts';
 import { acquire, type Done, judge, kinds, LEASE_MS, randomLocks, step } from './histories.ts';
 
 const WRONG = ['overlapping-leases'];

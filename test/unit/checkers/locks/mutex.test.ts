@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { leaseEndNs } from '../../../../checkers/lease-bounds.ts';
 import { mutexChecker } from '../../../../checkers/mutex.ts';
-import type { JsonObject } from '../../../../src/json.ts';
+import type { JsonObject } from '../../../../src/base/json.ts';
 import { acquire, type Done, holder, kinds, LEASE_MS, randomLocks, step } from './histories.ts';
 
 const WRONG = ['mutual-exclusion'];

@@ -1,8 +1,8 @@
 // Small random histories of sessions, in which every read shows some version that there is.
 
 import fc from 'fast-check';
+import type { Json } from '../../../../src/base/json.ts';
 import type { History, Op } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 
 const mop = fc.record({
   writes: fc.boolean(),

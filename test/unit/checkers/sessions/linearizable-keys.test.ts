@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { readTransactions } from '../../../../checkers/elle/transactions.ts';
 import { sessionChecks } from '../../../../checkers/sessions/index.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 import { drawsFrom } from '../../../support/isolation/draws.ts';
 import { judgeByDefinition } from '../../../support/isolation/oracle.ts';
 import { randomHistory } from '../../../support/isolation/random-history.ts';

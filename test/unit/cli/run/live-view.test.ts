@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { sleep } from '../../../../src/base/clock.ts';
 import { liveLines, startLiveView } from '../../../../src/cli/run/live-view.ts';
 import { RunProgress } from '../../../../src/cli/run/progress.ts';
-import { sleep } from '../../../../src/clock.ts';
 import { type Line, plainText } from '../../../../src/report/line.ts';
 import type { RunSpec } from '../../../../src/run/types.ts';
 import type { PlannedFault, ResolvedFault } from '../../../../src/runtime/faults.ts';
-import type { NodeStatus } from '../../../../src/system.ts';
+import type { NodeStatus } from '../../../../src/system/system.ts';
 import { createVirtualClock } from '../../../support/virtual-clock.ts';
 
 const spec = { timeLimitMs: 10_000, runtime: 'process' } as RunSpec;

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClockSkew } from '../../../../nemeses/clock/skew.ts';
 import { findNemesis, nemeses } from '../../../../nemeses/index.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { planFaults } from '../../../../src/faults/plan/draw-plan.ts';
 import type { Nemesis } from '../../../../src/faults/vocabulary/nemesis.ts';
-import { createRandom } from '../../../../src/random.ts';
 import type { FaultPlan } from '../../../../src/runtime/faults.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];

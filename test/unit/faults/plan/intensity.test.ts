@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nemeses } from '../../../../nemeses/index.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { planFaults } from '../../../../src/faults/plan/draw-plan.ts';
 import {
   DURATION_PERCENT,
@@ -8,7 +9,6 @@ import {
   type FaultIntensity,
   GAP_PERCENT,
 } from '../../../../src/faults/plan/intensity.ts';
-import { createRandom } from '../../../../src/random.ts';
 import type { FaultPlan } from '../../../../src/runtime/faults.ts';
 
 const all = nemeses.map(({ name }) => name);

@@ -1,10 +1,10 @@
 import { Ajv } from 'ajv';
 import { describe, expect, it } from 'vitest';
 import { nemeses } from '../../../../nemeses/index.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { planFaults } from '../../../../src/faults/plan/draw-plan.ts';
 import { planProblems } from '../../../../src/faults/plan/rules.ts';
 import { planSchema } from '../../../../src/faults/plan/schema.ts';
-import { createRandom } from '../../../../src/random.ts';
 import type { FaultPlan } from '../../../../src/runtime/faults.ts';
 
 const validate = new Ajv({ allErrors: true }).compile(planSchema);

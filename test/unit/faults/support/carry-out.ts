@@ -1,6 +1,7 @@
 // A controller with a fake cluster under it and kinds that the test defines, and one log of all
 // that is done, in order, with the time.
 
+import { createRandom } from '../../../../src/base/random.ts';
 import { ClockLog } from '../../../../src/faults/clock-log.ts';
 import { FaultController } from '../../../../src/faults/controller.ts';
 import { Encounters } from '../../../../src/faults/encounters.ts';
@@ -8,7 +9,6 @@ import type { Asks } from '../../../../src/faults/vocabulary/asks.ts';
 import type { EvidenceCollector } from '../../../../src/faults/vocabulary/evidence.ts';
 import type { Nemesis } from '../../../../src/faults/vocabulary/nemesis.ts';
 import { createRecorder } from '../../../../src/history/recorder.ts';
-import { createRandom } from '../../../../src/random.ts';
 import type { FaultPlan } from '../../../../src/runtime/faults.ts';
 import type { Capabilities } from '../../../../src/runtime/types.ts';
 import { createFakeCluster, type FakeCluster } from './fake-cluster.ts';

@@ -1,7 +1,7 @@
 // A cluster of three nodes that does at once what it is asked, and writes down what that was. Nodes
 // refuse what no node can do: a dead process cannot be paused.
 
-import { sleep } from '../../../../src/clock.ts';
+import { sleep } from '../../../../src/base/clock.ts';
 import type { Cluster, NodeExit, NodeState } from '../../../../src/runtime/types.ts';
 import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts';
 

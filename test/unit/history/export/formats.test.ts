@@ -2,13 +2,13 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { InputError } from '../../../../src/errors.ts';
+import { InputError } from '../../../../src/base/errors.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { OUTCOME_FAIL } from '../../../../src/history/columns.ts';
 import { columnsOfHistory } from '../../../../src/history/event-columns.ts';
 import { EXPORTS, type ExportName } from '../../../../src/history/export/formats.ts';
 import { readHistory } from '../../../../src/history/import/read-history.ts';
 import type { History, Op } from '../../../../src/history/types.ts';
-import type { Json } from '../../../../src/json.ts';
 import { arbitraryHistory, arbitraryJson } from '../arbitrary-history.ts';
 import { plain, type Row, rowsOf, sourceOf } from '../import/sources.ts';
 

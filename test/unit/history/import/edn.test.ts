@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Json } from '../../../../src/base/json.ts';
 import { EdnError, parseEdn } from '../../../../src/history/import/edn.ts';
-import type { Json } from '../../../../src/json.ts';
 
 describe('EDN', () => {
   const forms: readonly (readonly [string, Json])[] = [

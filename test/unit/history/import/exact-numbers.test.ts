@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Json } from '../../../../src/base/json.ts';
 import { checkExact } from '../../../../src/history/import/exact-numbers.ts';
-import type { Json } from '../../../../src/json.ts';
 import { arbitraryJson } from '../arbitrary-history.ts';
 
 function check(text: string): void {

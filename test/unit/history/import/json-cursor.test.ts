@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Json } from '../../../../src/base/json.ts';
 import { JsonCursor } from '../../../../src/history/import/json-cursor.ts';
-import type { Json } from '../../../../src/json.ts';
 import { jsonText, mutated, plainJsonText } from './json-text.ts';
 
 /** The value in a whole line, or `undefined` where the cursor does not take it. */

@@ -2,7 +2,7 @@
 // meets blanks, escapes, exponents and characters beyond ASCII wherever they may stand.
 
 import fc from 'fast-check';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { arbitraryJson } from '../arbitrary-history.ts';
 
 const blanks = fc.constantFrom('', '', '', '', ' ', '\t', '  ', '\r', ' \t');

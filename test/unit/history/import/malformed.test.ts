@@ -3,7 +3,7 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { InputError } from '../../../../src/errors.ts';
+import { InputError } from '../../../../src/base/errors.ts';
 import { readHistory } from '../../../../src/history/import/read-history.ts';
 import { samples } from './samples.ts';
 import { outcomeOf, sourceOf } from './sources.ts';

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { InputError } from '../../../../src/errors.ts';
+import { InputError } from '../../../../src/base/errors.ts';
 import {
   OUTCOME_FAIL,
   OUTCOME_INFO,

@@ -1,5 +1,6 @@
 // Sources made of bytes in memory, cut into chunks wherever a test likes.
 
+import type { Json } from '../../../../src/base/json.ts';
 import type { OperationColumns } from '../../../../src/history/columns.ts';
 import type { HistorySource } from '../../../../src/history/import/history-source.ts';
 import type {
@@ -7,7 +8,6 @@ import type {
   ImportOptions,
 } from '../../../../src/history/import/read-history.ts';
 import { readHistory } from '../../../../src/history/import/read-history.ts';
-import type { Json } from '../../../../src/json.ts';
 
 /** `content` as a source named `file`, in chunks of `size` bytes. */
 export function sourceOf(content: string | Uint8Array, size = 1 << 16): HistorySource {

@@ -1,9 +1,9 @@
 // Resolves a fault as the controller does, whatever its kind.
 
 import { nemesisOf } from '../../../../nemeses/index.ts';
+import type { Random } from '../../../../src/base/random.ts';
 import type { ClusterView } from '../../../../src/faults/vocabulary/cluster-view.ts';
 import type { FaultWindow } from '../../../../src/faults/vocabulary/nemesis.ts';
-import type { Random } from '../../../../src/random.ts';
 import type { FaultFields, ResolvedFault } from '../../../../src/runtime/faults.ts';
 
 /** Of two seconds, where it does not matter when the fault is on. */

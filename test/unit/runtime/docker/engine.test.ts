@@ -1,7 +1,7 @@
 // Engines that are not what they should be, and refusals that a user has to understand.
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { HarnessError } from '../../../../src/errors.ts';
+import { HarnessError } from '../../../../src/base/errors.ts';
 import { call, findEngine, openEngine, pingEngine } from '../../../../src/runtime/docker/engine.ts';
 import { hintFor } from '../../../../src/runtime/docker/engine-errors.ts';
 import { type FakeEngine, startFakeEngine } from './support/fake-engine.ts';

@@ -1,9 +1,9 @@
 // The stores that nodes of Maelstrom's protocol share, each held to its name.
 
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import type { Body } from '../../../../src/node/types.ts';
-import { createRandom } from '../../../../src/random.ts';
 import { createServices, type Service } from '../../../../src/runtime/process/services.ts';
 
 const ask = (name: string) => createServices(createRandom(1)).get(name) as Service;

@@ -2,8 +2,8 @@
 
 import { createConnection, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, expect, it } from 'vitest';
-import { createRealClock } from '../../../../src/clock.ts';
-import { createRandom } from '../../../../src/random.ts';
+import { createRealClock } from '../../../../src/base/clock.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { ClientForwards } from '../../../../src/runtime/sandbox/client-forwards.ts';
 import type { Address, LinkState } from '../../../../src/runtime/types.ts';
 

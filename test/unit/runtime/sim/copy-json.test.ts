@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { copyJson } from '../../../../src/runtime/sim/copy-json.ts';
 import { MessageShapeError } from '../../../../src/runtime/sim/errors.ts';
 

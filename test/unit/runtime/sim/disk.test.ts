@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createRandom } from '../../../../src/random.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { DamageAtlas } from '../../../../src/runtime/sim/atlas.ts';
 import { SimDisk } from '../../../../src/runtime/sim/disk.ts';
 import { DEFAULT_SIM_PROFILE, type DiskProfile } from '../../../../src/runtime/sim/profile.ts';

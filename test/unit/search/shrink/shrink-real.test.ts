@@ -3,7 +3,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createRandom } from '../../../../src/random.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import type { RunSpec } from '../../../../src/run/types.ts';
 import type { PlannedFault } from '../../../../src/runtime/faults.ts';
 import {

@@ -1,7 +1,7 @@
 // One chunk server, among others that a test speaks for.
 
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import type { Body } from '../../../../src/node/types.ts';
 import { ChunkServer } from '../../../../systems/file-store/chunk-server.ts';
 import { Metadata, type MetadataCommand } from '../../../../systems/file-store/metadata.ts';

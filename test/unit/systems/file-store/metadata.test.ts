@@ -1,7 +1,7 @@
 // The metadata by themselves: what cannot be done is refused with the reason, and changes nothing.
 
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { Metadata, type MetadataCommand } from '../../../../systems/file-store/metadata.ts';
 
 const CHUNKS_MAX = 2;

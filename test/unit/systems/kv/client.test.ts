@@ -1,12 +1,12 @@
 // The client against nodes that answer as a test says: what counts as `ok`, `fail` and `info`.
 
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { MaelstromError } from '../../../../src/node/errors.ts';
 import type { Body } from '../../../../src/node/types.ts';
-import { createRandom } from '../../../../src/random.ts';
 import type { Connection, Reply } from '../../../../src/runtime/types.ts';
-import type { Client, Completion, Invocation } from '../../../../src/system.ts';
+import type { Client, Completion, Invocation } from '../../../../src/system/system.ts';
 import { openKvClient } from '../../../../systems/kv/client.ts';
 import { SessionError } from '../../../../systems/replicated/session-error.ts';
 import { createVirtualClock } from '../../../support/virtual-clock.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../../src/json.ts';
+import type { Json } from '../../../../src/base/json.ts';
 import { MaelstromError } from '../../../../src/node/errors.ts';
 import { KvMachine, type KvOperation, type KvResponse } from '../../../../systems/kv/machine.ts';
 import { SessionError } from '../../../../systems/replicated/session-error.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createRandom } from '../../../../src/random.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { type Backend, choose } from '../../../../systems/load-balancer/schemes.ts';
 
 const backendsOf = (numbers: readonly number[], name: 'open' | 'weight'): readonly Backend[] =>

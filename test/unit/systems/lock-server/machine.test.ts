@@ -1,7 +1,7 @@
 // The state machine of the lock service, command by command.
 
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { JsonObject } from '../../../../src/json.ts';
+import type { JsonObject } from '../../../../src/base/json.ts';
 import { lockBugs } from '../../../../systems/lock-server/bugs.ts';
 import { LockError, type LockResponse } from '../../../../systems/lock-server/commands.ts';
 import { LockMachine } from '../../../../systems/lock-server/machine.ts';

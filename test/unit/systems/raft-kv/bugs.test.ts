@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { NodeStatus } from '../../../../src/system.ts';
+import type { NodeStatus } from '../../../../src/system/system.ts';
 import { findSystem } from '../../../../systems/index.ts';
 import { replicaBugs } from '../../../../systems/raft-kv/bugs.ts';
 import { raftKv } from '../../../../systems/raft-kv/index.ts';

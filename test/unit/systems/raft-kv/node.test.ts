@@ -1,7 +1,7 @@
 // The node as a client sees it: requests in, replies out.
 
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from '../../../../src/json.ts';
+import type { JsonObject } from '../../../../src/base/json.ts';
 import { isDefinite, MaelstromError } from '../../../../src/node/errors.ts';
 import type { Body } from '../../../../src/node/types.ts';
 import { RaftKv } from '../../../../systems/raft-kv/node.ts';

@@ -1,10 +1,10 @@
 // Nodes of two-phase-commit in one process, for tests: messages wait until they are told to go,
 // time moves when it is told to, and a crash loses what was not synced.
 
-import type { JsonObject } from '../../../../src/json.ts';
+import type { JsonObject } from '../../../../src/base/json.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { MetricRegistry } from '../../../../src/node/metrics.ts';
 import type { Body, Message, NodeProgram, Storage } from '../../../../src/node/types.ts';
-import { createRandom } from '../../../../src/random.ts';
 import { createTwoPhaseCommit } from '../../../../systems/two-phase-commit/node.ts';
 
 type Files = ReadonlyMap<string, string>;

@@ -1,7 +1,7 @@
 // What the nodes have to bring to an end by themselves, looked at in nodes made by hand.
 
 import { expect, it } from 'vitest';
-import type { NodeStatus } from '../../../../src/system.ts';
+import type { NodeStatus } from '../../../../src/system/system.ts';
 import {
   allIsDecided,
   journalIsCompacted,

@@ -1,8 +1,8 @@
 // What may be asked again, and what is known where nobody answers.
 
 import { expect, it } from 'vitest';
+import { createRandom } from '../../../../src/base/random.ts';
 import { MaelstromError } from '../../../../src/node/errors.ts';
-import { createRandom } from '../../../../src/random.ts';
 import type { Reply } from '../../../../src/runtime/types.ts';
 import { type Asked, askUntilCertain } from '../../../../systems/wire/asking.ts';
 import { Requester } from '../../../../systems/wire/requester.ts';

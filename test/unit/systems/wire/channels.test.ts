@@ -1,7 +1,7 @@
 // Two nodes and a network between them that loses, doubles and reorders.
 
 import { expect, it } from 'vitest';
-import { createRandom } from '../../../../src/random.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import { Channels } from '../../../../systems/wire/channels.ts';
 import { ManualEnv } from '../../../support/manual-env.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Clock } from '../../../../src/clock.ts';
-import { createRandom } from '../../../../src/random.ts';
+import type { Clock } from '../../../../src/base/clock.ts';
+import { createRandom } from '../../../../src/base/random.ts';
 import type { Connection } from '../../../../src/runtime/types.ts';
 import { ConnectionPool } from '../../../../systems/wire/connection-pool.ts';
 

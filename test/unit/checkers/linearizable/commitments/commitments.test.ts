@@ -19,8 +19,8 @@ import {
   IMPOSSIBLE,
   Transitions,
 } from '../../../../../checkers/linearizable/tables/transitions.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import { type OperationColumns, OUTCOME_INFO } from '../../../../../src/history/columns.ts';
-import type { Json } from '../../../../../src/json.ts';
 import { columnsOf, type Drawn } from '../hand-written.ts';
 import {
   columnsOfDrafts,

@@ -7,7 +7,7 @@ import { appendLog } from '../../../../../checkers/linearizable/models/log.ts';
 import { fifoQueue, stack } from '../../../../../checkers/linearizable/models/queue.ts';
 import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
 import { counter } from '../../../../../checkers/linearizable/models/sets.ts';
-import type { Json } from '../../../../../src/json.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import { type Drawn, read, write } from '../hand-written.ts';
 import { expectJudged, type Judged } from './judged.ts';
 

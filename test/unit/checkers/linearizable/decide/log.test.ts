@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { checkSync as checkLinearizableSync } from '../../../../../checkers/linearizable/check.ts';
 import type { Model } from '../../../../../checkers/linearizable/model.ts';
 import { appendLog } from '../../../../../checkers/linearizable/models/log.ts';
-import type { Json } from '../../../../../src/json.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import { isLinearizable, onlyRows } from '../brute-force.ts';
 import { columnsOf, type Drawn } from '../hand-written.ts';
 import { expectJudged, type Judged } from './judged.ts';

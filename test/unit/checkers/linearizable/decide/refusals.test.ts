@@ -3,7 +3,7 @@
 
 import { describe, it } from 'vitest';
 import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
-import type { Json } from '../../../../../src/json.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import { cas, type Drawn, read, write } from '../hand-written.ts';
 import { expectJudged, type Judged } from './judged.ts';
 

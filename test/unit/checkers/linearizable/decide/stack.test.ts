@@ -3,7 +3,7 @@
 
 import { describe, it } from 'vitest';
 import { stack } from '../../../../../checkers/linearizable/models/queue.ts';
-import type { Json } from '../../../../../src/json.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import type { Drawn } from '../hand-written.ts';
 import { expectJudged, type Judged } from './judged.ts';
 

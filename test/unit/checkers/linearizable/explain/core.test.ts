@@ -8,8 +8,8 @@ import { prefixUntil } from '../../../../../checkers/linearizable/explain/prefix
 import type { Model } from '../../../../../checkers/linearizable/model.ts';
 import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
 import { operationOf } from '../../../../../checkers/linearizable/tables/classes.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import { type OperationColumns, OUTCOME_OK } from '../../../../../src/history/columns.ts';
-import type { Json } from '../../../../../src/json.ts';
 import { isLinearizable, onlyRows } from '../brute-force.ts';
 import { columnsOf, type Drawn } from '../hand-written.ts';
 import { columnsOfDrafts, drawsFrom, printed, registerDrafts } from '../random-histories.ts';

@@ -8,9 +8,9 @@ import { explain } from '../../../../../checkers/linearizable/explain/explain.ts
 import { explanationText } from '../../../../../checkers/linearizable/explain/text.ts';
 import type { Model } from '../../../../../checkers/linearizable/model.ts';
 import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import { columnsOfHistory } from '../../../../../src/history/event-columns.ts';
 import type { History, Op, OpType } from '../../../../../src/history/types.ts';
-import type { Json } from '../../../../../src/json.ts';
 import { flawOf, isLinearizable, onlyRows } from '../brute-force.ts';
 import {
   columnsOfDrafts,

@@ -16,8 +16,8 @@ import {
 } from '../../../../../checkers/linearizable/models/queue.ts';
 import { casRegister, register } from '../../../../../checkers/linearizable/models/register.ts';
 import { counter, elementSet } from '../../../../../checkers/linearizable/models/sets.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import { HistoryError } from '../../../../../src/history/history-error.ts';
-import type { Json } from '../../../../../src/json.ts';
 import { columnsOf, type Drawn } from '../hand-written.ts';
 
 type Told = readonly [

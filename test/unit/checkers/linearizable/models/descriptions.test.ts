@@ -11,7 +11,7 @@ import { fifoQueue } from '../../../../../checkers/linearizable/models/queue.ts'
 import { casRegister, register } from '../../../../../checkers/linearizable/models/register.ts';
 import { MODEL_NAMES, modelNamed } from '../../../../../checkers/linearizable/models/registry.ts';
 import { counter, elementSet } from '../../../../../checkers/linearizable/models/sets.ts';
-import type { Json } from '../../../../../src/json.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import { drawsFrom } from '../random-histories.ts';
 import { SUBJECTS } from '../random-models.ts';
 

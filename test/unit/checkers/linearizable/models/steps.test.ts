@@ -16,7 +16,7 @@ import {
 } from '../../../../../checkers/linearizable/models/queue.ts';
 import { casRegister, register } from '../../../../../checkers/linearizable/models/register.ts';
 import { counter, elementSet } from '../../../../../checkers/linearizable/models/sets.ts';
-import type { Json } from '../../../../../src/json.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 
 type Told = readonly [
   f: string,

@@ -8,6 +8,7 @@ import {
   OnlineLinearizability,
   type OnlineOptions,
 } from '../../../../../checkers/linearizable/online/online.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import {
   type OperationColumns,
   OUTCOME_FAIL,
@@ -17,7 +18,6 @@ import {
 import { columnsOfHistory } from '../../../../../src/history/event-columns.ts';
 import { PRECONDITION_FAILED } from '../../../../../src/history/refusal.ts';
 import type { History, Op } from '../../../../../src/history/types.ts';
-import type { Json } from '../../../../../src/json.ts';
 
 /**
  * The events of a history in columns; at equal moments calls come first. Every operation is a

@@ -9,8 +9,8 @@ import {
   OnlineLinearizability,
   type OnlineStatus,
 } from '../../../../../checkers/linearizable/online/online.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import type { History, Op } from '../../../../../src/history/types.ts';
-import type { Json } from '../../../../../src/json.ts';
 import { columnsOf, type Drawn } from '../hand-written.ts';
 import {
   columnsOfDrafts,

@@ -8,8 +8,8 @@ import { kv } from '../../../../../checkers/linearizable/models/kv.ts';
 import { fifoQueue } from '../../../../../checkers/linearizable/models/queue.ts';
 import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
 import { elementSet } from '../../../../../checkers/linearizable/models/sets.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import type { OperationColumns } from '../../../../../src/history/columns.ts';
-import type { Json } from '../../../../../src/json.ts';
 import { flawOf, isLinearizable, onlyRows } from '../brute-force.ts';
 import { columnsOf } from '../hand-written.ts';
 import {

@@ -1,7 +1,7 @@
 // What replicas have to do by themselves, and what they must know before they serve.
 
 import { describe, expect, it } from 'vitest';
-import type { NodeStatus } from '../../../../../src/system.ts';
+import type { NodeStatus } from '../../../../../src/system/system.ts';
 import {
   followersCatchUp,
   followersKeepUp,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LookAtFiles } from '../../../../../src/system.ts';
+import type { LookAtFiles } from '../../../../../src/system/system.ts';
 import {
   commitsInJournals,
   journalsMatch,

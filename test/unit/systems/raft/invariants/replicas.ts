@@ -1,7 +1,7 @@
 // Replicas made by hand, to be looked at by invariants.
 
-import type { LookInside } from '../../../../../src/invariant.ts';
 import type { NodeId } from '../../../../../src/node/types.ts';
+import type { LookInside } from '../../../../../src/system/invariant.ts';
 import { RaftLog } from '../../../../../systems/raft/core/log.ts';
 import type { Role } from '../../../../../systems/raft/core/types.ts';
 import type { WatchReplica } from '../../../../../systems/raft/invariants/replicas.ts';

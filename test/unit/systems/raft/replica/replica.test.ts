@@ -1,7 +1,7 @@
 // The driver alone, with a disk and timers that a test holds in its hands.
 
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../../../src/json.ts';
+import type { Json } from '../../../../../src/base/json.ts';
 import type { RaftMessage } from '../../../../../systems/raft/core/types.ts';
 import { Replica } from '../../../../../systems/raft/replica/replica.ts';
 import { replicaBugs } from '../../../../../systems/raft-kv/bugs.ts';

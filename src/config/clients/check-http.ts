@@ -1,0 +1,129 @@
+// What is wrong with a mapping, before anything is started: first its form, then whether it says
+// how each operation of a workload is asked.
+
+import type { OperationShape, Workload } from '../../../workloads/workload.ts';
+import type { Json } from '../../base/json.ts';
+import { hintFor } from '../../base/suggest.ts';
+import { sentenceList } from '../../base/text.ts';
+import { problemIn } from '../../schema/problem.ts';
+import type { ClientProblem } from './client-maker.ts';
+import {
+  type HttpMapping,
+  type HttpRequest,
+  METHODS,
+  partsOf,
+  requestsIn,
+} from './http-mapping.ts';
+import { httpClientSchema } from './http-schema.ts';
+import { parsePath } from './json-path.ts';
+import { namesIn } from './template.ts';
+
+/** A request of a workload that is looked at. */
+interface Place {
+  /** `register.cas`. */
+  readonly where: string;
+  readonly f: string;
+}
+
+/** Whatever workloads it is for. */
+export function checkMapping(mapping: HttpMapping): ClientProblem | null {
+  const problem = problemIn(mapping ?? null, httpClientSchema);
+  if (problem !== null) {
+    const { path, message, hint = 'docs/clients.md shows one' } = problem;
+    const places = path.split('/').slice(1);
+    return { field: places.at(-1) ?? 'http', message: `${places.join('.')} ${message}`, hint };
+  }
+  for (const [workload, requests] of requestsIn(mapping)) {
+    for (const [f, request] of Object.entries(requests)) {
+      const wrong = checkForm({ where: `${workload}.${f}`, f }, request);
+      if (wrong !== null) return wrong;
+    }
+  }
+  return null;
+}
+
+function checkForm({ where, f }: Place, request: HttpRequest): ClientProblem | null {
+  const methods = METHODS.filter((method) => request[method] !== undefined);
+  if (methods.length !== 1) {
+    const has = methods.length === 0 ? 'no method' : `${methods.length} methods`;
+    const hint = `give it one of ${METHODS.join(', ')}, with its path: get: /kv/{key}`;
+    return { field: f, message: `${where} has ${has}`, hint };
+  }
+  if (request.body !== undefined && request.get !== undefined) {
+    return { field: f, message: `${where} is a GET with a body`, hint: 'take post, or no body' };
+  }
+  const refusals = [request.fail ?? []].flat().flatMap((each) => Object.keys(Object(each)));
+  const wrong = [...pathsIn(request.value ?? '$'), ...refusals].find(
+    (path) => parsePath(path.replaceAll(/[{}]/g, '')) === null,
+  );
+  if (wrong === undefined) return null;
+  const hint = "a path is written as $.value, $.items[0], $.items[*].id or $['a b']";
+  return { field: f, message: `${where}: ${wrong} is no path into an answer`, hint };
+}
+
+function pathsIn(template: Json): readonly string[] {
+  if (typeof template === 'string') return template.startsWith('$') ? [template] : [];
+  return typeof template === 'object' && template !== null
+    ? Object.values(template).flatMap(pathsIn)
+    : [];
+}
+
+/** Whether these are the requests of a workload: none is missing, and each knows its names. */
+export function checkRequests(
+  { name, operations }: Workload,
+  requests: Readonly<Record<string, HttpRequest>> | undefined,
+): ClientProblem | null {
+  if (requests === undefined) {
+    const hint = `add it: ${Object.keys(operations).join(', ')}; or take it out of workloads`;
+    return { field: 'http', message: `the mapping says nothing of ${name}`, hint };
+  }
+  const strange = Object.keys(requests).find((f) => operations[f] === undefined);
+  if (strange !== undefined) {
+    const hint = hintFor(strange, Object.keys(operations));
+    return { field: strange, message: `${name} has no operation '${strange}'`, hint };
+  }
+  for (const [f, shape] of Object.entries(operations)) {
+    const request = requests[f];
+    if (request === undefined && shape.optional === true) continue;
+    const where = `${name}.${f}`;
+    if (request === undefined) {
+      const hint = `add it: it ${shape.summary}`;
+      return { field: name, message: `the mapping has no ${where}`, hint };
+    }
+    const problem = checkNames({ where, f }, shape, request);
+    if (problem !== null) return problem;
+  }
+  return null;
+}
+
+function checkNames(
+  { where, f }: Place,
+  { key, takes }: OperationShape,
+  request: HttpRequest,
+): ClientProblem | null {
+  const parts = partsOf(takes);
+  const known = [
+    ...(key ? ['key'] : []),
+    ...(takes === null ? [] : ['value', ...parts]),
+    ...['process', 'options'],
+  ];
+  const used = namesIn(request as Json);
+  const strange = used.find((name) => !known.includes(name.split('.')[0] ?? ''));
+  if (strange !== undefined) {
+    const message = `${where} does not know {${strange}}`;
+    return { field: f, message, hint: `it knows ${sentenceList(known.map(braced))}` };
+  }
+  // What is asked for has to reach the server, or all keys are one.
+  const needed = key ? ['key'] : [];
+  const missing = needed.find((name) => !used.includes(name));
+  if (missing !== undefined) {
+    const message = `${where} never says {${missing}}`;
+    return { field: f, message, hint: `put it into its path, its headers or its body` };
+  }
+  if (takes === null || used.some((name) => ['value', ...parts].includes(name.split('.')[0] ?? '')))
+    return null;
+  const hint = `put ${sentenceList(['value', ...parts].map(braced))} into its path or its body: ${takes}`;
+  return { field: f, message: `${where} never says what it is called with`, hint };
+}
+
+const braced = (name: string): string => (name === 'options' ? '{options.NAME}' : `{${name}}`);

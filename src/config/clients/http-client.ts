@@ -1,0 +1,166 @@
+// A client by mapping: every operation is one HTTP request, and its answer is read by where things
+// are in it. What a client in TypeScript would do with `fetch` and `attempt`, and nothing else.
+
+import type { OperationShape, Workload } from '../../../workloads/workload.ts';
+import { InputError } from '../../base/errors.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import { clip } from '../../base/text.ts';
+import { attempt, type Call, fail, type Outcome } from '../../system/outcome.ts';
+import type { ClientLinks } from '../definition.ts';
+import { checkMapping, checkRequests } from './check-http.ts';
+import type { ClientMaker } from './client-maker.ts';
+import {
+  type HttpMapping,
+  type HttpRequest,
+  partsOf,
+  requestsIn,
+  targetOf,
+} from './http-mapping.ts';
+import { parsePath, valueAt } from './json-path.ts';
+import { fill, fillText, type Scope } from './template.ts';
+
+/** So much of an answer is shown. */
+const SHOWN_LENGTH = 160;
+
+/** A client whose operations are HTTP requests, as `mapping` says. */
+export function httpClient(mapping: HttpMapping): ClientMaker {
+  const requests = requestsIn(mapping);
+  const open = (links: ClientLinks) => {
+    const { name, operations } = links.workload;
+    const served = Object.entries(requests.get(name) ?? {}).map(([f, request]) => {
+      const shape = operations[f] as OperationShape;
+      return [f, (...words: unknown[]) => perform({ mapping, links, request, shape }, words)];
+    });
+    return { [name]: Object.fromEntries(served) };
+  };
+  return Object.assign(open, {
+    workloads: [...requests.keys()],
+    check: (workload: Workload) =>
+      checkMapping(mapping) ?? checkRequests(workload, requests.get(workload.name)),
+  });
+}
+
+interface Operation {
+  readonly mapping: HttpMapping;
+  readonly links: ClientLinks;
+  readonly request: HttpRequest;
+  readonly shape: OperationShape;
+}
+
+function perform(operation: Operation, words: readonly unknown[]): Promise<unknown> {
+  const { links, shape } = operation;
+  const { signal } = words.at(-1) as Call;
+  const scope = scopeOf(links, shape, words as readonly Json[]);
+  return attempt(async () => {
+    const response = await send(operation, scope, signal);
+    const answer = readAnswer(await response.text());
+    return outcomeOf(operation, scope, response.status, answer);
+  });
+}
+
+/** What names in braces stand for. */
+function scopeOf(
+  { process, options }: ClientLinks,
+  { key: hasKey, takes }: OperationShape,
+  words: readonly Json[],
+): Scope {
+  const key = hasKey ? { key: words[0] as Json } : {};
+  if (takes === null) return { process, options, ...key };
+  const value = words[hasKey ? 1 : 0] as Json;
+  return { ...partsIn(value, takes), process, options, value, ...key };
+}
+
+/** The parts of a value by their names, which those of a list have from what is said of it. */
+function partsIn(value: Json, takes: string): Scope {
+  if (typeof value !== 'object' || value === null) return {};
+  if (!Array.isArray(value)) return value as JsonObject;
+  return Object.fromEntries(partsOf(takes).map((name, place) => [name, value[place] ?? null]));
+}
+
+async function send(
+  { mapping, links, request }: Operation,
+  scope: Scope,
+  signal: AbortSignal,
+): Promise<Response> {
+  const { method, path } = targetOf(request);
+  const port = mapping.port ?? Object.keys(links.addresses[links.home] ?? {})[0] ?? '';
+  const body = request.body === undefined ? undefined : fill(request.body, scope);
+  const isText = typeof body === 'string';
+  const headers = Object.entries({ ...mapping.headers, ...request.headers });
+  return fetch(`${links.url(port)}${fillText(path, scope, encodeURIComponent)}`, {
+    method,
+    headers: {
+      ...(body === undefined || isText ? {} : { 'content-type': 'application/json' }),
+      ...Object.fromEntries(headers.map(([name, text]) => [name, fillText(text, scope)])),
+    },
+    ...(body === undefined ? {} : { body: isText ? body : JSON.stringify(body) }),
+    signal,
+  });
+}
+
+/** As JSON where it is that, whatever its headers say; else as the text that it is. */
+function readAnswer(text: string): Json {
+  try {
+    return JSON.parse(text) as Json;
+  } catch {
+    return text;
+  }
+}
+
+function outcomeOf(
+  { mapping, request, shape }: Operation,
+  scope: Scope,
+  status: number,
+  answer: Json,
+): Json | Outcome<never> | undefined {
+  const shown = clip(JSON.stringify(answer), SHOWN_LENGTH);
+  const absent = [request.absent ?? []].flat();
+  const refusals = [request.fail ?? []].flat() as readonly (number | JsonObject)[];
+  if (refusals.some((each) => isMet(each, status, answer))) return fail('refused', shown);
+  if (absent.includes(status)) return nothingOf(shape);
+  if ([mapping.definite ?? []].flat().includes(status)) return fail(`http-${status}`, shown);
+  if (status < 200 || status > 299) throw new Error(`it answered with status ${status}: ${shown}`);
+  if (shape.gives === null) return undefined;
+  const found = take(request.value ?? '$', answer, scope);
+  if (found !== undefined) return request.parse === true ? parsed(found) : found;
+  if (absent.includes('missing')) return nothingOf(shape);
+  throw new InputError({
+    message: `${JSON.stringify(request.value)} leads nowhere in an answer: ${shown}`,
+    hint: 'correct the path; if that is how nothing looks: absent: missing',
+  });
+}
+
+function isMet(refusal: number | JsonObject, status: number, answer: Json): boolean {
+  if (typeof refusal === 'number') return refusal === status;
+  return Object.entries(refusal).every(([path, wanted]) => {
+    const found = valueAt(answer, parsePath(path) ?? []);
+    return JSON.stringify(found) === JSON.stringify(wanted);
+  });
+}
+
+/** A result by its template: paths are followed, all else is what it is. */
+function take(template: Json, answer: Json, scope: Scope): Json | undefined {
+  if (typeof template === 'string') {
+    const path = parsePath(fillText(template, scope));
+    return path === null ? fill(template, scope) : valueAt(answer, path);
+  }
+  if (typeof template !== 'object' || template === null) return template;
+  const taken = Object.entries(template).map(
+    ([name, each]) => [name, take(each, answer, scope)] as const,
+  );
+  if (taken.some(([, value]) => value === undefined)) return undefined;
+  if (Array.isArray(template)) return taken.map(([, value]) => value as Json);
+  return Object.fromEntries(taken) as JsonObject;
+}
+
+/** Of a list, each of its texts. */
+function parsed(found: Json): Json {
+  if (Array.isArray(found)) return found.map(parsed);
+  return typeof found === 'string' ? readAnswer(found) : found;
+}
+
+/** What an operation gives where there is nothing: null if it may, else an empty list, or 0. */
+function nothingOf({ fits }: OperationShape): Json {
+  const nothings: readonly Json[] = [null, [], 0, {}];
+  return nothings.find((each) => fits?.(each) ?? true) ?? null;
+}

@@ -1,0 +1,126 @@
+// A Compose file as the nodes of a system: which of its services are nodes, what each of them runs,
+// and what runs beside them.
+
+import { dirname, resolve } from 'node:path';
+import { assert, InputError, UsageError } from '../../base/errors.ts';
+import { hintFor } from '../../base/suggest.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Dependency, ServerNode } from '../../runtime/implementation.ts';
+import { LocatedFile } from '../../yaml/located-file.ts';
+import type { LocatedValue } from '../../yaml/located-value.ts';
+import type { ComposeDefinition } from '../definition.ts';
+import type { OwnSystem } from '../own.ts';
+import { type FoundFile, placeOfField, readConfigText, shownFile } from '../place-in.ts';
+import { isJob, knownServer, portName } from './known-images.ts';
+import { readProject } from './read-project.ts';
+import type { ComposeProject, ComposeService } from './types.ts';
+
+/** `file` is where the definition stands. Throws an `InputError` that names the line. */
+export function composedNodes(
+  file: FoundFile,
+  { compose, services: wanted, peers = [] }: ComposeDefinition,
+): Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf'> {
+  const project =
+    typeof compose === 'string'
+      ? openProject(resolve(dirname(file.path), compose))
+      : (compose as ComposeProject);
+  const { services, notes } = project;
+  const chosen = wanted?.map((name) => {
+    const service = services.get(name);
+    if (service !== undefined) return service;
+    const message = `${placeOfField(file.path, file.text, name)}: there is no service ${name}`;
+    throw new InputError({ message, hint: hintFor(name, [...services.keys()]) });
+  });
+  const members = new Map<NodeId, { readonly at: LocatedValue; readonly node: ServerNode }>();
+  for (const service of services.values()) {
+    const { at } = service;
+    const node = describe(service, services, peers);
+    for (const id of instancesOf(service)) {
+      if (members.has(id)) throw at.problem(`two nodes would be called ${id}`, 'rename it');
+      members.set(id, { at, node });
+    }
+  }
+  const names = (chosen ?? likelyNodes([...services.values()])).flatMap(instancesOf);
+  // Whoever wants a node as an example names none of ours.
+  const memberOf = (id: NodeId) => {
+    const member = members.get(id) ?? members.get(names[0] ?? '');
+    assert(member !== undefined, 'a project has a node');
+    return member;
+  };
+  return {
+    implementation: {
+      kind: 'server',
+      node: ({ id }) => memberOf(id).node,
+      helpers: [...members.keys()].filter((id) => !names.includes(id)),
+    },
+    nodes: { default: names.length, minimum: names.length, names: (count) => only(names, count) },
+    notes,
+    shapeOf(id) {
+      const { at, node } = memberOf(id);
+      return { ports: Object.keys(node.ports), sidecars: [], place: at.place };
+    },
+  };
+}
+
+/** `path` is absolute. */
+export function openProject(path: string): ComposeProject {
+  const file = new LocatedFile(shownFile(path), readConfigText(path));
+  return readProject({ file, folder: dirname(path), environment: process.env });
+}
+
+function only(names: readonly NodeId[], count: number): readonly NodeId[] {
+  if (count === names.length) return names;
+  throw new UsageError({
+    message: `--nodes: the Compose file has ${names.length}: ${names.join(', ')}`,
+    hint: 'leave --nodes out; deploy.replicas says how many there are of a service',
+  });
+}
+
+/** `kv`, or `kv-1`, `kv-2` … where there are several. */
+function instancesOf({ name, replicas }: ComposeService): readonly NodeId[] {
+  if (replicas === 1) return [name];
+  return Array.from({ length: replicas }, (_, index) => `${name}-${index + 1}`);
+}
+
+function likelyNodes(services: readonly ComposeService[]): readonly ComposeService[] {
+  const jobs = new Set(
+    services.flatMap(({ after }) =>
+      after.flatMap(({ service, until }) => (until === 'completed' ? [service] : [])),
+    ),
+  );
+  const lasting = services.filter((service) => !jobs.has(service.name) && !isJob(service));
+  const sameAs = ({ process }: ComposeService) =>
+    lasting.filter(
+      (other) => JSON.stringify(other.process.sources) === JSON.stringify(process.sources),
+    );
+  const count = (group: readonly ComposeService[]) =>
+    group.reduce((sum, { replicas }) => sum + replicas, 0);
+  const largest = lasting.reduce<readonly ComposeService[]>((best, service) => {
+    const group = sameAs(service);
+    return count(group) > count(best) ? group : best;
+  }, []);
+  return count(largest) > 1 ? largest : lasting;
+}
+
+function describe(
+  service: ComposeService,
+  services: ReadonlyMap<string, ComposeService>,
+  given: readonly number[],
+): ServerNode {
+  const { name, process, ports, aliases, hostname, after } = service;
+  const [source] = process.sources;
+  const known = source?.kind === 'image' ? knownServer(source.name)?.peers : [];
+  const peers = [...given, ...(known ?? [])];
+  return {
+    processes: [process],
+    ports: Object.fromEntries(
+      ports.filter((port) => !peers.includes(port)).map((port) => [portName(port), port]),
+    ),
+    peerPorts: peers,
+    aliases: [...new Set([name, ...aliases])],
+    ...(hostname === undefined ? {} : { hostname }),
+    after: after.flatMap(({ service: other, until }): readonly Dependency[] =>
+      instancesOf(services.get(other) as ComposeService).map((on) => ({ on, until })),
+    ),
+  };
+}

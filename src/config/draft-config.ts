@@ -1,0 +1,161 @@
+// What `ordeal init` writes: a config file for what there is in a folder, as far as that can be
+// seen.
+
+import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { InputError } from '../base/errors.ts';
+import { composedNodes, openProject } from './compose/composed-nodes.ts';
+import { clientOfService } from './compose/known-images.ts';
+import { exposedBy } from './compose/service.ts';
+import { COMPOSE_NAMES, systemNameOf } from './find-config.ts';
+import { nodesFor } from './yaml/read-config.ts';
+
+export interface ConfigDraft {
+  /** The file to write. */
+  readonly name: string;
+  readonly text: string;
+  readonly system: string;
+  /** What was seen, in a few words. */
+  readonly seen: string;
+  /** Whether there is a client in it; else only recovery is judged. */
+  readonly hasClient: boolean;
+}
+
+/** Where it takes connections cannot be seen. */
+export type AskPort = (program: string) => Promise<number>;
+
+const SCHEMA = '# yaml-language-server: $schema=./node_modules/ordeal/schemas/config.schema.json\n';
+const END = 'export default defineConfig({ systems: [system] });\n';
+const NO_CLIENT = `    # How to ask it, for more than whether it comes back after faults: docs/clients.md
+    # client:
+    #   http:
+    #     register:
+    #       read: { get: "/kv/{key}", value: $.value, absent: 404 }
+    #       write: { put: "/kv/{key}", body: { value: "{value}" } }
+`;
+
+/** Null where nothing could be tested. Throws an `InputError` where a file holds a mistake. */
+export async function draftConfig(folder: string, askPort: AskPort): Promise<ConfigDraft | null> {
+  const system = systemNameOf(folder);
+  const compose = COMPOSE_NAMES.find((name) => existsSync(join(folder, name)));
+  if (compose !== undefined) return forCompose(folder, compose);
+  if (existsSync(join(folder, 'Dockerfile'))) return forDockerfile(folder, system, askPort);
+  const program = programIn(folder);
+  return program === null ? null : forProgram(program, system, askPort);
+}
+
+function forCompose(folder: string, compose: string): ConfigDraft {
+  const path = join(folder, compose);
+  const project = openProject(path);
+  const [client = null] = [...project.services.values()].flatMap(
+    (service) => clientOfService(service) ?? [],
+  );
+  const services = nodesFor(client, project);
+  const chosen = { compose: project, ...(services === undefined ? {} : { services }) };
+  const { nodes } = composedNodes({ path, text: '' }, chosen);
+  const names = nodes.names?.(nodes.default) ?? [];
+  const name = systemNameOf(project.name ?? folder);
+  const ask = client === null ? NO_CLIENT : `    client: ${client}\n`;
+  return {
+    ...{ name: 'ordeal.yaml', system: name, hasClient: client !== null },
+    seen: `${compose} with ${names.join(', ')}`,
+    text: `${SCHEMA}systems:\n  ${name}:\n    compose: ./${compose}\n${ask}`,
+  };
+}
+
+async function forDockerfile(
+  folder: string,
+  system: string,
+  askPort: AskPort,
+): Promise<ConfigDraft> {
+  const [port = await askPort('the Dockerfile’s program')] = exposedBy(join(folder, 'Dockerfile'));
+  return {
+    ...{ name: 'ordeal.yaml', system, seen: 'a Dockerfile', hasClient: false },
+    text: `${SCHEMA}systems:
+  ${system}:
+    compose:
+      services:
+        node:
+          build: .
+          expose: [${port}]
+          # Three of it, which reach each other as node-1, node-2 and node-3.
+          deploy: { replicas: 3 }
+${NO_CLIENT}`,
+  };
+}
+
+interface Program {
+  readonly seen: string;
+  readonly command: string;
+  readonly args: readonly string[];
+}
+
+/** What a project of Node.js starts, or a program that lies here. */
+function programIn(folder: string): Program | null {
+  const manifest = join(folder, 'package.json');
+  if (existsSync(manifest)) {
+    const { main, scripts } = readManifest(manifest);
+    const [, file = main ?? 'index.js'] = /^node\s+(\S+)/.exec(scripts?.start ?? '') ?? [];
+    if (!existsSync(join(folder, file))) return null;
+    return { seen: `a project of Node.js that starts ${file}`, command: 'node', args: [file] };
+  }
+  const found = readdirSync(folder).find((name) => isProgram(join(folder, name)));
+  return found === undefined
+    ? null
+    : { seen: `the program ${found}`, command: `./${found}`, args: [] };
+}
+
+interface Manifest {
+  readonly main?: string | null;
+  readonly scripts?: { readonly start?: string };
+}
+
+function readManifest(path: string): Manifest {
+  try {
+    return Object(JSON.parse(readFileSync(path, 'utf8'))) as Manifest;
+  } catch (cause) {
+    throw new InputError({ message: `${path} is no JSON`, hint: 'correct it', cause });
+  }
+}
+
+function isProgram(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return (
+      statSync(path).isFile() && readFileSync(path).subarray(0, 4).toString('latin1') === '\x7fELF'
+    );
+  } catch {
+    return false;
+  }
+}
+
+async function forProgram(
+  { seen, command, args }: Program,
+  system: string,
+  askPort: AskPort,
+): Promise<ConfigDraft> {
+  const port = await askPort([command, ...args].join(' '));
+  const words = args.map((word) => `join(import.meta.dirname, '${word}')`).join(', ');
+  const run = command.startsWith('./')
+    ? `command(join(import.meta.dirname, '${command.slice(2)}'))`
+    : `command('${command}')`;
+  return {
+    ...{ name: 'ordeal.config.ts', system, seen, hasClient: false },
+    text: `import { join } from 'node:path';
+import { command, defineConfig, defineSystem } from 'ordeal';
+
+const system = defineSystem({
+  name: '${system}',
+  // Asked for each node: id is n1, n2 …, and host(node) is the address under which others reach one.
+  node: ({ id, nodes, host }) => ({
+    run: ${run},
+    args: [${words}],
+    env: { PORT: '${port}', NODE_ID: id, PEERS: nodes.map((node) => \`\${node}=\${host(node)}:${port}\`).join(',') },
+    ports: { main: ${port} },
+  }),
+  // How to ask it, for more than whether it comes back after faults: docs/your-system.md
+});
+
+${END}`,
+  };
+}

@@ -1,0 +1,52 @@
+// Why a system of the user's own does not come to serve: what the definition says, held against
+// what is there.
+
+import { NodeError, type OrdealError } from '../base/errors.ts';
+import type { NodeId } from '../node/types.ts';
+import type { FailedStart } from '../system/system.ts';
+import { acceptsConnection } from './accepts-connection.ts';
+import type { OwnSystem } from './own.ts';
+
+const CONNECT_TIMEOUT_MS = 500;
+
+export async function explainStart(
+  { definition, shapeOf, placeOfField }: OwnSystem,
+  { waitedMs, statuses, exits, access }: FailedStart,
+): Promise<OrdealError> {
+  const nodes = [...statuses.keys()];
+  const placeOf = (node: NodeId, field: string): string =>
+    shapeOf(node, nodes).place ?? placeOfField(field);
+  const [exit] = exits;
+  if (exit !== undefined) {
+    const message = `${placeOf(exit.node, 'run')}: ${exit.node} ended right after its start: ${exit.reason}`;
+    if (
+      /^exited with code 0\b/.test(exit.reason) &&
+      shapeOf(exit.node, nodes).place !== undefined
+    ) {
+      const hint =
+        'if it is to do something once, it is no node: name those that are, as nodes: [kv1, kv2]';
+      return new NodeError({ message, hint });
+    }
+    const hint = `what it is started with is in the definition of ${definition.name}; nodes/${exit.node}.log in the run's folder has all that it said`;
+    return new NodeError({ message, hint });
+  }
+  const waited = `${definition.name} did not serve within ${waitedMs / 1_000} s of its start`;
+  const [silent] = [...statuses].find(([, status]) => status === null) ?? [];
+  const way = silent === undefined ? null : access(silent);
+  const [port] = way === null ? [] : shapeOf(way.node, way.nodes).ports;
+  if (way !== null && port !== undefined) {
+    const address = await way.endpoint(port);
+    if (!(await acceptsConnection(address, CONNECT_TIMEOUT_MS))) {
+      const message = `${placeOf(silent ?? '', 'ports')}: ${waited}: nothing listens at port ${port} (${address.port}) of ${silent}`;
+      const hint = `let it listen at 0.0.0.0, or correct the port; nodes/${silent}.log has what it said`;
+      return new NodeError({ message, hint });
+    }
+  }
+  if (silent !== undefined) {
+    const message = `${placeOf(silent, 'status')}: ${waited}: ${silent} listens, and its status never came`;
+    return new NodeError({ message, hint: 'status() returned null, threw, or took too long' });
+  }
+  const roles = [...statuses].map(([node, status]) => `${node} ${status?.role}`).join(', ');
+  const message = `${placeOfField('ready')}: ${waited}: ready() never said yes`;
+  return new NodeError({ message, hint: `the last it was told of: ${roles}` });
+}

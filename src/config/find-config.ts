@@ -1,0 +1,64 @@
+// Where a user's config file is: the nearest one, no further up than the project goes.
+
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { InputError } from '../base/errors.ts';
+
+export const CONFIG_NAMES = [
+  'ordeal.config.ts',
+  'ordeal.config.mts',
+  'ordeal.config.js',
+  'ordeal.config.mjs',
+  'ordeal.yaml',
+  'ordeal.yml',
+];
+
+/** What Docker Compose looks for, in its order; such a file is a system too. */
+export const COMPOSE_NAMES = [
+  'compose.yaml',
+  'compose.yml',
+  'docker-compose.yaml',
+  'docker-compose.yml',
+];
+
+/** What marks the top of a project. */
+const TOPS = ['package.json', '.git'];
+
+export interface FoundConfig {
+  readonly path: string;
+  /** Whether it belongs to whoever runs this: nobody else's code is run by surprise. */
+  readonly isOwn: boolean;
+}
+
+/**
+ * The config file of `folder` or of one above it, or the Compose file there; null where there is
+ * none. Throws an `InputError` where there are two.
+ */
+export function findConfig(folder: string): FoundConfig | null {
+  for (let at = folder; ; at = dirname(at)) {
+    const isHere = (each: string): boolean => existsSync(join(at, each));
+    const [name, other] = CONFIG_NAMES.filter(isHere);
+    if (name !== undefined && other !== undefined) {
+      const hint = `move what is in one of them to the other, or name one: --config ${name}`;
+      throw new InputError({ message: `${at} has both ${name} and ${other}`, hint });
+    }
+    const found = name ?? COMPOSE_NAMES.find(isHere);
+    if (found !== undefined) {
+      const path = join(at, found);
+      return { path, isOwn: statSync(path).uid === (process.getuid?.() ?? statSync(path).uid) };
+    }
+    if (TOPS.some((top) => existsSync(join(at, top))) || dirname(at) === at) return null;
+  }
+}
+
+export function isYaml(path: string): boolean {
+  return /\.ya?ml$/.test(path);
+}
+
+/** What a project or a folder is called, as a name of a system. */
+export function systemNameOf(folder: string): string {
+  const name = basename(folder)
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-');
+  return name.replace(/^-+|-+$/g, '') || 'stack';
+}

@@ -1,0 +1,163 @@
+// Runs a user's config file, and makes a registry of what it defines and what comes with Ordeal.
+
+import { createHash } from 'node:crypto';
+import { createRequire } from 'node:module';
+import { basename, dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { InputError, messageOf } from '../base/errors.ts';
+import type { NodeId } from '../node/types.ts';
+import { bundled, type Registry } from '../registry/registry.ts';
+import { loadSuite } from '../registry/suites.ts';
+import { usualNodes } from '../system/node-names.ts';
+import type { System, SystemSource } from '../system/system.ts';
+import { checkConfig, checkNode, workloadsIn } from './check-config.ts';
+import type { ClientMaker } from './clients/client-maker.ts';
+import { composedNodes } from './compose/composed-nodes.ts';
+import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
+import { isYaml } from './find-config.ts';
+import { importFile } from './import-file.ts';
+import { type NodeShape, nodeCount, type OwnSystem, settled } from './own.ts';
+import { describeNode } from './own-node.ts';
+import { systemOf } from './own-system.ts';
+import { type FoundFile, placeIn, placeOfField, readConfigText, shownFile } from './place-in.ts';
+import { readYamlConfig } from './yaml/read-config.ts';
+
+/** What comes with Ordeal, with the databases of these names too. */
+export async function withSuites(names: readonly string[]): Promise<Registry> {
+  const loaded = await Promise.all(names.map(loadSuite));
+  const suites = new Map(
+    loaded.flatMap(({ url, config }) => {
+      const path = fileURLToPath(url);
+      const file = { path, text: readConfigText(path) };
+      const systems = systemsOf(config, file, bundled.workloads, null);
+      return systems.map((system) => [system.name, system]);
+    }),
+  );
+  return { ...bundled, systems: new Map([...bundled.systems, ...suites]), suites };
+}
+
+/**
+ * Adds what a config file defines to what comes with Ordeal. Rejects with an `InputError` that
+ * names file and line.
+ */
+export async function loadConfig(path: string, known = bundled): Promise<Registry> {
+  const file = { path, text: readConfigText(path) };
+  if (isYaml(path)) return registryOf(readYamlConfig(file), file, known);
+  const exported = await importFile(path).catch((error: unknown) => {
+    const place = placeIn(path, error) ?? shownFile(path);
+    const [reason = ''] = messageOf(error).split(path);
+    const hint = 'it is run as a module of Node.js; ordeal run needs what it exports';
+    throw new InputError({ message: `${place}: ${reason.trim()}`, hint, cause: error });
+  });
+  return registryOf(exported['default'], file, known);
+}
+
+/**
+ * What is known, and what a config adds to it. `file` is where it stands. Throws an `InputError`
+ * where it holds a mistake.
+ */
+export function registryOf(config: unknown, file: FoundFile, known = bundled): Registry {
+  const workloads = new Map([...known.workloads, ...workloadsIn(file, config)]);
+  const sha256 = createHash('sha256').update(file.text).digest('hex');
+  const source = { file: basename(file.path), sha256 };
+  const own = systemsOf(config, file, workloads, source);
+  const systems = new Map(own.map((system) => [system.name, system]));
+  for (const [name, system] of known.systems) if (!systems.has(name)) systems.set(name, system);
+  return { ...known, systems, workloads, config: { path: file.path, sha256 } };
+}
+
+function systemsOf(
+  config: unknown,
+  file: FoundFile,
+  workloads: Registry['workloads'],
+  source: SystemSource | null,
+): readonly System[] {
+  const { path, text } = file;
+  return checkConfig(file, config, workloads).map((definition) =>
+    systemOf({
+      ...{ definition, workloads, source, folder: dirname(path) },
+      missingPackages: missingPackages(definition, path),
+      ...nodesOf(file, definition),
+      placeOf: (error) => placeIn(path, error),
+      placeOfField: (field) => placeOfField(path, text, field),
+    }),
+  );
+}
+
+/** Ready clients load theirs from here, what the definition names is loaded by the user's files. */
+function missingPackages(
+  { packages = [], client }: SystemDefinition,
+  path: string,
+): readonly string[] {
+  const { packages: ready = [] } = (client ?? {}) as Partial<ClientMaker>;
+  return [
+    ...packages.filter((name) => !isInstalled(name, path)),
+    ...ready.filter((name) => !isInstalled(name, fileURLToPath(import.meta.url))),
+  ];
+}
+
+/** Seen from a file. */
+function isInstalled(name: string, path: string): boolean {
+  try {
+    createRequire(path).resolve(name);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Nodes that are spoken to in messages. */
+const NO_PORTS: NodeShape = { ports: [], sidecars: [] };
+
+type OwnNodes = Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf'>;
+
+function nodesOf(file: FoundFile, definition: SystemDefinition): OwnNodes {
+  const { node } = definition;
+  const counted = { nodes: nodeCount(definition), notes: [] };
+  if (typeof node === 'function') return { ...counted, ...describedNodes(file, definition, node) };
+  if ('compose' in node) return composedNodes(file, node);
+  if ('speaks' in node) {
+    const { speaks: _, ...speaker } = node;
+    const implementation = { kind: 'speaker', ...speaker } as const;
+    return { ...counted, implementation, shapeOf: () => NO_PORTS };
+  }
+  const packed = async (): Promise<string> => (await import('./pack-program.ts')).packProgram(node);
+  return {
+    ...counted,
+    implementation: { kind: 'program', create: node.create, packed },
+    shapeOf: () => NO_PORTS,
+  };
+}
+
+function describedNodes(
+  file: FoundFile,
+  definition: SystemDefinition,
+  node: (place: NodePlace) => NodeDefinition,
+): Pick<OwnSystem, 'implementation' | 'shapeOf'> {
+  const options = settled(definition, {});
+  const described = (id: NodeId, nodes: readonly NodeId[]): NodeDefinition | null =>
+    checkNode(file, definition, { id, nodes, options });
+  /** Every poll and every client asks for them. */
+  const shapes = new Map<string, NodeShape>();
+  // Nodes may be of several kinds: mistakes in any are found before there is a run.
+  const usual = usualNodes(nodeCount(definition));
+  for (const id of usual) described(id, usual);
+  return {
+    implementation: {
+      kind: 'server',
+      place: placeOfField(file.path, file.text, 'run'),
+      node: ({ options, ...place }) =>
+        describeNode(node({ ...place, options: settled(definition, options) })),
+    },
+    shapeOf(id, nodes) {
+      const key = `${id} of ${nodes.length}`;
+      const known = shapes.get(key);
+      if (known !== undefined) return known;
+      const { ports = {}, sidecars = {} } = described(id, nodes) ?? {};
+      const names = Object.keys(ports).filter((name) => name !== 'peers');
+      const shape = { ports: names, sidecars: Object.keys(sidecars) };
+      shapes.set(key, shape);
+      return shape;
+    },
+  };
+}

@@ -1,0 +1,137 @@
+// How clients speak with nodes of Maelstrom's protocol, workload by workload. Keys are numbers
+// there, and a message has no more in it than the protocol names.
+
+import type { Append, Read, Write } from '../../../workloads/client-parts.ts';
+import type { WorkloadClients } from '../../../workloads/client-types.ts';
+import type { Json } from '../../base/json.ts';
+import type { Body } from '../../node/types.ts';
+import { fail } from '../../system/outcome.ts';
+import type { ClientLinks } from '../definition.ts';
+import { refusalOf } from '../own-links.ts';
+
+/** By Maelstrom's name what a workload is called here. */
+export const workloadsByName = {
+  echo: 'echo',
+  'unique-ids': 'unique-ids',
+  broadcast: 'broadcast',
+  'g-set': 'g-set',
+  'g-counter': 'g-counter',
+  'pn-counter': 'pn-counter',
+  kafka: 'kafka',
+  'lin-kv': 'register',
+  'txn-list-append': 'list-append',
+  'txn-rw-register': 'rw-register',
+} as const;
+
+export const maelstromWorkloads = Object.values(workloadsByName);
+
+/** Asks for something, and takes one field of the answer. */
+type Take = <T>(body: Body, field: string, fits: (value: unknown) => boolean) => Promise<T>;
+
+export function maelstromClient({ request }: Pick<ClientLinks, 'request'>) {
+  const take: Take = async <T>(body: Body, field: string, fits: (value: unknown) => boolean) => {
+    const reply = await request(body);
+    const value = reply[field];
+    if (fits(value)) return value as T;
+    const wanted = `${body.type} is answered by ${body.type}_ok with ${field}`;
+    throw new Error(`the answer was ${JSON.stringify(reply)}; ${wanted}`);
+  };
+  const tell = async (body: Body): Promise<void> => void (await request(body));
+  const counter: WorkloadClients['g-counter'] = {
+    add: (delta) => tell({ type: 'add', delta }),
+    read: () => take({ type: 'read' }, 'value', isNumber),
+  };
+  /** Keys are numbers on the wire. */
+  const transact = async <Part extends Read | Append | Write>(parts: readonly Part[]) => {
+    const txn = parts.map(([f, key, value]): Json => [f, numberOf(key), value]);
+    const done = await take<readonly Json[][]>({ type: 'txn', txn }, 'txn', isList);
+    return done.map(([f, , value], place) => [f, parts[place]?.[1], value ?? null]) as never;
+  };
+  return {
+    echo: {
+      async echo({ text }) {
+        return { text: await take<string>({ type: 'echo', echo: text }, 'echo', isThere) };
+      },
+    },
+    'unique-ids': { generate: () => take({ type: 'generate' }, 'id', isThere) },
+    broadcast: {
+      broadcast: (message) => tell({ type: 'broadcast', message }),
+      read: () => take({ type: 'read' }, 'messages', isList),
+    },
+    'g-set': {
+      add: (element) => tell({ type: 'add', element }),
+      read: () => take({ type: 'read' }, 'value', isList),
+    },
+    'g-counter': counter,
+    'pn-counter': counter,
+    kafka: consumer(take, tell),
+    register: {
+      async read(key) {
+        try {
+          return await take<number>({ type: 'read', key: numberOf(key) }, 'value', isThere);
+        } catch (error) {
+          if (refusalOf(error) === 'keyDoesNotExist') return null;
+          throw error;
+        }
+      },
+      write: (key, value) => tell({ type: 'write', key: numberOf(key), value }),
+      cas: (key, [from, to]) =>
+        // The protocol has no way to ask for a key that is not there.
+        from === null
+          ? fail('not-offered', 'a compare-and-set needs a value')
+          : tell({ type: 'cas', key: numberOf(key), from, to }),
+    },
+    'list-append': { txn: (parts) => transact(parts) },
+    'rw-register': { txn: (parts) => transact(parts) },
+  } satisfies Pick<WorkloadClients, (typeof maelstromWorkloads)[number] & keyof WorkloadClients>;
+}
+
+type Offsets = Record<string, number>;
+
+/** It keeps where it is: the nodes know only what was committed. */
+function consumer(take: Take, tell: (body: Body) => Promise<void>): WorkloadClients['kafka'] {
+  /** By key: the next offset to poll. */
+  let next: Offsets = {};
+  /** Of the last poll, not committed yet. */
+  let last: Offsets = {};
+  return {
+    send: (key, msg) => take({ type: 'send', key, msg }, 'offset', isNumber),
+    async assign({ keys, from }) {
+      const asked = { type: 'list_committed_offsets', keys };
+      const committed = await take<Offsets>(asked, 'offsets', isObject);
+      const places = keys.map((key) => [key, committed[key] ?? null] as const);
+      next = Object.fromEntries(
+        places.map(([key, offset]) => [key, from === 'start' || offset === null ? 0 : offset + 1]),
+      );
+      last = {};
+      return Object.fromEntries(places);
+    },
+    async poll({ signal }) {
+      if (Object.keys(last).length > 0) await tell({ type: 'commit_offsets', offsets: last });
+      last = {};
+      if (Object.keys(next).length === 0) return {};
+      const asked = { type: 'poll', offsets: { ...next } };
+      const msgs = await take<Record<string, [number, number][]>>(asked, 'msgs', isObject);
+      // What comes too late is not told either, and has to come once more.
+      if (signal.aborted) return msgs;
+      for (const [key, messages] of Object.entries(msgs)) {
+        const end = messages.at(-1)?.[0];
+        if (end === undefined) continue;
+        last[key] = end;
+        next[key] = end + 1;
+      }
+      return msgs;
+    },
+  };
+}
+
+/** `k12` is 12. */
+function numberOf(key: string): number {
+  return Number(key.slice(1));
+}
+
+const isNumber = (value: unknown): boolean => typeof value === 'number';
+const isList = (value: unknown): boolean => Array.isArray(value);
+const isObject = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const isThere = (value: unknown): boolean => value !== undefined;

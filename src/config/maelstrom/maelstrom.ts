@@ -1,0 +1,99 @@
+// Programs that speak Maelstrom's protocol as systems to be tested: whatever runs there runs here
+// unchanged.
+
+import { basename, extname } from 'node:path';
+import type { JsonObject } from '../../base/json.ts';
+import type { Random } from '../../base/random.ts';
+import type { Finding, SystemOption } from '../../system/system.ts';
+import { defineSystem } from '../define.ts';
+import type { SystemDefinition } from '../definition.ts';
+import { maelstromClient, maelstromWorkloads } from './clients.ts';
+import { topologyNames, topologyOf } from './topologies.ts';
+
+/** What `maelstrom` may be told of a program besides its path. */
+export interface MaelstromSettings {
+  /** `ordeal run NAME`; that of the program where it is absent. */
+  readonly name?: string;
+  /** What the program is started with; it may depend on the settings of the run. */
+  readonly args?: readonly string[] | ((options: JsonObject) => readonly string[]);
+  /** Settings of its own, besides the topology and the latency: `--option NAME=VALUE`. */
+  readonly options?: readonly SystemOption[];
+  /** What is known of it, each with the run that shows it. */
+  readonly findings?: readonly Finding[];
+  /** How many nodes a run starts unless `--nodes` says otherwise; 5 where it is absent. */
+  readonly nodes?: number;
+  /** Those that it serves, the first of them by default; all where it is absent. */
+  readonly workloads?: readonly (typeof maelstromWorkloads)[number][];
+}
+
+export const latencyKinds = ['constant', 'uniform', 'exponential'] as const;
+
+const networkOptions: readonly SystemOption[] = [
+  {
+    name: 'topology',
+    summary: 'who is whose neighbour in a broadcast',
+    default: 'grid',
+    choices: topologyNames,
+  },
+  { name: 'latency', summary: 'how long messages between nodes take, in ms', default: 0 },
+  {
+    name: 'latency-dist',
+    summary: 'how that is spread around its mean',
+    default: 'constant',
+    choices: latencyKinds,
+  },
+];
+
+/**
+ * A program that speaks Maelstrom's protocol: a line of JSON for each message, on its stdin and its
+ * stdout. `program` is a path, or a name that is looked up in PATH; null: each run names it by
+ * `--binary`.
+ */
+export function maelstrom(
+  program: string | null,
+  settings: MaelstromSettings = {},
+): SystemDefinition {
+  const { name, args = [], nodes = 5, workloads = maelstromWorkloads } = settings;
+  const options = [...networkOptions, ...(settings.options ?? [])];
+  const usual = Object.fromEntries(options.map((option) => [option.name, option.default]));
+  return defineSystem({
+    name: name ?? nameOf(program),
+    summary: 'a program that speaks Maelstrom’s protocol over its stdin and stdout',
+    nodes: {
+      default: nodes,
+      names: (count) => Array.from({ length: count }, (_, index) => `n${index}`),
+    },
+    node: {
+      speaks: 'maelstrom',
+      ...{ program, latencyMs },
+      argsOf: (given) => (typeof args === 'function' ? args({ ...usual, ...given }) : args),
+      greetings: ({ nodes: all, options: given, workload }) =>
+        workload === 'broadcast'
+          ? [{ type: 'topology', topology: topologyOf(String(given['topology']), all) }]
+          : [],
+    },
+    ...{ options, findings: settings.findings ?? [] },
+    workloads,
+    client: maelstromClient,
+  }) as SystemDefinition;
+}
+
+/** `./bin/Broadcast.py` is `broadcast`. */
+function nameOf(program: string | null): string {
+  if (program === null) return 'maelstrom';
+  const plain = basename(program, extname(program)).toLowerCase();
+  return plain.replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '') || 'maelstrom';
+}
+
+function latencyMs(given: JsonObject, random: Random): number {
+  const mean = Number(given['latency'] ?? 0);
+  if (mean === 0) return 0;
+  switch (given['latency-dist']) {
+    case 'uniform':
+      return 2 * mean * random.float();
+    case 'exponential':
+      return -mean * Math.log(1 - random.float());
+    default:
+      return mean;
+  }
+}

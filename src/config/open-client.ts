@@ -1,0 +1,98 @@
+// Opens a client as a user's definition makes it. Where it is broken by itself, whatever the system
+// does, it ends the run: it would be so in every operation.
+
+import type { OperationShape, Workload } from '../../workloads/workload.ts';
+import { assert, InputError, messageOf } from '../base/errors.ts';
+import type { NodeId } from '../node/types.ts';
+import type { Client, ClientContext } from '../system/system.ts';
+import { type OwnSystem, settled } from './own.ts';
+import { type ClientMistake, isSlip, OwnClient } from './own-client.ts';
+import { openLinks } from './own-links.ts';
+
+/** By operation; what is no function is as good as absent. */
+type Functions = Readonly<Record<string, unknown>>;
+
+export async function openClient(own: OwnSystem, context: ClientContext): Promise<Client> {
+  const { definition, workloads } = own;
+  const { process, nodes, timeoutMs } = context;
+  const portsOf = (node: NodeId): readonly string[] => own.shapeOf(node, nodes).ports;
+  const home = homeOf(context, portsOf);
+  assert(definition.client !== undefined, 'a system that serves a workload has a client');
+  const workload = workloads.get(context.workload) as Workload;
+  const asked = new Set<NodeId>();
+  const links = await openLinks({
+    ...{ home, nodes, portsOf, timeoutMs },
+    options: settled(definition, context.options),
+    endpoint: (node, port) => context.endpoint(node, port),
+    connect: (node) => context.connect(node),
+    asks(node) {
+      asked.add(node);
+      context.asks(node);
+    },
+  });
+  const blame = (mistake: ClientMistake): void => {
+    const error = explain(own, mistake);
+    if (error !== null) context.giveUp(error);
+  };
+  let made: object;
+  try {
+    const { folder } = own;
+    made = await definition.client({ ...links, process, workload, folder, run: context.run });
+  } catch (error) {
+    links.close();
+    if (error instanceof InputError) context.giveUp(error);
+    if (isSlip(error)) blame({ where: 'client', f: null, error });
+    throw error;
+  }
+  const { close, ...all } = made as Functions & { readonly close?: () => void };
+  const functions = (all[workload.name] ?? {}) as Functions;
+  const missing = Object.entries(workload.operations).find(
+    ([f, { optional }]) => optional !== true && typeof functions[f] !== 'function',
+  );
+  if (missing !== undefined) context.giveUp(lackOf(own, workload, missing));
+  return new OwnClient({
+    ...{ context, workload, functions, asked, blame },
+    close() {
+      close?.();
+      links.close();
+    },
+  });
+}
+
+/** Where nodes are of several kinds, clients keep to those with the first port of the first one. */
+function homeOf(
+  { process, home, nodes }: ClientContext,
+  portsOf: (node: NodeId) => readonly string[],
+): NodeId {
+  const [port] = portsOf(nodes[0] ?? home);
+  if (port === undefined || portsOf(home).includes(port)) return home;
+  const serving = nodes.filter((node) => portsOf(node).includes(port));
+  return serving[process % serving.length] ?? home;
+}
+
+function lackOf(
+  { definition: { name }, placeOfField }: OwnSystem,
+  workload: Workload,
+  [f, { summary }]: readonly [string, OperationShape],
+): InputError {
+  return new InputError({
+    message: `${placeOfField('client')}: the client of ${name} has no ${workload.name}.${f}`,
+    hint: `add it: it ${summary}`,
+  });
+}
+
+/**
+ * Null where the mistake is not in the user's own files: then it is what a library makes of faults.
+ */
+function explain(
+  { definition, placeOf, placeOfField }: OwnSystem,
+  { where, f, error }: ClientMistake,
+): InputError | null {
+  const place = f === null ? placeOf(error) : placeOfField(f);
+  if (place === null) return null;
+  return new InputError({
+    message: `${place}: the client of ${definition.name} is broken: ${where}: ${messageOf(error)}`,
+    hint: 'errors of the system may be thrown on; this one is a slip in the client itself',
+    cause: error,
+  });
+}

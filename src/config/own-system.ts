@@ -1,0 +1,195 @@
+// A definition of the user's as a system of the registry: from here on nobody can tell it from one
+// that comes with Ordeal.
+
+import { recovery } from '../../workloads/recovery.ts';
+import { within } from '../base/clock.ts';
+import { InputError, messageOf } from '../base/errors.ts';
+import type { Json } from '../base/json.ts';
+import type { NodeAccess } from '../system/node-access.ts';
+import { usualNodes } from '../system/node-names.ts';
+import type { OwnFault } from '../system/own-fault.ts';
+import type { NodeStatus, System } from '../system/system.ts';
+import { acceptsConnection } from './accepts-connection.ts';
+import type { ClientMaker } from './clients/client-maker.ts';
+import type { HookLinks, NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
+import { explainStart } from './explain-start.ts';
+import { openClient } from './open-client.ts';
+import { type OwnSystem, settled } from './own.ts';
+import { openHookLinks } from './own-links.ts';
+import { scrape } from './scrape.ts';
+import { sidecarFaults } from './sidecar-faults.ts';
+
+/** What a node is that has no word of its own. */
+const SILENT: NodeStatus = { role: 'node', leader: null, details: {} };
+
+export function systemOf(own: OwnSystem): System {
+  const { name, progressCore, options, moments, invariants } = own.definition;
+  const { metrics, alerts, usualNemeses } = own.definition;
+  const setup = setupOf(own.definition);
+  return {
+    name,
+    summary: own.definition.summary ?? 'a system of your own',
+    roles: own.definition.roles ?? [],
+    nodes: own.nodes,
+    ...(own.notes.length === 0 ? {} : { notes: own.notes }),
+    ...(own.source === null ? {} : { source: own.source }),
+    ...timeTelling(own),
+    missingPackages: own.missingPackages,
+    workloads: own.definition.workloads ?? [recovery.name],
+    progress: own.definition.progress ?? 'All nodes run and reach each other.',
+    ...(progressCore === undefined ? {} : { progressCore }),
+    ...(options === undefined ? {} : { options }),
+    ...(moments === undefined ? {} : { moments }),
+    ...(invariants === undefined ? {} : { invariants }),
+    ...(alerts === undefined ? {} : { alerts }),
+    ...(usualNemeses === undefined ? {} : { usualNemeses }),
+    bugs: own.definition.bugs ?? [],
+    findings: own.definition.findings ?? [],
+    faults: faultsOf(own),
+    openClient: (context) => openClient(own, context),
+    explainStart: (failure) => explainStart(own, failure),
+    ...(metrics === undefined
+      ? {}
+      : { metrics: (access, timeoutMs) => scrape(metrics, access, timeoutMs) }),
+    status: (access, timeoutMs) => statusOf(own, access, timeoutMs),
+    isReady: (statuses) => isReady(own.definition, [...statuses.values()]),
+    ...(setup === undefined
+      ? {}
+      : { setup: (access, signal) => setUp(own, access, signal, setup) }),
+  };
+}
+
+/** A node that is paused holds up the evidence of a wrong clock for so long. */
+const CLOCK_MS = 500;
+
+/** Clocks of servers are set where they can be asked for the time. */
+function timeTelling(own: OwnSystem): Pick<System, 'implementation' | 'wallClock'> {
+  const { implementation, definition } = own;
+  const clock = definition.clock ?? (definition.client as ClientMaker | undefined)?.clock;
+  if (clock === undefined || implementation.kind !== 'server') return { implementation };
+  return {
+    implementation: { ...implementation, tellsTime: true },
+    wallClock: (access) =>
+      within(access.clock, CLOCK_MS, (signal) =>
+        withLinks(own, access, signal, (node) => clock(node, signal)),
+      ),
+  };
+}
+
+/** The system's own, then that of its clients. */
+function setupOf({ setup, client }: SystemDefinition): SystemDefinition['setup'] {
+  const { setup: prepare } = (client ?? {}) as Partial<ClientMaker>;
+  if (setup === undefined || prepare === undefined) return setup ?? prepare;
+  return async (cluster, signal) => {
+    await setup(cluster, signal);
+    await prepare(cluster, signal);
+  };
+}
+
+const SETUP_MS = 30_000;
+/** How long a message may take of which no signal says when it is too late. */
+const MESSAGE_MS = 60_000;
+
+/** Rejects with what the user can do, where it fails or takes too long; not once it is aborted. */
+async function setUp(
+  own: OwnSystem,
+  access: NodeAccess,
+  signal: AbortSignal,
+  setup: NonNullable<SystemDefinition['setup']>,
+): Promise<void> {
+  const work = (either: AbortSignal) =>
+    withLinks(own, access, either, async (cluster) => setup(cluster, either));
+  try {
+    await within(access.clock, SETUP_MS, work, signal);
+  } catch (error) {
+    if (signal.aborted) return;
+    const place = own.placeOf(error) ?? own.placeOfField('setup');
+    throw new InputError({
+      message: `${place}: the setup of ${own.definition.name} failed: ${messageOf(error)}`,
+      hint: 'it is called once for a cluster, when every node is there',
+      cause: error,
+    });
+  }
+}
+
+/** What its definition does to its nodes, and what its nodes are made of. */
+function faultsOf(own: OwnSystem): readonly OwnFault[] {
+  const nodes = usualNodes(own.nodes);
+  const sidecars = nodes.flatMap((node) => own.shapeOf(node, nodes).sidecars);
+  return [
+    ...(own.definition.nemeses ?? []).map((nemesis) => faultOf(own, nemesis)),
+    ...sidecarFaults([...new Set(sidecars)], (node, all) => own.shapeOf(node, all).sidecars),
+  ];
+}
+
+function faultOf(own: OwnSystem, nemesis: NemesisDefinition): OwnFault {
+  const { name, summary, durationMs, draw, inject, heal, evidence } = nemesis;
+  return {
+    name,
+    summary: summary ?? `a fault of ${own.definition.name}`,
+    durationMs: durationMs ?? { minimum: 500, maximum: 2_000 },
+    draw: (random) => ({ targets: { select: 'one' }, value: null, ...draw?.(random) }),
+    inject: async (access, value, signal) =>
+      asJson(await withLinks(own, access, signal, (node) => inject(node, { value, signal }))),
+    ...(heal && {
+      heal: async (access, value, signal) =>
+        withLinks(own, access, signal, (node) => heal(node, { value, signal })),
+    }),
+    ...(evidence && {
+      evidence: async (access, value, signal) =>
+        withLinks(own, access, signal, (node) => evidence(node, { value, signal })),
+    }),
+  };
+}
+
+function asJson(given: unknown): Json {
+  return JSON.parse(JSON.stringify(given ?? null) ?? 'null') as Json;
+}
+
+/** For one call of a hook. */
+async function withLinks<T>(
+  own: OwnSystem,
+  access: NodeAccess,
+  signal: AbortSignal,
+  work: (node: HookLinks) => Promise<T> | T,
+): Promise<T> {
+  return await work(await linksOf(own, access, MESSAGE_MS, signal));
+}
+
+async function statusOf(
+  own: OwnSystem,
+  access: NodeAccess,
+  timeoutMs: number,
+): Promise<NodeStatus | null> {
+  const { definition } = own;
+  if (definition.status === undefined) {
+    const [port] = own.shapeOf(access.node, access.nodes).ports;
+    if (port === undefined) return SILENT;
+    return (await acceptsConnection(await access.endpoint(port), timeoutMs)) ? SILENT : null;
+  }
+  const { status } = definition;
+  const answer = await within(access.clock, timeoutMs, async (signal) =>
+    status(await linksOf(own, access, timeoutMs, signal), signal),
+  );
+  return answer === null ? null : { leader: null, details: {}, ...answer };
+}
+
+async function linksOf(
+  { definition, shapeOf }: OwnSystem,
+  { node: home, nodes, options, ...access }: NodeAccess,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<HookLinks> {
+  return openHookLinks({
+    ...{ home, nodes, timeoutMs, options: settled(definition, options) },
+    portsOf: (node) => shapeOf(node, nodes).ports,
+    endpoint: (node, port) => access.endpoint(port, node),
+    connect: (node) => access.connect(node),
+    execute: (node, argv) => access.execute(argv, signal, node),
+    asks: () => undefined,
+  });
+}
+
+function isReady({ ready }: SystemDefinition, statuses: readonly (StatusAnswer | null)[]): boolean {
+  return ready === undefined ? !statuses.includes(null) : ready(statuses);
+}

@@ -1,0 +1,52 @@
+// What is known of a system of the user's own once its config file was read.
+
+import type { Workload } from '../../workloads/workload.ts';
+import type { JsonObject } from '../base/json.ts';
+import type { NodeId } from '../node/types.ts';
+import type { Implementation } from '../runtime/implementation.ts';
+import type { System, SystemSource } from '../system/system.ts';
+import type { SystemDefinition } from './definition.ts';
+
+/** A definition that was found to be right, and what belongs to it. */
+export interface OwnSystem {
+  readonly definition: SystemDefinition;
+  readonly workloads: ReadonlyMap<string, Workload>;
+  /** Null where it comes with Ordeal. */
+  readonly source: SystemSource | null;
+  readonly missingPackages: readonly string[];
+  /** Where its config file is. */
+  readonly folder: string;
+  readonly implementation: Implementation;
+  readonly nodes: System['nodes'];
+  /** What of its definition is not done, each with its place and why. */
+  readonly notes: readonly string[];
+  /** What a node is made of; nodes may be of several kinds. */
+  readonly shapeOf: (node: NodeId, nodes: readonly NodeId[]) => NodeShape;
+  /** Where an error was thrown in the user's files: `ordeal.config.ts:12:3`; null: not there. */
+  readonly placeOf: (error: unknown) => string | null;
+  /** Where the definition speaks of something: `ordeal.config.ts:12`. */
+  readonly placeOfField: (field: string) => string;
+}
+
+/** Names, in the order of the definition. */
+export interface NodeShape {
+  /** Ports that clients use. */
+  readonly ports: readonly string[];
+  /** Processes besides the first. */
+  readonly sidecars: readonly string[];
+  /** Where its service is described: `docker-compose.yml:12:3`; absent: the definition says it. */
+  readonly place?: string;
+}
+
+const NODES_DEFAULT = 3;
+
+/** How many nodes it has. */
+export function nodeCount({ nodes = NODES_DEFAULT }: SystemDefinition): System['nodes'] {
+  return { minimum: 1, ...(typeof nodes === 'number' ? { default: nodes } : nodes) };
+}
+
+/** Every option has a value, also where the run names none. */
+export function settled({ options = [] }: SystemDefinition, given: JsonObject): JsonObject {
+  const usual = Object.fromEntries(options.map((option) => [option.name, option.default]));
+  return { ...usual, ...given };
+}

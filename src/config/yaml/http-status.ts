@@ -1,0 +1,63 @@
+// How a node is, asked over HTTP: `status`, `ready` and `clock` of `ordeal.yaml`.
+
+import { epochMsOf } from '../../base/clock.ts';
+import type { Json } from '../../base/json.ts';
+import { parsePath, valueAt } from '../clients/json-path.ts';
+import { portName } from '../compose/known-images.ts';
+import type { HookLinks, StatusAnswer } from '../definition.ts';
+
+/** By its number, or by its name. */
+export type YamlPort = number | string;
+
+interface NodeRequest {
+  /** A path. */
+  readonly http: string;
+  readonly port?: YamlPort;
+}
+
+export interface ClockRequest extends NodeRequest {
+  /** Where the answer has the time, as `$.now`. */
+  readonly value: string;
+}
+
+export interface StatusRequest extends NodeRequest {
+  /** Where the answer has it, as `$.role`; absent: it has none. */
+  readonly role?: string;
+  readonly leader?: string;
+}
+
+export function portOf(port: YamlPort): string {
+  return typeof port === 'number' ? portName(port) : port;
+}
+
+/** As `status` of a definition. A node that answers otherwise than well is not there. */
+export function askStatus({ role, leader, ...request }: StatusRequest) {
+  const places = { role: parsePath(role ?? ''), leader: parsePath(leader ?? '') };
+  return async (node: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
+    const response = await ask(request, node, signal);
+    if (!response.ok) return null;
+    if (places.role === null) return { role: 'node' };
+    const answer = (await response.json()) as Json;
+    const leads = places.leader === null ? undefined : valueAt(answer, places.leader);
+    const named = node.nodes.find((id) => id === leads);
+    return {
+      role: String(valueAt(answer, places.role)),
+      ...(named === undefined ? {} : { leader: named }),
+    };
+  };
+}
+
+/** As `clock` of a definition. */
+export function askClock({ value, ...request }: ClockRequest) {
+  const place = parsePath(value) ?? [];
+  return async (node: HookLinks, signal: AbortSignal): Promise<number> => {
+    const response = await ask(request, node, signal);
+    const time = valueAt((await response.json()) as Json, place);
+    return typeof time === 'number' ? time : epochMsOf(String(time));
+  };
+}
+
+function ask({ http, port }: NodeRequest, node: HookLinks, signal: AbortSignal): Promise<Response> {
+  const [first = ''] = Object.keys(node.addresses[node.home] ?? {});
+  return fetch(node.url(port === undefined ? first : portOf(port)) + http, { signal });
+}

@@ -1,0 +1,183 @@
+// Reads `ordeal.yaml`, or a Compose file by itself, as the definitions that a config file in
+// TypeScript would export.
+
+import { existsSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { hintFor } from '../../base/suggest.ts';
+import { problemIn } from '../../schema/problem.ts';
+import type { SystemOption } from '../../system/system.ts';
+import { LocatedFile, pathOf } from '../../yaml/located-file.ts';
+import { LocatedValue } from '../../yaml/located-value.ts';
+import type { ClientMaker } from '../clients/client-maker.ts';
+import { httpClient } from '../clients/http-client.ts';
+import type { HttpMapping } from '../clients/http-mapping.ts';
+import { parsePath } from '../clients/json-path.ts';
+import { type ProcessClientSettings, processClient } from '../clients/process-client.ts';
+import { readyClient, readyClients } from '../clients/ready-client.ts';
+import { openProject } from '../compose/composed-nodes.ts';
+import { credentialsOf } from '../compose/credentials.ts';
+import { clientOfService, databaseOf, portName } from '../compose/known-images.ts';
+import { readProject } from '../compose/read-project.ts';
+import type { ComposeProject } from '../compose/types.ts';
+import type { Config, SystemDefinition } from '../definition.ts';
+import { systemNameOf } from '../find-config.ts';
+import { type FoundFile, shownFile } from '../place-in.ts';
+import { configSchema } from './config-schema.ts';
+import {
+  askClock,
+  askStatus,
+  type ClockRequest,
+  portOf,
+  type StatusRequest,
+  type YamlPort,
+} from './http-status.ts';
+
+/** Throws an `InputError` that names the line. */
+export function readYamlConfig({ path, text }: FoundFile): Config {
+  const file = new LocatedFile(shownFile(path), text);
+  const folder = dirname(path);
+  const value = file.value();
+  if (isCompose(value)) {
+    const project = readProject({ file, folder, environment: process.env });
+    const name = systemNameOf(project.name ?? folder);
+    const summary = `the services of ${basename(path)}`;
+    return { systems: [{ name, summary, node: { compose: project } }] };
+  }
+  const problem = problemIn(value, configSchema);
+  if (problem !== null) {
+    const place = pathOf(problem.path, value);
+    const name = place.length === 0 ? 'the file' : place.join('.');
+    const message = `${name} ${problem.message}`;
+    throw problem.field === undefined
+      ? file.problem(place, message, problem.hint)
+      : file.keyProblem(place, problem.field, message, problem.hint);
+  }
+  const { systems } = value as { readonly systems: Readonly<Record<string, YamlSystem>> };
+  return {
+    systems: Object.entries(systems).map(([name, system]) => {
+      const { compose } = system;
+      const inside = { file, folder, environment: process.env, path: ['systems', name, 'compose'] };
+      const at = new LocatedValue(file, system, ['systems', name]);
+      if (typeof compose === 'string' && !existsSync(resolve(folder, compose))) {
+        throw (at.field('compose') ?? at).problem(
+          `there is no ${compose}`,
+          'name your Compose file',
+        );
+      }
+      const project =
+        typeof compose === 'string' ? openProject(resolve(folder, compose)) : readProject(inside);
+      for (const field of ['status', 'ready', 'clock']) checkRequest(at.field(field), project);
+      const { client = 'etcd' } = system;
+      if (typeof client === 'string' && !readyClients.has(client)) {
+        const hint = hintFor(client, [...readyClients.keys()]);
+        const message = `no client named ${client} comes with Ordeal`;
+        throw (at.field('client') ?? at).problem(message, hint);
+      }
+      return definitionOf(name, system, project);
+    }),
+  };
+}
+
+/** That there is such a port, and that the places in the answer can be read. */
+function checkRequest(at: LocatedValue | null, { services }: ComposeProject): void {
+  const port = at?.field('port');
+  const ports = [...services.values()].flatMap((service) => service.ports);
+  if (port != null && !ports.some((each) => [String(each), portName(each)].includes(port.text()))) {
+    throw port.problem(
+      `no service has a port ${port.text()}`,
+      hintFor(port.text(), ports.map(String)),
+    );
+  }
+  for (const name of ['role', 'leader', 'value']) {
+    const path = at?.field(name);
+    if (path == null || parsePath(path.text()) !== null) continue;
+    throw path.problem(`${path.text()} leads nowhere`, 'write it as $.role, or $.nodes[0].role');
+  }
+}
+
+function isCompose(value: unknown): boolean {
+  return (
+    typeof value === 'object' && value !== null && 'services' in value && !('systems' in value)
+  );
+}
+
+/** As `configSchema` has it. */
+interface YamlSystem {
+  readonly summary?: string;
+  readonly compose: string | object;
+  readonly nodes?: readonly string[];
+  readonly peers?: readonly number[];
+  readonly roles?: readonly string[];
+  readonly ready?: { readonly http: string; readonly port?: YamlPort };
+  readonly status?: StatusRequest;
+  readonly clock?: ClockRequest;
+  readonly client?: string | { readonly http: HttpMapping } | ProcessClientSettings;
+  readonly workloads?: readonly string[];
+  readonly options?: readonly (Omit<SystemOption, 'summary'> & { readonly summary?: string })[];
+  readonly nemesis?: readonly string[];
+  readonly progress?: 'majority' | 'all';
+  readonly metrics?: { readonly port: YamlPort; readonly path?: string; readonly only?: string[] };
+  readonly alerts?: Readonly<Record<string, string>>;
+}
+
+function definitionOf(
+  name: string,
+  {
+    compose: _,
+    nodes,
+    peers,
+    ready,
+    status,
+    progress,
+    options = [],
+    metrics,
+    ...system
+  }: YamlSystem,
+  compose: ComposeProject,
+): SystemDefinition {
+  const { summary, nemesis, clock, alerts = {} } = system;
+  const client = system.client === undefined ? null : clientOf(system.client, compose);
+  const ask = status ?? ready;
+  const served = nodes ?? nodesFor(system.client, compose);
+  const statusOf = ask === undefined ? client?.status : askStatus(ask);
+  const roles = system.roles ?? (ask === undefined ? client?.roles : undefined);
+  return {
+    name,
+    node: {
+      compose,
+      ...(served === undefined ? {} : { services: served }),
+      ...(peers === undefined ? {} : { peers }),
+    },
+    ...(summary === undefined ? {} : { summary }),
+    ...(roles === undefined ? {} : { roles }),
+    ...(statusOf === undefined ? {} : { status: statusOf }),
+    ...(clock === undefined ? {} : { clock: askClock(clock) }),
+    ...(progress === undefined ? {} : { progressCore: progress }),
+    ...(nemesis === undefined ? {} : { usualNemeses: nemesis }),
+    ...(metrics === undefined ? {} : { metrics: { ...metrics, port: portOf(metrics.port) } }),
+    options: options.map((option) => ({ summary: 'for clients', ...option })),
+    alerts: Object.entries(alerts).map(([alert, rule]) => ({ name: alert, rule })),
+    ...(client === null ? {} : { client, workloads: system.workloads ?? client.workloads ?? [] }),
+  };
+}
+
+/** What a ready client is for: an application beside its database is no node then. */
+export function nodesFor(
+  client: unknown,
+  { services }: ComposeProject,
+): readonly string[] | undefined {
+  if (typeof client !== 'string') return undefined;
+  const found = [...services.values()].filter((service) => databaseOf(service) === client);
+  return found.length === 0 ? undefined : found.map(({ name }) => name);
+}
+
+function clientOf(
+  client: NonNullable<YamlSystem['client']>,
+  { services }: ComposeProject,
+): ClientMaker {
+  if (typeof client === 'string') {
+    const asked = [...services.values()].find((service) => clientOfService(service) === client);
+    return readyClient(client, asked === undefined ? {} : credentialsOf(client, asked));
+  }
+  return 'http' in client ? httpClient(client.http) : processClient(client);
+}

@@ -1,0 +1,22 @@
+// Why a command that was run on a node came to nothing, in a line.
+
+import { InputError } from '../base/errors.ts';
+import { clip, sanitize } from '../base/text.ts';
+import type { NodeId } from '../node/types.ts';
+
+const COMPLAINT_LENGTH_MAX = 300;
+
+/** Of nodes that are programs of Ordeal's kind, in any runtime. */
+export function noCommands(node: NodeId): InputError {
+  return new InputError({
+    message: `${node} runs no commands: it is a program that speaks in messages`,
+    hint: "send it a message: request({ type: '…' })",
+  });
+}
+
+/** `how` goes on after the command's name: `exited with code 1`. */
+export function explainCommand(argv: readonly string[], how: string, complaint: string): Error {
+  const [line = ''] = complaint.trim().split('\n').slice(-1);
+  const words = line === '' ? '' : `: ${clip(sanitize(line), COMPLAINT_LENGTH_MAX)}`;
+  return new Error(`${argv[0] ?? 'nothing'} ${how}${words}`);
+}

@@ -1,0 +1,25 @@
+// How a node is reached by those who are no clients.
+
+import type { Clock } from '../base/clock.ts';
+import type { JsonObject } from '../base/json.ts';
+import type { NodeId } from '../node/types.ts';
+import type { Address, Connection } from '../runtime/types.ts';
+
+/**
+ * The way to one node for whoever asks it how it is; unlike a client's, no fault disturbs it. The
+ * other nodes can be reached too.
+ */
+export interface NodeAccess {
+  readonly node: NodeId;
+  readonly nodes: readonly NodeId[];
+  readonly clock: Clock;
+  readonly options: JsonObject;
+  /** Where nodes speak in messages: one connection for as long as the node answers. */
+  connect(node?: NodeId): Promise<Connection>;
+  /** Where nodes have ports of their own. */
+  endpoint(port: string, node?: NodeId): Promise<Address>;
+  /** Runs a command where the node runs; see `Cluster.execute`. */
+  execute(argv: readonly string[], signal: AbortSignal, node?: NodeId): Promise<string>;
+  /** Ends one process of the node, or starts it again; see `Cluster.setProcess`. */
+  setProcess(name: string, isUp: boolean): Promise<void>;
+}

@@ -1,0 +1,53 @@
+// Where nodes are, and how far apart: regions of the world, as a network has them.
+
+import type { NodeId } from '../node/types.ts';
+
+export type Zones = {
+  /** By name: its nodes. Every node is in one zone. */
+  readonly nodes: Readonly<Record<string, readonly NodeId[]>>;
+  /**
+   * Milliseconds that a message takes from a zone to another one: `{eu: {us: 40}}`. It takes as
+   * long back, unless that is given too. Within a zone it takes no time that counts.
+   */
+  readonly latencyMs: Readonly<Record<string, Readonly<Record<string, number>>>>;
+};
+
+/** Null where there is nothing to be known of it. */
+export function latencyBetween({ latencyMs }: Zones, from: string, to: string): number | null {
+  return latencyMs[from]?.[to] ?? latencyMs[to]?.[from] ?? null;
+}
+
+/** Every link from one zone to another one, with the time that a message takes. */
+export function linksBetween(
+  zones: Zones,
+): readonly { readonly from: NodeId; readonly to: NodeId; readonly delayMs: number }[] {
+  const all = Object.entries(zones.nodes);
+  return all.flatMap(([zone, senders]) =>
+    all.flatMap(([other, receivers]) => {
+      const delayMs = zone === other ? 0 : (latencyBetween(zones, zone, other) ?? 0);
+      if (delayMs === 0) return [];
+      return senders.flatMap((from) => receivers.map((to) => ({ from, to, delayMs })));
+    }),
+  );
+}
+
+/** What is wrong with zones for these nodes, in a sentence; null where nothing is. */
+export function problemOfZones(zones: Zones, nodes: readonly NodeId[]): string | null {
+  const names = Object.keys(zones.nodes);
+  const placed = Object.values(zones.nodes).flat();
+  const missing = nodes.find((node) => !placed.includes(node));
+  if (missing !== undefined) return `${missing} is in no zone`;
+  const unknown = placed.find((node) => !nodes.includes(node));
+  if (unknown !== undefined) return `there is no node ${unknown}; there are ${nodes.join(', ')}`;
+  const twice = placed.find((node, place) => placed.indexOf(node) !== place);
+  if (twice !== undefined) return `${twice} is in two zones`;
+  const stranger = Object.entries(zones.latencyMs)
+    .flatMap(([from, others]) => [from, ...Object.keys(others)])
+    .find((name) => !names.includes(name));
+  if (stranger !== undefined) return `there is no zone ${stranger}`;
+  for (const [place, from] of names.entries()) {
+    const to = names.slice(place + 1).find((other) => latencyBetween(zones, from, other) === null);
+    if (to !== undefined) return `nothing says how far ${from} is from ${to}`;
+  }
+  return null;
+}

@@ -1,0 +1,304 @@
+// Every word of the Compose specification that Ordeal knows, with what it comes to; and what is
+// refused, with its line.
+
+import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { readProject } from '../../../../src/config/compose/read-project.ts';
+import type { ComposeProject } from '../../../../src/config/compose/types.ts';
+import { LocatedFile } from '../../../../src/yaml/located-file.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+const environment = { VERSION: '7', FROM_HERE: 'passed on' };
+const folder = temporaryFolder('compose');
+writeFileSync(join(folder, 'store.env'), "A=1\nB='$VERSION'\nC=$VERSION\n");
+writeFileSync(join(folder, 'init.sql'), '');
+writeFileSync(join(folder, 'password.txt'), 'secret');
+writeFileSync(join(folder, 'Dockerfile'), 'FROM scratch\nEXPOSE 8080 9000/udp 9100/tcp\n');
+mkdirSync(join(folder, 'app'));
+writeFileSync(join(folder, 'app/Other.Dockerfile'), 'FROM scratch\n');
+symlinkSync('/etc', join(folder, 'etc'));
+
+function read(text: string): ComposeProject {
+  return readProject({ file: new LocatedFile('compose.yaml', text), folder, environment });
+}
+
+/** A file with one service `kv`, of which these are the fields; `top` stands above. */
+function serviceOf(fields: string, top = ''): unknown {
+  const lines = fields.split('\n').map((line) => `    ${line}`);
+  const image = /^(image|build|<<):/m.test(fields) ? [] : ['    image: kv:1'];
+  const { services } = read(
+    [top, 'services:', '  kv:', ...image, ...lines, '  db: {image: "redis:7"}'].join('\n'),
+  );
+  return services.get('kv');
+}
+
+const done: readonly (readonly [feature: string, fields: string, wanted: object, top?: string])[] =
+  [
+    [
+      'image',
+      'image: redis:$VERSION',
+      { process: { sources: [{ kind: 'image', name: 'redis:7' }] }, ports: [6379] },
+    ],
+    [
+      'build: a folder',
+      'build: .',
+      {
+        process: {
+          sources: [{ kind: 'build', dockerfile: join(folder, 'Dockerfile'), context: folder }],
+        },
+        ports: [8080, 9100],
+      },
+    ],
+    [
+      'build: its fields',
+      'build: {context: ./app, dockerfile: Other.Dockerfile, target: run, args: {V: 1}}',
+      { process: { sources: [{ target: 'run', args: { V: '1' }, context: join(folder, 'app') }] } },
+    ],
+    [
+      'command: a text',
+      `command: serve --name "a b"`,
+      { process: { args: ['serve', '--name', 'a b'] } },
+    ],
+    ['command: a list', 'command: [serve, "a b"]', { process: { args: ['serve', 'a b'] } }],
+    [
+      'entrypoint',
+      'entrypoint: /run.sh -x',
+      { process: { container: { entrypoint: ['/run.sh', '-x'] } } },
+    ],
+    [
+      'environment: a map',
+      'environment: {A: 1, B: x, FROM_HERE: , NOT_HERE: }',
+      { process: { env: { A: '1', B: 'x', FROM_HERE: 'passed on' } } },
+    ],
+    [
+      'environment: a list',
+      'environment: [A=1=2, FROM_HERE]',
+      { process: { env: { A: '1=2', FROM_HERE: 'passed on' } } },
+    ],
+    [
+      'env_file',
+      'env_file: store.env\nenvironment: {A: 2}',
+      { process: { env: { A: '2', B: '$VERSION', C: '7' } } },
+    ],
+    [
+      'env_file: not needed',
+      'env_file: [{path: ./none.env, required: false}]',
+      { process: { env: {} } },
+    ],
+    ['expose', 'expose: ["7000", 7001]', { ports: [7000, 7001] }],
+    [
+      'ports',
+      'ports: ["80", "8080:81", "127.0.0.1:1:82/tcp", "83-84", "5:85/udp", {target: 86}]',
+      { ports: [80, 81, 82, 83, 84, 86] },
+    ],
+    [
+      'volumes: named',
+      'volumes: ["data:/var/lib/kv"]',
+      { process: { container: { mounts: [{ target: '/var/lib/kv', volume: 'data' }] } } },
+      'volumes: {data: }',
+    ],
+    [
+      'volumes: of a file',
+      'volumes: ["./init.sql:/init.sql:ro"]',
+      {
+        process: {
+          container: {
+            mounts: [{ target: '/init.sql', path: join(folder, 'init.sql'), isReadOnly: true }],
+          },
+        },
+      },
+    ],
+    [
+      'volumes: without a name',
+      'volumes: [/data]',
+      { process: { container: { mounts: [{ target: '/data' }] } } },
+    ],
+    [
+      'volumes: in memory',
+      'volumes: [{type: tmpfs, target: /t, tmpfs: {size: 1m}}]',
+      { process: { container: { tmpfs: { '/t': 'size=1048576' } } } },
+    ],
+    [
+      'tmpfs',
+      'tmpfs: /run:size=64k',
+      { process: { container: { tmpfs: { '/run': 'size=64k' } } } },
+    ],
+    [
+      'healthcheck: a list',
+      'healthcheck: {test: [CMD, ping, -x], interval: 1m30s}',
+      { process: { healthcheck: ['ping', '-x'] } },
+    ],
+    [
+      'healthcheck: a text',
+      'healthcheck: {test: ping || exit 1}',
+      { process: { healthcheck: ['/bin/sh', '-c', 'ping || exit 1'] } },
+    ],
+    ['healthcheck: none', 'healthcheck: {disable: true}', { process: { healthcheck: [] } }],
+    [
+      'depends_on: a list',
+      'depends_on: [db]',
+      { after: [{ service: 'db', until: 'started', isNeeded: true }] },
+    ],
+    [
+      'depends_on: conditions',
+      'depends_on: {db: {condition: service_healthy}}',
+      { after: [{ service: 'db', until: 'healthy' }] },
+    ],
+    ['user', 'user: "1000:1000"', { process: { user: '1000:1000' } }],
+    ['working_dir', 'working_dir: /srv', { process: { container: { workingDir: '/srv' } } }],
+    [
+      'cap_add, cap_drop',
+      'cap_add: [SYS_NICE]\ncap_drop: [ALL]',
+      { process: { container: { capAdd: ['SYS_NICE'], capDrop: ['ALL'] } } },
+    ],
+    [
+      'ulimits',
+      'ulimits: {nofile: {soft: 1, hard: 2}, nproc: 3}',
+      {
+        process: {
+          container: {
+            ulimits: [
+              { name: 'nofile', soft: 1, hard: 2 },
+              { name: 'nproc', soft: 3, hard: 3 },
+            ],
+          },
+        },
+      },
+    ],
+    ['hostname', 'hostname: store', { hostname: 'store' }],
+    [
+      'networks: aliases',
+      'networks: {back: {aliases: [store, kv1]}}',
+      { aliases: ['store', 'kv1'] },
+      'networks: {back: }',
+    ],
+    [
+      'secrets',
+      'secrets: [pw]',
+      {
+        process: {
+          container: {
+            mounts: [{ target: '/run/secrets/pw', path: join(folder, 'password.txt') }],
+          },
+        },
+      },
+      'secrets: {pw: {file: ./password.txt}}',
+    ],
+    [
+      'configs',
+      'configs: [{source: c, target: /etc/c}]',
+      { process: { container: { mounts: [{ target: '/etc/c' }] } } },
+      'configs: {c: {file: ./init.sql}}',
+    ],
+    [
+      'deploy',
+      'deploy: {replicas: "3", resources: {limits: {memory: 64M}}}',
+      { replicas: 3, process: { memoryBytes: 64 * 2 ** 20 } },
+    ],
+    [
+      'stop',
+      'stop_signal: SIGINT\nstop_grace_period: 1m',
+      { process: { stop: { signal: 'SIGINT', graceMs: 60_000 } } },
+    ],
+    [
+      'anchors and merge keys',
+      '<<: *base\nuser: me',
+      { process: { user: 'me', args: ['serve'] } },
+      'x-base: &base {image: kv:1, command: serve, user: you}',
+    ],
+  ];
+
+for (const [feature, fields, wanted, top] of done) {
+  it(feature, () => {
+    expect(serviceOf(fields, top)).toMatchObject(wanted);
+  });
+}
+
+it.each([
+  ['privileged: true', '5:5: privileged cannot be done here'],
+  ['network_mode: host', '5:5: network_mode cannot be done here'],
+  ['pid: host', '5:5: pid cannot be done here'],
+  ['sysctls: {a: 1}', '5:5: sysctls is not done here'],
+  ['enviroment: {A: 1}', '5:5: enviroment is not done here'],
+  ['cap_add: [NET_ADMIN]', '5:15: no node may have NET_ADMIN'],
+  ['cap_add: [cap_sys_admin]', '5:15: no node may have SYS_ADMIN'],
+  ['cap_add: [ALL]', '5:15: no node may have ALL'],
+  ['volumes: ["./init.sql:/init.sql"]', '5:15: nodes may not write to ./init.sql'],
+  ['volumes: ["../up:/up:ro"]', '5:15: ../up is outside of the project'],
+  ['volumes: ["/etc:/up:ro"]', '5:15: /etc is outside of the project'],
+  ['volumes: ["./etc:/up:ro"]', '5:15: ./etc leads out of the project'],
+  ['volumes: ["./none:/up:ro"]', '5:15: there is no ./none'],
+  ['volumes: ["/var/run/docker.sock:/s:ro"]', "5:15: the engine's socket is not handed on"],
+  ['volumes: ["data:/data"]', '5:15: there is no volume data'],
+  ['volumes: [{type: npipe, target: /x}]', '5:15: there are no volumes of the type npipe'],
+  ['depends_on: [dB]', '5:17: kv depends on dB, which is not there'],
+  ['depends_on: [kv]', '5:17: kv waits for itself'],
+  ['depends_on: {db: {condition: healthy}}', '5:34: healthy is no condition'],
+  ['ports: [99999]', '5:13: 99999 is no port'],
+  ["command: 'a \"b'", '5:14: the quote " is not closed'],
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: it is that of the file.
+  ['command: "${NOT_SET:?say it}"', '5:14: NOT_SET is required: say it'],
+  ['healthcheck: {tests: x}', '5:19: healthcheck.tests is not known'],
+  ['deploy: {replicas: many}', '5:24: replicas must be a whole number'],
+  ['deploy: {placement: {}}', '5:14: deploy.placement is not done here'],
+  ['build: {ssh: default}', '4:13: build.ssh is not done here'],
+  ['networks: {back: {ipv4_address: 1.2.3.4}}', '5:23: ipv4_address of a network'],
+  ['image: a:1\nimage: a:2', '5:5: not YAML: Map keys must be unique'],
+])('refuses %s', (fields, message) => {
+  expect(() => serviceOf(fields)).toThrow(`compose.yaml:${message}`);
+});
+
+it('says what it leaves out, once for each reason', () => {
+  const { notes } = read(
+    'services:\n  a: {image: a, restart: always, tty: true}\n  b: {image: b, restart: always}\n  c: {image: c, restart: no}',
+  );
+  expect(notes).toEqual([
+    'compose.yaml:2:26: restart is left out: a node that a fault has killed must stay down until it is started again (and at 2 more places)',
+    'compose.yaml:2:39: tty is left out: nobody types here',
+  ]);
+});
+
+it.each([
+  ['..', 'no service can be called ..'],
+  ['a/b', 'no service can be called a/b'],
+  ['kv-sandbox', 'no service can be called kv-sandbox'],
+])('refuses a service that is called %s', (name, message) => {
+  expect(() => read(`services: { "${name}": { image: a } }`)).toThrow(message);
+});
+
+it('refuses capabilities, however they are written', () => {
+  for (const name of ['CAP_CAP_NET_ADMIN', 'SYS_MODULE', 'sys_rawio', 'BPF']) {
+    expect(() => serviceOf(`cap_add: [${name}]`)).toThrow('no node may have');
+  }
+});
+
+it('says that a file beside it is not merged', () => {
+  const override = join(folder, 'compose.override.yaml');
+  writeFileSync(override, '');
+  const { notes } = read('services: { a: { image: a } }');
+  rmSync(override);
+  expect(notes.join()).toContain('compose.override.yaml is left out');
+});
+
+it('wants a service to start', () => {
+  expect(() => read('services: { a: { image: a, profiles: [x] } }')).toThrow(
+    'no service of the file',
+  );
+  expect(() => read('services: { a: { image: a, scale: 0 } }')).toThrow('no service of the file');
+});
+
+it('leaves out services of profiles that nobody asks for', () => {
+  const text = 'services:\n  a: {image: a}\n  b: {image: b, profiles: [debug]}';
+  expect([...read(text).services.keys()]).toEqual(['a']);
+});
+
+it('is not brought down by aliases of aliases', () => {
+  const levels = Array.from(
+    { length: 9 },
+    (_, n) => `l${n}: &l${n} [${Array(9).fill(n === 0 ? 'x' : `*l${n - 1}`)}]`,
+  );
+  expect(() => read(`x-all:\n  ${levels.join('\n  ')}\nservices: {a: {image: a}}`)).toThrow(
+    'alias',
+  );
+});

@@ -1,0 +1,57 @@
+// Commands are taken apart as the shell does it, for texts in which nothing but words, quotes and
+// backslashes means anything.
+
+import { execFileSync } from 'node:child_process';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { splitCommand } from '../../../../src/config/compose/split-command.ts';
+
+const pieces = fc.constantFrom(
+  'a',
+  'bc',
+  ' ',
+  '  ',
+  "'",
+  '"',
+  '\\',
+  "'x y'",
+  '"x y"',
+  '\\ ',
+  '-p',
+  '=',
+);
+const texts = fc.array(pieces, { maxLength: 12 }).map((all) => all.join(''));
+
+/** Null where the shell finds a quote that is not closed. */
+function byShell(text: string): readonly string[] | null {
+  try {
+    const said = execFileSync('sh', ['-c', `printf '%s\\0' first ${text}`], { stdio: 'pipe' });
+    return said.toString().split('\0').slice(1, -1);
+  } catch {
+    return null;
+  }
+}
+
+function byUs(text: string): readonly string[] | null {
+  try {
+    return splitCommand(text);
+  } catch {
+    return null;
+  }
+}
+
+it('splits as sh does', () => {
+  // A backslash at the very end waits for a next line in a shell.
+  const whole = texts.filter((text) => !/\\$/.test(text));
+  fc.assert(
+    fc.property(whole, (text) => {
+      expect(byUs(text)).toEqual(byShell(text));
+    }),
+    { numRuns: 200 },
+  );
+});
+
+it('knows what people write', () => {
+  expect(splitCommand(`sh -c 'echo "a b" > /tmp/x'`)).toEqual(['sh', '-c', 'echo "a b" > /tmp/x']);
+  expect(splitCommand('redis-server  --save ""')).toEqual(['redis-server', '--save', '']);
+});

@@ -1,0 +1,168 @@
+// What is wrong with a client shows once it is opened, or asked: then it ends the run, and says
+// where in the user's file the mistake is.
+
+import { dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { openClient } from '../../../src/config/open-client.ts';
+import { openLinks } from '../../../src/config/own-links.ts';
+import { placeIn } from '../../../src/config/place-in.ts';
+import {
+  type Call,
+  defineSystem,
+  image,
+  info,
+  type WorkloadClients,
+} from '../../../src/library/ordeal.ts';
+import { bundled } from '../../../src/registry/registry.ts';
+import type { Completion } from '../../../src/system/system.ts';
+import { createVirtualClock } from '../../support/virtual-clock.ts';
+
+const here = fileURLToPath(import.meta.url);
+const TIMEOUT_MS = 1_000;
+
+interface Seen {
+  readonly completion: Completion | null;
+  /** Why the run was given up; empty where it goes on. */
+  readonly why: readonly string[];
+  readonly late: readonly string[];
+}
+
+/** Opens a client for counters, and has it read one. */
+async function readBy(client: () => { readonly counter: object }): Promise<Seen> {
+  const why: string[] = [];
+  const late: string[] = [];
+  const clock = createVirtualClock();
+  const definition = defineSystem({
+    name: 'store',
+    node: () => ({ run: image('store:1'), ports: { client: 80 } }),
+    workloads: ['counter'],
+    client: client as () => { readonly counter: WorkloadClients['counter'] },
+  });
+  const own = {
+    ...{ definition, workloads: bundled.workloads },
+    shapeOf: () => ({ ports: [], sidecars: [] }),
+    ...{ nodes: { default: 1, minimum: 1 }, notes: [] },
+    source: { file: 'ordeal.config.ts', sha256: '' },
+    missingPackages: [],
+    folder: dirname(here),
+    implementation: {
+      kind: 'program',
+      create: () => ({ start: () => undefined, receive: () => undefined }),
+    },
+    placeOf: (error: unknown) => placeIn(here, error)?.replace(/:.*/, '') ?? null,
+    placeOfField: (field: string) => `the line of ${field}`,
+  } as const;
+  const refuse = () => Promise.reject(new Error('not in this test'));
+  const opened = openClient(own, {
+    ...{ process: 0, nodes: ['n1'], home: 'n1', clock, timeoutMs: TIMEOUT_MS },
+    ...{ workload: 'counter', options: {}, connect: refuse, endpoint: refuse },
+    random: null as never,
+    run: { signal: new AbortController().signal, misspoke: () => undefined },
+    asks: () => undefined,
+    answeredLate: (f) => void late.push(f),
+    giveUp: ({ message }) => void why.push(message),
+  }).catch(() => null);
+  const made = await clock.runUntilSettled(opened);
+  const read = made?.invoke({ f: 'read', key: 'k1' }) ?? Promise.resolve(null);
+  return { completion: await clock.runUntilSettled(read), why, late };
+}
+
+const reading = (read: () => unknown) =>
+  readBy(() => ({ counter: { add: () => undefined, read } }));
+
+describe('a client that is broken by itself ends the run', () => {
+  it('where it lacks an operation', async () => {
+    const { why } = await readBy(() => ({ counter: { add: () => undefined } }));
+    expect(why).toEqual(['the line of client: the client of store has no counter.read']);
+  });
+
+  it('where it gives what is no result', async () => {
+    const { why } = await reading(() => undefined);
+    expect(why).toEqual([
+      'the line of read: the client of store is broken: counter.read: undefined is no answer: it gives its value; a counter begins with 0',
+    ]);
+  });
+
+  it('where a value would be mistaken for another, or a refusal for success', async () => {
+    const text = await reading(() => '5');
+    const refusal = await readBy(() => ({
+      counter: { add: () => undefined, read: () => ({ type: 'failed' }) },
+    }));
+    expect([...text.why, ...refusal.why]).toEqual([
+      expect.stringMatching(/: a string is no answer: it gives its value/),
+      expect.stringMatching(/: an object is no answer: it gives its value/),
+    ]);
+  });
+
+  it('where it throws by a slip of its own, before or during an operation', async () => {
+    const slip = () => (undefined as unknown as { readonly kvs: () => number }).kvs();
+    const during = await reading(slip);
+    const before = await readBy(() => ({ counter: { add: slip() } }));
+    const file = 'test/unit/config/open-client.test.ts';
+    expect([...during.why, ...before.why]).toEqual([
+      expect.stringMatching(`^${file}: the client of store is broken: counter.read: Cannot read`),
+      expect.stringMatching(`^${file}: the client of store is broken: client: Cannot read`),
+    ]);
+  });
+});
+
+describe('a client goes on', () => {
+  it('where the system refuses, and what has no effect is over then', async () => {
+    const thrown = await reading(() => Promise.reject(new Error('no leader')));
+    const doubtful = await reading(() => info('lost'));
+    expect([thrown.why, doubtful.why]).toEqual([[], []]);
+    expect([thrown.completion, doubtful.completion]).toMatchObject([
+      { type: 'fail', error: { text: 'no leader' } },
+      { type: 'fail', error: { code: 'lost' } },
+    ]);
+  });
+
+  it('where it never settles: nobody knows what came of the operation', async () => {
+    const { completion, why } = await reading(() => new Promise(() => undefined));
+    expect(completion).toMatchObject({ type: 'fail', error: { code: 'timeout' } });
+    expect(why).toEqual([]);
+  });
+
+  it('where it stumbles once its time is up', async () => {
+    const { why } = await readBy(() => ({
+      counter: {
+        add: () => undefined,
+        read: (_key: string, { signal }: Call) =>
+          new Promise((_resolve, reject) => {
+            signal.addEventListener('abort', () => reject(new TypeError('connection is null')));
+          }),
+      },
+    }));
+    expect(why).toEqual([]);
+  });
+
+  it('where its functions are methods of an object', async () => {
+    class Counters {
+      readonly #value = 5;
+
+      add() {
+        return undefined;
+      }
+
+      read() {
+        return this.#value;
+      }
+    }
+    const { completion } = await readBy(() => ({ counter: new Counters() }));
+    expect(completion).toEqual({ type: 'ok', value: 5 });
+  });
+});
+
+it('a client that was given up gets no further address', async () => {
+  const links = await openLinks({
+    ...{ home: 'n1', nodes: ['n1'], options: {}, timeoutMs: TIMEOUT_MS },
+    portsOf: () => ['http'],
+    endpoint: async () => ({ host: '127.0.0.1', port: 80 }),
+    connect: () => Promise.reject(new Error('not in this test')),
+    asks: () => undefined,
+  });
+  expect(links.url('http')).toBe('http://127.0.0.1:80');
+  links.close();
+  expect(() => links.url('http')).toThrow('this client was given up');
+});
