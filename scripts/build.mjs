@@ -21,6 +21,7 @@ import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, transform } from 'esbuild';
+import { commitOf } from './build-commit.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const require = createRequire(import.meta.url);
@@ -171,5 +172,6 @@ else {
     ...results.flatMap(filesOf),
     { name: 'report-app.css', contents: await styles() },
     { name: 'licenses.txt', contents: licenses(results) },
+    { name: 'build.json', contents: `${JSON.stringify({ commit: commitOf(root) })}\n` },
   ]);
 }

@@ -26,3 +26,18 @@ export function packageVersion(): string {
   };
   return manifest.version;
 }
+
+let commit: string | null | undefined;
+
+/**
+ * The git commit that this copy of Ordeal was built from, with `-dirty` appended if the work tree
+ * had changes. Null when it runs from its sources, or was built outside a git repository.
+ */
+export function buildCommit(): string | null {
+  if (commit === undefined) {
+    const path = join(dirname(fileURLToPath(import.meta.url)), 'build.json');
+    const build = existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : { commit: null };
+    commit = (build as { readonly commit: string | null }).commit;
+  }
+  return commit;
+}
