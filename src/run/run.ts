@@ -10,6 +10,7 @@ import { EngineLostError, InterruptedError, messageOf } from '../base/errors.ts'
 import { hook } from '../base/hook.ts';
 import type { JsonObject } from '../base/json.ts';
 import { ownerName } from '../base/owner.ts';
+import { buildCommit } from '../base/package-root.ts';
 import { createRandom, type Random, randomSeed } from '../base/random.ts';
 import { reachedBy } from '../coverage/reached.ts';
 import { brokenAssumptions } from '../faults/assumptions.ts';
@@ -381,6 +382,7 @@ class Run {
     const test: StoredTest = {
       format: RUN_FORMAT,
       version,
+      commit: buildCommit(),
       runId: this.#runId,
       startedAt,
       owner: ownerName(),

@@ -32,6 +32,8 @@ export interface StoredTest {
   readonly format: number;
   /** Version of Ordeal that wrote it. */
   readonly version: string;
+  /** Git commit of that build; null if unknown, absent in runs of older versions. */
+  readonly commit?: string | null;
   readonly runId: string;
   /** ISO 8601, UTC. */
   readonly startedAt: string;
