@@ -3,6 +3,7 @@
 // - `command`, `threads`, `library` and `suites` are built together, so that what they share is in chunks of
 //   its own and a class is the same class for all of them.
 // - `alone` are one file each: the node host and the sandbox's agent, which run in containers.
+// - the schemas in precompile-schemas.ts become validators, one file each.
 // - `pages` are the scripts that reports and `ordeal serve` hand to a browser, with their styles.
 //
 // `--alone FOLDER` builds only those that are alone, into that folder: a command that runs from its
@@ -21,6 +22,7 @@ import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, transform } from 'esbuild';
+import { tsImport } from 'tsx/esm/api';
 import { commitOf } from './build-commit.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -105,6 +107,25 @@ const pages = () =>
     legalComments: 'none',
   });
 
+/** ajv and the validators that it compiled. They are CommonJS, so they can be loaded on demand. */
+async function validators() {
+  const { precompiledSchemas } = await tsImport('./precompile-schemas.ts', import.meta.url);
+  const files = { ...precompiledSchemas(), 'ajv.cjs': "module.exports = require('ajv');" };
+  return Promise.all(
+    Object.entries(files).map(([name, contents]) =>
+      build({
+        ...forNode,
+        format: 'cjs',
+        stdin: { contents, resolveDir: root },
+        entryNames: basename(name, '.cjs'),
+        outExtension: { '.js': '.cjs' },
+        minify: true,
+        legalComments: 'none',
+      }),
+    ),
+  );
+}
+
 async function styles() {
   const uplot = require.resolve('uplot/dist/uPlot.min.css');
   const paths = [uplot, join(root, 'src/report/html/app/style.css')];
@@ -167,7 +188,7 @@ const filesOf = ({ outputFiles }) =>
 const [flag, target] = process.argv.slice(2);
 if (flag === '--alone') renew(target, filesOf(await alone()));
 else {
-  const results = await Promise.all([shared(), alone(), pages()]);
+  const results = (await Promise.all([shared(), alone(), pages(), validators()])).flat();
   replace(join(root, 'dist'), [
     ...results.flatMap(filesOf),
     { name: 'report-app.css', contents: await styles() },

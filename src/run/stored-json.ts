@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import { packageRoot } from '../base/package-root.ts';
-import { problemIn, type SchemaDocuments } from '../schema/problem.ts';
+import { problemIn, type SchemaDocuments, withPointer } from '../schema/problem.ts';
 
 /** The name of a schema: `schemas/<name>.schema.json`. */
 export type StoredSchema =
@@ -26,7 +26,8 @@ const referredTo: readonly StoredSchema[] = ['plan', 'faults'];
 
 const schemas = new Map<StoredSchema, JsonObject>();
 
-function schemaOf(name: StoredSchema): JsonObject {
+/** The published schema of this name. */
+export function storedSchema(name: StoredSchema): JsonObject {
   let schema = schemas.get(name);
   if (schema === undefined) {
     const path = join(packageRoot(), 'schemas', `${name}.schema.json`);
@@ -36,8 +37,9 @@ function schemaOf(name: StoredSchema): JsonObject {
   return schema;
 }
 
-function documents(): SchemaDocuments {
-  return Object.fromEntries(referredTo.map((name) => [`urn:ordeal:${name}`, schemaOf(name)]));
+/** The schemas that others refer to. */
+export function referencedSchemas(): SchemaDocuments {
+  return Object.fromEntries(referredTo.map((name) => [`urn:ordeal:${name}`, storedSchema(name)]));
 }
 
 export interface StoredJsonOptions {
@@ -71,9 +73,11 @@ export function storedProblem(
   schema: StoredSchema,
   { strict = false }: StoredJsonOptions = {},
 ): string | null {
-  const problem = problemIn(value, schemaOf(schema), { documents: documents(), strict });
-  if (problem === null) return null;
-  return `${problem.path === '' ? 'the file' : problem.path} ${problem.message}`;
+  const problem = problemIn(value, storedSchema(schema), {
+    documents: referencedSchemas(),
+    strict,
+  });
+  return problem === null ? null : withPointer(problem);
 }
 
 /** Throws an `InputError` where the file is no JSON. */

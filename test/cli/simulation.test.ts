@@ -228,7 +228,7 @@ describe('replay', () => {
     [
       'a wrong value',
       (text: string) => text.replace(/"nodes": 5/, '"nodes": "five"'),
-      /test\.json: \/spec\/nodes must be a whole number; it is "five"/,
+      /test\.json: \/spec\/nodes: expected an integer, got "five"/,
     ],
     [
       'an unknown system',

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { InputError, messageOf } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { clip } from '../../base/text.ts';
-import { problemIn } from '../../schema/problem.ts';
+import { problemIn, withPointer } from '../../schema/problem.ts';
 
 /** Something of the right shape, for whoever got it wrong; `path` is where the mistake is. */
 export type ExampleFor = (path: string, value: unknown) => unknown;
@@ -21,9 +21,8 @@ export function readJsonFile(path: string, schema: JsonObject, exampleFor: Examp
   const problem = problemIn(value, schema);
   if (problem === null) return value;
   const example = clip(JSON.stringify(exampleFor(problem.path, value)), EXAMPLE_MAX);
-  const place = problem.path === '' ? 'the file' : problem.path;
   throw new InputError({
-    message: `${path}: ${place} ${problem.message}`,
+    message: `${path}: ${withPointer(problem)}`,
     hint: `${problem.hint === undefined ? '' : `${problem.hint}; `}an example: ${example}`,
   });
 }

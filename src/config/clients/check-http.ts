@@ -5,7 +5,7 @@ import type { OperationShape, Workload } from '../../../workloads/workload.ts';
 import type { Json } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { sentenceList } from '../../base/text.ts';
-import { problemIn } from '../../schema/problem.ts';
+import { keysOf, problemIn, withDottedPath } from '../../schema/problem.ts';
 import type { ClientProblem } from './client-maker.ts';
 import {
   type HttpMapping,
@@ -29,9 +29,8 @@ interface Place {
 export function checkMapping(mapping: HttpMapping): ClientProblem | null {
   const problem = problemIn(mapping ?? null, httpClientSchema);
   if (problem !== null) {
-    const { path, message, hint = 'docs/clients.md shows one' } = problem;
-    const places = path.split('/').slice(1);
-    return { field: places.at(-1) ?? 'http', message: `${places.join('.')} ${message}`, hint };
+    const { path, hint = 'docs/clients.md shows one' } = problem;
+    return { field: keysOf(path).at(-1) ?? 'http', message: withDottedPath(problem), hint };
   }
   for (const [workload, requests] of requestsIn(mapping)) {
     for (const [f, request] of Object.entries(requests)) {

@@ -4,7 +4,7 @@
 import type { OperationShape } from '../../../workloads/workload.ts';
 import { InputError } from '../../base/errors.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
-import { problemIn } from '../../schema/problem.ts';
+import { keysOf, problemIn, withDottedPath } from '../../schema/problem.ts';
 import type { ClientRun } from '../../system/client-run.ts';
 import { type Call, isOutcome, type Outcome, ok } from '../../system/outcome.ts';
 import type { ClientLinks } from '../definition.ts';
@@ -78,9 +78,9 @@ export function processClient(settings: ProcessClientSettings): ClientMaker {
     check() {
       const problem = problemIn(settings, processClientSchema);
       if (problem === null) return null;
-      const { path, message, hint = "write it as command: ['python3', 'client.py']" } = problem;
-      const field = path.split('/')[1] ?? 'client';
-      return { field, message: `${field} ${message}`, hint };
+      const { path, hint = "write it as command: ['python3', 'client.py']" } = problem;
+      const field = keysOf(path)[0] ?? 'client';
+      return { field, message: withDottedPath(problem), hint };
     },
   });
 }

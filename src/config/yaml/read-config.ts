@@ -4,9 +4,9 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { hintFor } from '../../base/suggest.ts';
-import { problemIn } from '../../schema/problem.ts';
 import type { SystemOption } from '../../system/system.ts';
-import { LocatedFile, pathOf } from '../../yaml/located-file.ts';
+import { checkSchema } from '../../yaml/check-schema.ts';
+import { LocatedFile } from '../../yaml/located-file.ts';
 import { LocatedValue } from '../../yaml/located-value.ts';
 import type { ClientMaker } from '../clients/client-maker.ts';
 import { httpClient } from '../clients/http-client.ts';
@@ -43,15 +43,7 @@ export function readYamlConfig({ path, text }: FoundFile): Config {
     const summary = `the services of ${basename(path)}`;
     return { systems: [{ name, summary, node: { compose: project } }] };
   }
-  const problem = problemIn(value, configSchema);
-  if (problem !== null) {
-    const place = pathOf(problem.path, value);
-    const name = place.length === 0 ? 'the file' : place.join('.');
-    const message = `${name} ${problem.message}`;
-    throw problem.field === undefined
-      ? file.problem(place, message, problem.hint)
-      : file.keyProblem(place, problem.field, message, problem.hint);
-  }
+  checkSchema(file, value, configSchema);
   const { systems } = value as { readonly systems: Readonly<Record<string, YamlSystem>> };
   return {
     systems: Object.entries(systems).map(([name, system]) => {

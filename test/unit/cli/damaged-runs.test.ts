@@ -48,15 +48,20 @@ describe('a damaged run', () => {
     expect(failure).toBeNull();
     expect(text).toMatch(/^2 runs of 2\ninvalid {2}raft-kv\/2026/);
     expect(text).toContain(
-      'damaged  raft-kv/damaged  test.json: /spec/nemesis must be a list; it is "x"',
+      'damaged  raft-kv/damaged  test.json: /spec/nemesis: expected a list, got "x"',
     );
   });
 
   it.each([
-    ['report', 'plan.json', () => 7, 'plan.json: the file must be a list; it is 7'],
-    ['replay', 'test.json', ofSpec({ script: { main: [] } }), '/spec/script lacks final'],
-    ['shrink', 'test.json', ofSpec({ keys: 1.5 }), '/spec/keys must be a whole number; it is 1.5'],
-    ['replay', 'test.json', ofSpec({ more: 1 }), '/spec has a field that is not known here: more'],
+    ['report', 'plan.json', () => 7, 'plan.json: expected a list, got 7'],
+    [
+      'replay',
+      'test.json',
+      ofSpec({ script: { main: [] } }),
+      '/spec/script: missing field "final"',
+    ],
+    ['shrink', 'test.json', ofSpec({ keys: 1.5 }), '/spec/keys: expected an integer, got 1.5'],
+    ['replay', 'test.json', ofSpec({ more: 1 }), '/spec: unknown field "more"'],
   ])('is refused by %s, which names the mistake in %s', async (command, file, edit, words) => {
     change(file, edit);
     const { failure } = await runCommand([command, damaged, '--out', out]);

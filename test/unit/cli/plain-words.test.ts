@@ -32,9 +32,9 @@ describe('a mistake in a plan', () => {
 
   it('is told by its place, with what is allowed there and an example of that kind', () => {
     const error = errorOf([kill, { ...kill, id: 'f2', params: {} }]);
-    expect(error.message).toMatch(/plan\.json: \/1 has a field that is not known here: params$/);
+    expect(error.message).toMatch(/plan\.json: \/1: unknown field "params"$/);
     expect(error.hint).toMatch(
-      /^its fields are targets, id, kind, at, until and moment; an example: \{"id":"f1",.*"kind":"kill"/,
+      /^valid fields: targets, id, kind, at, until, moment; an example: \{"id":"f1",.*"kind":"kill"/,
     );
   });
 

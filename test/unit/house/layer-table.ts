@@ -93,7 +93,7 @@ export const layers: readonly Layer[] = [
   },
   { files: 'src/history/', values: base, types: [], packages: ['fzstd'], builtins: 'all' },
   { files: 'src/yaml/', values: base, types: [], packages: ['yaml'], builtins: ['node:fs'] },
-  { files: 'src/schema/', values: base, types: [], packages: [], builtins: [] },
+  { files: 'src/schema/', values: base, types: [], packages: ['ajv'], builtins: 'all' },
   { files: 'src/generator/', values: base, types: ['src/history/'], packages: [], builtins: [] },
   {
     // The package's entry points: they pass on what is public, and nothing else imports them.

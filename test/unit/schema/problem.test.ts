@@ -1,5 +1,4 @@
-// What a schema objects to, in words; and that nothing is let through, or refused, that ajv would
-// judge otherwise.
+// Which of ajv's errors is reported, and in what words.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +7,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../../src/base/json.ts';
 import { packageRoot } from '../../../src/base/package-root.ts';
 import { createRandom } from '../../../src/base/random.ts';
-import { problemIn } from '../../../src/schema/problem.ts';
+import { problemIn, type SchemaProblem, withDottedPath } from '../../../src/schema/problem.ts';
 import { simulate } from '../../support/bundled.ts';
 import { damageJson } from '../../support/damage.ts';
 import { raftKvSpec } from '../../support/run-spec.ts';
@@ -38,13 +37,16 @@ describe('a problem', () => {
 
   it.each([
     [[fault], ' none'],
-    [7, ' must be a list; it is 7'],
-    [[{ ...fault, at: 1.5 }], '/0/at must be a whole number; it is 1.5'],
-    [[{ ...fault, at: -1 }], '/0/at must be 0 or more; it is -1'],
-    [[fault, { ...fault, params: 1 }], '/1 has a field that is not known here: params'],
-    [[{ id: 'f1', kind: 'kill', at: 0, until: 5 }], '/0 lacks targets'],
-    [[{ ...fault, targets: { select: 'nodes' } }], '/0/targets lacks nodes'],
-    [[{ ...fault, targets: { select: 'one', role: 'x' } }], '/0/targets must not have role here'],
+    [7, ' expected a list, got 7'],
+    [[{ ...fault, at: 1.5 }], '/0/at expected an integer, got 1.5'],
+    [[{ ...fault, at: -1 }], '/0/at expected at least 0, got -1'],
+    [[fault, { ...fault, params: 1 }], '/1 unknown field "params"'],
+    [[{ id: 'f1', kind: 'kill', at: 0, until: 5 }], '/0 missing field "targets"'],
+    [[{ ...fault, targets: { select: 'nodes' } }], '/0/targets missing field "nodes"'],
+    [
+      [{ ...fault, targets: { select: 'one', role: 'x' } }],
+      '/0/targets field "role" is not allowed here',
+    ],
   ])('of %j is told by its place', (value, words) => {
     expect(said(value)).toBe(words);
   });
@@ -61,14 +63,54 @@ describe('a problem', () => {
     const checkers = { a: { verdict: 'invalid', anomalies: [{ kind: 0, summary: 'x', ops: [] }] } };
     const value = { checkers };
     const part = { ...results, required: [] };
-    expect(problemIn(value, part, { documents })).toEqual({
+    expect(problemIn(value, part, { documents })).toMatchObject({
       path: '/checkers/a/anomalies/0/kind',
-      message: 'must be a text; it is 0',
+      message: 'expected a string, got 0',
     });
     expect(problemIn({ checkers: { a: { verdict: 'fine' } } }, part, { documents })).toMatchObject({
       path: '/checkers/a/verdict',
-      message: 'must be one of valid, invalid, unknown; it is "fine"',
+      message: 'expected one of valid, invalid, unknown, got "fine"',
     });
+  });
+});
+
+describe('among alternatives', () => {
+  const text = { type: 'string', minLength: 1 };
+  const closed = (name: string) => ({
+    type: 'object',
+    required: [name],
+    additionalProperties: false,
+    properties: { [name]: text, more: text },
+  });
+  const schema = {
+    type: 'object',
+    properties: {
+      'a/b': { oneOf: [text, { type: 'array', items: { oneOf: [text, { type: 'integer' }] } }] },
+      client: { oneOf: [text, closed('http'), closed('command')] },
+      hook: { anyOf: [{ callable: true }, { type: 'null' }] },
+      both: { oneOf: [{ type: 'string' }, { type: 'number' }, { type: 'integer' }, text] },
+    },
+  };
+
+  it.each([
+    [{ 'a/b': 1 }, 'a/b: expected a string or a list, got 1'],
+    [{ 'a/b': ['x', 1.5] }, 'a/b.1: expected an integer, got 1.5'],
+    [{ 'a/b': [''] }, 'a/b.0: expected at least 1 character, got ""'],
+    [{ client: {} }, 'client: missing field "http" or "command"'],
+    [{ client: { command: 'x', mor: 'y' } }, 'client: unknown field "mor"'],
+    [{ client: { command: 7n } }, 'client.command: expected a string, got 7n'],
+    [{ hook: Number.NaN }, 'hook: expected a function or null, got NaN'],
+    [{ both: 1 }, 'both: expected a value that matches exactly one alternative, got 1'],
+  ])('the intended one is reported: %o', (value, message) => {
+    expect(withDottedPath(problemIn(value, schema) as SchemaProblem)).toBe(message);
+  });
+
+  it('the errors of the others are not counted', () => {
+    expect(problemIn({ 'a/b': ['x', null], client: 7 }, schema)?.otherPlaces).toBe(1);
+  });
+
+  it('unknown fields are accepted on request', () => {
+    expect(problemIn({ client: { http: 'x', new: 1 } }, schema, { strict: false })).toBeNull();
   });
 });
 

@@ -164,10 +164,13 @@ describe('a mapping that does not fit is refused before there is a run', () => {
       { register: { read: { ...read, value: '$.a..b' }, write } },
       'register.read: $.a..b is no path',
     ],
-    [{ register: { read: { get: 'kv' }, write } }, 'register.read.get must'],
-    [{ register: { read: { gett: '/' }, write } }, 'register.read has a field that is not known'],
-    [{ definite: 4000, register: { read, write } }, 'definite must'],
-    [undefined, ' must be an object'],
+    [
+      { register: { read: { get: 'kv' }, write } },
+      'register.read.get: expected a string matching ^/',
+    ],
+    [{ register: { read: { gett: '/' }, write } }, 'register.read: unknown field "gett"'],
+    [{ definite: 4000, register: { read, write } }, 'definite: expected at most 599'],
+    [undefined, 'expected an object'],
   ];
 
   it.each(wrong)('%j', (mapping, message) => {

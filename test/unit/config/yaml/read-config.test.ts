@@ -51,7 +51,7 @@ it('has the nodes, roles, client and faults that it names', async () => {
 });
 
 it.each([
-  ['    node: [kv1]', 'ordeal.yaml:4:5: systems.store has a field that is not known here: node'],
+  ['    node: [kv1]', 'ordeal.yaml:4:5: systems.store: unknown field "node"'],
   ['    client: mongodb', 'ordeal.yaml:4:13: no client named mongodb'],
   ['    nodes: [kv3]', 'ordeal.yaml:4: there is no service kv3'],
   ['    client: { command: [] }', 'ordeal.yaml:4:24: systems.store.client.command'],
