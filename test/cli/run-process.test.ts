@@ -149,7 +149,7 @@ describe('a replay', () => {
     writeFileSync(path, JSON.stringify([{ ...plan[0], kind: 'kil' }]));
     const { exitCode, stdout, stderr } = await ordeal(['replay', 'latest', '--out', folder]);
     expect({ exitCode, stdout }).toEqual({ exitCode: 254, stdout: '' });
-    expect(stderr).toMatch(/error: .*plan\.json: \/0\/kind must be/);
+    expect(stderr).toMatch(/error: .*plan\.json: \/0\/kind: expected one of/);
     expect(readdirSync(join(folder, 'raft-kv'))).toHaveLength(1);
     expect(stderr).toMatch(/^hint: /m);
   });
