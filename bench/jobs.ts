@@ -51,7 +51,7 @@ async function run(kind: JobKind, sort: string): Promise<number> {
   const client = await openJobClient({
     ...{ process: 0, nodes, home: 'n1', clock, random: random.fork('client'), timeoutMs: 60_000 },
     asks: () => undefined,
-    connect: (node) => cluster.connect('c0', node),
+    connect: (node) => cluster.messages.connect('c0', node),
   });
   const input = inputOf(kind, random.fork('input'));
   const start = clock.now();

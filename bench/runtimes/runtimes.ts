@@ -11,6 +11,7 @@ import { parseArgs } from 'node:util';
 import { hostMonotonicMs } from '../../src/base/clock.ts';
 import { packageVersion } from '../../src/base/package-root.ts';
 import { Monitor } from '../../src/run/monitor.ts';
+import { connectTo } from '../../src/run/reach-node.ts';
 import { runTest } from '../../src/run/run.ts';
 import type { Runtime, RuntimeName } from '../../src/runtime/types.ts';
 import { nodeNames } from '../../src/system/node-names.ts';
@@ -59,7 +60,7 @@ async function timeStart(runtime: Runtime): Promise<number> {
     const monitor = new Monitor(cluster, system as NonNullable<typeof system>, {});
     if (!(await monitor.untilReady(30_000, never))) throw new Error('the cluster never served');
     const clients = Array.from({ length: CLIENTS }, (_, client) =>
-      cluster.connect(`c${client}`, cluster.nodes[client % NODES] as string),
+      connectTo(cluster, `c${client}`, cluster.nodes[client % NODES] as string),
     );
     await Promise.all(clients);
     const ready = hostMonotonicMs() - begin;

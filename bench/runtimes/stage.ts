@@ -6,8 +6,10 @@ import { join } from 'node:path';
 import { sleep } from '../../src/base/clock.ts';
 import { packageVersion } from '../../src/base/package-root.ts';
 import { createRandom, type Random } from '../../src/base/random.ts';
+import { connectTo } from '../../src/run/reach-node.ts';
 import { runTest } from '../../src/run/run.ts';
 import type { Cluster, Runtime } from '../../src/runtime/types.ts';
+import { wrapCluster } from '../../src/runtime/wrap-cluster.ts';
 import { nodeNames } from '../../src/system/node-names.ts';
 import type { Client, Invocation, MessagingContext } from '../../src/system/system.ts';
 import { openKvClient } from '../../systems/kv/client.ts';
@@ -99,13 +101,7 @@ export async function startStage(nodes: number): Promise<Stage> {
 
 /** Every run gets the cluster that is there, and leaves it. */
 function keeping(cluster: Cluster, runtime: Runtime): Runtime {
-  const kept = new Proxy(cluster, {
-    get(target, name) {
-      if (name === 'stop') return async () => [];
-      const value: unknown = Reflect.get(target, name, target);
-      return typeof value === 'function' ? value.bind(target) : value;
-    },
-  });
+  const kept = wrapCluster(cluster, { stop: async () => [] });
   return { ...runtime, start: async () => kept };
 }
 
@@ -126,7 +122,7 @@ async function loopBare(cluster: Cluster, clients: number, rate: number | null):
       openKvClient({
         ...{ process: index, nodes, home: nodes[index % nodes.length] as string, clock },
         ...{ random: random.fork(`c${index}`), timeoutMs: TIMEOUT_MS },
-        connect: (node) => cluster.connect(`c${index}`, node),
+        connect: (node) => connectTo(cluster, `c${index}`, node),
       }),
     ),
   );

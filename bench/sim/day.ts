@@ -47,7 +47,7 @@ const open = (process: number): Promise<Client> =>
     clock,
     random: random.fork(`c${process}`),
     timeoutMs: 2_000,
-    connect: (node) => cluster.connect(`c${process}`, node),
+    connect: (node) => cluster.messages.connect(`c${process}`, node),
   });
 
 await wait(2_000);
@@ -69,9 +69,9 @@ for (let sample = 1; sample <= SAMPLES; sample++) {
     if (type === 'ok') ok++;
     if (draws.chance(1, KILL_EVERY_S * rate)) {
       const node = draws.pick(nodes);
-      await cluster.kill(node);
+      await cluster.processes.kill(node);
       await wait(1_000);
-      await cluster.restart(node);
+      await cluster.processes.restart(node);
     }
   }
   collect();

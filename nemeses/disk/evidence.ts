@@ -4,8 +4,9 @@ import { unreachable } from '../../src/base/errors.ts';
 import type { Json } from '../../src/base/json.ts';
 import type { EvidenceCollector, EvidenceRule } from '../../src/faults/vocabulary/evidence.ts';
 import type { NodeId } from '../../src/node/types.ts';
+import type { DiskStatistics } from '../../src/runtime/abilities/disks.ts';
 import type { Evidence } from '../../src/runtime/faults.ts';
-import type { Cluster, DiskStatistics } from '../../src/runtime/types.ts';
+import type { Cluster } from '../../src/runtime/types.ts';
 import type { DiskTrouble } from './trouble.ts';
 
 export const diskEvidenceRules: readonly EvidenceRule[] = [
@@ -84,7 +85,7 @@ export class DiskEvidence implements EvidenceCollector {
   }
 
   async #ask(node: NodeId, probe: boolean): Promise<DiskStatistics> {
-    return (await this.#cluster.diskStatistics?.(node, probe)) ?? NOTHING;
+    return (await this.#cluster.disks?.diskStatistics(node, probe)) ?? NOTHING;
   }
 }
 

@@ -4,7 +4,8 @@ import { formatDuration } from '../../src/base/duration.ts';
 import { unreachable } from '../../src/base/errors.ts';
 import type { DiskAsk } from '../../src/faults/vocabulary/asks.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { DiskDamage, DiskTolerance } from '../../src/runtime/types.ts';
+import type { DiskDamage } from '../../src/runtime/abilities/disks.ts';
+import type { DiskTolerance } from '../../src/runtime/types.ts';
 
 /** For as long as the fault lasts, or (damage) from its injection on. */
 export type DiskTrouble =

@@ -2,6 +2,7 @@
 // life.
 
 import type { Json } from '../../src/base/json.ts';
+import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type { EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence } from '../../src/runtime/faults.ts';
@@ -45,7 +46,7 @@ export class CrashEvidence implements EvidenceCollector {
 
   async force(): Promise<void> {
     this.#forced = true;
-    for (const node of this.#nodes) await this.#cluster.kill(node);
+    for (const node of this.#nodes) await abilityOf(this.#cluster, 'processes').kill(node);
   }
 
   async conclude(): Promise<Evidence> {
@@ -72,6 +73,6 @@ export class CrashEvidence implements EvidenceCollector {
   }
 
   async #lostOf(node: NodeId): Promise<number> {
-    return (await this.#cluster.diskStatistics?.(node, false))?.lostChanges ?? 0;
+    return (await this.#cluster.disks?.diskStatistics(node, false))?.lostChanges ?? 0;
   }
 }

@@ -1,5 +1,6 @@
 // Evidence of duplication and reordering: how often it happened.
 
+import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type { EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
 import type { Cluster } from '../../src/runtime/types.ts';
@@ -51,7 +52,9 @@ export class CountedEvidence implements EvidenceCollector {
 
   async #count(probe: boolean): Promise<readonly number[]> {
     const field = this.#effect.type === 'duplicate' ? 'duplicated' : 'reordered';
-    const effects = this.#links.map((link) => this.#cluster.linkEffects(link, probe));
+    const effects = this.#links.map((link) =>
+      abilityOf(this.#cluster, 'links').linkEffects(link, probe),
+    );
     return (await Promise.all(effects)).map((each) => each[field]);
   }
 }

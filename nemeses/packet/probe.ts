@@ -1,7 +1,7 @@
 // What a probe of a link must show: how long it may take, and what its way says of an effect.
 
 import { unreachable } from '../../src/base/errors.ts';
-import type { ProbeOptions, Transit } from '../../src/runtime/types.ts';
+import type { ProbeOptions, Transit } from '../../src/runtime/abilities/links.ts';
 import type { PacketEffect } from './effect.ts';
 
 /** A delayed probe must take this part of the planned delay at least. */

@@ -2,13 +2,15 @@
 // way is measured.
 
 import type { Json } from '../../src/base/json.ts';
+import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type {
   Aftermath,
   EvidenceCollector,
   EvidenceContext,
 } from '../../src/faults/vocabulary/evidence.ts';
+import type { Transit } from '../../src/runtime/abilities/links.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
-import type { Cluster, Transit } from '../../src/runtime/types.ts';
+import type { Cluster } from '../../src/runtime/types.ts';
 import { linkName } from '../parts/link-evidence.ts';
 import { describe, type Finding, judge, type ProbedEffect, probeFor } from './probe.ts';
 
@@ -53,7 +55,10 @@ export class TransitEvidence implements EvidenceCollector {
         this.#seen.set(linkName(link), { during: [], finding: 'not known' });
         // Waiting for a probe that a cut swallows would hold up the fault.
         if (this.#others.isStopped(link)) return;
-        this.#before.set(linkName(link), await this.#cluster.transit(link, options));
+        this.#before.set(
+          linkName(link),
+          await abilityOf(this.#cluster, 'links').transit(link, options),
+        );
       }),
     );
   }
@@ -91,7 +96,7 @@ export class TransitEvidence implements EvidenceCollector {
       silent.map(async (link) => {
         const seen = this.#seen.get(linkName(link));
         for (let tries = 0; tries < TRIES && seen?.finding === 'not known'; tries++) {
-          const transit = await this.#cluster.transit(link, options);
+          const transit = await abilityOf(this.#cluster, 'links').transit(link, options);
           this.#after.set(linkName(link), transit);
           // One that another fault resets is no longer swallowed either.
           if (transit.kind !== 'late') seen.finding = 'as planned';
@@ -124,7 +129,7 @@ export class TransitEvidence implements EvidenceCollector {
     if (seen === undefined || this.#isHidden(link)) return;
     seen.finding = 'not known';
     for (let tries = 0; tries < TRIES && seen.finding !== 'as planned'; tries++) {
-      const transit = await this.#cluster.transit(link, probeFor(this.#effect));
+      const transit = await abilityOf(this.#cluster, 'links').transit(link, probeFor(this.#effect));
       seen.during.push(transit);
       seen.finding = judge(this.#effect, transit, this.#before.get(linkName(link)));
     }

@@ -1,6 +1,7 @@
 // Evidence of cuts and losses: what links dropped.
 
 import { sleep } from '../../src/base/clock.ts';
+import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type { EvidenceCollector, EvidenceRule } from '../../src/faults/vocabulary/evidence.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
@@ -46,7 +47,11 @@ export class LinkEvidence implements EvidenceCollector {
   }
 
   #count(probe: (index: number) => boolean): Promise<number[]> {
-    return Promise.all(this.#links.map((link, index) => this.#cluster.dropped(link, probe(index))));
+    return Promise.all(
+      this.#links.map((link, index) =>
+        abilityOf(this.#cluster, 'links').dropped(link, probe(index)),
+      ),
+    );
   }
 
   async conclude(): Promise<Evidence> {

@@ -2,6 +2,7 @@
 // all are healed.
 
 import { sleep } from '../../src/base/clock.ts';
+import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type { EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
 import type { Cluster } from '../../src/runtime/types.ts';
@@ -39,7 +40,8 @@ export class SwizzleEvidence implements EvidenceCollector {
   }
 
   async before(): Promise<void> {
-    for (const cut of this.#cuts) this.#start.set(cut, await this.#cluster.dropped(cut, false));
+    for (const cut of this.#cuts)
+      this.#start.set(cut, await abilityOf(this.#cluster, 'links').dropped(cut, false));
   }
 
   async during(): Promise<void> {
@@ -52,7 +54,7 @@ export class SwizzleEvidence implements EvidenceCollector {
   }
 
   async #look(cut: TimedCut, probe: boolean): Promise<void> {
-    const count = await this.#cluster.dropped(cut, probe);
+    const count = await abilityOf(this.#cluster, 'links').dropped(cut, probe);
     this.#dropped.set(cut, count - (this.#start.get(cut) ?? 0));
   }
 

@@ -18,7 +18,7 @@ export function noteMoments(
 ): Readonly<Record<string, boolean>> {
   const come: Record<string, boolean> = {};
   for (const { name, event } of moments) {
-    const coming = cluster.next?.(event, signal) ?? null;
+    const coming = cluster.observation?.next(event, signal) ?? null;
     if (coming === null) continue;
     come[name] = false;
     void coming.then((node) => {

@@ -4,8 +4,9 @@
 import { sleep } from '../base/clock.ts';
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
+import type { ClockOffset } from '../runtime/abilities/clocks.ts';
 import { measureClock } from '../runtime/measure-clock.ts';
-import type { ClockOffset, Cluster } from '../runtime/types.ts';
+import type { Cluster } from '../runtime/types.ts';
 
 /** One line of `clocks.jsonl`. */
 interface ClockLine {
@@ -47,7 +48,7 @@ export class ClockLog {
     this.#isWanted = true;
     const ask = this.#ask;
     const measured = await (ask === undefined
-      ? this.#cluster.clockOffset(node)
+      ? (this.#cluster.clocks?.clockOffset?.(node) ?? null)
       : measureClock(this.#cluster.clock, () => ask(node).catch(() => null)));
     if (measured === null) return null;
     const { time, offsetMs, uncertaintyMs } = measured;

@@ -300,8 +300,8 @@ export class FaultController {
       ...(await survey(there === null)),
       ...(there === null ? {} : { there }),
       zones: cluster.zones ?? {},
-      clients: cluster.clients(),
-      spareDisks: cluster.spareDisks ?? [],
+      clients: cluster.links?.clients() ?? [],
+      spareDisks: cluster.disks?.spareDisks ?? [],
     };
   }
 

@@ -4,9 +4,14 @@
 // left behind.
 
 import type { NodeId } from '../node/types.ts';
-import type { ClockState, Cluster, DiskDamage, LinkState } from '../runtime/types.ts';
+import type { ClockState } from '../runtime/abilities/clocks.ts';
+import type { DiskDamage } from '../runtime/abilities/disks.ts';
+import type { LinkState } from '../runtime/abilities/links.ts';
+import type { Processes } from '../runtime/abilities/processes.ts';
+import type { Cluster } from '../runtime/types.ts';
 import type { OwnFaults } from './own-faults.ts';
 import type { Places } from './turns.ts';
+import { abilityOf } from './vocabulary/ability-of.ts';
 import type { Asks } from './vocabulary/asks.ts';
 import {
   clockOf,
@@ -48,6 +53,10 @@ export class Disturbance {
   constructor(cluster: Cluster, own: OwnFaults) {
     this.#cluster = cluster;
     this.#own = own;
+  }
+
+  get #processes(): Processes {
+    return abilityOf(this.#cluster, 'processes');
   }
 
   /** The nodes that should be executing now. */
@@ -115,7 +124,7 @@ export class Disturbance {
   async #applyLinks(links: readonly LinkState[]): Promise<void> {
     const text = JSON.stringify(links);
     if (text === this.#links) return;
-    await this.#cluster.setLinks(links);
+    await abilityOf(this.#cluster, 'links').setLinks(links);
     this.#links = text;
   }
 
@@ -125,7 +134,7 @@ export class Disturbance {
     if (state.offsetMs === before.offsetMs && state.ratePpm === before.ratePpm) return;
     // It counts from when it is asked for, however long the node takes to be told.
     const since = this.#cluster.clock.now();
-    await this.#cluster.setClock(node, state);
+    await abilityOf(this.#cluster, 'clocks').setClock(node, state);
     this.#clocks.set(node, { state, since });
   }
 
@@ -133,7 +142,7 @@ export class Disturbance {
     const state = diskOf(node, asks);
     const text = JSON.stringify(state);
     if (text === (this.#disks.get(node) ?? '{}')) return;
-    await this.#cluster.setDisk?.(node, state);
+    await abilityOf(this.#cluster, 'disks').setDisk(node, state);
     this.#disks.set(node, text);
     const refuses = state.full === true || state.syncFailPercent !== undefined;
     if (refuses) this.#troubled.set(node, Number.POSITIVE_INFINITY);
@@ -145,7 +154,7 @@ export class Disturbance {
 
   /** Damages what a node has synced. */
   async damage(node: NodeId, damage: DiskDamage): Promise<void> {
-    const done = await this.#cluster.damageDisk?.(node, damage);
+    const done = await abilityOf(this.#cluster, 'disks').damageDisk(node, damage);
     if (typeof done === 'string') this.#damaged.add(node);
   }
 
@@ -154,16 +163,16 @@ export class Disturbance {
     const after = statusOf(node, asks);
     if (before === after) return;
     if (after === 'down' || after === 'stopped') {
-      if (after === 'down') await this.#cluster.kill(node);
-      else await this.#cluster.terminate?.(node);
+      if (after === 'down') await this.#processes.kill(node);
+      else await this.#processes.terminate(node);
       this.#doomed.delete(node);
     } else {
       const isReprieved = after === 'running' && this.#doomed.has(node);
       if (before === 'down' || before === 'stopped' || isReprieved) await this.#restart(node);
-      if (after === 'paused') await this.#cluster.pause(node);
-      else if (before === 'paused') await this.#cluster.resume(node);
+      if (after === 'paused') await this.#processes.pause(node);
+      else if (before === 'paused') await this.#processes.resume(node);
       if (after === 'doomed' && !this.#doomed.has(node)) {
-        await this.#cluster.killAtSync?.(node, unsyncedOf(node, asks));
+        await abilityOf(this.#cluster, 'disks').killAtSync?.(node, unsyncedOf(node, asks));
         this.#doomed.add(node);
       }
     }
@@ -173,7 +182,7 @@ export class Disturbance {
   async #restart(node: NodeId): Promise<void> {
     this.#doomed.delete(node);
     try {
-      await this.#cluster.restart(node);
+      await this.#processes.restart(node);
       this.#crashed.delete(node);
     } catch (error) {
       if (!this.mayCrash(node)) throw error;
@@ -210,6 +219,6 @@ export class Disturbance {
       return;
     if ((await this.#cluster.nodeState(node)).status !== 'down') return;
     await this.#restart(node);
-    if (wanted === 'paused') await this.#cluster.pause(node);
+    if (wanted === 'paused') await this.#processes.pause(node);
   }
 }

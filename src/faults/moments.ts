@@ -31,7 +31,8 @@ export class Moments {
     if (moment === undefined) return null;
     const end = new AbortController();
     this.#inWait.set(fault.id, end);
-    return this.#cluster.next?.(moment.event, AbortSignal.any([signal, end.signal])) ?? null;
+    const { observation } = this.#cluster;
+    return observation?.next(moment.event, AbortSignal.any([signal, end.signal])) ?? null;
   }
 }
 

@@ -3,8 +3,10 @@
 // delays and offsets add up, rates multiply, and of the rest the worst counts.
 
 import type { NodeId } from '../node/types.ts';
+import type { ClockState } from '../runtime/abilities/clocks.ts';
+import type { DiskState } from '../runtime/abilities/disks.ts';
+import type { LinkState } from '../runtime/abilities/links.ts';
 import type { Link, UnsyncedFate } from '../runtime/faults.ts';
-import type { ClockState, DiskState, LinkState } from '../runtime/types.ts';
 import type { Asks, LinkAsk, NodeAsk } from './vocabulary/asks.ts';
 
 /**

@@ -3,8 +3,11 @@
 // begins.
 
 import { CapabilityError } from '../base/errors.ts';
-import type { Cluster, ClusterSpec, LinkState, Runtime } from '../runtime/types.ts';
+import type { LinkState, Links } from '../runtime/abilities/links.ts';
+import type { Cluster, ClusterSpec, Runtime } from '../runtime/types.ts';
+import { wrapCluster } from '../runtime/wrap-cluster.ts';
 import { linksBetween, type Zones } from '../system/zones.ts';
+import { abilityOf } from './vocabulary/ability-of.ts';
 import { linksOf } from './wanted.ts';
 
 /** A probe that takes less shows that messages are not held up. */
@@ -35,25 +38,20 @@ export function inZones(runtime: Runtime, zones: Zones): Runtime {
         },
         signal,
       );
-      await cluster.setLinks(withZones([], zones));
-      return apart(cluster, zones, await measure(cluster, zones));
+      const links = abilityOf(cluster, 'links');
+      await links.setLinks(withZones([], zones));
+      return apart(cluster, zones, await measure(links, zones));
     },
   };
 }
 
 /** The cluster, whose links are never faster than its zones allow. */
 function apart(cluster: Cluster, zones: Zones, latencyMs: Record<string, number>): Cluster {
-  const own: Pick<Cluster, 'setLinks' | 'facts' | 'zones'> = {
-    setLinks: (links) => cluster.setLinks(withZones(links, zones)),
+  const links = abilityOf(cluster, 'links');
+  return wrapCluster(cluster, {
+    links: { ...links, setLinks: (states) => links.setLinks(withZones(states, zones)) },
     facts: { ...cluster.facts, zoneLatencyMs: latencyMs },
     zones: zones.nodes,
-  };
-  return new Proxy(cluster, {
-    get(target, name) {
-      if (Object.hasOwn(own, name)) return Reflect.get(own, name);
-      const value: unknown = Reflect.get(target, name, target);
-      return typeof value === 'function' ? value.bind(target) : value;
-    },
   });
 }
 
@@ -63,14 +61,14 @@ const withZones = (links: readonly LinkState[], zones: Zones): readonly LinkStat
 /**
  * One link from each zone to each other one; throws where messages are faster than they should be.
  */
-async function measure(cluster: Cluster, zones: Zones): Promise<Record<string, number>> {
+async function measure(links: Links, zones: Zones): Promise<Record<string, number>> {
   const zoneOf = (node: string): string =>
     Object.entries(zones.nodes).find(([, nodes]) => nodes.includes(node))?.[0] ?? '';
   const measured: Record<string, number> = {};
   for (const { from, to, delayMs } of linksBetween(zones)) {
     const name = `${zoneOf(from)}→${zoneOf(to)}`;
     if (name in measured) continue;
-    const transit = await cluster.transit({ from, to }, PROBE);
+    const transit = await links.transit({ from, to }, PROBE);
     const ms = transit.kind === 'arrived' ? transit.ms : PROBE.timeoutMs;
     if (ms < MEASURED_PART * delayMs) {
       throw new CapabilityError({

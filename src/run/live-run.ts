@@ -30,8 +30,9 @@ import {
   type Threads,
 } from './interpreter.ts';
 import { MetricLog } from './metrics/metric-log.ts';
-import { endpointOf, Monitor } from './monitor.ts';
+import { Monitor } from './monitor.ts';
 import { coreOf } from './parts.ts';
+import { connectTo, endpointOf } from './reach-node.ts';
 import { doubtOfFullDisk, RunFiles } from './run-files.ts';
 import { RunFile } from './stored-run.ts';
 import type { Doubt, EarlyStop, RunResults, RunSpec } from './types.ts';
@@ -226,16 +227,17 @@ export class LiveRun {
     // A call that failed says less than whoever found out why.
     const isExplained = this.doubts.some(({ code }) => code === 'engine-lost');
     const failure = this.#failure === null || isExplained ? [] : [this.#failure];
-    const misspoken = (this.cluster.misspoken ?? []).flatMap(({ text, isHarmless }): Doubt[] =>
-      isHarmless ? [] : [{ code: 'node-misspoke', text }],
+    const misspoken = (this.cluster.messages?.misspoken?.() ?? []).flatMap(
+      ({ text, isHarmless }): Doubt[] => (isHarmless ? [] : [{ code: 'node-misspoke', text }]),
     );
-    const silent = this.cluster.messagesCut === 0 && !this.#dependencies.workload.servedAlone;
+    const silent =
+      this.cluster.links?.messagesCut?.() === 0 && !this.#dependencies.workload.servedAlone;
     return [
       ...this.doubts,
       ...failure,
       ...misspoken,
       ...(silent ? [NOTHING_CUT] : []),
-      ...this.#conduct.doubts(this.recorder.history, this.cluster.lastSent),
+      ...this.#conduct.doubts(this.recorder.history, this.cluster.servers?.lastSent),
     ];
   }
 
@@ -297,7 +299,7 @@ export class LiveRun {
   /** A connection whose requests are known to whoever counts what faults met. */
   async #connect(process: number, node: NodeId): Promise<Connection> {
     this.encounters.asked(process, node);
-    const connection = await this.cluster.connect(`c${process}`, node);
+    const connection = await connectTo(this.cluster, `c${process}`, node);
     return {
       node,
       request: (body, timeoutMs) => {
@@ -338,7 +340,7 @@ export class LiveRun {
     this.#endClients.abort();
     this.monitor.close();
     const left = await this.cluster.stop();
-    for (const { text, isHarmless } of this.cluster.misspoken ?? []) {
+    for (const { text, isHarmless } of this.cluster.messages?.misspoken?.() ?? []) {
       if (isHarmless) this.#dependencies.observer.warning?.(text);
     }
     this.recorder.close();

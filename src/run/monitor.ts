@@ -2,14 +2,14 @@
 // serves, and for the report's lanes of roles and terms.
 
 import { type Clock, OVER, sleep } from '../base/clock.ts';
-import { assert } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Phase } from '../runtime/faults.ts';
-import type { Address, Cluster, Connection } from '../runtime/types.ts';
+import type { Cluster, Connection } from '../runtime/types.ts';
 import { noCommands } from '../system/explain-command.ts';
 import type { NodeAccess } from '../system/node-access.ts';
 import type { NamedTarget, NodeStatus, System } from '../system/system.ts';
+import { connectTo, endpointOf } from './reach-node.ts';
 
 /** How long a node may take to say how it is. */
 const STATUS_TIMEOUT_MS = 400;
@@ -103,18 +103,18 @@ export class Monitor {
       connect: (other = node) => this.#connect(other),
       endpoint: (port, other = node) => endpointOf(this.#cluster, MONITOR, other, port),
       execute: async (argv, signal, other = node) => {
-        const printed = await this.#cluster.execute?.(other, argv, signal);
+        const printed = await this.#cluster.servers?.execute(other, argv, signal);
         if (printed === undefined) throw noCommands(other);
         return printed;
       },
-      setProcess: async (name, isUp) => this.#cluster.setProcess?.(node, name, isUp),
+      setProcess: async (name, isUp) => this.#cluster.servers?.setProcess(node, name, isUp),
     };
   }
 
   async #connect(node: NodeId): Promise<Connection> {
     const kept = this.#connections.get(node);
     if (kept !== undefined) return kept;
-    const connection = await this.#cluster.connect(MONITOR, node);
+    const connection = await connectTo(this.#cluster, MONITOR, node);
     this.#connections.set(node, connection);
     return connection;
   }
@@ -182,18 +182,6 @@ export class Monitor {
   close(): void {
     for (const node of this.#cluster.nodes) this.#drop(node);
   }
-}
-
-/** Rejects where the nodes have no ports of their own. */
-export async function endpointOf(
-  cluster: Cluster,
-  client: string,
-  node: NodeId,
-  port: string,
-): Promise<Address> {
-  const address = await cluster.endpoint?.(client, node, port);
-  assert(address !== undefined, `${node} speaks in messages, and has no port '${port}'`);
-  return address;
 }
 
 /** The node that leads, if any says so: the one with the highest term, where two do. */

@@ -7,10 +7,11 @@ import { NodeError } from '../base/errors.ts';
 import { hook } from '../base/hook.ts';
 import type { Random } from '../base/random.ts';
 import type { Body, NodeId } from '../node/types.ts';
+import type { LinkState } from './abilities/links.ts';
+import type { Connection, Reply } from './abilities/messages.ts';
 import type { Link } from './faults.ts';
 import { LinkGate } from './link-gate.ts';
 import type { MessageTrace, TracedMessage } from './message-trace.ts';
-import type { Connection, LinkState, Reply } from './types.ts';
 
 /** The clients of a run; others (the monitor, the harness's own) are left alone. */
 const CLIENT = /^c\d+$/;

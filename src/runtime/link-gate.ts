@@ -4,8 +4,8 @@
 
 import type { Clock, ClockTimer } from '../base/clock.ts';
 import type { Random } from '../base/random.ts';
+import type { LinkEffects, LinkState, ProbeOptions, Transit } from './abilities/links.ts';
 import type { Link } from './faults.ts';
-import type { LinkEffects, LinkState, ProbeOptions, Transit } from './types.ts';
 
 /**
  * After a reset the sender takes this long to notice and to connect again; what it says meanwhile

@@ -2,7 +2,7 @@
 // Synchronization", 1989): it read its clock at some moment between question and answer.
 
 import { type Clock, hostWallMs } from '../base/clock.ts';
-import type { ClockOffset } from './types.ts';
+import type { ClockOffset } from './abilities/clocks.ts';
 
 /** Questions per measurement; the quickest one counts, because its uncertainty is the smallest. */
 const PINGS = 5;

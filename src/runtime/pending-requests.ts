@@ -3,7 +3,7 @@
 
 import type { Clock, ClockTimer } from '../base/clock.ts';
 import type { Body } from '../node/types.ts';
-import type { Reply } from './types.ts';
+import type { Reply } from './abilities/messages.ts';
 
 interface Waiting {
   readonly timer: ClockTimer;

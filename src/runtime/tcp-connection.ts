@@ -7,8 +7,8 @@ import { messageOf, NodeError } from '../base/errors.ts';
 import { createLineSplitter } from '../node/line-splitter.ts';
 import { isMessage } from '../node/transport.ts';
 import type { Body, NodeId } from '../node/types.ts';
+import type { Connection, Reply } from './abilities/messages.ts';
 import { type MessageIds, PendingRequests } from './pending-requests.ts';
-import type { Connection, Reply } from './types.ts';
 
 export interface TcpConnectionOptions {
   readonly client: string;

@@ -18,8 +18,8 @@ export interface NodeAccess {
   connect(node?: NodeId): Promise<Connection>;
   /** Where nodes have ports of their own. */
   endpoint(port: string, node?: NodeId): Promise<Address>;
-  /** Runs a command where the node runs; see `Cluster.execute`. */
+  /** Runs a command where the node runs; see `Servers.execute`. */
   execute(argv: readonly string[], signal: AbortSignal, node?: NodeId): Promise<string>;
-  /** Ends one process of the node, or starts it again; see `Cluster.setProcess`. */
+  /** Ends one process of the node, or starts it again; see `Servers.setProcess`. */
   setProcess(name: string, isUp: boolean): Promise<void>;
 }

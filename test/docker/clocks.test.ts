@@ -27,14 +27,14 @@ describeWithEngine.each(mechanisms)('clocks of nodes in containers, by %s', (mec
   beforeAll(async () => {
     parrots = await startParrots(nodes, { faketime: mechanism === 'libfaketime' });
   });
-  beforeEach(() => Promise.all(nodes.map((node) => parrots.cluster.setClock(node, RIGHT))));
+  beforeEach(() => Promise.all(nodes.map((node) => parrots.cluster.clocks.setClock(node, RIGHT))));
   afterAll(async () => {
     expect(await parrots?.stop()).toEqual([]);
   });
 
   async function measure(node: string): Promise<Measured> {
     const before = hostMonotonicMs();
-    const measured = await parrots.cluster.clockOffset(node);
+    const measured = await parrots.cluster.clocks.clockOffset(node);
     if (measured === null) throw new Error(`${node} did not tell its time`);
     const after = hostMonotonicMs();
     return { ...measured, at: (before + after) / 2, atUncertainty: (after - before) / 2 };
@@ -52,16 +52,16 @@ describeWithEngine.each(mechanisms)('clocks of nodes in containers, by %s', (mec
 
   it.each([60_000, -60_000, 250, 86_400_000])('jump by %d ms, and back', async (offsetMs) => {
     await expectOffset('n1', 0);
-    await parrots.cluster.setClock('n1', { ...RIGHT, offsetMs });
+    await parrots.cluster.clocks.setClock('n1', { ...RIGHT, offsetMs });
     await expectOffset('n1', offsetMs);
     await expectOffset('n2', 0);
-    await parrots.cluster.setClock('n1', RIGHT);
+    await parrots.cluster.clocks.setClock('n1', RIGHT);
     await expectOffset('n1', 0);
   });
 
   it.each([1_050_000, 900_000, 2_000_000])('run at %d ppm from then on', async (ratePpm) => {
     const deviation = ratePpm / 1_000_000 - 1;
-    await parrots.cluster.setClock('n2', { offsetMs: 5_000, ratePpm });
+    await parrots.cluster.clocks.setClock('n2', { offsetMs: 5_000, ratePpm });
     const from = await measure('n2');
     // Until the planned drift is a hundred times what a measurement may be off.
     const enoughMs = (200 * (from.uncertaintyMs + 1)) / Math.abs(deviation);
@@ -79,7 +79,7 @@ describeWithEngine.each(mechanisms)('clocks of nodes in containers, by %s', (mec
     'do not jump when they begin to run at %d ppm',
     async (ratePpm) => {
       const setAt = hostMonotonicMs();
-      await parrots.cluster.setClock('n2', { offsetMs: 5_000, ratePpm });
+      await parrots.cluster.clocks.setClock('n2', { offsetMs: 5_000, ratePpm });
       const { offsetMs, uncertaintyMs, at, atUncertainty } = await measure('n2');
       const deviation = ratePpm / 1_000_000 - 1;
       const planned = 5_000 + (at - setAt) * deviation;
@@ -89,17 +89,17 @@ describeWithEngine.each(mechanisms)('clocks of nodes in containers, by %s', (mec
   );
 
   it('stay wrong when a node dies and comes back', async () => {
-    await parrots.cluster.setClock('n1', { ...RIGHT, offsetMs: 30_000 });
-    await parrots.cluster.kill('n1');
-    await parrots.cluster.restart('n1');
+    await parrots.cluster.clocks.setClock('n1', { ...RIGHT, offsetMs: 30_000 });
+    await parrots.cluster.processes.kill('n1');
+    await parrots.cluster.processes.restart('n1');
     await expectOffset('n1', 30_000);
   });
 
   it('drift on while a node is down', async () => {
     const setAt = hostMonotonicMs();
-    await parrots.cluster.setClock('n1', { offsetMs: 0, ratePpm: 1_500_000 });
-    await parrots.cluster.kill('n1');
-    await parrots.cluster.restart('n1');
+    await parrots.cluster.clocks.setClock('n1', { offsetMs: 0, ratePpm: 1_500_000 });
+    await parrots.cluster.processes.kill('n1');
+    await parrots.cluster.processes.restart('n1');
     const { offsetMs, uncertaintyMs, at, atUncertainty } = await measure('n1');
     const tolerance = 50 + uncertaintyMs + atUncertainty;
     expect(Math.abs(offsetMs - (at - setAt) * 0.5)).toBeLessThanOrEqual(tolerance);
@@ -107,35 +107,35 @@ describeWithEngine.each(mechanisms)('clocks of nodes in containers, by %s', (mec
 
   it('drift as planned from the resumption on when they were set in a pause', async () => {
     // A new life, so that when it began is known to nobody but the node.
-    await parrots.cluster.kill('n2');
-    await parrots.cluster.restart('n2');
-    await parrots.cluster.pause('n2');
+    await parrots.cluster.processes.kill('n2');
+    await parrots.cluster.processes.restart('n2');
+    await parrots.cluster.processes.pause('n2');
     const setAt = hostMonotonicMs();
-    await parrots.cluster.setClock('n2', { offsetMs: 0, ratePpm: 250_000 });
+    await parrots.cluster.clocks.setClock('n2', { offsetMs: 0, ratePpm: 250_000 });
     await parrots.say('n3', { type: 'wait', ms: 500 });
-    await parrots.cluster.resume('n2');
+    await parrots.cluster.processes.resume('n2');
     const { offsetMs, uncertaintyMs, at, atUncertainty } = await measure('n2');
     const tolerance = 50 + uncertaintyMs + atUncertainty;
     expect(Math.abs(offsetMs - (at - setAt) * -0.75)).toBeLessThanOrEqual(tolerance);
   });
 
   it('can be set while a node is down or paused', async () => {
-    await parrots.cluster.kill('n1');
-    await parrots.cluster.setClock('n1', { ...RIGHT, offsetMs: 7_000 });
-    await parrots.cluster.restart('n1');
+    await parrots.cluster.processes.kill('n1');
+    await parrots.cluster.clocks.setClock('n1', { ...RIGHT, offsetMs: 7_000 });
+    await parrots.cluster.processes.restart('n1');
     await expectOffset('n1', 7_000);
-    await parrots.cluster.pause('n2');
-    await parrots.cluster.setClock('n2', { ...RIGHT, offsetMs: -7_000 });
-    await parrots.cluster.resume('n2');
+    await parrots.cluster.processes.pause('n2');
+    await parrots.cluster.clocks.setClock('n2', { ...RIGHT, offsetMs: -7_000 });
+    await parrots.cluster.processes.resume('n2');
     await expectOffset('n2', -7_000);
   });
 
   it('are wall clocks: timers and the monotonic clock go on as they were', async () => {
     const before = await parrots.say('n3', { type: 'clocks' });
     const startMs = hostMonotonicMs();
-    await parrots.cluster.setClock('n3', { offsetMs: 3_600_000, ratePpm: 3_000_000 });
+    await parrots.cluster.clocks.setClock('n3', { offsetMs: 3_600_000, ratePpm: 3_000_000 });
     await parrots.say('n3', { type: 'wait', ms: 500 });
-    await parrots.cluster.setClock('n3', { offsetMs: -3_600_000, ratePpm: 500_000 });
+    await parrots.cluster.clocks.setClock('n3', { offsetMs: -3_600_000, ratePpm: 500_000 });
     await parrots.say('n3', { type: 'wait', ms: 500 });
     const after = await parrots.say('n3', { type: 'clocks' });
     const elapsedMs = hostMonotonicMs() - startMs;
@@ -149,7 +149,9 @@ describeWithEngine.each(mechanisms)('clocks of nodes in containers, by %s', (mec
     const ahead = (): number => hostWallMs() - hostMonotonicMs();
     const before = ahead();
     await Promise.all(
-      nodes.map((node) => parrots.cluster.setClock(node, { offsetMs: 60_000, ratePpm: 1_010_000 })),
+      nodes.map((node) =>
+        parrots.cluster.clocks.setClock(node, { offsetMs: 60_000, ratePpm: 1_010_000 }),
+      ),
     );
     for (const node of nodes) await expectOffset(node, 60_000);
     // What a clock of NTP's is slewed by in the meantime is less.

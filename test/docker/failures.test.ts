@@ -34,12 +34,12 @@ describeWithEngine('failures', () => {
       await expect.poll(() => failures.length).toBe(1);
       expect(failures[0]).toBeInstanceOf(HarnessError);
       expect(failures[0]?.message).toMatch(/^the Docker engine at unix:.* stopped answering$/);
-      const rejected = await parrots.cluster.kill('n1').catch((error: unknown) => error);
+      const rejected = await parrots.cluster.processes.kill('n1').catch((error: unknown) => error);
       expect(rejected).toBeInstanceOf(HarnessError);
       expect(rejected).toMatchObject({ message: expect.stringContaining('killing n1') });
       await expect(parrots.cluster.nodeState('n1')).rejects.toBeInstanceOf(HarnessError);
       await expect(
-        parrots.cluster.setLinks([{ from: 'n1', to: 'n2', cut: true, lossPercent: 0 }]),
+        parrots.cluster.links.setLinks([{ from: 'n1', to: 'n2', cut: true, lossPercent: 0 }]),
       ).rejects.toBeInstanceOf(HarnessError);
       const left = await parrots.stop();
       expect(left).toHaveLength(4 + 1 + 2);

@@ -124,7 +124,9 @@ describeWithEngine('a bundled system', () => {
     };
     const cluster = await runtime.start(spec, new AbortController().signal);
     try {
-      const connections = await Promise.all(nodes.map((node) => cluster.connect('c1', node)));
+      const connections = await Promise.all(
+        nodes.map((node) => cluster.messages.connect('c1', node)),
+      );
       await expect
         .poll(
           async () => {

@@ -61,12 +61,14 @@ describeWithEngine('nodes in containers', () => {
     await parrots.say('n1', { type: 'write', text: 'lost.' });
     expect(await parrots.say('n1', { type: 'read' })).toMatchObject({ text: 'kept.lost.' });
     const before = await parrots.cluster.nodeState('n1');
-    await parrots.cluster.kill('n1');
-    await parrots.cluster.kill('n1');
+    await parrots.cluster.processes.kill('n1');
+    await parrots.cluster.processes.kill('n1');
     expect(await parrots.cluster.nodeState('n1')).toEqual({ status: 'down', life: null });
-    await expect(parrots.cluster.connect('c9', 'n1')).rejects.toThrow('n1 cannot be reached');
-    await parrots.cluster.restart('n1');
-    await parrots.cluster.restart('n1');
+    await expect(parrots.cluster.messages.connect('c9', 'n1')).rejects.toThrow(
+      'n1 cannot be reached',
+    );
+    await parrots.cluster.processes.restart('n1');
+    await parrots.cluster.processes.restart('n1');
     expect(await parrots.say('n1', { type: 'read' })).toMatchObject({ text: 'kept.' });
     const after = await parrots.cluster.nodeState('n1');
     expect(after.status).toBe('running');
@@ -78,24 +80,24 @@ describeWithEngine('nodes in containers', () => {
     const { cluster } = parrots;
     const { life } = await cluster.nodeState('n2');
     await parrots.say('n2', { type: 'write', text: 'in memory' });
-    await cluster.pause('n2');
-    await cluster.pause('n2');
+    await cluster.processes.pause('n2');
+    await cluster.processes.pause('n2');
     expect(await cluster.nodeState('n2')).toEqual({ status: 'paused', life });
-    expect(await cluster.clockOffset('n2')).toBeNull();
-    await cluster.resume('n2');
-    await cluster.resume('n2');
+    expect(await cluster.clocks.clockOffset('n2')).toBeNull();
+    await cluster.processes.resume('n2');
+    await cluster.processes.resume('n2');
     expect(await cluster.nodeState('n2')).toEqual({ status: 'running', life });
     expect(await parrots.say('n2', { type: 'read' })).toMatchObject({ text: 'in memory' });
   });
 
   it('can be killed while they are paused; a node that is down is not paused or resumed', async () => {
     const { cluster } = parrots;
-    await cluster.pause('n2');
-    await cluster.kill('n2');
-    await cluster.pause('n2');
-    await cluster.resume('n2');
+    await cluster.processes.pause('n2');
+    await cluster.processes.kill('n2');
+    await cluster.processes.pause('n2');
+    await cluster.processes.resume('n2');
     expect((await cluster.nodeState('n2')).status).toBe('down');
-    await cluster.restart('n2');
+    await cluster.processes.restart('n2');
     expect((await cluster.nodeState('n2')).status).toBe('running');
     expect(exits).toEqual([]);
   });
@@ -106,19 +108,19 @@ describeWithEngine('nodes in containers', () => {
     await expect.poll(() => exits.length).toBe(1);
     expect(exits[0]).toMatchObject({ node: 'n3' });
     expect(exits[0]?.reason).toBe('exited with code 3; its last words: goodbye \\x1b[2Jworld');
-    await parrots.cluster.restart('n3');
+    await parrots.cluster.processes.restart('n3');
     await parrots.say('n3', { type: 'throw', text: 'a bug' }).catch(() => undefined);
     await expect.poll(() => exits.length).toBe(2);
     expect(exits[1]?.reason).toContain('exited with code 1; its last words: crash: error ');
-    await parrots.cluster.restart('n3');
+    await parrots.cluster.processes.restart('n3');
     expect(await parrots.say('n3', { type: 'heard' })).toMatchObject({ type: 'ok' });
   });
 
   it('may print what they like: it ends up in the log file, across their lives', async () => {
     const nonsense = '\u0000\u001b]0;title\u0007 {"event":7} ✓ ';
     await parrots.say('n1', { type: 'print', text: `${nonsense}first\n` });
-    await parrots.cluster.kill('n1');
-    await parrots.cluster.restart('n1');
+    await parrots.cluster.processes.kill('n1');
+    await parrots.cluster.processes.restart('n1');
     await parrots.say('n1', { type: 'print', text: `second ${'x'.repeat(3_000_000)}\nthird\n` });
     const lines = (): readonly string[] => parrots.log('n1').split('\n');
     await expect.poll(() => lines().some((line) => line.includes('third'))).toBe(true);
@@ -144,9 +146,9 @@ describeWithEngine('nodes in containers', () => {
 
   // The last one: what it leaves is what the removal of this cluster has to cope with.
   it('may be removed in whatever state they are', async () => {
-    await parrots.cluster.setLinks([{ from: 'n1', to: 'n2', cut: true, lossPercent: 0 }]);
-    await parrots.cluster.pause('n1');
-    await parrots.cluster.kill('n2');
+    await parrots.cluster.links.setLinks([{ from: 'n1', to: 'n2', cut: true, lossPercent: 0 }]);
+    await parrots.cluster.processes.pause('n1');
+    await parrots.cluster.processes.kill('n2');
     expect((await parrots.cluster.nodeState('n1')).status).toBe('paused');
   });
 });

@@ -2,10 +2,10 @@
 // relay in the sandbox.
 
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import type { LinkState, Transit } from '../../src/runtime/abilities/links.ts';
 import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
 import type { Facilities } from '../../src/runtime/sandbox/facilities.ts';
 import { meansFor, packetAbilities } from '../../src/runtime/sandbox/mechanisms.ts';
-import type { LinkState, Transit } from '../../src/runtime/types.ts';
 import { type Parrots, startParrots } from './support/cluster.ts';
 import { buildPayload, describeWithEngine, engine } from './support/engine.ts';
 
@@ -37,15 +37,15 @@ describeWithEngine.each(branches)('packets between containers, by %s', (_, restr
     });
     for (const node of nodes) await parrots.say(node, { type: 'chatter' });
   });
-  beforeEach(() => parrots.cluster.setLinks([]));
+  beforeEach(() => parrots.cluster.links.setLinks([]));
   afterAll(async () => {
     expect(await parrots?.stop()).toEqual([]);
   });
 
   const set = (more: Partial<LinkState>): Promise<void> =>
-    parrots.cluster.setLinks([{ ...link, cut: false, lossPercent: 0, ...more }]);
+    parrots.cluster.links.setLinks([{ ...link, cut: false, lossPercent: 0, ...more }]);
   const transit = (of = link, bytes = 1, holdMs = 0): Promise<Transit> =>
-    parrots.cluster.transit(of, { bytes, timeoutMs: 4_000, holdMs });
+    parrots.cluster.links.transit(of, { bytes, timeoutMs: 4_000, holdMs });
 
   async function msOf(probe: Promise<Transit>): Promise<number> {
     const result = await probe;
@@ -71,7 +71,7 @@ describeWithEngine.each(branches)('packets between containers, by %s', (_, restr
     expect(await msOf(transit({ from: 'n1', to: 'n3' }))).toBeLessThan(250);
     const before = await heard();
     await expect.poll(heard, { timeout: 10_000 }).toBeGreaterThan(before + 20);
-    await parrots.cluster.setLinks([]);
+    await parrots.cluster.links.setLinks([]);
     // Nothing overtakes what is still on its way.
     await expect.poll(() => msOf(transit()), { timeout: 10_000 }).toBeLessThan(250);
   });
@@ -89,10 +89,10 @@ describeWithEngine.each(branches)('packets between containers, by %s', (_, restr
     await set({ clogged: true });
     const before = await heard();
     const held = transit();
-    const timedOut = await parrots.cluster.transit(link, { bytes: 1, timeoutMs: 400 });
+    const timedOut = await parrots.cluster.links.transit(link, { bytes: 1, timeoutMs: 400 });
     expect(timedOut).toEqual({ kind: 'late' });
     expect(await heard()).toBeLessThan(before + 3);
-    await parrots.cluster.setLinks([]);
+    await parrots.cluster.links.setLinks([]);
     expect(await msOf(held)).toBeGreaterThanOrEqual(300);
     await expect.poll(heard, { timeout: 10_000 }).toBeGreaterThan(before + 20);
   });
@@ -101,12 +101,12 @@ describeWithEngine.each(branches)('packets between containers, by %s', (_, restr
     await set({ resetEveryMs: 300 });
     expect(await transit(link, 1, 700)).toEqual({ kind: 'reset' });
     expect(await transit(link, 1, 700)).toEqual({ kind: 'reset' });
-    await parrots.cluster.setLinks([]);
+    await parrots.cluster.links.setLinks([]);
     expect(await msOf(transit(link, 1, 700))).toBeLessThan(250);
   });
 
   it('are neither doubled nor overtaken unless that is asked for', async () => {
-    expect(await parrots.cluster.linkEffects(link, true)).toMatchObject({
+    expect(await parrots.cluster.links.linkEffects(link, true)).toMatchObject({
       duplicated: 0,
       reordered: 0,
     });
@@ -115,7 +115,7 @@ describeWithEngine.each(branches)('packets between containers, by %s', (_, restr
       await set(
         ability === 'duplicate-messages' ? { duplicatePercent: 30 } : { reorderPercent: 30 },
       );
-      const { duplicated, reordered } = await parrots.cluster.linkEffects(link, true);
+      const { duplicated, reordered } = await parrots.cluster.links.linkEffects(link, true);
       expect(ability === 'duplicate-messages' ? duplicated : reordered).toBeGreaterThan(0);
     }
   });

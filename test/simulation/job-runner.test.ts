@@ -31,7 +31,7 @@ async function resultsOf(
   const client = await openJobClient({
     ...{ process: 0, nodes, home: 'n1', clock, random: createRandom(1), timeoutMs: 1_000 },
     asks: () => undefined,
-    connect: (node) => cluster.connect('c0', node),
+    connect: (node) => cluster.messages.connect('c0', node),
   });
   for (const value of jobs) {
     expect(await client.invoke({ f: 'submit', value })).toEqual({ type: 'ok', value });

@@ -68,7 +68,7 @@ test('no microtask runs late: what a program awaits in an event is done at the t
   const cluster = await startSimulation(deep, { nodes: 5 });
   // The clients' own promises are chains too, and timers at every nanosecond wait to overtake them.
   const clients = cluster.nodes.map(async (node, index) => {
-    const connection = await cluster.connect(`c${index}`, node);
+    const connection = await cluster.messages.connect(`c${index}`, node);
     for (let depth = 1; depth <= 60; depth++) {
       const before = cluster.clock.now();
       await connection.request({ type: 'go', depth }, 1000);
@@ -153,7 +153,7 @@ test('time that stands still is a failure of the run, not a hang', async () => {
     { nodes: 1 },
   );
   const failed = new Promise<Error>((resolve) => cluster.onFailure(resolve));
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   void connection.request({ type: 'spin' }, 1_000);
   expect((await failed).message).toMatch(/^virtual time stands still at \d+ ns/);
   await cluster.stop();

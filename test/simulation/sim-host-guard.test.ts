@@ -105,7 +105,7 @@ async function exitsOf(program: CreateProgram, type: string, what: string): Prom
   const cluster = await startSimulation(program, { nodes: 1 });
   const exits: NodeExit[] = [];
   cluster.onNodeExit((exit) => exits.push(exit));
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   await connection.request({ type, what }, 100);
   await sleepVirtually(cluster, 1);
   await cluster.stop();
@@ -145,7 +145,7 @@ test.each([
   const cluster = await startSimulation(program, { nodes: 1 });
   const exits: NodeExit[] = [];
   cluster.onNodeExit((exit) => exits.push(exit));
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   await connection.request({ type: 'go' }, 1);
   // Waits for the host, which is what no run may do; a simulation in between would end before the
   // host answers.
@@ -189,7 +189,7 @@ test('nodes that share memory are found when one wakes the other', async () => {
   const cluster = await startSimulation(sharing, { nodes: 2 });
   const exits: NodeExit[] = [];
   cluster.onNodeExit((exit) => exits.push(exit));
-  await (await cluster.connect('c1', 'n1')).request({ type: 'go' }, 10);
+  await (await cluster.messages.connect('c1', 'n1')).request({ type: 'go' }, 10);
   await sleepVirtually(cluster, 1);
   await cluster.stop();
   expect(exits.find((exit) => exit.node === 'n2')?.reason).toMatch(/memory shared with n1/);
@@ -213,7 +213,7 @@ test('the harness keeps the host, during a simulation and after it', async () =>
 
 test('what a reply makes the client do is not the doing of the node that sent it', async () => {
   const cluster = await startSimulation(echo, { nodes: 1 });
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   const times = [];
   for (let n = 0; n < 3; n++) {
     await connection.request({ type: 'hello' }, 10);

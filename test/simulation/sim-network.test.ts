@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import type { CreateProgram } from '../../src/node/types.ts';
+import type { LinkState } from '../../src/runtime/abilities/links.ts';
 import type { SimCluster } from '../../src/runtime/sim/sim-cluster.ts';
-import type { LinkState } from '../../src/runtime/types.ts';
 import {
   bodyOf,
   profileWith,
@@ -48,8 +48,11 @@ async function send(
   during: (cluster: SimCluster) => Promise<void> = async () => undefined,
 ): Promise<Sent> {
   const cluster = await startSimulation(numbers, { nodes: 2, ...options });
-  await cluster.setLinks(options.links ?? []);
-  const [first, second] = [await cluster.connect('c1', 'n1'), await cluster.connect('c2', 'n2')];
+  await cluster.links.setLinks(options.links ?? []);
+  const [first, second] = [
+    await cluster.messages.connect('c1', 'n1'),
+    await cluster.messages.connect('c2', 'n2'),
+  ];
   void first.request({ type: 'send', count, everyMs: options.everyMs ?? 1 }, 1);
   await during(cluster);
   await sleepVirtually(cluster, 100_000);
@@ -148,28 +151,28 @@ test('a cut drops one direction, counts what it drops, and stops what is under w
     { profile: profileWith({ network: { latency } }) },
     async (running) => {
       await sleepVirtually(running, 30.5);
-      await running.setLinks([link({ cut: true })]);
+      await running.links.setLinks([link({ cut: true })]);
       await sleepVirtually(running, 30);
-      await running.setLinks([]);
+      await running.links.setLinks([]);
     },
   );
   // Sent from 21 ms on, a message is under way when the link is cut; sent before 51, it arrives
   // before the heal.
   expect(got).toEqual([...range(21), ...range(100).slice(61)]);
-  expect(await cluster.dropped({ from: 'n1', to: 'n2' }, false)).toBe(40);
-  expect(await cluster.dropped({ from: 'n2', to: 'n1' }, true)).toBe(0);
+  expect(await cluster.links.dropped({ from: 'n1', to: 'n2' }, false)).toBe(40);
+  expect(await cluster.links.dropped({ from: 'n2', to: 'n1' }, true)).toBe(0);
 });
 
 test('a probe shows a cut of a silent link, and no node sees it', async () => {
   const cluster = await startSimulation(numbers, { nodes: 2 });
-  await cluster.setLinks([link({ cut: true })]);
-  expect(await cluster.dropped(link({}), false)).toBe(0);
-  expect(await cluster.dropped(link({}), true)).toBe(1);
-  await cluster.setLinks([link({ lossPercent: 50 })]);
-  expect(await cluster.dropped(link({}), true)).toBeGreaterThan(1);
-  await cluster.setLinks([]);
-  const before = await cluster.dropped(link({}), false);
-  expect(await cluster.dropped(link({}), true)).toBe(before);
+  await cluster.links.setLinks([link({ cut: true })]);
+  expect(await cluster.links.dropped(link({}), false)).toBe(0);
+  expect(await cluster.links.dropped(link({}), true)).toBe(1);
+  await cluster.links.setLinks([link({ lossPercent: 50 })]);
+  expect(await cluster.links.dropped(link({}), true)).toBeGreaterThan(1);
+  await cluster.links.setLinks([]);
+  const before = await cluster.links.dropped(link({}), false);
+  expect(await cluster.links.dropped(link({}), true)).toBe(before);
   await cluster.stop();
 });
 
@@ -196,7 +199,7 @@ test.each(['none', 'fifo'] as const)(
     const links = [link({ bytesPerSecond: 1000 })];
     const { numbers: got, timesMs } = await send(6, { profile, links, everyMs: 30 }, async (on) => {
       await sleepVirtually(on, 140);
-      await on.setLinks([]);
+      await on.links.setLinks([]);
     });
     expect(got).toEqual(range(6));
     // The first is out after 63 ms; the last is sent after 150, and has nobody before it.
@@ -207,9 +210,9 @@ test.each(['none', 'fifo'] as const)(
 test('a clogged link holds messages back until it is cleared', async () => {
   const { numbers: got } = await send(10, { links: [link({ clogged: true })] }, async (running) => {
     await sleepVirtually(running, 5_000);
-    const second = await running.connect('c3', 'n2');
+    const second = await running.messages.connect('c3', 'n2');
     expect(bodyOf(await second.request({ type: 'list' }, 10)).got).toEqual([]);
-    await running.setLinks([]);
+    await running.links.setLinks([]);
   });
   expect(sorted(got)).toEqual(range(10));
 });
@@ -237,7 +240,7 @@ test('client messages take no time by default, and what the profile says otherwi
     const cluster = await startSimulation(numbers, {
       profile: profileWith({ client: { latency: { type: 'constant', ms } } }),
     });
-    const connection = await cluster.connect('c1', 'n1');
+    const connection = await cluster.messages.connect('c1', 'n1');
     const before = cluster.clock.now();
     await connection.request({ type: 'list' }, 1000);
     times.push((cluster.clock.now() - before) / 1e6);
@@ -265,12 +268,12 @@ test('requests come a second time, also to the next life of the node, where a sy
       nodes: 1,
       profile: profileWith({ client: late }),
     });
-    const first = await cluster.connect('c1', 'n1');
+    const first = await cluster.messages.connect('c1', 'n1');
     await first.request({ type }, 100);
-    await cluster.kill('n1');
-    await cluster.restart('n1');
+    await cluster.processes.kill('n1');
+    await cluster.processes.restart('n1');
     await sleepVirtually(cluster, 1_000);
-    const second = await cluster.connect('c1', 'n1');
+    const second = await cluster.messages.connect('c1', 'n1');
     const { requests } = bodyOf(await second.request({ type: 'look' }, 100));
     await cluster.stop();
     return requests;
@@ -296,7 +299,7 @@ test('a client is not told that its request was refused where a copy of it was n
   const late = { latePpm: 1_000_000, lateDelay: { type: 'constant', ms: 50 } } as const;
   const profile = profileWith({ client: late });
   const cluster = await startSimulation(busy, { nodes: 1, lateRequests: true, profile });
-  const client = await cluster.connect('c1', 'n1');
+  const client = await cluster.messages.connect('c1', 'n1');
   const { type } = bodyOf(await client.request({ type: 'write' }, 500));
   await cluster.stop();
   expect(type).toBe('write_ok');

@@ -39,11 +39,11 @@ test('a killed node loses what it had not synced, and nothing else', async () =>
       options: { unsynced },
       profile: profileWith({ disk: { unsyncedSurvive: 'none' } }),
     });
-    const first = await cluster.connect('c1', 'n1');
+    const first = await cluster.messages.connect('c1', 'n1');
     for (let n = 0; n < 5; n++) await first.request({ type: 'add' }, 1000);
-    await cluster.kill('n1');
-    await cluster.restart('n1');
-    left.push(await count(await cluster.connect('c1', 'n1'), 'read'));
+    await cluster.processes.kill('n1');
+    await cluster.processes.restart('n1');
+    left.push(await count(await cluster.messages.connect('c1', 'n1'), 'read'));
     await cluster.stop();
   }
   expect(left).toEqual([5, 0]);
@@ -54,27 +54,29 @@ test('a node that is asked to stop keeps what it had not synced', async () => {
     options: { unsynced: true },
     profile: profileWith({ disk: { unsyncedSurvive: 'none' } }),
   });
-  const first = await cluster.connect('c1', 'n1');
+  const first = await cluster.messages.connect('c1', 'n1');
   for (let n = 0; n < 5; n++) await first.request({ type: 'add' }, 1000);
-  await cluster.terminate('n1');
+  await cluster.processes.terminate('n1');
   expect(await cluster.nodeState('n1')).toEqual({ status: 'down', life: null });
-  await cluster.restart('n1');
-  expect(await count(await cluster.connect('c1', 'n1'), 'read')).toBe(5);
+  await cluster.processes.restart('n1');
+  expect(await count(await cluster.messages.connect('c1', 'n1'), 'read')).toBe(5);
   await cluster.stop();
 });
 
 test('a kill resets connections: what was asked is undecided, what is asked later is not sent', async () => {
   const cluster = await startSimulation(counter);
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   const pending = connection.request({ type: 'add' }, 1000);
-  await cluster.kill('n1');
+  await cluster.processes.kill('n1');
   expect(await pending).toEqual({ kind: 'no-reply', reason: 'n1 was killed' });
   expect(await cluster.nodeState('n1')).toEqual({ status: 'down', life: null });
   expect(await connection.request({ type: 'read' }, 10)).toMatchObject({ kind: 'not-sent' });
-  await expect(cluster.connect('c1', 'n1')).rejects.toThrow('connection refused: n1 is down');
-  await cluster.kill('n1');
-  await cluster.restart('n1');
-  await cluster.restart('n1');
+  await expect(cluster.messages.connect('c1', 'n1')).rejects.toThrow(
+    'connection refused: n1 is down',
+  );
+  await cluster.processes.kill('n1');
+  await cluster.processes.restart('n1');
+  await cluster.processes.restart('n1');
   expect(await cluster.nodeState('n1')).toEqual({ status: 'running', life: 'n1#2' });
   expect(await connection.request({ type: 'read' }, 10)).toMatchObject({ kind: 'not-sent' });
   await cluster.stop();
@@ -83,7 +85,7 @@ test('a kill resets connections: what was asked is undecided, what is asked late
 test('a request that is not answered in time comes back as no reply, at that time', async () => {
   const silent: CreateProgram = () => ({ start: () => undefined, receive: () => undefined });
   const cluster = await startSimulation(silent);
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   const before = cluster.clock.now();
   expect(await connection.request({ type: 'hello' }, 250)).toMatchObject({ kind: 'no-reply' });
   expect(cluster.clock.now() - before).toBe(250e6);
@@ -105,16 +107,16 @@ const ticker: CreateProgram = (env) => {
 
 test('a paused node fires its timers and gets its messages late, on resume', async () => {
   const cluster = await startSimulation(ticker, { nodes: 1 });
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   await sleepVirtually(cluster, 250);
-  await cluster.pause('n1');
-  await cluster.pause('n1');
+  await cluster.processes.pause('n1');
+  await cluster.processes.pause('n1');
   expect((await cluster.nodeState('n1')).status).toBe('paused');
-  expect(await cluster.clockOffset('n1')).toBeNull();
+  expect(await cluster.clocks.clockOffset('n1')).toBeNull();
   const asked = cluster.clock.now();
   const answer = connection.request({ type: 'ticks' }, 10_000);
   await sleepVirtually(cluster, 1_000);
-  await cluster.resume('n1');
+  await cluster.processes.resume('n1');
   expect(bodyOf(await answer)).toMatchObject({ ticks: [100, 200] });
   expect(cluster.clock.now() - asked).toBe(1_000e6);
   await sleepVirtually(cluster, 120);
@@ -125,24 +127,24 @@ test('a paused node fires its timers and gets its messages late, on resume', asy
 
 test('wall clocks are skewed as told, exactly; the monotonic clock is not', async () => {
   const cluster = await startSimulation(echo, { nodes: 2 });
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   const read = async (): Promise<{ wall: number; monotonic: number }> =>
     bodyOf(await connection.request({ type: 'echo' }, 10)) as { wall: number; monotonic: number };
   const right = await read();
-  await cluster.setClock('n1', { offsetMs: -60_000, ratePpm: 1_000_000 });
+  await cluster.clocks.setClock('n1', { offsetMs: -60_000, ratePpm: 1_000_000 });
   const jumped = await read();
   expect(jumped.wall - right.wall).toBeCloseTo(-60_000, 3);
   expect(jumped.monotonic).toBe(right.monotonic);
-  await cluster.setClock('n1', { offsetMs: 0, ratePpm: 1_010_000 });
+  await cluster.clocks.setClock('n1', { offsetMs: 0, ratePpm: 1_010_000 });
   await sleepVirtually(cluster, 10_000);
-  expect((await cluster.clockOffset('n1'))?.offsetMs).toBeCloseTo(100, 6);
+  expect((await cluster.clocks.clockOffset('n1'))?.offsetMs).toBeCloseTo(100, 6);
   expect((await read()).monotonic - right.monotonic).toBeCloseTo(10_000, 6);
-  expect((await cluster.clockOffset('n2'))?.offsetMs).toBe(0);
-  await cluster.kill('n1');
-  await cluster.restart('n1');
-  expect((await cluster.clockOffset('n1'))?.offsetMs).toBeGreaterThan(100);
-  await cluster.setClock('n1', { offsetMs: 0, ratePpm: 1_000_000 });
-  expect((await cluster.clockOffset('n1'))?.offsetMs).toBe(0);
+  expect((await cluster.clocks.clockOffset('n2'))?.offsetMs).toBe(0);
+  await cluster.processes.kill('n1');
+  await cluster.processes.restart('n1');
+  expect((await cluster.clocks.clockOffset('n1'))?.offsetMs).toBeGreaterThan(100);
+  await cluster.clocks.setClock('n1', { offsetMs: 0, ratePpm: 1_000_000 });
+  expect((await cluster.clocks.clockOffset('n1'))?.offsetMs).toBe(0);
   await cluster.stop();
 });
 
@@ -151,7 +153,8 @@ test('clocks of a profile are off from the start, each by its own', async () => 
     profile: profileWith({ clock: { offsetMsMax: 500, driftPpmMax: 200 } }),
   });
   const offsets = [];
-  for (const node of cluster.nodes) offsets.push((await cluster.clockOffset(node))?.offsetMs ?? 0);
+  for (const node of cluster.nodes)
+    offsets.push((await cluster.clocks.clockOffset(node))?.offsetMs ?? 0);
   expect(new Set(offsets).size).toBe(3);
   for (const offset of offsets) expect(Math.abs(offset)).toBeLessThan(501);
   await cluster.stop();
@@ -192,7 +195,7 @@ async function exitOf(type: string): Promise<{ exits: NodeExit[]; cluster: SimCl
   const cluster = await startSimulation(fragile, { nodes: 2, keepLogs: true });
   const exits: NodeExit[] = [];
   cluster.onNodeExit((exit) => exits.push(exit));
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   expect(await connection.request({ type }, 1_000)).toMatchObject({ kind: 'no-reply' });
   await sleepVirtually(cluster, 1);
   return { exits, cluster };
@@ -211,8 +214,8 @@ test.each([
   expect((await cluster.nodeState('n2')).status).toBe('running');
   expect(cluster.log('n1')).toContain('"event":"crash"');
   expect(cluster.log('n1')).toContain('sim-nodes.test.ts');
-  await cluster.restart('n1');
-  const connection = await cluster.connect('c1', 'n1');
+  await cluster.processes.restart('n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   expect(bodyOf(await connection.request({ type: 'hello' }, 10)).type).toBe('fine');
   await cluster.stop();
 });
@@ -223,7 +226,7 @@ test('a dead node sends nothing', async () => {
     nodes: 2,
     onMessage: ({ body }) => seen.push(body.type),
   });
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   await connection.request({ type: 'fail-then-act' }, 100);
   await sleepVirtually(cluster, 100);
   await cluster.stop();
@@ -238,9 +241,9 @@ test('a program that fails to start fails the start of the cluster, by name', as
 
 test('a node that is killed while it boots does not start', async () => {
   const cluster = await startSimulation(echo);
-  await cluster.kill('n1');
-  const booting = cluster.restart('n1');
-  await cluster.kill('n1');
+  await cluster.processes.kill('n1');
+  const booting = cluster.processes.restart('n1');
+  await cluster.processes.kill('n1');
   await expect(booting).rejects.toThrow('n1 did not start: n1 was killed');
   await sleepVirtually(cluster, 1_000);
   expect((await cluster.nodeState('n1')).status).toBe('down');
@@ -260,14 +263,16 @@ test.each([
       const cluster = await startSimulation(tally, { seed });
       const exits: NodeExit[] = [];
       cluster.onNodeExit((exit) => exits.push(exit));
-      await cluster.killAtSync('n1', fate);
-      const connection = await cluster.connect('c1', 'n1');
+      await cluster.disks.killAtSync('n1', fate);
+      const connection = await cluster.messages.connect('c1', 'n1');
       const reply = await connection.request({ type: 'add' }, 1000);
       expect(reply).toEqual({ kind: 'no-reply', reason: 'n1 crashed during a sync' });
       expect(await cluster.nodeState('n1')).toEqual({ status: 'down', life: null });
-      expect((await cluster.diskStatistics('n1', false)).lostChanges).toBe(fate === 'kept' ? 0 : 2);
-      await cluster.restart('n1');
-      left.add(await count(await cluster.connect('c1', 'n1'), 'read'));
+      expect((await cluster.disks.diskStatistics('n1', false)).lostChanges).toBe(
+        fate === 'kept' ? 0 : 2,
+      );
+      await cluster.processes.restart('n1');
+      left.add(await count(await cluster.messages.connect('c1', 'n1'), 'read'));
       expect(exits).toEqual([]);
       await cluster.stop();
     }
@@ -277,20 +282,20 @@ test.each([
 
 test('a restart calls a planned crash at a sync off', async () => {
   const cluster = await startSimulation(counter);
-  await cluster.killAtSync('n1', 'lost');
-  await cluster.restart('n1');
-  expect(await count(await cluster.connect('c1', 'n1'), 'add')).toBe(1);
+  await cluster.disks.killAtSync('n1', 'lost');
+  await cluster.processes.restart('n1');
+  expect(await count(await cluster.messages.connect('c1', 'n1'), 'add')).toBe(1);
   await cluster.stop();
 });
 
 test('a restart calls it off even while the sync is under way', async () => {
   const cluster = await startSimulation(counter);
-  await cluster.setDisk('n1', { syncDelayMs: 100 });
-  await cluster.killAtSync('n1', 'lost');
-  const connection = await cluster.connect('c1', 'n1');
+  await cluster.disks.setDisk('n1', { syncDelayMs: 100 });
+  await cluster.disks.killAtSync('n1', 'lost');
+  const connection = await cluster.messages.connect('c1', 'n1');
   const adding = connection.request({ type: 'add' }, 1000);
   await sleepVirtually(cluster, 50);
-  await cluster.restart('n1');
+  await cluster.processes.restart('n1');
   expect(bodyOf(await adding)).toMatchObject({ count: 1 });
   expect(await cluster.nodeState('n1')).toEqual({ status: 'running', life: 'n1#1' });
   await cluster.stop();
@@ -299,7 +304,7 @@ test('a restart calls it off even while the sync is under way', async () => {
 test('the crashes that the profile makes during syncs are mended by themselves', async () => {
   const profile = profileWith({ disk: { crashSyncPpm: 1_000_000 } });
   const cluster = await startSimulation(counter, { profile });
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   expect(await connection.request({ type: 'add' }, 1000)).toMatchObject({ kind: 'no-reply' });
   await sleepVirtually(cluster, 1_000);
   expect(await cluster.nodeState('n1')).toEqual({ status: 'running', life: 'n1#2' });
@@ -310,14 +315,14 @@ test('a failing disk is an error that the program sees, and a slow one takes its
   const cluster = await startSimulation(counter);
   const exits: NodeExit[] = [];
   cluster.onNodeExit((exit) => exits.push(exit));
-  await cluster.setDisk('n1', { full: true });
-  const first = await cluster.connect('c1', 'n1');
+  await cluster.disks.setDisk('n1', { full: true });
+  const first = await cluster.messages.connect('c1', 'n1');
   expect(await first.request({ type: 'add' }, 100)).toMatchObject({ kind: 'no-reply' });
   await sleepVirtually(cluster, 1);
   expect(exits).toEqual([{ node: 'n1', reason: 'StorageError: disk of n1 is full' }]);
-  await cluster.setDisk('n2', { syncDelayMs: 500 });
+  await cluster.disks.setDisk('n2', { syncDelayMs: 500 });
   const before = cluster.clock.now();
-  await count(await cluster.connect('c2', 'n2'), 'add');
+  await count(await cluster.messages.connect('c2', 'n2'), 'add');
   expect((cluster.clock.now() - before) / 1e6).toBeGreaterThan(500);
   await cluster.stop();
 });

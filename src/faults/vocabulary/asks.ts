@@ -4,8 +4,10 @@
 
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { ClockState } from '../../runtime/abilities/clocks.ts';
+import type { DiskDamage, DiskState } from '../../runtime/abilities/disks.ts';
+import type { LinkState } from '../../runtime/abilities/links.ts';
 import type { UnsyncedFate } from '../../runtime/faults.ts';
-import type { ClockState, DiskDamage, DiskState, LinkState } from '../../runtime/types.ts';
 
 /** What is absent is as it should be. */
 export interface Asks {

@@ -2,14 +2,9 @@
 
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { ClockOffset } from '../../runtime/abilities/clocks.ts';
 import type { Evidence, Link } from '../../runtime/faults.ts';
-import type {
-  Ability,
-  ClockOffset,
-  Cluster,
-  ExtraAbility,
-  RuntimeName,
-} from '../../runtime/types.ts';
+import type { Ability, Cluster, ExtraAbility, RuntimeName } from '../../runtime/types.ts';
 import type { OwnAsk } from './asks.ts';
 
 /** Measures one fault. The methods are called in this order. */

@@ -23,7 +23,7 @@ export class ClientConduct {
     this.#misspoken.push(text);
   }
 
-  /** `lastSent` as a `Cluster` has it. */
+  /** `lastSent` as `Servers` has it. */
   doubts(history: History, lastSent?: ReadonlyMap<string, number>): readonly Doubt[] {
     return [
       ...doubtLateAnswers(this.#late),

@@ -8,12 +8,14 @@ import type { InvariantWatch } from './watch.ts';
 export async function lookAtFiles(live: LiveRun, invariants: InvariantWatch): Promise<void> {
   const { cluster, monitor } = live;
   const names = invariants.filesWanted;
-  if (cluster.readStored === undefined || names.length === 0) return;
+  const { processes } = cluster;
+  const readStored = cluster.observation?.readStored;
+  if (processes === undefined || readStored === undefined || names.length === 0) return;
   const statuses = monitor.last;
   live.closeClients();
-  await Promise.all(cluster.nodes.map((node) => cluster.kill(node)));
+  await Promise.all(cluster.nodes.map((node) => processes.kill(node)));
   for (const name of names) {
-    const texts = await Promise.all(cluster.nodes.map((node) => cluster.readStored?.(node, name)));
+    const texts = await Promise.all(cluster.nodes.map((node) => readStored(node, name)));
     const files = cluster.nodes.flatMap((node, place): [NodeId, string][] => {
       const text = texts[place];
       return typeof text === 'string' ? [[node, text]] : [];

@@ -52,7 +52,7 @@ export class MetricLog {
 
   async #take(node: NodeId, time: number, told: MetricLine['values']): Promise<void> {
     this.#asked.add(node);
-    const asked = [this.#cluster.metrics?.(node), this.#ask(node)];
+    const asked = [this.#cluster.observation?.metrics?.(node), this.#ask(node)];
     const own = await Promise.all(asked.map((one) => one?.catch(() => null)));
     this.#asked.delete(node);
     if (!this.#isOpen) return;

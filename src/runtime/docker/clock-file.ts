@@ -5,7 +5,7 @@
 // process started 1,000 s ago and should run 5 % fast from now on. `+0 x1.05` would make its clock
 // jump ahead by 50 s; `-50 x1.05` lets it go on from here.
 
-import type { ClockSetting, ClockState } from '../types.ts';
+import type { ClockSetting, ClockState } from '../abilities/clocks.ts';
 
 /** How far off a clock with this setting should be at a moment of real time. Milliseconds. */
 export function offsetAt(setting: ClockSetting, realMs: number): number {

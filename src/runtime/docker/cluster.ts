@@ -5,8 +5,7 @@ import type { JsonObject } from '../../base/json.ts';
 import { createRandom } from '../../base/random.ts';
 import { sanitize } from '../../base/text.ts';
 import type { HostConfig } from '../../node/host.ts';
-import type { MetricValues, NodeId } from '../../node/types.ts';
-import { noCommands } from '../../system/explain-command.ts';
+import type { NodeId } from '../../node/types.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { NodeLog } from '../node-log.ts';
 import type { MessageIds } from '../pending-requests.ts';
@@ -16,23 +15,17 @@ import { NodeLinks } from '../sandbox/node-links.ts';
 import { SandboxedCluster } from '../sandbox/sandboxed-cluster.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
 import { exampleOf, serverOf } from '../server-capabilities.ts';
-import type {
-  Address,
-  ClockOffset,
-  ClockState,
-  Cluster,
-  ClusterSpec,
-  Connection,
-} from '../types.ts';
+import type { Cluster, ClusterSpec } from '../types.ts';
+import { createProgramAbilities } from './abilities/programs.ts';
+import { createServerAbilities } from './abilities/servers.ts';
 import type { ClusterNode } from './cluster-node.ts';
-
 import { NODE_PORT, type NodePlace } from './container-specs.ts';
 import { type Patience, waitFor } from './dependencies.ts';
 import { type Engine, engineLost, pingEngine } from './engine.ts';
 import { runLabels } from './labels.ts';
 import { createNetwork, type Network } from './network.ts';
 import { type NodeImage, PROGRAM_PATH, STORAGE_PATH } from './node-image.ts';
-import { createProgramNode, ProgramNode } from './program-node.ts';
+import { createProgramNode } from './program-node.ts';
 import { Resources } from './resources.ts';
 import type { ServerImages } from './server-image.ts';
 import {
@@ -45,6 +38,7 @@ import {
 /** Before it is known what a node needs. */
 type NewPlace = Omit<NodePlace, 'volumeName' | 'ports'>;
 
+/** Its abilities beyond processes and links depend on the kind of its nodes: see `./abilities/`. */
 export class DockerCluster extends SandboxedCluster<ClusterNode> implements Cluster {
   readonly #engine: Engine;
   readonly #image: NodeImage;
@@ -73,12 +67,14 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     this.#resources = new Resources(engine);
     const disturbed = spec.needs?.includes('disturb-clients') === true;
     const random = createRandom(spec.seed).fork('clients');
-    const Clients = spec.implementation.kind === 'program' ? ClientLinks : ClientForwards;
-    this.#clients = disturbed ? new Clients(this.clock, random) : null;
-  }
-
-  get lastSent(): Cluster['lastSent'] {
-    return this.#clients instanceof ClientForwards ? this.#clients.lastSent : undefined;
+    const nodeOf = (id: NodeId): ClusterNode => this.member(id);
+    if (spec.implementation.kind === 'program') {
+      this.#clients = disturbed ? new ClientLinks(this.clock, random) : null;
+      Object.assign(this, createProgramAbilities(nodeOf, this.#clients, this.events));
+    } else {
+      this.#clients = disturbed ? new ClientForwards(this.clock, random) : null;
+      Object.assign(this, createServerAbilities(nodeOf, this.#clients, this.events));
+    }
   }
 
   get facts(): JsonObject {
@@ -99,7 +95,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       ...{ id, address: nodeAddress(network.subnet, index) },
       ...this.#peerPorts(),
     }));
-    this.links = new NodeLinks({
+    this.nodeLinks = new NodeLinks({
       ...{ clock: this.clock, peers: this.#peers, clients: this.#clients },
       endOf: (id) => this.member(id).sandbox,
     });
@@ -269,52 +265,6 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const peer = this.#peers.find((one) => one.id === id);
     assert(peer !== undefined, `${id} is a node of this cluster`);
     return peer;
-  }
-
-  connect(client: string, node: NodeId): Promise<Connection> {
-    const program = this.member(node);
-    assert(program instanceof ProgramNode, `${node} speaks in messages`);
-    const open = (): Promise<Connection> => program.connect(client);
-    return this.#clients instanceof ClientLinks
-      ? this.#clients.connect(client, node, open)
-      : open();
-  }
-
-  async endpoint(client: string, node: NodeId, port: string): Promise<Address> {
-    const server = this.member(node);
-    assert(server instanceof ServerNode, `${node} has ports of its own`);
-    const address = server.address(port);
-    return this.#clients instanceof ClientForwards
-      ? this.#clients.endpoint(client, node, address)
-      : address;
-  }
-
-  async execute(id: NodeId, argv: readonly string[], signal: AbortSignal): Promise<string> {
-    const node = this.member(id);
-    if (node instanceof ServerNode) return await node.execute(argv, signal);
-    throw noCommands(id);
-  }
-
-  async setProcess(id: NodeId, name: string, isUp: boolean): Promise<void> {
-    const node = this.member(id);
-    assert(node instanceof ServerNode, `${id} has several processes`);
-    await node.setProcess(name, isUp);
-  }
-
-  setClock(node: NodeId, state: ClockState): Promise<void> {
-    return this.member(node).setClock(state);
-  }
-
-  clockOffset(node: NodeId): Promise<ClockOffset | null> {
-    return this.member(node).clockOffset();
-  }
-
-  metrics(node: NodeId): Promise<MetricValues | null> {
-    return this.member(node).metrics();
-  }
-
-  async readStored(node: NodeId, name: string): Promise<string | null> {
-    return (await this.member(node).readStored?.(name)) ?? null;
   }
 
   protected async remove(): Promise<readonly string[]> {

@@ -5,9 +5,9 @@
 import { type Clock, hostWallMs } from '../../base/clock.ts';
 import { HarnessError } from '../../base/errors.ts';
 import type { Body } from '../../node/types.ts';
+import type { ClockOffset, ClockSetting, ClockState } from '../abilities/clocks.ts';
 import { measureClock } from '../measure-clock.ts';
 import type { Agent } from '../sandbox/agent.ts';
-import type { ClockOffset, ClockSetting, ClockState } from '../types.ts';
 import { isRight } from '../wrong-clocks.ts';
 import { clockFileText, correctedStart, isDrifting, offsetAt } from './clock-file.ts';
 import { CLOCK_PATH } from './node-image.ts';

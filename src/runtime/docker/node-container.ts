@@ -225,7 +225,7 @@ export class NodeContainer {
     return `exited with code ${code}; ${words}`;
   }
 
-  /** See `Cluster.execute`. */
+  /** See `Servers.execute`. */
   execute(argv: readonly string[], signal: AbortSignal): Promise<string> {
     return runInside(this.#container, argv, signal);
   }

@@ -5,7 +5,7 @@ import type Docker from 'dockerode';
 import { explainCommand } from '../../system/explain-command.ts';
 import { createDemultiplexer } from './demultiplex.ts';
 
-/** Resolves to what it printed; see `Cluster.execute`. */
+/** Resolves to what it printed; see `Servers.execute`. */
 export async function runInside(
   container: Docker.Container,
   argv: readonly string[],

@@ -3,9 +3,9 @@
 
 import type Docker from 'dockerode';
 import { HarnessError } from '../../base/errors.ts';
+import type { Address } from '../abilities/servers.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
-import type { Address } from '../types.ts';
 import { attachAgent } from './attach-agent.ts';
 import { type NodePlace, sandboxSpec } from './container-specs.ts';
 import { call, type Engine } from './engine.ts';

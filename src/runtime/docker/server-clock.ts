@@ -2,8 +2,8 @@
 // processes of that container and no others, and ends with them. A setting outlives both.
 
 import { hostWallMs } from '../../base/clock.ts';
+import type { ClockSetting, ClockState } from '../abilities/clocks.ts';
 import type { Agent } from '../sandbox/agent.ts';
-import type { ClockSetting, ClockState } from '../types.ts';
 import { attachAgent } from './attach-agent.ts';
 import { clockKeeperSpec, type NodePlace } from './container-specs.ts';
 import { call, type Engine } from './engine.ts';
@@ -46,7 +46,7 @@ export class ServerClock {
     await this.#enforce(server);
   }
 
-  /** See `Cluster.setClock`. */
+  /** See `Clocks.setClock`. */
   async set(state: ClockState): Promise<void> {
     this.#setting = { ...state, sinceMs: hostWallMs() };
     await Promise.all([...this.#agents.keys()].map((server) => this.#enforce(server)));

@@ -5,13 +5,15 @@
 import { assert, messageOf } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { MetricValues, NodeId } from '../../node/types.ts';
+import type { ClockState } from '../abilities/clocks.ts';
+import type { Address } from '../abilities/servers.ts';
 import type {
   Dependency,
   ServerNode as ServerDescription,
   ServerImplementation,
 } from '../implementation.ts';
 import type { NodeLog } from '../node-log.ts';
-import type { Address, ClockOffset, ClockState, ClusterSpec, NodeState } from '../types.ts';
+import type { ClusterSpec, NodeState } from '../types.ts';
 import { disturbsClocks } from '../wrong-clocks.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import type { NodePlace } from './container-specs.ts';
@@ -153,7 +155,7 @@ export class ServerNode implements ClusterNode {
     await Promise.all(this.#containers.map((container) => container.kill()));
   }
 
-  /** See `Cluster.setProcess`. */
+  /** See `Servers.setProcess`. */
   async setProcess(name: string, isUp: boolean): Promise<void> {
     const container =
       this.#containers[this.#processes.findIndex((process) => process.name === name)];
@@ -189,7 +191,7 @@ export class ServerNode implements ClusterNode {
     return { ...first, status: 'running' };
   }
 
-  /** In its first container; see `Cluster.execute`. */
+  /** In its first container; see `Servers.execute`. */
   execute(argv: readonly string[], signal: AbortSignal): Promise<string> {
     const [first] = this.#containers;
     assert(first !== undefined, 'a node has a process');
@@ -230,10 +232,6 @@ export class ServerNode implements ClusterNode {
   /** Of its first process. */
   async metrics(): Promise<MetricValues | null> {
     return (await this.#containers[0]?.metrics(this.sandbox.container)) ?? null;
-  }
-
-  async clockOffset(): Promise<ClockOffset | null> {
-    return null;
   }
 
   close(): void {

@@ -3,19 +3,24 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { hostWallMs } from '../../base/clock.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { createRandom } from '../../base/random.ts';
 import { sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Clocks } from '../abilities/clocks.ts';
+import type { Observation } from '../abilities/observation.ts';
+import type { Servers } from '../abilities/servers.ts';
 import type { ServerImplementation } from '../implementation.ts';
+import { createLogObservation } from '../sandbox/abilities/observation.ts';
+import { createSandboxedServers } from '../sandbox/abilities/servers.ts';
 import { ClientForwards } from '../sandbox/client-forwards.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { NodeLinks } from '../sandbox/node-links.ts';
 import { SandboxedCluster } from '../sandbox/sandboxed-cluster.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
-import type { Address, ClockState, Cluster, ClusterSpec, Connection } from '../types.ts';
+import type { Cluster, ClusterSpec } from '../types.ts';
+import { createServerClocks } from './abilities/server-clocks.ts';
 import { type CommandNode, createCommandNode } from './command-node.ts';
 import { createServerNetwork, type ServerNetwork } from './server-network.ts';
 
@@ -30,6 +35,9 @@ export interface CommandClusterParts {
 }
 
 export class CommandCluster extends SandboxedCluster<CommandNode> implements Cluster {
+  readonly clocks: Clocks = createServerClocks((id) => this.member(id));
+  readonly observation: Observation = createLogObservation(this.events);
+  readonly servers: Servers;
   readonly #parts: CommandClusterParts;
   #network: ServerNetwork | null = null;
   /** Null where no fault will hit the connections of clients. */
@@ -44,10 +52,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     const isDisturbed = parts.spec.needs?.includes('disturb-clients') === true;
     const random = createRandom(parts.spec.seed).fork('clients');
     this.#clients = isDisturbed ? new ClientForwards(this.clock, random) : null;
-  }
-
-  get lastSent(): Cluster['lastSent'] {
-    return this.#clients?.lastSent;
+    this.servers = createSandboxedServers((id) => this.member(id), this.#clients);
   }
 
   get facts(): JsonObject {
@@ -60,7 +65,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
       nodes: Object.fromEntries(
         [...this.members.keys()].map((id) => [
           id,
-          { address: this.links?.peer(id).address ?? null },
+          { address: this.nodeLinks?.peer(id).address ?? null },
         ]),
       ),
     };
@@ -84,7 +89,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
       ...{ clock: this.clock, peers, clients: this.#clients },
       endOf: (id) => this.member(id).end,
     });
-    this.links = links;
+    this.nodeLinks = links;
     const made = await Promise.allSettled(this.nodes.map((id) => this.#makeNode(id, links)));
     const failure = made.find((one) => one.status === 'rejected');
     if (failure !== undefined) throw failure.reason;
@@ -113,31 +118,6 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     });
     this.members.set(id, node);
     node.local.agent.onLost((reason) => this.#lost(id, reason));
-  }
-
-  connect(_client: string, node: NodeId): Promise<Connection> {
-    return Promise.reject(new Error(`${node} is a server, and speaks no messages`));
-  }
-
-  async endpoint(client: string, node: NodeId, port: string): Promise<Address> {
-    const address = this.member(node).address(port);
-    return this.#clients?.endpoint(client, node, address) ?? address;
-  }
-
-  execute(node: NodeId, argv: readonly string[], signal: AbortSignal): Promise<string> {
-    return this.member(node).execute(argv, signal);
-  }
-
-  setProcess(node: NodeId, name: string, isUp: boolean): Promise<void> {
-    return this.member(node).setProcess(name, isUp);
-  }
-
-  setClock(node: NodeId, state: ClockState): Promise<void> {
-    return this.member(node).local.agent.setClock({ ...state, sinceMs: hostWallMs() });
-  }
-
-  async clockOffset(): Promise<null> {
-    return null;
   }
 
   #lost(node: NodeId, reason: string): void {

@@ -7,11 +7,12 @@ import { dirname, join } from 'node:path';
 import { assert } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import { explainCommand } from '../../system/explain-command.ts';
+import type { Address } from '../abilities/servers.ts';
 import type { ServerImplementation, ServerNode } from '../implementation.ts';
 import type { NodeLog } from '../node-log.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
-import type { Address, ClusterSpec, NodeState } from '../types.ts';
+import type { ClusterSpec, NodeState } from '../types.ts';
 import { type Account, findAccount, giveTo, startAs } from './account.ts';
 import { CommandLife } from './command-life.ts';
 import { type Marks, makeFolder } from './leftovers.ts';
@@ -106,7 +107,7 @@ export class CommandNode {
     await this.#life?.kill();
   }
 
-  /** See `Cluster.setProcess`. */
+  /** See `Servers.setProcess`. */
   async setProcess(name: string, isUp: boolean): Promise<void> {
     if (!isUp) {
       this.#kept.add(name);
@@ -122,7 +123,7 @@ export class CommandNode {
     await this.#life?.terminate();
   }
 
-  /** As the user of its first process; see `Cluster.execute`. */
+  /** As the user of its first process; see `Servers.execute`. */
   async execute(argv: readonly string[], signal: AbortSignal): Promise<string> {
     const [main] = this.#describe([]).processes;
     const account = await findAccount(main?.user);

@@ -1,10 +1,10 @@
 // A client's connection to a node of a process cluster: messages go through the cluster's router.
 
 import type { Body, Message, NodeId } from '../../node/types.ts';
+import type { Reply } from '../abilities/messages.ts';
 import type { TraceableConnection } from '../client-links.ts';
 import type { TracedMessage } from '../message-trace.ts';
 import type { PendingRequests } from '../pending-requests.ts';
-import type { Reply } from '../types.ts';
 
 interface ConnectionParts {
   readonly pending: PendingRequests;

@@ -3,8 +3,11 @@
 
 import type { Clock } from '../../base/clock.ts';
 import type { Random } from '../../base/random.ts';
-import type { Body, Message, MetricValues, NodeId } from '../../node/types.ts';
-import type { ClockOffset, ClockState, ClusterSpec, Misspoken, Reply } from '../types.ts';
+import type { Body, Message, NodeId } from '../../node/types.ts';
+import type { Clocks } from '../abilities/clocks.ts';
+import type { Misspoken, Reply } from '../abilities/messages.ts';
+import type { Observation } from '../abilities/observation.ts';
+import type { ClusterSpec } from '../types.ts';
 import type { Router } from './router.ts';
 
 export interface NodeHost {
@@ -24,13 +27,10 @@ export interface NodeHost {
   maySend(node: NodeId, name: string): boolean;
   /** What is wrong with a line that a node wrote; null: it is a message, and right. */
   problemWith(node: NodeId, line: string, message: Message | null): Misspoken | null;
-  setClock(node: NodeId, state: ClockState): Promise<void>;
-  /** Null where the node cannot tell. */
-  clockOffset(node: NodeId): Promise<ClockOffset | null>;
-  /** What the node has counted and measured; null where nobody knows. */
-  metrics(node: NodeId): Promise<MetricValues | null>;
-  /** A file of the node's storage; null where it has none. Absent: it has no storage of ours. */
-  readStored?(node: NodeId, name: string): Promise<string | null>;
+  /** Absent where the program reads this machine's clock directly. */
+  readonly clocks?: Clocks;
+  /** Absent where the program's metrics and storage are not Ordeal's. */
+  readonly observation?: Pick<Observation, 'metrics' | 'readStored'>;
 }
 
 /** What a host gets to work with. */

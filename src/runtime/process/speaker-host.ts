@@ -6,9 +6,9 @@ import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { InputError, NodeError, UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import type { Message, NodeId } from '../../node/types.ts';
+import type { Misspoken } from '../abilities/messages.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { SpeakerImplementation } from '../implementation.ts';
-import type { ClockOffset, Misspoken } from '../types.ts';
 import { findCommand } from './commands.ts';
 import type { HostParts, NodeHost } from './node-host.ts';
 import { createServices } from './services.ts';
@@ -112,18 +112,6 @@ export class SpeakerHost implements NodeHost {
       return tell('answered one request twice', 'each has one answer', true);
     }
     this.#answered.add(request);
-    return null;
-  }
-
-  async setClock(): Promise<void> {
-    // Refused before: its clock is that of this machine.
-  }
-
-  async metrics(): Promise<null> {
-    return null;
-  }
-
-  async clockOffset(): Promise<ClockOffset | null> {
     return null;
   }
 }

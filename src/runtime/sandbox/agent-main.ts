@@ -12,7 +12,7 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { assert } from '../../base/errors.ts';
-import type { ClockSetting } from '../types.ts';
+import type { ClockSetting } from '../abilities/clocks.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';
 import { allProcesses, type GroupSignal, networkOf } from './neighbours.ts';

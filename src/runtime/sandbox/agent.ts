@@ -2,7 +2,8 @@
 
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
-import type { ClockSetting, Transit } from '../types.ts';
+import type { ClockSetting } from '../abilities/clocks.ts';
+import type { Transit } from '../abilities/links.ts';
 import { withDeadline } from '../with-deadline.ts';
 import type { AgentAnswer, AgentRequest } from './agent-main.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';

@@ -6,15 +6,16 @@ import { createConnection, createServer, type Server, type Socket } from 'node:n
 import type { Clock } from '../../base/clock.ts';
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { LinkState } from '../abilities/links.ts';
+import type { Address } from '../abilities/servers.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
 import { LinkGate } from '../link-gate.ts';
-import type { Address, LinkState } from '../types.ts';
 import { joinSockets } from './join-sockets.ts';
 
 export class ClientForwards {
   readonly gate: LinkGate;
-  /** See `Cluster.lastSent`. */
+  /** See `Servers.lastSent`. */
   readonly lastSent = new Map<string, number>();
   readonly #clock: Clock;
   readonly #servers = new Map<string, Promise<Server>>();

@@ -14,7 +14,7 @@
 // long as the sandbox.
 
 import type { NodeId } from '../../node/types.ts';
-import type { LinkState } from '../types.ts';
+import type { LinkState } from '../abilities/links.ts';
 
 /** A node as its neighbours see it. */
 export interface LinkPeer {

@@ -2,7 +2,8 @@
 // per link, else by the relay in the sandbox, else not at all. One table for the capabilities, the
 // sandboxes and `ordeal doctor`.
 
-import type { Capabilities, Capability, ExtraAbility, LinkState } from '../types.ts';
+import type { LinkState } from '../abilities/links.ts';
+import type { Capabilities, Capability, ExtraAbility } from '../types.ts';
 import type { Facilities, Facility, FacilityName } from './facilities.ts';
 
 export type PacketAbility = Extract<

@@ -2,7 +2,7 @@
 // the agent that lives there.
 
 import { HarnessError } from '../../base/errors.ts';
-import type { LinkState } from '../types.ts';
+import type { LinkState } from '../abilities/links.ts';
 import type { Agent } from './agent.ts';
 import { type Facilities, restore } from './facilities.ts';
 import { type LinkPeer, linkRules, parseDropped, setUpRules } from './links.ts';

@@ -4,10 +4,10 @@
 import { type Clock, sleep } from '../../base/clock.ts';
 import { assert } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { LinkEffects, LinkState, ProbeOptions, Transit } from '../abilities/links.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
 import type { LinkGate } from '../link-gate.ts';
-import type { LinkEffects, LinkState, ProbeOptions, Transit } from '../types.ts';
 import type { ClientForwards } from './client-forwards.ts';
 import { type LinkPeer, probeCount } from './links.ts';
 import type { NetworkEnd } from './network-end.ts';

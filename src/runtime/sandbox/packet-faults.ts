@@ -2,7 +2,8 @@
 // the relay from the first one on, and then set as often as wanted.
 
 import { assert, HarnessError } from '../../base/errors.ts';
-import type { Ability, ExtraAbility, LinkState } from '../types.ts';
+import type { LinkState } from '../abilities/links.ts';
+import type { Ability, ExtraAbility } from '../types.ts';
 import type { Agent } from './agent.ts';
 import { type Facilities, restore, TC_BATCH } from './facilities.ts';
 import type { LinkPeer } from './links.ts';

@@ -5,7 +5,7 @@
 import { createSocket, type Socket as DatagramSocket } from 'node:dgram';
 import { createConnection, createServer, type Socket } from 'node:net';
 import { createRealClock } from '../../base/clock.ts';
-import type { Transit } from '../types.ts';
+import type { Transit } from '../abilities/links.ts';
 
 /**
  * Where every sandbox answers the probes of others: servers that are not ours hardly ever listen up

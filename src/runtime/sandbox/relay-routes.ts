@@ -2,7 +2,7 @@
 // what it is to do to them. REDIRECT forgets where a connection was going, so every destination has
 // a port of the relay to itself.
 
-import type { LinkState } from '../types.ts';
+import type { LinkState } from '../abilities/links.ts';
 import type { Facilities } from './facilities.ts';
 import type { LinkPeer } from './links.ts';
 import { partFor } from './mechanisms.ts';

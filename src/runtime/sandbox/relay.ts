@@ -6,9 +6,9 @@
 import { createConnection, createServer, type Socket } from 'node:net';
 import { createRealClock } from '../../base/clock.ts';
 import { createRandom, randomSeed } from '../../base/random.ts';
+import type { LinkState } from '../abilities/links.ts';
 import type { Link } from '../faults.ts';
 import { LinkGate } from '../link-gate.ts';
-import type { LinkState } from '../types.ts';
 import { joinSockets } from './join-sockets.ts';
 
 /** One way through the relay: what comes in on `port` is for `host:toPort`. */

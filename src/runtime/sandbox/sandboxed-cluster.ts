@@ -5,42 +5,27 @@ import { type Clock, createRealClock } from '../../base/clock.ts';
 import { assert } from '../../base/errors.ts';
 import { clip, sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Link, NodeEvent } from '../faults.ts';
+import type { Links } from '../abilities/links.ts';
+import type { Processes } from '../abilities/processes.ts';
 import { NodeEvents } from '../node-events.ts';
 import { type NodeLog, openNodeLog } from '../node-log.ts';
-import type {
-  ClusterSpec,
-  LinkEffects,
-  LinkState,
-  NodeExit,
-  NodeState,
-  ProbeOptions,
-  Transit,
-} from '../types.ts';
+import type { ClusterSpec, NodeExit, NodeState } from '../types.ts';
+import { createSandboxedLinks } from './abilities/links.ts';
+import { createSandboxedProcesses, type SandboxedNode } from './abilities/processes.ts';
 import type { NodeLinks } from './node-links.ts';
-
-/** What is asked of each node. */
-export interface SandboxedNode {
-  /** Starts a life, unless there is one. */
-  start(): Promise<void>;
-  kill(): Promise<void>;
-  /** Asks it to end by itself. */
-  terminate(): Promise<void>;
-  pause(): Promise<void>;
-  resume(): Promise<void>;
-  state(): Promise<NodeState>;
-}
 
 /** See `Cluster` for what its methods promise. */
 export abstract class SandboxedCluster<Member extends SandboxedNode> {
   readonly nodes: readonly NodeId[];
   readonly clock: Clock = createRealClock();
+  readonly processes: Processes = createSandboxedProcesses((id) => this.member(id));
+  readonly links: Links = createSandboxedLinks(() => this.#between());
+  protected readonly events = new NodeEvents();
   protected readonly members = new Map<NodeId, Member>();
   /** Null before there is a network. */
-  protected links: NodeLinks | null = null;
+  protected nodeLinks: NodeLinks | null = null;
   readonly #directory: string;
   readonly #logs: NodeLog[] = [];
-  readonly #events = new NodeEvents();
   /**
    * Exits that nobody has listened to yet: a node may stop before its cluster has been handed over.
    */
@@ -69,15 +54,10 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
     const log = openNodeLog(
       path,
       () => this.clock.now(),
-      (what) => this.#events.happened(id, 'logs', what),
+      (what) => this.events.happened(id, 'logs', what),
     );
     this.#logs.push(log);
     return log;
-  }
-
-  /** Only logs come by here: messages go from node to node. */
-  next(event: NodeEvent, signal: AbortSignal): Promise<NodeId | null> | null {
-    return event.startsWith('logs ') ? this.#events.next(event, signal) : null;
   }
 
   protected get isStopping(): boolean {
@@ -99,53 +79,13 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
     for (const callback of this.#failureCallbacks) callback(error);
   }
 
-  kill(node: NodeId): Promise<void> {
-    return this.member(node).kill();
-  }
-
-  terminate(node: NodeId): Promise<void> {
-    return this.member(node).terminate();
-  }
-
-  restart(node: NodeId): Promise<void> {
-    return this.member(node).start();
-  }
-
-  pause(node: NodeId): Promise<void> {
-    return this.member(node).pause();
-  }
-
-  resume(node: NodeId): Promise<void> {
-    return this.member(node).resume();
-  }
-
   nodeState(node: NodeId): Promise<NodeState> {
     return this.member(node).state();
   }
 
-  setLinks(links: readonly LinkState[]): Promise<void> {
-    return this.#between().set(links);
-  }
-
-  dropped(link: Link, probe: boolean): Promise<number> {
-    return this.#between().dropped(link, probe);
-  }
-
-  linkEffects(link: Link, probe: boolean): Promise<LinkEffects> {
-    return this.#between().effects(link, probe);
-  }
-
-  transit(link: Link, options: ProbeOptions): Promise<Transit> {
-    return this.#between().transit(link, options);
-  }
-
-  clients(): readonly Link[] {
-    return this.links?.clients() ?? [];
-  }
-
   #between(): NodeLinks {
-    assert(this.links !== null, 'the cluster has a network');
-    return this.links;
+    assert(this.nodeLinks !== null, 'the cluster has a network');
+    return this.nodeLinks;
   }
 
   onNodeExit(callback: (exit: NodeExit) => void): void {

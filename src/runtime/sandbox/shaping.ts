@@ -9,7 +9,7 @@
 //   qdisc add dev eth0 parent 1:10 handle 10: netem delay 75ms 25ms
 //   -A ordeal-class -d <peer> -p tcp --dport 7000 -j CLASSIFY --set-class 1:10
 
-import type { LinkState } from '../types.ts';
+import type { LinkState } from '../abilities/links.ts';
 import type { Facilities } from './facilities.ts';
 import type { LinkPeer } from './links.ts';
 import { partFor } from './mechanisms.ts';

@@ -5,7 +5,7 @@ import type { Clock, ClockTimer } from '../../base/clock.ts';
 import type { Random } from '../../base/random.ts';
 import { isDefinite } from '../../node/errors.ts';
 import type { Body, Message, NodeId } from '../../node/types.ts';
-import type { Connection, Reply } from '../types.ts';
+import type { Connection, Reply } from '../abilities/messages.ts';
 import { Arrival } from './arrival.ts';
 import { copyJson } from './copy-json.ts';
 import { drawLatencyNs } from './latency.ts';

@@ -2,7 +2,7 @@
 
 import { unreachable } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
-import type { DiskDamage } from '../types.ts';
+import type { DiskDamage } from '../abilities/disks.ts';
 
 /** Damages a text that is not empty; `what` says how, in a few words. */
 export function damageText(

@@ -5,8 +5,8 @@
 import { StorageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import type { LazyText, NodeId } from '../../node/types.ts';
+import type { DiskDamage, DiskState, DiskStatistics } from '../abilities/disks.ts';
 import type { UnsyncedFate } from '../faults.ts';
-import type { DiskDamage, DiskState, DiskStatistics } from '../types.ts';
 import type { DamageAtlas } from './atlas.ts';
 import { damageText } from './damage.ts';
 import { DiskFile, type FileChange } from './disk-file.ts';

@@ -3,8 +3,8 @@
 import { assert } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import type { Message, NodeId } from '../../node/types.ts';
+import type { LinkState } from '../abilities/links.ts';
 import type { Link } from '../faults.ts';
-import type { LinkState } from '../types.ts';
 import { ClientPort } from './client-connection.ts';
 import { SimLink } from './link.ts';
 import type { SimNode } from './sim-node.ts';

@@ -2,7 +2,7 @@
 // and the profile skew it. Nothing skews the monotonic clock, which starts anew with every life.
 
 import type { Random } from '../../base/random.ts';
-import type { ClockState } from '../types.ts';
+import type { ClockState } from '../abilities/clocks.ts';
 import type { ClockProfile } from './profile.ts';
 
 export class WallClock {

@@ -6,28 +6,23 @@ import type { Clock } from '../../base/clock.ts';
 import { assert, messageOf, NodeError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { createRandom } from '../../base/random.ts';
-import type { CreateProgram, MetricValues, NodeId } from '../../node/types.ts';
+import type { CreateProgram, NodeId } from '../../node/types.ts';
+import type { Clocks } from '../abilities/clocks.ts';
+import type { Disks } from '../abilities/disks.ts';
+import type { Links } from '../abilities/links.ts';
+import type { Messages } from '../abilities/messages.ts';
+import type { Observation } from '../abilities/observation.ts';
+import type { Processes } from '../abilities/processes.ts';
 import { ClientLinks } from '../client-links.ts';
-import type { Link, NodeEvent, UnsyncedFate } from '../faults.ts';
 import { NodeEvents } from '../node-events.ts';
-import type {
-  ClockOffset,
-  ClockState,
-  Cluster,
-  ClusterSpec,
-  Connection,
-  DiskDamage,
-  DiskState,
-  DiskStatistics,
-  LinkEffects,
-  LinkState,
-  NodeExit,
-  NodeState,
-  ProbeOptions,
-  Transit,
-} from '../types.ts';
+import type { Cluster, ClusterSpec, NodeExit, NodeState } from '../types.ts';
+import { createSimClocks } from './abilities/clocks.ts';
+import { createSimDisks } from './abilities/disks.ts';
+import { createSimLinks } from './abilities/links.ts';
+import { createSimMessages } from './abilities/messages.ts';
+import { createSimObservation } from './abilities/observation.ts';
+import { createSimProcesses } from './abilities/processes.ts';
 import { DamageAtlas } from './atlas.ts';
-import { SimConnection } from './client-connection.ts';
 import { holdHostGuard } from './host-guard.ts';
 import { SimNetwork } from './network.ts';
 import { DEFAULT_SIM_PROFILE } from './profile.ts';
@@ -64,12 +59,14 @@ export class SimCluster implements Cluster {
   readonly nodes: readonly NodeId[];
   readonly clock: Clock;
   readonly facts: JsonObject;
-  readonly spareDisks: readonly NodeId[];
+  readonly processes: Processes;
+  readonly links: Links;
+  readonly clocks: Required<Clocks>;
+  readonly disks: Required<Disks>;
+  readonly messages: Messages;
+  readonly observation: Observation;
   readonly #spec: ClusterSpec;
   readonly #world: World;
-  readonly #network: SimNetwork;
-  /** Null where no fault will hit the connections of clients. */
-  readonly #clients: ClientLinks | null;
   readonly #nodes: ReadonlyMap<NodeId, SimNode>;
   readonly #logs: SimLogs | null;
   readonly #exitCallbacks: ((exit: NodeExit) => void)[] = [];
@@ -87,25 +84,34 @@ export class SimCluster implements Cluster {
     this.facts = { node: process.version, profile: profile as unknown as JsonObject };
     this.#logs = options.keepLogs === true ? new SimLogs() : null;
     this.#world = createWorld(scheduler, spec, options, this.#logs);
-    this.#network = new SimNetwork(this.#world, random.fork('network'));
+    const network = new SimNetwork(this.#world, random.fork('network'));
     const disturbed = spec.needs?.includes('disturb-clients') === true;
-    this.#clients = disturbed ? new ClientLinks(this.clock, random.fork('clients')) : null;
+    const clients = disturbed ? new ClientLinks(this.clock, random.fork('clients')) : null;
     const { onlyCopies = [] } = spec;
     const copied = spec.nodes.filter((node) => !onlyCopies.includes(node));
     const atlas = new DamageAtlas(copied, profile.disk.damagedNodesMax, random.fork('atlas'));
-    this.spareDisks = spec.nodes.filter((node) => atlas.mayDamage(node));
+    const spareDisks = spec.nodes.filter((node) => atlas.mayDamage(node));
     const parts = {
       world: this.#world,
       spec,
       create,
       random,
       atlas,
-      routeFrom: (node: NodeId) => this.#network.routeFrom(node),
+      routeFrom: (node: NodeId) => network.routeFrom(node),
       exited: (exit: NodeExit) => this.#exited(exit),
     };
     const nodes = spec.nodes.map((id) => new SimNode(id, parts));
     this.#nodes = new Map(nodes.map((node) => [node.id, node]));
-    this.#network.attach(nodes);
+    network.attach(nodes);
+
+    const nodeOf = (id: NodeId): SimNode => this.#node(id);
+    const wiring = { nodeOf, scheduler, network, clients };
+    this.processes = createSimProcesses(nodeOf);
+    this.links = createSimLinks(wiring);
+    this.clocks = createSimClocks(nodeOf, scheduler);
+    this.disks = createSimDisks(nodeOf, spareDisks);
+    this.messages = createSimMessages(wiring, this.clock);
+    this.observation = createSimObservation(nodeOf, this.#world.events);
   }
 
   /** Boots all nodes; resolves once their programs have started. */
@@ -148,119 +154,8 @@ export class SimCluster implements Cluster {
     return node;
   }
 
-  connect(client: string, id: NodeId): Promise<Connection> {
-    const open = (): Promise<Connection> => this.#connect(client, id);
-    return this.#clients === null ? open() : this.#clients.connect(client, id, open);
-  }
-
-  #connect(client: string, id: NodeId): Promise<Connection> {
-    const node = this.#node(id);
-    const port = this.#network.port(client);
-    // A connection is made in a round trip; the answer is what the node is when the request gets
-    // there.
-    return new Promise((resolve, reject) => {
-      scheduleForHarness(this.#world.scheduler, 2 * port.latencyNs(), () => {
-        if (node.life !== null) resolve(new SimConnection(port, node, node.life, this.clock));
-        else reject(node.refusal);
-      });
-    });
-  }
-
-  async kill(id: NodeId): Promise<void> {
-    this.#node(id).kill();
-  }
-
-  async restart(id: NodeId): Promise<void> {
-    await this.#node(id).start();
-  }
-
-  async pause(id: NodeId): Promise<void> {
-    this.#node(id).pause();
-  }
-
-  async resume(id: NodeId): Promise<void> {
-    this.#node(id).resume();
-  }
-
-  async terminate(id: NodeId): Promise<void> {
-    this.#node(id).terminate();
-  }
-
-  async killAtSync(id: NodeId, unsynced: UnsyncedFate): Promise<void> {
-    this.#node(id).killAtSync(unsynced);
-  }
-
-  async setLinks(links: readonly LinkState[]): Promise<void> {
-    this.#world.scheduler.noteCall();
-    this.#network.setLinks(links);
-    this.#clients?.setLinks(links);
-  }
-
-  async setClock(id: NodeId, state: ClockState): Promise<void> {
-    this.#node(id).wall.set(state, this.#world.scheduler.now);
-  }
-
-  async setDisk(id: NodeId, state: DiskState): Promise<void> {
-    this.#node(id).disk.setState(state);
-  }
-
-  async damageDisk(id: NodeId, damage: DiskDamage): Promise<string | null> {
-    return this.#node(id).disk.damage(damage);
-  }
-
-  async diskStatistics(id: NodeId, probe: boolean): Promise<DiskStatistics> {
-    const node = this.#node(id);
-    if (probe && node.state().status === 'running') node.disk.probe();
-    return node.disk.statistics;
-  }
-
   async nodeState(id: NodeId): Promise<NodeState> {
     return this.#node(id).state();
-  }
-
-  async dropped(link: Link, probe: boolean): Promise<number> {
-    if (ClientLinks.owns(link)) return this.#clients?.gate.dropped(link, probe ? 20 : 0) ?? 0;
-    const sender = this.#node(link.from);
-    const simLink = this.#network.link(link);
-    if (probe && sender.state().status === 'running') simLink.probe();
-    return simLink.dropped;
-  }
-
-  async linkEffects(link: Link, probe: boolean): Promise<LinkEffects> {
-    if (ClientLinks.owns(link)) {
-      return this.#clients?.gate.effects(link, probe ? 20 : 0) ?? { duplicated: 0, reordered: 0 };
-    }
-    const sender = this.#node(link.from);
-    const simLink = this.#network.link(link);
-    if (probe && sender.state().status === 'running') simLink.probe();
-    return { duplicated: simLink.duplicated, reordered: simLink.reordered };
-  }
-
-  async transit(link: Link, options: ProbeOptions): Promise<Transit> {
-    this.#world.scheduler.noteCall();
-    if (ClientLinks.owns(link)) {
-      return (await this.#clients?.gate.transit(link, options)) ?? { kind: 'late' };
-    }
-    return this.#network.link(link).transit(options);
-  }
-
-  clients(): readonly Link[] {
-    return this.#clients?.list() ?? [];
-  }
-
-  async clockOffset(id: NodeId): Promise<ClockOffset | null> {
-    const node = this.#node(id);
-    if (node.state().status !== 'running') return null;
-    const time = this.#world.scheduler.now;
-    return { time, offsetMs: node.wall.offsetMs(time), uncertaintyMs: 0 };
-  }
-
-  async metrics(id: NodeId): Promise<MetricValues | null> {
-    return this.#node(id).life?.metrics.values() ?? null;
-  }
-
-  next(event: NodeEvent, signal: AbortSignal): Promise<NodeId | null> {
-    return this.#world.events.next(event, signal);
   }
 
   onNodeExit(callback: (exit: NodeExit) => void): void {

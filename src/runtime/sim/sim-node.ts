@@ -198,3 +198,6 @@ function createBoot(cancel: () => void): Boot {
   promise.catch(() => undefined);
   return { promise, resolve, reject, cancel };
 }
+
+/** Finds a node for the harness, and reports the call to the scheduler (`noteCall`). */
+export type NodeOf = (id: NodeId) => SimNode;

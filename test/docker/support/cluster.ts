@@ -72,7 +72,7 @@ export async function startParrots(
     runId,
     async say(node, body) {
       for (let tries = 0; ; tries++) {
-        const connection = connections.get(node) ?? (await cluster.connect('c1', node));
+        const connection = connections.get(node) ?? (await cluster.messages.connect('c1', node));
         connections.set(node, connection);
         const reply = await connection.request(body, 5_000);
         if (reply.kind === 'reply') return reply.body;

@@ -2,10 +2,11 @@
 
 import type { JsonObject } from '../../../src/base/json.ts';
 import type { CreateProgram } from '../../../src/node/types.ts';
+import type { Reply } from '../../../src/runtime/abilities/messages.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../../../src/runtime/sim/profile.ts';
 import type { SimCluster } from '../../../src/runtime/sim/sim-cluster.ts';
 import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';
-import type { ClusterSpec, Reply } from '../../../src/runtime/types.ts';
+import type { ClusterSpec } from '../../../src/runtime/types.ts';
 
 export interface TestClusterOptions {
   readonly nodes?: number;

@@ -18,7 +18,7 @@ const cluster = await startSimulation(
   { nodes: 1 },
 );
 cluster.onNodeExit(({ reason }) => process.stdout.write(`${reason}\n`));
-const connection = await cluster.connect('c1', 'n1');
+const connection = await cluster.messages.connect('c1', 'n1');
 await connection.request({ type: 'go' }, 1);
 await new Promise((resolve) => setTimeout(resolve, 200));
 await sleepVirtually(cluster, 1);

@@ -17,7 +17,7 @@ for (const swallows of [false, true]) {
     { nodes: 1 },
   );
   cluster.onNodeExit(({ reason }) => process.stdout.write(`${reason}\n`));
-  const connection = await cluster.connect('c1', 'n1');
+  const connection = await cluster.messages.connect('c1', 'n1');
   await connection.request({ type: 'go' }, 100);
   await sleepVirtually(cluster, 1);
   await cluster.stop();

@@ -47,7 +47,7 @@ async function talk(cluster: SimCluster, client: number, lines: string[]): Promi
   for (let n = 0; n < 60; n++) {
     const node = cluster.nodes[(client + n) % cluster.nodes.length] as string;
     try {
-      const connection = await cluster.connect(`c${client}`, node);
+      const connection = await cluster.messages.connect(`c${client}`, node);
       const type = n % 3 === 0 ? 'add' : 'read';
       const reply = await connection.request({ type, rumour: client * 1000 + n }, 200);
       lines.push(JSON.stringify({ time: cluster.clock.now(), client, reply }));
@@ -63,19 +63,19 @@ async function disturb(cluster: SimCluster): Promise<void> {
   const link = { from: 'n1', to: 'n2', cut: true, lossPercent: 0 };
   for (let round = 0; round < 5; round++) {
     await sleepVirtually(cluster, 50);
-    await cluster.setLinks([
+    await cluster.links.setLinks([
       link,
       { ...link, from: 'n3', cut: false, lossPercent: 50, jitterMs: 3 },
     ]);
-    await cluster.pause('n4');
-    await cluster.setClock('n5', { offsetMs: 100 * round, ratePpm: 1_000_100 });
+    await cluster.processes.pause('n4');
+    await cluster.clocks.setClock('n5', { offsetMs: 100 * round, ratePpm: 1_000_100 });
     await sleepVirtually(cluster, 50);
-    await cluster.kill('n1');
-    await cluster.killAtSync('n2', 'torn');
+    await cluster.processes.kill('n1');
+    await cluster.disks.killAtSync('n2', 'torn');
     await sleepVirtually(cluster, 50);
-    await cluster.setLinks([]);
-    await cluster.resume('n4');
-    await Promise.allSettled([cluster.restart('n1'), cluster.restart('n2')]);
+    await cluster.links.setLinks([]);
+    await cluster.processes.resume('n4');
+    await Promise.allSettled([cluster.processes.restart('n1'), cluster.processes.restart('n2')]);
   }
 }
 

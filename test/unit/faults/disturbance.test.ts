@@ -26,12 +26,12 @@ class StrictNodes {
     return Promise.resolve();
   }
 
-  kill = (node: string) => this.#move(node, ['running', 'paused'], 'down');
-  restart = (node: string) => this.#move(node, ['down'], 'running');
-  pause = (node: string) => this.#move(node, ['running'], 'paused');
-  resume = (node: string) => this.#move(node, ['paused'], 'running');
-  setLinks = async (): Promise<void> => undefined;
-  setClock = async (): Promise<void> => undefined;
+  readonly processes = {
+    kill: (node: string) => this.#move(node, ['running', 'paused'], 'down'),
+    restart: (node: string) => this.#move(node, ['down'], 'running'),
+    pause: (node: string) => this.#move(node, ['running'], 'paused'),
+    resume: (node: string) => this.#move(node, ['paused'], 'running'),
+  };
 }
 
 /** Nodes that can be told to die at their next sync, which comes when the test says so. */
@@ -43,27 +43,30 @@ class DyingNodes {
   readonly doomed = new Set<string>();
 
   sync(node: string): void {
-    if (this.doomed.has(node) && !this.paused.has(node)) this.kill(node);
+    if (this.doomed.has(node) && !this.paused.has(node)) this.processes.kill(node);
   }
 
-  kill = async (node: string): Promise<void> => {
-    this.alive.delete(node);
-    this.doomed.delete(node);
-    this.paused.delete(node);
+  readonly processes = {
+    kill: async (node: string): Promise<void> => {
+      this.alive.delete(node);
+      this.doomed.delete(node);
+      this.paused.delete(node);
+    },
+    restart: async (node: string): Promise<void> => {
+      this.alive.add(node);
+      this.doomed.delete(node);
+    },
+    pause: async (node: string): Promise<void> => {
+      if (this.alive.has(node)) this.paused.add(node);
+    },
+    resume: async (node: string): Promise<void> => void this.paused.delete(node),
   };
-  restart = async (node: string): Promise<void> => {
-    this.alive.add(node);
-    this.doomed.delete(node);
-  };
-  pause = async (node: string): Promise<void> => {
-    if (this.alive.has(node)) this.paused.add(node);
-  };
-  resume = async (node: string): Promise<void> => void this.paused.delete(node);
-  killAtSync = async (node: string): Promise<void> => {
-    if (this.alive.has(node)) this.doomed.add(node);
+  readonly disks = {
+    killAtSync: async (node: string): Promise<void> => {
+      if (this.alive.has(node)) this.doomed.add(node);
+    },
   };
   nodeState = async (node: string) => ({ status: this.alive.has(node) ? 'running' : 'down' });
-  setLinks = async (): Promise<void> => undefined;
 }
 
 describe('bringing a cluster to the state that faults call for', () => {

@@ -10,6 +10,7 @@ import { readStoredRun } from '../../../src/run/stored-run.ts';
 import { DEFAULT_SIM_PROFILE } from '../../../src/runtime/sim/profile.ts';
 import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';
 import type { Runtime } from '../../../src/runtime/types.ts';
+import { wrapCluster } from '../../../src/runtime/wrap-cluster.ts';
 import { partsOf } from '../../support/bundled.ts';
 import { raftKvSpec, runSpec } from '../../support/run-spec.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -60,14 +61,19 @@ it('an engine that is lost in the middle leaves a run that is unknown, with its 
       const cluster = await whole.start(...words);
       const lost = new HarnessError({ message: 'inspecting n1: connect ECONNREFUSED' });
       const isLost = () => cluster.clock.now() > 3e9;
-      return new Proxy(cluster, {
-        get(target, name) {
-          const member = Reflect.get(target, name, target);
-          if (typeof member !== 'function') return member;
-          const isRequest = ['nodeState', 'kill', 'restart', 'setLinks'].includes(String(name));
-          return (...given: unknown[]) =>
-            isRequest && isLost() ? Promise.reject(lost) : member.apply(target, given);
+      const failing =
+        (method) =>
+        (...given) =>
+          isLost() ? Promise.reject(lost) : method(...given);
+      const { processes, links } = cluster;
+      return wrapCluster(cluster, {
+        nodeState: failing((node) => cluster.nodeState(node)),
+        processes: {
+          ...processes,
+          kill: failing(processes.kill),
+          restart: failing(processes.restart),
         },
+        links: { ...links, setLinks: failing(links.setLinks) },
       });
     },
   };

@@ -10,7 +10,7 @@
 // A new setting is written beside the one in force, and one byte then chooses it: no thread ever
 // reads half of one.
 
-import type { ClockSetting } from '../../types.ts';
+import type { ClockSetting } from '../../abilities/clocks.ts';
 import { isRight } from '../../wrong-clocks.ts';
 
 export interface Write {

@@ -43,39 +43,43 @@ export function createFakeCluster(write: (line: string) => void): FakeCluster {
     if (!from.includes(now)) throw new Error(`${node} is ${now}`);
     states.set(node, to);
   };
-  const cluster: Pick<
-    Cluster,
-    | ('nodes' | 'clock' | 'kill' | 'restart' | 'pause' | 'resume' | 'setLinks' | 'setClock')
-    | ('setDisk' | 'damageDisk' | 'nodeState' | 'clockOffset' | 'clients')
-  > = {
+  const cluster = {
     nodes,
     clock,
-    kill: (node) => move('kill', node, ['running', 'paused', 'down'], 'down'),
-    async restart(node) {
-      if (damaged.has(node)) await act(`restart ${node} in vain`);
-      if (damaged.has(node)) throw new Error('the journal is damaged');
-      await move('restart', node, ['down'], 'running');
+    processes: {
+      kill: (node) => move('kill', node, ['running', 'paused', 'down'], 'down'),
+      async restart(node) {
+        if (damaged.has(node)) await act(`restart ${node} in vain`);
+        if (damaged.has(node)) throw new Error('the journal is damaged');
+        await move('restart', node, ['down'], 'running');
+      },
+      pause: (node) => move('pause', node, ['running'], 'paused'),
+      resume: (node) => move('resume', node, ['paused'], 'running'),
     },
-    pause: (node) => move('pause', node, ['running'], 'paused'),
-    resume: (node) => move('resume', node, ['paused'], 'running'),
-    setLinks: (links) =>
-      act(`cut ${links.map(({ from, to }) => `${from}>${to}`).join(' ') || 'nothing'}`),
-    setClock: (node, { offsetMs }) => act(`clock ${node} ${offsetMs}`),
-    setDisk: (node, state) => act(`disk ${node} ${JSON.stringify(state)}`),
-    async damageDisk(node, { type }) {
-      await act(`damage ${node} ${type}`);
-      damaged.add(node);
-      return `${node}: one bit`;
+    links: {
+      clients: () => [],
+      setLinks: (links) =>
+        act(`cut ${links.map(({ from, to }) => `${from}>${to}`).join(' ') || 'nothing'}`),
+    },
+    clocks: {
+      async clockOffset(node) {
+        await act(`measure ${node}`);
+        return { time: clock.now(), offsetMs: 0, uncertaintyMs: 1 };
+      },
+      setClock: (node, { offsetMs }) => act(`clock ${node} ${offsetMs}`),
+    },
+    disks: {
+      setDisk: (node, state) => act(`disk ${node} ${JSON.stringify(state)}`),
+      async damageDisk(node, { type }) {
+        await act(`damage ${node} ${type}`);
+        damaged.add(node);
+        return `${node}: one bit`;
+      },
     },
     async nodeState(node) {
       const status = states.get(node) as NodeState['status'];
       return { status, life: status === 'down' ? null : '1' };
     },
-    async clockOffset(node) {
-      await act(`measure ${node}`);
-      return { time: clock.now(), offsetMs: 0, uncertaintyMs: 1 };
-    },
-    clients: () => [],
   };
   return {
     cluster: cluster as Cluster,

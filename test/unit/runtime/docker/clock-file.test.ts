@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { ClockSetting } from '../../../../src/runtime/abilities/clocks.ts';
 import {
   clockFileText,
   correctedStart,
   offsetAt,
 } from '../../../../src/runtime/docker/clock-file.ts';
-import type { ClockSetting } from '../../../../src/runtime/types.ts';
 
 /**
  * libfaketime's own rule: faked = real + offset + (real − start) × (rate − 1). The offset it

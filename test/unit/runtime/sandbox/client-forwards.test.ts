@@ -4,8 +4,9 @@ import { createConnection, createServer, type Server, type Socket } from 'node:n
 import { afterEach, expect, it } from 'vitest';
 import { createRealClock } from '../../../../src/base/clock.ts';
 import { createRandom } from '../../../../src/base/random.ts';
+import type { LinkState } from '../../../../src/runtime/abilities/links.ts';
 import { ClientForwards } from '../../../../src/runtime/sandbox/client-forwards.ts';
-import type { Address, LinkState } from '../../../../src/runtime/types.ts';
+import type { Address } from '../../../../src/runtime/types.ts';
 
 const clear = { cut: false, lossPercent: 0 };
 const forwards = new ClientForwards(createRealClock(), createRandom(1));

@@ -1,6 +1,7 @@
 // What a link does to packets, as rules. The interaction with a real kernel is in test/docker.
 
 import { describe, expect, it } from 'vitest';
+import type { LinkState } from '../../../../src/runtime/abilities/links.ts';
 import {
   type LinkPeer,
   linkRules,
@@ -8,7 +9,6 @@ import {
   probeCount,
   setUpRules,
 } from '../../../../src/runtime/sandbox/links.ts';
-import type { LinkState } from '../../../../src/runtime/types.ts';
 
 const peers: readonly LinkPeer[] = ['n1', 'n2', 'n3'].map((id, index) => ({
   id,

@@ -2,6 +2,7 @@
 // test/docker.
 
 import { describe, expect, it } from 'vitest';
+import type { LinkState } from '../../../../src/runtime/abilities/links.ts';
 import type { Facilities, Facility } from '../../../../src/runtime/sandbox/facilities.ts';
 import type { LinkPeer } from '../../../../src/runtime/sandbox/links.ts';
 import {
@@ -15,7 +16,6 @@ import {
   relayStates,
 } from '../../../../src/runtime/sandbox/relay-routes.ts';
 import { shapingOf } from '../../../../src/runtime/sandbox/shaping.ts';
-import type { LinkState } from '../../../../src/runtime/types.ts';
 
 const yes = (mechanism: string): Facility => ({ works: true, mechanism });
 const no: Facility = { works: false, reason: 'Specified qdisc kind is unknown.' };

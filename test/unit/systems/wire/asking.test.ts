@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { createRandom } from '../../../../src/base/random.ts';
 import { MaelstromError } from '../../../../src/node/errors.ts';
-import type { Reply } from '../../../../src/runtime/types.ts';
+import type { Reply } from '../../../../src/runtime/abilities/messages.ts';
 import { type Asked, askUntilCertain } from '../../../../systems/wire/asking.ts';
 import { Requester } from '../../../../systems/wire/requester.ts';
 import { createVirtualClock } from '../../../support/virtual-clock.ts';

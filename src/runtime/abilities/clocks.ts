@@ -1,0 +1,39 @@
+// The ability to skew the wall clocks of nodes.
+
+import type { NodeId } from '../../node/types.ts';
+
+export interface Clocks {
+  /** Sets a node's wall clock; `{offsetMs: 0, ratePpm: 1_000_000}` is right again. */
+  setClock(node: NodeId, state: ClockState): Promise<void>;
+  /**
+   * Null while the node cannot answer (down, paused). Absent for servers, which are measured with
+   * their system's `wallClock` hook.
+   */
+  clockOffset?(node: NodeId): Promise<ClockOffset | null>;
+}
+
+/**
+ * How a node's wall clock is to differ from real time: `wall = real + offsetMs + (real − since) ×
+ * (ratePpm / 10⁶ − 1)`.
+ */
+export interface ClockState {
+  readonly offsetMs: number;
+  readonly ratePpm: number;
+}
+
+/** A state in force, since so many real milliseconds after the epoch. */
+export type ClockSetting = ClockState & { readonly sinceMs: number };
+
+/**
+ * A measured clock: the node's wall clock minus the harness's, and how far off that may be.
+ * Milliseconds.
+ */
+export interface ClockOffset {
+  /**
+   * When the node's clock was read, on the clock of the run: one that drifts is off by more a
+   * moment later. Nanoseconds.
+   */
+  readonly time: number;
+  readonly offsetMs: number;
+  readonly uncertaintyMs: number;
+}

@@ -1,0 +1,19 @@
+// The ability to observe nodes without changing them: their events, metrics and stored files.
+
+import type { MetricValues, NodeId } from '../../node/types.ts';
+import type { NodeEvent } from '../faults.ts';
+
+export interface Observation {
+  /**
+   * The node that does this next, or null where the signal comes first. Null in place of a promise:
+   * this runtime sees no such events.
+   */
+  next(event: NodeEvent, signal: AbortSignal): Promise<NodeId | null> | null;
+  /**
+   * What the node has counted and measured in this life; null while it cannot answer, absent where
+   * nobody counts.
+   */
+  metrics?(node: NodeId): Promise<MetricValues | null>;
+  /** A file that the program of a node that is down has synced; null where it has none. */
+  readStored?(node: NodeId, name: string): Promise<string | null>;
+}

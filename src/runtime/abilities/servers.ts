@@ -1,0 +1,28 @@
+// The ability to reach nodes that are ordinary servers, with ports and processes.
+
+import type { NodeId } from '../../node/types.ts';
+
+export interface Servers {
+  /**
+   * Where this client reaches a port of a node, by the port's name, through all lives of the node.
+   */
+  endpoint(client: string, node: NodeId, port: string): Promise<Address>;
+  /**
+   * Runs a command where the first process of a node runs, and resolves to what it printed. Rejects
+   * where it ends with another code than 0, and with the signal.
+   */
+  execute(node: NodeId, argv: readonly string[], signal: AbortSignal): Promise<string>;
+  /**
+   * Ends one process of a node at once, and keeps it down in the node's further lives too until it
+   * is started again. For nodes of several processes.
+   */
+  setProcess(node: NodeId, name: string, isUp: boolean): Promise<void>;
+  /** By client, `c3`, when its forwarders last had bytes from it: nanoseconds of the run. */
+  readonly lastSent?: ReadonlyMap<string, number> | undefined;
+}
+
+/** Where something listens, as seen from this machine. */
+export interface Address {
+  readonly host: string;
+  readonly port: number;
+}

@@ -1,0 +1,34 @@
+// The abilities of containers that run ordinary servers.
+
+import { assert } from '../../../base/errors.ts';
+import type { NodeId } from '../../../node/types.ts';
+import type { NodeEvents } from '../../node-events.ts';
+import { createLogObservation } from '../../sandbox/abilities/observation.ts';
+import { createSandboxedServers } from '../../sandbox/abilities/servers.ts';
+import type { ClientForwards } from '../../sandbox/client-forwards.ts';
+import type { ClusterAbilities } from '../../types.ts';
+import type { ClusterNode } from '../cluster-node.ts';
+import { ServerNode } from '../server-node.ts';
+
+/** `clients` is null where no fault will hit the connections of clients. */
+export function createServerAbilities(
+  nodeOf: (id: NodeId) => ClusterNode,
+  clients: ClientForwards | null,
+  events: NodeEvents,
+): Pick<ClusterAbilities, 'servers' | 'clocks' | 'observation'> {
+  const serverOf = (id: NodeId): ServerNode => {
+    const node = nodeOf(id);
+    assert(node instanceof ServerNode, `${id} is a server`);
+    return node;
+  };
+  return {
+    servers: createSandboxedServers(serverOf, clients),
+    clocks: {
+      setClock: (id, state) => serverOf(id).setClock(state),
+    },
+    observation: {
+      ...createLogObservation(events),
+      metrics: (id) => serverOf(id).metrics(),
+    },
+  };
+}

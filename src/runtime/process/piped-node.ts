@@ -1,0 +1,33 @@
+// A node whose stdin and stdout carry all its messages.
+
+import type { NodeId } from '../../node/types.ts';
+import type { NodeLog } from '../node-log.ts';
+import type { NodeState } from '../types.ts';
+import type { Child } from './child.ts';
+import type { ProcessConnection } from './connection.ts';
+
+export class PipedNode {
+  readonly id: NodeId;
+  readonly log: NodeLog;
+  /** By client. */
+  readonly connections = new Map<string, ProcessConnection>();
+  /** Null before the first start. */
+  child: Child | null = null;
+  /** The harness's own connection, which no fault disturbs; null before the first start. */
+  control: ProcessConnection | null = null;
+  /** Lines that were no messages, so far. */
+  strayLines = 0;
+
+  constructor(id: NodeId, log: NodeLog) {
+    this.id = id;
+    this.log = log;
+  }
+
+  async state(): Promise<NodeState> {
+    return this.child?.state() ?? { status: 'down', life: null };
+  }
+
+  disconnect(reason: string): void {
+    for (const connection of [...this.connections.values()]) connection.lose(reason);
+  }
+}

@@ -1,0 +1,133 @@
+// Connects the pipes of nodes and the connections of clients to the router. On the way it checks
+// each line that a node writes, and traces each message.
+
+import type { Clock } from '../../base/clock.ts';
+import { isMessage } from '../../node/transport.ts';
+import type { Message, NodeId } from '../../node/types.ts';
+import type { Misspoken } from '../abilities/messages.ts';
+import { ClientLinks } from '../client-links.ts';
+import type { MessageTrace, TracedMessage } from '../message-trace.ts';
+import type { NodeEvents } from '../node-events.ts';
+import { type MessageIds, PendingRequests } from '../pending-requests.ts';
+import type { Child } from './child.ts';
+import { ProcessConnection } from './connection.ts';
+import type { NodeHost } from './node-host.ts';
+import type { PipedNode } from './piped-node.ts';
+import { NOBODY_THERE, type Router } from './router.ts';
+
+/** The harness's own end of each node's pipes; what goes over it is no message of the system's. */
+export const HARNESS = 'ordeal';
+/** So many lines of a node that are no messages are kept. */
+const STRAY_LINES_MAX = 1_000;
+
+export interface SwitchboardParts {
+  readonly nodes: ReadonlyMap<NodeId, PipedNode>;
+  readonly clock: Clock;
+  readonly router: Router;
+  readonly host: NodeHost;
+  readonly events: NodeEvents;
+  /** Null where messages are not recorded; then nothing is made for it. */
+  readonly trace: MessageTrace | null;
+  /** Null where no fault will hit the connections of clients. */
+  readonly clients: ClientLinks | null;
+}
+
+export class Switchboard {
+  readonly #parts: SwitchboardParts;
+  readonly #messageIds: MessageIds = { next: 1 };
+  /** By node: the first thing that it said against the protocol. */
+  readonly #misspoken = new Map<NodeId, Misspoken>();
+
+  constructor(parts: SwitchboardParts) {
+    this.#parts = parts;
+  }
+
+  get misspoken(): readonly Misspoken[] {
+    return [...this.#misspoken.values()];
+  }
+
+  /** Opens a client's connection to a node, and closes its previous one. */
+  open(client: string, { id, connections }: PipedNode): ProcessConnection {
+    const { nodes, clock, router } = this.#parts;
+    connections.get(client)?.close();
+    const connection = new ProcessConnection(client, id, {
+      pending: new PendingRequests(clock, this.#messageIds),
+      send: (message, traced) =>
+        router.route(JSON.stringify(message), message, traced ?? this.#traceOf(message)),
+      onClose: () => connections.delete(client),
+    });
+    connections.set(client, connection);
+    // A client's replies come from all the nodes it talks to; each goes to the connection with that
+    // node.
+    router.attach(client, (_, { src, body }) => {
+      const accepts = (node: PipedNode | undefined): boolean =>
+        node?.connections.get(client)?.accept(body) === true;
+      // Most often the node that was asked; it may have passed the request on.
+      const isAwaited = accepts(nodes.get(src)) || [...nodes.values()].some(accepts);
+      return isAwaited ? null : NOBODY_THERE;
+    });
+    return connection;
+  }
+
+  /**
+   * Delivers a node's messages to its new process. Requests of clients are held until the returned
+   * function is called, because the node must receive `init` first.
+   */
+  attach(id: NodeId, child: Child): () => void {
+    const { router, host } = this.#parts;
+    const early: (() => void)[] = [];
+    let isOpen = false;
+    router.attach(id, (line, message) => {
+      const send = () => child.send(host.lineFor(message, line));
+      if (isOpen || !ClientLinks.isClient(message.src)) return send();
+      early.push(send);
+      return null;
+    });
+    return () => {
+      for (const send of early.splice(0)) send();
+      isOpen = true;
+    };
+  }
+
+  /** Handles one line of a node's stdout. */
+  receive(node: PipedNode, line: string): void {
+    const { nodes, clock, router, host, events } = this.#parts;
+    const message = messageIn(line);
+    // What is harmless must not hide what is not.
+    if (this.#misspoken.get(node.id)?.isHarmless !== false) {
+      const problem = host.problemWith(node.id, line, message);
+      if (problem !== null) this.#misspoken.set(node.id, problem);
+    }
+    if (message === null || !host.maySend(node.id, message.src)) {
+      // One that floods its stdout must not fill the disk too.
+      if (node.strayLines++ < STRAY_LINES_MAX) node.log.note('not-a-message', line.slice(0, 1000));
+      return;
+    }
+    if (events.isWatched) events.happened(node.id, 'sends', message.body.type);
+    const traced = this.#traceOf(message);
+    const latencyMs = nodes.has(message.dest) ? host.latencyMs() : 0;
+    const pass = (): void => router.route(line, message, traced, node.id);
+    if (latencyMs > 0) clock.setTimer(latencyMs, pass);
+    else pass();
+  }
+
+  /** Undefined where a message is not followed, or not from here on. */
+  #traceOf({ src, dest, ...rest }: Message): TracedMessage | undefined {
+    const { trace, clients } = this.#parts;
+    if (trace === null || src === HARNESS || dest === HARNESS) return undefined;
+    if (clients !== null && ClientLinks.isClient(dest)) return undefined;
+    return trace.sent({ src, dest, ...rest });
+  }
+}
+
+/** Null where a line is none. */
+function messageIn(line: string): Message | null {
+  // To find that out by trying takes long, and a node may write nothing else.
+  if (!/^\s*\{/.test(line)) return null;
+  try {
+    const parsed: unknown = JSON.parse(line);
+    return isMessage(parsed) ? parsed : null;
+  } catch {
+    return null;
+  }
+}

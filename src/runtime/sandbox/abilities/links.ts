@@ -1,0 +1,15 @@
+// Injects faults into the links of nodes that each have a sandbox.
+
+import type { Links } from '../../abilities/links.ts';
+import type { NodeLinks } from '../node-links.ts';
+
+/** `network` is a function because the network exists only once the cluster starts. */
+export function createSandboxedLinks(network: () => NodeLinks): Links {
+  return {
+    setLinks: (links) => network().set(links),
+    dropped: (link, probe) => network().dropped(link, probe),
+    linkEffects: (link, probe) => network().effects(link, probe),
+    transit: (link, options) => network().transit(link, options),
+    clients: () => network().clients(),
+  };
+}

@@ -1,0 +1,27 @@
+// Reaches servers that each have a sandbox.
+
+import type { NodeId } from '../../../node/types.ts';
+import type { Address, Servers } from '../../abilities/servers.ts';
+import type { ClientForwards } from '../client-forwards.ts';
+
+export interface SandboxedServer {
+  address(port: string): Address;
+  execute(argv: readonly string[], signal: AbortSignal): Promise<string>;
+  setProcess(name: string, isUp: boolean): Promise<void>;
+}
+
+/** `clients` is null where no fault will hit the connections of clients. */
+export function createSandboxedServers(
+  serverOf: (id: NodeId) => SandboxedServer,
+  clients: ClientForwards | null,
+): Servers {
+  return {
+    async endpoint(client, id, port) {
+      const address = serverOf(id).address(port);
+      return clients?.endpoint(client, id, address) ?? address;
+    },
+    execute: async (id, argv, signal) => serverOf(id).execute(argv, signal),
+    setProcess: async (id, name, isUp) => serverOf(id).setProcess(name, isUp),
+    lastSent: clients?.lastSent,
+  };
+}
