@@ -1,8 +1,7 @@
-// Worker threads that simulate cells. A thread is made when it is first needed, and used again.
+// Simulates the cells of a campaign in worker threads.
 
-import type { Worker } from 'node:worker_threads';
 import { InterruptedError } from '../base/errors.ts';
-import { startThread } from '../base/worker-thread.ts';
+import { WorkerPool } from '../base/worker-pool.ts';
 import { type Registry, sourceOf } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { endOfError } from './run-end.ts';
@@ -18,74 +17,23 @@ export interface CellJob {
 export type CellAnswer = RunEnd;
 
 export class SimPool {
-  readonly #registry: Registry;
-  readonly #idle: Worker[] = [];
-  readonly #all = new Set<Worker>();
+  readonly #pool: WorkerPool<CellJob, CellAnswer>;
 
   constructor(registry: Registry) {
-    this.#registry = registry;
+    const source = new URL('./cell-worker.ts', import.meta.url);
+    // The campaign's runner limits how many cells run at once.
+    this.#pool = new WorkerPool(source, Infinity, { workerData: sourceOf(registry) });
   }
 
-  /**
-   * Simulates one cell. Rejects with an `InterruptedError` where `signal` aborts before it is done.
-   */
+  /** Simulates one cell. Rejects with an `InterruptedError` if `signal` aborts before it is done. */
   async simulate(job: CellJob, signal: AbortSignal): Promise<RunEnd> {
-    if (signal.aborted) throw interrupted();
-    const worker = this.#idle.pop() ?? this.#create();
-    try {
-      const end = await ask(worker, job, signal);
-      this.#idle.push(worker);
-      return end;
-    } catch (error) {
-      this.#all.delete(worker);
-      await worker.terminate();
-      if (error instanceof InterruptedError) throw error;
-      // The thread itself is gone: out of memory, or a crash outside of what it catches.
-      return endOfError(error);
-    }
+    // A thread that runs out of memory or crashes fails its cell, not the campaign.
+    const end = await this.#pool.run(job, signal).catch(endOfError);
+    if (end === null) throw new InterruptedError({ message: 'the simulation was interrupted' });
+    return end;
   }
 
-  /** Ends every thread. */
-  async close(): Promise<void> {
-    this.#idle.length = 0;
-    await Promise.all([...this.#all].map((worker) => worker.terminate()));
-    this.#all.clear();
+  close(): Promise<void> {
+    return this.#pool.close();
   }
-
-  #create(): Worker {
-    const worker = startThread(new URL('./cell-worker.ts', import.meta.url), {
-      workerData: sourceOf(this.#registry),
-    });
-    this.#all.add(worker);
-    return worker;
-  }
-}
-
-function interrupted(): InterruptedError {
-  return new InterruptedError({ message: 'the simulation was interrupted' });
-}
-
-function ask(worker: Worker, job: CellJob, signal: AbortSignal): Promise<CellAnswer> {
-  return new Promise((resolve, reject) => {
-    const forget = (): void => {
-      worker.off('message', onMessage);
-      worker.off('error', onError);
-      worker.off('exit', onExit);
-      signal.removeEventListener('abort', onAbort);
-    };
-    const settle = (act: () => void): void => {
-      forget();
-      act();
-    };
-    const onMessage = (answer: CellAnswer): void => settle(() => resolve(answer));
-    const onError = (error: unknown): void => settle(() => reject(error));
-    const onExit = (code: number): void =>
-      settle(() => reject(new Error(`the simulation thread ended with code ${code}`)));
-    const onAbort = (): void => settle(() => reject(interrupted()));
-    worker.on('message', onMessage);
-    worker.on('error', onError);
-    worker.on('exit', onExit);
-    signal.addEventListener('abort', onAbort, { once: true });
-    worker.postMessage(job);
-  });
 }

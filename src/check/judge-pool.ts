@@ -1,10 +1,8 @@
 // Judges several files: one after another here, or in several threads.
 
-import { once } from 'node:events';
-import type { Worker } from 'node:worker_threads';
 import { HarnessError } from '../base/errors.ts';
 import { hintOfCrash } from '../base/system-error.ts';
-import { startThread } from '../base/worker-thread.ts';
+import { WorkerPool } from '../base/worker-pool.ts';
 import {
   type FileJudgement,
   type JudgeSettings,
@@ -12,6 +10,8 @@ import {
   judgeFile,
 } from './judge-file.ts';
 import type { JudgeReply, JudgeRequest } from './judge-worker.ts';
+
+type Pool = WorkerPool<JudgeRequest, JudgeReply>;
 
 /**
  * Yields the judgements in the order of `paths`, each as soon as it and those before it are there.
@@ -33,48 +33,30 @@ export async function* judgeFiles(
     }
     return;
   }
-  const workers = Array.from({ length: threads }, () => startWorker(settings));
+  const source = new URL('./judge-worker.ts', import.meta.url);
+  const pool: Pool = new WorkerPool(source, threads, { workerData: settings });
   try {
-    yield* inOrder(paths, workers, settings, tools);
+    yield* inOrder(paths, pool, settings, tools);
   } finally {
-    await Promise.all(workers.map((worker) => worker.terminate()));
+    await pool.close();
   }
 }
 
 async function* inOrder(
   paths: readonly string[],
-  workers: readonly Worker[],
+  pool: Pool,
   settings: JudgeSettings,
   tools: JudgeTools,
 ): AsyncGenerator<FileJudgement> {
-  const slots = paths.map(() => createSlot());
   const stopped = abortion(tools.signal);
-  const queue = paths.map((path, at) => ({ path, at })).filter(({ path }) => path !== '-');
-  const work = async (worker: Worker): Promise<void> => {
-    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-      slots[next.at]?.resolve(await ask(worker, next.path));
-    }
-  };
-  const failed = Promise.all(workers.map(work)).then(() => new Promise<never>(() => undefined));
-  for (const [at, slot] of slots.entries()) {
-    const own = paths[at] === '-' ? judgeFile('-', settings, tools) : slot.promise;
-    const judgement = await Promise.race([own, failed, stopped]);
+  const pending = paths.map((path) => (path === '-' ? null : judgeInPool(pool, path)));
+  // A crash is reported at once, without waiting for the files before it.
+  const failed = Promise.all(pending).then(() => new Promise<never>(() => undefined));
+  for (const own of pending) {
+    const judgement = await Promise.race([own ?? judgeFile('-', settings, tools), failed, stopped]);
     if (judgement === null) return;
     yield judgement;
   }
-}
-
-interface Slot {
-  readonly promise: Promise<FileJudgement>;
-  resolve(judgement: FileJudgement): void;
-}
-
-function createSlot(): Slot {
-  let resolve: (judgement: FileJudgement) => void = () => undefined;
-  const promise = new Promise<FileJudgement>((settle) => {
-    resolve = settle;
-  });
-  return { promise, resolve: (judgement) => resolve(judgement) };
 }
 
 /** Null when the signal aborts; never anything else. */
@@ -85,28 +67,12 @@ function abortion(signal: AbortSignal | undefined): Promise<null> {
   });
 }
 
-function startWorker(settings: JudgeSettings): Worker {
-  const entry = new URL('./judge-worker.ts', import.meta.url);
-  return startThread(entry, { workerData: settings });
-}
-
-/** Rejects with a `HarnessError` where the thread ends instead of answering. */
-async function ask(worker: Worker, path: string): Promise<FileJudgement> {
-  worker.postMessage({ path } satisfies JudgeRequest);
-  const settled = new AbortController();
-  const { signal } = settled;
-  const answer = once(worker, 'message', { signal }).then(
-    ([reply]) => (reply as JudgeReply).judgement,
-  );
-  const ending = once(worker, 'exit', { signal }).then(([code]) => {
-    throw new Error(`its thread ended with code ${code}`);
-  });
+/** Null once the pool is closed. Rejects with a `HarnessError` if the thread crashes. */
+async function judgeInPool(pool: Pool, path: string): Promise<FileJudgement | null> {
   try {
-    return await Promise.race([answer, ending]);
+    return (await pool.run({ path }))?.judgement ?? null;
   } catch (cause) {
     const message = `the thread that judges ${path} crashed`;
     throw new HarnessError({ message, hint: hintOfCrash(cause), cause });
-  } finally {
-    settled.abort();
   }
 }

@@ -1,9 +1,8 @@
-// Worker threads that simulate: one run at a time each, several at once.
+// Simulates seeds in worker threads.
 
-import type { Worker } from 'node:worker_threads';
 import { HarnessError } from '../base/errors.ts';
 import { hintOfCrash } from '../base/system-error.ts';
-import { startThread } from '../base/worker-thread.ts';
+import { WorkerPool } from '../base/worker-pool.ts';
 import { type Registry, sourceOf } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { tuneEngine } from './engine.ts';
@@ -17,17 +16,16 @@ const YOUNG_GENERATION_MB = 192;
 
 export class SeedPool {
   readonly size: number;
-  readonly #registry: Registry;
-  readonly #idle: Worker[] = [];
-  readonly #waiting: ((worker: Worker | null) => void)[] = [];
-  #workers: readonly Worker[] = [];
-  #closed = false;
+  readonly #pool: WorkerPool<SeedJob, SeedResult>;
 
   constructor(size: number, registry: Registry) {
     this.size = size;
-    this.#registry = registry;
     // Before there are threads that read the flags.
     tuneEngine();
+    this.#pool = new WorkerPool(new URL('./seed-worker.ts', import.meta.url), size, {
+      workerData: sourceOf(registry),
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
+    });
   }
 
   /**
@@ -35,15 +33,11 @@ export class SeedPool {
    * simulation itself breaks, which ends that worker.
    */
   async run(job: SeedJob): Promise<SeedResult | null> {
-    const worker = await this.#take();
-    if (worker === null) return null;
     try {
-      const result = await ask(worker, job, () => this.#closed);
-      this.#give(worker);
-      return result;
-    } catch (error) {
-      this.#replace(worker);
-      throw error;
+      return await this.#pool.run(job);
+    } catch (cause) {
+      const message = `the simulation of seed ${job.spec.seed} crashed`;
+      throw new HarnessError({ message, hint: hintOfCrash(cause), cause });
     }
   }
 
@@ -52,71 +46,7 @@ export class SeedPool {
     return this.run({ spec, roughness: 'calm' }).catch(() => null);
   }
 
-  async close(): Promise<void> {
-    this.#closed = true;
-    for (const wake of this.#waiting.splice(0)) wake(null);
-    await Promise.all(this.#workers.map((worker) => worker.terminate()));
+  close(): Promise<void> {
+    return this.#pool.close();
   }
-
-  #take(): Promise<Worker | null> {
-    if (this.#closed) return Promise.resolve(null);
-    const idle = this.#idle.pop();
-    if (idle !== undefined) return Promise.resolve(idle);
-    if (this.#workers.length === this.size) {
-      return new Promise((resolve) => this.#waiting.push(resolve));
-    }
-    return Promise.resolve(this.#create());
-  }
-
-  #create(): Worker {
-    const source = new URL('./seed-worker.ts', import.meta.url);
-    const worker = startThread(source, {
-      workerData: sourceOf(this.#registry),
-      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
-    });
-    this.#workers = [...this.#workers, worker];
-    return worker;
-  }
-
-  /** A worker that broke is gone; whoever waits for one gets another. */
-  #replace(broken: Worker): void {
-    this.#workers = this.#workers.filter((worker) => worker !== broken);
-    const wake = this.#waiting.shift();
-    if (wake !== undefined) wake(this.#closed ? null : this.#create());
-  }
-
-  #give(worker: Worker): void {
-    const wake = this.#waiting.shift();
-    if (wake === undefined) this.#idle.push(worker);
-    else wake(worker);
-  }
-}
-
-/** One seed in a worker; null when the pool was closed meanwhile. */
-function ask(worker: Worker, job: SeedJob, isClosed: () => boolean): Promise<SeedResult | null> {
-  return new Promise((resolve, reject) => {
-    const forget = (): void => {
-      worker.off('message', onMessage);
-      worker.off('error', onError);
-      worker.off('exit', onExit);
-    };
-    const onMessage = (result: SeedResult): void => {
-      forget();
-      resolve(result);
-    };
-    const onError = (cause: unknown): void => {
-      forget();
-      const message = `the simulation of seed ${job.spec.seed} crashed`;
-      reject(new HarnessError({ message, hint: hintOfCrash(cause), cause }));
-    };
-    const onExit = (code: number): void => {
-      forget();
-      if (isClosed()) resolve(null);
-      else onError(new Error(`its thread ended with code ${code}`));
-    };
-    worker.on('message', onMessage);
-    worker.on('error', onError);
-    worker.on('exit', onExit);
-    worker.postMessage(job);
-  });
 }
