@@ -11,10 +11,10 @@ import {
   type Links,
 } from 'ordeal';
 import type { Client } from 'pg';
-import type { PgBoss } from 'pg-boss';
 import { DELIVERED, WORK_MS } from '../bullmq/jobs.ts';
 import { server } from '../postgresql/server.ts';
 import { connect } from '../postgresql/session.ts';
+import { type Boss, startBoss } from './boss.ts';
 
 /** A server that has just begun takes nobody in: nothing was asked of it. */
 const definite = (error: unknown) => (error as { readonly code?: string }).code === '57P03';
@@ -33,7 +33,7 @@ const findings: readonly Finding[] = [
       targets: { select: 'all' },
     })),
     source: 'https://pgboss.io/api/queues',
-    versions: ['12'],
+    versions: ['10', '12'],
   },
   {
     name: 'completed-jobs',
@@ -43,26 +43,20 @@ const findings: readonly Finding[] = [
     nemesis: ['kill', 'pause'],
     settings: { timeLimitMs: 30_000 },
     source: 'https://pgboss.io/introduction',
-    versions: ['12'],
+    versions: ['10', '12'],
   },
 ];
 
 interface Session {
   readonly client: Client;
-  readonly boss: PgBoss;
+  readonly boss: Boss;
 }
 
 /** Over one connection, which ends at once when it is asked to, whatever the server is up to. */
 async function open(links: Pick<Links, 'address' | 'options'>): Promise<Session> {
-  const { PgBoss } = await import('pg-boss');
   const client = await connect(links);
-  const executeSql = (text: string, values: unknown[] = []) => client.query(text, values);
-  const boss = new PgBoss({
-    ...{ db: { executeSql }, supervise: false, schedule: false, monitorIntervalSeconds: 1 },
-  });
-  boss.on('error', () => undefined);
   try {
-    return { client, boss: await boss.start() };
+    return { client, boss: await startBoss(client) };
   } catch (error) {
     void client.end();
     throw error;
@@ -71,7 +65,7 @@ async function open(links: Pick<Links, 'address' | 'options'>): Promise<Session>
 
 async function close({ client, boss }: Session): Promise<void> {
   void client.end();
-  await boss.stop({ graceful: false });
+  await boss.stop();
 }
 
 const pgBoss = defineSystem({
@@ -96,24 +90,24 @@ const pgBoss = defineSystem({
   client(links) {
     let session: Session | null = null;
     const known = new Set<string>();
-    const withQueue = async (name: string): Promise<PgBoss> => {
+    const withQueue = async (name: string): Promise<Boss> => {
       session ??= await open(links);
       const { boss } = session;
-      if (!known.has(name)) await boss.createQueue(name, { expireInSeconds: 1 });
+      if (!known.has(name)) await boss.createQueue(name);
       known.add(name);
       return boss;
     };
     const take = async (name: string, { signal }: Call) => {
       const boss = await withQueue(name);
       // Jobs that were begun and not completed in time go back into the queue.
-      await boss.supervise(name);
-      const [job] = await boss.fetch<{ readonly element: number }>(name);
+      await boss.expire(name);
+      const job = await boss.fetch(name);
       if (job === undefined) return null;
       await sleep(WORK_MS);
       const completed = boss.complete(name, job);
       if (links.options['delivered'] === 'worked') {
         await completed.catch(() => signal.throwIfAborted());
-      } else if ((await completed).affected === 0) return info('expired');
+      } else if (!(await completed)) return info('expired');
       return job.data.element;
     };
     return {
@@ -121,7 +115,7 @@ const pgBoss = defineSystem({
         enqueue: (key, element) =>
           attempt(
             async () => {
-              await (await withQueue(key)).send(key, { element });
+              await (await withQueue(key)).send(key, element);
             },
             { definite },
           ),

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
+import { minVersion, satisfies } from 'semver';
 import { describe, expect, it } from 'vitest';
 import entries from '../../scripts/entries.json' with { type: 'json' };
 import { productFolders, readSource, root, sourcesIn } from '../support/imports.ts';
@@ -43,19 +44,33 @@ describe('the entries', () => {
   });
 });
 
-describe('the manifest of a checkout', () => {
-  it('names no command: npx would install the checkout into its cache and run that', () => {
-    expect(manifest).not.toHaveProperty('bin');
-  });
-
-  it('gets the command from the package in bin/', () => {
-    expect(manifest.devDependencies[command.name]).toBe('file:bin');
-    expect(command.bin).toEqual({ ordeal: 'ordeal.mjs' });
+describe('the manifest', () => {
+  it('names the command, since npm reads `bin` of a git dependency before any script runs', () => {
+    expect(manifest.bin).toEqual({ ordeal: 'bin/ordeal.mjs' });
     expect(manifest.files).toContain('bin/ordeal.mjs');
   });
 
-  it('builds alike after `npm ci` and by hand, and checks no types', () => {
-    expect(manifest.scripts.prepare).toBe(manifest.scripts.build);
+  it('gives a checkout its command through the package in bin/', () => {
+    expect(manifest.devDependencies[command.name]).toBe('file:bin');
+    expect(command.bin).toEqual({ ordeal: 'checkout.mjs' });
+  });
+
+  it('builds without a type check', () => {
+    expect(manifest.scripts.build).toBe('node scripts/build.mjs');
     expect(readSource('scripts/build.mjs')).not.toContain('typescript');
+  });
+});
+
+describe('the lock file', () => {
+  const packages = Object.entries(JSON.parse(readSource('package-lock.json')).packages);
+
+  it('names no registry', () => {
+    expect(packages.flatMap(([, { resolved }]) => resolved ?? [])).toEqual(['bin']);
+  });
+
+  it('has only packages that support the oldest supported Node.js', () => {
+    const oldest = minVersion(manifest.engines.node);
+    const tooNew = packages.filter(([, { engines }]) => !satisfies(oldest, engines?.node ?? '*'));
+    expect(tooNew.map(([path]) => path)).toEqual([]);
   });
 });

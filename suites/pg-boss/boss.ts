@@ -1,0 +1,62 @@
+// One interface over pg-boss 10, the last version for Node.js 20, and pg-boss 12.
+
+import type { Client } from 'pg';
+
+export interface Job {
+  readonly id: string;
+  readonly data: { readonly element: number };
+}
+
+export interface Boss {
+  /** Jobs in this queue expire one second after they are fetched. */
+  createQueue(queue: string): Promise<unknown>;
+  send(queue: string, element: number): Promise<unknown>;
+  /** Returns expired jobs to the queue. */
+  expire(queue: string): Promise<unknown>;
+  fetch(queue: string): Promise<Job | undefined>;
+  /** False if the job had already expired. */
+  complete(queue: string, job: Job): Promise<boolean>;
+  stop(): Promise<void>;
+}
+
+/** The methods that this suite calls. The package's own types describe one version only. */
+interface PgBoss {
+  on(event: 'error', listener: () => void): void;
+  start(): Promise<unknown>;
+  stop(options: { graceful: boolean }): Promise<void>;
+  createQueue(queue: string, options: { expireInSeconds: number }): Promise<unknown>;
+  send(queue: string, data: Job['data']): Promise<unknown>;
+  fetch(queue: string): Promise<readonly Job[]>;
+  complete(queue: string, job: Job | string): Promise<{ readonly affected: number }>;
+  /** Version 10. */
+  expire(): Promise<unknown>;
+  /** Version 12. */
+  supervise(queue: string): Promise<unknown>;
+}
+
+type PgBossClass = new (options: object) => PgBoss;
+type Library = { readonly PgBoss: PgBossClass } | { readonly default: PgBossClass };
+
+/** Starts the installed version of pg-boss on one connection, without its background work. */
+export async function startBoss(client: Client): Promise<Boss> {
+  const library = (await import('pg-boss')) as unknown as Library;
+  const isVersion12 = 'PgBoss' in library;
+  const executeSql = (text: string, values: unknown[] = []) => client.query(text, values);
+  const options = { db: { executeSql }, supervise: false, schedule: false };
+  const boss = isVersion12
+    ? new library.PgBoss({ ...options, monitorIntervalSeconds: 1 })
+    : new library.default(options);
+  boss.on('error', () => undefined);
+  await boss.start();
+  return {
+    createQueue: (queue) => boss.createQueue(queue, { expireInSeconds: 1 }),
+    send: (queue, element) => boss.send(queue, { element }),
+    expire: (queue) => (isVersion12 ? boss.supervise(queue) : boss.expire()),
+    fetch: async (queue) => (await boss.fetch(queue))[0],
+    async complete(queue, job) {
+      const { affected } = await boss.complete(queue, isVersion12 ? job : job.id);
+      return affected > 0;
+    },
+    stop: () => boss.stop({ graceful: false }),
+  };
+}
