@@ -4,7 +4,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { clipToWidth } from '../src/base/text.ts';
+import { clipToWidth } from '../src/base/display-width.ts';
 import type { Output } from '../src/cli/output.ts';
 import { createProgram } from '../src/cli/program.ts';
 import { liveLines } from '../src/cli/run/live-view.ts';

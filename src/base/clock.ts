@@ -115,3 +115,8 @@ export function timestampOf(epochMs: number): string {
 export function onNextTurn(callback: () => void): void {
   setImmediate(callback);
 }
+
+/** A fixed time as a `Date`, for libraries that take one. */
+export function dateAt(epochMs: number): Date {
+  return new Date(epochMs);
+}

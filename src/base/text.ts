@@ -1,4 +1,4 @@
-// Text for people: made harmless, cut to a width, counted. Whatever comes from a node, a file or
+// Text for people: made harmless, shortened, counted. Whatever comes from a node, a file or
 // the command line may hold terminal escapes; `sanitize` is what stands between it and the
 // terminal, and every output goes through it.
 
@@ -46,25 +46,6 @@ export function clip(text: string, lengthMax: number): string {
   return `${last >= 0xd800 && last <= 0xdbff ? kept.slice(0, -1) : kept}…`;
 }
 
-/** Columns that sanitized text takes on a terminal. */
-export function displayWidth(text: string): number {
-  let width = 0;
-  for (const character of text) width += characterWidth(character.codePointAt(0) as number);
-  return width;
-}
-
-/** The longest beginning of `text` that takes at most `widthMax` columns. */
-export function clipToWidth(text: string, widthMax: number): string {
-  let width = 0;
-  let kept = '';
-  for (const character of text) {
-    width += characterWidth(character.codePointAt(0) as number);
-    if (width > widthMax) return kept;
-    kept += character;
-  }
-  return kept;
-}
-
 /** `1 operation`, `2 operations`, `1,204 operations`. */
 export function count(number: number, noun: string, plural = `${noun}s`): string {
   return `${formatNumber(number)} ${number === 1 ? noun : plural}`;
@@ -95,22 +76,4 @@ function escapeJson(character: string): string {
     escaped += `\\u${character.charCodeAt(i).toString(16).padStart(4, '0')}`;
   }
   return escaped;
-}
-
-/** East Asian wide and emoji blocks take two columns, combining marks and joiners none. */
-function characterWidth(code: number): number {
-  if (code < 0x300) return 1;
-  if ((code >= 0x300 && code <= 0x36f) || code === 0x200c || code === 0x200d) return 0;
-  if (code >= 0xfe00 && code <= 0xfe0f) return 0;
-  const wide =
-    (code >= 0x1100 && code <= 0x115f) ||
-    (code >= 0x2e80 && code <= 0xa4cf) ||
-    (code >= 0xac00 && code <= 0xd7a3) ||
-    (code >= 0xf900 && code <= 0xfaff) ||
-    (code >= 0xfe30 && code <= 0xfe6f) ||
-    (code >= 0xff00 && code <= 0xff60) ||
-    (code >= 0xffe0 && code <= 0xffe6) ||
-    (code >= 0x1f300 && code <= 0x1faff) ||
-    (code >= 0x20000 && code <= 0x3fffd);
-  return wide ? 2 : 1;
 }

@@ -3,8 +3,9 @@
 // terminal.
 
 import { writeSync } from 'node:fs';
+import { clipToWidth, displayWidth } from '../base/display-width.ts';
 import { HarnessError, messageOf } from '../base/errors.ts';
-import { clipToWidth, displayWidth, safeJson, sanitize } from '../base/text.ts';
+import { safeJson, sanitize } from '../base/text.ts';
 import { type Line, plainText } from '../report/line.ts';
 import { wrapLine } from '../report/wrap.ts';
 import { createPainter, type Painter, wantsColor } from './color.ts';

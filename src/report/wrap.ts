@@ -4,7 +4,8 @@
 //   partition  cuts links: halves, one node,
 //              the leader
 
-import { displayWidth, sanitize } from '../base/text.ts';
+import { displayWidth } from '../base/display-width.ts';
+import { sanitize } from '../base/text.ts';
 import { type Line, plainText, type Style, span } from './line.ts';
 
 interface Piece {

@@ -120,7 +120,7 @@ export class NodeContainer {
       throw error;
     });
     const bytes = await call(`reading ${path} of ${this.#id}`, archive);
-    return bytes === null ? null : (firstFileOf(bytes)?.toString('utf8') ?? null);
+    return bytes === null ? null : ((await firstFileOf(bytes))?.toString('utf8') ?? null);
   }
 
   /** Asks it to end, and has the engine kill it after `graceMs`; resolves when it is gone. */

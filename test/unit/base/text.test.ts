@@ -1,13 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  clip,
-  clipToWidth,
-  count,
-  displayWidth,
-  safeJson,
-  sanitize,
-} from '../../../src/base/text.ts';
+import { clip, count, safeJson, sanitize } from '../../../src/base/text.ts';
 
 /** Spelled out here once more, as code points, so that a slip in the table of `sanitize` shows. */
 function steersTerminal(text: string): boolean {
@@ -70,19 +63,7 @@ describe('safeJson', () => {
   });
 });
 
-describe('widths', () => {
-  it('counts wide characters twice and joiners not at all', () => {
-    expect(displayWidth('abc')).toBe(3);
-    expect(displayWidth('鍵')).toBe(2);
-    expect(displayWidth('🔑')).toBe(2);
-    expect(displayWidth('e\u0301')).toBe(1);
-  });
-
-  it('cuts to a width without cutting a character in two', () => {
-    expect(clipToWidth('ab鍵c', 3)).toBe('ab');
-    expect(clipToWidth('ab鍵c', 4)).toBe('ab鍵');
-  });
-
+describe('clip', () => {
   it('cuts to a length without cutting a surrogate pair in two', () => {
     expect(clip('abc', 3)).toBe('abc');
     expect(clip('abcd', 3)).toBe('ab…');

@@ -60,6 +60,24 @@ describe('an archive', () => {
     expect(readlinkSync(join(root, 'link'))).toBe(`/${long}`);
   });
 
+  it('records the owner of a folder and no time, so that its bytes are reproducible', async () => {
+    const entries: TarEntry[] = [
+      { kind: 'directory', path: 'data', mode: 0o700, owner: 999 },
+      text('data/é', 'x'),
+    ];
+    const input = await buffer(packTar(entries));
+    const words = ['-t', '-v', '--numeric-owner', '--utc', '--quoting-style=literal', '-f', '-'];
+    expect(execFileSync('tar', words, { input, encoding: 'utf8' }).replaceAll(/ +/g, ' ')).toBe(
+      'drwx------ 999/999 0 1970-01-01 00:00 data/\n-rw-r----- 0/0 1 1970-01-01 00:00 data/é\n',
+    );
+  });
+
+  it('breaks off where a file cannot be read', async () => {
+    const source = join(folder, 'missing');
+    const entry: TarEntry = { kind: 'file', path: 'x', mode: 0o644, source, size: 6 };
+    await expect(buffer(packTar([entry]))).rejects.toThrow('ENOENT');
+  });
+
   it('breaks off where a file is not as long as was said', async () => {
     const source = join(folder, 'source');
     writeFileSync(source, 'short');
@@ -68,10 +86,13 @@ describe('an archive', () => {
   });
 });
 
-it.each(['ustar', 'pax'])('the first file of an archive is found, in the format %s', (format) => {
-  const content = 'é'.repeat(700);
-  writeFileSync(join(folder, 'file'), content);
-  const archive = execFileSync('tar', ['-c', `--format=${format}`, '-C', folder, '.']);
-  expect(firstFileOf(archive)?.toString()).toBe(content);
-  expect(firstFileOf(Buffer.alloc(1_024))).toBeNull();
-});
+it.each(['ustar', 'pax'])(
+  'the first file of an archive is found, in the format %s',
+  async (format) => {
+    const content = 'é'.repeat(700);
+    writeFileSync(join(folder, 'file'), content);
+    const archive = execFileSync('tar', ['-c', `--format=${format}`, '-C', folder, '.']);
+    expect((await firstFileOf(archive))?.toString()).toBe(content);
+    expect(await firstFileOf(Buffer.alloc(1_024))).toBeNull();
+  },
+);
