@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schemas/campaign.schema.json
 # A nightly campaign: every bundled system in simulation, containers for what only they can show, planted bugs that
 # must be found, and one known failure. About 20 minutes on two cores.
-#   npx ordeal campaign examples/full.yaml --jobs 2
+#   npx --no ordeal campaign examples/full.yaml --jobs 2
 name: full
 
 settings:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schemas/campaign.schema.json
 # A campaign for every push: simulations alone, no Docker, done within a minute.
-#   npx ordeal campaign examples/small.yaml
+#   npx --no ordeal campaign examples/small.yaml
 name: small
 
 settings:

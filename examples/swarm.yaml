@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schemas/campaign.schema.json
 # A campaign with containers, small enough to try a swarm with:
-#   npx ordeal submit swarm examples/swarm.yaml --shards 4
+#   npx --no ordeal submit swarm examples/swarm.yaml --shards 4
 name: swarm
 
 matrix:

@@ -22,7 +22,7 @@ runs:
         ORDEAL_JOBS: ${{ inputs.jobs }}
       # The verdicts are judged by the merge, so that one shard's failure does not hide another's.
       run: >-
-        npx ordeal campaign "$ORDEAL_FILE" --shard "$ORDEAL_SHARD" --jobs "$ORDEAL_JOBS" --exit-zero
+        npx --no ordeal campaign "$ORDEAL_FILE" --shard "$ORDEAL_SHARD" --jobs "$ORDEAL_JOBS" --exit-zero
         --reporter terminal,github,blob=ordeal-blob/blob.json
     - name: Name of the artifact
       id: name

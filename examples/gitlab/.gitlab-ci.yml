@@ -11,7 +11,7 @@ campaign:
   parallel: 4
   script:
     # GitLab numbers the jobs of `parallel`, and `--shard auto` reads that. The gate judges the verdicts.
-    - npx ordeal campaign ordeal.campaign.yaml --shard auto --exit-zero --reporter terminal,blob=blobs/$CI_NODE_INDEX.json
+    - npx --no ordeal campaign ordeal.campaign.yaml --shard auto --exit-zero --reporter terminal,blob=blobs/$CI_NODE_INDEX.json
   artifacts:
     when: always
     paths: [blobs/, runs/]
@@ -22,7 +22,7 @@ gate:
   # Also where a job was lost: what is missing is unknown, and the gate says so.
   when: always
   script:
-    - npx ordeal merge blobs/*.json --reporter terminal,junit=junit.xml,html=report/index.html
+    - npx --no ordeal merge blobs/*.json --reporter terminal,junit=junit.xml,html=report/index.html
   artifacts:
     when: always
     paths: [junit.xml, report/]

@@ -1,7 +1,7 @@
 // Small nodes that speak Maelstrom's protocol, each right, and wrong in one way on purpose.
 //
-//   npx ordeal maelstrom demo
-//   npx ordeal run broadcast --config examples/maelstrom/ordeal.config.ts --option mistake=tells-once
+//   npx --no ordeal maelstrom demo
+//   npx --no ordeal run broadcast --config examples/maelstrom/ordeal.config.ts --option mistake=tells-once
 
 import { defineConfig, type Finding, type MaelstromSettings, maelstrom } from 'ordeal';
 

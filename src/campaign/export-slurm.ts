@@ -23,12 +23,13 @@ export function slurmJob({ plan, path, shards, deadlineMs, quote }: SlurmJob): s
     `#SBATCH --array=0-${shards - 1}`,
     `#SBATCH --time=${minutes}`,
     '# sbatch THIS-FILE, then, once it is done:',
-    `#   npx ordeal merge ${blobs}/*.json`,
+    `#   npx --no ordeal merge ${blobs}/*.json`,
     'set -eu',
     `export ORDEAL_SHARDS=${shards}`,
     `mkdir -p ${quote(blobs)}`,
+    '# --no: fail if Ordeal is not installed here. The npm package named ordeal is unrelated.',
     '# Exits 0 once the blob is written: the verdicts are judged by the merge.',
-    `exec npx ordeal campaign ${quote(path)} --shard auto --exit-zero \\`,
+    `exec npx --no ordeal campaign ${quote(path)} --shard auto --exit-zero \\`,
     ...(plan.cells.some(({ hunt }) => hunt !== undefined)
       ? [`  --corpus ${quote(`ordeal-${plan.name}-corpus`)} \\`]
       : []),

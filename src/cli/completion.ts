@@ -1,5 +1,5 @@
 // Completion scripts. They hold all words, so that a Tab costs no start of Node.js. Each completes
-// `ordeal …` and `npx ordeal …` alike, and lists (`partition,k`) name by name.
+// `ordeal …` and `npx [--no] ordeal …` alike, and lists (`partition,k`) name by name.
 
 export const shells = ['bash', 'zsh', 'fish'] as const;
 
@@ -60,9 +60,11 @@ _ordeal() {
 const BASH_END = `  esac
 }
 _ordeal_npx() {
-  if [[ \${COMP_WORDS[1]} != ordeal || $COMP_CWORD -lt 2 ]]; then return; fi
-  COMP_WORDS=("\${COMP_WORDS[@]:1}")
-  COMP_CWORD=$((COMP_CWORD - 1))
+  local at=1
+  [[ \${COMP_WORDS[1]} == --no ]] && at=2
+  if [[ \${COMP_WORDS[at]} != ordeal || $COMP_CWORD -le $at ]]; then return; fi
+  COMP_WORDS=("\${COMP_WORDS[@]:at}")
+  COMP_CWORD=$((COMP_CWORD - at))
   _ordeal "$@"
 }
 complete -o filenames -F _ordeal ordeal
@@ -117,9 +119,11 @@ function inCase(word: string, cases: readonly string[]): string {
 const ZSH_END = `  esac
 }
 _ordeal_npx() {
-  if [[ $words[2] == ordeal ]] && (( CURRENT > 2 )); then
-    shift words
-    (( CURRENT-- ))
+  local at=2
+  [[ $words[2] == --no ]] && at=3
+  if [[ $words[at] == ordeal ]] && (( CURRENT > at )); then
+    shift $(( at - 1 )) words
+    (( CURRENT -= at - 1 ))
     _ordeal
   else
     _files

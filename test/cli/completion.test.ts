@@ -34,6 +34,8 @@ describe('completion for bash', () => {
     expect(await completeInBash(stdout, 'run', '--runtime', 'd')).toEqual(['docker']);
     expect(await completeInBash(stdout, 'campaign', '--ret')).toEqual(['--retries']);
     expect(await completeInBash(stdout, 'npx', 'ordeal', 'camp')).toEqual(['campaign']);
+    expect(await completeInBash(stdout, 'npx', '--no', 'ordeal', 'camp')).toEqual(['campaign']);
+    expect(await completeInBash(stdout, 'npx', '--no', 'other', 'camp')).toEqual([]);
     writeFileSync(join(folder, 'my campaign.yaml'), '');
     expect(await completeInBash(stdout, 'campaign', 'my')).toEqual(['my campaign.yaml']);
     expect(await completeInBash(stdout, 'campaign', '--out', 'my')).toEqual(['my campaign.yaml']);

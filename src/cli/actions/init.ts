@@ -44,8 +44,8 @@ export async function run(
   const install = span('command', `npm install --save-dev ${missing.join(' ')}`);
   const steps: readonly Line[] = [
     ...(missing.length === 0 ? [] : [[install, ', which its client needs']]),
-    [span('command', `npx ordeal validate ${system}`), ', which tries it out'],
-    [span('command', `npx ordeal run ${system}`), judged],
+    [span('command', `npx --no ordeal validate ${system}`), ', which tries it out'],
+    [span('command', `npx --no ordeal run ${system}`), judged],
   ];
   output.result([
     [`Found ${seen}; wrote ${name}.`],

@@ -55,10 +55,10 @@ describe('examples', () => {
   });
 });
 
-/** Every `npx ordeal …` in a text, as words. */
+/** Every `npx --no ordeal …` in a text, as words. */
 function typed(text: string): readonly (readonly string[])[] {
   const folded = text.replaceAll(/\n\s+(?=--|npx|"|\$)/g, ' ');
-  return [...folded.matchAll(/(?<!#.*)npx ordeal (.+)/g)].map(([, rest]) =>
+  return [...folded.matchAll(/(?<!#.*)npx --no ordeal (.+)/g)].map(([, rest]) =>
     (rest ?? '').split(/\s+/),
   );
 }
@@ -70,6 +70,10 @@ describe('the pipelines', () => {
       warnings: unknown[];
     }[];
     expect(document).toMatchObject({ errors: [], warnings: [] });
+  });
+
+  it.each(pipelines)('%s never lets npx download a package', (name) => {
+    expect(read(name)).not.toMatch(/npx (?!--no )/);
   });
 
   it.each(pipelines)('%s types commands and flags that exist', (name) => {

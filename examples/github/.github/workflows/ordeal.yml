@@ -45,7 +45,7 @@ jobs:
           path: ordeal-merge
           merge-multiple: false
       - run: >-
-          npx ordeal merge ordeal-merge/*/ordeal-blob/blob.json
+          npx --no ordeal merge ordeal-merge/*/ordeal-blob/blob.json
           --reporter terminal,github,junit=report/junit.xml,html=report/index.html
       - uses: actions/upload-artifact@v4
         if: always()
