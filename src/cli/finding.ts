@@ -5,9 +5,6 @@ import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
 import type { Finding } from '../system/system.ts';
 
-/** Runs within which a violation has to show: few show in every run. */
-export const FINDING_TRIES = 5;
-
 export interface Confirmation {
   /** Whether it is as it was known to be. */
   readonly isSo: boolean;

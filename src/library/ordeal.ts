@@ -114,6 +114,7 @@ export type {
   SpeakerPlace,
 } from '../runtime/implementation.ts';
 export type { Address, RuntimeName } from '../runtime/types.ts';
+export type { RecordSettings, RunSettings, SearchSettings, SpecSettings } from '../spec/request.ts';
 export type { ClientRun } from '../system/client-run.ts';
 export type {
   FollowLife,

@@ -1,40 +1,25 @@
-// What a program asks of `run`, and what it gets.
+// The argument and the result of `run()`.
 
 import type { Verdict } from '../../checkers/checker.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { SystemDefinition } from '../config/definition.ts';
-import type { RuntimeName } from '../runtime/types.ts';
+import type { RunSettings } from '../spec/request.ts';
 
-/** What to run. Whatever is absent is as `ordeal run` has it. */
-export interface RunRequest {
-  /**
-   * A system's definition; or its name, for one that comes with Ordeal or of `ordeal.config.ts`.
-   */
-  // biome-ignore lint/suspicious/noExplicitAny: its own workloads are nothing to a run.
+/** What to run. Every setting matches a flag of `ordeal run` and has the same default. */
+export interface RunRequest extends RunSettings {
+  /** A system's definition, or the name of a bundled system or of one in the config file. */
+  // biome-ignore lint/suspicious/noExplicitAny: a run does not depend on the workload types.
   readonly system: string | SystemDefinition<any>;
-  readonly workload?: string;
-  /** Kinds of faults; empty for none. */
-  readonly nemesis?: readonly string[];
-  readonly runtime?: RuntimeName | 'auto';
-  readonly nodes?: number;
-  readonly concurrency?: number;
-  /** Operations per second over all clients; null for as fast as they can. */
-  readonly rate?: number | null;
-  /** Length of the main phase. */
-  readonly timeLimitMs?: number;
-  readonly seed?: number;
-  /** The system's own settings. */
-  readonly options?: JsonObject;
-  /** Where runs are stored. */
-  readonly out?: string;
 }
 
-/** What a run came to. */
+/** The result of a run. With `seeds`, that of the first run with the worst verdict. */
 export interface RunReport {
   readonly verdict: Verdict;
-  /** What `results.json` in its folder holds. */
+  /** The content of the run's `results.json`. */
   readonly results: JsonObject;
   readonly seed: number;
-  /** The run's folder: `ordeal report` and `ordeal explain` take it. */
+  /** The run's directory, which `ordeal report` and `ordeal explain` accept. */
   readonly directory: string;
+  /** With `seeds`: the verdict of each seed that was run. */
+  readonly seeds?: readonly { readonly seed: number; readonly verdict: Verdict }[];
 }

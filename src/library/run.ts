@@ -1,77 +1,82 @@
-// One test from a program: what `run` of the library does.
+// The implementation of `run()`.
 
 import { join } from 'node:path';
-import { hostTimestamp } from '../base/clock.ts';
+import { UsageError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
-import { packageVersion } from '../base/package-root.ts';
-import { randomSeed } from '../base/random.ts';
+import { closest } from '../base/suggest.ts';
 import { registryOf } from '../config/load-config.ts';
-import { nemesesNamed, systemNamed, workloadNamed } from '../registry/named.ts';
+import { attemptSeeds } from '../launch/attempts.ts';
+import { executeRun } from '../launch/execute.ts';
+import { prepareRun } from '../launch/preparing.ts';
+import { searchForWorst } from '../launch/search.ts';
 import { registryFor } from '../registry/open.ts';
-import {
-  defaultNemeses,
-  keptWorkloads,
-  promisedSettings,
-  runDefaults,
-  usualSpec,
-} from '../run/defaults.ts';
-import { partsOf, type RunParts } from '../run/parts.ts';
-import { runTest } from '../run/run.ts';
-import { createRunDirectory } from '../run/stored-run.ts';
-import type { RunSpec } from '../run/types.ts';
+import type { RunOutcome } from '../run/types.ts';
 import { chooseRuntime } from '../runtime/choose-runtime.ts';
-import type { Capabilities, RuntimeName } from '../runtime/types.ts';
-import { simulate } from '../search/simulate.ts';
+import { type Chosen, chooseParts } from '../spec/choose-parts.ts';
+import { checkedSettings, settingNames } from '../spec/settings.ts';
 import type { RunReport, RunRequest } from './run-request.ts';
 
 export async function runRequest(request: RunRequest, signal: AbortSignal): Promise<RunReport> {
-  const { system: wanted, seed = randomSeed(), out = runDefaults.out } = request;
-  const name = typeof wanted === 'string' ? wanted : wanted.name;
-  const registry =
-    typeof wanted === 'string'
-      ? await registryFor([wanted], null)
-      : registryOf({ systems: [wanted] }, { path: join(process.cwd(), 'this program'), text: '' });
-  const system = systemNamed(name, registry);
-  const { options = {}, nodes = system.nodes.default } = request;
-  const [usualWorkload = ''] = keptWorkloads(system, { options, nodes });
-  const workload = workloadNamed(request.workload ?? usualWorkload, system, registry);
-  nemesesNamed(request.nemesis ?? [], system);
-  const kinds = [system.implementation];
-  const progress = (): void => undefined;
-  const { runtime } = await chooseRuntime(request.runtime ?? 'auto', kinds, { progress });
-  const capabilities = await runtime.capabilities(system.implementation);
-  const spec = specOf({ ...request, seed }, { system, workload }, runtime.name, capabilities);
-  const directory = createRunDirectory(out, spec.system, hostTimestamp(), seed);
-  const { results } = await (spec.runtime === 'sim'
-    ? simulate(spec, { registry, directory, signal })
-    : runTest(spec, {
-        ...partsOf(spec, registry),
-        ...{ runtime, directory, signal, observer: {}, version: packageVersion() },
-      }));
-  return {
-    ...{ verdict: results.verdict, seed, directory },
-    results: results as unknown as JsonObject,
-  };
+  const chosen = await resolveRequest(request);
+  const { runtime } = await chooseRuntime(
+    chosen.request.runtime ?? 'auto',
+    [chosen.system.implementation],
+    { progress: () => undefined },
+  );
+  const prepared = await prepareRun(chosen, runtime);
+  if (chosen.request.seeds !== undefined) {
+    const { results, worst } = await searchForWorst(chosen, prepared.planned, signal);
+    return { ...reportOf(worst), seeds: results.map(({ seed, verdict }) => ({ seed, verdict })) };
+  }
+  const outcome = await attemptSeeds(chosen, prepared, {
+    execute: (planned, directory) => executeRun({ chosen, planned, runtime, directory, signal }),
+  });
+  return reportOf(outcome);
 }
 
-function specOf(
-  request: RunRequest & { readonly seed: number },
-  { system, workload }: Pick<RunParts, 'system' | 'workload'>,
-  runtime: RuntimeName,
-  capabilities: Capabilities,
-): RunSpec {
-  const usual = usualSpec(system, runtime, request.seed);
-  const { nodes = usual.nodes, nemesis, rate = usual.rate } = request;
-  const options = request.options ?? usual.options;
-  const usualNemeses = defaultNemeses(capabilities, { system, nodes, options });
-  const settings = promisedSettings(system, workload, { options, nodes });
+/** Checks what a program passed to `run()`, and looks up its names. */
+export async function resolveRequest(request: RunRequest): Promise<Chosen> {
+  const system = request?.system;
+  if (typeof system !== 'string' && (typeof system !== 'object' || system === null)) {
+    const message = `system: expected a name or a definition, got ${String(system)}`;
+    throw new UsageError({ message, hint: "for example: run({ system: 'etcd' })" });
+  }
+  warnOfUnknownFields(request);
+  const settings = checkedSettings(request);
+  const onUndeclaredOption = ({ message, hint }: UsageError): void => warn(message, hint);
+  if (typeof system === 'string') {
+    const registry = await registryFor([system], settings.config ?? null);
+    return chooseParts({ ...settings, system }, registry, onUndeclaredOption);
+  }
+  if (settings.seeds !== undefined || settings.config !== undefined) {
+    throw new UsageError({
+      message: `${settings.seeds === undefined ? 'config' : 'seeds'} needs a system's name, not its definition`,
+      hint: 'define the system in a config file, which worker threads can load, and pass its name',
+    });
+  }
+  const file = { path: join(process.cwd(), 'this program'), text: '' };
+  const registry = registryOf({ systems: [system] }, file);
+  return chooseParts({ ...settings, system: system.name }, registry, onUndeclaredOption);
+}
+
+function warnOfUnknownFields(request: RunRequest): void {
+  const known: readonly string[] = ['system', ...settingNames];
+  for (const name of Object.keys(request).filter((each) => !known.includes(each))) {
+    const near = closest(name, known);
+    warn(`run() ignores the unknown field '${name}'`, near && `did you mean ${near}?`);
+  }
+}
+
+/** Released versions accepted unknown fields and undeclared options, so these are not errors. */
+function warn(message: string, hint: string | null | undefined): void {
+  process.emitWarning(hint ? `${message}; ${hint}` : message, 'OrdealWarning');
+}
+
+function reportOf({ spec, results, directory }: RunOutcome): RunReport {
   return {
-    ...usual,
-    ...{ nodes, rate, options },
-    workload: workload.name,
-    ...(Object.keys(settings).length === 0 ? {} : { settings }),
-    nemesis: nemesis ?? usualNemeses.map(({ name }) => name),
-    concurrency: request.concurrency ?? usual.concurrency,
-    timeLimitMs: request.timeLimitMs ?? usual.timeLimitMs,
+    verdict: results.verdict,
+    seed: spec.seed,
+    directory,
+    results: results as unknown as JsonObject,
   };
 }

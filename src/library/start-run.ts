@@ -3,9 +3,9 @@
 import type { RunReport, RunRequest } from './run-request.ts';
 
 /**
- * Runs one test, as `ordeal run` does. Installs no signal handlers and never exits. Rejects with an
- * error that has a `hint` where no verdict can be given, and once `signal` has ended the run;
- * whatever was started is gone by then.
+ * Runs a test exactly as `ordeal run` does. Installs no signal handlers and never exits the process.
+ * If no verdict is possible, or `signal` ends the run, it removes everything that it started and
+ * rejects with an error that may have a `hint`.
  */
 export async function run(
   request: RunRequest,

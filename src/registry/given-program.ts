@@ -1,4 +1,4 @@
-// `--image` and `--binary`: a system whose nodes run another build of their program.
+// `--image`, `--binary` and `--node-names`: a system with another program or other node names.
 
 import { basename, delimiter, dirname, resolve } from 'node:path';
 import { UsageError } from '../base/errors.ts';
@@ -8,6 +8,7 @@ import type {
   ServerProcess,
   ServerSource,
 } from '../runtime/implementation.ts';
+import { nodeNames } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 
 /** Throws a `UsageError` where the nodes of the system are no servers. */
@@ -31,6 +32,30 @@ export function withProgram(system: System, given: GivenProgram | undefined): Sy
       node: (place) => replaced(implementation.node(place), given),
     },
   };
+}
+
+/** Throws a `UsageError` if the system decides the names itself, or their number is not `count`. */
+export function withNodeNames(
+  system: System,
+  count: number,
+  names: readonly string[] | undefined,
+): System {
+  if (names === undefined) return system;
+  if (names.length !== count || new Set(names).size !== count) {
+    throw new UsageError({
+      message: `--node-names: expected ${count} different names, got ${names.join(',')}`,
+      hint: 'give one name for each node',
+    });
+  }
+  if (system.implementation.kind === 'speaker') {
+    return { ...system, nodes: { ...system.nodes, names: () => names } };
+  }
+  const defined = system.nodes.names?.(count) ?? nodeNames({ nodes: count });
+  if (defined.every((name, index) => name === names[index])) return system;
+  throw new UsageError({
+    message: `--node-names: the nodes of ${system.name} are named ${defined.join(',')}`,
+    hint: 'leave out --node-names; only Maelstrom programs can have other names',
+  });
 }
 
 /** Sidecars that run the same program get the same. */

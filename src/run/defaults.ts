@@ -26,11 +26,12 @@ export const runDefaults = {
  * the system must bear.
  */
 export function defaultNemeses(
-  capabilities: Capabilities,
+  capabilities: Capabilities | null,
   { system, nodes, options }: Pick<RunSpec, 'nodes' | 'options'> & { readonly system: System },
 ): readonly Nemesis[] {
   const canSkew =
-    capabilities['skew-clock-offset'].available && capabilities['skew-clock-rate'].available;
+    capabilities?.['skew-clock-offset'].available === true &&
+    capabilities['skew-clock-rate'].available;
   const usual: readonly string[] = [...runDefaults.nemesis, ...(canSkew ? ['clock'] : [])];
   const names = system.usualNemeses ?? usual;
   // A single node has no links to cut.

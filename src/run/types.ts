@@ -42,6 +42,8 @@ export interface RunSpec {
   readonly operationTimeoutMs: number;
   readonly seed: number;
   readonly bugs: readonly string[];
+  /** The finding that supplied the defaults; absent if there was none. */
+  readonly finding?: string;
   readonly keys: number;
   readonly operationsPerKeyMax: number;
   /** What is asked of the workload beyond the load. */

@@ -71,10 +71,12 @@ export function drawLoad(spec: RunSpec, open: readonly DrawnSetting[], system: S
     return [setting, stays ? spec[setting] : draws[setting](stream)];
   });
   const loaded: RunSpec = { ...spec, ...(Object.fromEntries(drawn) as Partial<Load>) };
+  const names = open.includes('nodes') ? system.nodes.names?.(loaded.nodes) : undefined;
   const nemesis = borne(spec.nemesis, system, loaded.options);
   const isSpared = (name: string): boolean => borne([name], system, loaded.options).length === 0;
   return {
     ...loaded,
+    ...(names === undefined ? {} : { names }),
     ...(open.includes('nemesis') ? { nemesis } : {}),
     ...(isSpared('clock') ? { steadyClocks: true } : {}),
     ...(isSpared('packet') ? { promptNetwork: true } : {}),

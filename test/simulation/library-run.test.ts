@@ -1,10 +1,12 @@
 // A test that is run from a program: `run` of the package.
 
-import { existsSync } from 'node:fs';
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import myRaft from '../../examples/my-raft/ordeal.config.ts';
 import { run } from '../../src/library/ordeal.ts';
+import { runCommand } from '../support/command-line.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const [system] = myRaft.systems;
@@ -46,6 +48,63 @@ describe('run', () => {
     await expect(strange).rejects.toThrow('raft-kv cannot serve workload bank');
     const idle = run({ ...usual, system: 'raft-kv', nemesis: ['sleep'], out });
     await expect(idle).rejects.toThrow("unknown nemesis 'sleep'");
+  });
+
+  it('stores the same run as the command line and as its Repeat command', async () => {
+    const request = { system: 'raft-kv', runtime: 'sim', nemesis: ['kill'], timeLimitMs: 3_000 };
+    const { directory, results } = await run({ ...request, seed: 3, messages: true, out });
+    expect(results.liveness).toMatchObject({ core: expect.any(Array) });
+    const typed = 'run raft-kv --runtime sim --nemesis kill --time-limit 3s --seed 3';
+    const viaFlags = async (line) => {
+      const { text } = await runCommand([...line.split(' '), '--messages', '--json', '--out', out]);
+      return JSON.parse(text.split('\n').at(-1));
+    };
+    const first = await viaFlags(typed);
+    const second = await viaFlags(first.repeat.replace('npx ordeal ', ''));
+    const stored = (folder) =>
+      ['history.jsonl', 'messages.jsonl'].map((name) => readFileSync(join(folder, name), 'utf8'));
+    expect(stored(first.directory)).toEqual(stored(directory));
+    expect(stored(second.directory)).toEqual(stored(directory));
+  });
+
+  it('tries further seeds for a planted bug if none is given', async () => {
+    const report = await run({ system: 'raft-kv', runtime: 'sim', bugs: ['stale-read'], out });
+    expect(report.verdict).toBe('invalid');
+  });
+
+  it('searches many seeds, and returns the first run that fails', async () => {
+    const request = { ...usual, system: 'raft-kv', bugs: ['stale-read'], world: 'calm', out };
+    const { verdict, seed, seeds, directory } = await run({ ...request, seeds: 9, bail: true });
+    expect(verdict).toBe('invalid');
+    expect(seeds.at(-1)).toEqual({ seed, verdict });
+    expect(existsSync(join(directory, 'results.json'))).toBe(true);
+  });
+
+  it.each([
+    [{ nodes: 'many' }, 'nodes: expected an integer of at least 1, got "many"'],
+    [{ nemesis: 'kill' }, 'nemesis: expected an array of names, got "kill"'],
+    [
+      { timeLimitMs: Number.NaN },
+      'timeLimitMs: expected a positive number of milliseconds, got NaN',
+    ],
+    [{ runtime: 'vm' }, 'runtime: expected one of auto, docker, process, sim, got "vm"'],
+    [{ system: undefined }, 'system: expected a name or a definition, got undefined'],
+    [{ system, seeds: 2 }, "seeds needs a system's name, not its definition"],
+    [{ consistency: ['strongest'] }, "unknown consistency model 'strongest'"],
+    [{ nodeNames: ['a', 'b', 'c'] }, '--node-names: the nodes of raft-kv are named n1,n2,n3'],
+  ])('refuses %j', async (wrong, message) => {
+    const refused = run({ ...usual, system: 'raft-kv', out, ...wrong });
+    await expect(refused).rejects.toMatchObject({ code: 'usage', message });
+  });
+
+  it.each([
+    [{ workloads: 'set' }, "run() ignores the unknown field 'workloads'; did you mean workload?"],
+    [{ options: { extra: true } }, "--option: raft-kv has no option 'extra'"],
+  ])('warns of %j, which released versions accepted', async (extra, text) => {
+    const warned = once(process, 'warning');
+    const request = { ...usual, system: 'raft-kv', nemesis: [], timeLimitMs: 1_000, out };
+    expect(await run({ ...request, ...extra })).toMatchObject({ verdict: 'valid' });
+    expect((await warned)[0].message).toContain(text);
   });
 
   it('ends with the signal', async () => {

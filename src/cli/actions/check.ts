@@ -14,6 +14,7 @@ import { span } from '../../report/line.ts';
 import { workloadOf } from '../../run/parts.ts';
 import { findRun, RunFile } from '../../run/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
+import { workloadSettings } from '../../spec/workload-settings.ts';
 import { checkApart, isLarge } from '../check/apart.ts';
 import { checkFiles } from '../check/check-files.ts';
 import { checkHistories } from '../check/check-histories.ts';
@@ -25,7 +26,6 @@ import type { ExitCode } from '../exit-codes.ts';
 import type { CheckOptions } from '../options/check.ts';
 import type { Output } from '../output.ts';
 import { printRun, storeReport } from '../run/report.ts';
-import { workloadSettings } from '../run/workload-settings.ts';
 import { interruptible } from '../signals.ts';
 
 export function run(

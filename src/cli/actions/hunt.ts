@@ -1,17 +1,15 @@
 // What `ordeal hunt SYSTEM` does: a guided search with everything that the system bears.
 
 import { randomSeed } from '../../base/random.ts';
-import { systemNamed } from '../../registry/named.ts';
 import { registryFor } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
-import { createSimRuntime } from '../../runtime/sim/sim-runtime.ts';
 import { openCorpus } from '../../search/guided/corpus-folder.ts';
+import { planHunt } from '../../spec/plan-hunt.ts';
 import type { System } from '../../system/system.ts';
-import { type CommandContext, readOptions } from '../command.ts';
+import type { CommandContext } from '../command.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import type { HuntOptions } from '../options/hunt.ts';
-import { planHunt } from '../run/hunt.ts';
-import { runOptions } from '../run/options.ts';
+import { requestOf } from '../run/request.ts';
 import { search } from '../run/search.ts';
 
 export async function run(
@@ -20,16 +18,12 @@ export async function run(
   { time: budgetMs, corpus, ...given }: HuntOptions,
 ): Promise<ExitCode> {
   const registry = await registryFor([systemName], given.config);
-  const { implementation } = systemNamed(systemName, registry);
-  const asked = { ...readOptions(runOptions, {}), ...given };
-  const { system, first, options } = planHunt(systemName, asked, registry, {
-    capabilities: await createSimRuntime().capabilities(implementation),
-    drawSeed: randomSeed,
-  });
+  const { chosen, first } = planHunt(requestOf(systemName, given), registry, randomSeed());
+  const { system } = chosen;
   for (const text of lacksOf(system)) output.progress([span('dim', 'note  '), ` ${text}`]);
   const source = system.source?.sha256;
   const folder = corpus === null ? null : openCorpus(corpus, first, version, source);
-  return search(output, registry, first, options, { budgetMs, folder });
+  return search(output, chosen, first, given.json, { budgetMs, folder });
 }
 
 /** What a system does not tell, and what the search then cannot do. */

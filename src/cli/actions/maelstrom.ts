@@ -14,13 +14,14 @@ import { readJsonLines } from '../../report/stored/read-lines.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import { ClientLinks } from '../../runtime/client-links.ts';
 import type { RecordMessage } from '../../runtime/message-trace.ts';
+import { chooseParts } from '../../spec/choose-parts.ts';
+import type { TestRequest } from '../../spec/request.ts';
 import { type CommandContext, readOptions } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { type MaelstromOptions, maelstromActions } from '../options/maelstrom.ts';
 import { selftestOptions } from '../options/selftest.ts';
 import type { Output } from '../output.ts';
-import { type RunOptions, runOptions } from '../run/options.ts';
-import { chooseParts } from '../run/spec.ts';
+import { requestOf } from '../run/request.ts';
 import { runChosen } from './run.ts';
 import { testFindings } from './selftest-findings.ts';
 
@@ -56,43 +57,46 @@ async function test(context: CommandContext, options: MaelstromOptions): Promise
     throw new UsageError({ message: '--bin is missing: the program of the nodes', hint });
   }
   const registry = await registryFor([SYSTEM], null);
-  const asked = runOptionsOf(options);
-  const chosen = chooseParts(SYSTEM, asked, registry);
-  const { nodes: names } = options;
-  const named =
-    names === null
-      ? chosen
-      : {
-          ...chosen,
-          system: { ...chosen.system, nodes: { ...chosen.system.nodes, names: () => names } },
-        };
+  const chosen = chooseParts(requestOfTest(options), registry);
   const traffic = new Traffic(output, options);
-  const { exitCode, outcome } = await runChosen(context, named, asked, traffic.record);
+  const { exitCode, outcome } = await runChosen(
+    output,
+    chosen,
+    { json: options.json, verbose: false },
+    traffic.record,
+  );
   if (outcome !== null && !options.json) output.result(traffic.linesOf(outcome));
   if (outcome !== null && options.logStderr) printLogs(output, outcome);
   return exitCode;
 }
 
-function runOptionsOf(options: MaelstromOptions): RunOptions {
+function requestOfTest(options: MaelstromOptions): TestRequest {
   const { bin, workload, concurrency, latency, rate, nodes } = options;
   const count = nodes?.length ?? options.nodeCount ?? 5;
-  return {
-    ...readOptions(runOptions, {}),
-    ...{ runtime: 'process', binary: bin, nodes: count, rate: rate === undefined ? RATE : rate },
+  return requestOf(SYSTEM, {
+    runtime: 'process',
+    binary: bin,
+    nodes: count,
+    nodeNames: nodes,
+    rate: rate === undefined ? RATE : rate,
     workload: workloadsByName[workload ?? WORKLOAD],
     concurrency: concurrency.count * (concurrency.perNode ? count : 1),
     option: [
       `topology=${options.topology}`,
       ...(latency === 0 ? [] : [`latency=${latency}`, `latency-dist=${options.latencyDist}`]),
     ],
-    nemesis: options.nemesis ?? ['none'],
+    nemesis: options.nemesis ?? [],
     nemesisInterval: options.nemesis === null ? null : options.nemesisInterval,
-    ...{ timeLimit: options.timeLimit, availability: options.availability },
+    timeLimit: options.timeLimit,
+    availability: options.availability,
     consistency: options.consistencyModels,
-    ...{ keys: options.keyCount, opsPerKey: options.maxWritesPerKey },
+    keys: options.keyCount,
+    opsPerKey: options.maxWritesPerKey,
     txnLength: options.maxTxnLength,
-    ...{ seed: options.seed, messages: options.messages, out: options.out, json: options.json },
-  };
+    seed: options.seed,
+    messages: options.messages,
+    out: options.out,
+  });
 }
 
 /** What nodes say to each other: the challenges ask for how much, and for how long it takes. */

@@ -15,14 +15,16 @@ import { firingsOf, parseRule, type Rule } from '../../run/metrics/alerts.ts';
 import { detectionOf } from '../../run/metrics/detection.ts';
 import { createRunDirectory } from '../../run/stored-run.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
+import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
+import type { PlannedRun } from '../../spec/make-spec.ts';
+import { planRun } from '../../spec/plan-run.ts';
 import type { Alert, System } from '../../system/system.ts';
-import { type CommandContext, readOptions } from '../command.ts';
+import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import type { ObserveOptions } from '../options/observe.ts';
-import { runOptions } from '../run/options.ts';
-import { performRun, planRun } from '../run/perform.ts';
-import { type Chosen, chooseParts, type PlannedRun } from '../run/spec.ts';
+import { performRun } from '../run/perform.ts';
+import { requestOf } from '../run/request.ts';
 import { shownPath } from '../shown-path.ts';
 import { interruptible } from '../signals.ts';
 
@@ -37,7 +39,7 @@ interface Experiment {
 }
 
 export async function run(
-  { output, version }: CommandContext,
+  { output }: CommandContext,
   [systemName = '']: readonly string[],
   { rules: given, interval: intervalMs, ...asked }: ObserveOptions,
 ): Promise<ExitCode> {
@@ -45,7 +47,7 @@ export async function run(
   const system = systemNamed(systemName, registry);
   const alerts = alertsOf(system, given);
   const rules = alerts.map(({ rule }) => parseRule(rule));
-  const runtime = await chooseRuntime(asked.runtime, [system.implementation], {
+  const { runtime } = await chooseRuntime(asked.runtime, [system.implementation], {
     progress: (text) => output.progress([span('dim', 'note  '), ` ${text}`]),
     continueInside,
   });
@@ -53,15 +55,18 @@ export async function run(
   const experiments: Experiment[] = [];
   // All are planned first: what cannot be done is said before anything is started.
   for (const kind of [null, ...(asked.nemesis ?? borne(nemesesFor(system), system, {}))]) {
-    const options = {
-      ...{ ...readOptions(runOptions, {}), ...asked, seed, liveness: 'none' as const },
-      nemesis: kind === null ? [] : [kind],
-      nemesisInterval: kind === null ? null : intervalMs,
-      timeLimit: (2 * FAULTS + 1) * intervalMs,
-    };
-    const chosen = chooseParts(systemName, options, registry);
+    const chosen = chooseParts(
+      {
+        ...requestOf(systemName, asked),
+        liveness: 'none',
+        nemesis: kind === null ? [] : [kind],
+        nemesisIntervalMs: kind === null ? undefined : intervalMs,
+        timeLimitMs: (2 * FAULTS + 1) * intervalMs,
+      },
+      registry,
+    );
     try {
-      experiments.push({ kind, chosen, planned: await planRun(chosen, options, runtime, seed) });
+      experiments.push({ kind, chosen, planned: await planRun(chosen, runtime, seed) });
     } catch (error) {
       // What the runtime cannot do is no fault of an alert.
       if (!(error instanceof CapabilityError) || asked.nemesis !== null) throw error;
@@ -73,8 +78,7 @@ export async function run(
   await interruptible(output, async (signal) => {
     for (const { kind, chosen, planned } of experiments) {
       const directory = createRunDirectory(asked.out, system.name, hostTimestamp(), seed);
-      const common = { output, version, chosen, runtime, directory, signal, keepMessages: false };
-      const { results } = await performRun({ ...common, planned });
+      const { results } = await performRun(output, { chosen, planned, runtime, directory, signal });
       const { main = 0, heal = Number.POSITIVE_INFINITY } = results.phasesNs;
       // Before that nodes are not there yet, and afterwards they may be gone.
       const lines = readMetrics(directory).samples.filter(

@@ -6,20 +6,22 @@ import pLimit from 'p-limit';
 import { hostTimestamp } from '../../base/clock.ts';
 import { InterruptedError } from '../../base/errors.ts';
 import { medianOf } from '../../base/median.ts';
+import { FINDING_TRIES } from '../../launch/attempts.ts';
 import { findingNamed } from '../../registry/named.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
+import { runDefaults } from '../../run/defaults.ts';
 import { createRunDirectory } from '../../run/stored-run.ts';
 import { type ChosenRuntime, chooseRuntime } from '../../runtime/choose-runtime.ts';
+import { chooseParts } from '../../spec/choose-parts.ts';
+import { planRun } from '../../spec/plan-run.ts';
 import type { Finding, System } from '../../system/system.ts';
-import { type CommandContext, readOptions } from '../command.ts';
+import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
-import { FINDING_TRIES, holdAgainst, versionOf } from '../finding.ts';
+import { holdAgainst, versionOf } from '../finding.ts';
 import type { SelftestOptions } from '../options/selftest.ts';
-import { runOptions } from '../run/options.ts';
-import { performRun, planRun } from '../run/perform.ts';
-import { chooseParts } from '../run/spec.ts';
+import { performRun } from '../run/perform.ts';
 import { addToRecord, type FindingRow, isOfSame, readRecord, withRow } from '../selftest-record.ts';
 import { interruptible } from '../signals.ts';
 
@@ -83,13 +85,11 @@ function unmeasured({ name: system }: System, { name: finding, violation }: Find
 /** Goes on from the runs that there are, until there are enough. */
 async function testFinding(
   start: FindingRow,
-  runtime: ChosenRuntime,
+  { runtime }: ChosenRuntime,
   testing: Testing,
 ): Promise<FindingRow> {
   const { context, registry, signal, seeds, seed: firstSeed, onRun } = testing;
-  const { output, version } = context;
-  const options = { ...readOptions(runOptions, {}), finding: start.finding };
-  const chosen = chooseParts(start.system, options, registry);
+  const chosen = chooseParts({ system: start.system, finding: start.finding }, registry);
   const finding = findingNamed(start.finding, chosen.system);
   const runsMax = seeds ?? (start.violation === null ? 1 : FINDING_TRIES);
   let row = start;
@@ -97,10 +97,14 @@ async function testFinding(
   while (row.runs < runsMax && (seeds !== null || row.confirmed === 0)) {
     if (signal.aborted) throw new InterruptedError({ message: 'the self-test was interrupted' });
     const seed = firstSeed + row.runs;
-    const planned = await planRun(chosen, options, runtime, seed);
-    const directory = createRunDirectory(options.out, start.system, hostTimestamp(), seed);
-    const { results } = await performRun({
-      ...{ output, version, chosen, planned, runtime, directory, signal, keepMessages: false },
+    const planned = await planRun(chosen, runtime, seed);
+    const directory = createRunDirectory(runDefaults.out, start.system, hostTimestamp(), seed);
+    const { results } = await performRun(context.output, {
+      chosen,
+      planned,
+      runtime,
+      directory,
+      signal,
     });
     const { isSo } = holdAgainst(finding, results);
     const ms = Object.values(results.durationsMs).reduce((sum, each) => sum + each, 0);

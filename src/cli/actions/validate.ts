@@ -11,7 +11,6 @@ import { chancesOf, type NemesisChance } from '../../faults/possible.ts';
 import { falseRefusals } from '../../history/false-refusals.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import type { History } from '../../history/types.ts';
-import { nemesesNamed } from '../../registry/named.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
 import { span } from '../../report/line.ts';
@@ -20,15 +19,17 @@ import { createRunDirectory, RunFile } from '../../run/stored-run.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { sharedVolumes } from '../../runtime/server-capabilities.ts';
+import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
+import type { PlannedRun } from '../../spec/make-spec.ts';
+import { planRun } from '../../spec/plan-run.ts';
 import { usualNodes } from '../../system/node-names.ts';
 import type { System } from '../../system/system.ts';
-import { type CommandContext, readOptions } from '../command.ts';
+import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import type { ValidateOptions } from '../options/validate.ts';
-import { runOptions } from '../run/options.ts';
-import { performRun, planRun } from '../run/perform.ts';
-import { type Chosen, chooseParts, type PlannedRun } from '../run/spec.ts';
+import { performRun } from '../run/perform.ts';
+import { requestOf } from '../run/request.ts';
 import { shownPath } from '../shown-path.ts';
 import { interruptible } from '../signals.ts';
 
@@ -42,39 +43,48 @@ const PEACE_MS = 4_000;
 const RATE = 30;
 
 export async function run(
-  { output, version }: CommandContext,
+  { output }: CommandContext,
   [named]: readonly string[],
   asked: ValidateOptions,
 ): Promise<ExitCode> {
   const { systemName, registry } = await registryOfSystem(named, asked.config);
-  const usual = { ...readOptions(runOptions, {}), ...asked, liveness: 'none' as const };
-  const chosen = chooseParts(systemName, usual, registry);
-  const { system } = chosen;
-  const runtime = await chooseRuntime(asked.runtime, [system.implementation], {
+  const request = requestOf(systemName, asked);
+  const { system } = chooseParts(request, registry);
+  const { runtime } = await chooseRuntime(asked.runtime, [system.implementation], {
     progress: (text) => output.progress([span('dim', 'note  '), ` ${text}`]),
     continueInside,
   });
-  if (runtime.runtime.name === 'sim') {
+  if (runtime.name === 'sim') {
     const hint = 'ordeal run says whether it keeps its promises';
     throw new UsageError({
       message: `${system.name} runs in simulation: there is nothing to try out`,
       hint,
     });
   }
-  const capabilities = await runtime.runtime.capabilities(system.implementation);
+  const capabilities = await runtime.capabilities(system.implementation);
   const chances = chancesOf(system, capabilities);
   const possible = chances.flatMap(({ name, obstacle }) => (obstacle === null ? [name] : []));
-  const options = {
-    ...{ ...usual, nemesis: possible, nemesisInterval: FAULT_MS, rate: RATE },
-    timeLimit: (2 * possible.length + 1) * FAULT_MS,
-  };
-  const seed = asked.seed ?? randomSeed();
+  const chosen = chooseParts(
+    {
+      ...request,
+      nemesis: possible,
+      nemesisIntervalMs: FAULT_MS,
+      timeLimitMs: (2 * possible.length + 1) * FAULT_MS,
+      rate: RATE,
+      liveness: 'none',
+      watchClients: true,
+    },
+    registry,
+  );
   const outcome = await interruptible(output, async (signal) => {
-    const struck = { ...chosen, nemeses: nemesesNamed(possible, system) };
-    const planned = afterPeace(await planRun(struck, options, runtime, seed));
-    const directory = createRunDirectory(asked.out, system.name, hostTimestamp(), seed);
-    const common = { output, version, chosen, runtime, directory, signal, keepMessages: false };
-    return performRun({ ...common, planned, watchClients: true });
+    const planned = afterPeace(await planRun(chosen, runtime, randomSeed()));
+    const directory = createRunDirectory(
+      asked.out,
+      system.name,
+      hostTimestamp(),
+      planned.spec.seed,
+    );
+    return performRun(output, { chosen, planned, runtime, directory, signal });
   });
   const history = await readHistoryFile(join(outcome.directory, RunFile.history));
   const findings = [

@@ -12,7 +12,7 @@ import type { Json } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { flagName, flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { names, oneOf } from '../option-values.ts';
-import { consistencyModelNames, consistencyModels } from '../run/workload-settings.ts';
+import { consistencyModelNames, consistencyModels } from '../run/consistency-models.ts';
 
 const GROUP = 'Histories of transactions, and of sets and banks';
 const EDGES = ['any', 'immediate'] as const;

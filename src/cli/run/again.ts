@@ -12,9 +12,9 @@ import { runTest } from '../../run/run.ts';
 import { createRunDirectory, hasBegun, RunFile, type StoredRun } from '../../run/stored-run.ts';
 import type { RunObserver, RunOutcome, RunSpec } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
+import { readPlanFile } from '../../spec/plan-file.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
-import { readPlanFile } from '../given/plan-file.ts';
 
 export interface Again {
   /** That of the stored run, with its plan written out. */

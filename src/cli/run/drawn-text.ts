@@ -9,7 +9,7 @@ import type { Latency } from '../../runtime/sim/latency.ts';
 import type { SimProfile } from '../../runtime/sim/profile.ts';
 import type { Load } from '../../search/load.ts';
 import type { Drawn } from '../../search/swarm.ts';
-import { systemOptionsText } from './system-options.ts';
+import { systemOptionsText } from '../../spec/system-options.ts';
 
 /** `3 nodes, 30 clients …; faults partition, kill …; latency 0.3ms …; sync 1ms`. */
 export function drawnText({ profile, intensity, load }: Drawn): string {

@@ -20,7 +20,7 @@ import {
   workloadNames,
   workloadsBySystem,
 } from '../registry.ts';
-import { consistencyModelNames, consistencyModels } from './workload-settings.ts';
+import { consistencyModelNames, consistencyModels } from './consistency-models.ts';
 
 const runtimeChoices = ['auto', 'docker', 'process', 'sim'] as const;
 
@@ -80,6 +80,14 @@ export const runOptions = {
     initial: null,
     shown: "the system's own",
   }),
+  nodeNames: valueRow<readonly string[] | null>({
+    group: CLUSTER,
+    placeholder: 'a,b',
+    summary: 'for Maelstrom programs: the names of the nodes',
+    parse: names,
+    initial: null,
+    shown: 'n1,n2,…',
+  }),
   image: valueRow<string | null>({
     group: CLUSTER,
     placeholder: 'name',
@@ -99,7 +107,8 @@ export const runOptions = {
   zones: valueRow<string | null>({
     group: CLUSTER,
     placeholder: 'file',
-    summary: 'which nodes are in which zone, and how long messages take between them',
+    summary:
+      'which nodes are in which zone, and how long messages take between them; a file or JSON',
     parse: anyText,
     initial: null,
     shown: "the system's own, else all are in one place",
@@ -124,8 +133,8 @@ export const runOptions = {
   option: valueRow<readonly string[]>({
     group: CLUSTER,
     placeholder: 'a=x,b=y',
-    summary: "the system's own settings, as `ordeal list` names them",
-    parse: names,
+    summary: "the system's own settings, as `ordeal list` names them; or one JSON object",
+    parse: (text) => (text.startsWith('{') ? { ok: true, value: [text] } : names(text)),
     initial: [],
     shown: "the system's own",
   }),
@@ -252,7 +261,7 @@ export const runOptions = {
   plan: valueRow<string | null>({
     group: FAULTS,
     placeholder: 'file',
-    summary: 'a fault plan to carry out, instead of one drawn from the seed',
+    summary: 'a fault plan to carry out, instead of one drawn from the seed; a file or JSON',
     parse: anyText,
     initial: null,
   }),

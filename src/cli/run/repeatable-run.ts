@@ -10,7 +10,7 @@ import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
 import { findRun, RunFile, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
 import { replaySimulated } from '../../search/replay.ts';
-import { checkPlan } from '../given/plan-file.ts';
+import { checkPlan } from '../../spec/plan-file.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
 

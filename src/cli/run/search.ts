@@ -1,28 +1,25 @@
 // `ordeal run SYSTEM --runtime sim --seeds N`: many seeds, the failures grouped by what failed.
 
+import { join } from 'node:path';
 import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { Coverage } from '../../coverage/coverage.ts';
-import type { Registry } from '../../registry/registry.ts';
+import { runSearch, specOfResult, storeSeed } from '../../launch/search.ts';
 import { corpusText } from '../../report/corpus.ts';
 import { type Line, span } from '../../report/line.ts';
-import { repeatCommand } from '../../report/repeat-command.ts';
-import { createRunDirectory } from '../../run/stored-run.ts';
-import type { RunSpec } from '../../run/types.ts';
-import { Corpus } from '../../search/guided/corpus.ts';
+import { repeatCommand, shellQuote } from '../../report/repeat-command.ts';
+import { runDefaults } from '../../run/defaults.ts';
+import { RunFile } from '../../run/stored-run.ts';
 import type { CorpusFolder } from '../../search/guided/corpus-folder.ts';
 import { failureNameOf, type SeedJob, type SeedResult } from '../../search/seed-job.ts';
-import { searchSeeds } from '../../search/seeds.ts';
-import { simulate } from '../../search/simulate.ts';
-import { specOfSeed } from '../../search/simulate-seed.ts';
+import type { Chosen } from '../../spec/choose-parts.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
 import { showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
 import { interruptible } from '../signals.ts';
 import { drawnText } from './drawn-text.ts';
-import type { RunOptions } from './options.ts';
 import { storeReport } from './report.ts';
 import { storeCoverage } from './search-coverage.ts';
 
@@ -52,34 +49,27 @@ interface Hunt {
 
 export async function search(
   output: Output,
-  registry: Registry,
+  chosen: Chosen,
   first: SeedJob,
-  options: RunOptions,
+  json: boolean,
   { budgetMs, folder }: Hunt = { budgetMs: Number.POSITIVE_INFINITY, folder: null },
 ): Promise<ExitCode> {
   const { spec, roughness } = first;
-  const seeds = Array.from({ length: options.seeds ?? 1 }, (_, place) => spec.seed + place);
+  const { seeds = 1, out = runDefaults.out } = chosen.request;
   const began = hostMonotonicMs();
   const startedAt = hostTimestamp();
   const coverage = new Coverage();
   let [done, failed] = [0, 0];
   const work = showWork(output, 'seeds', () => ({
-    done: `${formatNumber(done)}${budgetMs === Number.POSITIVE_INFINITY ? ` of ${formatNumber(seeds.length)}` : ''}`,
-    share: Math.max(done / seeds.length, (hostMonotonicMs() - began) / budgetMs),
+    done: `${formatNumber(done)}${budgetMs === Number.POSITIVE_INFINITY ? ` of ${formatNumber(seeds)}` : ''}`,
+    share: Math.max(done / seeds, (hostMonotonicMs() - began) / budgetMs),
     detail: `${formatNumber(failed)} not valid`,
   }));
   const { results, groups, stored, isInterrupted } = await interruptible(
     output,
     async (signal) => {
-      const { jobs, bail: stopAtFirst } = options;
-      const corpus = options.search === 'guided' ? new Corpus(registry, folder) : null;
-      const results = await searchSeeds({
-        ...first,
-        registry,
-        seeds,
-        jobs,
-        stopAtFirst,
-        corpus,
+      const results = await runSearch(chosen, first, {
+        folder,
         budgetMs,
         coverage,
         signal,
@@ -89,23 +79,23 @@ export async function search(
         },
       }).finally(() => work.close());
       const groups = groupResults(results);
-      const stored = await storeFirsts(output, registry, groups, first, options.out);
+      const stored = await storeFirsts(output, chosen, groups, first);
       return { results, groups, stored, isInterrupted: signal.aborted };
     },
     KEEPING,
   );
   const { system } = spec;
-  const reached = storeCoverage(options.out, { system, startedAt, stored, coverage });
+  const reached = storeCoverage(out, { system, startedAt, stored, coverage });
   const codes = results.map(({ verdict }) => exitCodeOfVerdict(verdict));
   const exitCode = worstExitCode(isInterrupted ? [...codes, exitCodes.interrupted] : codes);
   const wallMs = hostMonotonicMs() - began;
-  if (options.json) {
+  if (json) {
     const found = { seeds: results, groups, stored, corpus: folder?.counts ?? null };
     const { overview: coverage } = reached;
     output.json({ exitCode, isInterrupted, roughness, spec, ...found, coverage, wallMs });
   } else {
     output.result([
-      ...searchReport(results, groups, stored, { first, registry, wallMs, isInterrupted, folder }),
+      ...searchReport(results, groups, stored, { first, chosen, wallMs, isInterrupted, folder }),
       ...reached.lines,
     ]);
   }
@@ -140,32 +130,24 @@ interface StoredSeed {
  */
 async function storeFirsts(
   output: Output,
-  registry: Registry,
+  chosen: Chosen,
   groups: readonly Group[],
   first: SeedJob,
-  out: string,
 ): Promise<readonly StoredSeed[]> {
   const stored: StoredSeed[] = [];
   const firsts = groups.flatMap((group) => group.results.slice(0, RUNS_STORED));
   for (const result of firsts.reverse()) {
-    const { seed, spec = specWithSeed(first, seed, registry) } = result;
-    const directory = createRunDirectory(out, spec.system, hostTimestamp(), seed);
-    await simulate(spec, { registry, directory });
+    const { directory } = await storeSeed(chosen, first, result);
     storeReport(output, directory);
-    stored.unshift({ seed, directory: shownPath(directory) });
+    stored.unshift({ seed: result.seed, directory: shownPath(directory) });
   }
   return stored;
-}
-
-/** What `ordeal run` makes of one of the seeds. */
-function specWithSeed(first: SeedJob, seed: number, registry: Registry): RunSpec {
-  return specOfSeed({ ...first, spec: { ...first.spec, seed } }, registry);
 }
 
 interface Searched {
   /** That of the first seed. */
   readonly first: SeedJob;
-  readonly registry: Registry;
+  readonly chosen: Chosen;
   readonly wallMs: number;
   readonly isInterrupted: boolean;
   readonly folder: CorpusFolder | null;
@@ -238,10 +220,15 @@ function outsideLines({ results }: Group, system: string): Line[] {
 
 /** What a guided search made is in no command line, but in the run's folder. */
 function commandFor(
-  { seed, spec }: SeedResult,
+  result: SeedResult,
   kept: StoredSeed | undefined,
-  { first, registry }: Searched,
+  { first, chosen }: Searched,
 ): string {
-  if (spec !== undefined && kept !== undefined) return `npx ordeal replay ${kept.directory}`;
-  return repeatCommand(specWithSeed(first, seed, registry), null);
+  const config = chosen.request.config ?? null;
+  if (result.spec !== undefined && kept !== undefined) {
+    const words = ['replay', kept.directory, ...(config === null ? [] : ['--config', config])];
+    return `npx ordeal ${words.map(shellQuote).join(' ')}`;
+  }
+  const planFile = kept === undefined ? null : join(kept.directory, RunFile.plan);
+  return repeatCommand(specOfResult(chosen, first, result), planFile, config);
 }

@@ -27,6 +27,7 @@ const registries = [
   'nemeses/index.ts',
 ];
 const runtimeTypes = [
+  'src/runtime/abilities/',
   'src/runtime/faults.ts',
   'src/runtime/implementation.ts',
   'src/runtime/types.ts',
@@ -111,7 +112,7 @@ export const layers: readonly Layer[] = [
       'src/config/maelstrom/maelstrom.ts',
       'src/run/run-checkers.ts',
     ],
-    types: ['workloads/', 'src/node/types.ts', ...runtimeTypes],
+    types: ['workloads/', 'src/node/types.ts', 'src/spec/request.ts', ...runtimeTypes],
     packages: [],
     builtins: [],
   },
@@ -128,16 +129,50 @@ export const layers: readonly Layer[] = [
     files: 'src/library/run.ts',
     values: [
       ...base,
-      'src/config/',
+      ...registries,
+      'src/config/load-config.ts',
+      'src/launch/',
       'src/library/',
-      'src/registry/',
-      'src/run/',
       'src/runtime/choose-runtime.ts',
-      'src/search/simulate.ts',
+      'src/spec/',
     ],
-    types: runtimeTypes,
+    types: ['src/run/types.ts'],
     packages: [],
     builtins: ['node:path'],
+  },
+  {
+    // From a request to a spec, for every entry point.
+    files: 'src/spec/',
+    values: [
+      ...base,
+      ...registries,
+      'checkers/elle/models.ts',
+      'src/faults/',
+      'src/registry/named.ts',
+      'src/run/defaults.ts',
+      'src/run/violation-watch.ts',
+      'src/search/load.ts',
+      'src/search/seeds.ts',
+      'workloads/index.ts',
+    ],
+    types: [
+      'checkers/checker.ts',
+      'src/node/types.ts',
+      'src/run/',
+      'src/search/',
+      'workloads/',
+      ...runtimeTypes,
+    ],
+    packages: [],
+    builtins: ['node:fs'],
+  },
+  {
+    // From a resolved request to stored runs, for the command line and the library.
+    files: 'src/launch/',
+    values: [...base, 'src/run/', 'src/search/', 'src/spec/'],
+    types: ['src/node/types.ts', 'src/runtime/*'],
+    packages: [],
+    builtins: ['node:fs', 'node:path'],
   },
   {
     // Looks up systems, workloads and nemeses by name. A config file is loaded only on demand.
@@ -198,7 +233,7 @@ export const layers: readonly Layer[] = [
     // What disturbs and measures the network of a node, wherever that is: no engine is known here.
     files: 'src/runtime/sandbox/',
     values: [...base, 'src/node/', 'src/runtime/*'],
-    types: [],
+    types: runtimeTypes,
     packages: [],
     builtins: 'all',
   },
@@ -213,28 +248,28 @@ export const layers: readonly Layer[] = [
   {
     files: 'src/runtime/docker/',
     values: [...base, 'src/node/', 'src/runtime/*', 'src/runtime/sandbox/'],
-    types: [],
+    types: runtimeTypes,
     packages: ['@balena/dockerignore', 'dockerode'],
     builtins: 'all',
   },
   {
     files: 'src/runtime/process/',
     values: [...base, 'src/node/', 'src/runtime/*', 'src/runtime/sandbox/'],
-    types: [],
+    types: runtimeTypes,
     packages: [],
     builtins: 'all',
   },
   {
     files: 'src/runtime/sim/',
     values: [...base, 'src/node/errors.ts', 'src/node/metrics.ts', 'src/runtime/*'],
-    types: ['src/node/types.ts'],
+    types: ['src/node/types.ts', ...runtimeTypes],
     packages: [],
     builtins: 'all',
   },
   {
     // What a kind of fault is made of: known to every kind, and knows none.
     files: 'src/faults/vocabulary/',
-    values: [],
+    values: ['src/base/errors.ts'],
     types: [...base, ...runtimeTypes, 'src/node/types.ts'],
     packages: [],
     builtins: [],
@@ -242,7 +277,7 @@ export const layers: readonly Layer[] = [
   {
     files: 'src/faults/',
     values: [...base, 'nemeses/', 'src/faults/vocabulary/', 'src/runtime/*'],
-    types: ['src/history/', 'src/node/types.ts', 'src/run/'],
+    types: ['src/history/', 'src/node/types.ts', 'src/run/', ...runtimeTypes],
     packages: [],
     builtins: [],
   },
@@ -339,6 +374,8 @@ export const layers: readonly Layer[] = [
       'nemeses/index.ts',
       'src/coverage/',
       'src/faults/punctuality.ts',
+      'src/spec/request-of-spec.ts',
+      'src/spec/settings.ts',
     ],
     types: [
       'checkers/checker.ts',

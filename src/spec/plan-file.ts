@@ -1,30 +1,42 @@
 // Reads the fault plan that `--plan` names.
 
-import { faultKinds, kindNamed } from '../../../nemeses/index.ts';
-import { assert, InputError } from '../../base/errors.ts';
-import { count } from '../../base/text.ts';
-import { makePlan } from '../../faults/plan/make-plan.ts';
-import { planProblems, unbearableFaults } from '../../faults/plan/rules.ts';
-import { planSchema } from '../../faults/plan/schema.ts';
-import { NO_TOLERANCE } from '../../faults/vocabulary/nemesis.ts';
-import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
-import { type NamedNodes, nodeNames } from '../../system/node-names.ts';
-import type { System } from '../../system/system.ts';
-import { readJsonFile } from './json-file.ts';
+import { faultKinds, kindNamed } from '../../nemeses/index.ts';
+import { assert, InputError } from '../base/errors.ts';
+import { count } from '../base/text.ts';
+import { makePlan } from '../faults/plan/make-plan.ts';
+import { planProblems, unbearableFaults } from '../faults/plan/rules.ts';
+import { planSchema } from '../faults/plan/schema.ts';
+import { NO_TOLERANCE } from '../faults/vocabulary/nemesis.ts';
+import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
+import { type NamedNodes, nodeNames } from '../system/node-names.ts';
+import type { System } from '../system/system.ts';
+import { checkJson, type ExampleFor, readJsonFile } from './json-file.ts';
 
 /**
  * Throws an `InputError` where it cannot be carried out on so many nodes within this time, or
  * would destroy what the system holds the last good copy of.
  */
 export function readPlanFile(path: string, run: PlannedRun): FaultPlan {
-  const plan = readJsonFile(path, planSchema, (place, value) => {
+  const plan = readJsonFile(path, planSchema, examplesFor(run)) as FaultPlan;
+  checkPlan(`${path}: `, plan, run);
+  return plan;
+}
+
+/** The same for the `plan` of a request: a path, or the plan itself. */
+export function readPlan(given: FaultPlan | string, run: PlannedRun): FaultPlan {
+  if (typeof given === 'string') return readPlanFile(given, run);
+  checkJson('--plan', given, planSchema, examplesFor(run));
+  checkPlan('--plan: ', given, run);
+  return given;
+}
+
+function examplesFor(run: PlannedRun): ExampleFor {
+  return (place, value) => {
     const [, index = '0'] = place.split('/');
     const { kind } = (Array.isArray(value) ? value[Number(index)] : null) ?? {};
     const example = exampleFault(kind, run);
     return place === '' ? [example] : example;
-  }) as FaultPlan;
-  checkPlan(`${path}: `, plan, run);
-  return plan;
+  };
 }
 
 /** A fault of that kind as a run like this one draws it; of the first kind where there is none. */

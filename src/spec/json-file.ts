@@ -2,10 +2,10 @@
 // file, line and path, with what would do.
 
 import { readFileSync } from 'node:fs';
-import { InputError, messageOf } from '../../base/errors.ts';
-import type { JsonObject } from '../../base/json.ts';
-import { clip } from '../../base/text.ts';
-import { problemIn, withPointer } from '../../schema/problem.ts';
+import { InputError, messageOf } from '../base/errors.ts';
+import type { JsonObject } from '../base/json.ts';
+import { clip } from '../base/text.ts';
+import { problemIn, withPointer } from '../schema/problem.ts';
 
 /** Something of the right shape, for whoever got it wrong; `path` is where the mistake is. */
 export type ExampleFor = (path: string, value: unknown) => unknown;
@@ -17,7 +17,16 @@ const EXAMPLE_MAX = 300;
  * Throws an `InputError` where the file cannot be read, is no JSON, or is not what the schema says.
  */
 export function readJsonFile(path: string, schema: JsonObject, exampleFor: ExampleFor): unknown {
-  const value = parse(path, readText(path));
+  return checkJson(path, parse(path, readText(path)), schema, exampleFor);
+}
+
+/** The same check for a value that was passed inline. `path` names its source in errors. */
+export function checkJson(
+  path: string,
+  value: unknown,
+  schema: JsonObject,
+  exampleFor: ExampleFor,
+): unknown {
   const problem = problemIn(value, schema);
   if (problem === null) return value;
   const example = clip(JSON.stringify(exampleFor(problem.path, value)), EXAMPLE_MAX);

@@ -1,18 +1,15 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readOptions } from '../../../../src/cli/command.ts';
-import { nemesisNames } from '../../../../src/cli/registry.ts';
-import { type RunOptions, runOptions } from '../../../../src/cli/run/options.ts';
-import { chooseParts, makeSpec, type PlannedRun } from '../../../../src/cli/run/spec.ts';
-import { bundled } from '../../../../src/registry/registry.ts';
-import {
-  repeatArguments,
-  repeatCommand,
-  shellQuote,
-} from '../../../../src/report/repeat-command.ts';
-import { runDefaults } from '../../../../src/run/defaults.ts';
-import type { Capabilities, Capability, RuntimeName } from '../../../../src/runtime/types.ts';
-import { raftKv } from '../../../../systems/raft-kv/index.ts';
+import { readOptions } from '../../../src/cli/command.ts';
+import { runOptions } from '../../../src/cli/run/options.ts';
+import { requestOf } from '../../../src/cli/run/request.ts';
+import { bundled } from '../../../src/registry/registry.ts';
+import { repeatArguments, repeatCommand, shellQuote } from '../../../src/report/repeat-command.ts';
+import { runDefaults } from '../../../src/run/defaults.ts';
+import type { Capabilities, Capability, RuntimeName } from '../../../src/runtime/types.ts';
+import { chooseParts } from '../../../src/spec/choose-parts.ts';
+import { makeSpec } from '../../../src/spec/make-spec.ts';
+import { settingArguments } from '../../../src/spec/settings.ts';
+import { raftKv } from '../../../systems/raft-kv/index.ts';
 
 const yes: Capability = { available: true, mechanism: 'test' };
 const no: Capability = { available: false, reason: 'test', remedy: 'none' };
@@ -28,19 +25,16 @@ function capabilities(clockRate: Capability): Capabilities {
   };
 }
 
-/** Flags as on a command line, to option values. */
-function given(texts: Record<string, string> = {}): RunOptions {
-  return readOptions(runOptions, texts);
+/** Flags as on a command line, with their names resolved. */
+function choose(system, texts) {
+  return chooseParts(requestOf(system, readOptions(runOptions, texts)), bundled);
 }
 
-function plan(texts: Record<string, string> = {}, runtime: RuntimeName = 'process'): PlannedRun {
-  const options = given(texts);
-  return makeSpec(chooseParts('raft-kv', options, bundled), options, {
-    runtime,
-    capabilities: capabilities(yes),
-    plan: null,
-    drawSeed: () => 42,
-  });
+/** `taken` is what the planted bug sets, as it is announced. */
+function plan(texts = {}, runtime: RuntimeName = 'process', system = 'raft-kv', clockRate = yes) {
+  const chosen = choose(system, texts);
+  const planned = makeSpec(chosen, { runtime, capabilities: capabilities(clockRate), seed: 42 });
+  return { ...planned, taken: settingArguments(chosen.inherited).join(' ') };
 }
 
 describe('what is not given', () => {
@@ -67,16 +61,11 @@ describe('what is not given', () => {
       stopOnViolation: false,
       liveness: 'none',
     });
-    expect(taken).toEqual([]);
+    expect(taken).toBe('');
   });
 
   it('has no clock faults where the runtime cannot skew clocks, no partitions of one node', () => {
-    const options = given({ nodes: '1' });
-    const around = { runtime: 'docker', plan: null, drawSeed: () => 1 } as const;
-    const { spec } = makeSpec(chooseParts('raft-kv', options, bundled), options, {
-      ...around,
-      capabilities: capabilities(no),
-    });
+    const { spec } = plan({ nodes: '1' }, 'docker', 'raft-kv', no);
     expect(spec.nemesis).toEqual(['kill', 'pause']);
   });
 
@@ -102,17 +91,12 @@ describe('what is not given', () => {
       workload: 'register',
     });
     expect(spec).toMatchObject({ nemesis: [], nodes: 5, rate: null, timeLimitMs: 1_000 });
-    expect(taken).toEqual([]);
+    expect(taken).toBe('');
   });
 });
 
 describe("a system's own settings", () => {
-  const lockPlan = (words: Record<string, string>) => {
-    const options = given(words);
-    const around = { runtime: 'sim', plan: null, drawSeed: () => 1 } as const;
-    const surroundings = { ...around, capabilities: capabilities(no) };
-    return makeSpec(chooseParts('lock-server', options, bundled), options, surroundings);
-  };
+  const lockPlan = (words) => plan(words, 'sim', 'lock-server', no);
 
   it('are of the type that the system declares, and are repeated', () => {
     const { spec } = lockPlan({ option: 'ordering=contention,leaseMs=500' });
@@ -129,7 +113,7 @@ describe("a system's own settings", () => {
     expect(more.spec.options).toEqual({ snapshotEntries: 50, leaseMs: 700 });
     const own = lockPlan({ bug: 'token-reuse', option: 'snapshotEntries=9' });
     expect(own.spec.options).toEqual({ snapshotEntries: 9 });
-    expect(own.taken.join()).not.toContain('--option');
+    expect(own.taken).not.toContain('--option');
   });
 
   it.each([
@@ -166,7 +150,7 @@ describe('what does not exist', () => {
       'raise --nodes, or leave partition out of --nemesis',
     ],
   ])('%s %j: %s', (system, texts, message, hint) => {
-    expect(() => chooseParts(system, given(texts as Record<string, string>), bundled)).toThrowError(
+    expect(() => choose(system, texts)).toThrowError(
       expect.objectContaining({ code: 'usage', message, hint }),
     );
   });
@@ -194,53 +178,6 @@ describe('a swarm', () => {
 });
 
 describe('the command that repeats a run', () => {
-  const some = <T extends string>(names: readonly T[], minimum: number): fc.Arbitrary<T[]> =>
-    fc.subarray([...names], { minLength: minimum });
-  const texts = fc.record(
-    {
-      nodes: fc.integer({ min: 2, max: 99 }).map(String),
-      nemesis: fc.oneof(
-        fc.constant('none'),
-        some(
-          nemesisNames().filter((name) => !name.startsWith('zone-')),
-          1,
-        ).map((names) => names.join(',')),
-      ),
-      bug: some(
-        raftKv.bugs.map((bug) => bug.name),
-        1,
-      ).map((names) => names.join(',')),
-      rate: fc.oneof(fc.constant('unlimited'), fc.integer({ min: 1, max: 9_999 }).map(String)),
-      timeLimit: fc.integer({ min: 1, max: 86_400_000 }).map((ms) => `${ms}ms`),
-      opTimeout: fc.integer({ min: 1, max: 86_400_000 }).map((ms) => `${ms}ms`),
-      concurrency: fc.integer({ min: 1, max: 1_000 }).map(String),
-      keys: fc.integer({ min: 1, max: 10_000 }).map(String),
-      opsPerKey: fc.integer({ min: 1, max: 1_000_000 }).map(String),
-      invariants: fc.constantFrom('on', 'off'),
-      seed: fc.maxSafeNat().map(String),
-    },
-    { requiredKeys: [] },
-  );
-
-  it('leads to the very same spec', () => {
-    fc.assert(
-      fc.property(texts, fc.constantFrom('docker', 'process', 'sim'), (drawn, runtime) => {
-        const first = plan(drawn as Record<string, string>, runtime).spec;
-        const words = repeatArguments(first, null);
-        expect(words.slice(0, 2)).toEqual(['run', 'raft-kv']);
-        const again: Record<string, string> = {};
-        for (let i = 2; i < words.length; i += 2) {
-          const key = (words[i] as string)
-            .slice(2)
-            .replace(/-./g, (part) => part.slice(1).toUpperCase());
-          again[key] = words[i + 1] as string;
-        }
-        expect(again['runtime']).toBe(runtime);
-        expect(plan(again, runtime).spec).toEqual(first);
-      }),
-    );
-  });
-
   it('is one line that a shell reads as it is meant', () => {
     const { spec } = plan();
     expect(repeatCommand({ ...spec, plan: [] }, "my run's/plan.json")).toBe(

@@ -1,10 +1,10 @@
 // Reads what `--zones` names: which nodes are in which zone, and how far apart those are.
 
-import { InputError } from '../../base/errors.ts';
-import type { JsonObject } from '../../base/json.ts';
-import type { NodeId } from '../../node/types.ts';
-import { problemOfZones, type Zones } from '../../system/zones.ts';
-import { readJsonFile } from './json-file.ts';
+import { InputError } from '../base/errors.ts';
+import type { JsonObject } from '../base/json.ts';
+import type { NodeId } from '../node/types.ts';
+import { problemOfZones, type Zones } from '../system/zones.ts';
+import { checkJson, readJsonFile } from './json-file.ts';
 
 const SCHEMA: JsonObject = {
   type: 'object',
@@ -25,14 +25,19 @@ const SCHEMA: JsonObject = {
   additionalProperties: false,
 };
 
-/** Throws an `InputError` where it does not fit the nodes. */
-export function readZonesFile(path: string, nodes: readonly NodeId[]): Zones {
+/** `given` is a path, or the zones themselves. Throws an `InputError` if they do not fit the nodes. */
+export function readZones(given: Zones | string, nodes: readonly NodeId[]): Zones {
   const half = Math.ceil(nodes.length / 2);
   const example: Zones = {
     nodes: { eu: nodes.slice(0, half), us: nodes.slice(half) },
     latencyMs: { eu: { us: 40 } },
   };
-  const zones = readJsonFile(path, SCHEMA, () => example) as Zones;
+  const path = typeof given === 'string' ? given : '--zones';
+  const zones = (
+    typeof given === 'string'
+      ? readJsonFile(path, SCHEMA, () => example)
+      : checkJson(path, given, SCHEMA, () => example)
+  ) as Zones;
   const problem = problemOfZones(zones, nodes);
   if (problem === null) return zones;
   throw new InputError({

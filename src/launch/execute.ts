@@ -1,0 +1,68 @@
+// Executes one planned run on its runtime, for the command line and the library alike.
+
+import { rmSync } from 'node:fs';
+import { InterruptedError, messageOf } from '../base/errors.ts';
+import { packageVersion } from '../base/package-root.ts';
+import type { NodeId } from '../node/types.ts';
+import { serveMetrics } from '../run/metrics/endpoint.ts';
+import type { MetricLine } from '../run/metrics/metric-log.ts';
+import { runTest } from '../run/run.ts';
+import { hasBegun } from '../run/stored-run.ts';
+import type { RunObserver, RunOutcome } from '../run/types.ts';
+import type { RecordMessage } from '../runtime/message-trace.ts';
+import type { Runtime } from '../runtime/types.ts';
+import { simulate } from '../search/simulate.ts';
+import type { Chosen } from '../spec/choose-parts.ts';
+import type { PlannedRun } from '../spec/make-spec.ts';
+
+export interface Execution {
+  readonly chosen: Chosen;
+  readonly planned: PlannedRun;
+  readonly runtime: Runtime;
+  /** An existing directory for this run alone. It is removed if the run is refused. */
+  readonly directory: string;
+  readonly signal: AbortSignal;
+  /** Called for every message, if the runtime carries the messages. */
+  readonly onMessage?: RecordMessage | undefined;
+}
+
+/** Rejects like `runTest`. */
+export async function executeRun(
+  { chosen, planned, runtime, directory, signal, onMessage }: Execution,
+  observer: RunObserver = {},
+): Promise<RunOutcome> {
+  const { request, registry, system, workload } = chosen;
+  const { spec, nemeses } = planned;
+  const latest = new Map<NodeId, MetricLine>();
+  const common = {
+    directory,
+    signal,
+    observer: { ...observer, measured: (line: MetricLine) => void latest.set(line.node, line) },
+    keepMessages: request.messages ?? false,
+    readMetrics: request.metrics ?? true,
+    ...(onMessage === undefined ? {} : { onMessage }),
+  };
+  let closeEndpoint: (() => void) | undefined;
+  try {
+    if (request.metricsPort !== undefined) {
+      closeEndpoint = await serveMetrics(request.metricsPort, () => latest.values());
+    }
+    if (spec.runtime === 'sim') return await simulate(spec, { ...common, registry });
+    return await runTest(spec, {
+      ...common,
+      runtime,
+      system,
+      workload,
+      nemeses,
+      version: packageVersion(),
+      watchClients: request.watchClients ?? false,
+    });
+  } catch (error) {
+    if (!hasBegun(directory)) rmSync(directory, { recursive: true, force: true });
+    // An error caused by the teardown after an interruption is not a failure of its own.
+    if (!signal.aborted || error instanceof InterruptedError) throw error;
+    throw new InterruptedError({ message: `interrupted: ${messageOf(error)}`, cause: error });
+  } finally {
+    closeEndpoint?.();
+  }
+}

@@ -1,0 +1,125 @@
+// The second step from a request to a spec: fills in every setting that is still missing. This is
+// the only place where a request becomes a `RunSpec`. It is a pure function.
+
+import { UsageError } from '../base/errors.ts';
+import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
+import { defaultNemeses, runDefaults } from '../run/defaults.ts';
+import type { RunSpec } from '../run/types.ts';
+import type { Capabilities, RuntimeName } from '../runtime/types.ts';
+import { type DrawnSetting, drawLoad } from '../search/load.ts';
+import type { Roughness } from '../search/swarm.ts';
+import type { Chosen } from './choose-parts.ts';
+import type { RunSettings } from './request.ts';
+
+/** The inputs of a spec that do not come from the request. */
+export interface Surroundings {
+  readonly runtime: RuntimeName;
+  /** Null if they are not known, or if the spec must be the same on every machine. */
+  readonly capabilities: Capabilities | null;
+  /** Used if the request has no seed. */
+  readonly seed: number;
+}
+
+export interface PlannedRun {
+  readonly spec: RunSpec;
+  readonly nemeses: readonly Nemesis[];
+  readonly roughness: Roughness;
+  /** The settings that the request left out, which a swarm samples for each seed. */
+  readonly open: readonly DrawnSetting[];
+}
+
+/** Throws a `UsageError` if the request needs another runtime. */
+export function makeSpec(
+  chosen: Chosen,
+  { runtime, capabilities, seed }: Surroundings,
+): PlannedRun {
+  const { request, inherited, system, nodes, options, finding } = chosen;
+  const roughness = roughnessOf(request, runtime);
+  const nemeses = chosen.nemeses ?? defaultNemeses(capabilities, { system, nodes, options });
+  const isSearch = request.seeds !== undefined;
+  const names = system.nodes.names?.(nodes);
+  const { availability, txnLengthMax } = request;
+  const spec: RunSpec = {
+    system: system.name,
+    workload: chosen.workload.name,
+    nemesis: nemeses.map(({ name }) => name),
+    runtime,
+    nodes,
+    ...(names === undefined ? {} : { names }),
+    ...(chosen.program === undefined ? {} : { program: chosen.program }),
+    ...(chosen.zones === undefined ? {} : { zones: chosen.zones }),
+    concurrency: request.concurrency ?? inherited.concurrency ?? runDefaults.concurrency,
+    rate: request.rate === undefined ? (inherited.rate ?? runDefaults.rate) : request.rate,
+    timeLimitMs: request.timeLimitMs ?? inherited.timeLimitMs ?? runDefaults.timeLimitMs,
+    operationTimeoutMs:
+      request.operationTimeoutMs ?? inherited.operationTimeoutMs ?? runDefaults.operationTimeoutMs,
+    seed: request.seed ?? seed,
+    bugs: chosen.bugs.map(({ name }) => name),
+    ...(finding === null ? {} : { finding: finding.name }),
+    keys: request.keys ?? inherited.keys ?? runDefaults.keys,
+    operationsPerKeyMax: request.operationsPerKeyMax ?? runDefaults.operationsPerKeyMax,
+    ...(chosen.settings === undefined ? {} : { settings: chosen.settings }),
+    ...(availability === undefined ? {} : { availability }),
+    ...(txnLengthMax === undefined ? {} : { shape: { txnLengthMax } }),
+    options,
+    plan: finding?.plan ?? null,
+    // A search samples the profile and the load for each of its seeds.
+    profile: roughness === 'calm' || isSearch ? null : roughness,
+    script: null,
+    stopOnViolation: request.stopOnViolation ?? false,
+    ...(request.invariants === false ? { invariants: false } : {}),
+    liveness: request.liveness ?? inherited.liveness ?? (runtime === 'sim' ? 'core' : 'none'),
+  };
+  const open = roughness === 'calm' ? [] : openSettings(chosen);
+  return { spec: isSearch ? spec : drawLoad(spec, open, system), nemeses, roughness, open };
+}
+
+/** Throws a `UsageError` on Docker, where messages do not pass through the harness. */
+export function refuseUnseenMessages(runtime: RuntimeName): void {
+  if (runtime !== 'docker') return;
+  throw new UsageError({
+    message:
+      '--messages needs a runtime that carries the messages itself, and this run is on docker',
+    hint: 'add --runtime process or --runtime sim',
+  });
+}
+
+function roughnessOf(request: RunSettings, runtime: RuntimeName): Roughness {
+  const { seeds, world, messages, bail } = request;
+  if (messages === true) refuseUnseenMessages(runtime);
+  if (runtime === 'sim') return world ?? (seeds === undefined ? 'calm' : 'swarm');
+  const flag = [
+    seeds === undefined ? null : '--seeds',
+    world === undefined ? null : '--world',
+    bail === true ? '--bail' : null,
+  ].find((each) => each !== null);
+  if (flag === undefined) return 'calm';
+  throw new UsageError({
+    message: `${flag} needs virtual time, and this run is on ${runtime}`,
+    hint: 'add --runtime sim',
+  });
+}
+
+function openSettings(chosen: Chosen): readonly DrawnSetting[] {
+  const { request, system, bugs, finding } = chosen;
+  // A planted bug or a finding runs with the settings that are known to show it.
+  if (bugs.length > 0 || finding !== null) return [];
+  const has = (...names: readonly (keyof RunSettings)[]): boolean =>
+    names.some((name) => request[name] !== undefined);
+  // The guarantees of a system can depend on both its options and its number of nodes.
+  const isSettled = system.promises !== undefined && Object.keys(chosen.options).length > 0;
+  // All seeds of a search share one regular plan, and a plan names nodes.
+  const sharesPlan = has('seeds') && has('nemesisIntervalMs');
+  const isFixed: { readonly [Setting in DrawnSetting]: boolean } = {
+    workload: has('workload') || chosen.settings !== undefined || request.stopOnViolation === true,
+    nemesis: has('nemesis', 'plan'),
+    nodes: has('nodes', 'nodeNames', 'plan', 'zones') || isSettled || sharesPlan,
+    concurrency: has('concurrency'),
+    rate: has('rate'),
+    keys: has('keys'),
+    operationTimeoutMs: has('operationTimeoutMs'),
+    shape: has('txnLengthMax'),
+    options: false,
+  };
+  return (Object.keys(isFixed) as DrawnSetting[]).filter((setting) => !isFixed[setting]);
+}

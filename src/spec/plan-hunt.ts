@@ -1,0 +1,33 @@
+// The request of a hunt: a guided search with every fault that the system tolerates. `ordeal hunt`
+// and the hunts of a campaign are both planned here, so that they can share a corpus.
+
+import { nemesesFor } from '../faults/possible.ts';
+import { systemNamed } from '../registry/named.ts';
+import type { Registry } from '../registry/registry.ts';
+import type { SeedJob } from '../search/seed-job.ts';
+import { HUNT_SEEDS_MAX } from '../search/seeds.ts';
+import { type Chosen, chooseParts } from './choose-parts.ts';
+import { makeSpec } from './make-spec.ts';
+import type { TestRequest } from './request.ts';
+
+export interface PlannedHunt {
+  readonly chosen: Chosen;
+  /** The first run, before anything is sampled. */
+  readonly first: SeedJob & Required<Pick<SeedJob, 'open'>>;
+}
+
+/** `seed` is used if the request has none. Throws like `chooseParts`. */
+export function planHunt(given: TestRequest, registry: Registry, seed: number): PlannedHunt {
+  const request: TestRequest = {
+    ...given,
+    nemesis: given.nemesis ?? nemesesFor(systemNamed(given.system, registry)),
+    runtime: 'sim',
+    seeds: HUNT_SEEDS_MAX,
+    search: 'guided',
+  };
+  const chosen = chooseParts(request, registry);
+  const { spec, open } = makeSpec(chosen, { runtime: 'sim', capabilities: null, seed });
+  // Each run then leaves out the nemeses that the system need not tolerate with its options.
+  const drawn = given.nemesis === undefined ? ([...open, 'nemesis'] as const) : open;
+  return { chosen, first: { spec, roughness: 'swarm', open: drawn } };
+}

@@ -1,0 +1,75 @@
+// The last step from a request to a spec: adds a user-supplied or regular fault plan, and refuses
+// what the runtime or the workload cannot do.
+
+import type { Checker } from '../../checkers/checker.ts';
+import { workloads } from '../../workloads/index.ts';
+import type { Workload } from '../../workloads/workload.ts';
+import { UsageError } from '../base/errors.ts';
+import { createRandom } from '../base/random.ts';
+import { checkCapabilities } from '../faults/capabilities.ts';
+import { regularPlan } from '../faults/plan/regular-plan.ts';
+import { onlineCheckers } from '../run/violation-watch.ts';
+import type { FaultPlan } from '../runtime/faults.ts';
+import type { Runtime } from '../runtime/types.ts';
+import { nodeNames } from '../system/node-names.ts';
+import type { Chosen } from './choose-parts.ts';
+import { makeSpec, type PlannedRun } from './make-spec.ts';
+import { readPlan } from './plan-file.ts';
+
+/** `seed` is used if the request has none. Rejects if the runtime cannot execute the plan. */
+export async function planRun(
+  chosen: Chosen,
+  runtime: Pick<Runtime, 'name' | 'capabilities'>,
+  seed: number,
+): Promise<PlannedRun> {
+  const { request, system, workload } = chosen;
+  if (request.stopOnViolation === true) refuseWithoutOnline(workload);
+  if (request.metricsPort !== undefined && request.metrics === false) {
+    throw new UsageError({
+      message: '--metrics-port: there is nothing to tell with --metrics off',
+    });
+  }
+  const capabilities = await runtime.capabilities(system.implementation);
+  const planned = makeSpec(chosen, { runtime: runtime.name, capabilities, seed });
+  const fixed = fixedPlan(chosen, planned);
+  if (fixed === null) return planned;
+  checkCapabilities(fixed.plan, capabilities, runtime.name, fixed.source);
+  return { ...planned, spec: { ...planned.spec, plan: fixed.plan } };
+}
+
+/** Null if the run generates its plan from the seed. `source` names the plan in errors. */
+function fixedPlan(
+  { request, system, finding }: Chosen,
+  { spec, nemeses }: PlannedRun,
+): { readonly plan: FaultPlan; readonly source: string | null } | null {
+  if (request.plan !== undefined) {
+    const source = typeof request.plan === 'string' ? request.plan : '--plan';
+    return { plan: readPlan(request.plan, { ...spec, system }), source };
+  }
+  if (spec.plan !== null) return { plan: spec.plan, source: `finding ${finding?.name}` };
+  if (request.nemesisIntervalMs === undefined) return null;
+  const plan = regularPlan({
+    random: createRandom(spec.seed).fork('nemesis'),
+    nodes: nodeNames(spec),
+    nemeses,
+    timeLimitMs: spec.timeLimitMs,
+    intervalMs: request.nemesisIntervalMs,
+    ...(system.disks === undefined ? {} : { tolerance: system.disks }),
+  });
+  return { plan, source: null };
+}
+
+function refuseWithoutOnline(workload: Workload): void {
+  if (onlineCheckers(checkersOf(workload)).length > 0) return;
+  const able = workloads.filter((each) => onlineCheckers(checkersOf(each)).length > 0);
+  throw new UsageError({
+    message: `--stop-on-violation: no checker of workload ${workload.name} can judge while a run goes on`,
+    hint: `the workloads that can be judged so: ${able.map(({ name }) => name).join(', ')}`,
+  });
+}
+
+function checkersOf(workload: Workload): readonly Checker[] {
+  const random = createRandom(0);
+  const least = { concurrency: 1, keys: 1, operationsPerKeyMax: 1, systemOptions: {} };
+  return workload.create({ random, ...least }).checkers;
+}

@@ -1,0 +1,76 @@
+// The inverse of `makeSpec`: the request that gives a spec again. It names the defaults too, so
+// that it keeps its meaning when they change.
+
+import type { RunSpec } from '../run/types.ts';
+import type { SpecSettings } from './request.ts';
+
+/** Fields that the seed and the other settings decide, so a request does not name them. */
+type Derived = 'steadyClocks' | 'promptNetwork';
+
+/** Fields that only shrinking and guided search set. `ordeal replay` reproduces such runs. */
+type ReplayOnly = 'script' | 'branches' | 'fates';
+
+export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOnly>): SpecSettings {
+  const {
+    runtime,
+    nodes,
+    names,
+    program,
+    zones,
+    workload,
+    nemesis,
+    timeLimitMs,
+    rate,
+    concurrency,
+    keys,
+    operationsPerKeyMax,
+    operationTimeoutMs,
+    settings = {},
+    shape,
+    availability,
+    stopOnViolation,
+    options,
+    bugs,
+    finding,
+    plan,
+    liveness = 'none',
+    invariants,
+    profile,
+    seed,
+    ...unhandled
+  } = spec;
+  // A new field of `RunSpec` fails to compile here until it is handled above.
+  unhandled satisfies Record<string, never>;
+  const { maxStaleness, ...workloadSettings } = settings;
+  const mayDefaultToCore = runtime === 'sim' || bugs.length > 0 || finding !== undefined;
+  return {
+    runtime,
+    nodes,
+    nodeNames: names,
+    image: program?.kind === 'image' ? program.name : undefined,
+    binary: program?.kind === 'command' ? program.path : undefined,
+    zones,
+    workload,
+    nemesis,
+    timeLimitMs,
+    rate,
+    concurrency,
+    keys,
+    operationsPerKeyMax,
+    operationTimeoutMs,
+    ...workloadSettings,
+    maxStalenessMs: maxStaleness,
+    txnLengthMax: shape?.txnLengthMax,
+    availability,
+    stopOnViolation,
+    options,
+    bugs,
+    finding,
+    plan: plan ?? undefined,
+    liveness: mayDefaultToCore || liveness !== 'none' ? liveness : undefined,
+    invariants,
+    // A profile that is written out in full can only be replayed.
+    world: profile === 'swarm' ? profile : undefined,
+    seed,
+  };
+}
