@@ -2,10 +2,19 @@
 // effect at one moment between its call and its return.
 
 export type {
+  Anomaly,
+  CheckBudget,
+  Checker,
+  CheckResult,
+  OnlineCheck,
+  OnlineViolation,
+} from '../../checkers/checker.ts';
+export type {
   CheckOptions,
   CheckStatistics,
   LinearizabilityResult,
 } from '../../checkers/linearizable/check.ts';
+export { type LinearizableOptions, linearizable } from '../../checkers/linearizable/checker.ts';
 export type { Method, StopReason } from '../../checkers/linearizable/decision.ts';
 export {
   type Explanation,
@@ -50,6 +59,7 @@ export {
   register,
 } from '../../checkers/linearizable/models/register.ts';
 export {
+  MODEL_NAMES,
   MODEL_NAMES as modelNames,
   modelNamed,
 } from '../../checkers/linearizable/models/registry.ts';
