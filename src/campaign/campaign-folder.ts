@@ -22,10 +22,19 @@ import {
 } from '../base/errors.ts';
 import { createRunDirectory, hasBegun, RunFile } from '../run/stored-run.ts';
 import type { RunResults } from '../run/types.ts';
-import { Journal, type ReadJournal, readJournal, readJournalHeader } from './journal.ts';
+import { type CarriedOver, carryOver } from './carry-over.ts';
+import {
+  Journal,
+  type JournalHeader,
+  type JournalLine,
+  type ReadJournal,
+  readJournal,
+  readJournalHeader,
+} from './journal.ts';
+import { seal } from './plan.ts';
 import { endOfResults } from './run-end.ts';
 import type { CellStore } from './runner.ts';
-import { shardText } from './shard.ts';
+import { cellsOfShard, shardText } from './shard.ts';
 import {
   type Attempt,
   CAMPAIGN_FORMAT,
@@ -52,10 +61,18 @@ export interface FolderOptions {
   readonly keepAll: boolean;
 }
 
+/** The campaign of another version that a new one took its first results from. */
+export interface Predecessor extends CarriedOver {
+  readonly path: string;
+  readonly version: string;
+}
+
 export class CampaignFolder implements CellStore {
   readonly path: string;
   /** Attempts of earlier sessions, by cell. */
   readonly before: ReadonlyMap<string, readonly Attempt[]>;
+  /** Set in the session that took over another version's results. */
+  readonly predecessor: Predecessor | null;
   readonly #options: FolderOptions;
   readonly #journal: Journal;
 
@@ -64,18 +81,20 @@ export class CampaignFolder implements CellStore {
     options: FolderOptions,
     journal: Journal,
     before: ReadonlyMap<string, readonly Attempt[]>,
+    predecessor: Predecessor | null = null,
   ) {
     this.path = path;
     this.before = before;
+    this.predecessor = predecessor;
     this.#options = options;
     this.#journal = journal;
     journal.add({ type: 'session', at: hostTimestamp(), pid: process.pid }, 'soon');
   }
 
   /** Throws a `UsageError` where nothing can be written below `out`. */
-  static create(options: FolderOptions): CampaignFolder {
+  static create(options: FolderOptions, predecessor: Predecessor | null = null): CampaignFolder {
     try {
-      return CampaignFolder.#make(options);
+      return CampaignFolder.#make(options, predecessor);
     } catch (cause) {
       if (cause instanceof OrdealError) throw cause;
       const message = `--out: ${resolve(options.out)} cannot be written: ${messageOf(cause)}`;
@@ -83,7 +102,7 @@ export class CampaignFolder implements CellStore {
     }
   }
 
-  static #make(options: FolderOptions): CampaignFolder {
+  static #make(options: FolderOptions, predecessor: Predecessor | null): CampaignFolder {
     const { out, plan, shard } = options;
     const path = makeFolder(
       resolve(out, CAMPAIGNS),
@@ -93,7 +112,7 @@ export class CampaignFolder implements CellStore {
     const file = join(path, CampaignFileName.plan);
     writeFileSync(`${file}.new`, `${JSON.stringify(plan)}\n`);
     renameSync(`${file}.new`, file);
-    const journal = Journal.create(join(path, CampaignFileName.journal), {
+    const header: JournalHeader = {
       type: 'campaign',
       format: CAMPAIGN_FORMAT,
       name: plan.name,
@@ -101,23 +120,37 @@ export class CampaignFolder implements CellStore {
       planHash: plan.hash,
       shard: shard === null ? null : shardText(shard),
       startedAt: hostTimestamp(),
-    });
-    return new CampaignFolder(path, options, journal, new Map());
+    };
+    const kept = predecessor?.kept ?? new Map<string, readonly Attempt[]>();
+    const lines = [...kept].flatMap(([cell, attempts]) =>
+      attempts.map((attempt): JournalLine => ({ type: 'end', cell, attempt })),
+    );
+    const journal = Journal.create(join(path, CampaignFileName.journal), header, lines);
+    return new CampaignFolder(path, options, journal, kept, predecessor);
   }
 
-  /** Goes on with the newest campaign of the same plan and shard; null where there is none. */
+  /**
+   * Continues the newest campaign of the same plan and shard. If there is none, and the newest
+   * campaign of the same name and shard is another version's, starts a new folder with the results
+   * that still apply. Otherwise null.
+   */
   static resume(options: FolderOptions): CampaignFolder | null {
     const { out, plan, shard } = options;
+    let newest: { readonly path: string; readonly header: JournalHeader } | null = null;
     for (const path of campaignFolders(out).reverse()) {
       const file = join(path, CampaignFileName.journal);
       // Another campaign's journal may be damaged without any harm to this one.
       const header = existsSync(file) ? readJournalHeader(file) : null;
-      if (header === null || header.planHash !== plan.hash) continue;
+      if (header === null || header.name !== plan.name) continue;
       if (header.shard !== (shard === null ? null : shardText(shard))) continue;
+      newest ??= { path, header };
+      if (header.planHash !== plan.hash) continue;
       lock(path);
       return CampaignFolder.#goOn(path, file, options);
     }
-    return null;
+    // Only the newest: results from before it could hide a failure that it has found.
+    if (newest === null || newest.header.version === plan.version) return null;
+    return CampaignFolder.create(options, readPredecessor(newest.path, options));
   }
 
   begin({ id, spec }: PlannedCell): string {
@@ -173,6 +206,30 @@ export class CampaignFolder implements CellStore {
   }
 }
 
+/** Leaves the folder unchanged, so that the version that wrote it can still resume it. */
+function readPredecessor(path: string, { out, plan, shard }: FolderOptions): Predecessor {
+  refuseLocked(path);
+  const journal = readJournal(join(path, CampaignFileName.journal));
+  assert(journal !== null, 'a journal only grows');
+  const earlier = readPlan(join(path, CampaignFileName.plan), journal.header.planHash);
+  const { attempts } = attemptsBefore(journal, out);
+  const carried = carryOver(attempts, earlier, plan, cellsOfShard(plan.cells, shard));
+  return { path, version: earlier.version, ...carried };
+}
+
+/** Throws an `InputError` unless the file holds the plan with this hash. */
+function readPlan(file: string, hash: string): CampaignPlan {
+  const hint = 'start the campaign anew, without --resume';
+  let plan: CampaignPlan;
+  try {
+    plan = seal(JSON.parse(readFileSync(file, 'utf8')) as CampaignPlan);
+  } catch (cause) {
+    throw new InputError({ message: `${file} cannot be read: ${messageOf(cause)}`, hint, cause });
+  }
+  if (plan.hash === hash) return plan;
+  throw new InputError({ message: `${file} does not match the plan hash in its journal`, hint });
+}
+
 /** The folders of all campaigns below `out`, oldest first. */
 function campaignFolders(out: string): string[] {
   const parent = resolve(out, CAMPAIGNS);
@@ -208,6 +265,14 @@ function lock(path: string): void {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
   }
+  refuseLocked(path);
+  writeFileSync(file, String(process.pid));
+}
+
+/** Throws a `UsageError` if another running process holds the folder's lock. */
+function refuseLocked(path: string): void {
+  const file = join(path, CampaignFileName.lock);
+  if (!existsSync(file)) return;
   const pid = Number(readFileSync(file, 'utf8'));
   if (Number.isSafeInteger(pid) && pid > 0 && pid !== process.pid && isAlive(pid)) {
     throw new UsageError({
@@ -215,7 +280,6 @@ function lock(path: string): void {
       hint: `wait for it, or remove ${file} if that process is another`,
     });
   }
-  writeFileSync(file, String(process.pid));
 }
 
 function isAlive(pid: number): boolean {

@@ -6,6 +6,7 @@ import { findNemesis, nemeses } from '../../nemeses/index.ts';
 import { parseDuration } from '../base/duration.ts';
 import { closest } from '../base/suggest.ts';
 import { count, formatNumber, sentenceList } from '../base/text.ts';
+import { borne } from '../faults/assumptions.ts';
 import { canServe, findSystem, type Registry } from '../registry/registry.ts';
 import type { System } from '../system/system.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
@@ -21,6 +22,11 @@ export interface CellDraft {
   readonly workload: string;
   /** Empty for none. */
   readonly nemesis: readonly string[];
+  /**
+   * The nemeses that Ordeal 0.1.0 gave this cell, if they are defaults that have changed since.
+   * Matches written for that version still select the cell.
+   */
+  readonly formerNemesis?: readonly string[];
   readonly runtime: 'sim' | 'process' | 'docker';
   readonly seed: number;
   readonly bugs: readonly string[];
@@ -34,6 +40,9 @@ export interface CellDraft {
 
 /** In the place of workloads and nemeses that each run of a hunt draws. */
 export const DRAWN = 'all';
+
+/** Ordeal 0.1.0 gave these to every system that tolerates them, whatever its own defaults. */
+const FORMER_DEFAULT_NEMESES = ['partition', 'kill', 'pause'];
 
 export interface DraftContext {
   readonly registry: Registry;
@@ -70,11 +79,11 @@ export function draftCells(
     const nemesisSets = nemesisSetsOf(matrix, system, bugs, path, context);
     const served = servedBy(system, bugs, loads, path, context, huntMs !== null);
     for (const workload of served) {
-      for (const nemesis of nemesisSets) {
+      for (const nemesisSet of nemesisSets) {
         for (const runtime of listOf(matrix.runtimes)) {
           for (const seed of seeds) {
-            const shared = { system: name, workload, nemesis, runtime, seed, bugs, settings, path };
-            drafts.push({ ...shared, label: label ?? null, huntMs });
+            const shared = { system: name, workload, runtime, seed, bugs, settings, path };
+            drafts.push({ ...shared, ...nemesisSet, label: label ?? null, huntMs });
           }
         }
       }
@@ -194,12 +203,15 @@ function nemesisSetsOf(
   bugs: readonly string[],
   path: FilePath,
   { file, defaultNemesis }: DraftContext,
-): readonly (readonly string[])[] {
+): readonly Pick<CellDraft, 'nemesis' | 'formerNemesis'>[] {
   if (written === undefined) {
-    if (hunt !== undefined) return [[DRAWN]];
+    if (hunt !== undefined) return [{ nemesis: [DRAWN] }];
     const entries = system.bugs.filter((bug) => bugs.includes(bug.name));
-    if (entries.length === 0) return [defaultNemesis(system)];
-    return [[...new Set(entries.flatMap((bug) => bug.nemesis))]];
+    if (entries.length > 0)
+      return [{ nemesis: [...new Set(entries.flatMap((bug) => bug.nemesis))] }];
+    const nemesis = defaultNemesis(system);
+    const formerNemesis = borne(FORMER_DEFAULT_NEMESES, system, {});
+    return [nemesis.join() === formerNemesis.join() ? { nemesis } : { nemesis, formerNemesis }];
   }
   return listOf(written).map((text, place) => {
     const names = nemesisNames(text);
@@ -212,7 +224,7 @@ function nemesisSetsOf(
       throw file.problem(at, 'nemesis none cannot be combined with others', 'give it alone');
     }
     const twice = names.find((name, index) => names.indexOf(name) !== index);
-    if (twice === undefined) return names;
+    if (twice === undefined) return { nemesis: names };
     throw file.problem(at, `names ${twice} twice`, 'give each name once');
   });
 }

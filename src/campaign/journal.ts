@@ -120,9 +120,10 @@ export class Journal {
     this.#file = openSync(path, 'a');
   }
 
-  static create(path: string, header: JournalHeader): Journal {
+  /** `lines` go out in one write with the header, so that a kill cannot separate them. */
+  static create(path: string, header: JournalHeader, lines: readonly JournalLine[] = []): Journal {
     const journal = new Journal(path);
-    journal.#write(header, 'now');
+    journal.#write([header, ...lines], 'now');
     return journal;
   }
 
@@ -137,7 +138,7 @@ export class Journal {
    * refuses it.
    */
   add(line: JournalLine, durability: Durability): void {
-    this.#write(line, durability);
+    this.#write([line], durability);
   }
 
   /** What was added last is on the disk when this returns. */
@@ -152,13 +153,13 @@ export class Journal {
     }
   }
 
-  #write(line: JournalHeader | JournalLine, durability: Durability): void {
+  #write(lines: readonly (JournalHeader | JournalLine)[], durability: Durability): void {
     const file = this.#file;
     if (file === null) return;
     const now = hostMonotonicMs();
     this.#try(() => {
       if (this.#broken) throw new Error('an earlier line could not be written');
-      const bytes = Buffer.from(`${JSON.stringify(line)}\n`);
+      const bytes = Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
       // Whatever came after half a line would be lost with it.
       this.#broken = true;
       writeWhole(file, bytes);

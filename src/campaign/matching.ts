@@ -5,8 +5,40 @@ import type { CellDraft } from './drafts.ts';
 import { nemesisNames, readSeeds } from './drafts.ts';
 import { type FileMatch, listOf } from './file-types.ts';
 
-/** `id` is that of the cell. */
-export function matches(match: FileMatch, draft: CellDraft, id: string): boolean {
+/** A draft with its id. */
+export interface PlacedDraft {
+  readonly id: string;
+  readonly draft: CellDraft;
+}
+
+/** Whether a match selects a cell, by its current name or by the one it had in Ordeal 0.1.0. */
+export function matches(match: FileMatch, cell: PlacedDraft): boolean {
+  return namesOf(cell).some((named) => matchesExactly(match, named));
+}
+
+/**
+ * Removes a cell's former name where another cell now has that id, so that a known failure of one
+ * cell never excuses the other.
+ */
+export function withoutTakenNames(cells: readonly PlacedDraft[]): readonly PlacedDraft[] {
+  const ids = new Set(cells.map(({ id }) => id));
+  return cells.map((cell) => {
+    const [, former] = namesOf(cell);
+    if (former === undefined || !ids.has(former.id)) return cell;
+    const { formerNemesis: _, ...draft } = cell.draft;
+    return { id: cell.id, draft };
+  });
+}
+
+/** The cell as it is, then as it was named in Ordeal 0.1.0 if that differs. */
+function namesOf(cell: PlacedDraft): readonly PlacedDraft[] {
+  const { formerNemesis } = cell.draft;
+  if (formerNemesis === undefined) return [cell];
+  const draft = { ...cell.draft, nemesis: formerNemesis };
+  return [cell, { id: cellId(draft), draft }];
+}
+
+function matchesExactly(match: FileMatch, { id, draft }: PlacedDraft): boolean {
   const { id: ids, system, workload, runtime, label, bug, nemesis, seed } = match;
   const among = (value: string | null, wanted: FileMatch['system']): boolean =>
     wanted === undefined || (value !== null && listOf(wanted).includes(value));
@@ -50,9 +82,9 @@ export class CellNames {
     bug: new Set(),
   };
 
-  constructor(cells: Iterable<{ readonly id: string; readonly draft: CellDraft }>) {
+  constructor(cells: readonly PlacedDraft[]) {
     const { id: ids, system, workload, nemesis, runtime, label, bug } = this.#names;
-    for (const { id, draft } of cells) {
+    for (const { id, draft } of cells.flatMap(namesOf)) {
       ids.add(id);
       system.add(draft.system);
       workload.add(draft.workload);

@@ -11,7 +11,7 @@ import { findSystem, type Registry } from '../registry/registry.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
 import { CELLS_MAX, type CellDraft, type DraftContext, draftCells } from './drafts.ts';
 import { type FileMatch, type FileSettings, listOf } from './file-types.ts';
-import { CellNames, cellId, matches } from './matching.ts';
+import { CellNames, cellId, matches, type PlacedDraft, withoutTakenNames } from './matching.ts';
 import type { ReadCampaign } from './read-file.ts';
 import { SettingsTable } from './settings.ts';
 import {
@@ -41,11 +41,6 @@ export interface PlannedCampaign {
   readonly budget: CampaignBudget;
 }
 
-interface PlacedDraft {
-  readonly id: string;
-  readonly draft: CellDraft;
-}
-
 /** The systems that a campaign names. */
 export function systemsIn({ content }: ReadCampaign): readonly string[] {
   const matrices = [content.matrix ?? [], content.include ?? []].flat();
@@ -65,7 +60,10 @@ export function planCampaign(read: ReadCampaign, context: PlanContext): PlannedC
   const { version } = context;
   const definitions = definitionsOf(cells, context.registry);
   const plan = seal({
-    ...{ format: CAMPAIGN_FORMAT, name: content.name, version, cells },
+    format: CAMPAIGN_FORMAT,
+    name: content.name,
+    version,
+    cells,
     ...(Object.keys(definitions).length === 0 ? {} : { definitions }),
   });
   return { plan, budget: budgetOf(read, plan) };
@@ -118,7 +116,7 @@ function draftAll({ content, file }: ReadCampaign, context: PlanContext): readon
   let cells = content.matrix === undefined ? [] : draft(content.matrix, ['matrix']);
   const names = new CellNames(cells);
   for (const [place, match] of (content.exclude ?? []).entries()) {
-    const left = cells.filter(({ id, draft }) => !matches(match, draft, id));
+    const left = cells.filter((cell) => !matches(match, cell));
     if (left.length === cells.length) {
       const hint = '`ordeal campaign FILE --dry-run` lists the cells, without this entry';
       throw file.problem(['exclude', place], 'excludes no cell of the matrix', hint);
@@ -133,7 +131,7 @@ function draftAll({ content, file }: ReadCampaign, context: PlanContext): readon
     ...cells,
     ...(content.include ?? []).flatMap((matrix, place) => draft(matrix, ['include', place])),
   ];
-  if (all.length <= CELLS_MAX) return all;
+  if (all.length <= CELLS_MAX) return withoutTakenNames(all);
   throw file.problem([], `the campaign has ${count(all.length, 'cell')}`, 'split it');
 }
 
@@ -165,7 +163,7 @@ function applyOverrides(
     }
     let hits = 0;
     cells = cells.map((cell) => {
-      if (!matches(match, cell.draft, cell.id)) return cell;
+      if (!matches(match, cell)) return cell;
       hits++;
       return {
         ...cell,
@@ -205,7 +203,7 @@ function knownOf(
     if (!isDate(expires)) {
       throw file.problem([...path, 'expires'], `'${expires}' is no day`, 'write it as 2026-12-31');
     }
-    const hits = drafts.filter(({ id, draft }) => matches(match, draft, id));
+    const hits = drafts.filter((cell) => matches(match, cell));
     if (hits.length === 0) throw file.problem([...path, 'match'], 'matches no cell', MATCH_HINT);
     checkNames(file, match, [...path, 'match'], names);
     const failure = { issue, expires, signature: signature ?? null, strict: strict ?? false };

@@ -35,6 +35,8 @@ export interface SummaryCell {
   readonly issue: string | null;
   /** The command that does it again. */
   readonly repeat: string;
+  /** The other version of Ordeal whose result `--resume` kept; null if this version ran the cell. */
+  readonly keptFrom: string | null;
 }
 
 /** Cells that fail in the same way; a hunt may fail in several. */
@@ -206,6 +208,7 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     durationMs: attempts.reduce((sum, { durationMs }) => sum + durationMs, 0),
     operations: end?.kind === 'judged' ? end.operations : 0,
     latencyMs: end?.kind === 'judged' ? end.latencyMs : null,
+    keptFrom: attempts.find(({ version }) => version !== undefined)?.version ?? null,
   };
   const failures = gated.ways.flatMap((way) =>
     way.signature === null ? [] : { ...told(way), signature: way.signature },

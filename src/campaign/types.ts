@@ -131,6 +131,8 @@ export interface Attempt {
   readonly durationMs: number;
   /** The run's folder as it is to be shown; null where it was not kept. */
   readonly directory: string | null;
+  /** The version of Ordeal that ran it, if `--resume` kept it from another version's journal. */
+  readonly version?: string;
 }
 
 /** Why a cell has not run. */

@@ -3,7 +3,7 @@
 import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
 import { messageOf, OrdealError, UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
-import { CampaignFolder } from '../../campaign/campaign-folder.ts';
+import { CampaignFolder, type Predecessor } from '../../campaign/campaign-folder.ts';
 import { type PlannedCampaign, planCampaign, systemsIn } from '../../campaign/plan.ts';
 import { runCells } from '../../campaign/runner.ts';
 import { cellsOfShard, shardText } from '../../campaign/shard.ts';
@@ -143,13 +143,31 @@ async function prepare(
   const place = { out, plan, shard, keepAll: keep === 'all' };
   const resumed = resume ? CampaignFolder.resume(place) : null;
   if (resume && resumed === null) note('there is no campaign of this plan to go on with: starting');
-  if (resumed !== null) {
+  if (resumed?.predecessor) {
+    for (const text of predecessorNotes(resumed.predecessor, cells.length)) note(text);
+  } else if (resumed !== null) {
     const done = cells.filter(({ id }) => resumed.before.has(id)).length;
     note(
       `going on with ${shownPath(resumed.path)}: ${done} of ${count(cells.length, 'cell')} done`,
     );
   }
   return { maker, folder: resumed ?? CampaignFolder.create(place) };
+}
+
+function predecessorNotes({ path, version, kept, dropped }: Predecessor, cells: number): string[] {
+  const notes = [
+    `resuming ${shownPath(path)} of Ordeal ${version}: keeping its results for ${kept.size} of ${count(cells, 'cell')}`,
+  ];
+  if (dropped.size > 0) {
+    const reason = 'the settings differ, or the cell is no longer in this plan or shard';
+    notes.push(`not keeping its results for ${count(dropped.size, 'cell')}: ${reason}`);
+  }
+  for (const [id, attempts] of dropped) {
+    if (attempts.some(({ end }) => end.kind === 'judged' && end.verdict === 'invalid')) {
+      notes.push(`${id} was invalid in Ordeal ${version}, and that result is not kept`);
+    }
+  }
+  return notes;
 }
 
 function withTime(budget: CampaignBudget, timeMs: number | null): CampaignBudget {

@@ -42,7 +42,10 @@ export const reportOptions = {
 
 export const campaignOptions = {
   dryRun: flagRow('print the plan and run nothing', WHAT),
-  resume: flagRow('go on with the newest campaign of the same plan', WHAT),
+  resume: flagRow(
+    'continue the newest campaign of this plan, or one that another version started',
+    WHAT,
+  ),
   shard: valueRow<Shard | null>({
     group: WHAT,
     placeholder: 'k/n|auto',

@@ -1,6 +1,6 @@
 // The words that all reports of a campaign have in common.
 
-import { formatNumber } from '../../base/text.ts';
+import { count, formatNumber } from '../../base/text.ts';
 import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
 
 /** What each status is called where cells are counted. */
@@ -16,14 +16,20 @@ const statusWords: Readonly<Record<SummaryCell['status'], string>> = {
   valid: 'valid',
 };
 
-/** `12 valid`, `1 invalid` …, from worst to best, without zeros. */
-export function countTexts({ counts }: CampaignSummary): readonly string[] {
-  return Object.entries(counts)
+/** `12 valid`, `1 invalid` …, from worst to best, without zeros; then results of other versions. */
+export function countTexts({ counts, cells }: CampaignSummary): readonly string[] {
+  const statuses = Object.entries(counts)
     .filter(([, number]) => number > 0)
     .map(
       ([status, number]) =>
         `${formatNumber(number)} ${statusWords[status as SummaryCell['status']]}`,
     );
+  const versions = new Set(cells.flatMap(({ keptFrom }) => keptFrom ?? []));
+  const kept = [...versions].map((version) => {
+    const number = cells.filter(({ keptFrom }) => keptFrom === version).length;
+    return `${count(number, 'result')} kept from Ordeal ${version}`;
+  });
+  return [...statuses, ...kept];
 }
 
 /**
