@@ -240,11 +240,6 @@ describe('replay', () => {
       (text: string) => text.replace(/"format": 1/, '"format": 99'),
       /has format 99, newer than/,
     ],
-    [
-      'another version',
-      (text: string) => text.replace(/"version": "[^"]+"/, '"version": "9.8.7"'),
-      /test\.json: \/version is 9\.8\.7, and this is Ordeal .*\n.*made it: Ordeal 9\.8\.7$/m,
-    ],
   ])('of a test.json with %s exits 254 and names it', async (what, change, message) => {
     const copy = copyOfRun(`damaged-${what.replaceAll(' ', '-')}`);
     edit(join(copy, 'test.json'), change);
@@ -253,6 +248,17 @@ describe('replay', () => {
       expect({ exitCode, stdout }).toEqual({ exitCode: 254, stdout: '' });
       expect(stderr).toMatch(message);
     }
+  });
+
+  it('of a run by another version names that version', async () => {
+    const copy = copyOfRun('other-version');
+    edit(join(copy, 'test.json'), (text) =>
+      text.replace(/"version": "[^"]+"/, '"version": "9.8.7"'),
+    );
+    const { exitCode, stdout, stderr } = await ordeal(['replay', copy, ...inFolder]);
+    expect(stderr).toMatch(/made by another build, Ordeal 9\.8\.7\b.*; this is \d+\.\d+/);
+    expect(stdout).toMatch(/^same {2}[\d,]+ events, byte for byte$/m);
+    expect(exitCode).toBe(1);
   });
 
   it('of a run that is not there exits 254', async () => {

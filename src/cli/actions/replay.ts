@@ -1,8 +1,9 @@
-// What `ordeal replay RUN` does: does a stored run again. A simulated one must come out the same,
-// event by event.
+// What `ordeal replay RUN` does: does a stored run again. A simulation that this build made must
+// come out the same, event by event.
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { type Build, buildText, otherBuildOf } from '../../base/build.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import { count } from '../../base/text.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
@@ -10,13 +11,18 @@ import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
 import { createRunDirectory, hasBegun, RunFile, type StoredRun } from '../../run/stored-run.ts';
 import type { RunOutcome } from '../../run/types.ts';
-import { type Comparison, replaySimulated } from '../../search/replay.ts';
+import { type Comparison, type Replayed, replaySimulated } from '../../search/replay.ts';
 import { refuseUnseenMessages } from '../../spec/make-spec.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { type Again, prepareAgain } from '../run/again.ts';
-import { noteChangedSource, readRepeatableRun, registryForRun } from '../run/repeatable-run.ts';
+import {
+  noteChangedSource,
+  noteOtherBuild,
+  readRepeatableRun,
+  registryForRun,
+} from '../run/repeatable-run.ts';
 import { replayTimes } from '../run/replay-times.ts';
 import { printRun, runDocument, storeReport } from '../run/report.ts';
 import { startRunView } from '../run/view.ts';
@@ -39,6 +45,7 @@ export async function run(
 ): Promise<ExitCode> {
   const registry = await registryForRun(options.out, name, options.config);
   const run = readRepeatableRun(options.out, name, registry);
+  noteOtherBuild(context.output, run);
   noteChangedSource(context.output, run, registry);
   const { runtime } = run.test.spec;
   if (options.messages) refuseUnseenMessages(runtime);
@@ -74,20 +81,34 @@ async function replaySimulation(
     if (!hasBegun(directory)) rmSync(directory, { recursive: true, force: true });
   });
   storeReport(output, directory);
+  const otherBuild = otherBuildOf(run.test);
   if (json) {
-    const exitCode = comparison.same ? exitCodes.valid : exitCodes.harness;
+    const exitCode = comparison.same ? exitCodes.valid : exitCodeOfDifference(outcome, otherBuild);
     const results = outcome?.results ?? null;
-    output.json({ comparison, directory: shownPath(directory), results });
+    output.json({ exitCode, comparison, otherBuild, directory: shownPath(directory), results });
     return exitCode;
   }
-  const exitCode = outcome === null ? exitCodes.harness : printOutcome(output, outcome, verbose);
+  const exitCode = outcome === null ? exitCodes.unknown : printOutcome(output, outcome, verbose);
   if (outcome === null) {
     const text = ' the replay was ended: it went on long after the end of the stored run';
     output.progress([span('unknown', 'note  '), text]);
   }
   output.result([...(outcome === null ? [] : [[]]), ...comparisonLines(comparison)]);
-  // A simulation that does not repeat is a failure of ours, whatever the run came to.
-  return comparison.same ? exitCode : exitCodes.harness;
+  if (comparison.same) return exitCode;
+  if (otherBuild !== null) {
+    const text = `  the stored run is from Ordeal ${buildText(otherBuild)}: only that build reproduces it exactly`;
+    output.result([[text]]);
+  }
+  return exitCodeOfDifference(outcome, otherBuild);
+}
+
+/**
+ * A build that cannot reproduce its own simulation has a bug. Another build's run may differ, but
+ * then a replay without a violation says nothing about the stored run.
+ */
+function exitCodeOfDifference(outcome: Replayed['outcome'], otherBuild: Build | null): ExitCode {
+  if (otherBuild === null) return exitCodes.harness;
+  return outcome?.results.verdict === 'invalid' ? exitCodes.invalid : exitCodes.unknown;
 }
 
 function comparisonLines(comparison: Comparison): Line[] {
@@ -124,7 +145,8 @@ async function replayOnce(
     const { exitCode, ...document } = runDocument(outcome);
     const replayOf = shownPath(run.directory);
     const verdictBefore = run.results?.verdict ?? null;
-    output.json({ exitCode, exact: false, replayOf, verdictBefore, ...document });
+    const otherBuild = otherBuildOf(run.test);
+    output.json({ exitCode, exact: false, replayOf, otherBuild, verdictBefore, ...document });
     return exitCode;
   }
   const exitCode = printOutcome(output, outcome, verbose);

@@ -45,7 +45,8 @@ export async function run(
   }
   if (json) {
     const listed = [...shown.map(describe), ...shownBroken.map(describeDamaged)];
-    output.json({ exitCode: exitCodes.valid, runs: listed, removed: prune });
+    const messages = damaged.map(({ message }) => message);
+    output.json({ exitCode: exitCodes.valid, runs: listed, removed: prune, damaged: messages });
   } else {
     const number = count(shown.length + shownBroken.length, 'run');
     const head = `${prune ? 'removed ' : ''}${number} of ${all.length + damaged.length}`;
@@ -57,6 +58,9 @@ export async function run(
 /** A folder of a run whose files cannot be read, and why. */
 interface DamagedRun {
   readonly directory: string;
+  /** The whole error message, with the path of the file. */
+  readonly message: string;
+  /** The same without the run's directory. */
   readonly problem: string;
 }
 
@@ -69,7 +73,8 @@ function readAll(out: string): { readonly runs: StoredRun[]; readonly damaged: D
       runs.push(readStoredRun(directory));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      damaged.push({ directory, problem: messageOf(error).replace(`${directory}/`, '') });
+      const message = messageOf(error);
+      damaged.push({ directory, message, problem: message.replace(`${directory}/`, '') });
     }
   }
   return { runs, damaged };
@@ -117,7 +122,7 @@ function verdictOf({ results }: StoredRun): Verdict | 'partial' {
 }
 
 function describe(run: StoredRun) {
-  const { spec, startedAt, version } = run.test;
+  const { spec, startedAt, version, commit = null } = run.test;
   const { system, workload, nemesis, runtime, seed, bugs } = spec;
   const signature = run.results === null ? null : signatureOf(run.results);
   const directory = shownPath(run.directory);
@@ -134,6 +139,7 @@ function describe(run: StoredRun) {
     bugs,
     startedAt,
     version,
+    commit,
   };
 }
 

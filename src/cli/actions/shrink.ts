@@ -30,6 +30,7 @@ import { type ShrinkOptions, shrinkDefaults } from '../options/shrink.ts';
 import type { Output } from '../output.ts';
 import {
   noteChangedSource,
+  noteOtherBuild,
   readRepeatableRun,
   refuseChanged,
   registryForRun,
@@ -46,6 +47,7 @@ export async function run(
 ): Promise<ExitCode> {
   const registry = await registryForRun(options.out, name, options.config);
   const run = readRepeatableRun(options.out, name, registry);
+  noteOtherBuild(context.output, run);
   noteChangedSource(context.output, run, registry);
   const signature = signatureOfFailure(run);
   const { runtime } = run.test.spec;

@@ -17,7 +17,12 @@ import {
 import { searchOrigin } from '../../search/origin/search-origin.ts';
 import { showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
-import { readRepeatableRun, refuseChanged, registryForRun } from './repeatable-run.ts';
+import {
+  noteOtherBuild,
+  readRepeatableRun,
+  refuseChanged,
+  registryForRun,
+} from './repeatable-run.ts';
 
 /** So many runs it takes mostly, going by planted bugs (bench/hunt). */
 const USUAL_RUNS = 120;
@@ -55,6 +60,7 @@ export async function findOrigin(
   const registry = await registryForRun('', directory, config);
   const run = readRepeatableRun('', directory, registry);
   await refuseChanged(run, registry);
+  noteOtherBuild(output, run);
   const spec = { ...run.test.spec, plan: run.test.spec.plan ?? readStoredPlan(directory) };
   let runs = 0;
   const work = showWork(output, 'origin', () => ({

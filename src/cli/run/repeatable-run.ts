@@ -2,12 +2,13 @@
 // has to be right.
 
 import { join } from 'node:path';
+import { type Build, buildText, otherBuildOf, thisBuild } from '../../base/build.ts';
 import { InputError } from '../../base/errors.ts';
-import { packageVersion } from '../../base/package-root.ts';
 import { registryFor } from '../../registry/open.ts';
 import { findSystem, type Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
+import { signatureOf } from '../../run/signature.ts';
 import { findRun, RunFile, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
 import { replaySimulated } from '../../search/replay.ts';
 import { checkPlan } from '../../spec/plan-file.ts';
@@ -28,12 +29,11 @@ export function registryForRun(
 
 /**
  * Finds a run as `findRun` does. Throws an `InputError` where there is none, where its
- * `test.json` is damaged or of another version, or where it names what this version does not have.
+ * `test.json` is damaged, or where it names what this version does not have.
  */
 export function readRepeatableRun(out: string, name: string, registry: Registry): StoredRun {
   const run = readStoredRun(findRun(out, name), { strict: true });
   const path = join(run.directory, RunFile.test);
-  refuseOtherVersion(run, path);
   const { spec } = run.test;
   const { system } = partsOf(spec, registry);
   if (spec.plan !== null) checkPlan(`${path}: /spec/plan`, spec.plan, { ...spec, system });
@@ -48,25 +48,40 @@ export function noteChangedSource(output: Output, { test }: StoredRun, registry:
   output.progress([span('dim', 'note  '), text]);
 }
 
+/** Prints a note if another build of Ordeal made the run. */
+export function noteOtherBuild(output: Output, { test }: StoredRun): void {
+  const other = otherBuildOf(test);
+  if (other !== null) output.progress([span('dim', 'note  '), ` ${madeByText(other)}`]);
+}
+
 /**
- * What a simulated run is made to do again and again must fail as it did: where its files were
- * changed, that is said before hundreds of attempts. Throws an `InputError`.
+ * Checks that a failed simulation still reproduces, before a search spends hundreds of runs on it.
+ * Throws an `InputError` if it does not.
  */
 export async function refuseChanged(run: StoredRun, registry: Registry): Promise<void> {
-  const { comparison } = await replaySimulated(run, { registry });
-  if (comparison.same) return;
+  const { comparison, outcome } = await replaySimulated(run, { registry });
+  const other = otherBuildOf(run.test);
+  const path = shownPath(run.directory);
+  if (other === null) {
+    if (comparison.same) return;
+    throw new InputError({
+      message: `${path} does not repeat itself: event ${comparison.index} is not as it was`,
+      hint: 'its files were damaged or changed; ordeal replay shows the difference',
+    });
+  }
+  // Another build may also check the same history differently.
+  const stored = run.results && signatureOf(run.results);
+  const replayed = outcome && signatureOf(outcome.results);
+  if (comparison.same && stored === replayed) return;
+  const difference = comparison.same
+    ? `expected ${stored}, got ${replayed ?? 'no violation'}`
+    : `event ${comparison.index} differs`;
   throw new InputError({
-    message: `${shownPath(run.directory)} does not repeat itself: event ${comparison.index} is not as it was`,
-    hint: 'its files were damaged or changed; ordeal replay shows the difference',
+    message: `${path} does not reproduce (${difference}): ${madeByText(other)}`,
+    hint: 'use the build that made it, or store a new run with ordeal replay and use that run',
   });
 }
 
-/** A simulation comes out the same only where the systems and the simulator are the same. */
-function refuseOtherVersion({ test }: StoredRun, path: string): void {
-  const version = packageVersion();
-  if (test.spec.runtime !== 'sim' || test.version === version) return;
-  throw new InputError({
-    message: `${path}: /version is ${test.version}, and this is Ordeal ${version}`,
-    hint: `a simulation repeats itself only in the version that made it: Ordeal ${test.version}`,
-  });
+function madeByText(other: Build): string {
+  return `the run was made by another build, Ordeal ${buildText(other)}; this is ${buildText(thisBuild())}`;
 }

@@ -2,6 +2,7 @@
 // fails, and how often in the same way.
 
 import type { Verdict } from '../../../checkers/checker.ts';
+import { otherBuildOf } from '../../base/build.ts';
 import { intervalOf, intervalText, type Proportion } from '../../base/proportion.ts';
 import { expectedError } from '../../base/system-error.ts';
 import { count } from '../../base/text.ts';
@@ -64,7 +65,8 @@ export async function replayTimes(
   if (json) {
     const counts = { times, failed: failed.hits, interval: intervalOf(failed), same };
     const replayOf = shownPath(run.directory);
-    output.json({ exitCode, exact: false, replayOf, signature, ...counts, runs });
+    const otherBuild = otherBuildOf(run.test);
+    output.json({ exitCode, exact: false, replayOf, otherBuild, signature, ...counts, runs });
     return exitCode;
   }
   const worst = runs.find(({ verdict }) => exitCodeOfGate(verdict) === exitCode)?.verdict;
@@ -87,7 +89,9 @@ async function repeat(
   try {
     const { observer } = view;
     const { results, directory } = await again.perform(again.spec, {
-      ...{ observer, signal, keepMessages },
+      observer,
+      signal,
+      keepMessages,
     });
     storeReport(output, directory);
     const { verdict, doubts } = results;

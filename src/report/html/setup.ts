@@ -1,5 +1,6 @@
 // How the run was set up, what the checkers said, and what this page leaves out.
 
+import { buildOf, buildText } from '../../base/build.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { formatNumber } from '../../base/text.ts';
 import { type Content, type Markup, markup } from './markup.ts';
@@ -22,7 +23,7 @@ export function setupSection({ test, results, leftOut }: ReportData): Markup {
     ['Operation timeout', formatDuration(spec.operationTimeoutMs)],
     ['Seed', String(spec.seed)],
     ['Started', test.startedAt],
-    ['Ordeal', test.version],
+    ['Ordeal', buildText(buildOf(test))],
     ...Object.entries(facts).map(
       ([name, value]) => [name, typeof value === 'string' ? value : JSON.stringify(value)] as const,
     ),
