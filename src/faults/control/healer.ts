@@ -1,0 +1,104 @@
+// Heals faults: concludes the measurement, removes the fault from the desired state, and records
+// the evidence.
+
+import { OVER, sleep } from '../../base/clock.ts';
+import { messageOf } from '../../base/errors.ts';
+import type { Free, Places, Turn } from '../turns.ts';
+import type { Nemesis } from '../vocabulary/nemesis.ts';
+import type { Carried } from './active-faults.ts';
+import type { ControllerParts } from './parts.ts';
+
+/** How often a fault without an effect is looked at once all nodes run, and at what intervals. */
+const LAST_LOOKS = 5;
+const LAST_LOOK_PAUSE_MS = 300;
+
+export class Healer {
+  readonly #parts: ControllerParts;
+  readonly #planStart: () => number;
+  readonly #overdue = new Set<string>();
+
+  /** `planStart` returns when the plan began, in nanoseconds since the start of the run. */
+  constructor(parts: ControllerParts, planStart: () => number) {
+    this.#parts = parts;
+    this.#planStart = planStart;
+  }
+
+  /** Faults that are past their planned end and have yet to show an effect. */
+  get overdue(): ReadonlySet<string> {
+    return this.#overdue;
+  }
+
+  async healAll(): Promise<void> {
+    const { cluster, active, turns } = this.#parts;
+    const all = active.all();
+    const idsOf = (place: Nemesis['healed']): readonly string[] =>
+      all.filter(({ nemesis }) => nemesis.healed === place).map(({ fault }) => fault.id);
+    // Nodes first: what is still on then can be measured on nodes that run.
+    for (const id of idsOf('first')) {
+      await turns.begin(async (turn) => {
+        const carried = active.get(id);
+        if (carried === undefined) return;
+        await turn.step(carried.places, () => carried.measurement.force());
+        await this.heal(id, false, turn);
+      });
+    }
+    for (const id of [...idsOf(undefined), ...idsOf('last')]) {
+      for (let looks = 1; active.has(id); looks++) {
+        if (looks > 1) await sleep(cluster.clock, LAST_LOOK_PAUSE_MS);
+        await turns.begin((turn) => this.heal(id, looks < LAST_LOOKS, turn));
+      }
+    }
+  }
+
+  /** Ends one fault; a patient call leaves it on where nothing shows yet that it took effect. */
+  async heal(id: string, patient: boolean, turn: Turn): Promise<void> {
+    const carried = this.#parts.active.get(id);
+    if (carried === undefined) return;
+    await turn.step(carried.places, (here, free) => this.#end(carried, patient, here, free));
+  }
+
+  async #end(carried: Carried, patient: boolean, here: Places, free: Free): Promise<void> {
+    const { cluster, active, log, encounters } = this.#parts;
+    const { fault, measurement, injectedAt, resolved, hit } = carried;
+    const { id, kind } = fault;
+    // Somebody else may have been there first.
+    if (!active.has(id)) return;
+    const concluded = await measurement.conclude();
+    if (!concluded.effective && patient && !measurement.endTells()) {
+      this.#overdue.add(id);
+      return;
+    }
+    carried.rhythm?.abort(OVER);
+    this.#overdue.delete(id);
+    active.delete(id);
+    try {
+      await this.#undo(here, free);
+    } catch (error) {
+      log.doubt(fault, `could not be healed: ${messageOf(error)}`);
+    }
+    const healedAt = cluster.clock.now();
+    const operationsMet = encounters.end(id);
+    const evidence = await measurement.withAftermath(concluded);
+    const start = this.#planStart();
+    const planned = {
+      at: fault.moment === undefined ? start + fault.at * 1e6 : injectedAt,
+      until: start + fault.until * 1e6,
+    };
+    log.healed({ id, kind, injectedAt, healedAt, planned, operationsMet, hit, resolved, evidence });
+  }
+
+  /** Other faults may hit a node as soon as it is back, however long its companions take. */
+  async #undo(here: Places, free: Free): Promise<void> {
+    const { active } = this.#parts;
+    const places = [...(here ?? [])];
+    const nodes = places.filter((place) => place.startsWith('node '));
+    if (nodes.length < 2) return active.apply(here);
+    await active.apply(new Set(places.filter((place) => !nodes.includes(place))));
+    const back = nodes.map(async (node) => {
+      await active.apply(new Set([node]));
+      free(node);
+    });
+    await Promise.allSettled(back);
+    await Promise.all(back);
+  }
+}

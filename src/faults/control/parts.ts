@@ -1,0 +1,44 @@
+// The inputs of a fault controller, and the state that its parts share.
+
+import type { Random } from '../../base/random.ts';
+import type { Survey } from '../../run/monitor.ts';
+import type { FaultPlan } from '../../runtime/faults.ts';
+import type { Capabilities, Cluster } from '../../runtime/types.ts';
+import type { Moment } from '../../system/system.ts';
+import type { ClockLog } from '../clock-log.ts';
+import type { Disturbance } from '../disturbance.ts';
+import type { Encounters } from '../encounters.ts';
+import type { FaultLog, FaultLogOptions } from '../fault-log.ts';
+import type { OwnFaults } from '../own-faults.ts';
+import type { Turns } from '../turns.ts';
+import type { UndisturbedClocks } from '../undisturbed-clocks.ts';
+import type { Nemesis } from '../vocabulary/nemesis.ts';
+import type { ActiveFaults } from './active-faults.ts';
+
+export interface FaultControllerOptions extends FaultLogOptions {
+  readonly cluster: Cluster;
+  readonly capabilities: Capabilities;
+  readonly plan: FaultPlan;
+  readonly random: Random;
+  /** What the nodes are: asked now, or as they said last. */
+  readonly survey: (isAsked: boolean) => Promise<Survey>;
+  /** What faults may lie in wait for. */
+  readonly moments: readonly Moment[];
+  /** The record of a kind of fault. */
+  readonly nemesisOf: (kind: string) => Nemesis;
+  /** Measures clocks, and keeps what was measured. */
+  readonly clocks: ClockLog;
+  readonly encounters: Encounters;
+  /** What the system's own definition does. */
+  readonly own: OwnFaults;
+  /** Whether each action is over before the next one begins, however late that makes it. */
+  readonly oneByOne: boolean;
+}
+
+export interface ControllerParts extends FaultControllerOptions {
+  readonly disturbance: Disturbance;
+  readonly active: ActiveFaults;
+  readonly log: FaultLog;
+  readonly turns: Turns;
+  readonly undisturbed: UndisturbedClocks;
+}
