@@ -31,7 +31,8 @@ export async function leaveCoreAlone(
   faults: FaultController,
   { core, work, rest, capabilities, random }: LivenessParts,
 ): Promise<LivenessAttempt | null> {
-  const { cluster, recorder, workSignal } = live;
+  const { cluster, clients, signals } = live;
+  const { recorder } = live.recording;
   await faults.healAll();
   const suffices = await sufficient(core, live);
   const drawn = drawCore(cluster.nodes, faults.undamaged(), suffices, capabilities, random);
@@ -44,12 +45,12 @@ export async function leaveCoreAlone(
   };
   note('start', drawn);
   const stuck = stuckSubjects(recorder.history, work.required);
-  await live.interpret(untilServed(rest, work.required, stuck), LIVENESS_BOUND_MS);
+  await clients.interpret(untilServed(rest, work.required, stuck), LIVENESS_BOUND_MS);
   const until = cluster.clock.now();
   note('heal', {});
   // What was under way when the others were broken may have made it depend on them after all.
   const isObliged = (await sufficient(core, live))(drawn.core);
-  return workSignal.aborted || !isObliged ? null : { ...drawn, from, until };
+  return signals.work.aborted || !isObliged ? null : { ...drawn, from, until };
 }
 
 /** Which nodes suffice as things are now. */

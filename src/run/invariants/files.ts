@@ -12,7 +12,7 @@ export async function lookAtFiles(live: LiveRun, invariants: InvariantWatch): Pr
   const readStored = cluster.observation?.readStored;
   if (processes === undefined || readStored === undefined || names.length === 0) return;
   const statuses = monitor.last;
-  live.closeClients();
+  live.clients.close();
   await Promise.all(cluster.nodes.map((node) => processes.kill(node)));
   for (const name of names) {
     const texts = await Promise.all(cluster.nodes.map((node) => readStored(node, name)));

@@ -15,7 +15,7 @@ export async function awaitRest(
   invariants: InvariantWatch,
   undamaged: readonly NodeId[],
 ): Promise<void> {
-  live.closeClients();
+  live.clients.close();
   const { clock } = live.cluster;
   const start = clock.now();
   const areDone = (statuses: Statuses): boolean => {
@@ -24,5 +24,5 @@ export async function awaitRest(
     );
     return invariants.areDutiesDone(new Map(counted), start, clock.now());
   };
-  await live.monitor.until(areDone, Number.POSITIVE_INFINITY, live.signal);
+  await live.monitor.until(areDone, Number.POSITIVE_INFINITY, live.signals.run);
 }

@@ -1,0 +1,129 @@
+// The clients of a live run: opens them on demand, runs generators on them, and closes them.
+
+import type { OrdealError } from '../../base/errors.ts';
+import type { Random } from '../../base/random.ts';
+import type { Encounters } from '../../faults/encounters.ts';
+import type { Generator } from '../../generator/generator.ts';
+import type { Recorder } from '../../history/recorder.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Cluster, Connection } from '../../runtime/types.ts';
+import type { ClientRun } from '../../system/client-run.ts';
+import type { Client } from '../../system/system.ts';
+import type { RunDependencies } from '../dependencies.ts';
+import {
+  closeThreads,
+  createThreads,
+  type Interpreted,
+  interpret,
+  type Threads,
+} from '../interpreter.ts';
+import type { Monitor } from '../monitor.ts';
+import { connectTo, endpointOf } from '../reach-node.ts';
+import type { Doubt, RunSpec } from '../types.ts';
+import { ClientConduct } from './conduct.ts';
+import { healthClient } from './health-client.ts';
+
+export interface RunClientsParts {
+  readonly spec: RunSpec;
+  readonly dependencies: RunDependencies;
+  readonly cluster: Cluster;
+  readonly monitor: Monitor;
+  readonly recorder: Recorder;
+  readonly encounters: Encounters;
+  readonly random: Random;
+  /** Aborted when the clients must stop. */
+  readonly signal: AbortSignal;
+  /** Whether outstanding operations may be left indeterminate once the signal has aborted. */
+  readonly mayAbandon: () => boolean;
+  /** Called by a client that cannot work at all. */
+  readonly giveUp: (error: OrdealError) => void;
+}
+
+export class RunClients {
+  readonly #parts: RunClientsParts;
+  readonly #threads: Threads;
+  readonly #conduct = new ClientConduct();
+  readonly #end = new AbortController();
+  readonly #clientRun: ClientRun = {
+    signal: this.#end.signal,
+    misspoke: (text) => this.#conduct.misspoke(text),
+  };
+
+  constructor(parts: RunClientsParts) {
+    this.#parts = parts;
+    this.#threads = createThreads(parts.spec.concurrency);
+  }
+
+  /** Client behaviour that could make a correct system look wrong. */
+  get doubts(): readonly Doubt[] {
+    const { recorder, cluster } = this.#parts;
+    return this.#conduct.doubts(recorder.history, cluster.servers?.lastSent);
+  }
+
+  /** Runs a generator for so long at most. */
+  interpret(generator: Generator, limitMs: number): Promise<Interpreted> {
+    const { spec, cluster, recorder, signal, mayAbandon } = this.#parts;
+    const { clock } = cluster;
+    return interpret({
+      clock,
+      generator,
+      threads: this.#threads,
+      recorder,
+      open: (process) => this.#openClient(process),
+      operationTimeoutMs: spec.operationTimeoutMs,
+      deadline: clock.now() + limitMs * 1e6,
+      signal,
+      mayAbandon,
+    });
+  }
+
+  async #openClient(process: number): Promise<Client> {
+    const { spec, dependencies, cluster, monitor, encounters, random, giveUp } = this.#parts;
+    const { nodes, clock } = cluster;
+    const { system, workload } = dependencies;
+    const asks = (node: NodeId): void => encounters.asked(process, node);
+    if (workload.needsNoClient) return healthClient({ monitor, system, asks, nodes });
+    return system.openClient({
+      run: this.#clientRun,
+      process,
+      nodes,
+      home: nodes[process % nodes.length] as NodeId,
+      clock,
+      random: random.fork(`c${process}`),
+      timeoutMs: spec.operationTimeoutMs,
+      connect: (node) => this.#connect(process, node),
+      endpoint: (node, port) => endpointOf(cluster, `c${process}`, node, port),
+      asks,
+      workload: spec.workload,
+      options: spec.options,
+      answeredLate: (f) => this.#conduct.answeredLate(f),
+      giveUp,
+    });
+  }
+
+  /** A connection whose requests are known to whoever counts what faults met. */
+  async #connect(process: number, node: NodeId): Promise<Connection> {
+    const { cluster, encounters } = this.#parts;
+    encounters.asked(process, node);
+    const connection = await connectTo(cluster, `c${process}`, node);
+    return {
+      node,
+      request: (body, timeoutMs) => {
+        encounters.asked(process, node);
+        return connection.request(body, timeoutMs);
+      },
+      close: () => connection.close(),
+    };
+  }
+
+  /** Closes the clients that are open. */
+  close(): void {
+    closeThreads(this.#threads);
+  }
+
+  /** Closes the clients, and aborts `ClientRun.signal` so that they release what they share. */
+  stop(): void {
+    this.close();
+    this.#end.abort();
+  }
+}

@@ -1,0 +1,77 @@
+// Collects the failures of a live run, and ends the run on those that it cannot survive.
+
+import { HarnessError, messageOf, NodeError, type OrdealError } from '../../base/errors.ts';
+import { expectedError } from '../../base/system-error.ts';
+import { doubtOfFullDisk } from '../run-files.ts';
+import type { Doubt } from '../types.ts';
+import type { RunSignals } from './run-signals.ts';
+
+export class Failures {
+  readonly #signals: RunSignals;
+  readonly #doubts: Doubt[] = [];
+  /** A call to the runtime that failed, and ended the run. */
+  #failure: Doubt | null = null;
+  #broken: OrdealError | null = null;
+  #hasServed = false;
+
+  constructor(signals: RunSignals) {
+    this.#signals = signals;
+  }
+
+  /** Why the clients cannot work at all. */
+  get broken(): OrdealError | null {
+    return this.#broken;
+  }
+
+  get doubts(): readonly Doubt[] {
+    // A call that failed says less than whoever found out why.
+    const isExplained = this.#doubts.some(({ code }) => code === 'engine-lost');
+    if (this.#failure === null || isExplained) return this.#doubts;
+    return [...this.#doubts, this.#failure];
+  }
+
+  /** From now on, a node that fails to start is the system's failure, not a setup error. */
+  noteServed(): void {
+    this.#hasServed = true;
+  }
+
+  /** Records a reason for `unknown`; the run continues. */
+  note(doubt: Doubt): void {
+    this.#doubts.push(doubt);
+  }
+
+  /** Ends the run, with the reason why it shows nothing. */
+  give(doubt: Doubt): void {
+    this.note(doubt);
+    this.#signals.abort();
+  }
+
+  /**
+   * Ends the run because what it stands on failed. Throws where that is a mistake of ours, or the
+   * user's doing.
+   */
+  fail(error: unknown): void {
+    const expected = expectedError(error);
+    if (expected instanceof NodeError && this.#hasServed) {
+      // The system's own doing, as if it had stopped later: what it did until then can be judged.
+      this.give({ code: 'no-recovery', text: expected.message });
+      return;
+    }
+    if (!(expected instanceof HarnessError)) throw error;
+    this.#failure ??= doubtOfFullDisk(error) ?? lossOf(expected);
+    this.#signals.abort();
+  }
+
+  /** Ends the run because the clients cannot work. The first error is kept as `broken`. */
+  giveUp(error: OrdealError): void {
+    this.#broken ??= error;
+    this.#signals.abort();
+  }
+}
+
+/** The runtime below the nodes failed; what to do about it belongs to that. */
+export function lossOf(error: Error): Doubt {
+  const hint = error instanceof HarnessError ? error.hint : undefined;
+  const text = hint === undefined ? messageOf(error) : `${messageOf(error)}; ${hint}`;
+  return { code: 'engine-lost', text };
+}

@@ -1,0 +1,39 @@
+// Handles nodes that exit by themselves.
+
+import type { NodeExit } from '../../runtime/types.ts';
+import type { RunObserver } from '../types.ts';
+import type { Failures } from './failures.ts';
+
+export class NodeExits {
+  /** Nodes that stopped by themselves. */
+  readonly all: NodeExit[] = [];
+  /** Whether a fault calls for a node's exit. */
+  excuses: ((exit: NodeExit) => boolean) | null = null;
+  /** Told of every exit that no fault calls for. */
+  onExit: ((exit: NodeExit) => void) | null = null;
+  readonly #failures: Failures;
+  readonly #observer: RunObserver;
+  readonly #exited = new AbortController();
+
+  constructor(failures: Failures, observer: RunObserver) {
+    this.#failures = failures;
+    this.#observer = observer;
+  }
+
+  /** Aborted at the first exit. */
+  get signal(): AbortSignal {
+    return this.#exited.signal;
+  }
+
+  handle(exit: NodeExit): void {
+    const isExcused = this.excuses?.(exit) ?? false;
+    if (!isExcused) {
+      const text = `${exit.node} stopped by itself: ${exit.reason}`;
+      this.#failures.note({ code: 'node-exited', text });
+      this.onExit?.(exit);
+    }
+    this.#observer.nodeExit?.(exit);
+    this.all.push(exit);
+    this.#exited.abort();
+  }
+}

@@ -1,0 +1,109 @@
+// Records a live run: its history, faults, node statuses, clocks and metrics.
+
+import type { Json, JsonObject } from '../../base/json.ts';
+import type { LineFileOptions } from '../../base/line-file.ts';
+import { ClockLog } from '../../faults/clock-log.ts';
+import { createRecorder, type Recorder } from '../../history/recorder.ts';
+import type { Op } from '../../history/types.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Cluster } from '../../runtime/types.ts';
+import type { NodeStatus } from '../../system/system.ts';
+import { type RunDependencies, readsMetrics } from '../dependencies.ts';
+import { MetricLog } from '../metrics/metric-log.ts';
+import type { Monitor, Statuses } from '../monitor.ts';
+import { RunFiles } from '../run-files.ts';
+import { RunFile } from '../stored-run.ts';
+import type { Doubt, RunSpec } from '../types.ts';
+
+/** How long a node may take to tell its metrics. */
+const METRICS_TIMEOUT_MS = 2_000;
+
+export interface RecordingParts {
+  readonly spec: RunSpec;
+  readonly dependencies: RunDependencies;
+  readonly cluster: Cluster;
+  readonly monitor: Monitor;
+  /** Called with every event of the history. */
+  readonly onOp: (op: Op) => void;
+  /** Called once if a file cannot be written. */
+  readonly onRefusal: (doubt: Doubt) => void;
+}
+
+export class Recording {
+  readonly recorder: Recorder;
+  readonly storeFault: (line: Json) => void;
+  readonly clocks: ClockLog;
+  readonly #parts: RecordingParts;
+  readonly #files: RunFiles;
+  readonly #storeStatus: (line: Json) => void;
+  /** Null where nobody wants to know. */
+  readonly #metrics: MetricLog | null;
+
+  constructor(parts: RecordingParts) {
+    const { spec, dependencies, cluster, monitor, onOp, onRefusal } = parts;
+    this.#parts = parts;
+    this.#files = new RunFiles(dependencies.directory, onRefusal);
+    // A simulation repeats itself: a killed one loses nothing that cannot be had again.
+    const gathering = { gather: spec.runtime === 'sim' };
+    const history = this.#files.open(RunFile.history, gathering);
+    this.recorder = createRecorder(cluster.clock, history, onOp);
+    this.storeFault = this.#files.openJson(RunFile.faults);
+    this.#storeStatus = this.#files.openJson(RunFile.status);
+    const { wallClock } = dependencies.system;
+    const askTime = wallClock && ((node: NodeId) => wallClock(monitor.accessTo(node)));
+    this.clocks = new ClockLog(cluster, this.#files.openJson(RunFile.clocks), askTime);
+    this.#metrics = readsMetrics(dependencies) ? this.#openMetrics(gathering) : null;
+  }
+
+  #openMetrics(options: LineFileOptions): MetricLog {
+    const { dependencies, cluster, monitor } = this.#parts;
+    const { observer, system } = dependencies;
+    const store = this.#files.openJson(RunFile.metrics, options);
+    return new MetricLog(
+      cluster,
+      async (node) => (await system.metrics?.(monitor.accessTo(node), METRICS_TIMEOUT_MS)) ?? null,
+      (line) => {
+        store(line);
+        observer.measured?.(line);
+      },
+    );
+  }
+
+  /** Metrics are read whenever the monitor has polled the nodes. */
+  polled(statuses: Statuses): void {
+    this.#metrics?.polled(statuses);
+  }
+
+  /** Stores every change of a node's status, and all clocks every `intervalMs`, until the signal. */
+  async watch(intervalMs: number, signal: AbortSignal): Promise<void> {
+    const { dependencies, cluster, monitor } = this.#parts;
+    const { clock } = cluster;
+    const isKept = dependencies.directory !== null;
+    const clocks = isKept ? this.clocks.watch(intervalMs, signal) : null;
+    await monitor.watch(clock, intervalMs, signal, (node, status) => {
+      this.#storeStatus({ time: clock.now(), node, ...describeStatus(status) });
+      dependencies.observer.nodeStatus?.(node, status);
+    });
+    await clocks;
+  }
+
+  close(): void {
+    this.recorder.close();
+    this.#metrics?.close();
+    this.#files.close();
+  }
+}
+
+function describeStatus(status: NodeStatus | null): JsonObject {
+  if (status === null) return { role: null, leader: null, details: null };
+  return { role: status.role, leader: status.leader, details: status.details };
+}
+
+/** The last status of every node, as it is stored. */
+export function describeStatuses(
+  statuses: ReadonlyMap<NodeId, NodeStatus | null>,
+): Record<NodeId, JsonObject | null> {
+  return Object.fromEntries(
+    [...statuses].map(([node, status]) => [node, status === null ? null : describeStatus(status)]),
+  );
+}

@@ -1,0 +1,103 @@
+// The last stage of a run: checks the history, and assembles and stores the results.
+
+import { hostMonotonicMs } from '../../base/clock.ts';
+import { type EngineLostError, InterruptedError, messageOf } from '../../base/errors.ts';
+import { reachedBy } from '../../coverage/reached.ts';
+import { brokenAssumptions } from '../../faults/assumptions.ts';
+import type { History } from '../../history/types.ts';
+import { asksForFaults, judgeHistory, untallied } from '../judge.ts';
+import { lossOf } from '../live/failures.ts';
+import type { LiveRun } from '../live-run.ts';
+import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from '../run-checkers.ts';
+import type { RunOutcome, RunResults } from '../types.ts';
+import { countOperations, judgeRun, reachedRate } from '../verdict.ts';
+import type { PreparedRun } from './prepare.ts';
+import { storeResults } from './store.ts';
+
+/** What a run leaves in memory. */
+interface Happened extends Pick<LiveRun, 'faults' | 'stopped' | 'moments'> {
+  readonly history: History;
+}
+
+const NOTHING: Happened = { history: [], faults: [], stopped: null, moments: {} };
+
+/** If the user interrupted the run, stores what there is and throws an `InterruptedError`. */
+export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunOutcome> {
+  const { spec, work, phases } = run;
+  const { signal, directory, tally = true } = run.dependencies;
+  const { history } = live.recording.recorder;
+  const { faults, stopped, moments } = live;
+  const happened = { history, faults, stopped, moments };
+  if (signal.aborted) {
+    run.doubts.push({ code: 'interrupted', text: 'the run was interrupted' });
+    storeResults(run, resultsOf(run, happened, {}));
+    throw new InterruptedError({
+      message: `interrupted after ${history.length} events`,
+      ...(directory === null ? {} : { hint: `the partial run is in ${directory}` }),
+    });
+  }
+  phases.enter('check', `${history.length} events`);
+  const about = {
+    work: tally ? work : untallied(work),
+    plan: asksForFaults(spec) ? run.plan : null,
+    faults,
+    liveness: run.liveness,
+    inside: run.invariants.result,
+    stopped,
+    runtime: spec.runtime,
+    availability: spec.availability,
+  };
+  const { checkers, doubts } = await judgeHistory(history, about, {
+    timeMsMax: DEFAULT_CHECK_TIME_MS,
+    memoryBytesMax: DEFAULT_CHECK_MEMORY_BYTES,
+    now: hostMonotonicMs,
+  });
+  run.doubts.push(...doubts);
+  phases.enter('check', 'done');
+  return finish(run, resultsOf(run, happened, checkers));
+}
+
+/** The `unknown` outcome of a run that lost its container engine before it had a history. */
+export function concludeLostRun(run: PreparedRun, error: EngineLostError): RunOutcome {
+  run.doubts.push(lossOf(error));
+  return finish(run, resultsOf(run, NOTHING, {}));
+}
+
+function resultsOf(
+  run: PreparedRun,
+  { history, faults, stopped, moments }: Happened,
+  checkers: RunResults['checkers'],
+): RunResults {
+  const { spec, dependencies, plan, phases, invariants } = run;
+  const { verdict, doubts } = judgeRun(checkers, run.doubts);
+  return {
+    verdict,
+    checkers,
+    doubts,
+    faults,
+    operations: countOperations(history),
+    reachedRate: reachedRate(history, phases.startsNs),
+    ...brokenAssumptions(faults, dependencies.system, spec.options),
+    nodes: run.statuses,
+    durationsMs: phases.durationsMs,
+    phasesNs: phases.startsNs,
+    stopped,
+    liveness: run.liveness,
+    reached: reachedBy(dependencies, plan, moments, invariants.reached),
+  };
+}
+
+/**
+ * Stores what the run came to. Where that cannot be stored, only a violation is worth telling: it
+ * stands by itself.
+ */
+function finish(run: PreparedRun, results: RunResults): RunOutcome {
+  const { directory, observer } = run.dependencies;
+  try {
+    storeResults(run, results);
+  } catch (error) {
+    if (results.verdict !== 'invalid') throw error;
+    observer.warning?.(`what the run came to is not stored: ${messageOf(error)}`);
+  }
+  return { spec: run.spec, results, directory: directory ?? '' };
+}

@@ -1,0 +1,116 @@
+// The phases between a started and a stopped cluster: main, liveness, heal and final.
+
+import { sleep } from '../../base/clock.ts';
+import { hook } from '../../base/hook.ts';
+import type { FaultController } from '../../faults/controller.ts';
+import type { Generator } from '../../generator/generator.ts';
+import { script } from '../../generator/script.ts';
+import { lookAtFiles } from '../invariants/files.ts';
+import { awaitRest } from '../invariants/rest.ts';
+import { asksForLiveness } from '../judge.ts';
+import { describeStatuses } from '../live/recording.ts';
+import type { LiveRun } from '../live-run.ts';
+import { leaveCoreAlone } from '../liveness-phase.ts';
+import { mainGenerator } from '../main-generator.ts';
+import { coreOf } from '../parts.ts';
+import { createController } from './create-controller.ts';
+import type { PreparedRun } from './prepare.ts';
+import { awaitRecovery, awaitStart } from './readiness.ts';
+
+/** How long the final reads may take. */
+const FINAL_TIMEOUT_MS = 20_000;
+/** How often the nodes are asked for their status while a run goes on. */
+const STATUS_INTERVAL_MS = 500;
+
+export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
+  const { signals, failures, recording } = live;
+  if (!(await awaitStart(run, live))) return;
+  const watching = recording
+    .watch(STATUS_INTERVAL_MS, signals.watch)
+    .catch((error) => failures.fail(error));
+  const judging = live.watchViolations();
+  const faults = createController(run, live);
+  hook(live.exits, 'excuses', (exit) => faults.excuses(exit));
+  try {
+    const rest = await mainPhase(run, live, faults);
+    await livenessPhase(run, live, faults, rest);
+  } finally {
+    await healPhase(run, live, faults);
+    run.doubts.push(...faults.doubts);
+    live.faults = faults.records;
+  }
+  // A violation stands, whatever the final reads would show.
+  const goesOn = !signals.run.aborted && live.stopped === null;
+  if (goesOn && (await awaitRecovery(run, live))) {
+    await finalPhase(run, live);
+    if (asksForLiveness(run.spec)) await awaitRest(live, run.invariants, faults.undamaged());
+  }
+  run.statuses = describeStatuses(live.monitor.last);
+  signals.endWatch();
+  await Promise.all([watching, judging]);
+  if (!signals.run.aborted) await lookAtFiles(live, run.invariants);
+}
+
+/** Returns what is left for the clients to ask. */
+async function mainPhase(
+  { spec, plan, work, random, phases }: PreparedRun,
+  { cluster, clients, signals }: LiveRun,
+  faults: FaultController,
+): Promise<Generator> {
+  const { clock } = cluster;
+  phases.enter('main', `${plan.length} faults planned`, clock);
+  const generator = mainGenerator(spec, random.fork('pace'), work.generator);
+  const injecting = faults.run(signals.work);
+  const end = clock.now() + spec.timeLimitMs * 1e6;
+  // Both must have come to their end, whichever fails first: what a fault still changes cannot be
+  // healed behind it.
+  const [worked, injected] = await Promise.allSettled([
+    clients.interpret(generator, spec.timeLimitMs),
+    injecting,
+  ]);
+  if (worked.status === 'rejected') throw worked.reason;
+  if (injected.status === 'rejected') throw injected.reason;
+  // A script may be over sooner; what comes after it still comes at its time.
+  if (spec.script !== null) await sleep(clock, (end - clock.now()) / 1e6, signals.work);
+  return worked.value.rest;
+}
+
+async function livenessPhase(
+  run: PreparedRun,
+  live: LiveRun,
+  faults: FaultController,
+  rest: Generator,
+): Promise<void> {
+  const { spec, dependencies, work, capabilities, random, phases } = run;
+  if (!asksForLiveness(spec) || live.signals.work.aborted) return;
+  phases.enter('liveness', 'a core is left in peace, the others are broken', live.cluster.clock);
+  run.liveness = await leaveCoreAlone(live, faults, {
+    core: coreOf(dependencies.system, spec),
+    work,
+    rest,
+    capabilities,
+    random: random.fork('liveness'),
+  });
+}
+
+function healPhase(run: PreparedRun, live: LiveRun, faults: FaultController): Promise<void> {
+  run.phases.enter('heal', 'healing everything', live.cluster.clock);
+  return faults
+    .healAll()
+    .then(() => faults.hold({}))
+    .catch((error) => live.failures.fail(error));
+}
+
+async function finalPhase(
+  { spec, work, phases, doubts }: PreparedRun,
+  { cluster, clients, signals }: LiveRun,
+): Promise<void> {
+  if (work.final === null) return;
+  const generator = spec.script === null ? work.final() : script(spec.script.final);
+  phases.enter('final', 'final reads', cluster.clock);
+  const { ended } = await clients.interpret(generator, FINAL_TIMEOUT_MS);
+  if (!ended && !signals.work.aborted) {
+    const text = `the final reads were not done within ${FINAL_TIMEOUT_MS / 1000} s`;
+    doubts.push({ code: 'final-reads-failed', text });
+  }
+}

@@ -1,0 +1,74 @@
+// The second stage of a run: starts the cluster, drives it, and always stops it.
+
+import { hostTimestamp } from '../../base/clock.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { needsOf } from '../../faults/capabilities.ts';
+import type { Cluster, ClusterSpec } from '../../runtime/types.ts';
+import { nodeNames } from '../../system/node-names.ts';
+import { LiveRun } from '../live-run.ts';
+import { openMessageLog } from '../run-files.ts';
+import { pointLatest } from '../stored-run.ts';
+import { drive } from './drive.ts';
+import type { PreparedRun } from './prepare.ts';
+import { storePlan, storeTest } from './store.ts';
+
+/** Returns the stopped run, with everything that it recorded. */
+export async function performRun(run: PreparedRun): Promise<LiveRun> {
+  const { runtime, signal, directory, observer, keepMessages, onMessage } = run.dependencies;
+  const startedAt = hostTimestamp();
+  // First of all, so that a run that is killed before its cluster is there can be seen.
+  storeTest(run, {}, startedAt);
+  storePlan(run);
+  const spec = clusterSpecOf(run);
+  run.phases.enter('start', `${spec.nodes.length} nodes of ${spec.system} on ${runtime.name}`);
+  const messages = openMessageLog(keepMessages === true ? directory : null, onMessage);
+  try {
+    const cluster = await runtime.start({ ...spec, ...messages.recorder }, signal);
+    const live = new LiveRun(run, cluster);
+    try {
+      storeTest(run, factsOf(run, cluster), startedAt);
+      if (directory !== null) pointLatest(directory);
+      await drive(run, live);
+    } catch (error) {
+      live.failures.fail(error);
+    } finally {
+      await stop(run, live);
+    }
+    if (live.failures.broken !== null) throw live.failures.broken;
+    return live;
+  } finally {
+    const failure = messages.close();
+    if (failure !== null) observer.warning?.(`the record of messages is not whole: ${failure}`);
+  }
+}
+
+function clusterSpecOf({ spec, dependencies, runId, plan, invariants }: PreparedRun): ClusterSpec {
+  const { system, directory, watchClients } = dependencies;
+  const nodes = nodeNames(spec);
+  return {
+    runId,
+    system: spec.system,
+    implementation: system.implementation,
+    nodes,
+    bugs: spec.bugs,
+    options: spec.options,
+    workload: spec.workload,
+    seed: spec.seed,
+    directory: directory ?? '',
+    needs: needsOf(plan, watchClients ? ['disturb-clients'] : []),
+    onlyCopies: system.disks?.onlyCopies?.(nodes) ?? [],
+    ...invariants.listener,
+  };
+}
+
+function factsOf({ dependencies }: PreparedRun, { facts }: Cluster): JsonObject {
+  const { intensity = null } = dependencies;
+  return intensity === null ? facts : { ...facts, intensity: { ...intensity } };
+}
+
+async function stop(run: PreparedRun, live: LiveRun): Promise<void> {
+  run.phases.enter('stop', 'stopping the cluster');
+  const left = await live.stop();
+  for (const text of left) run.dependencies.observer.warning?.(text);
+  run.doubts.push(...live.allDoubts);
+}

@@ -1,0 +1,72 @@
+// The first stage of a run: makes the fault plan and the workload, and refuses a plan that the
+// runtime cannot carry out. Nothing is started or written yet.
+
+import type { LivenessAttempt } from '../../../checkers/liveness.ts';
+import type { WorkloadRun } from '../../../workloads/workload.ts';
+import { hostTimestamp } from '../../base/clock.ts';
+import { createRandom, type Random, randomSeed } from '../../base/random.ts';
+import { checkCapabilities } from '../../faults/capabilities.ts';
+import { makePlan } from '../../faults/plan/make-plan.ts';
+import type { FaultPlan } from '../../runtime/faults.ts';
+import type { Capabilities } from '../../runtime/types.ts';
+import { nodeNames } from '../../system/node-names.ts';
+import type { RunDependencies } from '../dependencies.ts';
+import { type InvariantWatch, watchInvariants } from '../invariants/watch.ts';
+import { PhaseLog } from '../phase-log.ts';
+import type { Doubt, RunResults, RunSpec } from '../types.ts';
+
+/** The state that all later stages share. */
+export interface PreparedRun {
+  readonly spec: RunSpec;
+  readonly dependencies: RunDependencies;
+  readonly runId: string;
+  readonly random: Random;
+  readonly capabilities: Capabilities;
+  readonly plan: FaultPlan;
+  readonly work: WorkloadRun;
+  readonly invariants: InvariantWatch;
+  readonly phases: PhaseLog;
+  /** Reasons for an `unknown` verdict; each stage adds its own. */
+  readonly doubts: Doubt[];
+  /** Set by the liveness phase. */
+  liveness: LivenessAttempt | null;
+  /** The last status of each node; set after the final phase. */
+  statuses: RunResults['nodes'];
+}
+
+export async function prepareRun(
+  spec: RunSpec,
+  dependencies: RunDependencies,
+): Promise<PreparedRun> {
+  const { runtime, workload, nemeses, system, observer, intensity = null } = dependencies;
+  const { concurrency, operationsPerKeyMax, keys, settings, shape } = spec;
+  const random = dependencies.random ?? createRandom(spec.seed);
+  const invariants = watchInvariants(spec, system);
+  const runId = `${spec.system}-${hostTimestamp().replace(/[^0-9]/g, '')}-${randomSeed()}`;
+  const capabilities = await runtime.capabilities(system.implementation);
+  const plan = makePlan(spec, { nodes: nodeNames(spec), nemeses, system, intensity });
+  checkCapabilities(plan, capabilities, runtime.name);
+  const work = workload.create({
+    random: random.fork('workload'),
+    concurrency,
+    operationsPerKeyMax,
+    keys,
+    systemOptions: spec.options,
+    ...(settings === undefined ? {} : { settings }),
+    ...(shape === undefined ? {} : { shape }),
+  });
+  return {
+    spec,
+    dependencies,
+    runId,
+    random,
+    capabilities,
+    plan,
+    work,
+    invariants,
+    phases: new PhaseLog(observer),
+    doubts: [],
+    liveness: null,
+    statuses: {},
+  };
+}

@@ -1,0 +1,51 @@
+// Waits until the cluster serves: after it has started, and again after healing.
+
+import type { LiveRun } from '../live-run.ts';
+import type { PreparedRun } from './prepare.ts';
+
+/** How long a cluster may take to serve after its nodes have started; some take a minute. */
+const START_TIMEOUT_MS = 120_000;
+/** The same after everything is healed. */
+const READY_TIMEOUT_MS = 30_000;
+
+/** Waits until the cluster serves for the first time; throws where the user is to mend that. */
+export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boolean> {
+  const { system } = run.dependencies;
+  const { monitor, signals, exits } = live;
+  // Whoever ends before there was a fault will not come back.
+  const isFinal = system.explainStart !== undefined;
+  const signal = isFinal ? AbortSignal.any([signals.run, exits.signal]) : signals.run;
+  await monitor.setUp(START_TIMEOUT_MS, signal);
+  if (await monitor.untilReady(START_TIMEOUT_MS, signal)) {
+    live.failures.noteServed();
+    return true;
+  }
+  if (signals.run.aborted) return false;
+  if (system.explainStart !== undefined) {
+    throw await system.explainStart({
+      waitedMs: START_TIMEOUT_MS,
+      statuses: monitor.last,
+      exits: exits.all,
+      access: (node) => monitor.accessTo(node),
+    });
+  }
+  run.doubts.push({
+    code: 'no-recovery',
+    text: `the cluster did not serve within ${START_TIMEOUT_MS / 1000} s of its start`,
+  });
+  return false;
+}
+
+/** Returns whether the final phase can begin. */
+export async function awaitRecovery(run: PreparedRun, live: LiveRun): Promise<boolean> {
+  // Whether and when it serves again is then for the final phase to see, and to be judged.
+  if (run.dependencies.workload.needsNoClient) return true;
+  if (await live.monitor.untilReady(READY_TIMEOUT_MS, live.signals.run)) return true;
+  if (!live.signals.run.aborted) {
+    run.doubts.push({
+      code: 'no-recovery',
+      text: `the cluster did not serve again within ${READY_TIMEOUT_MS / 1000} s of healing`,
+    });
+  }
+  return false;
+}

@@ -1,0 +1,38 @@
+// Writes the JSON files that describe a run. A run without a directory stores nothing.
+
+import type { JsonObject } from '../../base/json.ts';
+import { ownerName } from '../../base/owner.ts';
+import { buildCommit } from '../../base/package-root.ts';
+import { RUN_FORMAT, RunFile, type StoredTest, writeRunFile } from '../stored-run.ts';
+import type { RunResults } from '../types.ts';
+import type { PreparedRun } from './prepare.ts';
+
+export function storeTest(run: PreparedRun, facts: JsonObject, startedAt: string): void {
+  const { directory, version, system } = run.dependencies;
+  if (directory === null) return;
+  const { source, roles } = system;
+  const test: StoredTest = {
+    format: RUN_FORMAT,
+    version,
+    commit: buildCommit(),
+    runId: run.runId,
+    startedAt,
+    owner: ownerName(),
+    ...(source === undefined ? {} : { source }),
+    roles,
+    spec: run.spec,
+    capabilities: run.capabilities,
+    facts,
+  };
+  writeRunFile(directory, RunFile.test, test);
+}
+
+export function storePlan({ dependencies, plan }: PreparedRun): void {
+  const { directory } = dependencies;
+  if (directory !== null) writeRunFile(directory, RunFile.plan, plan);
+}
+
+export function storeResults({ dependencies }: PreparedRun, results: RunResults): void {
+  const { directory } = dependencies;
+  if (directory !== null) writeRunFile(directory, RunFile.results, results);
+}
