@@ -37,7 +37,8 @@ const record = {
   schema: { targets: targetSchema, params },
   needs: () => [],
   resolve: ({ targets, params: { name, value } }, view, random) => ({
-    ...{ name, value },
+    name,
+    value,
     ...chooseTargets(targets, view, random),
   }),
   resolvedSchema: { name: nameSchema, value: valueSchema, nodes: nodesSchema },
@@ -57,7 +58,10 @@ export const own: Nemesis = defineNemesis<Fields, Resolved>(record);
 export function ownNemesis({ name, summary, durationMs, draw }: OwnFault): Nemesis {
   return defineNemesis<Fields, Resolved>({
     ...record,
-    ...{ name, summary, durationMs, kind: own.name },
+    name,
+    summary,
+    durationMs,
+    kind: own.name,
     draw(random, nodes) {
       const { targets, value } = draw(random, nodes);
       return { targets, params: { name, value } };

@@ -13,8 +13,12 @@ import type {
 import type { Capabilities, Capability } from './types.ts';
 
 const PEER_ABILITIES = [
-  ...['delay-messages', 'limit-bandwidth', 'clog-links', 'reset-connections'],
-  ...['duplicate-messages', 'reorder-messages'],
+  'delay-messages',
+  'limit-bandwidth',
+  'clog-links',
+  'reset-connections',
+  'duplicate-messages',
+  'reorder-messages',
 ] as const;
 
 export const CLOCK: Capability = {
@@ -53,7 +57,8 @@ export function exampleOf(
   nodes: readonly NodeId[] = [id],
 ): ServerNode {
   return implementation.node({
-    ...{ id, nodes },
+    id,
+    nodes,
     runtime: 'docker',
     life: 1,
     options: {},

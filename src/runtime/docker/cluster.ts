@@ -92,11 +92,14 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const run = this.#run();
     const network = await createNetwork(this.#engine, this.#resources, run);
     this.#peers = this.nodes.map((id, index) => ({
-      ...{ id, address: nodeAddress(network.subnet, index) },
+      id,
+      address: nodeAddress(network.subnet, index),
       ...this.#peerPorts(),
     }));
     this.nodeLinks = new NodeLinks({
-      ...{ clock: this.clock, peers: this.#peers, clients: this.#clients },
+      clock: this.clock,
+      peers: this.#peers,
+      clients: this.#clients,
       endOf: (id) => this.member(id).sandbox,
     });
     const helpers = implementation.kind === 'server' ? (implementation.helpers ?? []) : [];
@@ -190,7 +193,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       return this.#createServer(place, { log, onExit });
     }
     return createProgramNode({
-      ...{ engine: this.#engine, resources: this.#resources, log, onExit },
+      engine: this.#engine,
+      resources: this.#resources,
+      log,
+      onExit,
       place: { ...place, volumeName: `${containerName}-data`, ports: [NODE_PORT] },
       config: this.#hostConfig(id),
       program: this.#program,
@@ -210,10 +216,16 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const described = { implementation, spec: this.#spec, hostOf };
     const { ports, hostname, aliases = [] } = describeServer(place.id, 1, described).node;
     return createServerNode({
-      ...{ ...about, ...described, images: this.#servers },
-      ...{ engine: this.#engine, resources: this.#resources },
+      ...about,
+      ...described,
+      images: this.#servers,
+      engine: this.#engine,
+      resources: this.#resources,
       place: {
-        ...{ ...place, volumeName: null, ports: Object.values(ports), aliases },
+        ...place,
+        volumeName: null,
+        ports: Object.values(ports),
+        aliases,
         ...(hostname === undefined ? {} : { hostname }),
       },
     });

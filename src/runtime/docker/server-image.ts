@@ -90,14 +90,12 @@ export class ServerImages {
     const { name, found } = await this.#find(source);
     const { Volumes: volumes, User: user, Healthcheck: health } = found.Config as ImageConfig;
     return {
-      ...{
-        id: found.Id,
-        name,
-        bytes: found.Size,
-        volumes: Object.keys(volumes ?? {}),
-        user: user ?? '',
-        healthcheck: commandOf(health?.Test ?? []),
-      },
+      id: found.Id,
+      name,
+      bytes: found.Size,
+      volumes: Object.keys(volumes ?? {}),
+      user: user ?? '',
+      healthcheck: commandOf(health?.Test ?? []),
       ...(source.kind === 'image' && source.program ? { program: source.program } : {}),
     };
   }
@@ -151,7 +149,10 @@ export class ServerImages {
     this.#progress(`building ${dockerfile}`);
     const file = relative(context, dockerfile);
     const options = {
-      ...{ t: name, dockerfile: file, buildargs: { ...args }, forcerm: true },
+      t: name,
+      dockerfile: file,
+      buildargs: { ...args },
+      forcerm: true,
       ...(target === undefined ? {} : { target }),
     };
     try {

@@ -249,7 +249,12 @@ export function describeServer(
   const folders = new Set<string>();
   const { nodes, options } = spec;
   const node = implementation.node({
-    ...{ id, nodes, options, runtime: 'docker', life, host: hostOf },
+    id,
+    nodes,
+    options,
+    runtime: 'docker',
+    life,
+    host: hostOf,
     data(name) {
       const path = dataPath(name);
       folders.add(path);

@@ -55,7 +55,9 @@ export function serverSpec(
       CapDrop: ['NET_RAW', ...(container?.capDrop ?? [])],
       CapAdd: [...(container?.capAdd ?? [])],
       Ulimits: (container?.ulimits ?? []).map(({ name, soft, hard }) => ({
-        ...{ Name: name, Soft: soft, Hard: hard },
+        Name: name,
+        Soft: soft,
+        Hard: hard,
       })),
       Tmpfs: { ...container?.tmpfs },
       ...(memoryBytes === undefined ? {} : { Memory: memoryBytes, MemorySwap: memoryBytes }),

@@ -86,7 +86,9 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
       peerPorts: this.#parts.peerPorts,
     }));
     const links = new NodeLinks({
-      ...{ clock: this.clock, peers, clients: this.#clients },
+      clock: this.clock,
+      peers,
+      clients: this.#clients,
       endOf: (id) => this.member(id).end,
     });
     this.nodeLinks = links;
@@ -112,7 +114,11 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     const { spec, implementation, facilities } = this.#parts;
     const log = this.openLog(id);
     const node = await createCommandNode({
-      ...{ id, spec, implementation, facilities, log },
+      id,
+      spec,
+      implementation,
+      facilities,
+      log,
       hostOf: (peer) => links.peer(peer).address,
       onExit: (reason) => this.exited(id, reason),
     });

@@ -78,7 +78,11 @@ export class CommandNode {
   #describe(folders: string[]): ServerNode {
     const { id, spec, implementation, hostOf, marks } = this.#parts;
     return implementation.node({
-      ...{ id, nodes: spec.nodes, options: spec.options, runtime: 'process', host: hostOf },
+      id,
+      nodes: spec.nodes,
+      options: spec.options,
+      runtime: 'process',
+      host: hostOf,
       life: this.#lives,
       data: (name) => {
         const path = join(marks.ORDEAL_FOLDER, 'data', join('/', name));

@@ -41,7 +41,11 @@ function exampleOf(
   nodes: readonly NodeId[],
 ): ServerNode {
   return implementation.node({
-    ...{ id, nodes, runtime: 'process', life: 1, options: {} },
+    id,
+    nodes,
+    runtime: 'process',
+    life: 1,
+    options: {},
     host: (node) => `198.18.0.1${node.slice(1)}`,
     data: (name) => join(EXAMPLE, id, name),
   });

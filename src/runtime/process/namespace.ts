@@ -86,7 +86,9 @@ export async function startAgent(marks: Marks, where: string): Promise<LocalAgen
   const pid = Number(child.pid);
   const network = networkOf(pid) ?? '';
   return {
-    ...{ agent, pid, network },
+    agent,
+    pid,
+    network,
     async release() {
       agent.close();
       await end(child);

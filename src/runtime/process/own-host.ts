@@ -41,7 +41,12 @@ export class OwnHost implements NodeHost {
     const config: HostConfig = {
       run: runId,
       program: this.#program,
-      ...{ system, id, nodes, bugs, options, seed },
+      system,
+      id,
+      nodes,
+      bugs,
+      options,
+      seed,
       storage: this.#storageOf(id),
       transport: { kind: 'stdio' },
     };

@@ -43,7 +43,11 @@ export async function startServers(
   const programs = processes.map(findProgram);
   const found = await findFacilities();
   const cluster = new CommandCluster({
-    ...{ spec, implementation, programs, peerPorts, facilities: found },
+    spec,
+    implementation,
+    programs,
+    peerPorts,
+    facilities: found,
   });
   try {
     await cluster.start();

@@ -14,7 +14,9 @@ const DEPTH_MAX = 200;
 /** Copies of one shape before it gets its function. */
 const OFTEN = 32;
 /** Objects may be tables, with names of any kind: there are bounds to what is remembered. */
-const [SHAPES_MAX, BRANCHES_MAX, NAMES_MAX] = [4_096, 48, 16];
+const SHAPES_MAX = 4_096;
+const BRANCHES_MAX = 48;
+const NAMES_MAX = 16;
 
 type Members = Readonly<Record<string, unknown>>;
 type CopyMembers = (value: Members, depth: number) => object;
