@@ -147,5 +147,6 @@ export type {
   PlantedBug,
   SystemOption,
 } from '../system/system.ts';
+export type { Zones } from '../system/zones.ts';
 export type { RunReport, RunRequest } from './run-request.ts';
 export { run } from './start-run.ts';

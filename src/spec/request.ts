@@ -102,6 +102,7 @@ export interface RecordSettings {
   readonly out?: string | undefined;
 }
 
+/** Every setting of `ordeal run`, except those that only affect what it prints. */
 export type RunSettings = SpecSettings & SearchSettings & RecordSettings;
 
 /** A request to test the system of this name. */

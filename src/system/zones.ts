@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../node/types.ts';
 
+/** The zone of each node, and the network latency between zones. */
 export type Zones = {
   /** By name: its nodes. Every node is in one zone. */
   readonly nodes: Readonly<Record<string, readonly NodeId[]>>;
