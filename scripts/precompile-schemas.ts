@@ -6,6 +6,13 @@ import type { JsonObject } from '../src/base/json.ts';
 import { campaignSchema } from '../src/campaign/file-schema.ts';
 import { httpClientSchema } from '../src/config/clients/http-schema.ts';
 import { processClientSchema } from '../src/config/clients/process-client.ts';
+import {
+  describedNodeSchema,
+  nodeSchemas,
+  resultSchemas,
+  systemSchema,
+  workloadSchema,
+} from '../src/config/definition-schema.ts';
 import { configSchema } from '../src/config/yaml/config-schema.ts';
 import { referencedSchemas, storedSchema } from '../src/run/stored-json.ts';
 import { schemaSet } from '../src/schema/compile.ts';
@@ -20,6 +27,11 @@ const strict: readonly JsonObject[] = [
   configSchema,
   httpClientSchema,
   processClientSchema,
+  systemSchema,
+  workloadSchema,
+  describedNodeSchema,
+  ...Object.values(nodeSchemas),
+  ...Object.values(resultSchemas),
 ];
 
 /** CommonJS source by file name. */

@@ -3,7 +3,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from './package-root.ts';
 import { runsFromSources } from './worker-thread.ts';
@@ -21,8 +21,11 @@ export interface Place {
 
 /** The places that an error's message and stack name, in their order. */
 export function placesOf(error: unknown): readonly Place[] {
-  if (!(error instanceof Error)) return [];
-  const places = `${error.message}\n${error.stack ?? ''}`.matchAll(
+  return error instanceof Error ? placesIn(`${error.message}\n${error.stack ?? ''}`) : [];
+}
+
+function placesIn(text: string): readonly Place[] {
+  const places = text.matchAll(
     /(?<![^\s(])(file:\/\/\/[^\s()]+?|\/[^\s()]+?|[A-Z]:\\[^\s()]+?):(\d+(?::\d+)?)(?=$|[\s)])/gm,
   );
   return [...places].map(([, file = '', line = '']) => ({
@@ -35,6 +38,15 @@ export function placesOf(error: unknown): readonly Place[] {
 export function placeInProgram(error: unknown): string | null {
   const place = placesOf(error).find(({ path }) => !path.startsWith(OURS));
   return place === undefined ? null : `${place.path}:${place.line}`;
+}
+
+/** Where an error was thrown, if that is in the user's code: not in Ordeal, Node.js or a package. */
+export function placeInUserCode(error: unknown): string | null {
+  if (!(error instanceof Error)) return null;
+  const frames = (error.stack ?? '').split('\n').filter((line) => /^\s+at /.test(line));
+  const [place] = placesIn(frames.join('\n'));
+  if (place === undefined || place.path.startsWith(OURS)) return null;
+  return place.path.includes(`${sep}node_modules${sep}`) ? null : `${place.path}:${place.line}`;
 }
 
 /** The lines below the message, each with its place in the sources where that is known. */

@@ -1,7 +1,8 @@
 // What the machine refused (a full disk, a right that is missing, too little memory), told apart
 // from mistakes of ours: it is expected, and there is something that the user can do about it.
 
-import { HarnessError, messageOf, OrdealError } from './errors.ts';
+import { HarnessError, InputError, messageOf, OrdealError } from './errors.ts';
+import { placeInUserCode } from './stack.ts';
 
 const elsewhere = 'give this user the right to do that, or name another place';
 const memory = 'there is too little memory: give fewer --jobs, or make the run shorter';
@@ -36,8 +37,16 @@ export function expectedError(error: unknown): OrdealError | null {
   const { code, hint } = (error ?? {}) as { readonly code?: unknown; readonly hint?: unknown };
   // What a thread throws arrives without its class; an `OrdealError` still has its hint.
   const remedy = typeof hint === 'string' ? hint : remedies[String(code)];
-  if (remedy === undefined) return null;
+  if (remedy === undefined) return errorInUserCode(error);
   return new HarnessError({ message: messageOf(error), hint: remedy, cause: error });
+}
+
+/** Such as an error in a timer or an unawaited promise that a config started. */
+function errorInUserCode(error: unknown): InputError | null {
+  const place = placeInUserCode(error);
+  if (place === null) return null;
+  const hint = 'your code threw this error, and nothing caught it';
+  return new InputError({ message: `${place}: ${messageOf(error)}`, hint, cause: error });
 }
 
 /** What to do about a thread that crashed. */

@@ -14,7 +14,7 @@ export function failureLines(error: unknown): readonly Line[] {
   const hint = hintOf(error);
   const stack = hint === BUG_HINT ? stackOf(causes.at(-1) ?? error) : [];
   return [
-    [span('invalid', 'error:'), ` ${messageOf(error)}`],
+    [span('invalid', 'error:'), ` ${headlineOf(error)}`],
     ...newTexts(error, causes).map((text): Line => [span('dim', 'caused by:'), ` ${text}`]),
     ...stack.map((line): Line => [span('dim', `  ${line}`)]),
     ...(hint === undefined ? [] : [[span('dim', 'hint:'), ` ${hint}`]]),
@@ -27,11 +27,15 @@ export function describeFailure(error: unknown): object {
   const hint = hintOf(error);
   return {
     code: expectedError(error)?.code ?? 'bug',
-    message: messageOf(error),
+    message: headlineOf(error),
     ...(hint === BUG_HINT ? { stack: stackOf(causes.at(-1) ?? error) } : {}),
     ...(hint === undefined ? {} : { hint }),
     ...(causes.length === 0 ? {} : { causes: causes.map(messageOf) }),
   };
+}
+
+function headlineOf(error: unknown): string {
+  return messageOf(expectedError(error) ?? error);
 }
 
 function hintOf(error: unknown): string | undefined {
@@ -41,7 +45,7 @@ function hintOf(error: unknown): string | undefined {
 
 /** The causes in words, but for those whose words have been said already. */
 function newTexts(error: unknown, causes: readonly unknown[]): readonly string[] {
-  let said = messageOf(error);
+  let said = headlineOf(error);
   return causes.map(messageOf).filter((text) => {
     const isNew = !said.includes(text);
     said += `\n${text}`;

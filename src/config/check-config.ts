@@ -5,15 +5,23 @@ import { faultKinds } from '../../nemeses/index.ts';
 import type { Workload } from '../../workloads/workload.ts';
 import { parseByteSize } from '../base/byte-size.ts';
 import { InputError, messageOf } from '../base/errors.ts';
+import type { JsonObject } from '../base/json.ts';
 import { hintFor } from '../base/suggest.ts';
+import { planSchema } from '../faults/plan/schema.ts';
+import { shown } from '../schema/messages.ts';
+import { keysOf, problemIn, withDottedPath } from '../schema/problem.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
-import type {
-  NodeDefinition,
-  NodePlace,
-  ProcessDefinition,
-  SystemDefinition,
-} from './definition.ts';
-import { type FoundFile, placeIn, placeOfField } from './place-in.ts';
+import type { NodeDefinition, ProcessDefinition, SystemDefinition } from './definition.ts';
+import {
+  describedNodeSchema,
+  nodeSchemas,
+  systemSchema,
+  workloadSchema,
+} from './definition-schema.ts';
+import { Guard } from './guard.ts';
+import { guardWorkload } from './guard-workload.ts';
+import { nodeCount } from './own.ts';
+import { type FoundFile, firstPlaceIn, placeOfPath } from './place-in.ts';
 
 const SYSTEM_FIELDS = [
   ...['name', 'summary', 'nodes', 'roles', 'node', 'status', 'ready', 'setup', 'progress'],
@@ -70,7 +78,13 @@ export function workloadsIn(file: FoundFile, config: unknown): ReadonlyMap<strin
     const hint = 'make each with defineWorkload({ name, summary, operations, create })';
     throw problem(file, 'workloads', 'what the config lists is no workload', hint);
   }
-  return new Map(workloads.map((workload) => [workload.name, workload]));
+  return new Map(
+    workloads.map((workload) => {
+      const name = typeof workload.name === 'string' ? workload.name : 'workloads';
+      checkShape(file, [name], workload, workloadSchema);
+      return [name, guardWorkload(workload, new Guard(file, [name]))];
+    }),
+  );
 }
 
 function checkSystem(
@@ -84,29 +98,75 @@ function checkSystem(
   const { name, node } = system as Partial<SystemDefinition>;
   if (typeof name !== 'string' || !NAME.test(name)) {
     const hint = 'take lower-case letters, digits and hyphens';
-    throw problem(file, 'name', `'${String(name)}' is no name of a system`, hint);
+    throw problem(
+      file,
+      'name',
+      `${typeof name === 'string' ? `'${name}'` : shown(name)} is no name of a system`,
+      hint,
+    );
   }
   checkFields(file, name, system, SYSTEM_FIELDS);
-  if (typeof node !== 'function' && !isMade(node)) {
-    const hint = "write it as node: ({ id }) => ({ run: image('…'), ports: { … } })";
-    throw problem(file, 'node', `${name}: node is no function`, hint);
+  if (typeof node !== 'function') checkMadeNode(file, name, node);
+  checkShape(file, [name], system, systemSchema);
+  checkRanges(file, system as SystemDefinition);
+  for (const { name: finding, plan } of (system as SystemDefinition).findings ?? []) {
+    if (plan !== undefined) checkShape(file, [name, finding, 'plan'], plan, planSchema);
   }
   checkServed(file, system as SystemDefinition, workloads);
   checkInvariants(file, system as SystemDefinition);
   checkNemeses(file, system as SystemDefinition);
 }
 
+/** `path` is the name of a system or workload, and the keys that lead to `value`. */
+function checkShape(
+  file: FoundFile,
+  [owner = '', ...keys]: readonly string[],
+  value: unknown,
+  schema: JsonObject,
+): void {
+  const found = problemIn(value, schema);
+  if (found === null) return;
+  const path = [...keys.map((key) => `/${key}`), found.path].join('');
+  const place = placeOfPath(file, [owner, ...keys, ...wordsTo(value, keysOf(found.path))]);
+  throw new InputError({
+    message: `${place}: ${owner}: ${withDottedPath({ ...found, path })}`,
+    hint: found.hint ?? found.description ?? 'docs/your-system.md describes the fields',
+  });
+}
+
+/** The words that lead to a field in the text of a config: list items go by their names. */
+function wordsTo(value: unknown, [key, ...rest]: readonly string[]): readonly string[] {
+  if (key === undefined) return [];
+  const inner: unknown = Object(value)[key];
+  const { name } = Object(inner) as { readonly name?: unknown };
+  const isNamed = Array.isArray(value) && typeof name === 'string' && rest[0] !== 'name';
+  return [isNamed ? name : key, ...wordsTo(inner, rest)];
+}
+
+function checkRanges(file: FoundFile, system: SystemDefinition): void {
+  const check = (path: readonly string[], least: number, value: number): void => {
+    if (value >= least) return;
+    const place = placeOfPath(file, [system.name, ...path]);
+    const message = `${place}: ${system.name}: ${path.join('.')}: expected at least ${least}, got ${value}`;
+    throw new InputError({ message, hint: 'it cannot be below the minimum' });
+  };
+  const nodes = nodeCount(system);
+  check(['nodes', 'default'], nodes.minimum, nodes.default);
+  for (const { name, durationMs: range } of system.nemeses ?? []) {
+    if (range !== undefined) check([name, 'durationMs', 'maximum'], range.minimum, range.maximum);
+  }
+  for (const { name, drawn } of system.options ?? []) {
+    if (drawn === undefined || !('minimum' in drawn)) continue;
+    check([name, 'drawn', 'maximum'], drawn.minimum, drawn.maximum);
+  }
+}
+
 function checkInvariants(file: FoundFile, { name, invariants = [] }: SystemDefinition): void {
   for (const invariant of invariants) {
     checkFields(file, `an invariant of ${name}`, invariant, INVARIANT_FIELDS);
-    if (typeof invariant.name !== 'string' || !NAME.test(invariant.name)) {
+    if (!NAME.test(invariant.name)) {
       const hint = 'take lower-case letters, digits and hyphens';
-      throw problem(
-        file,
-        'invariants',
-        `'${String(invariant.name)}' is no name of an invariant`,
-        hint,
-      );
+      throw problem(file, 'invariants', `'${invariant.name}' is no name of an invariant`, hint);
     }
     if (
       typeof (
@@ -126,17 +186,13 @@ function checkInvariants(file: FoundFile, { name, invariants = [] }: SystemDefin
 function checkNemeses(file: FoundFile, { name, nemeses = [] }: SystemDefinition): void {
   for (const nemesis of nemeses) {
     checkFields(file, `a nemesis of ${name}`, nemesis, NEMESIS_FIELDS);
-    if (typeof nemesis.name !== 'string' || !NAME.test(nemesis.name)) {
+    if (!NAME.test(nemesis.name)) {
       const hint = 'take lower-case letters, digits and hyphens';
-      throw problem(file, 'nemeses', `'${String(nemesis.name)}' is no name of a nemesis`, hint);
+      throw problem(file, 'nemeses', `'${nemesis.name}' is no name of a nemesis`, hint);
     }
     if (faultKinds.some((kind) => kind.name === nemesis.name)) {
       const hint = 'give it another name';
       throw problem(file, nemesis.name, `the nemesis ${nemesis.name} comes with Ordeal`, hint);
-    }
-    if (typeof nemesis.inject !== 'function') {
-      const hint = 'write it as inject: async (node) => { … }';
-      throw problem(file, 'inject', `${nemesis.name}: inject is no function`, hint);
     }
   }
 }
@@ -150,7 +206,7 @@ function checkServed(
   if (served === undefined && client === undefined) return;
   if (!Array.isArray(served) || served.length === 0) {
     const hint = `name at least one: ${[...workloads.keys()].join(', ')}`;
-    throw problem(file, 'workloads', `${name} serves no workload`, hint);
+    throw problem(file, [name, 'workloads'], `${name} serves no workload`, hint);
   }
   for (const workload of served) {
     if (workloads.has(workload)) continue;
@@ -160,49 +216,58 @@ function checkServed(
   if (typeof client !== 'function') {
     const hint =
       'write it as client: ({ url }) => ({ … }); a system without workloads needs none, and is tested for recovery';
-    throw problem(file, 'client', `${name}: client is no function`, hint);
+    throw problem(file, [name, 'client'], `${name}: client is no function`, hint);
   }
   for (const workload of served) {
     const wrong = (client as ClientMaker).check?.(workloads.get(workload) as Workload) ?? null;
     if (wrong !== null) {
-      throw problem(file, wrong.field, `the client of ${name}: ${wrong.message}`, wrong.hint);
+      throw problem(
+        file,
+        [name, wrong.field],
+        `the client of ${name}: ${wrong.message}`,
+        wrong.hint,
+      );
     }
   }
 }
 
-function isMade(node: unknown): boolean {
-  return (
-    isObject(node) &&
-    ('speaks' in node ||
-      'compose' in node ||
-      ('create' in node && typeof node.create === 'function'))
-  );
+/** A node that `compose`, `maelstrom` or `defineProgram` made. */
+function checkMadeNode(file: FoundFile, name: string, node: unknown): void {
+  const [, schema] =
+    Object.entries(nodeSchemas).find(([key]) => isObject(node) && key in node) ?? [];
+  if (schema === undefined) {
+    const hint = "write it as node: ({ id }) => ({ run: image('…'), ports: { … } })";
+    throw problem(file, [name, 'node'], `${name}: node is no function`, hint);
+  }
+  checkShape(file, [name, 'node'], node, schema);
 }
 
-/** Describes a node as a run would, to find mistakes before there is a run. */
+/** Describes a node, and throws an `InputError` if the description is not valid. */
 export function checkNode(
   file: FoundFile,
-  system: SystemDefinition,
-  place: Pick<NodePlace, 'id' | 'nodes' | 'options'>,
-): NodeDefinition | null {
-  const { name, node } = system;
-  if (typeof node !== 'function') return null;
-  let described: NodeDefinition;
-  try {
-    described = node(exampleOf(place));
-  } catch (error) {
-    const place = placeIn(file.path, error) ?? placeOfField(file.path, file.text, 'node');
-    throw new InputError({
-      message: `${place}: ${name}: its node cannot be described: ${messageOf(error)}`,
-      hint: 'node() must only describe; what has to be done goes into setup()',
-      cause: error,
-    });
+  name: string,
+  describe: () => NodeDefinition,
+): NodeDefinition {
+  const guard = new Guard(file, [name, 'node']);
+  const described = guard.call(() => {
+    try {
+      return describe();
+    } catch (error) {
+      const place = firstPlaceIn(file.path, error) ?? placeOfPath(file, [name, 'node']);
+      throw new InputError({
+        message: `${place}: ${name}: its node cannot be described: ${messageOf(error)}`,
+        hint: 'node() must only describe; what has to be done goes into setup()',
+        cause: error,
+      });
+    }
+  }, 'processes');
+  const processes = [described, ...Object.values(described.sidecars ?? {})];
+  for (const process of processes) {
+    checkFields(file, `a node of ${name}`, process, NODE_FIELDS);
+    checkProcess(file, name, process);
   }
-  const all = { ...described, ...Object.assign({}, ...Object.values(described.sidecars ?? {})) };
-  checkFields(file, `a node of ${name}`, all, NODE_FIELDS);
-  checkProcess(file, name, described);
-  for (const sidecar of Object.values(described.sidecars ?? {})) checkProcess(file, name, sidecar);
   checkPorts(file, name, described);
+  checkShape(file, [name, 'node'], described, describedNodeSchema);
   return described;
 }
 
@@ -210,35 +275,34 @@ function checkProcess(file: FoundFile, name: string, { run, memory }: ProcessDef
   const sources = [run].flat();
   if (sources.length === 0 || sources.some((source) => typeof source?.kind !== 'string')) {
     const hint = "write it as run: image('…'), build('./Dockerfile') or command('…')";
-    throw problem(file, 'run', `${name}: a node does not say what it runs`, hint);
+    throw problem(file, [name, 'run'], `${name}: a node does not say what it runs`, hint);
   }
-  if (memory !== undefined && parseByteSize(memory) === null) {
-    throw problem(file, 'memory', `${name}: '${memory}' is no amount of memory`, 'write 512MiB');
+  if (typeof memory === 'string' && parseByteSize(memory) === null) {
+    throw problem(
+      file,
+      [name, 'memory'],
+      `${name}: '${memory}' is no amount of memory`,
+      'write 512MiB',
+    );
   }
 }
 
 function checkPorts(file: FoundFile, name: string, { ports }: NodeDefinition): void {
-  const { peers, ...named } = isObject(ports) ? (ports as NodeDefinition['ports']) : {};
+  const isMap = isObject(ports) && !Array.isArray(ports);
+  const { peers, ...named } = isMap ? (ports as NodeDefinition['ports']) : {};
   if (Object.keys(named).length === 0) {
     const hint = 'write it as ports: { client: 2379 }';
-    throw problem(file, 'ports', `${name}: a node has no port for clients`, hint);
+    throw problem(file, [name, 'ports'], `${name}: a node has no port for clients`, hint);
   }
   const numbers = [...Object.values(named), ...[peers ?? []].flat()];
-  const strange = numbers.find(
-    (port) => !Number.isInteger(port) || Number(port) < 1 || Number(port) > 65_535,
-  );
-  if (strange === undefined) return;
-  throw problem(file, String(strange), `${name}: ${String(strange)} is no port`, 'take 1 to 65535');
-}
-
-function exampleOf(place: Pick<NodePlace, 'id' | 'nodes' | 'options'>): NodePlace {
-  return {
-    ...place,
-    host: (node) => `198.18.0.${node.slice(1)}`,
-    data: (name) => `/data/${name}`,
-    runtime: 'docker',
-    life: 1,
-  };
+  for (const port of numbers) {
+    if (Number.isInteger(port) && Number(port) >= 1 && Number(port) <= 65_535) continue;
+    const place = placeOfPath(file, [name, 'ports']);
+    throw new InputError({
+      message: `${place}: ${name}: ${shown(port)} is no port`,
+      hint: 'take 1 to 65535',
+    });
+  }
 }
 
 function checkFields(file: FoundFile, what: string, value: object, known: readonly string[]): void {
@@ -247,8 +311,13 @@ function checkFields(file: FoundFile, what: string, value: object, known: readon
   throw problem(file, strange, `${what} has no field '${strange}'`, hintFor(strange, known));
 }
 
-function problem(file: FoundFile, field: string, text: string, hint: string): InputError {
-  return new InputError({ message: `${placeOfField(file.path, file.text, field)}: ${text}`, hint });
+function problem(
+  file: FoundFile,
+  words: string | readonly string[],
+  text: string,
+  hint: string,
+): InputError {
+  return new InputError({ message: `${placeOfPath(file, [words].flat())}: ${text}`, hint });
 }
 
 function isObject(value: unknown): value is object {

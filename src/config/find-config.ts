@@ -1,6 +1,6 @@
 // Where a user's config file is: the nearest one, no further up than the project goes.
 
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { InputError } from '../base/errors.ts';
 
@@ -36,13 +36,12 @@ export interface FoundConfig {
  */
 export function findConfig(folder: string): FoundConfig | null {
   for (let at = folder; ; at = dirname(at)) {
-    const isHere = (each: string): boolean => existsSync(join(at, each));
-    const [name, other] = CONFIG_NAMES.filter(isHere);
+    const [name, other] = configsIn(at);
     if (name !== undefined && other !== undefined) {
       const hint = `move what is in one of them to the other, or name one: --config ${name}`;
       throw new InputError({ message: `${at} has both ${name} and ${other}`, hint });
     }
-    const found = name ?? COMPOSE_NAMES.find(isHere);
+    const found = name ?? COMPOSE_NAMES.find((each) => existsSync(join(at, each)));
     if (found !== undefined) {
       const path = join(at, found);
       return { path, isOwn: statSync(path).uid === (process.getuid?.() ?? statSync(path).uid) };
@@ -51,8 +50,27 @@ export function findConfig(folder: string): FoundConfig | null {
   }
 }
 
+/** The names of the config files in a folder. Those in YAML may be in any case: `ordeal.YAML`. */
+export function configsIn(folder: string): readonly string[] {
+  const listed = namesIn(folder);
+  return CONFIG_NAMES.flatMap((name) => {
+    const spellings = isYaml(name) ? listed.filter((each) => each.toLowerCase() === name) : [];
+    const names = spellings.length === 0 ? [name] : spellings;
+    return names.filter((each) => existsSync(join(folder, each)));
+  });
+}
+
+function namesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder);
+  } catch {
+    // Files in a folder that cannot be listed can still be found by their exact names.
+    return [];
+  }
+}
+
 export function isYaml(path: string): boolean {
-  return /\.ya?ml$/.test(path);
+  return /\.ya?ml$/i.test(path);
 }
 
 /** What a project or a folder is called, as a name of a system. */

@@ -8,18 +8,27 @@ import { InputError, messageOf } from '../base/errors.ts';
 import type { NodeId } from '../node/types.ts';
 import { bundled, type Registry } from '../registry/registry.ts';
 import { loadSuite } from '../registry/suites.ts';
-import { usualNodes } from '../system/node-names.ts';
 import type { System, SystemSource } from '../system/system.ts';
 import { checkConfig, checkNode, workloadsIn } from './check-config.ts';
+import { checkReferences } from './check-references.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
 import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
 import { isYaml } from './find-config.ts';
+import { Guard } from './guard.ts';
+import { guardSystem } from './guard-system.ts';
 import { importFile } from './import-file.ts';
 import { type NodeShape, nodeCount, type OwnSystem, settled } from './own.ts';
 import { describeNode } from './own-node.ts';
 import { systemOf } from './own-system.ts';
-import { type FoundFile, placeIn, placeOfField, readConfigText, shownFile } from './place-in.ts';
+import {
+  type FoundFile,
+  firstPlaceIn,
+  placeIn,
+  placeOfField,
+  readConfigText,
+  shownFile,
+} from './place-in.ts';
 import { readYamlConfig } from './yaml/read-config.ts';
 
 /** What comes with Ordeal, with the databases of these names too. */
@@ -29,7 +38,8 @@ export async function withSuites(names: readonly string[]): Promise<Registry> {
     loaded.flatMap(({ url, config }) => {
       const path = fileURLToPath(url);
       const file = { path, text: readConfigText(path) };
-      const systems = systemsOf(config, file, bundled.workloads, null);
+      // The tests check these definitions, which keeps the checks out of every start.
+      const systems = config.systems.map((each) => systemIn(file, each, bundled.workloads, null));
       return systems.map((system) => [system.name, system]);
     }),
   );
@@ -44,7 +54,7 @@ export async function loadConfig(path: string, known = bundled): Promise<Registr
   const file = { path, text: readConfigText(path) };
   if (isYaml(path)) return registryOf(readYamlConfig(file), file, known);
   const exported = await importFile(path).catch((error: unknown) => {
-    const place = placeIn(path, error) ?? shownFile(path);
+    const place = firstPlaceIn(path, error) ?? shownFile(path);
     const [reason = ''] = messageOf(error).split(path);
     const hint = 'it is run as a module of Node.js; ordeal run needs what it exports';
     throw new InputError({ message: `${place}: ${reason.trim()}`, hint, cause: error });
@@ -60,28 +70,34 @@ export function registryOf(config: unknown, file: FoundFile, known = bundled): R
   const workloads = new Map([...known.workloads, ...workloadsIn(file, config)]);
   const sha256 = createHash('sha256').update(file.text).digest('hex');
   const source = { file: basename(file.path), sha256 };
-  const own = systemsOf(config, file, workloads, source);
+  const own = checkConfig(file, config, workloads).map((definition) => {
+    const guarded = guardSystem(definition, new Guard(file, [definition.name]));
+    const system = systemIn(file, guarded, workloads, source);
+    checkReferences(file, system);
+    return system;
+  });
   const systems = new Map(own.map((system) => [system.name, system]));
   for (const [name, system] of known.systems) if (!systems.has(name)) systems.set(name, system);
   return { ...known, systems, workloads, config: { path: file.path, sha256 } };
 }
 
-function systemsOf(
-  config: unknown,
+function systemIn(
   file: FoundFile,
+  definition: SystemDefinition,
   workloads: Registry['workloads'],
   source: SystemSource | null,
-): readonly System[] {
+): System {
   const { path, text } = file;
-  return checkConfig(file, config, workloads).map((definition) =>
-    systemOf({
-      ...{ definition, workloads, source, folder: dirname(path) },
-      missingPackages: missingPackages(definition, path),
-      ...nodesOf(file, definition),
-      placeOf: (error) => placeIn(path, error),
-      placeOfField: (field) => placeOfField(path, text, field),
-    }),
-  );
+  return systemOf({
+    definition,
+    workloads,
+    source,
+    folder: dirname(path),
+    missingPackages: missingPackages(definition, path),
+    ...nodesOf(file, definition, source !== null),
+    placeOf: (error) => placeIn(path, error),
+    placeOfField: (field) => placeOfField(path, text, field),
+  });
 }
 
 /** Ready clients load theirs from here, what the definition names is loaded by the user's files. */
@@ -111,10 +127,13 @@ const NO_PORTS: NodeShape = { ports: [], sidecars: [] };
 
 type OwnNodes = Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf'>;
 
-function nodesOf(file: FoundFile, definition: SystemDefinition): OwnNodes {
+function nodesOf(file: FoundFile, definition: SystemDefinition, isChecked: boolean): OwnNodes {
   const { node } = definition;
   const counted = { nodes: nodeCount(definition), notes: [] };
-  if (typeof node === 'function') return { ...counted, ...describedNodes(file, definition, node) };
+  if (typeof node === 'function') {
+    const checked: typeof node = (place) => checkNode(file, definition.name, () => node(place));
+    return { ...counted, ...describedNodes(file, definition, isChecked ? checked : node) };
+  }
   if ('compose' in node) return composedNodes(file, node);
   if ('speaks' in node) {
     const { speaks: _, ...speaker } = node;
@@ -135,13 +154,10 @@ function describedNodes(
   node: (place: NodePlace) => NodeDefinition,
 ): Pick<OwnSystem, 'implementation' | 'shapeOf'> {
   const options = settled(definition, {});
-  const described = (id: NodeId, nodes: readonly NodeId[]): NodeDefinition | null =>
-    checkNode(file, definition, { id, nodes, options });
+  const described = (id: NodeId, nodes: readonly NodeId[]): NodeDefinition =>
+    node(examplePlace({ id, nodes, options }));
   /** Every poll and every client asks for them. */
   const shapes = new Map<string, NodeShape>();
-  // Nodes may be of several kinds: mistakes in any are found before there is a run.
-  const usual = usualNodes(nodeCount(definition));
-  for (const id of usual) described(id, usual);
   return {
     implementation: {
       kind: 'server',
@@ -153,11 +169,22 @@ function describedNodes(
       const key = `${id} of ${nodes.length}`;
       const known = shapes.get(key);
       if (known !== undefined) return known;
-      const { ports = {}, sidecars = {} } = described(id, nodes) ?? {};
+      const { ports, sidecars = {} } = described(id, nodes);
       const names = Object.keys(ports).filter((name) => name !== 'peers');
       const shape = { ports: names, sidecars: Object.keys(sidecars) };
       shapes.set(key, shape);
       return shape;
     },
+  };
+}
+
+/** A place as a run would give it, to describe a node before there is a run. */
+function examplePlace(place: Pick<NodePlace, 'id' | 'nodes' | 'options'>): NodePlace {
+  return {
+    ...place,
+    host: (node) => `198.18.0.${node.slice(1)}`,
+    data: (name) => `/data/${name}`,
+    runtime: 'docker',
+    life: 1,
   };
 }

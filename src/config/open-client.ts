@@ -34,7 +34,8 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
     const error = explain(own, mistake);
     if (error !== null) context.giveUp(error);
   };
-  let made: object;
+  const blameClose = (error: unknown): void => blame({ where: 'close', f: null, error });
+  let made: object | undefined;
   try {
     const { folder } = own;
     made = await definition.client({ ...links, process, workload, folder, run: context.run });
@@ -44,7 +45,7 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
     if (isSlip(error)) blame({ where: 'client', f: null, error });
     throw error;
   }
-  const { close, ...all } = made as Functions & { readonly close?: () => void };
+  const { close, ...all } = (made ?? {}) as Functions;
   const functions = (all[workload.name] ?? {}) as Functions;
   const missing = Object.entries(workload.operations).find(
     ([f, { optional }]) => optional !== true && typeof functions[f] !== 'function',
@@ -53,7 +54,11 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
   return new OwnClient({
     ...{ context, workload, functions, asked, blame },
     close() {
-      close?.();
+      try {
+        if (typeof close === 'function') void Promise.resolve(close()).catch(blameClose);
+      } catch (error) {
+        blameClose(error);
+      }
       links.close();
     },
   });

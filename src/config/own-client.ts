@@ -123,7 +123,14 @@ export class OwnClient implements Client {
       if (answer.type !== 'ok') return { type: answer.type, error: answer.error };
       result = answer.value;
     }
-    const wanted = wantedOf(shape, result);
+    let wanted: string | null;
+    try {
+      wanted = wantedOf(shape, result);
+    } catch (error) {
+      // The workload's `fits` failed, or the result contains itself.
+      if (error instanceof InputError) context.giveUp(error);
+      wanted = shape.gives ?? 'nothing';
+    }
     if (wanted === null) {
       return shape.gives === null ? { type: 'ok' } : { type: 'ok', value: result as Json };
     }

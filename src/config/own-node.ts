@@ -24,7 +24,9 @@ function describeProcess(name: string, definition: ProcessDefinition): ServerPro
   return {
     name,
     sources: [run].flat(),
-    ...{ args, env, files },
+    args: args.map(String),
+    env: Object.fromEntries(Object.entries(env).map(([key, value]) => [key, String(value)])),
+    files,
     ...(user === undefined ? {} : { user }),
     ...(memoryBytes === null ? {} : { memoryBytes }),
     stop: { signal: stop?.signal ?? 'SIGTERM', graceMs: stop?.graceMs ?? GRACE_MS },

@@ -8,13 +8,14 @@ import type { Json } from '../base/json.ts';
 import type { NodeAccess } from '../system/node-access.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { OwnFault } from '../system/own-fault.ts';
-import type { NodeStatus, System } from '../system/system.ts';
+import type { FailedStart, NodeStatus, System } from '../system/system.ts';
 import { acceptsConnection } from './accepts-connection.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
 import type { HookLinks, NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
 import { explainStart } from './explain-start.ts';
 import { openClient } from './open-client.ts';
 import { type OwnSystem, settled } from './own.ts';
+import { isSlip } from './own-client.ts';
 import { openHookLinks } from './own-links.ts';
 import { scrape } from './scrape.ts';
 import { sidecarFaults } from './sidecar-faults.ts';
@@ -47,7 +48,8 @@ export function systemOf(own: OwnSystem): System {
     findings: own.definition.findings ?? [],
     faults: faultsOf(own),
     openClient: (context) => openClient(own, context),
-    explainStart: (failure) => explainStart(own, failure),
+    explainStart: async (failure) =>
+      (await statusMistake(own, failure)) ?? explainStart(own, failure),
     ...(metrics === undefined
       ? {}
       : { metrics: (access, timeoutMs) => scrape(metrics, access, timeoutMs) }),
@@ -172,6 +174,27 @@ async function statusOf(
     status(await linksOf(own, access, timeoutMs, signal), signal),
   );
   return answer === null ? null : { leader: null, details: {}, ...answer };
+}
+
+const STATUS_MS = 1_000;
+
+/** Calls `status` once more for a node that never answered, to see if the function is at fault. */
+async function statusMistake(
+  own: OwnSystem,
+  { statuses, exits, access }: FailedStart,
+): Promise<InputError | null> {
+  const [silent] = [...statuses].find(([, status]) => status === null) ?? [];
+  if (silent === undefined || exits.length > 0) return null;
+  try {
+    await statusOf(own, access(silent), STATUS_MS);
+    return null;
+  } catch (error) {
+    if (error instanceof InputError) return error;
+    const place = isSlip(error) ? own.placeOf(error) : null;
+    if (place === null) return null;
+    const message = `${place}: ${own.definition.name}: status() threw an error: ${messageOf(error)}`;
+    return new InputError({ message, hint: 'correct this function', cause: error });
+  }
 }
 
 async function linksOf(

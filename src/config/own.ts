@@ -42,7 +42,9 @@ const NODES_DEFAULT = 3;
 
 /** How many nodes it has. */
 export function nodeCount({ nodes = NODES_DEFAULT }: SystemDefinition): System['nodes'] {
-  return { minimum: 1, ...(typeof nodes === 'number' ? { default: nodes } : nodes) };
+  if (typeof nodes === 'number') return { minimum: 1, default: nodes };
+  const { minimum = 1, ...rest } = nodes;
+  return { minimum, ...rest };
 }
 
 /** Every option has a value, also where the run names none. */

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, relative, sep } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
-import { placesOf } from '../base/stack.ts';
+import { type Place, placesOf } from '../base/stack.ts';
 
 /** A file of the user's, and what is in it. */
 export interface FoundFile {
@@ -18,8 +18,16 @@ export interface FoundFile {
  */
 export function placeIn(config: string, error: unknown): string | null {
   const [place] = placesOf(error);
-  if (place === undefined) return null;
-  const { path, line } = place;
+  return place === undefined ? null : inProject(config, place);
+}
+
+/** Like `placeIn`, but also if the project's code called a package, or Ordeal, that threw. */
+export function firstPlaceIn(config: string, error: unknown): string | null {
+  const places = placesOf(error).map((place) => inProject(config, place));
+  return places.find((place) => place !== null) ?? null;
+}
+
+function inProject(config: string, { path, line }: Place): string | null {
   const isForeign = path.includes(`${sep}node_modules${sep}`);
   if (isForeign || !path.startsWith(`${dirname(config)}${sep}`)) return null;
   return `${shownFile(path)}:${line}`;
@@ -27,9 +35,24 @@ export function placeIn(config: string, error: unknown): string | null {
 
 /** The line of a config file in which a field is first written; only the file where it is not. */
 export function placeOfField(config: string, text: string, field: string): string {
-  const word = new RegExp(`\\b${field.replaceAll(/[^\w-]/g, '\\$&')}\\b`);
-  const line = text.split('\n').findIndex((each) => word.test(each));
-  return line < 0 ? shownFile(config) : `${shownFile(config)}:${line + 1}`;
+  return placeOfPath({ path: config, text }, [field]);
+}
+
+/**
+ * The line of a nested field, found by text search: each word is looked for after the previous
+ * one, and failing that from the top. Words that are not in the file, and list positions, are
+ * skipped.
+ */
+export function placeOfPath({ path, text }: FoundFile, words: readonly string[]): string {
+  let offset = -1;
+  for (const [index, word] of words.entries()) {
+    if (index > 0 && /^\d+$/.test(word)) continue;
+    const escaped = word.replaceAll(/[^\w-]/g, '\\$&');
+    const found = [...text.matchAll(new RegExp(`\\b${escaped}\\b`, 'g'))];
+    offset = (found.find((match) => match.index > offset) ?? found[0])?.index ?? offset;
+  }
+  if (offset < 0) return shownFile(path);
+  return `${shownFile(path)}:${text.slice(0, offset).split('\n').length}`;
 }
 
 export function shownFile(path: string): string {

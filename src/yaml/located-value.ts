@@ -73,7 +73,7 @@ export class LocatedValue {
       throw this.problem(`${this.key} has more digits than a number keeps`, 'write it in quotes');
     }
     if (['string', 'number', 'boolean'].includes(typeof this.value)) return String(this.value);
-    throw this.#wanted('a text');
+    throw this.#wanted('a string');
   }
 
   /** Also where it is written as a text: `"3"`. */
@@ -81,7 +81,7 @@ export class LocatedValue {
     const number = typeof this.value === 'string' ? Number(this.value.trim() || 'x') : this.value;
     const isRight = Number.isInteger(number) && Number(number) >= minimum;
     if (isRight && Number(number) <= maximum) return Number(number);
-    throw this.#wanted(`a whole number from ${minimum} to ${maximum}`);
+    throw this.#wanted(`an integer from ${minimum} to ${maximum}`);
   }
 
   /** Also where it is written as a text: `"true"`. */
@@ -97,8 +97,9 @@ export class LocatedValue {
 
   #wanted(what: string): InputError {
     const shown = clip(JSON.stringify(this.value) ?? 'nothing', 60);
-    const name = this.key === '' ? 'the file' : this.key;
-    return this.problem(`${name} must be ${what}; it is ${shown}`);
+    // A position in a list means little without the list's key.
+    const name = this.#path.slice(typeof this.#path.at(-1) === 'number' ? -2 : -1).join('.');
+    return this.problem(`${name === '' ? '' : `${name}: `}expected ${what}, got ${shown}`);
   }
 }
 

@@ -1,11 +1,11 @@
 // What `ordeal init` does: looks around, and writes a config file.
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { UsageError } from '../../base/errors.ts';
 import { draftConfig } from '../../config/draft-config.ts';
-import { CONFIG_NAMES } from '../../config/find-config.ts';
+import { configsIn } from '../../config/find-config.ts';
 import { registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { CommandContext } from '../command.ts';
@@ -19,7 +19,7 @@ export async function run(
   { yes, force }: { readonly yes: boolean; readonly force: boolean },
 ): Promise<ExitCode> {
   const folder = process.cwd();
-  const present = CONFIG_NAMES.find((name) => existsSync(join(folder, name)));
+  const [present] = configsIn(folder);
   if (present !== undefined && !force) {
     const hint = 'ordeal validate tries it out; --force writes over it';
     throw new UsageError({ message: `there is ${present} already`, hint });

@@ -1,6 +1,7 @@
 // A Compose file as the nodes of a system: which of its services are nodes, what each of them runs,
 // and what runs beside them.
 
+import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { assert, InputError, UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
@@ -10,7 +11,13 @@ import { LocatedFile } from '../../yaml/located-file.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { ComposeDefinition } from '../definition.ts';
 import type { OwnSystem } from '../own.ts';
-import { type FoundFile, placeOfField, readConfigText, shownFile } from '../place-in.ts';
+import {
+  type FoundFile,
+  placeOfField,
+  placeOfPath,
+  readConfigText,
+  shownFile,
+} from '../place-in.ts';
 import { isJob, knownServer, portName } from './known-images.ts';
 import { readProject } from './read-project.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
@@ -21,9 +28,7 @@ export function composedNodes(
   { compose, services: wanted, peers = [] }: ComposeDefinition,
 ): Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf'> {
   const project =
-    typeof compose === 'string'
-      ? openProject(resolve(dirname(file.path), compose))
-      : (compose as ComposeProject);
+    typeof compose === 'string' ? openNamed(file, compose) : (compose as ComposeProject);
   const { services, notes } = project;
   const chosen = wanted?.map((name) => {
     const service = services.get(name);
@@ -60,6 +65,14 @@ export function composedNodes(
       return { ports: Object.keys(node.ports), sidecars: [], place: at.place };
     },
   };
+}
+
+/** Opens the Compose file that a config names. */
+function openNamed(file: FoundFile, name: string): ComposeProject {
+  const path = resolve(dirname(file.path), name);
+  if (existsSync(path)) return openProject(path);
+  const message = `${placeOfPath(file, ['compose', name])}: there is no ${name}`;
+  throw new InputError({ message, hint: 'name your Compose file' });
 }
 
 /** `path` is absolute. */

@@ -24,7 +24,6 @@ const TEXT = `export default defineConfig({
   ],
 });
 `;
-const PLACE = { id: 'n1', nodes: ['n1', 'n2'], options: {} };
 const file = { path: `${process.cwd()}/ordeal.config.ts`, text: TEXT };
 const node = () => ({ run: image('store:1'), ports: { client: 80 } });
 const counter = { add: () => undefined, read: () => 0 };
@@ -139,10 +138,8 @@ describe('a system', () => {
 });
 
 describe('a node', () => {
-  const problemOfNode = (described: object): string => {
-    const strange = { ...store, node: () => ({ ...node(), ...described }) };
-    return problemOf(() => checkNode(file, strange, PLACE));
-  };
+  const problemOfNode = (described: object): string =>
+    problemOf(() => checkNode(file, 'store', () => ({ ...node(), ...described })));
 
   it('says what it runs, and at which ports clients find it', () => {
     expect(problemOfNode({ run: [image('store:1'), command('store')] })).toBe('none');
@@ -159,7 +156,7 @@ describe('a node', () => {
     const broken = () => {
       throw new Error('the file is not there');
     };
-    expect(problemOf(() => checkNode(file, { ...store, node: broken }, PLACE))).toMatch(
+    expect(problemOf(() => checkNode(file, 'store', broken))).toMatch(
       /store: its node cannot be described: the file is not there; node\(\) must only describe/,
     );
   });

@@ -240,7 +240,7 @@ it.each([
   // biome-ignore lint/suspicious/noTemplateCurlyInString: it is that of the file.
   ['command: "${NOT_SET:?say it}"', '5:14: NOT_SET is required: say it'],
   ['healthcheck: {tests: x}', '5:19: healthcheck.tests is not known'],
-  ['deploy: {replicas: many}', '5:24: replicas must be a whole number'],
+  ['deploy: {replicas: many}', '5:24: replicas: expected an integer'],
   ['deploy: {placement: {}}', '5:14: deploy.placement is not done here'],
   ['build: {ssh: default}', '4:13: build.ssh is not done here'],
   ['networks: {back: {ipv4_address: 1.2.3.4}}', '5:23: ipv4_address of a network'],

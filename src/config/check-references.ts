@@ -1,0 +1,48 @@
+// Checks the parts of a definition that refer to others, once the system has been assembled.
+
+import { nemeses } from '../../nemeses/index.ts';
+import { InputError } from '../base/errors.ts';
+import { hintFor } from '../base/suggest.ts';
+import { planProblems } from '../faults/plan/rules.ts';
+import { NO_NEMESIS } from '../registry/named.ts';
+import { keysOf } from '../schema/problem.ts';
+import { usualNodes } from '../system/node-names.ts';
+import type { Finding, System } from '../system/system.ts';
+import { type FoundFile, placeOfPath } from './place-in.ts';
+
+/** Throws an `InputError` that names the line. */
+export function checkReferences(file: FoundFile, system: System): void {
+  checkDefaultNemeses(file, system);
+  for (const finding of system.findings ?? []) checkPlan(file, system, finding);
+}
+
+/** An unknown name would be left out of the run without notice. */
+function checkDefaultNemeses(
+  file: FoundFile,
+  { name, usualNemeses = [], faults = [] }: System,
+): void {
+  const known = [...[...nemeses, ...faults].map((nemesis) => nemesis.name), NO_NEMESIS];
+  const unknown = usualNemeses.find((each) => !known.includes(each));
+  if (unknown === undefined) return;
+  throw new InputError({
+    message: `${placeOfPath(file, [name, unknown])}: ${name}: unknown nemesis '${unknown}'`,
+    hint: hintFor(unknown, known),
+  });
+}
+
+function checkPlan(file: FoundFile, system: System, { name, plan, settings }: Finding): void {
+  if (plan === undefined) return;
+  const [problem] = planProblems(plan, {
+    nodes: usualNodes({ ...system.nodes, default: settings?.nodes ?? system.nodes.default }),
+    timeLimitMs: Number.POSITIVE_INFINITY,
+    moments: (system.moments ?? []).map((moment) => moment.name),
+    own: (system.faults ?? []).map((fault) => fault.name),
+  });
+  if (problem === undefined) return;
+  const path = [name, 'plan', ...keysOf(problem.path)];
+  const place = placeOfPath(file, [system.name, ...path]);
+  throw new InputError({
+    message: `${place}: ${system.name}: ${path.join('.')}: ${problem.message}`,
+    hint: 'docs/faults.md describes plans',
+  });
+}

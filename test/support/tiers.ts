@@ -1,0 +1,30 @@
+// How much a test does in each tier. vitest.config.ts sets the tier; CONTRIBUTING.md describes it.
+
+import { it } from 'vitest';
+
+const DIVISORS = { fast: 16, full: 4, nightly: 1 };
+
+/** Without vitest.config.ts, as in mutation testing, nothing is scaled down. */
+export const tier = (process.env['ORDEAL_TEST_TIER'] ?? 'nightly') as keyof typeof DIVISORS;
+
+/**
+ * The number of seeds or random cases for this tier, given the number for the nightly tier. Pass
+ * `minimum` when the test needs that many to reach every outcome that it asserts.
+ */
+export function scaled(count: number, minimum = 1): number {
+  const least = tier === 'fast' ? minimum : Math.max(minimum, 2);
+  return Math.max(Math.ceil(count / DIVISORS[tier]), Math.min(least, count));
+}
+
+const unregistered = Object.assign(() => undefined, { each: () => () => undefined });
+
+/**
+ * Like `it`, for a test that is too slow for the fast tier and has no count to scale. The fast tier
+ * does not register it, so that "skipped" always means that something is missing on the machine.
+ */
+export const slowTest = (tier === 'fast' ? unregistered : it) as typeof it;
+
+/** The rows of a table for this tier: the first in the fast tier, and all in the others. */
+export function firstOrAll<Row>(rows: readonly Row[]): readonly Row[] {
+  return tier === 'fast' ? rows.slice(0, 1) : rows;
+}
