@@ -8,6 +8,7 @@
 //
 // `--alone FOLDER` builds only those that are alone, into that folder: a command that runs from its
 // sources starts its nodes from there, never from an older `dist/`.
+import { execFileSync } from 'node:child_process';
 import {
   chmodSync,
   mkdirSync,
@@ -50,6 +51,21 @@ const withoutUnused = {
   },
 };
 
+/**
+ * chalk detects colour support when it is loaded, which imports `node:process` and takes about
+ * 15 ms. Ordeal decides that itself (src/cli/color.ts).
+ */
+const withoutColorDetection = {
+  name: 'without-color-detection',
+  setup({ onResolve, onLoad }) {
+    const filter = /^#supports-color$/;
+    onResolve({ filter }, ({ path }) => ({ path, namespace: 'undetected' }));
+    onLoad({ filter, namespace: 'undetected' }, () => ({
+      contents: 'export default { stdout: false, stderr: false };',
+    }));
+  },
+};
+
 /** Nothing is written by esbuild, so that a build that fails or is interrupted leaves nothing. */
 const common = {
   absWorkingDir: root,
@@ -72,7 +88,7 @@ const shared = () =>
     outExtension: { '.js': '.mjs' },
     splitting: true,
     external: outside,
-    plugins: [withoutUnused],
+    plugins: [withoutUnused, withoutColorDetection],
     minifySyntax: true,
     minifyWhitespace: true,
     // What is packed leaves its maps behind (see pack.mjs), and so does not name them.
@@ -155,6 +171,12 @@ function licenseIn(folder) {
   return readFileSync(join(folder, name), 'utf8');
 }
 
+/** `ordeal list` prints this file instead of loading every bundled system. */
+function storeCatalogue(folder) {
+  const json = execFileSync(process.execPath, [join(folder, 'cli.mjs'), 'list', '--json']);
+  writeFileSync(join(folder, 'catalogue.json'), json);
+}
+
 /** All or nothing: the old folder is there until the new one is complete. */
 function replace(folder, files) {
   const cache = join(root, 'node_modules/.cache/ordeal');
@@ -164,6 +186,7 @@ function replace(folder, files) {
   chmodSync(fresh, 0o755);
   try {
     for (const { name, contents } of files) writeFileSync(join(fresh, name), contents);
+    storeCatalogue(fresh);
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(dirname(folder), { recursive: true });
     renameSync(fresh, folder);

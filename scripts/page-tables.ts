@@ -1,7 +1,8 @@
 // The parts of the pages that are made from the registries: texts by the name of their markers,
 // page by page.
 
-import { type CatalogueEntry, catalogue, type catalogueNames } from '../src/cli/catalogue.ts';
+import { type CatalogueEntry, catalogue } from '../src/cli/catalogue.ts';
+import type { CatalogueName } from '../src/cli/catalogue-names.ts';
 import { type Command, flagUsage } from '../src/cli/command.ts';
 import { commands } from '../src/cli/commands/index.ts';
 import { exitCodeMeanings, exitCodes } from '../src/cli/exit-codes.ts';
@@ -12,8 +13,6 @@ import { findingRecord, TRACK_RECORD_COMMAND, trackRecord } from './track-record
 
 /** Markdown by marker: `<!-- systems:begin -->` … `<!-- systems:end -->`. */
 export type Texts = ReadonlyMap<string, string>;
-
-type CatalogueName = (typeof catalogueNames)[number];
 
 /** What there is, a line for each, as the README has it. */
 export function shortTables(): Texts {

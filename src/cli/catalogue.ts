@@ -5,19 +5,12 @@ import { nemeses } from '../../nemeses/index.ts';
 import { formatDuration } from '../base/duration.ts';
 import { count } from '../base/text.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
+import { openRegistry } from '../registry/open.ts';
 import { bundled, canServe, type Registry } from '../registry/registry.ts';
+import { suiteNames } from '../registry/suites.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 import type { Moment, System, SystemOption } from '../system/system.ts';
-
-export const catalogueNames = [
-  'systems',
-  'workloads',
-  'nemeses',
-  'bugs',
-  'findings',
-  'checkers',
-  'invariants',
-] as const;
+import type { CatalogueName } from './catalogue-names.ts';
 
 const RUNTIMES: readonly RuntimeName[] = ['docker', 'process', 'sim'];
 
@@ -29,8 +22,13 @@ export interface CatalogueEntry {
 }
 
 export interface Catalogue {
-  readonly name: (typeof catalogueNames)[number];
+  readonly name: CatalogueName;
   readonly entries: readonly CatalogueEntry[];
+}
+
+/** The lists of everything that comes with Ordeal, and of what a config file adds. */
+export async function loadCatalogue(config: string | null): Promise<readonly Catalogue[]> {
+  return catalogue(await openRegistry({ config, suites: suiteNames }));
 }
 
 /** Every list, in the order of `catalogueNames`. */

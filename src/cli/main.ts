@@ -2,13 +2,15 @@
 // The entry of `ordeal`: runs the command line, prints what went wrong, and leaves with the right
 // code.
 
-import { CommanderError } from 'commander';
+import { CommanderError, type Command as Program } from 'commander';
 import { packageVersion } from '../base/package-root.ts';
 import { expectedError } from '../base/system-error.ts';
+import type { CommandContext } from './command.ts';
+import { listCommand } from './commands/list.ts';
 import { type ExitCode, exitCodeOfError, exitCodes } from './exit-codes.ts';
 import { describeFailure, failureLines } from './failure.ts';
 import { createOutput, type Output } from './output.ts';
-import { createProgram, usageErrorOf } from './program.ts';
+import { createParser, usageErrorOf } from './parser.ts';
 
 const { argv, stdout, stderr, env } = process;
 const words = argv.slice(2);
@@ -23,7 +25,7 @@ process.exit(await main());
 
 async function main(): Promise<ExitCode> {
   let exitCode: ExitCode = exitCodes.valid;
-  const program = createProgram({ output, version: packageVersion() }, (code) => {
+  const program = await programFor({ output, version: packageVersion() }, (code) => {
     exitCode = code;
   });
   try {
@@ -38,6 +40,22 @@ async function main(): Promise<ExitCode> {
     // Help and version are what was asked for.
     return error.exitCode === 0 ? exitCodes.valid : fail(output, usageErrorOf(error));
   }
+}
+
+/**
+ * The options of most commands refer to the bundled systems, workloads and checkers. `--version`
+ * and `list` need none of those, and start in half the time without them.
+ */
+async function programFor(
+  context: CommandContext,
+  onDone: (code: ExitCode) => void,
+): Promise<Program> {
+  const [first = ''] = words;
+  if ([listCommand.name, '--version', '-V'].includes(first)) {
+    return createParser([listCommand], context, onDone);
+  }
+  const { createProgram } = await import('./program.ts');
+  return createProgram(context, onDone);
 }
 
 /** Prints what went wrong, and says which code to leave with. */

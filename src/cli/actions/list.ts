@@ -1,12 +1,12 @@
 // What `ordeal list [WHAT]` does: what there is, from the registries.
 
+import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
-import { openRegistry } from '../../registry/open.ts';
-import { suiteNames } from '../../registry/suites.ts';
 import { type Line, span } from '../../report/line.ts';
-import { type Catalogue, catalogue, catalogueNames } from '../catalogue.ts';
+import type { Catalogue } from '../catalogue.ts';
+import { type CatalogueName, catalogueNames } from '../catalogue-names.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 
@@ -22,18 +22,28 @@ export async function run(
       hint: hintFor(what, catalogueNames),
     });
   }
-  const { config } = options;
-  const registry = await openRegistry({
-    config: config === null ? null : resolve(config),
-    suites: suiteNames,
-  });
-  const chosen = catalogue(registry).filter(({ name }) => known === undefined || name === known);
+  const lists = await readCatalogue(options.config);
+  const chosen = lists.filter(({ name }) => known === undefined || name === known);
   if (options.json) {
     output.json(Object.fromEntries(chosen.map(({ name, entries }) => [name, entries])));
   } else {
     output.result(chosen.flatMap((part, position) => partLines(part, position)));
   }
   return exitCodes.valid;
+}
+
+/** The build stores the output of `list --json` here, so that `list` need not load every system. */
+const STORED = new URL('catalogue.json', import.meta.url);
+
+async function readCatalogue(config: string | null): Promise<readonly Catalogue[]> {
+  if (config !== null || !existsSync(STORED)) {
+    const { loadCatalogue } = await import('../catalogue.ts');
+    return loadCatalogue(config === null ? null : resolve(config));
+  }
+  const stored: Record<CatalogueName, Catalogue['entries']> = JSON.parse(
+    readFileSync(STORED, 'utf8'),
+  );
+  return catalogueNames.map((name) => ({ name, entries: stored[name] }));
 }
 
 function partLines({ name, entries }: Catalogue, position: number): Line[] {

@@ -1,7 +1,7 @@
 // `ordeal list [WHAT]`: what there is, from the registries.
 
 import { run } from '../actions/list.ts';
-import { catalogueNames } from '../catalogue.ts';
+import { catalogueNames } from '../catalogue-names.ts';
 import { defineCommand, flagRow, valueRow } from '../command.ts';
 import { anyText } from '../option-values.ts';
 

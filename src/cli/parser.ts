@@ -1,0 +1,144 @@
+// Parses the command line and prints help: commander, set up from the records of commands.
+
+import { type CommanderError, Help, Option, Command as Program } from 'commander';
+import { UsageError } from '../base/errors.ts';
+import { sanitize } from '../base/text.ts';
+import { plainText } from '../report/line.ts';
+import { wrapLine } from '../report/wrap.ts';
+import type { Command, CommandContext } from './command.ts';
+import { flagUsage, readOptions } from './command.ts';
+import { type ExitCode, exitCodeMeanings, exitCodes } from './exit-codes.ts';
+
+type Texts = Readonly<Record<string, string | boolean | undefined>>;
+
+/** Builds the program. `onDone` is told the exit code of the command that ran. */
+export function createParser(
+  commands: readonly Command[],
+  context: CommandContext,
+  onDone: (code: ExitCode) => void,
+): Program {
+  const program = new Program('ordeal')
+    .description('Starts a cluster, breaks it on purpose, and judges whether it kept its promises.')
+    .version(context.version, '-V, --version', 'print the version')
+    .helpOption('-h, --help', 'print help')
+    .helpCommand('help [command]', 'print help for a command')
+    .configureHelp({ formatItem: narrowItem, sortSubcommands: false })
+    .configureOutput({
+      // Errors are thrown, and printed in one place for all commands (main.ts).
+      outputError: () => undefined,
+      getOutHelpWidth: helpColumns,
+      getErrHelpWidth: helpColumns,
+    })
+    .exitOverride()
+    .addHelpText('after', () => `\n${exitCodeHelp()}`);
+  for (const command of commands) addCommand(program, command, context, onDone);
+  return program;
+}
+
+const HELP_COLUMNS_MAX = 100;
+/** A description beside its flag needs as much room to be read with ease. */
+const BESIDE_COLUMNS_MIN = 40;
+
+/** What the terminal has; the whole width where a program reads the help. */
+function helpColumns(): number {
+  const columns = process.stdout.columns ?? process.stderr.columns ?? HELP_COLUMNS_MAX;
+  return Math.min(HELP_COLUMNS_MAX, Math.max(30, columns));
+}
+
+/** On a narrow terminal the description goes below its flag, and is broken between words. */
+function narrowItem(
+  this: Help,
+  term: string,
+  termWidth: number,
+  description: string,
+  helper: Help,
+): string {
+  const columns = helper.helpWidth ?? HELP_COLUMNS_MAX;
+  if (description === '' || columns - termWidth - 4 >= BESIDE_COLUMNS_MIN) {
+    return Help.prototype.formatItem.call(helper, term, termWidth, description, helper);
+  }
+  const below = helper.boxWrap(description, columns - 6).replace(/^/gm, ' '.repeat(6));
+  return `  ${term}\n${below}`;
+}
+
+function addCommand(
+  program: Program,
+  command: Command,
+  context: CommandContext,
+  onDone: (code: ExitCode) => void,
+): void {
+  const sub = program
+    .command(command.name)
+    .summary(command.summary)
+    .description(command.description ?? `${command.summary}.`.replace(/^./, (c) => c.toUpperCase()))
+    .helpOption('-h, --help', 'print help')
+    .allowExcessArguments(false)
+    .addHelpText('after', () => `\n${examplesHelp(command)}`);
+  for (const { name, summary, required, variadic } of command.operands) {
+    const words = variadic === true ? `${name}...` : name;
+    sub.argument(required ? `<${words}>` : `[${words}]`, summary);
+  }
+  for (const [key, row] of Object.entries(command.options)) {
+    const shown = row.kind === 'value' && row.shown !== undefined ? ` (default: ${row.shown})` : '';
+    const short = row.short === undefined ? '' : `-${row.short}, `;
+    const option = new Option(`${short}${flagUsage(key, row)}`, `${row.summary}${shown}`);
+    if (row.group !== undefined) option.helpGroup(`${row.group}:`);
+    if (row.kind === 'value') option.argParser(onlyOnce(flagUsage(key, row)));
+    sub.addOption(option);
+  }
+  sub.action(async (...received: unknown[]) => {
+    const texts = sub.opts<Texts>();
+    const operands = received
+      .slice(0, command.operands.length)
+      .flat()
+      .filter((operand): operand is string => typeof operand === 'string');
+    const options = readOptions(command.options, texts);
+    const { run } = await command.load();
+    onDone(await run(context, operands, options));
+  });
+}
+
+/** A flag that is given twice is a mistake: which of the two was meant? */
+function onlyOnce(usage: string): (text: string, before: string | undefined) => string {
+  return (text, before) => {
+    if (before === undefined) return text;
+    throw new UsageError({
+      message: `${usage.split(' ')[0]} is given twice: '${before}' and '${text}'`,
+      hint: 'give it once; several names are separated by commas',
+    });
+  };
+}
+
+function examplesHelp(command: Command): string {
+  const width = Math.max(...command.examples.map(({ line }) => line.length));
+  const isWide = width > helpColumns() - BESIDE_COLUMNS_MIN;
+  const lines = command.examples.flatMap(({ line, what }) => {
+    if (!isWide) return [`  ordeal ${line.padEnd(width)}  ${what}`];
+    // What is there to be copied stays in one piece.
+    const below = wrapLine([`      ${what}`], helpColumns()).map(plainText);
+    return [`  ordeal ${line}`, ...below];
+  });
+  return ['Examples:', ...lines].join('\n');
+}
+
+function exitCodeHelp(): string {
+  const lines = Object.entries(exitCodes).flatMap(([name, code]) => {
+    const meaning = exitCodeMeanings[name as keyof typeof exitCodes];
+    return wrapLine([`  ${String(code).padStart(3)}  ${meaning}`], helpColumns());
+  });
+  return ['Exit codes:', ...lines.map(plainText)].join('\n');
+}
+
+/** What commander objects to, in our form: one line, and its suggestion as the hint. */
+export function usageErrorOf(error: CommanderError): UsageError {
+  const [first = '', ...rest] = error.message.split('\n');
+  const suggestion = rest.join(' ').replace(/^\((.*)\)$/, '$1');
+  return new UsageError({
+    message: sanitize(first.replace(/^error: /, '')),
+    hint: suggestion === '' ? 'ordeal --help lists commands and options' : lowerFirst(suggestion),
+  });
+}
+
+function lowerFirst(text: string): string {
+  return `${text[0]?.toLowerCase() ?? ''}${text.slice(1)}`;
+}
