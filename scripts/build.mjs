@@ -20,7 +20,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { createRequire } from 'node:module';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, transform } from 'esbuild';
 import { tsImport } from 'tsx/esm/api';
@@ -109,10 +109,11 @@ const alone = () =>
     sourcemap: 'inline',
   });
 
-const pages = () =>
+/** One build for each page, so that each has its own list of inputs. */
+const page = ([name, path]) =>
   build({
     ...common,
-    entryPoints: entries.pages,
+    entryPoints: { [name]: path },
     minify: true,
     platform: 'browser',
     target: 'es2022',
@@ -143,15 +144,31 @@ async function validators() {
 }
 
 async function styles() {
-  const uplot = require.resolve('uplot/dist/uPlot.min.css');
-  const paths = [uplot, join(root, 'src/report/html/app/style.css')];
-  const text = paths.map((path) => readFileSync(path, 'utf8')).join('\n');
-  return (await transform(text, { loader: 'css', minify: true })).code;
+  const uplot = relative(root, require.resolve('uplot/dist/uPlot.min.css')).replaceAll(sep, '/');
+  const paths = [uplot, 'src/report/html/app/style.css'];
+  const text = paths.map((path) => readFileSync(join(root, path), 'utf8')).join('\n');
+  const { code } = await transform(text, { loader: 'css', minify: true });
+  return withNotices(code, paths);
 }
 
+/** Reports are passed around on their own, so the code that they embed carries its licences. */
+function withNotices(code, inputs) {
+  const notices = licenses(inputs);
+  if (notices === '') return code;
+  if (/\*\/|<\/|<!--/.test(notices)) throw new Error('a licence text would end its comment');
+  return `/*! This code includes the following third-party software.\n\n${notices}*/\n${code}`;
+}
+
+const pageFilesOf = (result) =>
+  result.outputFiles.map(({ path, text }) => ({
+    name: basename(path),
+    contents: withNotices(text, inputsOf(result)),
+  }));
+
+const inputsOf = ({ metafile }) => Object.keys(metafile.inputs);
+
 /** The licences of the packages that are in the bundles, which ask to go where their code goes. */
-function licenses(results) {
-  const inputs = results.flatMap(({ metafile }) => Object.keys(metafile.inputs));
+function licenses(inputs) {
   const folders = inputs.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
   return [...new Set(folders)]
     .map((folder) => {
@@ -211,11 +228,18 @@ const filesOf = ({ outputFiles }) =>
 const [flag, target] = process.argv.slice(2);
 if (flag === '--alone') renew(target, filesOf(await alone()));
 else {
-  const results = (await Promise.all([shared(), alone(), pages(), validators()])).flat();
+  const [pages, ...others] = await Promise.all([
+    Promise.all(Object.entries(entries.pages).map(page)),
+    shared(),
+    alone(),
+    validators(),
+  ]);
+  const programs = others.flat();
   replace(join(root, 'dist'), [
-    ...results.flatMap(filesOf),
+    ...programs.flatMap(filesOf),
+    ...pages.flatMap(pageFilesOf),
     { name: 'report-app.css', contents: await styles() },
-    { name: 'licenses.txt', contents: licenses(results) },
+    { name: 'licenses.txt', contents: licenses([...programs, ...pages].flatMap(inputsOf)) },
     { name: 'build.json', contents: `${JSON.stringify({ commit: commitOf(root) })}\n` },
   ]);
 }
