@@ -1,42 +1,106 @@
+// The test tiers, selected with --mode: fast (the default), full and nightly. See CONTRIBUTING.md.
+
+import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { defineConfig } from 'vitest/config';
+import { join } from 'node:path';
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { parseCLI } from 'vitest/node';
 
-const limits = { testTimeout: 300_000, hookTimeout: 300_000 };
-/** All there is: by itself, vitest leaves one processor idle. */
-const parallel = { maxWorkers: availableParallelism() };
+type Project = NonNullable<TestProjectInlineConfiguration['test']>;
 
-// What only computes runs in parallel. What starts processes and containers comes after it and has
-// the machine to itself: a cluster that is starved of processor time is a different experiment.
-export default defineConfig({
-  test: {
-    projects: [
-      {
-        test: {
-          ...limits,
-          ...parallel,
-          name: 'computed',
-          include: ['test/{unit,conformance,simulation}/**/*.test.ts'],
-          sequence: { groupOrder: 0 },
-        },
-      },
-      {
-        test: {
-          ...limits,
-          name: 'clusters',
-          include: ['test/{cli,docker}/**/*.test.ts'],
-          fileParallelism: false,
-          sequence: { groupOrder: 1 },
-        },
-      },
-      {
-        test: {
-          ...limits,
-          ...parallel,
-          name: 'browser',
-          include: ['test/browser/**/*.test.ts'],
-          sequence: { groupOrder: 2 },
-        },
-      },
-    ],
-  },
+/** Files that only compute, but for too long for the fast tier. */
+const SLOW_FILES = [
+  'test/simulation/{late-failures,metrics,shrink-liveness,sim-other-node}.test.ts',
+  'test/unit/cli/{check-apart,partial-run}.test.ts',
+  'test/unit/docs/snippets.test.ts',
+  'test/unit/runtime/docker/image-failure.test.ts',
+];
+
+/** The files of test/cli that are part of the fast tier. */
+const FAST_COMMANDS = ['test/cli/{check,coverage,list,observe,report}.test.ts'];
+
+/** The files of test/cli that start no real cluster, and can therefore share the machine. */
+const PARALLEL_COMMANDS = [
+  ...FAST_COMMANDS,
+  'test/cli/check-*.test.ts',
+  'test/cli/{build,completion,formats,simulation,usage}.test.ts',
+];
+
+const RECORDED_HISTORIES = join(import.meta.dirname, '../shared/data');
+
+/**
+ * Workers are reused between files, and Node.js loads the product's modules itself: vitest's module
+ * runner turns each use of an import into a property lookup, which slows simulations down.
+ */
+const sharedModules = {
+  isolate: false,
+  server: { deps: { external: [productModules()] } },
+};
+
+function productModules(): RegExp {
+  const root = import.meta.dirname.replace(/[^\w/]/g, '\\$&');
+  return new RegExp(`^${root}/(src|systems|checkers|workloads|nemeses)/.*\\.ts$`);
+}
+
+/** Naming files selects the full tier, so that every test of any file can be run without flags. */
+function tierOf(mode: string): string {
+  if (['fast', 'full', 'nightly'].includes(mode)) return mode;
+  return parseCLI(['vitest', ...process.argv.slice(2)]).filter.length > 0 ? 'full' : 'fast';
+}
+
+function computed(exclude: string[]): Project {
+  return {
+    ...sharedModules,
+    name: 'computed',
+    include: ['test/**/*.test.ts'],
+    exclude: ['test/{cli,docker,browser,end-to-end}/**', ...exclude],
+    setupFiles: ['native-typescript', 'fixed-seed'].map((name) => `test/support/setup/${name}.ts`),
+  };
+}
+
+/** One file at a time: a cluster that is starved of processor time is a different experiment. */
+function clusters(include: string[]): Project {
+  return {
+    name: 'clusters',
+    include,
+    exclude: PARALLEL_COMMANDS,
+    maxWorkers: 1,
+    sequence: { groupOrder: 1 },
+  };
+}
+
+function projectsOf(tier: string): Project[] {
+  if (tier === 'fast') {
+    return [
+      computed(['test/conformance/**', ...SLOW_FILES]),
+      { name: 'commands', include: FAST_COMMANDS },
+      clusters(['test/end-to-end/**/*.test.ts']),
+    ];
+  }
+  const hasRecordings = existsSync(RECORDED_HISTORIES);
+  if (!hasRecordings) {
+    process.stderr.write(`test/conformance is not run: ${RECORDED_HISTORIES} does not exist\n`);
+  }
+  return [
+    computed(hasRecordings ? [] : ['test/conformance/**']),
+    { name: 'commands', include: PARALLEL_COMMANDS },
+    clusters(['test/{end-to-end,cli,docker}/**/*.test.ts']),
+    { name: 'browser', include: ['test/browser/**/*.test.ts'], sequence: { groupOrder: 2 } },
+  ];
+}
+
+export default defineConfig(({ mode }) => {
+  const tier = tierOf(mode);
+  const projects = projectsOf(tier).map((project) => ({
+    test: {
+      testTimeout: 300_000,
+      hookTimeout: 300_000,
+      // By default, vitest leaves one processor idle.
+      maxWorkers: availableParallelism(),
+      env: { ORDEAL_TEST_TIER: tier },
+      ...project,
+      setupFiles: [...(project.setupFiles ?? []), 'test/support/setup/clean-up.ts'],
+    },
+  }));
+  return { test: { projects } };
 });

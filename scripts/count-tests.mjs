@@ -1,34 +1,49 @@
-// Counts the tests in the JSON report of vitest, prints `N passed, N failed, N skipped`, and exits
-// 0 only where all of them passed. Usage: count-tests.mjs REPORT EXIT-CODE-OF-THE-TEST-COMMAND
+// Counts the tests in JSON reports of vitest, prints `N passed, N failed, N skipped`, and exits 0
+// only if all of them passed. A test that is in several reports counts once, with its worst result.
+// Usage: count-tests.mjs EXIT-CODE-OF-THE-TEST-COMMANDS REPORT…
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
 
-const [path = '', commandExitCode = ''] = process.argv.slice(2);
-const counts = { passed: 0, failed: 0, skipped: 0 };
-for (const file of readReport(path)) {
-  // A file that could not even be loaded has no tests, and has failed.
-  if (file.status === 'failed' && file.assertionResults.length === 0) counts.failed++;
-  for (const { status } of file.assertionResults) {
-    if (status === 'passed') counts.passed++;
-    else if (status === 'failed') counts.failed++;
-    else counts.skipped++;
-  }
+const BEST_TO_WORST = ['passed', 'skipped', 'failed'];
+
+const [commandExitCode = '', ...paths] = process.argv.slice(2);
+const worst = new Map();
+for (const [id, status] of paths.flatMap(readReport).flatMap(resultsOf)) {
+  if (BEST_TO_WORST.indexOf(status) > BEST_TO_WORST.indexOf(worst.get(id))) worst.set(id, status);
 }
+const counts = { passed: 0, failed: 0, skipped: 0 };
+for (const status of worst.values()) counts[status]++;
+
 const isGood = counts.passed > 0 && counts.failed === 0 && counts.skipped === 0;
 if (commandExitCode !== '0' && isGood) {
-  process.stdout.write(`ci: the test command exited ${commandExitCode}\n`);
+  process.stdout.write(`ci: a test command exited ${commandExitCode}\n`);
 }
 process.stdout.write(
   `${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped\n`,
 );
 process.exitCode = isGood && commandExitCode === '0' ? 0 : 1;
 
-/** The results of each test file; none where the tests were never reached. */
-function readReport(reportPath) {
-  const text = readFileSync(reportPath, 'utf8');
+/** The results of each test file; none if the command ended before it reached the tests. */
+function readReport(path) {
+  const text = readFileSync(path, 'utf8');
   if (text === '') {
-    process.stdout.write('ci: no test was run; what went wrong is above\n');
+    process.stdout.write('ci: a test command ran no test; the reason is above\n');
     return [];
   }
   return JSON.parse(text).testResults;
+}
+
+/** The id and status of each test of a file. Tests with the same name are numbered. */
+function resultsOf(file) {
+  const seen = new Map();
+  const results = file.assertionResults.map(({ fullName, status }) => {
+    seen.set(fullName, (seen.get(fullName) ?? 0) + 1);
+    const id = JSON.stringify([file.name, fullName, seen.get(fullName)]);
+    return [id, BEST_TO_WORST.includes(status) ? status : 'skipped'];
+  });
+  // A file that could not be loaded, or whose hook failed, has no failed test to show for it.
+  if (file.status === 'failed' && results.every(([, status]) => status !== 'failed')) {
+    results.push([file.name, 'failed']);
+  }
+  return results;
 }

@@ -2,13 +2,14 @@
 
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { slowTest } from '../support/tiers.ts';
 import { ordeal } from './support/ordeal.ts';
 
 const folder = temporaryFolder('cli-observe');
 const observe = (...words: readonly string[]) =>
   ordeal(['observe', ...words, '--seed', '1', '--out', folder]);
 
-it('says who told of a fault, who missed it, and what nobody saw', async () => {
+slowTest('says who told of a fault, who missed it, and what nobody saw', async () => {
   const { exitCode, stdout, stderr } = await observe('raft-kv', '--nemesis', 'kill,clock');
   expect(exitCode, stderr).toBe(0);
   expect(stdout).toMatch(/^fault +node-down +no-leader +stalled +slow-answers +slow-disk$/m);

@@ -1,7 +1,7 @@
 // Reads the recorded transactional histories, which are data of the project's and not part of the
 // package.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { MODELS } from '../../checkers/elle/model-table.ts';
 import { modelNamed } from '../../checkers/elle/models.ts';
@@ -12,23 +12,14 @@ import type { History, Op } from '../../src/history/types.ts';
 
 const root = new URL('../../../shared/data/elle/', import.meta.url);
 
-/** Whether the recorded histories are there; says so loudly, once, when they are not. */
-export const hasRecordedHistories = existsSync(root);
-if (!hasRecordedHistories) {
-  console.warn(
-    `NOT RUN: no recorded histories at ${root.pathname}; the conformance tests are skipped`,
-  );
-}
-
 /** A file below the recorded histories, unpacked if it is compressed. */
 export function readText(path: string): string {
   const bytes = readFileSync(new URL(path, root));
   return (path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8');
 }
 
-/** The JSON files of a folder by name; empty when the recorded histories are absent. */
+/** The JSON files of a folder by name. */
 export function readCases(folder: string): readonly (readonly [string, RecordedCase])[] {
-  if (!hasRecordedHistories) return [];
   return readdirSync(new URL(`${folder}/`, root))
     .sort()
     .map((name) => [name.replace('.json', ''), JSON.parse(readText(`${folder}/${name}`))] as const);
@@ -36,7 +27,6 @@ export function readCases(folder: string): readonly (readonly [string, RecordedC
 
 /** One object per line. */
 export function readLines(path: string): readonly Json[] {
-  if (!hasRecordedHistories) return [];
   return readText(path)
     .trim()
     .split('\n')

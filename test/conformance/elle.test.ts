@@ -24,7 +24,6 @@ import type { History } from '../../src/history/types.ts';
 import { judgeByDefinition } from '../support/isolation/oracle.ts';
 import { type ObjectKind, smallHistory } from '../support/isolation/small-history.ts';
 import {
-  hasRecordedHistories,
   isCycleKind,
   isElleModel,
   isElleNote,
@@ -48,8 +47,6 @@ function judge(checker: string, history: History, options: RegisterCheckOptions)
 function kindsOf(report: TransactionReport): string[] {
   return [...new Set(report.anomalies.map(({ kind }) => kind))].sort();
 }
-
-const recorded = describe.skipIf(!hasRecordedHistories);
 
 /** Histories with more events than this take too long to judge by definition. */
 const DEFINED_EVENTS_MAX = 20;
@@ -80,7 +77,7 @@ function isRightAgainstElle(
   return judgeByDefinition(small, [model]).get(model) === (verdict === 'valid');
 }
 
-recorded('the cases of Elle’s own tests', () => {
+describe('the cases of Elle’s own tests', () => {
   // Both find true cycles, of different kinds, that rule out the same models: in la-001 and rw-094
   // an edge of data and one of time connect the same transactions, in la-049 Elle stops before it
   // has tried every kind.
@@ -119,7 +116,7 @@ recorded('the cases of Elle’s own tests', () => {
   }
 });
 
-recorded('the histories that Elle judged under nine models each', () => {
+describe('the histories that Elle judged under nine models each', () => {
   // What Elle misses in these: the order of a transaction's own appends (as in
   // gaps/intra-txn-append-order), and an element that nobody appended in a list that is not the
   // longest (as in gaps/garbage-read-list-append).
@@ -187,7 +184,7 @@ interface OracleLine {
   readonly history: History;
 }
 
-recorded('the histories that Elle judges wrongly', () => {
+describe('the histories that Elle judges wrongly', () => {
   const rightAnswers: Readonly<Record<string, string>> = {
     'garbage-read-list-append': 'garbage-read',
     'garbage-read-rw-register': 'garbage-read',
@@ -204,8 +201,8 @@ recorded('the histories that Elle judges wrongly', () => {
   }
 });
 
-recorded('the histories that are shipped with Elle and elle-cli', () => {
-  const cases = hasRecordedHistories ? (JSON.parse(readText('files.json')) as FileCase[]) : [];
+describe('the histories that are shipped with Elle and elle-cli', () => {
+  const cases = JSON.parse(readText('files.json')) as FileCase[];
   for (const { file, checker, options, expected } of cases) {
     if (checker !== 'list-append' && checker !== 'rw-register') continue;
     const valid = expected.should_be_valid ?? expected.valid;
@@ -263,7 +260,7 @@ interface FileCase {
   };
 }
 
-recorded('the histories of AWDIT and PolySI', () => {
+describe('the histories of AWDIT and PolySI', () => {
   for (const [name, { expected, history }] of readCases('awdit')) {
     for (const [model, holds] of Object.entries(expected)) {
       test(`${name}: ${model} ${String(holds)}`, () => {
@@ -283,8 +280,8 @@ recorded('the histories of AWDIT and PolySI', () => {
   }
 });
 
-recorded('the lattices of models and anomalies', () => {
-  const lattice = hasRecordedHistories ? JSON.parse(readText('models.json')) : {};
+describe('the lattices of models and anomalies', () => {
+  const lattice = JSON.parse(readText('models.json'));
 
   test.each(modelNames.filter(isElleModel))('%s implies and forbids what Elle says', (model) => {
     const canonical = lattice['canonical-names'][model] ?? model;

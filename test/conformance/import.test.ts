@@ -1,7 +1,7 @@
 // Recorded histories as other tools wrote them: every file is read as what it is, and judged as it
 // was by the tool that recorded it.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { checkListAppend } from '../../checkers/elle/list-append.ts';
@@ -14,14 +14,10 @@ import { type ImportedHistory, readHistory } from '../../src/history/import/read
 import type { History } from '../../src/history/types.ts';
 
 const DATA = '../shared/data';
-const isPresent = existsSync(join(DATA, 'porcupine/expected.json'));
-if (!isPresent) {
-  console.warn(`SKIPPED: no recorded histories at ${DATA}; reading them is not checked`);
-}
 
-const linearizable: Readonly<Record<string, boolean>> = isPresent
-  ? JSON.parse(readFileSync(join(DATA, 'porcupine/expected.json'), 'utf8'))
-  : {};
+const linearizable: Readonly<Record<string, boolean>> = JSON.parse(
+  readFileSync(join(DATA, 'porcupine/expected.json'), 'utf8'),
+);
 
 function verdictOf(imported: ImportedHistory): string {
   if (imported.as !== 'columns') throw new Error('a history of transactions');
@@ -47,7 +43,7 @@ function written(lines: Iterable<string>) {
   };
 }
 
-describe.skipIf(!isPresent)('histories of porcupine', () => {
+describe('histories of porcupine', () => {
   it.each(Object.entries(linearizable))('%s: linearizable is %s', async (file, isValid) => {
     const imported = await readHistory(join(DATA, 'porcupine', file));
     expect(imported.summary.format).toBe(file.startsWith('kv/') ? 'porcupine-kv' : 'jepsen-log');
@@ -70,7 +66,7 @@ describe.skipIf(!isPresent)('histories of porcupine', () => {
   });
 });
 
-describe.skipIf(!isPresent)('histories of Jepsen and Elle', () => {
+describe('histories of Jepsen and Elle', () => {
   const elle = (file: string) => join(DATA, 'elle/files', file);
 
   it.each([

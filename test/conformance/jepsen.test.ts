@@ -14,13 +14,7 @@ import { totalQueueChecker } from '../../checkers/total-queue.ts';
 import { uniqueIdsChecker } from '../../checkers/unique-ids.ts';
 import type { Json } from '../../src/base/json.ts';
 import type { History } from '../../src/history/types.ts';
-import {
-  hasRecordedHistories,
-  readCases,
-  readHistoryFile,
-  readText,
-  verdictOf,
-} from './elle-cases.ts';
+import { readCases, readHistoryFile, readText, verdictOf } from './elle-cases.ts';
 
 /** The checker of a recorded case. `comments` asks the same question as causal-reverse. */
 function checkerOf(name: string, options: { readonly [name: string]: Json }): Checker {
@@ -77,9 +71,7 @@ function plainValue(value: Json): Json {
   return isSet ? (value as { readonly set: Json }).set : value;
 }
 
-const recorded = describe.skipIf(!hasRecordedHistories);
-
-recorded('the cases of Jepsen’s own checker tests', () => {
+describe('the cases of Jepsen’s own checker tests', () => {
   for (const [name, { checker, options, expected, history }] of readCases('jepsen-inline')) {
     test(`${name}: ${String(expected.valid)}`, async () => {
       const result = await judge(checker, options as { readonly [name: string]: Json }, history);
@@ -114,7 +106,7 @@ function errorsAsPlain(value: Json): Json {
   });
 }
 
-recorded('what Jepsen overlooks', () => {
+describe('what Jepsen overlooks', () => {
   test('set-full-duplicates: a value that was added once is read twice', async () => {
     const found = readCases('gaps').find(([name]) => name === 'set-full-duplicates')?.[1];
     expect(found).toBeDefined();
@@ -124,8 +116,8 @@ recorded('what Jepsen overlooks', () => {
   });
 });
 
-recorded('the histories that are shipped with elle-cli', () => {
-  const files = hasRecordedHistories ? (JSON.parse(readText('files.json')) as FileCase[]) : [];
+describe('the histories that are shipped with elle-cli', () => {
+  const files = JSON.parse(readText('files.json')) as FileCase[];
   for (const { file, checker, options, expected } of files) {
     if (checker === 'list-append' || checker === 'rw-register') continue;
     test(`${file}: ${String(expected.valid)}`, async () => {

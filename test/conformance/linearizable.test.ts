@@ -1,6 +1,6 @@
 // Recorded histories with known verdicts, from porcupine's test data.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { checkSync as checkLinearizableSync } from '../../checkers/linearizable/check.ts';
@@ -9,12 +9,9 @@ import { casRegister } from '../../checkers/linearizable/models/register.ts';
 import { readEtcdLog, readKvText } from './porcupine-data.ts';
 
 const DATA = '../shared/data/porcupine';
-const present = existsSync(join(DATA, 'expected.json'));
-if (!present)
-  console.warn(`SKIPPED: no recorded histories at ${DATA}; their verdicts are not checked`);
-const expected: Record<string, boolean> = present
-  ? JSON.parse(readFileSync(join(DATA, 'expected.json'), 'utf8'))
-  : {};
+const expected: Record<string, boolean> = JSON.parse(
+  readFileSync(join(DATA, 'expected.json'), 'utf8'),
+);
 
 function verdictOf(file: string, methods: readonly ('depth-first' | 'breadth-first')[]): string {
   const path = join(DATA, file);
@@ -24,7 +21,7 @@ function verdictOf(file: string, methods: readonly ('depth-first' | 'breadth-fir
     : checkLinearizableSync(readEtcdLog(path), casRegister({ strict: true }), options).verdict;
 }
 
-describe.skipIf(!present)('recorded histories', () => {
+describe('recorded histories', () => {
   it('are all there', () => {
     expect(Object.keys(expected)).toHaveLength(56);
   });

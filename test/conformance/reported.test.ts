@@ -1,7 +1,7 @@
 // Small histories on which a wrong answer was reported, or found against brute force: what `ordeal
 // check` exits with on each.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { exitCodeOfError } from '../../src/cli/exit-codes.ts';
@@ -9,8 +9,6 @@ import type { Output } from '../../src/cli/output.ts';
 import { createProgram } from '../../src/cli/program.ts';
 
 const DATA = '../shared/data/reported';
-const isPresent = existsSync(join(DATA, 'expected.json'));
-if (!isPresent) console.warn(`SKIPPED: no reported histories at ${DATA}; they are not judged`);
 
 interface Row {
   readonly file: string;
@@ -20,11 +18,9 @@ interface Row {
   readonly why?: string;
 }
 
-const rows: readonly Row[] = isPresent
-  ? JSON.parse(readFileSync(join(DATA, 'expected.json'), 'utf8'))
-  : [];
+const rows: readonly Row[] = JSON.parse(readFileSync(join(DATA, 'expected.json'), 'utf8'));
 
-describe.skipIf(!isPresent)('reported histories', () => {
+describe('reported histories', () => {
   it.each(rows.map((row) => [nameOf(row), row] as const))('%s', async (_name, row) => {
     // All of them are small: what takes longer than that would be unknown after minutes as well.
     const words = ['check', join(DATA, row.file), ...row.check.split(' '), '--budget', '5s'];

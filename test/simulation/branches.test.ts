@@ -9,6 +9,7 @@ import type { MessageEvent, MessageFate } from '../../src/runtime/message-trace.
 import { systems } from '../../systems/index.ts';
 import { simulate } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';
+import { firstOrAll } from '../support/tiers.ts';
 
 const MOMENT = 2_500_000_000;
 
@@ -23,7 +24,7 @@ function before(moment: number, lines: readonly string[]): readonly string[] {
   return lines.filter((line) => JSON.parse(line).time < moment);
 }
 
-test.each([...systems.values()])(
+test.each(firstOrAll([...systems.values()]))(
   '$name is the same up to where a run branches, and differs from there on',
   async ({ name, workloads: [workload = ''] }) => {
     const spec = raftKvSpec({ system: name, workload, timeLimitMs: 5_000, profile: 'swarm' });

@@ -1,11 +1,12 @@
 // The bundled file-store in virtual time, with the whole run around it.
 
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import type { Op } from '../../src/history/types.ts';
 import type { RunSpec } from '../../src/run/types.ts';
 import { fileStore } from '../../systems/file-store/index.ts';
 import { simulate } from '../support/bundled.ts';
 import { runSpec } from '../support/run-spec.ts';
+import { slowTest } from '../support/tiers.ts';
 import { findsPlantedBugs, isNeverBlamed } from './support/planted-bugs.ts';
 
 const specOf = (over: Partial<RunSpec>): RunSpec =>
@@ -13,7 +14,7 @@ const specOf = (over: Partial<RunSpec>): RunSpec =>
 
 isNeverBlamed(specOf);
 
-test('files that are full take no more records, and keep those that they have', async () => {
+slowTest('files that are full take no more records, and keep those that they have', async () => {
   const options = { chunkRecords: 2, chunksMax: 2 };
   const errors = new Set<string | undefined>();
   const observer = { op: ({ error }: Op) => errors.add(error?.text) };

@@ -14,6 +14,7 @@ import { findSystem } from '../../systems/index.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { simulate } from '../support/bundled.ts';
 import { lockServerSpec, raftKvSpec, runSpec, twoPhaseCommitSpec } from '../support/run-spec.ts';
+import { scaled, slowTest } from '../support/tiers.ts';
 
 const everything = { nemesis: nemeses.map(({ name }) => name), profile: 'swarm' } as const;
 
@@ -29,7 +30,7 @@ describe('the invariants of a correct system', () => {
     ['lock-server', lockServerSpec],
     ['two-phase-commit', twoPhaseCommitSpec],
   ])('%s hold under all faults', async (_system, specOf) => {
-    for (let seed = 1; seed <= 5; seed++) {
+    for (let seed = 1; seed <= scaled(5); seed++) {
       const { results } = await simulate(specOf({ ...everything, seed }));
       expect([seed, results.checkers[INSIDE]]).toMatchObject([seed, { verdict: 'valid' }]);
     }
@@ -61,7 +62,7 @@ describe('an invariant over what nodes say', () => {
 });
 
 describe('a planted bug', () => {
-  it.each([
+  slowTest.each([
     ['lock-server', 'grant-both', 'one-holder'],
     ['lock-server', 'expire-without-log', 'leases-end-by-log'],
     ['lock-server', 'wall-clock-lease', 'leases-last'],

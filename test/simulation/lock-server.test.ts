@@ -5,13 +5,14 @@ import { drawProfile } from '../../src/search/swarm.ts';
 import { lockServer } from '../../systems/lock-server/index.ts';
 import { simulate } from '../support/bundled.ts';
 import { HUNTED, lockServerSpec } from '../support/run-spec.ts';
+import { scaled, slowTest } from '../support/tiers.ts';
 import { findsPlantedBugs } from './support/planted-bugs.ts';
 
 test.each(lockServer.workloads)(
   'the correct system is never blamed, in the usual world and in rough ones: %s',
   { timeout: 60_000 },
   async (workload) => {
-    for (let seed = 1; seed <= 3; seed++) {
+    for (let seed = 1; seed <= scaled(3); seed++) {
       for (const roughness of ['calm', 'swarm'] as const) {
         const profile = drawProfile(roughness, seed);
         const { results } = await simulate(lockServerSpec({ workload, seed, profile }));
@@ -33,23 +34,27 @@ test('a request that was granted and lost before it was taken back is not said t
   expect(results.verdict).toBe('valid');
 });
 
-test('the order by timestamp survives faults, but not wrong clocks', {
-  timeout: 60_000,
-}, async () => {
-  const verdicts: string[] = [];
-  const common = { workload: 'lock-queue', options: { ordering: 'timestamp' } };
-  for (let seed = 1; seed <= 6; seed++) {
-    const faults = await simulate(
-      lockServerSpec({ ...common, seed, nemesis: ['partition', 'kill'] }),
-    );
-    expect({ seed, verdict: faults.results.verdict }).toEqual({ seed, verdict: 'valid' });
-    const skewed = await simulate(
-      lockServerSpec({ ...common, seed, nemesis: ['clock'], timeLimitMs: 20_000 }),
-    );
-    verdicts.push(skewed.results.verdict);
-  }
-  expect(verdicts).toContain('invalid');
-});
+slowTest(
+  'the order by timestamp survives faults, but not wrong clocks',
+  {
+    timeout: 60_000,
+  },
+  async () => {
+    const verdicts: string[] = [];
+    const common = { workload: 'lock-queue', options: { ordering: 'timestamp' } };
+    for (let seed = 1; seed <= 6; seed++) {
+      const faults = await simulate(
+        lockServerSpec({ ...common, seed, nemesis: ['partition', 'kill'] }),
+      );
+      expect({ seed, verdict: faults.results.verdict }).toEqual({ seed, verdict: 'valid' });
+      const skewed = await simulate(
+        lockServerSpec({ ...common, seed, nemesis: ['clock'], timeLimitMs: 20_000 }),
+      );
+      verdicts.push(skewed.results.verdict);
+    }
+    expect(verdicts).toContain('invalid');
+  },
+);
 
 findsPlantedBugs(lockServer, lockServerSpec);
 

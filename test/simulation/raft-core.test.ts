@@ -8,6 +8,7 @@ import {
   type RandomRunResult,
   randomRun,
 } from '../support/raft/random-run.ts';
+import { scaled } from '../support/tiers.ts';
 
 const STEPS = 8000;
 
@@ -32,10 +33,10 @@ function firstViolation(
 
 describe('the correct core', () => {
   it.each([1, 2, 3, 4, 5])('keeps the safety properties with %i nodes', (nodes) => {
-    const results = runs(60, { nodes });
+    const results = runs(scaled(60), { nodes });
     expect(results.map(({ violation }) => violation).filter((found) => found !== null)).toEqual([]);
     // Not for lack of anything happening.
-    expect(results.reduce((sum, { committed }) => sum + committed, 0)).toBeGreaterThan(500);
+    expect(results.reduce((sum, { committed }) => sum + committed, 0)).toBeGreaterThan(scaled(500));
     expect(Math.max(...results.map(({ term }) => term))).toBeGreaterThan(5);
   });
 

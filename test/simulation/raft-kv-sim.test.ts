@@ -6,6 +6,7 @@ import type { RunSpec } from '../../src/run/types.ts';
 import { drawProfile } from '../../src/search/swarm.ts';
 import { simulate } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';
+import { scaled, slowTest } from '../support/tiers.ts';
 
 async function historyElsewhere(seed: number, roughness: string): Promise<string> {
   const script = new URL('./support/print-history.ts', import.meta.url).pathname;
@@ -19,7 +20,7 @@ async function historyHere(spec: RunSpec): Promise<string> {
   return lines.join('\n');
 }
 
-test.each(['calm', 'swarm'] as const)(
+slowTest.each(['calm', 'swarm'] as const)(
   'one spec has one history, in any process (%s)',
   async (roughness) => {
     const spec = raftKvSpec({ seed: 3, profile: drawProfile(roughness, 3) });
@@ -36,7 +37,7 @@ test.each(['calm', 'swarm'] as const)(
 );
 
 test('the correct system is never blamed, in the usual world and in rough ones', async () => {
-  for (let seed = 0; seed < 20; seed++) {
+  for (let seed = 0; seed < scaled(20); seed++) {
     for (const roughness of ['calm', 'swarm'] as const) {
       const spec = raftKvSpec({ seed, profile: drawProfile(roughness, seed) });
       const { results } = await simulate(spec);

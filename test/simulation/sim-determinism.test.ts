@@ -15,6 +15,7 @@ import { createLockServer } from '../../systems/lock-server/node.ts';
 import { createRaftKv } from '../../systems/raft-kv/node.ts';
 import { partsOf } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';
+import { firstOrAll, slowTest } from '../support/tiers.ts';
 import { sleepVirtually, startSimulation } from './support/clusters.ts';
 import { reply } from './support/programs.ts';
 import { traceOf } from './support/trace.ts';
@@ -26,7 +27,7 @@ async function traceElsewhere(program: string, seed: number): Promise<string> {
   return stdout;
 }
 
-test('two processes see the same trace, one of them with the machine under load', async () => {
+slowTest('two processes see the same trace, one of them with the machine under load', async () => {
   const quiet = await traceElsewhere('gossip', 7);
   // Four at a time on few cores: slices end at other events, files and timers come in between.
   const loaded = await Promise.all([7, 7, 7, 8].map((seed) => traceElsewhere('gossip-busy', seed)));
@@ -113,7 +114,7 @@ test('calls that the host woke the harness for are counted', async () => {
   await cluster.stop();
 });
 
-test.each([...systems.values()])(
+test.each(firstOrAll([...systems.values()]))(
   'nothing outside of the simulation wakes $name',
   async (system) => {
     const clusters: SimCluster[] = [];
@@ -165,7 +166,7 @@ test('a harness that waits for ever is told so when the host has nothing left to
   expect(stdout).toMatch(/^nothing is left to happen at \d+ ns of virtual time/);
 });
 
-test.each([
+slowTest.each([
   ['raft-kv', 'register', createRaftKv, [1, 2]],
   ['lock-server', 'lock', createLockServer, [4, 5, 6, 7]],
 ])(

@@ -7,10 +7,11 @@ import type { FaultPlan } from '../../src/runtime/faults.ts';
 import { drawProfile } from '../../src/search/swarm.ts';
 import { simulate } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';
+import { slowTest } from '../support/tiers.ts';
 
 const HARDEST = ['partition', 'kill', 'pause', 'clock', 'loss', 'swizzle', 'kill-at-sync', 'disk'];
 
-test.each([
+slowTest.each([
   ['raft-kv', 'register', 12],
   ['two-phase-commit', 'list-append', 6],
   ['two-phase-commit', 'bank', 4],

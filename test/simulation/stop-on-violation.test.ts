@@ -5,6 +5,7 @@ import type { Op } from '../../src/history/types.ts';
 import type { RunOutcome, RunSpec } from '../../src/run/types.ts';
 import { simulate } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';
+import { scaled, slowTest } from '../support/tiers.ts';
 
 const SECOND = 1e9;
 
@@ -24,7 +25,7 @@ async function recorded(spec: RunSpec): Promise<{ outcome: RunOutcome; history: 
   return { outcome, history };
 }
 
-test('a run ends within a second of the violating response, and is found invalid', async () => {
+slowTest('a run ends within a second of the violating response, and is found invalid', async () => {
   let stops = 0;
   for (let seed = 6; seed <= 13; seed++) {
     const { outcome, history } = await recorded(staleReads(seed));
@@ -45,7 +46,7 @@ test('a run ends within a second of the violating response, and is found invalid
 });
 
 test('a correct system is never stopped', async () => {
-  for (let seed = 1; seed <= 10; seed++) {
+  for (let seed = 1; seed <= scaled(10); seed++) {
     const { outcome } = await recorded({ ...staleReads(seed), bugs: [] });
     expect(outcome.results.stopped).toBeNull();
   }

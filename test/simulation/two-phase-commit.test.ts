@@ -6,13 +6,14 @@ import { drawProfile } from '../../src/search/swarm.ts';
 import { twoPhaseCommit } from '../../systems/two-phase-commit/index.ts';
 import { simulate } from '../support/bundled.ts';
 import { twoPhaseCommitSpec } from '../support/run-spec.ts';
+import { scaled } from '../support/tiers.ts';
 import { findsPlantedBugs } from './support/planted-bugs.ts';
 
 test.each(twoPhaseCommit.workloads)(
   'the correct system is never blamed, in the usual world and in rough ones: %s',
   { timeout: 60_000 },
   async (workload) => {
-    for (let seed = 1; seed <= 3; seed++) {
+    for (let seed = 1; seed <= scaled(3); seed++) {
       for (const roughness of ['calm', 'swarm'] as const) {
         const profile = drawProfile(roughness, seed);
         const { results } = await simulate(twoPhaseCommitSpec({ workload, seed, profile }));

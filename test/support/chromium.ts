@@ -1,6 +1,6 @@
 // Debian's Chromium, as tests and benchmarks start it.
 
-import { type BrowserContext, chromium } from 'playwright-core';
+import { type Browser, type BrowserContext, chromium } from 'playwright-core';
 
 /** CHROMIUM names another one. */
 export const chromiumPath = process.env['CHROMIUM'] ?? '/usr/bin/chromium';
@@ -32,4 +32,9 @@ export function launchChromium(profile: string, options: BrowserOptions): Promis
     args: ARGUMENTS,
     ...options,
   });
+}
+
+/** A browser for many contexts, which start much faster than a browser each. */
+export function launchSharedChromium(): Promise<Browser> {
+  return chromium.launch({ executablePath: chromiumPath, headless: true, args: ARGUMENTS });
 }

@@ -4,22 +4,15 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { aroundAll } from 'vitest';
 
 const folders: string[] = [];
 
-// Around everything, so that they go last, and also where a hook of the file fails: after a failed
-// hook, vitest leaves the other `afterAll` hooks out. A browser that was closed may still write for
-// a moment, hence the retries.
-aroundAll(async (runFile) => {
-  try {
-    await runFile();
-  } finally {
-    for (const folder of folders) {
-      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-    }
+/** Called after each test file. A closed browser may still write for a moment, hence the retries. */
+export function removeTemporaryFolders(): void {
+  for (const folder of folders.splice(0)) {
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   }
-});
+}
 
 /**
  * An empty folder for this test file, to be asked for anywhere in it; `name` says in a listing

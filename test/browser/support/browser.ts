@@ -5,11 +5,10 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { BrowserContext, Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll } from 'vitest';
-import { chromiumPath, launchChromium } from '../../support/chromium.ts';
+import { chromiumPath, launchSharedChromium } from '../../support/chromium.ts';
 import { root } from '../../support/imports.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 // There is no test without a browser, so a missing one fails them all.
 if (!existsSync(chromiumPath)) {
@@ -34,23 +33,22 @@ export interface OpenPage {
   readonly problems: readonly string[];
 }
 
-const contexts = new Set<BrowserContext>();
+let launched: Promise<Browser> | undefined;
 
 afterAll(async () => {
-  for (const context of contexts) await context.close();
-  contexts.clear();
+  await (await launched)?.close();
 });
 
-/** A page at an address, in a browser of its own. Waits until a report's drawings are made. */
+/** A page at an address, in a fresh context of the browser that the test file shares. */
 export async function openAddress(url: string, options: OpenOptions = {}): Promise<OpenPage> {
   const { viewport = DESKTOP, scheme = 'light', javaScript = true, touch = false } = options;
-  const context = await launchChromium(temporaryFolder('chromium'), {
+  launched ??= launchSharedChromium();
+  const context = await (await launched).newContext({
     viewport,
     colorScheme: scheme,
     javaScriptEnabled: javaScript,
     hasTouch: touch,
   });
-  contexts.add(context);
   const page = await context.newPage();
   const problems: string[] = [];
   page.on('console', (message) => {

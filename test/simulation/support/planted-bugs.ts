@@ -7,11 +7,12 @@ import { specOfBug } from '../../../src/search/selftest.ts';
 import { drawProfile } from '../../../src/search/swarm.ts';
 import type { System } from '../../../src/system/system.ts';
 import { simulate } from '../../support/bundled.ts';
+import { firstOrAll, scaled } from '../../support/tiers.ts';
 
 /** In the usual world and in rough ones, under faults of many kinds. */
 export function isNeverBlamed(specOf: (over: Partial<RunSpec>) => RunSpec): void {
   test('the correct system is never blamed, in the usual world and in rough ones', async () => {
-    for (let seed = 1; seed <= 3; seed++) {
+    for (let seed = 1; seed <= scaled(3); seed++) {
       for (const roughness of ['calm', 'swarm'] as const) {
         const nemesis = ['partition', 'kill', 'pause', 'loss', 'packet'];
         const profile = drawProfile(roughness, seed);
@@ -28,7 +29,8 @@ export function findsPlantedBugs(
   { bugs }: System,
   specOf: (over: Pick<RunSpec, 'seed' | 'invariants'>) => RunSpec,
 ): void {
-  test.each(bugs)(
+  const easiestFirst = bugs.toSorted((a, b) => a.seedsMax - b.seedsMax);
+  test.each(firstOrAll(easiestFirst))(
     'planted bug $name is found within its seeds by what clients see',
     async (bug) => {
       const verdicts: string[] = [];

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { agreementChecker } from '../../../checkers/agreement.ts';
 import type { Op } from '../../../src/history/types.ts';
+import { scaled } from '../../support/tiers.ts';
 import { budget } from './small-histories.ts';
 
 /** One after the other: a write of a value, or a read that returned it. */
@@ -102,7 +103,7 @@ describe('agreement', () => {
         const { verdict } = await agreementChecker.check(historyOf(steps), budget);
         expect(verdict).toBe(expected);
       }),
-      { numRuns: 3_000 },
+      { numRuns: scaled(3_000) },
     );
   });
 });

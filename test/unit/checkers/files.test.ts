@@ -9,6 +9,7 @@ import { describeOperation } from '../../../checkers/linearizable/model.ts';
 import { directory } from '../../../checkers/linearizable/models/directory.ts';
 import type { Json, JsonObject } from '../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../src/history/types.ts';
+import { scaled } from '../../support/tiers.ts';
 import { agree, budget, type Done, ok, operations } from './small-histories.ts';
 
 type Step = readonly [f: string, asked: JsonObject, result?: Json, type?: OpType];
@@ -178,7 +179,7 @@ describe('the names of a directory', () => {
           verdict,
         );
       }),
-      { numRuns: 1500 },
+      { numRuns: scaled(1500) },
     );
     expect([...verdicts]).toEqual(expect.arrayContaining(['valid', 'invalid']));
   });

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { kafkaChecker } from '../../../checkers/kafka.ts';
 import type { Json } from '../../../src/base/json.ts';
 import type { History, Op } from '../../../src/history/types.ts';
+import { scaled } from '../../support/tiers.ts';
 import { budget } from './small-histories.ts';
 
 /** `[process, f, argument, result]`; a result of `fail` or `info` is a type. */
@@ -162,7 +163,7 @@ describe('small histories', () => {
         const isExplained = all.some((log) => explains(log, steps));
         expect([steps, result.verdict !== 'invalid']).toEqual([steps, isExplained]);
       }),
-      { numRuns: 3_000 },
+      { numRuns: scaled(3_000) },
     );
   });
 });

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ownershipChecker } from '../../../checkers/ownership.ts';
 import type { Op } from '../../../src/history/types.ts';
+import { scaled } from '../../support/tiers.ts';
 import { budget } from './small-histories.ts';
 
 interface Told {
@@ -102,7 +103,7 @@ describe('ownership', () => {
         seen.add(verdict);
         expect(verdict).toBe(isWrong(answers) ? 'invalid' : 'valid');
       }),
-      { numRuns: 3_000 },
+      { numRuns: scaled(3_000) },
     );
     expect([...seen].sort()).toEqual(['invalid', 'valid']);
   });

@@ -8,6 +8,7 @@ import { linearizable } from '../../../checkers/linearizable/checker.ts';
 import { fifoQueue } from '../../../checkers/linearizable/models/queue.ts';
 import { watchChecker } from '../../../checkers/watch.ts';
 import type { Json, JsonObject } from '../../../src/base/json.ts';
+import { scaled } from '../../support/tiers.ts';
 import {
   agree,
   budget,
@@ -81,7 +82,7 @@ describe('queues', () => {
         seen.add(verdict);
         expect(verdict).toBe(expected.verdict);
       }),
-      { numRuns: 3000 },
+      { numRuns: scaled(3000) },
     );
     expect(seen).toEqual(new Set(['valid', 'invalid']));
   });

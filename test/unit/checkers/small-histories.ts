@@ -5,6 +5,7 @@ import { expect } from 'vitest';
 import type { Checker } from '../../../checkers/checker.ts';
 import type { Json } from '../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../src/history/types.ts';
+import { scaled } from '../../support/tiers.ts';
 
 /** An operation put together: where it begins and ends in the history. */
 export interface Done {
@@ -92,7 +93,7 @@ export async function agree(
       seen.add(verdict);
       expect(verdict).toBe(expected);
     }),
-    { numRuns: 1500 },
+    { numRuns: scaled(1500, 500) },
   );
   expect(seen).toContain('valid');
   expect(seen).toContain('invalid');

@@ -12,6 +12,7 @@ import { runCommand } from '../../support/command-line.ts';
 import { damageRun } from '../../support/damage.ts';
 import { raftKvSpec } from '../../support/run-spec.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { scaled } from '../../support/tiers.ts';
 
 const out = temporaryFolder('damaged-runs');
 const damaged = join(out, 'raft-kv', 'damaged');
@@ -72,7 +73,7 @@ describe('a damaged run', () => {
   it('never ends a command in a stack, whatever is wrong with it', async () => {
     const random = createRandom(17);
     let refused = 0;
-    for (let round = 0; round < 60; round++) {
+    for (let round = 0; round < scaled(60, 15); round++) {
       copy();
       const what = damageRun(damaged, random);
       for (const command of ['runs', 'explain', 'report', 'check', 'compare', 'replay']) {
@@ -86,6 +87,6 @@ describe('a damaged run', () => {
         if (failure?.code === 'input') refused++;
       }
     }
-    expect(refused).toBeGreaterThan(20);
+    expect(refused).toBeGreaterThan(scaled(20, 5));
   });
 });

@@ -9,6 +9,7 @@ import { boundary } from '../../../../checkers/elle/models.ts';
 import { orderGraph } from '../../../../checkers/elle/order-graph.ts';
 import { readTransactions, type TransactionTable } from '../../../../checkers/elle/transactions.ts';
 import type { History, Op, OpType } from '../../../../src/history/types.ts';
+import { scaled } from '../../../support/tiers.ts';
 
 interface Edge {
   readonly from: number;
@@ -138,7 +139,7 @@ describe.each(['none', 'process', 'realtime'] as const)('with time order %s', (o
         const truth = boundary(cycles.map(({ kind }) => kind));
         expect([...ruledOut.rest]).toEqual([...truth.rest]);
       }),
-      { numRuns: 3000 },
+      { numRuns: scaled(3000) },
     );
   });
 

@@ -8,6 +8,7 @@ import {
 } from '../../../../checkers/elle/register-soundness.ts';
 import type { Json } from '../../../../src/base/json.ts';
 import type { History } from '../../../../src/history/types.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { hasSerialOrder } from './serial-orders.ts';
 import { smallHistories } from './small-histories.ts';
 
@@ -99,8 +100,8 @@ test('models that are ruled out have no serial order', () => {
         expect(hasSerialOrder(history, 'rw-register', true)).toBe(false);
       }
     }),
-    { numRuns: 3000 },
+    { numRuns: scaled(3000, 1000) },
   );
-  expect(ruledOut.serializable).toBeGreaterThan(100);
+  expect(ruledOut.serializable).toBeGreaterThan(scaled(100, 33));
   expect(ruledOut.strict).toBeGreaterThan(ruledOut.serializable);
 });

@@ -10,11 +10,12 @@ import { drawsFrom } from '../../../support/isolation/draws.ts';
 import { judgeByDefinition } from '../../../support/isolation/oracle.ts';
 import { randomHistory } from '../../../support/isolation/random-history.ts';
 import { smallHistory } from '../../../support/isolation/small-history.ts';
+import { scaled } from '../../../support/tiers.ts';
 
 describe('the quick proof that registers were strictly serializable', () => {
   it('agrees with the definition on small histories', () => {
     const answers = { yes: 0, no: 0 };
-    for (let seed = 1; seed <= 1_500; seed += 1) {
+    for (let seed = 1; seed <= scaled(1_500); seed += 1) {
       const history = randomHistory('rw-register', drawsFrom(seed));
       const table = readTransactions(history, 'rw-register');
       if (repeatedValue(table) !== undefined) continue;
@@ -24,7 +25,7 @@ describe('the quick proof that registers were strictly serializable', () => {
       expect([seed, isPlainlySerial(table)]).toEqual([seed, isSerial]);
       answers[isSerial === true ? 'yes' : 'no'] += 1;
     }
-    expect(Math.min(answers.yes, answers.no)).toBeGreaterThan(100);
+    expect(Math.min(answers.yes, answers.no)).toBeGreaterThan(scaled(100));
   });
 
   it.each([
@@ -33,7 +34,7 @@ describe('the quick proof that registers were strictly serializable', () => {
     ['many clients on many keys', { concurrency: 50, activeKeys: 500, writesPerKeyMax: 1_000 }],
     ['long transactions', { mopsMin: 6, mopsMax: 10 }],
   ])('finds an order of what %s did', (_what, over) => {
-    for (let seed = 1; seed <= 5; seed += 1) {
+    for (let seed = 1; seed <= scaled(5); seed += 1) {
       const load = { ...defaultLoad('rw-register', 3_000), ...over };
       const table = readTransactions(simulate(load, createRandom(seed)), 'rw-register');
       expect([seed, isPlainlySerial(table)]).toEqual([seed, true]);

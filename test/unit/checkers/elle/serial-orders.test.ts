@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkListAppend } from '../../../../checkers/elle/list-append.ts';
 import { checkRwRegister } from '../../../../checkers/elle/rw-register.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { hasSerialOrder } from './serial-orders.ts';
 import { smallHistories } from './small-histories.ts';
 
@@ -20,7 +21,7 @@ describe.each(models)('%s', (model, strict) => {
         const explained = hasSerialOrder(history, 'list-append', strict);
         expect([explained, report.counts]).toEqual([report.verdict !== 'invalid', report.counts]);
       }),
-      { numRuns: 3000 },
+      { numRuns: scaled(3000) },
     );
   });
 
@@ -31,7 +32,7 @@ describe.each(models)('%s', (model, strict) => {
         const explained = hasSerialOrder(history, 'rw-register', strict);
         expect(verdict === 'invalid' && explained ? counts : 'sound').toBe('sound');
       }),
-      { numRuns: 2000 },
+      { numRuns: scaled(2000) },
     );
   });
 
@@ -54,6 +55,6 @@ test('with linearizable and sequential keys, what is called invalid has no stric
       const explained = hasSerialOrder(history, 'rw-register', true);
       expect(verdict === 'invalid' && explained ? counts : 'sound').toBe('sound');
     }),
-    { numRuns: 3000 },
+    { numRuns: scaled(3000) },
   );
 });

@@ -6,6 +6,7 @@ import type { CycleKind } from '../../../../checkers/elle/cycle-kinds.ts';
 import { RW, WR, WW } from '../../../../checkers/elle/edge-list.ts';
 import type { LocalGraph, RealTimeOrder } from '../../../../checkers/elle/local-graph.ts';
 import { WalkOrder } from '../../../../checkers/elle/walk-order.ts';
+import { scaled } from '../../../support/tiers.ts';
 
 const KIND: CycleKind = {
   name: 'G-single-item-realtime',
@@ -77,7 +78,7 @@ test('a walk that the order excludes does not exist, and most that do not exist 
         }
       }
     }),
-    { numRuns: 1000 },
+    { numRuns: scaled(1000) },
   );
   expect(excluded).toBeGreaterThan(missed / 2);
 });

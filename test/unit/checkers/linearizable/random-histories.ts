@@ -11,14 +11,15 @@ import {
   OUTCOME_REFUSED,
 } from '../../../../src/history/columns.ts';
 import { ABSENT, NULL } from '../../../../src/history/value-pool.ts';
+import { scaled } from '../../../support/tiers.ts';
 
 /**
- * How many random histories a test draws where `count` is right for the suite. The one place that
- * reads `ORDEAL_HISTORIES_DIVISOR`: mutation testing runs every test thousands of times, and draws
- * fewer each time.
+ * How many random histories a test draws where `count` is right for the nightly tier. The one place
+ * that reads `ORDEAL_HISTORIES_DIVISOR`: mutation testing runs every test thousands of times,
+ * and draws fewer each time.
  */
-export function histories(count: number): number {
-  return Math.ceil(count / Number(process.env['ORDEAL_HISTORIES_DIVISOR'] ?? 1));
+export function histories(count: number, minimum = 1): number {
+  return Math.ceil(scaled(count, minimum) / Number(process.env['ORDEAL_HISTORIES_DIVISOR'] ?? 1));
 }
 
 /** Draws an integer in `[0, bound)`. */

@@ -10,6 +10,7 @@ import {
   OUTCOME_OK,
 } from '../../../../src/history/columns.ts';
 import { ABSENT } from '../../../../src/history/value-pool.ts';
+import { slowTest } from '../../../support/tiers.ts';
 
 /**
  * For each key, concurrent writes of different values, so that every subset of them and every last
@@ -43,7 +44,7 @@ describe('threads', () => {
     expect(columns.line[failingRowOf(columns, register(), result)]).toBe(115);
   });
 
-  it('race the searches for a single partition', async () => {
+  slowTest('race the searches for a single partition', async () => {
     const columns = writes([UNWRITTEN], 16);
     const result = await checkLinearizable(columns, register(), { methods, jobs: 2 });
     expect(result.verdict).toBe('invalid');
@@ -63,7 +64,7 @@ describe('threads', () => {
     expect(await checking).toMatchObject({ verdict: 'unknown', reason: 'cancelled', decided: 0 });
   });
 
-  it('stop at the deadline, by the clock that was given', async () => {
+  slowTest('stop at the deadline, by the clock that was given', async () => {
     let now = 0;
     const clock = () => (now += 1);
     const options = { methods, jobs: 2, now: clock, timeMsMax: 1000 };

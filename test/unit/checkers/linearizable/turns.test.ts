@@ -13,6 +13,7 @@ import { decideHistory } from '../../../../checkers/linearizable/portfolio.ts';
 import { OperationClasses } from '../../../../checkers/linearizable/tables/classes.ts';
 import { partitionsInSteps } from '../../../../checkers/linearizable/tables/partitions.ts';
 import { timelineInSteps } from '../../../../checkers/linearizable/tables/timeline.ts';
+import { slowTest } from '../../../support/tiers.ts';
 import { columnsOf, type Drawn, read, write } from './hand-written.ts';
 
 /** How many turns others had, and what came of it. */
@@ -61,7 +62,7 @@ describe('others have a turn', () => {
     expect(turns).toBeLessThan(2 * least);
   });
 
-  it('between partitions, sooner where these have to be searched', () => {
+  slowTest('between partitions, sooner where these have to be searched', () => {
     const keys = 4200;
     const operations = Array.from({ length: 8 * keys }, (_, i) => ({
       ...(i % 2 === 0 ? write(i, i, i) : read(i - 1, i, i)),

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { fairnessChecker } from '../../../../checkers/fairness.ts';
 import type { JsonObject } from '../../../../src/base/json.ts';
 import { createRandom } from '../../../../src/base/random.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { type Done, judge, kinds, step } from './histories.ts';
 
 const strict = fairnessChecker({ overtakenMax: 0 });
@@ -64,7 +65,7 @@ test('counts as a plain count does', async () => {
       expect(result.verdict).toBe('valid');
       expect(result).toMatchObject({ statistics: { 'overtaken-max': expected } });
     }),
-    { numRuns: 1_000, seed: 1 },
+    { numRuns: scaled(1_000), seed: 1 },
   );
   expect(most).toBeGreaterThan(2);
 });

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { fencingChecker } from '../../../../checkers/fencing.ts';
 import type { JsonObject } from '../../../../src/base/json.ts';
 import { createRandom } from '../../../../src/base/random.ts';
+import { scaled } from '../../../support/tiers.ts';
 import {
   acquire,
   type Done,
@@ -108,10 +109,10 @@ test('of the store: agrees with the definition, tried out in every order', async
       if (!expected) wrong++;
       expect((await kinds(fencingChecker, operations)) === 'valid').toBe(expected);
     }),
-    { numRuns: 2_000, seed: 1 },
+    { numRuns: scaled(2_000), seed: 1 },
   );
-  expect(wrong).toBeGreaterThan(400);
-  expect(wrong).toBeLessThan(1_600);
+  expect(wrong).toBeGreaterThan(scaled(400));
+  expect(wrong).toBeLessThan(scaled(1_600));
 });
 
 test('of tokens: agrees with a comparison of all pairs', async () => {

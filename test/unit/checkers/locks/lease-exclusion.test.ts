@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { RATE_BOUND_PPM } from '../../../../checkers/lease-bounds.ts';
 import { leaseExclusionChecker } from '../../../../checkers/lease-exclusion.ts';
 import type { JsonObject } from '../../../../src/base/json.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { acquire, type Done, judge, kinds, LEASE_MS, randomLocks, step } from './histories.ts';
 
 const WRONG = ['overlapping-leases'];
@@ -63,10 +64,10 @@ test('agrees with a look at every moment', async () => {
       if (most > 1) wrong++;
       expect(verdict).toBe(most === 0 ? 'unknown' : most === 1 ? 'valid' : 'invalid');
     }),
-    { numRuns: 2_000, seed: 1 },
+    { numRuns: scaled(2_000), seed: 1 },
   );
-  expect(wrong).toBeGreaterThan(400);
-  expect(wrong).toBeLessThan(1_600);
+  expect(wrong).toBeGreaterThan(scaled(400));
+  expect(wrong).toBeLessThan(scaled(1_600));
 });
 
 /**

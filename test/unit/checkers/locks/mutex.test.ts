@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { leaseEndNs } from '../../../../checkers/lease-bounds.ts';
 import { mutexChecker } from '../../../../checkers/mutex.ts';
 import type { JsonObject } from '../../../../src/base/json.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { acquire, type Done, holder, kinds, LEASE_MS, randomLocks, step } from './histories.ts';
 
 const WRONG = ['mutual-exclusion'];
@@ -74,11 +75,11 @@ test('agrees with the definition, tried out in every order', async () => {
       if (!expected) wrong++;
       expect((await kinds(mutexChecker, operations)) === 'valid').toBe(expected);
     }),
-    { numRuns: 1_000, seed: 1 },
+    { numRuns: scaled(1_000), seed: 1 },
   );
   // Neither verdict is rare, or the comparison would show little.
-  expect(wrong).toBeGreaterThan(200);
-  expect(wrong).toBeLessThan(800);
+  expect(wrong).toBeGreaterThan(scaled(200));
+  expect(wrong).toBeLessThan(scaled(800));
 });
 
 interface Action {

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { permitsChecker } from '../../../../checkers/permits.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { acquire, type Done, judge, kinds, LEASE_MS, randomLocks, step } from './histories.ts';
 
 const WRONG = ['too-many-holders'];
@@ -61,7 +62,7 @@ test('agrees with a look at every moment', async () => {
       seen.add(verdict);
       expect(verdict).toBe(most === 0 ? 'unknown' : most === 1 ? 'valid' : 'invalid');
     }),
-    { numRuns: 1000 },
+    { numRuns: scaled(1000) },
   );
   expect(seen).toEqual(new Set(['valid', 'invalid', 'unknown']));
 });

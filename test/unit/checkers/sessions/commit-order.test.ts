@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkSessionIsolation } from '../../../../checkers/sessions/session-isolation.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { hasCommitOrder, worldOf } from './definitions.ts';
 import { sessionHistories } from './histories.ts';
 
@@ -21,10 +22,10 @@ describe('commit orders of Biswas and Enea', () => {
           }
           expect(verdict).toBe(holds ? 'valid' : 'invalid');
         }),
-        { numRuns: Number(process.env['ORACLE_RUNS'] ?? 500), seed: 1 },
+        { numRuns: Number(process.env['ORACLE_RUNS'] ?? scaled(500)), seed: 1 },
       );
-      expect(verdicts.valid).toBeGreaterThan(100);
-      expect(verdicts.invalid).toBeGreaterThan(100);
+      expect(verdicts.valid).toBeGreaterThan(scaled(100));
+      expect(verdicts.invalid).toBeGreaterThan(scaled(100));
     },
   );
 });

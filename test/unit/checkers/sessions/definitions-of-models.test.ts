@@ -9,6 +9,7 @@ import { drawsFrom } from '../../../support/isolation/draws.ts';
 import { judgeByDefinition } from '../../../support/isolation/oracle.ts';
 import { randomHistory } from '../../../support/isolation/random-history.ts';
 import { smallHistory } from '../../../support/isolation/small-history.ts';
+import { scaled } from '../../../support/tiers.ts';
 
 const models = Object.keys(MODELS).filter((model) => model in sessionChecks);
 
@@ -16,7 +17,7 @@ test.each(['rw-register', 'list-append'] as const)('%s', (kind) => {
   const wrong: unknown[] = [];
   const decided = new Map(models.map((model) => [model, 0]));
   const first = Number(process.env['ORACLE_SEED'] ?? 0);
-  const runs = Number(process.env['ORACLE_RUNS'] ?? 300);
+  const runs = Number(process.env['ORACLE_RUNS'] ?? scaled(300));
   for (let seed = first; seed < first + runs; seed += 1) {
     const history = randomHistory(kind, drawsFrom(seed));
     const truth = judgeByDefinition(smallHistory(history, kind), models);

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readTransactions } from '../../../../checkers/elle/transactions.ts';
 import { sessionChecks } from '../../../../checkers/sessions/index.ts';
 import type { History } from '../../../../src/history/types.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { type Guarantee, keeps, worldOf } from './definitions.ts';
 import { sessionHistories } from './histories.ts';
 
@@ -105,9 +106,9 @@ describe('session guarantees', () => {
         const world = worldOf(history);
         expect(verdict).toBe(world !== null && keeps(world, guarantee) ? 'valid' : 'invalid');
       }),
-      { numRuns: Number(process.env['ORACLE_RUNS'] ?? 1_000), seed: 1 },
+      { numRuns: Number(process.env['ORACLE_RUNS'] ?? scaled(1_000, 500)), seed: 1 },
     );
-    expect(verdicts.valid).toBeGreaterThan(30);
-    expect(verdicts.invalid).toBeGreaterThan(30);
+    expect(verdicts.valid).toBeGreaterThan(scaled(30, 15));
+    expect(verdicts.invalid).toBeGreaterThan(scaled(30, 15));
   });
 });

@@ -7,6 +7,7 @@ import { drawsFrom } from '../../../support/isolation/draws.ts';
 import { judgeByDefinition } from '../../../support/isolation/oracle.ts';
 import { randomHistory } from '../../../support/isolation/random-history.ts';
 import { smallHistory } from '../../../support/isolation/small-history.ts';
+import { scaled } from '../../../support/tiers.ts';
 
 function judge(history: History) {
   const table = readTransactions(history, 'rw-register');
@@ -43,7 +44,7 @@ test('a write that is complete is seen, in each key by itself', () => {
 
 test('it is what trying every order of each key says', () => {
   const verdicts = { valid: 0, invalid: 0, unknown: 0 };
-  const runs = Number(process.env['ORACLE_RUNS'] ?? 1_000);
+  const runs = Number(process.env['ORACLE_RUNS'] ?? scaled(1_000));
   for (let seed = 0; seed < runs; seed += 1) {
     const history = randomHistory('rw-register', drawsFrom(seed));
     const { verdict } = judge(history);
@@ -53,6 +54,6 @@ test('it is what trying every order of each key says', () => {
     const expected = truth.get('linearizable-keys') === true ? 'valid' : 'invalid';
     expect({ history, verdict }).toEqual({ history, verdict: expected });
   }
-  expect(verdicts.valid).toBeGreaterThan(100);
-  expect(verdicts.invalid).toBeGreaterThan(100);
+  expect(verdicts.valid).toBeGreaterThan(runs / 10);
+  expect(verdicts.invalid).toBeGreaterThan(runs / 10);
 });

@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { splitCommand } from '../../../../src/config/compose/split-command.ts';
+import { scaled } from '../../../support/tiers.ts';
 
 const pieces = fc.constantFrom(
   'a',
@@ -47,7 +48,7 @@ it('splits as sh does', () => {
     fc.property(whole, (text) => {
       expect(byUs(text)).toEqual(byShell(text));
     }),
-    { numRuns: 200 },
+    { numRuns: scaled(200, 50) },
   );
 });
 

@@ -9,6 +9,7 @@ import { columnsOfHistory } from '../../../../src/history/event-columns.ts';
 import { EXPORTS, type ExportName } from '../../../../src/history/export/formats.ts';
 import { readHistory } from '../../../../src/history/import/read-history.ts';
 import type { History, Op } from '../../../../src/history/types.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { arbitraryHistory, arbitraryJson } from '../arbitrary-history.ts';
 import { plain, type Row, rowsOf, sourceOf } from '../import/sources.ts';
 
@@ -97,7 +98,7 @@ describe('a history written as Jepsen EDN', () => {
         });
         expect(plain(imported)).toEqual(history);
       }),
-      { numRuns: 1000 },
+      { numRuns: scaled(1000) },
     );
   });
 });

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { EdnError, parseEdn } from '../../../../src/history/import/edn.ts';
+import { scaled } from '../../../support/tiers.ts';
 
 describe('EDN', () => {
   const forms: readonly (readonly [string, Json])[] = [
@@ -123,7 +124,7 @@ describe('EDN', () => {
           return error instanceof EdnError && error.at <= candidate.length;
         }
       }),
-      { numRuns: 10_000 },
+      { numRuns: scaled(10_000) },
     );
   });
 });

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { checkExact } from '../../../../src/history/import/exact-numbers.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { arbitraryJson } from '../arbitrary-history.ts';
 
 function check(text: string): void {
@@ -37,7 +38,7 @@ describe('numbers that a double does not hold', () => {
     fc.assert(
       fc.property(arbitraryJson, (value) => check(JSON.stringify(value))),
       {
-        numRuns: 2000,
+        numRuns: scaled(2000),
       },
     );
   });

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { JsonCursor } from '../../../../src/history/import/json-cursor.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { jsonText, mutated, plainJsonText } from './json-text.ts';
 
 /** The value in a whole line, or `undefined` where the cursor does not take it. */
@@ -31,9 +32,9 @@ describe('a cursor over JSON', () => {
         taken++;
         expect(value).toStrictEqual(parsed(text));
       }),
-      { numRuns: 20_000 },
+      { numRuns: scaled(20_000) },
     );
-    expect(taken).toBeGreaterThan(1000);
+    expect(taken).toBeGreaterThan(scaled(1000));
   });
 
   const ordinary: readonly string[] = [

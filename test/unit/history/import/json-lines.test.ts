@@ -9,6 +9,7 @@ import { JepsenJsonLines } from '../../../../src/history/import/jepsen-forms.ts'
 import { JsonLines, type LineReader } from '../../../../src/history/import/json-lines.ts';
 import { OperationLines } from '../../../../src/history/import/operation-lines.ts';
 import { OrdealLines } from '../../../../src/history/import/ordeal-lines.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { jsonText, mutated, recordText } from './json-text.ts';
 import { rowsOf } from './sources.ts';
 
@@ -148,9 +149,9 @@ describe('reading a line by bytes or by JSON.parse', () => {
           taken += compare(operations, lines);
         },
       ),
-      { numRuns: 6000, examples: [[[NAMELESS]]] },
+      { numRuns: scaled(6000), examples: [[[NAMELESS]]] },
     );
-    expect(taken).toBeGreaterThan(1000);
+    expect(taken).toBeGreaterThan(scaled(1000));
   });
 
   it("comes to the same for Ordeal's events", () => {
@@ -159,9 +160,9 @@ describe('reading a line by bytes or by JSON.parse', () => {
       fc.property(fc.oneof(ordealText, mutated(ordealText)), (line) => {
         taken += compare(ordeal, [line]);
       }),
-      { numRuns: 6000, examples: [[NAMELESS_EVENT]] },
+      { numRuns: scaled(6000), examples: [[NAMELESS_EVENT]] },
     );
-    expect(taken).toBeGreaterThan(500);
+    expect(taken).toBeGreaterThan(scaled(500));
   });
 
   it("comes to the same for Jepsen's events", () => {
@@ -173,9 +174,9 @@ describe('reading a line by bytes or by JSON.parse', () => {
           taken += compare(jepsen, lines);
         },
       ),
-      { numRuns: 4000 },
+      { numRuns: scaled(4000) },
     );
-    expect(taken).toBeGreaterThan(500);
+    expect(taken).toBeGreaterThan(scaled(500));
   });
 
   it('reads what tools write by bytes', () => {

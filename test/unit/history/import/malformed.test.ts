@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InputError } from '../../../../src/base/errors.ts';
 import { readHistory } from '../../../../src/history/import/read-history.ts';
+import { scaled } from '../../../support/tiers.ts';
 import { samples } from './samples.ts';
 import { outcomeOf, sourceOf } from './sources.ts';
 
@@ -216,7 +217,7 @@ describe('any mutation of a file', () => {
           expect(await outcomeOf(bytes)).toEqual(result);
         },
       ),
-      { numRuns: 1500 },
+      { numRuns: scaled(1500) },
     );
   });
 });

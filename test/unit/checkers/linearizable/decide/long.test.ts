@@ -8,6 +8,7 @@ import type { Model } from '../../../../../checkers/linearizable/model.ts';
 import { kv } from '../../../../../checkers/linearizable/models/kv.ts';
 import { fifoQueue, stack } from '../../../../../checkers/linearizable/models/queue.ts';
 import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
+import { slowTest } from '../../../../support/tiers.ts';
 import { columnsOf, type Drawn } from '../hand-written.ts';
 
 const MANY = 150_000;
@@ -47,7 +48,7 @@ describe('a long history', () => {
     expect(rows).toContain(MANY + 1);
   });
 
-  it('of a chain of compare-and-sets is explained where its end is replaced twice', () => {
+  slowTest('of a chain of compare-and-sets is explained where its end is replaced twice', () => {
     const chain = range(MANY).map((i) => ({ f: 'cas', input: [i, i + 1] }));
     const again = { f: 'cas', input: [MANY - 1, -1] };
     const columns = inOrder([{ f: 'write', input: 0 }, ...chain, again]);
@@ -79,7 +80,7 @@ describe('a long history', () => {
     expect(circle.rows).toEqual(range(count + 3));
   });
 
-  it('of elements over one at the bottom is that of a stack', () => {
+  slowTest('of elements over one at the bottom is that of a stack', () => {
     const over = range(MANY).flatMap((i) => [
       { f: 'push', input: i + 1 },
       { f: 'pop', output: i + 1 },

@@ -61,7 +61,7 @@ describe('a moment of rest', () => {
             expect([...endsOf(columns, model, relevant)]).toEqual([nameOf(state)]);
           }
         }),
-        { numRuns: 10 + histories(90) },
+        { numRuns: 10 + histories(90, 90) },
       );
       expect(found).toBeGreaterThan(0);
     },
