@@ -5,6 +5,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { InputError } from '../../base/errors.ts';
 import { readJournal } from '../../campaign/journal.ts';
+import type { Attempt } from '../../campaign/types.ts';
 import { Coverage } from '../../coverage/coverage.ts';
 import { type Sightings, sightingsOf } from '../../coverage/sightings.ts';
 import { findRun, isRun, readStoredRun } from '../../run/stored-run.ts';
@@ -74,6 +75,8 @@ class Collector implements Collected {
   silent = 0;
   /** Names of folders of runs that are counted already. */
   readonly #counted = new Set<string>();
+  /** Attempts that are counted already, and whether that was from a copy. */
+  readonly #attempts = new Map<string, boolean>();
 
   /** One that cannot be read keeps no other from being counted. */
   read(place: string): void {
@@ -95,6 +98,7 @@ class Collector implements Collected {
   #campaign(path: string): void {
     for (const line of readJournal(path)?.lines ?? []) {
       if (line.type !== 'end' || line.attempt.end.kind !== 'judged') continue;
+      if (this.#isRepeated(line.cell, line.attempt)) continue;
       const { directory, end } = line.attempt;
       if (directory !== null) this.#counted.add(basename(directory));
       // The id of a cell begins with its system.
@@ -102,6 +106,15 @@ class Collector implements Collected {
       if (end.hunt !== undefined) this.#of(system).append(Coverage.of(end.hunt.coverage));
       else if (end.spec === undefined) this.#add(system, end.sightings ?? {});
     }
+  }
+
+  /** `--resume` copies another version's attempts into a new journal; each counts once. */
+  #isRepeated(cell: string, { directory, durationMs, version }: Attempt): boolean {
+    const key = JSON.stringify([cell, directory, durationMs]);
+    const isCopy = version !== undefined;
+    const wasCopy = this.#attempts.get(key);
+    this.#attempts.set(key, isCopy);
+    return wasCopy !== undefined && (isCopy || wasCopy);
   }
 
   #search(folder: string): void {
