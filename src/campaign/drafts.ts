@@ -207,8 +207,9 @@ function nemesisSetsOf(
   if (written === undefined) {
     if (hunt !== undefined) return [{ nemesis: [DRAWN] }];
     const entries = system.bugs.filter((bug) => bugs.includes(bug.name));
-    if (entries.length > 0)
+    if (entries.length > 0) {
       return [{ nemesis: [...new Set(entries.flatMap((bug) => bug.nemesis))] }];
+    }
     const nemesis = defaultNemesis(system);
     const formerNemesis = borne(FORMER_DEFAULT_NEMESES, system, {});
     return [nemesis.join() === formerNemesis.join() ? { nemesis } : { nemesis, formerNemesis }];

@@ -10,7 +10,8 @@ export const replayCommand = defineCommand({
   name: 'replay',
   summary: 'do a stored run again, and compare',
   description:
-    'A simulated run must come out the same, byte for byte; the first event that differs is named. A run in ' +
+    'A simulated run must come out the same, byte for byte; the first event that differs is named. If ' +
+    'another build of Ordeal made it, a difference exits 1 for an invalid replay and 2 otherwise. A run in ' +
     'containers or processes is repeated with the same operations, faults and seed, as closely as reality allows; ' +
     '--times says how often it fails, and how often in the same way.',
   operands: [runOperand],

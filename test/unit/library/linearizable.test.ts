@@ -13,6 +13,9 @@ import {
   HistoryError,
   type InvalidResult,
   kv,
+  linearizable,
+  MODEL_NAMES,
+  modelNamed,
   mutex,
   type Op,
   operationsAt,
@@ -134,5 +137,30 @@ describe('a limit of time', () => {
     const history: History = events.map((event, index) => ({ index, time: index, ...event }));
     const result = checkLinearizableSync(history, plainRegister(), { timeMsMax: 1 });
     expect(result).toMatchObject({ verdict: 'unknown', reason: 'time' });
+  });
+});
+
+describe('the exports of the first release', () => {
+  it('make a checker of a model', async () => {
+    const checker = linearizable({ model: casRegister() });
+    const budget = { timeMsMax: 60_000, memoryBytesMax: 2 ** 28, now: () => 0 };
+    const writeThenRead = (value) =>
+      [
+        { type: 'invoke', f: 'write', value: 1 },
+        { type: 'ok', f: 'write', value: 1 },
+        { type: 'invoke', f: 'read' },
+        { type: 'ok', f: 'read', value },
+      ].map((op, index) => ({ index, time: index, process: 0, ...op }));
+    expect(checker.name).toBe('linearizable');
+    expect(await checker.check(writeThenRead(1), budget)).toMatchObject({ verdict: 'valid' });
+    expect(await checker.check(writeThenRead(2), budget)).toMatchObject({
+      verdict: 'invalid',
+      anomalies: [{ kind: 'nonlinearizable' }],
+    });
+  });
+
+  it('list the names that modelNamed accepts', () => {
+    expect(MODEL_NAMES).toContain('cas-register');
+    for (const name of MODEL_NAMES) expect(modelNamed(name), name).toHaveProperty('step');
   });
 });
