@@ -131,8 +131,8 @@ describeWithEngine.each(mechanisms)('clocks of nodes in containers, by %s', (mec
   });
 
   it('are wall clocks: timers and the monotonic clock go on as they were', async () => {
-    const before = await parrots.say('n3', { type: 'clocks' });
     const startMs = hostMonotonicMs();
+    const before = await parrots.say('n3', { type: 'clocks' });
     await parrots.cluster.clocks.setClock('n3', { offsetMs: 3_600_000, ratePpm: 3_000_000 });
     await parrots.say('n3', { type: 'wait', ms: 500 });
     await parrots.cluster.clocks.setClock('n3', { offsetMs: -3_600_000, ratePpm: 500_000 });
