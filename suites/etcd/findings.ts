@@ -11,6 +11,13 @@ const leaderPauses = [0, 1, 2, 3, 4, 5, 6, 7].map((turn): PlannedFault => {
   return { id: `f${turn + 1}`, kind: 'pause', targets, at, until: at + 3_000 };
 });
 
+/** Isolates the leader for long enough that the others elect a new one and accept writes. */
+const leaderIsolations = [0, 1, 2].map((turn): PlannedFault => {
+  const at = 1_000 + turn * 4_500;
+  const params = { shape: 'leader' } as const;
+  return { id: `f${turn + 1}`, kind: 'partition', params, at, until: at + 4_000 };
+});
+
 /** In turn, with a second of rest; a leader is never paused, which is known to be trouble. */
 const allButLeaderPauses = [0, 1, 2].flatMap((round): FaultPlan => {
   const at = 1_000 + round * 9_000;
@@ -40,7 +47,9 @@ export const findings: readonly Finding[] = [
     violation: 'linearizable/nonlinearizable',
     workload: 'register',
     nemesis: ['partition'],
-    settings: { timeLimitMs: 15_000, options: { reads: 'serializable' } },
+    // A short timeout frees the isolated node's clients from their writes, so that they read.
+    settings: { timeLimitMs: 15_000, opTimeoutMs: 400, options: { reads: 'serializable' } },
+    plan: leaderIsolations,
     source: API,
     versions: ['3'],
   },
