@@ -1,41 +1,71 @@
-// The package as who installs it gets it: packed from a copy of the checkout, installed into an
-// empty project, compiled against and run there.
+// The package as a user gets it: installed into an empty project from a tarball and from a git URL,
+// then compiled against and run there.
 
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { entryPoints } from '../support/entry-points.ts';
 import { root } from '../support/imports.ts';
 import { libraryPrograms } from '../support/library-page.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { isThere } from './support/is-there.ts';
 
 const folder = temporaryFolder('package');
 const checkout = join(folder, 'checkout');
-const project = join(folder, 'project');
+const project = join(folder, 'from-tarball');
+const gitProject = join(folder, 'from-git');
 const programs = libraryPrograms();
 /** Paths in the tarball. */
 let packed: readonly string[] = [];
+/** The only commit of `checkout`. */
+let commit = '';
 
 /** Made by builds and runs, or no part of what is packed. */
 const LEFT_OUT = new Set(['.git', 'coverage', 'dist', 'node_modules', 'reports', 'runs', 'types']);
 
 beforeAll(async () => {
+  await createCheckout();
+  await Promise.all([
+    pack().then((tarball) => install(project, tarball)),
+    install(gitProject, `git+${pathToFileURL(checkout)}`),
+  ]);
+  for (const { name, source } of programs) writeFileSync(join(project, `${name}.ts`), source);
+}, 600_000);
+
+/** A new repository of the work tree, so that neither its branch nor uncommitted changes matter. */
+async function createCheckout(): Promise<void> {
   cpSync(root, checkout, {
     recursive: true,
     filter: (path) => !LEFT_OUT.has(path.slice(root.length).split('/')[0] ?? ''),
   });
-  mkdirSync(join(checkout, 'node_modules'));
+  const identity = ['-c', 'user.name=Test', '-c', 'user.email=test@example.invalid'];
+  await at(checkout, 'git', ['init', '--quiet']);
+  await at(checkout, 'git', ['add', '.']);
+  await at(checkout, 'git', [...identity, 'commit', '--quiet', '--no-gpg-sign', '-m', 'Test']);
+  commit = (await at(checkout, 'git', ['rev-parse', 'HEAD'])).stdout.trim();
+  mkdirSync(join(checkout, 'node_modules/.bin'), { recursive: true });
   for (const name of readdirSync(join(root, 'node_modules'))) {
     if (name.startsWith('.')) continue;
     symlinkSync(join(root, 'node_modules', name), join(checkout, 'node_modules', name));
   }
-  const tarball = await pack();
-  mkdirSync(project);
-  write('package.json', { name: 'project', private: true, type: 'module' });
-  for (const { name, source } of programs) writeFileSync(join(project, `${name}.ts`), source);
-  await at(project, 'npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', tarball]);
-}, 300_000);
+  symlinkSync('../../bin/checkout.mjs', join(checkout, 'node_modules/.bin/ordeal'));
+}
+
+async function install(into: string, source: string): Promise<void> {
+  mkdirSync(into);
+  write(join(into, 'package.json'), { name: 'project', private: true, type: 'module' });
+  await at(into, 'npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source]);
+}
 
 /** Packs the checkout, and returns the path of the tarball. */
 async function pack(): Promise<string> {
@@ -50,12 +80,12 @@ async function pack(): Promise<string> {
 }
 
 /** What a file of the package says where it is installed. */
-function installed(path: string): string {
-  return readFileSync(join(project, 'node_modules/ordeal', path), 'utf8');
+function installed(path: string, cwd = project): string {
+  return readFileSync(join(cwd, 'node_modules/ordeal', path), 'utf8');
 }
 
 /** Runs a command as a newcomer's shell would; what npm tells its scripts is not passed on. */
-async function at(cwd: string, command: string, words: readonly string[]) {
+async function at(cwd: string, command: string, words: readonly string[], expected = 0) {
   const { PATH = '', HOME = '' } = process.env;
   const env = { PATH, HOME, DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
   const { exitCode, stdout, stderr } = await execa(command, words, {
@@ -66,7 +96,7 @@ async function at(cwd: string, command: string, words: readonly string[]) {
     stdin: 'ignore',
     stripFinalNewline: false,
   });
-  expect(exitCode, `${command} ${words.join(' ')}: ${stdout}${stderr}`).toBe(0);
+  expect(exitCode, `${command} ${words.join(' ')}: ${stdout}${stderr}`).toBe(expected);
   return { stdout, stderr };
 }
 
@@ -82,12 +112,12 @@ function npmSettings(): Record<string, string> {
 }
 
 function write(path: string, content: unknown): void {
-  writeFileSync(join(project, path), JSON.stringify(content));
+  writeFileSync(path, JSON.stringify(content));
 }
 
-/** Compiles all programs; no types of Node are there, and those of the package are checked too. */
-async function compile(options: Readonly<Record<string, unknown>>): Promise<void> {
-  write('tsconfig.json', {
+/** Compiles a folder's programs; no types of Node are there, and those of the package are checked too. */
+async function compile(cwd: string, options: Readonly<Record<string, unknown>>): Promise<void> {
+  write(join(cwd, 'tsconfig.json'), {
     compilerOptions: {
       target: 'es2023',
       strict: true,
@@ -101,7 +131,7 @@ async function compile(options: Readonly<Record<string, unknown>>): Promise<void
     include: ['*.ts'],
   });
   const tsc = join(root, 'node_modules/typescript/bin/tsc');
-  await at(project, process.execPath, [tsc, '--pretty', 'false']);
+  await at(cwd, process.execPath, [tsc, '--pretty', 'false']);
 }
 
 describe('the tarball', () => {
@@ -143,6 +173,68 @@ describe('the tarball', () => {
   });
 });
 
+describe('the git install', () => {
+  it('has the same files as the tarball', () => {
+    const files = readdirSync(join(gitProject, 'node_modules/ordeal'), {
+      recursive: true,
+      withFileTypes: true,
+    })
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => join(parentPath, name).split('/node_modules/ordeal/')[1]);
+    expect(files.sort()).toEqual([...packed].sort());
+    expect(installed('dist/cli.mjs', gitProject)).toBe(installed('dist/cli.mjs'));
+  });
+});
+
+describe('npx in a checkout', () => {
+  it("starts the command without using npm's cache", async () => {
+    const cache = join(folder, 'cache');
+    const { stdout } = await at(checkout, 'npx', ['--cache', cache, 'ordeal', '--version']);
+    expect(stdout).toBe(`${JSON.parse(installed('package.json')).version}\n`);
+    expect(existsSync(join(cache, '_npx'))).toBe(false);
+  });
+});
+
+describe.each([
+  { source: 'a tarball', cwd: project },
+  { source: 'a git URL', cwd: gitProject },
+])('installed from $source', ({ cwd }) => {
+  const hasEtcd = isThere('etcd', 'an installed package against etcd');
+
+  it('records the commit that it was built from', () => {
+    expect(JSON.parse(installed('dist/build.json', cwd))).toEqual({ commit });
+  });
+
+  // These two mostly wait for their clusters, so they run side by side.
+  it.runIf(hasEtcd).concurrent(
+    'finds stale reads in etcd with the command, and none in the control',
+    async () => {
+      const words = ['--no', 'ordeal', 'run', 'etcd', '--finding'];
+      const finding = await at(cwd, 'npx', [...words, 'stale-reads'], 1);
+      expect(finding.stdout).toMatch(/^invalid .*nonlinearizable/s);
+      const control = await at(cwd, 'npx', [...words, 'linearizable-reads'], 0);
+      expect(control.stdout).toMatch(/^valid /);
+    },
+  );
+
+  it.runIf(hasEtcd).concurrent('gives the same verdicts to a TypeScript program', async () => {
+    const program = `import { run } from 'ordeal';
+
+for (const finding of ['stale-reads', 'linearizable-reads']) {
+  const report = await run({ system: 'etcd', finding });
+  const verdict: 'valid' | 'invalid' | 'unknown' = report.verdict;
+  console.log(verdict);
+}
+`;
+    const sources = join(cwd, 'etcd');
+    mkdirSync(sources);
+    writeFileSync(join(sources, 'main.ts'), program);
+    await compile(sources, { module: 'nodenext', moduleResolution: 'nodenext' });
+    const { stdout } = await at(cwd, process.execPath, ['etcd/main.js']);
+    expect(stdout).toBe('invalid\nvalid\n');
+  });
+});
+
 describe('docs/library.md', () => {
   it('has a program for each entry point, and for the schemas', () => {
     const imported = programs.flatMap(({ source }) =>
@@ -154,7 +246,7 @@ describe('docs/library.md', () => {
   });
 
   it('has programs that compile as modules of Node and print what it says', async () => {
-    await compile({ module: 'nodenext', moduleResolution: 'nodenext', outDir: 'out' });
+    await compile(project, { module: 'nodenext', moduleResolution: 'nodenext', outDir: 'out' });
     for (const { name, prints } of programs) {
       const { stdout } = await at(project, process.execPath, [join('out', `${name}.js`)]);
       expect(stdout, name).toBe(prints);
@@ -162,13 +254,13 @@ describe('docs/library.md', () => {
   });
 
   it('has programs that compile for a bundler', async () => {
-    await compile({ module: 'preserve', moduleResolution: 'bundler', noEmit: true });
+    await compile(project, { module: 'preserve', moduleResolution: 'bundler', noEmit: true });
   });
 });
 
 describe('the command', () => {
   it('runs a simulation where it was installed', async () => {
-    const words = ['ordeal', 'run', 'raft-kv', '--runtime', 'sim', '--seed', '1'];
+    const words = ['--no', 'ordeal', 'run', 'raft-kv', '--runtime', 'sim', '--seed', '1'];
     const { stdout } = await at(project, 'npx', [...words, '--time-limit', '2s']);
     expect(stdout).toMatch(/^valid/);
   });

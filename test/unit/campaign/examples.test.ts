@@ -166,6 +166,7 @@ describe('exports', () => {
     });
     expect(text).toContain('#SBATCH --array=0-99\n');
     expect(text).toContain('#SBATCH --time=2\n');
+    expect(text.match(/npx \S+ \S+/g)).toEqual(['npx --no ordeal', 'npx --no ordeal']);
     expect(text).toContain(`campaign 'it'\\''s here.yaml' --shard auto --exit-zero`);
   });
 });
