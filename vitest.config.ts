@@ -12,6 +12,7 @@ type Project = NonNullable<TestProjectInlineConfiguration['test']>;
 const SLOW_FILES = [
   'test/simulation/{late-failures,metrics,shrink-liveness,sim-other-node}.test.ts',
   'test/unit/cli/{check-apart,partial-run}.test.ts',
+  'test/unit/compatibility/{public-surface,released-data}.test.ts',
   'test/unit/docs/snippets.test.ts',
   'test/unit/runtime/docker/image-failure.test.ts',
 ];
@@ -23,7 +24,7 @@ const FAST_COMMANDS = ['test/cli/{check,coverage,list,observe,report}.test.ts'];
 const PARALLEL_COMMANDS = [
   ...FAST_COMMANDS,
   'test/cli/check-*.test.ts',
-  'test/cli/{build,completion,formats,simulation,usage}.test.ts',
+  'test/cli/{build,completion,formats,licence-notices,usage}.test.ts',
 ];
 
 const RECORDED_HISTORIES = join(import.meta.dirname, '../shared/data');

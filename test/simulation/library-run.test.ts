@@ -8,6 +8,7 @@ import myRaft from '../../examples/my-raft/ordeal.config.ts';
 import { run } from '../../src/library/ordeal.ts';
 import { runCommand } from '../support/command-line.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { slowTest } from '../support/tiers.ts';
 
 const [system] = myRaft.systems;
 const usual = { runtime: 'sim', timeLimitMs: 8_000, seed: 3 } as const;
@@ -72,7 +73,7 @@ describe('run', () => {
     expect(report.verdict).toBe('invalid');
   });
 
-  it('searches many seeds, and returns the first run that fails', async () => {
+  slowTest('searches many seeds, and returns the first run that fails', async () => {
     const request = { ...usual, system: 'raft-kv', bugs: ['stale-read'], world: 'calm', out };
     const { verdict, seed, seeds, directory } = await run({ ...request, seeds: 9, bail: true });
     expect(verdict).toBe('invalid');

@@ -8,6 +8,7 @@ import type { PlantedBug } from '../../src/system/system.ts';
 import { threePhaseCommit } from '../../systems/three-phase-commit/index.ts';
 import { simulate } from '../support/bundled.ts';
 import { runSpec } from '../support/run-spec.ts';
+import { slowTest } from '../support/tiers.ts';
 import { findsPlantedBugs, isNeverBlamed } from './support/planted-bugs.ts';
 
 const specOf = (over: Partial<RunSpec>): RunSpec =>
@@ -17,7 +18,7 @@ const options = { termination: 'quorum' };
 isNeverBlamed((over) => specOf({ ...over, options }));
 findsPlantedBugs(threePhaseCommit, specOf);
 
-test.each([
+slowTest.each([
   ['unsynced-vote', 'voted-before-committable'],
   ['count-nobody', 'committable-before-commit'],
   ['presumed-abort', 'one-outcome'],

@@ -29,8 +29,7 @@ export function findsPlantedBugs(
   { bugs }: System,
   specOf: (over: Pick<RunSpec, 'seed' | 'invariants'>) => RunSpec,
 ): void {
-  const easiestFirst = bugs.toSorted((a, b) => a.seedsMax - b.seedsMax);
-  test.each(firstOrAll(easiestFirst))(
+  test.each(firstOrAll(bugs))(
     'planted bug $name is found within its seeds by what clients see',
     async (bug) => {
       const verdicts: string[] = [];

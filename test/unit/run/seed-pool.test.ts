@@ -5,6 +5,7 @@ import { HarnessError } from '../../../src/base/errors.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { SeedPool } from '../../../src/search/seed-pool.ts';
 import { runSpec } from '../../support/run-spec.ts';
+import { slowTest } from '../../support/tiers.ts';
 
 const pool = new SeedPool(1, bundled);
 afterAll(() => pool.close());
@@ -24,7 +25,7 @@ it('a thread that throws is named with its seed, and says why', async () => {
   expect(hint).not.toBe('');
 });
 
-it('after one that threw, another takes its place', async () => {
+slowTest('after one that threw, another takes its place', async () => {
   const result = await pool.run({ spec: runSpec({ timeLimitMs: 500 }), roughness: 'calm' });
   expect(result).toMatchObject({ verdict: 'valid' });
 });
