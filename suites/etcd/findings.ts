@@ -48,7 +48,7 @@ export const findings: readonly Finding[] = [
     workload: 'register',
     nemesis: ['partition'],
     // A short timeout frees the isolated node's clients from their writes, so that they read.
-    settings: { timeLimitMs: 15_000, opTimeoutMs: 400, options: { reads: 'serializable' } },
+    settings: { timeLimitMs: 15_000, operationTimeoutMs: 400, options: { reads: 'serializable' } },
     plan: leaderIsolations,
     source: API,
     versions: ['3'],
