@@ -12,7 +12,7 @@ type Project = NonNullable<TestProjectInlineConfiguration['test']>;
 const SLOW_FILES = [
   'test/simulation/{late-failures,metrics,shrink-liveness,sim-other-node}.test.ts',
   'test/unit/cli/{check-apart,partial-run}.test.ts',
-  'test/unit/compatibility/{public-surface,released-data}.test.ts',
+  'test/unit/compatibility/*.test.ts',
   'test/unit/docs/snippets.test.ts',
   'test/unit/runtime/docker/image-failure.test.ts',
 ];

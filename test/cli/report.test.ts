@@ -75,7 +75,7 @@ describe('ordeal explain', () => {
     },
   );
 
-  it('says why nothing is found out of where a run in real time comes from', async () => {
+  slowTest('says why nothing is found out of where a run in real time comes from', async () => {
     const copy = join(folder, 'raft-kv', 'in-real-time');
     cpSync(join(folder, 'latest'), copy, { recursive: true, dereference: true });
     rmSync(join(copy, 'origin.json'));
