@@ -20,14 +20,17 @@ export class LocatedFile {
   constructor(path: string, text: string = readText(path)) {
     this.path = path;
     this.#lines = new LineCounter();
-    this.#document = parseDocument(text, {
-      ...{ lineCounter: this.#lines, prettyErrors: false },
+    // YAML allows a lone carriage return as a line break; the parser does not.
+    const source = text.replaceAll(/\r(?!\n)/g, '\n');
+    this.#document = parseDocument(source, {
+      lineCounter: this.#lines,
+      prettyErrors: false,
       // `<<: *defaults`, as Compose and most others have it.
       merge: true,
     });
     const [error] = this.#document.errors;
     if (error !== undefined) {
-      throw this.#problemAt(error.pos[0], `not YAML: ${error.message}`, 'correct the file');
+      throw this.#problemAt(error.pos[0], `not YAML: ${error.message}`, syntaxHint(source));
     }
   }
 
@@ -100,6 +103,16 @@ export function pathOf(pointer: string, root: unknown): FilePath {
     at = (at as Record<string, unknown> | null)?.[name];
   }
   return path;
+}
+
+/** Names what copying from a web page leaves behind, which the parser's own message does not. */
+function syntaxHint(text: string): string {
+  const lines = text.split('\n');
+  const fence = lines.findIndex((line) => line.startsWith('```'));
+  if (fence >= 0) return `remove the Markdown code fence in line ${fence + 1}`;
+  const space = lines.findIndex((line) => /(^ *|:)\u00a0/.test(line));
+  if (space >= 0) return `replace the no-break space (U+00A0) in line ${space + 1} with a space`;
+  return 'correct the file';
 }
 
 function readText(path: string): string {
