@@ -54,7 +54,10 @@ describe('npm run build', () => {
   it('makes the same files, byte for byte, as are here', () => {
     const [made, here] = [join(checkout, 'dist'), join(root, 'dist')].map(contents);
     expect(Object.keys(made ?? {})).toEqual(Object.keys(here ?? {}));
-    for (const [name, bytes] of Object.entries(made ?? {})) {
+    // The copy is not a git repository, so it has no commit to record.
+    const { 'build.json': build, ...files } = made;
+    expect(JSON.parse(Buffer.from(build, 'hex').toString())).toEqual({ commit: null });
+    for (const [name, bytes] of Object.entries(files)) {
       expect(bytes === here?.[name], `${name} is the same`).toBe(true);
     }
   });

@@ -110,11 +110,22 @@ describe('the complete configs', () => {
 });
 
 describe('with any one field replaced or removed', () => {
-  it('a simulated system and its workload run, or the error has a position', async () => {
-    const failureOf = async ({ name, tree }: Mutant) =>
-      loadFailure(tree) ?? (await run(write(moduleOf(tree)), ...flagsFor(name))).failure;
-    expect(await badlyReported(mutantsOf(simulated, SCRIPT_VALUES), failureOf)).toEqual([]);
-  });
+  const simulatedMutants = mutantsOf(simulated, SCRIPT_VALUES);
+  const fieldOf = ({ name }: Mutant): string =>
+    name
+      .split(/[.( ]/, 3)
+      .join('.')
+      .replace(/\.?(=|removed).*/, '') || 'the config';
+
+  it.each([...new Set(simulatedMutants.map(fieldOf))])(
+    'in %s, a simulation runs or the error has a position',
+    async (field) => {
+      const mutants = simulatedMutants.filter((mutant) => fieldOf(mutant) === field);
+      const failureOf = async ({ name, tree }: Mutant) =>
+        loadFailure(tree) ?? (await run(write(moduleOf(tree)), ...flagsFor(name))).failure;
+      expect(await badlyReported(mutants, failureOf)).toEqual([]);
+    },
+  );
 
   it('systems of servers load, or the error has a position', async () => {
     const mutants = mutantsOf({ systems: otherSystems }, SCRIPT_VALUES);
