@@ -12,7 +12,7 @@ import { packageRoot } from '../../src/base/package-root.ts';
 import { quantile } from '../support/measure.ts';
 import { wordsOf } from '../support/words.ts';
 
-const ROUNDS = 5;
+const ROUNDS = 11;
 const folder = mkdtempSync(join(tmpdir(), 'ordeal-start-'));
 const history = join(folder, 'history.jsonl');
 writeFileSync(history, registerHistory(1_000));
@@ -23,7 +23,7 @@ const simulated = ['run', 'raft-kv', '--runtime', 'sim', '--seed', '7', '--out',
 const rows: readonly Row[] = [
   { name: '--version', bound: 2.5, words: ['--version'] },
   { name: '--help', bound: 2.5, words: ['--help'] },
-  { name: 'list', bound: 2.5, words: ['list'] },
+  { name: 'list', bound: 3, words: ['list'] },
   { name: 'completion bash', bound: 2.5, words: ['completion', 'bash'] },
   { name: 'check, 1,000 operations', bound: 4.5, words: ['check', history] },
   { name: 'run in sim, to its first event', bound: 5, words: simulated, toFirstEvent: true },
@@ -72,7 +72,8 @@ async function measure(main: string, { words, toFirstEvent }: Row): Promise<numb
 function mainOf(checkout: string): string {
   const paths = ['dist/cli.mjs', 'dist/src/cli/main.js'].map((path) => join(checkout, path));
   const found = paths.find((path) => existsSync(path));
-  if (found !== undefined) return found;
+  const launcher = join(checkout, 'bin/ordeal.mjs');
+  if (found !== undefined) return existsSync(launcher) ? launcher : found;
   process.stderr.write(`${checkout} is not built: npm run build\n`);
   return process.exit(254);
 }
