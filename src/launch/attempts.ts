@@ -7,7 +7,7 @@ import { createRunDirectory } from '../run/stored-run.ts';
 import type { RunOutcome } from '../run/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
-import type { PreparedRun } from './preparing.ts';
+import type { ReservedRun } from './preparing.ts';
 
 /** The number of runs within which a finding must show. */
 export const FINDING_TRIES = 5;
@@ -24,7 +24,7 @@ export interface Attempts {
 /** Resolves to the first invalid run, else the first unknown one, else the first one. */
 export async function attemptSeeds(
   chosen: Chosen,
-  { planned, directory }: PreparedRun,
+  { planned, directory }: ReservedRun,
   { execute, onRetry }: Attempts,
 ): Promise<RunOutcome> {
   const { spec } = planned;

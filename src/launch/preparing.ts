@@ -20,17 +20,17 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, type PlannedRun } from '../spec/make-spec.ts';
 import { planRun } from '../spec/plan-run.ts';
 
-export interface PreparedRun {
+export interface ReservedRun {
   readonly planned: PlannedRun;
   /** Null for a simulation, which starts at once and gets its directory then. */
   readonly directory: string | null;
 }
 
 /** Creates the run's directory, then plans the run. Rejects like `planRun`, leaving no directory. */
-export async function prepareRun(
+export async function reserveRun(
   chosen: Chosen,
   runtime: Pick<Runtime, 'name' | 'capabilities'>,
-): Promise<PreparedRun> {
+): Promise<ReservedRun> {
   const { seed = randomSeed(), out = runDefaults.out } = chosen.request;
   if (runtime.name === 'sim') {
     return { planned: await planRun(chosen, runtime, seed), directory: null };

@@ -7,7 +7,7 @@ import { closest } from '../base/suggest.ts';
 import { registryOf } from '../config/load-config.ts';
 import { attemptSeeds } from '../launch/attempts.ts';
 import { executeRun } from '../launch/execute.ts';
-import { prepareRun } from '../launch/preparing.ts';
+import { reserveRun } from '../launch/preparing.ts';
 import { searchForWorst } from '../launch/search.ts';
 import { registryFor } from '../registry/open.ts';
 import type { RunOutcome } from '../run/types.ts';
@@ -23,7 +23,7 @@ export async function runRequest(request: RunRequest, signal: AbortSignal): Prom
     [chosen.system.implementation],
     { progress: () => undefined },
   );
-  const prepared = await prepareRun(chosen, runtime);
+  const prepared = await reserveRun(chosen, runtime);
   if (chosen.request.seeds !== undefined) {
     const { results, worst } = await searchForWorst(chosen, prepared.planned, signal);
     return { ...reportOf(worst), seeds: results.map(({ seed, verdict }) => ({ seed, verdict })) };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { isYaml } from '../../config/find-config.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import { attemptSeeds } from '../../launch/attempts.ts';
-import { prepareRun } from '../../launch/preparing.ts';
+import { reserveRun } from '../../launch/preparing.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { BUNDLED, isBundled } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
@@ -51,7 +51,7 @@ export async function runChosen(
     continueInside,
   });
   const { runtime } = choice;
-  const prepared = await prepareRun(chosen, runtime);
+  const prepared = await reserveRun(chosen, runtime);
   for (const text of announcements(chosen, choice)) note(text);
   if (request.seeds !== undefined) {
     return { exitCode: await search(output, chosen, prepared.planned, json), outcome: null };

@@ -1,7 +1,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { prepareRun } from '../../../src/launch/preparing.ts';
+import { reserveRun } from '../../../src/launch/preparing.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { listRuns, readStoredRun } from '../../../src/run/stored-run.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
@@ -16,7 +16,7 @@ it('a run whose image is being built is listed, and keeps its folder', async () 
     listed = listRuns(out).map((each) => readStoredRun(each));
     return null;
   };
-  const { directory } = await prepareRun(chosen, { name: 'docker', capabilities });
+  const { directory } = await reserveRun(chosen, { name: 'docker', capabilities });
   expect(listed).toMatchObject([
     { directory, results: null, test: { spec: { runtime: 'docker', seed: 7 } } },
   ]);
@@ -26,6 +26,6 @@ it('a run whose image is being built is listed, and keeps its folder', async () 
 
 it('a run that cannot be planned leaves no folder', async () => {
   const capabilities = () => Promise.reject(new Error('no image'));
-  await expect(prepareRun(chosen, { name: 'docker', capabilities })).rejects.toThrow('no image');
+  await expect(reserveRun(chosen, { name: 'docker', capabilities })).rejects.toThrow('no image');
   expect(readdirSync(join(out, 'raft-kv'))).toEqual([]);
 });
