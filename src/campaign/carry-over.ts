@@ -1,6 +1,7 @@
 // Decides which results of a campaign that another version of Ordeal started can be kept. The plan
 // hash includes the version and so never matches; cells are compared one by one instead.
 
+import { modelNamed } from '../../checkers/elle/models.ts';
 import { hashOf } from './plan.ts';
 import type { Attempt, CampaignPlan, PlannedCell } from './types.ts';
 
@@ -35,5 +36,8 @@ export function carryOver(
  * counts, and the gate always takes them from the current plan.
  */
 function fingerprint({ id, spec, hunt }: PlannedCell, { definitions }: CampaignPlan): string {
-  return hashOf({ id, spec, hunt, definition: definitions?.[spec.system] });
+  // Older versions stored aliases of consistency models, such as `sequential`.
+  const consistency = spec.settings?.consistency?.map((name) => modelNamed(name) ?? name);
+  const settings = { ...spec.settings, consistency };
+  return hashOf({ id, spec: { ...spec, settings }, hunt, definition: definitions?.[spec.system] });
 }

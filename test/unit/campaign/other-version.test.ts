@@ -49,6 +49,15 @@ function listed(attempts) {
 describe('resuming the campaign of another version', () => {
   const both = [judged('valid'), judged('invalid')];
 
+  it('keeps a cell that it stored with an alias of a consistency model', () => {
+    const text = 'name: x\nmatrix: { systems: zab-kv, bugs: forget-seen, runtimes: sim, seeds: 1 }';
+    const old = structuredClone(planOf(text, '0.1.0').plan);
+    old.cells[0].spec.settings.consistency = ['sequential'];
+    const { hash: _, ...unsealed } = old;
+    store(seal(unsealed), [judged('invalid')]);
+    expect(resume(planOf(text, '0.2.0').plan).before.size).toBe(1);
+  });
+
   it('keeps its verdicts in a new journal, and leaves the old one unchanged', () => {
     const old = store(plan('0.1.0'), both);
     const journal = readFileSync(join(old, 'journal.jsonl'), 'utf8');

@@ -83,7 +83,13 @@ export const layers: readonly Layer[] = [
     packages: [],
     builtins: [],
   },
-  { files: 'src/base/', values: [], types: [], packages: ['pure-rand'], builtins: 'all' },
+  {
+    files: 'src/base/',
+    values: [],
+    types: [],
+    packages: ['get-east-asian-width', 'pure-rand'],
+    builtins: 'all',
+  },
   {
     // The contract between a system under test and the harness.
     files: 'src/system/',
@@ -195,6 +201,9 @@ export const layers: readonly Layer[] = [
     files: 'src/config/',
     values: [
       ...base,
+      'src/faults/plan/rules.ts',
+      'src/faults/plan/schema.ts',
+      'src/registry/named.ts',
       'src/registry/registry.ts',
       'src/registry/suites.ts',
       'workloads/index.ts',
@@ -207,6 +216,7 @@ export const layers: readonly Layer[] = [
       'checkers/checker.ts',
       'workloads/',
       'src/faults/vocabulary/',
+      'src/generator/generator.ts',
       'src/history/',
       'src/node/',
       ...runtimeTypes,
@@ -249,7 +259,7 @@ export const layers: readonly Layer[] = [
     files: 'src/runtime/docker/',
     values: [...base, 'src/node/', 'src/runtime/*', 'src/runtime/sandbox/'],
     types: runtimeTypes,
-    packages: ['@balena/dockerignore', 'dockerode'],
+    packages: ['@balena/dockerignore', 'dockerode', 'tar-stream'],
     builtins: 'all',
   },
   {
@@ -342,7 +352,15 @@ export const layers: readonly Layer[] = [
   {
     files: 'src/campaign/',
     // Runs are made by src/run; runtimes other than the simulation are handed in.
-    values: [...base, ...registries, 'src/coverage/', 'src/run/', 'src/search/'],
+    values: [
+      ...base,
+      ...registries,
+      'checkers/elle/models.ts',
+      'src/coverage/',
+      'src/faults/assumptions.ts',
+      'src/run/',
+      'src/search/',
+    ],
     types: ['checkers/checker.ts', ...runtimeTypes],
     packages: ['ajv', 'p-limit', 'yaml'],
     builtins: 'all',

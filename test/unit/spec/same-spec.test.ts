@@ -12,6 +12,7 @@ import { bundled } from '../../../src/registry/registry.ts';
 import { repeatCommand } from '../../../src/report/repeat-command.ts';
 import { flagOf, settingNames } from '../../../src/spec/settings.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { scaled } from '../../support/tiers.ts';
 import { specOfArguments, specOfLibrary, specsOfCampaign, wordsOfCommand } from './entry-points.ts';
 
 const folder = temporaryFolder('same-spec');
@@ -170,18 +171,18 @@ async function forRequests(requests, numRuns, compare) {
     expect(await repeated(result)).toEqual(result);
     await compare?.(request, result);
   });
-  await fc.assert(property, { numRuns, seed: 1 });
+  await fc.assert(property, { numRuns });
   expect(accepted).toBeGreaterThan(numRuns / 2);
 }
 
 describe('random requests that name their nemeses', () => {
   it('give one spec from the CLI, the library, a campaign cell and the Repeat command', () =>
-    forRequests(cellRequests, 60, async (request, spec) => {
+    forRequests(cellRequests, scaled(800), async (request, spec) => {
       expect(await specsOfCampaign(folder, matrixOf(request))).toEqual([spec]);
     }));
 
   it('give one spec also with the settings that a campaign file does not have', () =>
-    forRequests(allRequests, 120));
+    forRequests(allRequests, scaled(1_600)));
 });
 
 it('every flag of `ordeal run` is a setting of the request, except those for printing', () => {
