@@ -5,7 +5,7 @@ import { get } from 'node:http';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { slowTest } from '../support/tiers.ts';
+import { slowDescribe } from '../support/tiers.ts';
 import { ordeal, startOrdeal } from './support/ordeal.ts';
 
 const folder = temporaryFolder('cli');
@@ -42,40 +42,35 @@ describe('ordeal report', () => {
   });
 });
 
-describe('ordeal explain', () => {
-  slowTest(
-    'tells what broke, when, why and how to repeat it, and exits as the run did',
-    async () => {
-      const { exitCode, stdout } = await ordeal(['explain', 'latest', ...out]);
-      expect(exitCode).toBe(1);
-      const parts = [
-        /^invalid {2}raft-kv broke a promise/,
-        /^What broke$/m,
-        /^ {2}At [\d.]+s process \d+ read the value \d+ of key k\d+, which was out of date/m,
-        /^ {4}#\d+ .* read k\d+ → \d+$/m,
-        /^ {2}faults active then:$/m,
-        /^ {2}broken promise \(linearizable\): every operation takes effect/m,
-        /^Why this cannot be$/m,
-        /^ {2}and nothing that is pending can come next:$/m,
-        /^Where it comes from$/m,
-        /^ {2}without fault f2 \(partition .*\) at .*, none of 20 futures fail; with it, (all|\d+ of) 20$/m,
-        /^Repeat {2}npx ordeal run raft-kv/m,
-      ];
-      const places = parts.map((part) => stdout.search(part));
-      expect(places).not.toContain(-1);
-      expect(places).toEqual([...places].sort((a, b) => a - b));
-      // The second time nothing is simulated, and the report shows it too.
-      const again = await ordeal(['explain', 'latest', '--json', ...out]);
-      const { origin } = JSON.parse(again.stdout);
-      expect(origin).toEqual(
-        JSON.parse(readFileSync(join(folder, 'latest', 'origin.json'), 'utf8')),
-      );
-      expect(origin.causes[0]).toMatchObject({ what: { kind: 'fault', id: 'f2' } });
-      expect(readFileSync(page, 'utf8')).toContain('<h2 id="origin-title">');
-    },
-  );
+slowDescribe('ordeal explain', () => {
+  it('tells what broke, when, why and how to repeat it, and exits as the run did', async () => {
+    const { exitCode, stdout } = await ordeal(['explain', 'latest', ...out]);
+    expect(exitCode).toBe(1);
+    const parts = [
+      /^invalid {2}raft-kv broke a promise/,
+      /^What broke$/m,
+      /^ {2}At [\d.]+s process \d+ read the value \d+ of key k\d+, which was out of date/m,
+      /^ {4}#\d+ .* read k\d+ → \d+$/m,
+      /^ {2}faults active then:$/m,
+      /^ {2}broken promise \(linearizable\): every operation takes effect/m,
+      /^Why this cannot be$/m,
+      /^ {2}and nothing that is pending can come next:$/m,
+      /^Where it comes from$/m,
+      /^ {2}without fault f2 \(partition .*\) at .*, none of 20 futures fail; with it, (all|\d+ of) 20$/m,
+      /^Repeat {2}npx ordeal run raft-kv/m,
+    ];
+    const places = parts.map((part) => stdout.search(part));
+    expect(places).not.toContain(-1);
+    expect(places).toEqual([...places].sort((a, b) => a - b));
+    // The second time nothing is simulated, and the report shows it too.
+    const again = await ordeal(['explain', 'latest', '--json', ...out]);
+    const { origin } = JSON.parse(again.stdout);
+    expect(origin).toEqual(JSON.parse(readFileSync(join(folder, 'latest', 'origin.json'), 'utf8')));
+    expect(origin.causes[0]).toMatchObject({ what: { kind: 'fault', id: 'f2' } });
+    expect(readFileSync(page, 'utf8')).toContain('<h2 id="origin-title">');
+  });
 
-  slowTest('says why nothing is found out of where a run in real time comes from', async () => {
+  it('says why nothing is found out of where a run in real time comes from', async () => {
     const copy = join(folder, 'raft-kv', 'in-real-time');
     cpSync(join(folder, 'latest'), copy, { recursive: true, dereference: true });
     rmSync(join(copy, 'origin.json'));

@@ -1,6 +1,6 @@
 // How much a test does in each tier. vitest.config.ts sets the tier; CONTRIBUTING.md describes it.
 
-import { it } from 'vitest';
+import { describe, it } from 'vitest';
 
 const DIVISORS = { fast: 16, full: 4, nightly: 1 };
 
@@ -23,6 +23,9 @@ const unregistered = Object.assign(() => undefined, { each: () => () => undefine
  * does not register it, so that "skipped" always means that something is missing on the machine.
  */
 export const slowTest = (tier === 'fast' ? unregistered : it) as typeof it;
+
+/** Like `describe`, for a group of slow tests only: vitest fails a group that has no test. */
+export const slowDescribe = (tier === 'fast' ? unregistered : describe) as typeof describe;
 
 /** The rows of a table for this tier: the first in the fast tier, and all in the others. */
 export function firstOrAll<Row>(rows: readonly Row[]): readonly Row[] {
