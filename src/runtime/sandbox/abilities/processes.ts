@@ -18,10 +18,20 @@ export interface SandboxedNode {
 
 export function createSandboxedProcesses(nodeOf: (id: NodeId) => SandboxedNode): Processes {
   return {
-    kill: (id) => nodeOf(id).kill(),
-    terminate: (id) => nodeOf(id).terminate(),
-    restart: (id) => nodeOf(id).start(),
-    pause: (id) => nodeOf(id).pause(),
-    resume: (id) => nodeOf(id).resume(),
+    kill(id) {
+      return nodeOf(id).kill();
+    },
+    terminate(id) {
+      return nodeOf(id).terminate();
+    },
+    restart(id) {
+      return nodeOf(id).start();
+    },
+    pause(id) {
+      return nodeOf(id).pause();
+    },
+    resume(id) {
+      return nodeOf(id).resume();
+    },
   };
 }
