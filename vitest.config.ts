@@ -15,6 +15,7 @@ const SLOW_FILES = [
   'test/unit/compatibility/*.test.ts',
   'test/unit/docs/snippets.test.ts',
   'test/unit/runtime/docker/image-failure.test.ts',
+  'test/unit/type-assertions.test.ts',
 ];
 
 /** The files of test/cli that are part of the fast tier. */

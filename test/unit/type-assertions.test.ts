@@ -2,13 +2,12 @@
 // rejects, so this test compiles those files.
 
 import ts from 'typescript';
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
 import { onDisk, readSource, root, sourcesIn } from '../support/imports.ts';
-import { slowTest } from '../support/tiers.ts';
 
 const TYPE_ASSERTION = /^\s*(\/\/ @ts-expect-error|expectTypeOf\b)/m;
 
-slowTest('the type assertions in tests hold', () => {
+it('the type assertions in tests hold', () => {
   const files = sourcesIn('test')
     .filter((path) => TYPE_ASSERTION.test(readSource(path)))
     .map(onDisk);
