@@ -48,7 +48,7 @@ const experiment: JsonObject = {
       timeLimitMs: positive,
       operationTimeoutMs: positive,
       liveness: { const: 'core' },
-      options: mapOf({ type: ['number', 'string'] }),
+      options: { type: 'object' },
     },
   ),
 };
@@ -238,7 +238,7 @@ export const resultSchemas = {
   ),
   check: either(
     object({ verdict: { const: 'valid' } }),
-    object({ verdict: { const: 'invalid' }, anomalies: { ...listOf(anomaly), minItems: 1 } }),
+    object({ verdict: { const: 'invalid' }, anomalies: listOf(anomaly) }),
     object({ verdict: { const: 'unknown' }, reason: string }),
   ),
   violation: either(nothing, object({ index: number }, { key: string })),

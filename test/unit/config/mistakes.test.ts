@@ -219,6 +219,20 @@ it.each([
   expect(text).toContain(message);
 });
 
+it('a checker that reports invalid without an anomaly makes the run invalid', async () => {
+  const config = replaced(
+    replaced(simulated, 'systems.0.invariants.0.ofStatuses'.split('.'), '() => () => null'),
+    'workloads.0.create.=>.checkers.0.check'.split('.'),
+    "() => ({ verdict: 'invalid', anomalies: [] })",
+  );
+  expect((await run(write(moduleOf(config)))).text).toMatch(/^invalid/m);
+});
+
+it('a finding may set an option to any JSON value', () => {
+  const path = 'systems.0.findings.0.settings.options'.split('.');
+  expect(loadFailure(replaced(simulated, path, '{ verbose: true }'))).toBeNull();
+});
+
 it.each(['ordeal.YAML', 'Ordeal.Yml', 'ORDEAL.yaml'])('%s is found and read', async (name) => {
   const project = temporaryFolder('spelling');
   const path = join(project, name);
