@@ -3,6 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { systems } from '../../systems/index.ts';
+import { scaledRows } from '../support/tiers.ts';
 import { openReport } from './support/browser.ts';
 import { makeRun, specOf } from './support/runs.ts';
 import { expectSound } from './support/sound-report.ts';
@@ -46,7 +47,7 @@ describe('the report of a run', () => {
     expect(tried).toEqual(firstOfEach.map(([, workload]) => workload));
   });
 
-  it.each(Object.entries(failing))(
+  it.each(scaledRows(Object.entries(failing)))(
     'of %s with planted bug %s opens',
     async (pair, [bug, seed, kind]) => {
       const [system = '', workload = ''] = pair.split(' ');

@@ -1,13 +1,14 @@
 // Reports of runs in which nothing was wrong, one for every workload.
 
 import { describe, expect, it } from 'vitest';
+import { scaledRows } from '../support/tiers.ts';
 import { openReport } from './support/browser.ts';
 import { makeRun, specOf } from './support/runs.ts';
 import { expectSound } from './support/sound-report.ts';
 import { firstOfEach } from './support/workload-pairs.ts';
 
 describe('the report of a run', () => {
-  it.each(firstOfEach)('of %s with workload %s opens', async (system, workload) => {
+  it.each(scaledRows(firstOfEach))('of %s with workload %s opens', async (system, workload) => {
     const { report, results } = await makeRun(specOf({ system, workload }), true);
     const open = await openReport(report);
     const { page } = open;

@@ -27,6 +27,12 @@ export const slowTest = (tier === 'fast' ? unregistered : it) as typeof it;
 /** Like `describe`, for a group of slow tests only: vitest fails a group that has no test. */
 export const slowDescribe = (tier === 'fast' ? unregistered : describe) as typeof describe;
 
+/** An evenly spread share of the rows of a table, as `scaled` counts it. */
+export function scaledRows<Row>(rows: readonly Row[]): readonly Row[] {
+  const step = Math.ceil(rows.length / scaled(rows.length));
+  return rows.filter((_, index) => index % step === 0);
+}
+
 /** The rows of a table for this tier: the first in the fast tier, and all in the others. */
 export function firstOrAll<Row>(rows: readonly Row[]): readonly Row[] {
   return tier === 'fast' ? rows.slice(0, 1) : rows;
