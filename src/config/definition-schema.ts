@@ -30,6 +30,8 @@ const names = listOf(name);
 const someNames: JsonObject = { ...names, minItems: 1 };
 const range = object({ minimum: number, maximum: number });
 
+const plain: JsonObject = { type: ['string', 'number', 'boolean', 'null'] };
+
 const option = object(
   { name, default: { type: ['number', 'string'] } },
   { summary: string, choices: listOf(string), minimum: number, drawn: either(range, someNames) },
@@ -48,7 +50,7 @@ const experiment: JsonObject = {
       timeLimitMs: positive,
       operationTimeoutMs: positive,
       liveness: { const: 'core' },
-      options: { type: 'object' },
+      options: mapOf(either(plain, listOf(plain), mapOf(plain))),
     },
   ),
 };

@@ -228,9 +228,9 @@ it('a checker that reports invalid without an anomaly makes the run invalid', as
   expect((await run(write(moduleOf(config)))).text).toMatch(/^invalid/m);
 });
 
-it('a finding may set an option to any JSON value', () => {
+it('a finding may set an option to a boolean or a list', () => {
   const path = 'systems.0.findings.0.settings.options'.split('.');
-  expect(loadFailure(replaced(simulated, path, '{ verbose: true }'))).toBeNull();
+  expect(loadFailure(replaced(simulated, path, '{ verbose: true, tags: [1] }'))).toBeNull();
 });
 
 it.each(['ordeal.YAML', 'Ordeal.Yml', 'ORDEAL.yaml'])('%s is found and read', async (name) => {
