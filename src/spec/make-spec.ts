@@ -5,6 +5,7 @@ import { UsageError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { defaultNemeses, runDefaults } from '../run/defaults.ts';
 import type { RunSpec } from '../run/types.ts';
+import type { FaultPlan } from '../runtime/faults.ts';
 import type { Capabilities, RuntimeName } from '../runtime/types.ts';
 import { type DrawnSetting, drawLoad } from '../search/load.ts';
 import type { Roughness } from '../search/swarm.ts';
@@ -62,7 +63,7 @@ export function makeSpec(
     ...(availability === undefined ? {} : { availability }),
     ...(txnLengthMax === undefined ? {} : { shape: { txnLengthMax } }),
     options,
-    plan: finding?.plan ?? null,
+    plan: planOfFinding(chosen),
     // A search samples the profile and the load for each of its seeds.
     profile: roughness === 'calm' || isSearch ? null : roughness,
     script: null,
@@ -82,6 +83,18 @@ export function refuseUnseenMessages(runtime: RuntimeName): void {
       '--messages needs a runtime that carries the messages itself, and this run is on docker',
     hint: 'add --runtime process or --runtime sim',
   });
+}
+
+/** The fixed plan of the finding, cut to the requested time limit. Null if none of it applies. */
+function planOfFinding({ finding, request }: Chosen): FaultPlan | null {
+  if (finding?.plan === undefined) return null;
+  const { nemesis = finding.nemesis, timeLimitMs = Number.POSITIVE_INFINITY } = request;
+  if (String(nemesis.toSorted()) !== String(finding.nemesis.toSorted())) return null;
+  const plan = finding.plan
+    .filter(({ at }) => at < timeLimitMs)
+    .map((fault) => ({ ...fault, until: Math.min(fault.until, timeLimitMs) }));
+  // An empty plan would mean that no faults were requested.
+  return plan.length === 0 && finding.plan.length > 0 ? null : plan;
 }
 
 function roughnessOf(request: RunSettings, runtime: RuntimeName): Roughness {

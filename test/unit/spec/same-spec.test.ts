@@ -8,7 +8,9 @@ import { sanitize } from '../../../src/base/text.ts';
 import { flagName } from '../../../src/cli/command.ts';
 import { runOptions } from '../../../src/cli/run/options.ts';
 import { nemesesFor } from '../../../src/faults/possible.ts';
+import { registryFor } from '../../../src/registry/open.ts';
 import { bundled } from '../../../src/registry/registry.ts';
+import { suiteNames } from '../../../src/registry/suites.ts';
 import { repeatCommand } from '../../../src/report/repeat-command.ts';
 import { flagOf, settingNames } from '../../../src/spec/settings.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -242,6 +244,31 @@ describe('a user-defined system', () => {
       });
       expect(spec).toMatchObject({ options: { motd: text }, program: { path: `./${text}` } });
       expect(await repeated(spec, config)).toEqual(spec);
+    },
+  );
+});
+
+describe('a finding', () => {
+  const request = { system: 'etcd', finding: 'stale-reads', runtime: 'process' };
+
+  it.each(suiteNames)('of %s is repeated with the same spec', async (system) => {
+    const { findings = [] } = (await registryFor([system], null)).systems.get(system);
+    const specs = await Promise.all(
+      findings.map(({ name }) => specOfLibrary({ ...request, system, finding: name })),
+    );
+    expect(await Promise.all(specs.map((spec) => repeated(spec)))).toEqual(specs);
+  });
+
+  it('has its plan cut to a shorter time limit', async () => {
+    const spec = await specOfLibrary({ ...request, timeLimitMs: 6_000 });
+    expect(spec.plan.map(({ until }) => until)).toEqual([5_000, 6_000]);
+    expect(await repeated(spec)).toEqual(spec);
+  });
+
+  it.each([{ nemesis: ['kill'] }, { nemesis: ['none'] }, { timeLimitMs: 500 }])(
+    'gives up its plan for %j',
+    async (settings) => {
+      expect((await specOfLibrary({ ...request, ...settings })).plan).toBeNull();
     },
   );
 });
