@@ -57,9 +57,9 @@ export function parseHistoryLine(text: string, place: Place): Op {
  * out.
  */
 export function formatOp(op: Op): string {
-  const { index, time, type, process, f, key, value, error } = op;
+  const { index, time, type, process, f, key, value, error, final } = op;
   const plain = error === undefined ? undefined : { code: error.code, text: error.text };
-  return JSON.stringify({ index, time, type, process, f, key, value, error: plain });
+  return JSON.stringify({ index, time, type, process, f, key, value, error: plain, final });
 }
 
 /**

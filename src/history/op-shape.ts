@@ -10,9 +10,12 @@ const TYPES: ReadonlySet<Json | undefined> = new Set<Json>(['invoke', 'ok', 'fai
 /** The op in a JSON value. Fields that ops do not have are left out. Throws `InputError`. */
 export function opOfJson(json: Json, place: Place): Op {
   if (!isObject(json)) throw badInput(place, `expected an operation {…}, found ${quoted(json)}`);
-  const { key, value, position, link } = json;
+  const { key, value, position, link, final } = json;
   const error = errorOf(json['error'], place);
   if (key !== undefined && typeof key !== 'string') throw wrong(place, 'key', 'a string', key);
+  if (final !== undefined && typeof final !== 'boolean') {
+    throw wrong(place, 'final', 'true or false', final);
+  }
   return {
     index: wholeNumber(json, 'index', place),
     time: wholeNumber(json, 'time', place),
@@ -24,6 +27,7 @@ export function opOfJson(json: Json, place: Place): Op {
     ...(error === undefined ? {} : { error }),
     ...(position === undefined ? {} : { position }),
     ...(link === undefined ? {} : { link }),
+    ...(final === true ? { final } : {}),
   };
 }
 

@@ -39,6 +39,8 @@ export interface Op {
   /** Where a causal register says that this took place, and which place it goes on from. */
   readonly position?: Json;
   readonly link?: Json;
+  /** Jepsen's `:final? true`: a read made after recovery. Only imported histories have it. */
+  readonly final?: true;
 }
 
 /** A whole history, ordered by `index`. */

@@ -102,5 +102,6 @@ function opOf(event: ImportedEvent, index: number): Op {
   if (error !== undefined) op.error = error;
   if (position !== undefined) op.position = position;
   if (link !== undefined) op.link = link;
+  if (event.final === true) op.final = true;
   return op;
 }

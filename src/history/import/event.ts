@@ -14,6 +14,8 @@ export interface ImportedEvent {
   /** Of a causal register alone. */
   readonly position?: Json | undefined;
   readonly link?: Json | undefined;
+  /** Jepsen's `:final? true`. */
+  readonly final?: true;
   /** The system looked and found the precondition false (see `OUTCOME_REFUSED`). */
   readonly isRefused: boolean;
   /** Nanoseconds; `undefined` where the file has no times. */

@@ -55,6 +55,7 @@ export function eventOfJepsen(form: Json, place: Place): ImportedEvent {
     line: place.line,
     ...(position === undefined ? {} : { position }),
     ...(link === undefined ? {} : { link }),
+    ...(map['final?'] === true || map['final'] === true ? { final: true } : {}),
   };
 }
 

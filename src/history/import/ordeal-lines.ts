@@ -159,6 +159,7 @@ export class OrdealLines extends ObjectLines {
       line,
       ...(op.position === undefined ? {} : { position: op.position }),
       ...(op.link === undefined ? {} : { link: op.link }),
+      ...(op.final === true ? { final: true } : {}),
     });
   }
 }
