@@ -16,11 +16,15 @@ import type { Chosen } from './choose-parts.ts';
 import { makeSpec, type PlannedRun } from './make-spec.ts';
 import { readPlan } from './plan-file.ts';
 
-/** `seed` is used if the request has none. Rejects if the runtime cannot execute the plan. */
+/**
+ * `seed` is used if the request has none. `firstFaultAtMs` delays the faults of a fixed interval.
+ * Rejects if the runtime cannot execute the plan.
+ */
 export async function planRun(
   chosen: Chosen,
   runtime: Pick<Runtime, 'name' | 'capabilities'>,
   seed: number,
+  firstFaultAtMs?: number,
 ): Promise<PlannedRun> {
   const { request, system, workload } = chosen;
   if (request.stopOnViolation === true) refuseWithoutOnline(workload);
@@ -31,7 +35,7 @@ export async function planRun(
   }
   const capabilities = await runtime.capabilities(system.implementation);
   const planned = makeSpec(chosen, { runtime: runtime.name, capabilities, seed });
-  const fixed = fixedPlan(chosen, planned);
+  const fixed = fixedPlan(chosen, planned, firstFaultAtMs);
   if (fixed === null) return planned;
   checkCapabilities(fixed.plan, capabilities, runtime.name, fixed.source);
   return { ...planned, spec: { ...planned.spec, plan: fixed.plan } };
@@ -41,6 +45,7 @@ export async function planRun(
 function fixedPlan(
   { request, system, finding }: Chosen,
   { spec, nemeses }: PlannedRun,
+  firstAtMs: number | undefined,
 ): { readonly plan: FaultPlan; readonly source: string | null } | null {
   if (request.plan !== undefined) {
     const source = typeof request.plan === 'string' ? request.plan : '--plan';
@@ -54,6 +59,7 @@ function fixedPlan(
     nemeses,
     timeLimitMs: spec.timeLimitMs,
     intervalMs: request.nemesisIntervalMs,
+    firstAtMs,
     ...(system.disks === undefined ? {} : { tolerance: system.disks }),
   });
   return { plan, source: null };

@@ -66,7 +66,9 @@ export async function run(
       registry,
     );
     try {
-      experiments.push({ kind, chosen, planned: await planRun(chosen, runtime, seed) });
+      // Alerts need a baseline, so the first interval has no fault.
+      const planned = await planRun(chosen, runtime, seed, intervalMs);
+      experiments.push({ kind, chosen, planned });
     } catch (error) {
       // What the runtime cannot do is no fault of an alert.
       if (!(error instanceof CapabilityError) || asked.nemesis !== null) throw error;

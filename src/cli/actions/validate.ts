@@ -20,7 +20,6 @@ import type { RunOutcome } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { sharedVolumes } from '../../runtime/server-capabilities.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
-import type { PlannedRun } from '../../spec/make-spec.ts';
 import { planRun } from '../../spec/plan-run.ts';
 import { usualNodes } from '../../system/node-names.ts';
 import type { System } from '../../system/system.ts';
@@ -69,7 +68,7 @@ export async function run(
       ...request,
       nemesis: possible,
       nemesisIntervalMs: FAULT_MS,
-      timeLimitMs: (2 * possible.length + 1) * FAULT_MS,
+      timeLimitMs: PEACE_MS + (2 * possible.length + 1) * FAULT_MS,
       rate: RATE,
       liveness: 'none',
       watchClients: true,
@@ -77,7 +76,7 @@ export async function run(
     registry,
   );
   const outcome = await interruptible(output, async (signal) => {
-    const planned = afterPeace(await planRun(chosen, runtime, randomSeed()));
+    const planned = await planRun(chosen, runtime, randomSeed(), PEACE_MS + FAULT_MS);
     const directory = createRunDirectory(
       asked.out,
       system.name,
@@ -105,15 +104,6 @@ export async function run(
       [`All of it: ${shownPath(outcome.directory)}`],
     ]);
   return exitCode;
-}
-
-function afterPeace({ spec, ...planned }: PlannedRun): PlannedRun {
-  const plan = (spec.plan ?? []).map((fault) => ({
-    ...fault,
-    at: fault.at + PEACE_MS,
-    until: fault.until + PEACE_MS,
-  }));
-  return { ...planned, spec: { ...spec, plan, timeLimitMs: spec.timeLimitMs + PEACE_MS } };
 }
 
 function startFindings({ spec, results, directory }: RunOutcome, system: System): Finding[] {

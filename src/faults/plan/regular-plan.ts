@@ -15,12 +15,18 @@ export interface RegularPlanOptions {
   readonly nemeses: readonly Nemesis[];
   readonly tolerance?: DiskTolerance;
   readonly intervalMs: number;
+  /** When the first fault starts. Default: early, as in Jepsen, so that every run has a fault. */
+  readonly firstAtMs?: number | undefined;
 }
+
+/** Enough for some operations to succeed before the first fault. */
+const LEAD_MS = 1_000;
 
 export function regularPlan(options: RegularPlanOptions): FaultPlan {
   const { random, nodes, timeLimitMs, nemeses, tolerance = NO_TOLERANCE, intervalMs } = options;
   const faults: PlannedFault[] = [];
-  for (let at = intervalMs; at < timeLimitMs; at += 2 * intervalMs) {
+  const { firstAtMs = Math.min(intervalMs, LEAD_MS, Math.floor(timeLimitMs / 4)) } = options;
+  for (let at = firstAtMs; at < timeLimitMs; at += 2 * intervalMs) {
     const nemesis = nemeses[faults.length % Math.max(1, nemeses.length)];
     if (nemesis === undefined) return [];
     const id = `f${faults.length + 1}`;
