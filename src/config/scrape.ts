@@ -33,7 +33,9 @@ export async function scrape(
   return readExposition(bytes > BYTES_MAX ? text.slice(0, text.lastIndexOf('\n')) : text, only);
 }
 
-const SAMPLE = /^([a-z_:][\w:]*)(\{.*\})?\s+(\S+)/i;
+/** The labels end at the first brace outside quotes: an exemplar after the value has braces too. */
+const SAMPLE =
+  /^\s*([a-z_:][\w:]*)(?:\s*(\{[^"}]*(?:"[^"\\]*(?:\\.[^"\\]*)*"[^"}]*)*\})\s*|\s+)(\S+)/i;
 /** What a summary says by itself; of all nodes together it says nothing. */
 const QUANTILE = /[{,]\s*quantile\s*=/;
 const BOUND = /[{,]\s*le\s*=\s*"([^"]*)"/;

@@ -3,6 +3,7 @@
 
 import { createServer } from 'node:http';
 import { UsageError } from '../../base/errors.ts';
+import { exposition } from './exposition.ts';
 import type { MetricLine } from './metric-log.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -30,20 +31,4 @@ export function serveMetrics(
     });
     server.listen(port, LOOPBACK, () => resolve(close));
   });
-}
-
-/** A name as Prometheus allows it, and the bound of a histogram's bucket. */
-const NAME = /^([a-z_:][\w:]*)(?:\{(le="[^"\\]*")\})?$/i;
-
-/** Prometheus' text format; what a node calls otherwise than that allows is left out. */
-export function exposition(lines: Iterable<MetricLine>): string {
-  const samples = [...lines].flatMap(({ node, values }) =>
-    Object.entries(values).flatMap(([full, value]) => {
-      const [, name, bound] = NAME.exec(full) ?? [];
-      const labels = [`node="${node}"`, ...(bound === undefined ? [] : [bound])];
-      return name === undefined ? [] : [`${name}{${labels.join(',')}} ${value}\n`];
-    }),
-  );
-  // Samples of one name have to stand together.
-  return samples.sort().join('');
 }

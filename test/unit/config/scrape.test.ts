@@ -30,6 +30,19 @@ it('adds up what differs by labels only but for bounds, and leaves out quantiles
   expect(readExposition(TEXT, ['fsync_', 'req'])).not.toHaveProperty('go_goroutines');
 });
 
+it.each([
+  ['  \ta 3', { a: 3 }],
+  ['a {b="c"} 3', { a: 3 }],
+  ['a{b="c"}3', { a: 3 }],
+  ['a{b="} 9 \\" {"} 3', { a: 3 }],
+  ['a_total 3 # {trace_id="x"} 9', { a_total: 3 }],
+  ['a_bucket{le="1"} 3 # {trace_id="x"} 0.67 1520879607.789', { 'a_bucket{le="1"}': 3 }],
+  ['a{b="c"} 3\r', { a: 3 }],
+  ['  # HELP a 3', {}],
+])('reads the sample %j', (line, values) => {
+  expect(readExposition(line)).toEqual(values);
+});
+
 it('takes no more series than a run can keep', () => {
   const many = (line: (at: number) => string): string =>
     Array.from({ length: 900 }, (_, at) => line(at)).join('');
