@@ -33,12 +33,14 @@ export function parseShard(text: string): Shard | null {
   return shard.index >= 1 && shard.index <= shard.total ? shard : null;
 }
 
+type Environment = Readonly<Record<string, string | undefined>>;
+
 /**
  * The shard of a task that an engine of others has started: Kubernetes numbers the tasks of an
  * Indexed Job, Slurm those of an array, GitLab those of `parallel`, and `ordeal submit` its own.
  * Null where nothing of the sort is set.
  */
-export function shardOfTask(env: Readonly<Record<string, string | undefined>>): Shard | null {
+export function shardOfTask(env: Environment): Shard | null {
   const shards = env['ORDEAL_SHARDS'];
   const slot = env['ORDEAL_SLOT'];
   // The first slot of a Swarm job has no number, and its template prints something else instead.
@@ -46,13 +48,23 @@ export function shardOfTask(env: Readonly<Record<string, string | undefined>>): 
   const pod = env['JOB_COMPLETION_INDEX'];
   if (pod) return shardAt(wholeOf(pod) + 1, shards);
   const array = env['SLURM_ARRAY_TASK_ID'];
-  if (array) return shardAt(wholeOf(array) + 1, shards ?? env['SLURM_ARRAY_TASK_COUNT']);
+  if (array) return shardOfArrayTask(wholeOf(array), env);
   return shardAt(wholeOf(env['CI_NODE_INDEX']), shards ?? env['CI_NODE_TOTAL']);
+}
+
+function shardOfArrayTask(id: number, env: Environment): Shard | null {
+  const count = env['SLURM_ARRAY_TASK_COUNT'];
+  const shards = env['ORDEAL_SHARDS'] ?? count;
+  // `sbatch --array=3` runs one shard of an exported script again, and the script counts from 0.
+  if (shards !== count) return shardAt(id + 1, shards);
+  // `--array=1-8` starts at 1, and `--array=0-14:2` has every second number.
+  const offset = id - wholeOf(env['SLURM_ARRAY_TASK_MIN'] || '0');
+  return shardAt(offset / wholeOf(env['SLURM_ARRAY_TASK_STEP'] || '1') + 1, shards);
 }
 
 function shardAt(index: number, of: string | undefined): Shard | null {
   const total = wholeOf(of);
-  return index >= 1 && index <= total ? { index, total } : null;
+  return Number.isInteger(index) && index >= 1 && index <= total ? { index, total } : null;
 }
 
 /** Not a number where the text is no whole number. */
