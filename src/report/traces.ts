@@ -16,6 +16,8 @@ import { faultText } from './faults.ts';
 
 export interface Traced {
   readonly system: string;
+  /** 16 hexadecimal digits that differ between runs; every trace id starts with them. */
+  readonly idPrefix: string;
   /** Milliseconds since the Unix epoch. */
   readonly startedAt: number;
   readonly history: History;
@@ -63,9 +65,7 @@ export function tracesOf(run: Traced): Json {
       scopeSpans: [
         {
           scope: { name: 'ordeal' },
-          spans: spans
-            .filter((span) => span.service === service)
-            .map((span) => encoded(span, run.startedAt)),
+          spans: spans.filter((span) => span.service === service).map((span) => encoded(span, run)),
         },
       ],
     })),
@@ -135,11 +135,11 @@ function messageSpans(
   return [...spans.values()];
 }
 
-function encoded(span: Span, startedAt: number): JsonObject {
+function encoded(span: Span, { startedAt, idPrefix }: Traced): JsonObject {
   const nanoseconds = (time: number): string =>
     String(BigInt(startedAt) * 1_000_000n + BigInt(Math.round(time)));
   return {
-    traceId: hex(span.trace + 1, 32),
+    traceId: idPrefix + hex(span.trace + 1, 16),
     spanId: span.id,
     ...(span.parent !== undefined && { parentSpanId: span.parent }),
     name: span.name,

@@ -1,5 +1,6 @@
 // Reads what a run's traces are made from.
 
+import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { epochMsOf } from '../../base/clock.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
@@ -18,6 +19,7 @@ export function readTraced(directory: string): Traced {
   });
   return {
     system: test.spec.system,
+    idPrefix: createHash('sha256').update(test.runId).digest('hex').slice(0, 16),
     startedAt: epochMsOf(test.startedAt),
     history: readHistoryFile(join(directory, RunFile.history)),
     faults: results?.faults ?? [],

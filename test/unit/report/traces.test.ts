@@ -2,9 +2,12 @@
 
 import { expect, it } from 'vitest';
 import type { Op } from '../../../src/history/types.ts';
+import { run } from '../../../src/library/ordeal.ts';
+import { readTraced } from '../../../src/report/stored/read-traces.ts';
 import { tracesOf } from '../../../src/report/traces.ts';
 import type { FaultRecord } from '../../../src/run/types.ts';
 import type { MessageEvent } from '../../../src/runtime/message-trace.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const read = { process: 3, f: 'read', key: 'k1' };
 const history: Op[] = [
@@ -33,8 +36,15 @@ interface Span {
 }
 
 function spansOf(messages: readonly MessageEvent[]): readonly Span[] {
-  const run = { system: 'raft-kv', startedAt: 1_700_000_000_000, history, faults: [cut], messages };
-  const { resourceSpans } = tracesOf(run) as unknown as {
+  const traced = {
+    system: 'raft-kv',
+    idPrefix: 'a'.repeat(16),
+    startedAt: 1_700_000_000_000,
+    history,
+    faults: [cut],
+    messages,
+  };
+  const { resourceSpans } = tracesOf(traced) as unknown as {
     resourceSpans: { scopeSpans: { spans: Span[] }[] }[];
   };
   return resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
@@ -50,6 +60,20 @@ it('an operation is a trace, and a fault belongs to another one', () => {
   expect(fault?.traceId).not.toBe(operation?.traceId);
   expect(operation?.traceId).toMatch(/^[0-9a-f]{32}$/);
   expect(operation?.spanId).toMatch(/^[0-9a-f]{16}$/);
+});
+
+it('two runs of one seed share no trace id, and one run always exports the same', async () => {
+  const request = { system: 'raft-kv', runtime: 'sim', nemesis: [], timeLimitMs: 300, seed: 1 };
+  const stored = async () => (await run({ ...request, out: temporaryFolder('traces') })).directory;
+  const idsOf = (directory) =>
+    tracesOf(readTraced(directory)).resourceSpans[0].scopeSpans[0].spans.map(
+      (span) => span.traceId,
+    );
+  const [first, second] = [await stored(), await stored()];
+  const ids = idsOf(first);
+  expect(idsOf(first)).toEqual(ids);
+  expect(new Set([...ids, ...idsOf(second)]).size).toBe(2 * ids.length);
+  expect(ids.length).toBeGreaterThan(0);
 });
 
 it('a message is under what set it off; what was set off by nothing is left out', () => {
