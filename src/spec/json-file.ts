@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
+import { lineOfJsonError } from '../base/json-error.ts';
 import { clip } from '../base/text.ts';
 import { problemIn, withPointer } from '../schema/problem.ts';
 
@@ -38,7 +39,8 @@ export function checkJson(
 
 function readText(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    // Some editors on Windows start a file with a byte order mark.
+    return readFileSync(path, 'utf8').replace(/^\ufeff/, '');
   } catch (cause) {
     throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
   }
@@ -48,9 +50,7 @@ function parse(path: string, text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    const position = /position (\d+)/.exec(messageOf(cause))?.[1];
-    const before = position === undefined ? text : text.slice(0, Number(position));
-    const line = before.split('\n').length;
-    throw new InputError({ message: `${path}:${line}: not JSON: ${messageOf(cause)}`, cause });
+    const message = `${path}:${lineOfJsonError(text)}: not JSON: ${messageOf(cause)}`;
+    throw new InputError({ message, cause });
   }
 }
