@@ -26,6 +26,7 @@ import { type KeyVersion, Replica as Registers } from '../registers/replica.ts';
 import { isLater, latestOf, type Stamp, type Version } from '../registers/stamps.ts';
 import { ReplicaFront } from '../replicated/front.ts';
 import { includeMajority } from '../replicated/group.ts';
+import { stoppingOnDiskFailure } from '../wire/disk-failure.ts';
 import { inOrder } from '../wire/node-order.ts';
 import { Quorum } from '../wire/quorum.ts';
 import { StableState } from '../wire/stable-state.ts';
@@ -84,7 +85,7 @@ class RingNode implements NodeProgram, RingView {
     this.#log = new LogReplica(env, machine, NO_REPLICA_BUGS);
     this.#front = new ReplicaFront(env, this.#log, env.peers);
     this.#quorum = new Quorum(env, (body) => void this.#serve(env.id, body));
-    this.#fence = new StableState(env, () => this.ring);
+    this.#fence = new StableState(stoppingOnDiskFailure(env), () => this.ring);
   }
 
   start(): void {

@@ -11,3 +11,15 @@ export function crashOnDiskFailure(env: NodeEnv, error: unknown): void {
     throw error;
   });
 }
+
+/**
+ * An environment in which a failed sync crashes the node and never returns. A sync covers all files
+ * of a node, so a part that retried its own would hide the loss of another part's writes.
+ */
+export function stoppingOnDiskFailure(env: NodeEnv): NodeEnv {
+  const sync = (): Promise<void> =>
+    new Promise((resolve) => {
+      env.storage.sync().then(resolve, (error: unknown) => crashOnDiskFailure(env, error));
+    });
+  return { ...env, storage: { ...env.storage, sync } };
+}

@@ -7,7 +7,10 @@ import type { NodeEnv } from '../../src/node/types.ts';
 import { frame, unframe } from './framing.ts';
 
 const FILE = 'state';
-/** After the disk refused. The whole state is written anew, so nothing depends on what it kept. */
+/**
+ * After the disk refused. The whole state is written anew, so nothing depends on what it kept. A
+ * node that has other files must not retry: see `stoppingOnDiskFailure`.
+ */
 const AGAIN_MS = 100;
 
 export class StableState<State extends Json> {

@@ -27,6 +27,8 @@ export interface SyncPlan {
   readonly crash: UnsyncedFate | null;
   /** The order to crash that this sync carries out; null where there is none. */
   readonly order: number | null;
+  /** The number of the first change that was not synced when it began. */
+  readonly from: number;
   /** Changes that it covers: all up to this number. */
   readonly upTo: number;
 }
@@ -44,6 +46,8 @@ export class SimDisk {
   #journal: DiskFile[] = [];
   #first = 0;
   #synced = 0;
+  /** A failed sync has discarded changes up to this number. */
+  #lostUpTo = 0;
   #state: DiskState = {};
   #crashNextSync: UnsyncedFate | null = null;
   /** Counts orders to crash, and their being called off. */
@@ -145,7 +149,7 @@ export class SimDisk {
     if (slowedMs > 0) this.#counts.slowed++;
     if (outcome === 'fail') this.#counts.failed++;
     if (outcome === 'lie') this.#counts.lied++;
-    return { delayNs, outcome, error, crash, order, upTo: this.written };
+    return { delayNs, outcome, error, crash, order, from: this.#first, upTo: this.written };
   }
 
   #drawCrash(): UnsyncedFate | null {
@@ -157,12 +161,23 @@ export class SimDisk {
     return this.#profile.unsyncedSurvive === 'torn' ? 'torn' : 'lost';
   }
 
-  /** The sync has come to its end: carries out what it does to the data. */
-  finishSync(plan: SyncPlan): void {
+  /** Carries out what a sync does to the data when it ends. Returns its error, or null. */
+  finishSync(planned: SyncPlan): StorageError | null {
+    // If an overlapping sync failed and discarded changes that this one covers, it fails too.
+    const isOvertaken = planned.error === null && planned.from < this.#lostUpTo;
+    const plan: SyncPlan = isOvertaken
+      ? { ...planned, outcome: 'fail', error: this.#syncError() }
+      : planned;
+    this.#settle(plan);
+    return plan.error;
+  }
+
+  #settle(plan: SyncPlan): void {
     if (plan.outcome === 'lie') return;
     const count = plan.upTo - this.#first;
     if (count <= 0) return; // a sync that began later was faster, and covered these changes too
     if (plan.outcome === 'keep') this.#synced = plan.upTo;
+    else this.#lostUpTo = plan.upTo;
     const journal = this.#journal;
     this.#journal = count < journal.length ? journal.splice(count) : [];
     this.#first += count;
@@ -220,7 +235,11 @@ export class SimDisk {
     if (this.#state.full === true || (capacity !== null && this.#size() > capacity)) {
       return new StorageError({ message: `disk of ${this.#node} is full` });
     }
-    return fails ? new StorageError({ message: `disk of ${this.#node} failed to sync` }) : null;
+    return fails ? this.#syncError() : null;
+  }
+
+  #syncError(): StorageError {
+    return new StorageError({ message: `disk of ${this.#node} failed to sync` });
   }
 
   #lies(): boolean {

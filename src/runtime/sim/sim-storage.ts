@@ -59,6 +59,7 @@ class SyncEnd implements SimEvent {
   readonly #plan: SyncPlan;
   readonly #outcome: SyncOutcome;
   #finished = false;
+  #error: Error | null = null;
 
   constructor(disk: SimDisk, life: SimLife, plan: SyncPlan, outcome: SyncOutcome) {
     this.#disk = disk;
@@ -68,13 +69,12 @@ class SyncEnd implements SimEvent {
   }
 
   happen(): void {
-    const { error } = this.#plan;
     if (this.#life.ended) return;
     // The disk does its work even while the node is paused; only the news waits.
     if (!this.#finished) {
       this.#finished = true;
       const crash = this.#disk.crashOf(this.#plan);
-      if (crash === null || crash === 'kept') this.#disk.finishSync(this.#plan);
+      if (crash === null || crash === 'kept') this.#error = this.#disk.finishSync(this.#plan);
       if (crash !== null) {
         this.#outcome.onCrash(crash);
         return;
@@ -83,6 +83,7 @@ class SyncEnd implements SimEvent {
     if (this.#life.hold(this)) return;
     this.#life.noteSync(this.#plan.delayNs);
     const { resolve, reject } = this.#outcome;
+    const error = this.#error;
     this.#life.call(error === null ? resolve : () => reject(error));
   }
 }

@@ -189,6 +189,25 @@ test('a failed sync loses its writes for good, even if a later sync succeeds', (
   expect(under.read('a')).toBe('2');
 });
 
+test.each(['before', 'after'])(
+  'a sync that began %s a faster one that fails also fails',
+  (when) => {
+    const under = disk({ unsyncedSurvive: 'none' });
+    under.change('a', append('1'));
+    const early = under.planSync();
+    under.setState({ syncFailPercent: 100 });
+    const failing = under.planSync();
+    under.setState({});
+    under.change('a', append('2'));
+    const slow = when === 'before' ? early : under.planSync();
+    expect(under.finishSync(failing)).toBe(failing.error);
+    expect(under.finishSync(slow)?.message).toBe('disk of n1 failed to sync');
+    under.crash();
+    expect(under.read('a')).toBeNull();
+    expect(under.finishSync(under.planSync())).toBeNull();
+  },
+);
+
 test('a disk over its capacity refuses to sync', () => {
   const under = disk({ capacity: 3 });
   under.change('a', append('123'));
