@@ -76,8 +76,10 @@ export class DiskEvidence implements EvidenceCollector {
       const damages = after.damages.slice(before.damages.length);
       measurements[node] = { syncs: after.syncs - before.syncs, effects: count, damages };
     }
+    const isDamage = ['bit-flip', 'truncate'].includes(this.#trouble.type);
     return {
       effective: effects > 0,
+      ...(isDamage && effects === 0 ? { missed: true } : {}),
       summary: words.length === 0 ? 'no node could be spared' : words.join(', '),
       mechanism: this.#mechanism,
       measurements,

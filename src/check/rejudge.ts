@@ -8,7 +8,7 @@ import { createRandom } from '../base/random.ts';
 import { readHistoryFile } from '../history/jsonl.ts';
 import type { History } from '../history/types.ts';
 import type { Registry } from '../registry/registry.ts';
-import { asksForFaults, judgeHistory } from '../run/judge.ts';
+import { asksForFaults, hasGeneratedPlan, judgeHistory } from '../run/judge.ts';
 import { workloadOf } from '../run/parts.ts';
 import { readHealedFaults } from '../run/stored-faults.ts';
 import {
@@ -58,6 +58,7 @@ export async function rejudgeRun(
   const about = {
     work,
     plan: asksForFaults(spec) ? (readStoredPlan(directory) ?? []) : null,
+    isGenerated: hasGeneratedPlan(spec),
     faults: before?.faults ?? readHealedFaults(directory),
     liveness: before?.liveness ?? null,
     inside: before?.checkers[INSIDE] ?? null,

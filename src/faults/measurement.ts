@@ -51,7 +51,8 @@ export class Measurement {
       // As with a pause of a dead node: what had happened to them was more than this fault could
       // do.
       const why = `${nodes.join(', ')} did not start any more, for its disk was damaged`;
-      return { ...evidence, effective: true, summary: `${evidence.summary}; ${why}` };
+      const { missed: _, ...measured } = evidence;
+      return { ...measured, effective: true, summary: `${evidence.summary}; ${why}` };
     } catch (error) {
       const summary = `could not be measured: ${messageOf(error)}`;
       return { effective: false, summary, mechanism: 'none', measurements: null };

@@ -18,6 +18,8 @@ export interface JudgedRun {
   readonly work: Pick<WorkloadRun, 'checkers' | 'required'>;
   /** Null where no faults were asked for. */
   readonly plan: FaultPlan | null;
+  /** See `hasGeneratedPlan`. */
+  readonly isGenerated: boolean;
   readonly faults: readonly FaultRecord[];
   readonly liveness: LivenessAttempt | null;
   /** What the invariants say that were watched meanwhile; null where none were. */
@@ -40,6 +42,11 @@ export function asksForFaults({ plan, nemesis }: RunSpec): boolean {
   return plan === null ? nemesis.length > 0 : plan.length > 0;
 }
 
+/** Whether Ordeal chose the faults. A guided search writes out the plans that it mutates. */
+export function hasGeneratedPlan({ plan, profile }: RunSpec): boolean {
+  return plan === null || profile !== null;
+}
+
 /** Without faults there is nothing to recover from. */
 export function asksForLiveness(spec: RunSpec): boolean {
   return spec.liveness === 'core' && asksForFaults(spec);
@@ -53,7 +60,7 @@ export function untallied({ checkers, required }: JudgedRun['work']): JudgedRun[
 /** Judges the history of a run. */
 export async function judgeHistory(
   history: History,
-  { work, plan, faults, liveness, inside, stopped, runtime, availability }: JudgedRun,
+  { work, plan, isGenerated, faults, liveness, inside, stopped, runtime, availability }: JudgedRun,
   budget: CheckBudget,
 ): Promise<Findings> {
   const judged = await runCheckers(work.checkers, history, budget);
@@ -69,7 +76,7 @@ export async function judgeHistory(
   if (stopped !== null) return { checkers, doubts: doubtStop(stopped, checkers) };
   const doubts = [
     ...doubtRequired(history, work.required),
-    ...doubtFaults(history, plan, faults),
+    ...doubtFaults(history, plan, faults, isGenerated),
     ...doubtEncounters(faults, runtime),
   ];
   return { checkers, doubts };

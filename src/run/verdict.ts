@@ -53,15 +53,20 @@ export function doubtRequired(history: History, required: readonly string[]): re
 /**
  * Every fault must have left evidence, and operations must have gone on under at least one of them.
  * `plan` is null where no faults were asked for; a run that was to have some but was too short for
- * any shows nothing. A fault whose moment did not come is no fault.
+ * any shows nothing. A fault whose moment did not come is no fault. Neither is one
+ * that missed its target in a plan that Ordeal generated, which cannot know what a disk will hold.
  */
 export function doubtFaults(
   history: History,
   plan: FaultPlan | null,
   faults: readonly FaultRecord[],
+  isGenerated = false,
 ): readonly Doubt[] {
   if (plan === null) return [];
-  const doubts: Doubt[] = faults
+  const hits = faults.filter(({ evidence }) => !(isGenerated && evidence.missed));
+  // If all of them missed, nothing was tested, and their evidence says why.
+  const counted = hits.length > 0 ? hits : faults;
+  const doubts: Doubt[] = counted
     .filter((fault) => !fault.evidence.effective)
     .map((fault) => ({
       code: 'fault-without-evidence' as const,
@@ -74,7 +79,7 @@ export function doubtFaults(
       text: `${missing} of ${plan.length} planned faults were not carried out`,
     });
   }
-  if (!faults.some((fault) => overlapped(history, fault))) {
+  if (!counted.some((fault) => overlapped(history, fault))) {
     doubts.push({
       code: 'no-operation-under-fault',
       text:

@@ -121,6 +121,8 @@ export interface ResolvedFault {
 export interface Evidence {
   /** Whether the measurement shows that it did. */
   readonly effective: boolean;
+  /** Set if it had no effect because its target offered nothing to act on, such as an empty disk. */
+  readonly missed?: true;
   /** One sentence with the figures: `14 packets dropped on n1→n2`. */
   readonly summary: string;
   /** How it was done: `iptables`, `SIGKILL`, `libfaketime` … */

@@ -3,9 +3,10 @@
 // Applications Recover from fsync Failures?", 2020).
 
 import { expect, test } from 'vitest';
+import { doubtFaults } from '../../src/run/verdict.ts';
 import type { FaultPlan } from '../../src/runtime/faults.ts';
 import { simulate } from '../support/bundled.ts';
-import { runSpec } from '../support/run-spec.ts';
+import { HUNTED, runSpec } from '../support/run-spec.ts';
 
 const ALL = { select: 'all' } as const;
 
@@ -26,6 +27,58 @@ test.each([
   });
   expect(results).toMatchObject({ verdict: 'valid', doubts: [] });
   expect(exits).toContainEqual(expect.stringContaining('failed to sync'));
+});
+
+test('ring-kv leaves no gap in its journal when the sync of another file fails', async () => {
+  const spec = runSpec({
+    system: 'ring-kv',
+    workload: 'rebalancing',
+    nemesis: HUNTED,
+    nodes: 4,
+    rate: 147,
+    timeLimitMs: 15_000,
+    operationTimeoutMs: 5_899,
+    seed: 5261,
+    keys: 1,
+    operationsPerKeyMax: 200,
+    profile: 'swarm',
+    liveness: 'core',
+    shape: { bursts: true, keySkew: 2 },
+  });
+  const exits = [];
+  const { results } = await simulate(spec, {
+    observer: { nodeExit: ({ reason }) => exits.push(reason) },
+  });
+  expect(results).toMatchObject({ verdict: 'valid', doubts: [] });
+  expect(exits).toContainEqual(expect.stringContaining('n4 failed to sync'));
+});
+
+test('damage to an empty disk is inconclusive only if the user planned it', async () => {
+  const spec = runSpec({
+    system: 'zab-kv',
+    nemesis: HUNTED,
+    concurrency: 39,
+    rate: 107,
+    timeLimitMs: 15_000,
+    seed: 5343,
+    operationsPerKeyMax: 200,
+    options: { heartbeatMs: 35, patienceMs: 466, snapshotEntries: 26 },
+    profile: 'swarm',
+    liveness: 'core',
+    shape: { closedLoop: true },
+  });
+  const { results } = await simulate(spec);
+  expect(results).toMatchObject({ verdict: 'valid', doubts: [] });
+  const missed = results.faults.filter(({ evidence }) => evidence.missed);
+  expect(missed).toMatchObject([{ evidence: { summary: 'n1 had nothing to damage' } }]);
+
+  const codesOf = (faults, isGenerated) => {
+    const time = missed[0].injectedAt;
+    const history = [{ index: 0, time, type: 'invoke', process: 0, f: 'read' }];
+    return doubtFaults(history, [], faults, isGenerated).map(({ code }) => code);
+  };
+  expect(codesOf(results.faults, false)).toEqual(['fault-without-evidence']);
+  expect(codesOf(missed, true)).toEqual(['fault-without-evidence']);
 });
 
 test('redlock serves on without a store whose disk is damaged', async () => {

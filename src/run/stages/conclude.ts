@@ -5,7 +5,7 @@ import { type EngineLostError, InterruptedError, messageOf } from '../../base/er
 import { reachedBy } from '../../coverage/reached.ts';
 import { brokenAssumptions } from '../../faults/assumptions.ts';
 import type { History } from '../../history/types.ts';
-import { asksForFaults, judgeHistory, untallied } from '../judge.ts';
+import { asksForFaults, hasGeneratedPlan, judgeHistory, untallied } from '../judge.ts';
 import { lossOf } from '../live/failures.ts';
 import type { LiveRun } from '../live-run.ts';
 import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from '../run-checkers.ts';
@@ -40,6 +40,7 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
   const about = {
     work: tally ? work : untallied(work),
     plan: asksForFaults(spec) ? run.plan : null,
+    isGenerated: hasGeneratedPlan(spec),
     faults,
     liveness: run.liveness,
     inside: run.invariants.result,
