@@ -2,6 +2,7 @@
 // know in their own time, this is where they must have come to.
 
 import type { History, Op, Process } from '../src/history/types.ts';
+import { operationsOf } from './operations.ts';
 
 export interface FinalReading {
   readonly process: Process;
@@ -15,8 +16,29 @@ export interface FinalReadings {
   readonly unanswered: readonly Process[];
 }
 
-/** Of clients whose last operation is a `read` that began after every other operation was over. */
+/**
+ * The reads that are marked as final, if there are any. Otherwise those of clients whose last
+ * operation is a `read` that began after every other operation was over.
+ */
 export function finalReadings(history: History): FinalReadings {
+  const isMarked = history.some((op) => op.f === 'read' && op.final === true);
+  return isMarked ? markedReadings(history) : lastReadings(history);
+}
+
+function markedReadings(history: History): FinalReadings {
+  const readings: FinalReading[] = [];
+  const unanswered = new Set<Process>();
+  for (const { began, ended } of operationsOf(history, (f) => f === 'read')) {
+    if (began.final !== true && ended?.final !== true) continue;
+    const { process } = began;
+    if (ended?.type === 'ok') readings.push({ process, invoked: began, completed: ended });
+    else unanswered.add(process);
+  }
+  for (const { process } of readings) unanswered.delete(process);
+  return { readings, unanswered: [...unanswered] };
+}
+
+function lastReadings(history: History): FinalReadings {
   const lasts = new Map<Process, { readonly invoked: Op; completed: Op | null }>();
   let over = -1;
   for (const op of history) {

@@ -50,39 +50,45 @@ export const kafkaChecker: Checker = {
   name: 'kafka',
   promise:
     'a log keeps every message that it took, each once, and whoever goes through it sees all in order',
-  check(history): CheckResult {
-    const logs = new Map<string, Log>();
-    const anomalies: Anomaly[] = [];
-    const nameOf = opNames(history);
-    const say: Say = (kind, key, summary, ...ops) => {
-      const indices = [...new Set(ops.map(({ index }) => index))].sort((a, b) => a - b);
-      anomalies.push({ kind, key, summary, ops: indices });
-    };
-    const malformed = readLogs(history, logs, say, nameOf);
-    if (malformed !== null) {
-      const statistics = { [MALFORMED_OPERATION]: malformed.index };
-      const reason = `operation ${malformed.index}: ${malformed.f} returned something else than it should`;
-      return { verdict: 'unknown', reason, statistics };
-    }
-    const all = [...logs.values()];
-    for (const { places, following } of all) {
-      const offsets = [...places.keys()].sort((a, b) => a - b);
-      for (const [index, offset] of offsets.slice(1).entries()) {
-        following.set(offsets[index] as number, offset);
-      }
-    }
-    followConsumers(history, logs, say, nameOf);
-    for (const log of all) findLost(log, say, nameOf);
-    findSkippedByAll(history, (key) => logOf(logs, key).places, say, nameOf);
-    const statistics = {
-      sent: all.reduce((sum, { sends }) => sum + sends.size, 0),
-      polled: all.reduce((sum, { polled }) => sum + polled.size, 0),
-    };
-    if (anomalies.length > 0) return { verdict: 'invalid', anomalies, statistics };
-    if (statistics.polled > 0) return { verdict: 'valid', statistics };
-    return { verdict: 'unknown', reason: 'nobody polled a message', statistics };
-  },
+  check: (history) => checkLogs(history, opNames(history), { checksGroups: true }),
 };
+
+/** `checksGroups`: subscribers together must not skip a message. */
+export function checkLogs(
+  history: History,
+  nameOf: OpNames,
+  { checksGroups }: { readonly checksGroups: boolean },
+): CheckResult {
+  const logs = new Map<string, Log>();
+  const anomalies: Anomaly[] = [];
+  const say: Say = (kind, key, summary, ...ops) => {
+    const indices = [...new Set(ops.map(({ index }) => index))].sort((a, b) => a - b);
+    anomalies.push({ kind, key, summary, ops: indices });
+  };
+  const malformed = readLogs(history, logs, say, nameOf);
+  if (malformed !== null) {
+    const statistics = { [MALFORMED_OPERATION]: malformed.index };
+    const reason = `operation ${malformed.index}: ${malformed.f} returned something else than it should`;
+    return { verdict: 'unknown', reason, statistics };
+  }
+  const all = [...logs.values()];
+  for (const { places, following } of all) {
+    const offsets = [...places.keys()].sort((a, b) => a - b);
+    for (const [index, offset] of offsets.slice(1).entries()) {
+      following.set(offsets[index] as number, offset);
+    }
+  }
+  followConsumers(history, logs, say, nameOf);
+  for (const log of all) findLost(log, say, nameOf);
+  if (checksGroups) findSkippedByAll(history, (key) => logOf(logs, key).places, say, nameOf);
+  const statistics = {
+    sent: all.reduce((sum, { sends }) => sum + sends.size, 0),
+    polled: all.reduce((sum, { polled }) => sum + polled.size, 0),
+  };
+  if (anomalies.length > 0) return { verdict: 'invalid', anomalies, statistics };
+  if (statistics.polled > 0) return { verdict: 'valid', statistics };
+  return { verdict: 'unknown', reason: 'nobody polled a message', statistics };
+}
 
 function logOf(logs: Map<string, Log>, key: string): Log {
   const known = logs.get(key);
@@ -190,6 +196,8 @@ function followConsumers(
         say('nonmonotonic-send', key, summary, before.by, op);
       }
       sent.set(`${process} ${key}`, { offset, message: '', by: op });
+    } else if (f === 'assign' && Array.isArray(value)) {
+      consumers.set(process, { at: keptPositions(consumers.get(process), value), way });
     } else if (f === 'assign' || f === 'subscribe') {
       consumers.set(process, { at: new Map(), way });
       if (f === 'assign') checkCommitted(op, logs, say, nameOf);
@@ -204,6 +212,13 @@ function followConsumers(
       }
     }
   }
+}
+
+/** Jepsen's `assign` returns its keys; the consumer keeps its position in those it already had. */
+function keptPositions(consumer: Consumer | undefined, keys: readonly Json[]): Map<string, Placed> {
+  if (consumer?.way !== 'alone') return new Map();
+  const names = keys.map((key) => (typeof key === 'string' ? key : JSON.stringify(key)));
+  return new Map([...consumer.at].filter(([key]) => names.includes(key)));
 }
 
 /** A consumer comes to its next message. */

@@ -39,6 +39,8 @@ export interface HistorySettings {
   readonly assume?: readonly RegisterAssumption[];
   /** Bank: accounts may be below zero. Counter, set and the like: of no meaning. */
   readonly negativeBalances?: boolean;
+  /** Bank: the sum of all balances; that of the first read unless given. */
+  readonly totalAmount?: number;
   /** Set: an element must show as soon as it is known. */
   readonly linearizable?: boolean;
   /** What registers hold before anything is written; null unless given. */
@@ -88,8 +90,12 @@ export const historyJudges: readonly HistoryJudge[] = [
     name: 'bank',
     summary: 'transfers between accounts, and reads of all of them',
     functions: ['transfer', 'read'],
-    settings: ['negativeBalances'],
-    create: ({ negativeBalances }) => bankChecker({ allowNegative: negativeBalances === true }),
+    settings: ['negativeBalances', 'totalAmount'],
+    create: ({ negativeBalances, totalAmount }) =>
+      bankChecker({
+        allowNegative: negativeBalances === true,
+        ...(totalAmount === undefined ? {} : { total: totalAmount }),
+      }),
   },
   judge(
     'atomic-commit',

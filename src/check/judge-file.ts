@@ -117,22 +117,21 @@ async function judge(
     tools,
     file,
   );
+  const named = withProcessNames(decided, processNames);
   return {
     outcome: 'judged',
     file,
     summary,
-    ...withProcessNames(decided, processNames),
+    ...named,
+    explanationText: named.explanation === null ? null : explanationText(named.explanation),
     readMs: read - started,
     checkMs: tools.now() - read,
   };
 }
 
-type Decided = Pick<
-  JudgedFile,
-  'verdict' | 'detail' | 'statistics' | 'lines' | 'explanation' | 'explanationText'
->;
+type Decided = Pick<JudgedFile, 'verdict' | 'detail' | 'statistics' | 'lines' | 'explanation'>;
 
-const NOTHING_TO_EXPLAIN = { lines: [], explanation: null, explanationText: null } as const;
+const NOTHING_TO_EXPLAIN = { lines: [], explanation: null } as const;
 
 async function decide(
   columns: OperationColumns,
@@ -212,7 +211,6 @@ function decidedOf(
         statistics,
         lines,
         explanation,
-        explanationText: explanation === null ? null : explanationText(explanation),
       };
     }
   }

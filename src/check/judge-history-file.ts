@@ -19,6 +19,7 @@ import { type CheckObserver, watchedSource } from './watched-source.ts';
 
 /** What judges a history. */
 export interface HistoryJudging {
+  readonly workload: string;
   readonly checkers: readonly Checker[];
   /**
    * What a history must show for its verdict to mean anything; added to the checkers' own reasons.
@@ -32,7 +33,7 @@ export interface HistoryJudging {
 
 /** How every file is read and judged. */
 export interface HistoryFileSettings {
-  readonly judging: (history: History) => HistoryJudging;
+  readonly judging: (history: History, file: string) => HistoryJudging;
   readonly format: FormatName | undefined;
   /** Values are pairs [key, value] of jepsen.independent; undefined: found out. */
   readonly isKeyed: boolean | undefined;
@@ -42,6 +43,7 @@ export interface HistoryFileSettings {
 
 export interface JudgedHistoryFile {
   readonly file: string;
+  readonly workload: string;
   readonly results: RunResults;
   readonly history: History;
   /** What is worth knowing of how the file was read: a sentence each. */
@@ -69,13 +71,14 @@ export async function judgeHistoryFile(
     const imported = await readHistory(source, { as: 'ops', format, isKeyed, allowTruncated });
     assert(imported.as === 'ops', 'a history is read in the form that was asked for');
     const { history, lines, summary, processNames } = imported;
-    const judging = settings.judging(history);
+    const judging = settings.judging(history, summary.file);
     settings.observer?.judging(summary.operationCount, judging.effort);
     const checkers = await runCheckers(judging.checkers, history, budget);
     refuseMalformed(checkers, summary.file, history, lines);
     const results = resultsOfHistory(checkers, history, judging.doubts(history));
     const { file, warnings } = summary;
-    return { file, history, results, warnings: [...warnings, ...judging.notes], processNames };
+    const { workload, notes } = judging;
+    return { file, workload, history, results, warnings: [...warnings, ...notes], processNames };
   } catch (error) {
     if (error instanceof InputError) return { file: path, error };
     throw error;

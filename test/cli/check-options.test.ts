@@ -27,7 +27,7 @@ describe('what does not fit is exit 254, with a hint', () => {
     ['--model register --workload register', /--workload means nothing with --model/, /--model/],
     ['--model register --consistency serializable', /--consistency means nothing/, /leave out/],
     ['--model regster', /unknown model 'regster'/, /did you mean register\?/],
-    ['--model list-append', /unknown model/, /it is a workload: --workload list-append/],
+    ['--model broadcast', /unknown model/, /it is a workload: --workload broadcast/],
     ['--model serializable', /unknown model/, /model of transactions: --consistency serializable/],
     ['--workload mutex', /unknown workload/, /it is a model of one object: --model mutex/],
     ['--workload list-append --consistency serialisable', /is no model/, /mean serializable\?/],

@@ -1,5 +1,6 @@
 // An explanation as text for a terminal.
 
+import { sanitize } from '../../../src/base/text.ts';
 import { withArticle } from '../model.ts';
 import type { Explanation, OperationNote, PendingNote, ShownLinearization } from './explain.ts';
 
@@ -37,7 +38,8 @@ export function explanationText(explanation: Explanation): string {
     // What else is pending is as good as said above; the failing operation is what it is about.
     lines.push(...other.pending.slice(0, 1).map(reasoned));
   }
-  return lines.join('\n');
+  // Names of processes and functions come from the history, and may contain line breaks.
+  return lines.map(sanitize).join('\n');
 }
 
 function coreOf(operations: readonly OperationNote[]): string[] {

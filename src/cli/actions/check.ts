@@ -6,19 +6,23 @@ import type { CheckBudget } from '../../../checkers/checker.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { InputError, UsageError } from '../../base/errors.ts';
+import { readRecordedResults } from '../../check/jepsen-results.ts';
+import { findStoredTests, recordedOptions, type StoredTest } from '../../check/jepsen-store.ts';
 import { rejudgeRun, storeFirstVerdict } from '../../check/rejudge.ts';
 import type { CheckObserver } from '../../check/watched-source.ts';
 import { isLogFolder } from '../../history/import/cobra.ts';
 import { bundled } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { workloadOf } from '../../run/parts.ts';
-import { findRun, RunFile } from '../../run/stored-run.ts';
+import { findRun, isRun, RunFile } from '../../run/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { workloadSettings } from '../../spec/workload-settings.ts';
 import { checkApart, isLarge } from '../check/apart.ts';
 import { checkFiles } from '../check/check-files.ts';
-import { checkHistories } from '../check/check-histories.ts';
+import { type CheckHistoriesOptions, checkHistories } from '../check/check-histories.ts';
 import { judgeSettings } from '../check/check-options.ts';
+import { checkStore, recordedText } from '../check/check-store.ts';
+import { ignoredFlagNotes, withoutAliases } from '../check/elle-cli.ts';
 import { judgingBy } from '../check/judge-named.ts';
 import { refuseMeaningless, refuseOtherThanModel } from '../check/meaningful.ts';
 import type { CommandContext } from '../command.ts';
@@ -63,6 +67,26 @@ export function prepareCheck(
   context: CommandContext,
   names: readonly string[],
   options: CheckOptions,
+  watch: CheckWatch,
+): PreparedCheck {
+  const { paths, judge } = prepare(context, names, withoutAliases(options), watch);
+  return {
+    paths,
+    judge() {
+      for (const sentence of ignoredFlagNotes(options)) note(context.output, sentence);
+      return judge();
+    },
+  };
+}
+
+function note(output: Output, sentence: string): void {
+  output.progress([span('dim', 'note  '), ` ${sentence}`]);
+}
+
+function prepare(
+  context: CommandContext,
+  names: readonly string[],
+  options: CheckOptions,
   { signal, observer }: CheckWatch,
 ): PreparedCheck {
   const { output } = context;
@@ -70,13 +94,16 @@ export function prepareCheck(
   if (model !== null) {
     refuseMeaningless('model', options);
     refuseOtherThanModel(model);
-    const settings = judgeSettings(model, timeMsMax, options, names.length);
-    const paths = names.map((name) => historyOf(name, options.out));
+    const paths = names.flatMap((name) => historiesOf(name, options.out));
+    const settings = judgeSettings(model, timeMsMax, options, paths.length);
     const tools = { now: hostMonotonicMs, signal, observer };
     return { paths, judge: () => checkFiles(output, paths, { settings, jobs, asJson }, tools) };
   }
   const aborting = signal === undefined ? {} : { signal };
   const budget: CheckBudget = { timeMsMax, memoryBytesMax, now: hostMonotonicMs, ...aborting };
+  if (names.every((name) => storedTests(name).length > 0)) {
+    return prepareStore(output, names, options, budget, observer);
+  }
   const paths = histories(names);
   if (paths === null) {
     refuseMeaningless('run', options);
@@ -85,8 +112,47 @@ export function prepareCheck(
     return { paths: [join(run, RunFile.history)], judge };
   }
   refuseMeaningless('workload', options);
-  const { format, keyed, allowTruncated, explain: explains } = options;
-  const how = {
+  const how = historiesOptions(options, observer);
+  return { paths, judge: () => checkHistories(output, paths, how, budget) };
+}
+
+/** The folder of one test is checked as its history is; anything more gives a table. */
+function prepareStore(
+  output: Output,
+  names: readonly string[],
+  options: CheckOptions,
+  budget: CheckBudget,
+  observer: CheckObserver | undefined,
+): PreparedCheck {
+  refuseMeaningless('workload', options);
+  const how = historiesOptions(options, observer);
+  const settingsOf = (test: StoredTest): CheckHistoriesOptions => ({
+    ...how,
+    judging: judgingBy(options, recordedOptions(test)),
+  });
+  const tests = names.flatMap(storedTests);
+  const paths = historiesIn(tests, names);
+  const [first] = tests;
+  if (tests.length > 1 || first === undefined || first.folder !== names[0]) {
+    return {
+      paths,
+      judge: () => checkStore(output, tests, { settingsOf, asJson: options.json }, budget),
+    };
+  }
+  const judge = (): Promise<ExitCode> => {
+    if (first.results !== null)
+      note(output, `results.edn: ${recordedText(readRecordedResults(first.results))}`);
+    return checkHistories(output, paths, settingsOf(first), budget);
+  };
+  return { paths, judge };
+}
+
+function historiesOptions(
+  options: CheckOptions,
+  observer: CheckObserver | undefined,
+): CheckHistoriesOptions {
+  const { format, keyed, allowTruncated, explain: explains, json: asJson } = options;
+  return {
     judging: judgingBy(options),
     format: format ?? undefined,
     isKeyed: keyed === 'auto' ? undefined : keyed === 'yes',
@@ -95,7 +161,21 @@ export function prepareCheck(
     asJson,
     observer,
   };
-  return { paths, judge: () => checkHistories(output, paths, how, budget) };
+}
+
+/** The tests of Jepsen or Maelstrom in a folder; none where it is a run of Ordeal. */
+function storedTests(name: string): readonly StoredTest[] {
+  return name === '-' || isRun(name) ? [] : findStoredTests(name);
+}
+
+/** Throws an `InputError` where no test has a history. */
+function historiesIn(tests: readonly StoredTest[], names: readonly string[]): readonly string[] {
+  const paths = tests.flatMap(({ history }) => history ?? []);
+  if (paths.length > 0) return paths;
+  throw new InputError({
+    message: `${names.join(', ')}: found no history.edn or history.txt`,
+    hint: 'to check a test that did not finish, give its jepsen.log or test.jepsen',
+  });
 }
 
 /**
@@ -112,17 +192,19 @@ function histories(names: readonly string[]): readonly string[] | null {
     if (each !== '-' && !isFile(each)) {
       throw new UsageError({
         message: `${each} is no file`,
-        hint: 'without --model, give histories by their files, or one run',
+        hint: 'without --model, give histories by their files, store/ folders, or one run',
       });
     }
   }
   return names;
 }
 
-/** The history of a run that is given by its folder or name; any other word is a path, or `-`. */
-function historyOf(name: string, out: string): string {
-  if (name === '-' || isFile(name)) return name;
-  return join(findRun(out, name), RunFile.history);
+/** The history of a run, or those in a `store/` folder; any other word is a path, or `-`. */
+function historiesOf(name: string, out: string): readonly string[] {
+  const tests = storedTests(name);
+  if (tests.length > 0) return historiesIn(tests, [name]);
+  if (name === '-' || isFile(name)) return [name];
+  return [join(findRun(out, name), RunFile.history)];
 }
 
 /** A path that leads nowhere is not mistaken for the name of a run. */
@@ -148,7 +230,7 @@ async function checkRun(
   budget: CheckBudget,
   options: CheckRunOptions,
 ): Promise<ExitCode> {
-  const warn = (sentence: string): void => output.progress([span('dim', 'note  '), ` ${sentence}`]);
+  const warn = (sentence: string): void => note(output, sentence);
   const watch = { warn, observer: options.observer };
   const { spec, results, history } = await rejudgeRun(path, bundled, budget, watch, (stored) =>
     judgedBy(stored, options.consistency),

@@ -16,6 +16,7 @@ const KEYED = ['yes', 'no', 'auto'] as const;
 /** `explain`, `budget` and `json` are not among them: other ways of checking have those too. */
 export const modelOptions = {
   model: valueRow<string | null>({
+    short: 'm',
     placeholder: 'name',
     summary: `object that the histories must linearize to: ${modelNames().join(', ')}`,
     group: GROUP,

@@ -11,7 +11,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Json } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { flagName, flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
-import { names, oneOf } from '../option-values.ts';
+import { names, oneOf, wholeNumber } from '../option-values.ts';
 import { consistencyModelNames, consistencyModels } from '../run/consistency-models.ts';
 
 const GROUP = 'Histories of transactions, and of sets and banks';
@@ -46,6 +46,14 @@ export const historyOptions = {
     choices: () => [...registerAssumptions, 'none'],
   }),
   negativeBalances: flagRow('accounts may be below zero', GROUP),
+  totalAmount: valueRow<number | null>({
+    placeholder: 'n',
+    summary: 'the sum of all balances of a bank',
+    group: GROUP,
+    parse: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+    initial: null,
+    shown: 'that of the first read',
+  }),
   linearizable: flagRow('an element of a set must show as soon as it is known', GROUP),
 };
 
@@ -76,6 +84,7 @@ export function historySettings(
     ...(realTimeEdges === null ? {} : { realTimeEdges }),
     ...(assume === null ? {} : { assume }),
     ...(negativeBalances ? { negativeBalances } : {}),
+    ...(options.totalAmount === null ? {} : { totalAmount: options.totalAmount }),
     ...(linearizable ? { linearizable } : {}),
     ...(initial === undefined ? {} : { initial }),
   };

@@ -2,42 +2,91 @@
 // one that its operations show.
 
 import { independentKeys } from '../../../checkers/independent.ts';
+import { isJepsenKafka, jepsenKafkaChecker } from '../../../checkers/kafka-jepsen.ts';
+import { statsChecker } from '../../../checkers/stats.ts';
 import { findHistoryJudge, type HistorySettings } from '../../../workloads/histories.ts';
 import { findWorkload } from '../../../workloads/index.ts';
 import { UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { count, sentenceList } from '../../base/text.ts';
+import type { RecordedOptions } from '../../check/jepsen-store.ts';
 import type { HistoryJudging } from '../../check/judge-history-file.ts';
 import { modelNames } from '../../check/model-names.ts';
+import { forRecordedValues } from '../../check/recorded-values.ts';
 import { createWork } from '../../check/rejudge.ts';
 import { USUAL_EFFORT } from '../../check/watched-source.ts';
 import type { History, Op } from '../../history/types.ts';
 import type { Doubt } from '../../run/types.ts';
 import { doubtRequired } from '../../run/verdict.ts';
 import { type CheckOptions, judgedNames } from '../options/check.ts';
+import { consistencyModels } from '../run/consistency-models.ts';
 import { historySettings } from './history-options.ts';
+import { fitsWorkload, recogniseWorkload } from './recognise-workload.ts';
 
-const DEFAULT_WORKLOAD = 'register';
 /** To find the strongest model that holds takes so many times as long as reading the history. */
 const EVERY_MODEL_EFFORT = 2.5;
 
 /**
  * How histories are judged under these options. Throws a `UsageError` for a name or a setting that
- * does not fit; where no workload is named, once the history is known.
+ * does not fit; where no workload is named, once the history is known. Flags override the `recorded`
+ * options of a stored test.
  */
-export function judgingBy(options: CheckOptions): (history: History) => HistoryJudging {
+export function judgingBy(
+  options: CheckOptions,
+  recorded: RecordedOptions = {},
+): (history: History, file: string) => HistoryJudging {
   const { workload } = options;
   if (workload !== null) judgingOf(workload, options, false);
-  return (history) => {
-    const found = workload === null ? workloadOf(history) : null;
-    const name = workload ?? found ?? DEFAULT_WORKLOAD;
+  return (history, file) => {
+    const isNamed = recorded.workload !== undefined && fitsWorkload(history, recorded.workload);
+    const name = workload ?? (isNamed ? recorded.workload : recogniseWorkload(history, file));
     const hasCalls = history.some(isCall);
-    const judging = judgingOf(name, options, !hasCalls);
-    const notes = [...judging.notes, ...passedOver(name, history, hasCalls)];
-    if (found === null) return { ...judging, notes };
-    const note = `judged as ${found}, as its operations look; --workload says otherwise`;
-    return { ...judging, notes: [note, ...notes] };
+    const taken = takeRecorded(name, options, recorded);
+    const judging = judgingOf(name, taken.options, !hasCalls);
+    const why = isNamed ? 'as the test is named' : 'as its operations look';
+    const isWorthANote = workload === null && name !== 'register';
+    const notes = [
+      ...(isWorthANote ? [`judged as ${name}, ${why}; --workload says otherwise`] : []),
+      ...taken.notes,
+      ...judging.notes,
+      ...passedOver(name, history, hasCalls),
+    ];
+    if (name === 'kafka' && isJepsenKafka(history)) {
+      return {
+        ...judging,
+        notes,
+        checkers: [jepsenKafkaChecker, statsChecker],
+        doubts: doubtNothingDone,
+      };
+    }
+    const checkers = judging.checkers.map((checker) => forRecordedValues(name, checker));
+    return { ...judging, notes, checkers };
   };
+}
+
+/** Adds the recorded options that apply to the workload and that no flag overrides. */
+function takeRecorded(
+  name: string,
+  given: CheckOptions,
+  { consistency, totalAmount }: RecordedOptions,
+): { readonly options: CheckOptions; readonly notes: readonly string[] } {
+  const takes = (setting: 'consistency' | 'totalAmount'): boolean =>
+    given[setting] === null && findHistoryJudge(name)?.settings.includes(setting) === true;
+  if (consistency !== undefined && takes('consistency')) {
+    const text = consistency.join(',');
+    const models = consistencyModels(text);
+    if (!models.ok) {
+      const message = `:consistency-models in jepsen.log: '${text}' ${models.problem}`;
+      throw new UsageError({ message, hint: 'name the models with --consistency' });
+    }
+    const notes = [`using --consistency ${text}, from jepsen.log`];
+    return { options: { ...given, consistency: models.value }, notes };
+  }
+  if (totalAmount !== undefined && takes('totalAmount')) {
+    const notes = [`using --total-amount ${totalAmount}, from jepsen.log`];
+    return { options: { ...given, totalAmount }, notes };
+  }
+  return { options: given, notes: [] };
 }
 
 function isCall({ type, process }: Op): boolean {
@@ -62,7 +111,7 @@ function judgingOf(name: string, options: CheckOptions, hasNoCalls: boolean): Hi
     const note = `no calls are recorded, so that real time says nothing: judged by ${by}`;
     const judgesModels = models.length > 0 && options.consistency === null;
     const effort = judgesModels ? EVERY_MODEL_EFFORT : USUAL_EFFORT;
-    return { checkers, doubts, notes: isOther ? [note] : [], effort };
+    return { workload: name, checkers, doubts, notes: isOther ? [note] : [], effort };
   }
   const workload = findWorkload(name);
   if (workload === null) {
@@ -75,7 +124,7 @@ function judgingOf(name: string, options: CheckOptions, hasNoCalls: boolean): Hi
   const seedless = { seed: 0, concurrency: 1, keys: 1, operationsPerKeyMax: 1, options: {} };
   const { checkers, required } = createWork(workload, seedless);
   const doubts = (history: History) => doubtRequired(history, required);
-  return { checkers, doubts, notes: [], effort: USUAL_EFFORT };
+  return { workload: name, checkers, doubts, notes: [], effort: USUAL_EFFORT };
 }
 
 function modelsOf({ consistency }: HistorySettings): readonly string[] {
@@ -105,29 +154,6 @@ function passedOver(name: string, history: History, hasCalls: boolean): readonly
     ([f, times]) =>
       `left out: ${count(times, 'operation')} ${f}; ${name} judges ${sentenceList(known)}`,
   );
-}
-
-/** The workload that operations like these are of; null where they do not tell. */
-function workloadOf(history: History): string | null {
-  for (const { process, value } of history) {
-    if (process === 'nemesis' || !Array.isArray(value)) continue;
-    for (const item of value) {
-      const [kind, , seen] = Array.isArray(item) ? item : [];
-      if (kind === 'append' || (kind === 'r' && Array.isArray(seen))) return 'list-append';
-      if (kind === 'w' || (kind === 'r' && seen !== null && seen !== undefined)) {
-        return 'rw-register';
-      }
-    }
-  }
-  return history.some(isAdd) && history.some(isReadOfMany) ? 'set-full' : null;
-}
-
-function isAdd({ f }: Op): boolean {
-  return f === 'add';
-}
-
-function isReadOfMany({ f, type, value }: Op): boolean {
-  return f === 'read' && type === 'ok' && Array.isArray(value);
 }
 
 /**

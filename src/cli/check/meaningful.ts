@@ -6,6 +6,7 @@ import { UsageError } from '../../base/errors.ts';
 import { modelNames } from '../../check/model-names.ts';
 import { flagName } from '../command.ts';
 import { type CheckOptions, checkOptions, judgedNames } from '../options/check.ts';
+import { elleCliOptions } from './elle-cli.ts';
 
 type Flag = keyof CheckOptions;
 
@@ -19,7 +20,14 @@ const MEANINGFUL = {
     words: 'with --model, which judges single objects by linearizability alone',
   },
   workload: {
-    flags: [...OF_FILES, ...TRANSACTIONS, 'workload', 'negativeBalances', 'linearizable'],
+    flags: [
+      ...OF_FILES,
+      ...TRANSACTIONS,
+      'workload',
+      'negativeBalances',
+      'totalAmount',
+      'linearizable',
+    ],
     words: 'without --model',
   },
   run: {
@@ -34,7 +42,7 @@ export function refuseMeaningless(what: keyof typeof MEANINGFUL, options: CheckO
   for (const flag of Object.keys(checkOptions) as Flag[]) {
     const row = checkOptions[flag];
     const isGiven = options[flag] !== (row.kind === 'flag' ? false : row.initial);
-    if (!isGiven || flags.includes(flag)) continue;
+    if (!isGiven || flag in elleCliOptions || flags.includes(flag)) continue;
     throw new UsageError({
       message: `${flagName(flag)} means nothing ${words}`,
       hint: `leave out ${flagName(flag)}${what === 'model' ? ', or --model' : ''}`,

@@ -9,7 +9,8 @@ export const checkCommand = defineCommand({
   operands: [
     {
       name: 'run|file',
-      summary: "a run's folder, the end of its name, latest, or a history; - is standard input",
+      summary:
+        "a run's folder, the end of its name, latest, a history, or a Jepsen store/ folder; - is standard input",
       required: true,
       variadic: true,
       choices: () => ['latest'],
@@ -25,6 +26,10 @@ export const checkCommand = defineCommand({
       what: 'transactions, by a weaker model',
     },
     { line: 'check *.edn.gz --model cas-register', what: 'histories that Jepsen recorded' },
+    {
+      line: 'check store',
+      what: "every test in Jepsen's or Maelstrom's store/, beside its results.edn",
+    },
     { line: 'check - --model kv --explain', what: 'a history from standard input' },
   ],
   load: async () => (await import('../actions.ts')).checkAction,

@@ -5,6 +5,7 @@ import { formatDuration } from '../../base/duration.ts';
 import type { Json } from '../../base/json.ts';
 import { DEFAULT_CHECK_TIME_MS } from '../../run/run-checkers.ts';
 import { modelOptions } from '../check/check-options.ts';
+import { elleCliOptions } from '../check/elle-cli.ts';
 import { historyOptions } from '../check/history-options.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, duration } from '../option-values.ts';
@@ -17,7 +18,7 @@ export const checkOptions = {
     summary: 'how a history that is given by itself is judged',
     parse: anyText,
     initial: null,
-    shown: 'what its operations show, else register',
+    shown: 'what its operations show',
     choices: judgedNames,
   }),
   budget: valueRow({
@@ -39,6 +40,7 @@ export const checkOptions = {
   json: flagRow('print the result as one JSON document'),
   ...historyOptions,
   ...modelOptions,
+  ...elleCliOptions,
 };
 
 export type CheckOptions = OptionValues<typeof checkOptions>;

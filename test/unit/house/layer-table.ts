@@ -63,7 +63,7 @@ export const layers: readonly Layer[] = [
   },
   {
     files: 'checkers/',
-    values: ['src/history/', 'src/base/json.ts', 'src/base/worker-thread.ts'],
+    values: ['src/history/', 'src/base/json.ts', 'src/base/text.ts', 'src/base/worker-thread.ts'],
     types: [],
     packages: [],
     builtins: ['node:worker_threads'],

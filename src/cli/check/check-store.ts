@@ -1,0 +1,136 @@
+// `ordeal check store/`: a table of Ordeal's verdicts beside those in each `results.edn`.
+
+import type { CheckBudget, CheckResult } from '../../../checkers/checker.ts';
+import { InputError, InterruptedError, UsageError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
+import { type RecordedResults, readRecordedResults } from '../../check/jepsen-results.ts';
+import type { StoredTest } from '../../check/jepsen-store.ts';
+import { type HistoryFileSettings, judgeHistoryFile } from '../../check/judge-history-file.ts';
+import { withProcessNames } from '../../history/import/process-names.ts';
+import { type Line, span } from '../../report/line.ts';
+import type { RunResults } from '../../run/types.ts';
+import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
+import type { Output } from '../output.ts';
+
+/** What Ordeal made of one test. */
+interface Outcome {
+  readonly verdict: CheckResult['verdict'] | 'error' | 'skipped';
+  readonly workload: string | null;
+  /** The kinds of anomaly, the reason for `unknown`, or the error. */
+  readonly detail: string;
+  readonly notes: readonly string[];
+}
+
+interface Row extends Outcome {
+  readonly folder: string;
+  readonly recorded: RecordedResults | null;
+  /** Null unless there are two verdicts. */
+  readonly agrees: boolean | null;
+}
+
+export interface CheckStoreOptions {
+  readonly settingsOf: (test: StoredTest) => HistoryFileSettings;
+  readonly asJson: boolean;
+}
+
+const HEADINGS = ['ordeal', 'results.edn', 'agree', 'workload'] as const;
+const WIDTHS = [9, 13, 7, 13] as const;
+
+/** Checks every test that has a history, and returns the worst exit code of Ordeal's verdicts. */
+export async function checkStore(
+  output: Output,
+  tests: readonly StoredTest[],
+  { settingsOf, asJson }: CheckStoreOptions,
+  budget: CheckBudget,
+): Promise<ExitCode> {
+  const rows: Row[] = [];
+  if (!asJson) output.result([[span('heading', `${HEADINGS.map(cell).join('')}test`)]]);
+  for (const test of tests) {
+    const outcome = await outcomeOf(test, settingsOf, budget);
+    if (budget.signal?.aborted === true) {
+      const message = `interrupted after ${rows.length} of ${tests.length} tests`;
+      throw new InterruptedError({ message });
+    }
+    const row = rowOf(test, outcome);
+    rows.push(row);
+    if (!asJson) output.result([lineOf(row)]);
+  }
+  const exitCode = worstExitCode(rows.flatMap(exitCodesOf));
+  if (asJson) output.json({ exitCode, tests: rows });
+  else output.result([[], [totalsOf(rows)]]);
+  return exitCode;
+}
+
+/** The verdict of a `results.edn` in words, such as `invalid (stats, workload)`. */
+export function recordedText(recorded: RecordedResults): string {
+  if (recorded.verdict === null) return `unreadable (${recorded.problem})`;
+  const { verdict, failedCheckers } = recorded;
+  return failedCheckers.length === 0 ? verdict : `${verdict} (${failedCheckers.join(', ')})`;
+}
+
+async function outcomeOf(
+  test: StoredTest,
+  settingsOf: CheckStoreOptions['settingsOf'],
+  budget: CheckBudget,
+): Promise<Outcome> {
+  const unchecked = { workload: null, notes: [] };
+  if (test.history === null) return { verdict: 'skipped', detail: 'no history', ...unchecked };
+  try {
+    const judged = await judgeHistoryFile(test.history, settingsOf(test), budget);
+    if ('error' in judged) throw judged.error;
+    const { results, workload, warnings: notes, processNames } = judged;
+    const detail = withProcessNames(detailOf(results), processNames);
+    return { verdict: results.verdict, workload, detail, notes };
+  } catch (error) {
+    // A flag may fit the workloads of some tests only.
+    if (!(error instanceof InputError || error instanceof UsageError)) throw error;
+    return { verdict: 'error', detail: error.message, ...unchecked };
+  }
+}
+
+function detailOf({ verdict, checkers, doubts }: RunResults): string {
+  const results = Object.values(checkers);
+  const kinds = results.flatMap((result) =>
+    result.verdict === 'invalid' ? result.anomalies.map(({ kind }) => kind) : [],
+  );
+  return verdict === 'unknown' ? (doubts[0]?.text ?? '') : [...new Set(kinds)].join(', ');
+}
+
+function rowOf({ folder, results }: StoredTest, outcome: Outcome): Row {
+  const recorded = results === null ? null : readRecordedResults(results);
+  const theirs = recorded?.verdict ?? null;
+  const isCompared = theirs !== null && outcome.workload !== null;
+  return { folder, ...outcome, recorded, agrees: isCompared ? theirs === outcome.verdict : null };
+}
+
+function exitCodesOf({ verdict }: Row): readonly ExitCode[] {
+  if (verdict === 'skipped') return [];
+  return [verdict === 'error' ? exitCodes.usage : exitCodeOfVerdict(verdict)];
+}
+
+function cell(text: string, column: number): string {
+  return `${text} `.padEnd(WIDTHS[column] ?? 0);
+}
+
+function lineOf({ verdict, recorded, agrees, workload, folder, detail }: Row): Line {
+  const style = verdict === 'error' ? 'invalid' : verdict === 'skipped' ? 'dim' : verdict;
+  const hasReason = recorded !== null && recorded.verdict !== 'valid' && agrees !== true;
+  const details = [detail, hasReason ? `results.edn: ${recordedText(recorded)}` : '']
+    .filter((text) => text !== '')
+    .join('; ');
+  return [
+    span(style, cell(verdict, 0)),
+    cell(recorded?.verdict ?? '-', 1),
+    agrees === false ? span('strong', cell('NO', 2)) : cell(agrees === null ? '-' : 'yes', 2),
+    cell(workload ?? '-', 3),
+    folder,
+    ...(details === '' ? [] : [span('dim', `  ${details}`)]),
+  ];
+}
+
+function totalsOf(rows: readonly Row[]): string {
+  const [same, other, alone] = [true, false, null].map(
+    (agrees) => rows.filter((row) => row.agrees === agrees).length,
+  );
+  return `${count(rows.length, 'test')}: ${same} with the same verdict, ${other} with a different one, ${alone} not compared`;
+}
