@@ -5,6 +5,7 @@ import { Readable, type Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import zlib from 'node:zlib';
 import { InputError, messageOf } from '../../base/errors.ts';
+import { unpackedZstd } from './zstd.ts';
 
 export type Compression = 'gzip' | 'zstd';
 
@@ -55,23 +56,6 @@ async function* throughDecoder(
   // The iteration below ends with the same error, so there is nothing left to tell.
   pipeline(Readable.from(chunks), decoder).catch(() => undefined);
   for await (const chunk of decoder) yield chunk as Buffer;
-}
-
-/** The decoder in JavaScript is told of each chunk, and gives back none, one or several. */
-async function* unpackedZstd(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  const { Decompress } = await import('fzstd');
-  let ready: Buffer[] = [];
-  const decoder = new Decompress((data) => {
-    if (data.length > 0) ready.push(Buffer.from(data.buffer, data.byteOffset, data.byteLength));
-  });
-  for await (const chunk of chunks) {
-    decoder.push(chunk);
-    const unpacked = ready;
-    ready = [];
-    yield* unpacked;
-  }
-  decoder.push(new Uint8Array(0), true);
-  yield* ready;
 }
 
 /** Keeps the error of the source apart from the errors of what is done with its bytes. */
