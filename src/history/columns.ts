@@ -183,6 +183,22 @@ export class ColumnsBuilder {
     return this.#functions[this.#f[row] as number] as string;
   }
 
+  /** The call and return of a row that is already there. */
+  timesOf(row: number): readonly [call: number, returned: number] {
+    return [this.#call[row] as number, this.#return[row] as number];
+  }
+
+  /** Replaces the times of a row. They are checked as in `append`, for overlaps in `finish`. */
+  setTimes(row: number, call: number, returned: number): void {
+    if (returned < call) {
+      const text = `process ${this.#process[row]} returns before its call`;
+      throw new HistoryError('time-backwards', this.#line[row] as number, text);
+    }
+    this.#call[row] = call;
+    this.#return[row] = returned;
+    this.#sorted = false;
+  }
+
   /** The columns, in order of the calls. The builder must not be used afterwards. */
   finish(): OperationColumns {
     const size = this.#size;

@@ -1,7 +1,7 @@
 // Ordeal's own form of a history, `history.jsonl`: one event a line, written while the run goes on.
 // What is read here is a run's record, so nothing is repaired: the first line that is not as the
-// recorder writes it is an error that names the line. The one exception is a last line cut short by
-// a killed harness, where the caller allows it.
+// recorder writes it is an error that names the line. The exceptions are empty lines, and a last
+// line cut short by a killed harness, where the caller allows it.
 
 import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
@@ -23,6 +23,7 @@ export interface ReadHistoryOptions {
 }
 
 const NEWLINE = 0x0a;
+const BLANKS: ReadonlySet<number> = new Set(Buffer.from(' \t\r'));
 
 /**
  * All events of a `history.jsonl`. Throws `InputError` with `file:line` for the first line that is
@@ -33,16 +34,18 @@ export function readHistoryFile(path: string, options: ReadHistoryOptions = {}):
   const bytes = readBytes(path);
   const history: Op[] = [];
   let time = 0;
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0, line = 1; start < bytes.length; line++) {
     const newline = bytes.indexOf(NEWLINE, start);
     const end = newline < 0 ? bytes.length : newline;
-    const place = { file: path, line: history.length + 1 };
-    const op = readLine(bytes.subarray(start, end), place, newline < 0, options);
+    const content = bytes.subarray(start, end);
+    start = end + 1;
+    if (content.every((byte) => BLANKS.has(byte))) continue;
+    const place = { file: path, line };
+    const op = readLine(content, place, newline < 0, options);
     if (op === undefined) break;
     checkSequence(op, history.length, time, place);
     time = op.time;
     history.push(op);
-    start = end + 1;
   }
   return history;
 }

@@ -79,7 +79,6 @@ describe('bad files', () => {
   it.each<[string, string | Uint8Array, RegExp]>([
     ['cut short', good.slice(0, -20), /:4: the last line is cut short/],
     ['no JSON', `${good}{oops}\n`, /:5: not JSON: \{oops\}/],
-    ['an empty line', `\n${good}`, /:1: expected an operation/],
     ['the wrong shape', '{"index":0,"time":1,"type":"began","process":0,"f":"read"}\n', /:1: /],
     ['an index that is off', good.replace('"index":1', '"index":7'), /:2: "index" must be 1/],
     ['bytes that are no text', new Uint8Array([0xff, 0xfe, 0x0a]), /:1: not UTF-8 text/],

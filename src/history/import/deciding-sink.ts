@@ -1,9 +1,9 @@
 // A file does not say what its history is made of. This sink holds the first events back until they
 // tell, then passes everything on:
 //   - a list of micro-operations or `f: txn` makes it a history of transactions, which stay ops;
-//   - a read called with [k nil], a compare-and-set called with [k [a b]] or a transaction called
-//     with [k [[:r …] …]] makes it one of jepsen.independent, whose values are pairs of a key and a
-//     value.
+//   - a read, lock or dequeue called with [k nil], a compare-and-set called with [k [a b]] or
+//     [k a b], or a transaction called with [k [[:r …] …]] makes it one of jepsen.independent, whose
+//     values are pairs of a key and a value.
 // It also gives every process a number, and counts what is left out.
 
 import type { Json } from '../../base/json.ts';
@@ -15,8 +15,21 @@ import { ColumnsSink, OpsSink } from './event-sinks.ts';
 import { isTransaction } from './jepsen-op.ts';
 import { hasName, type ProcessNames, ProcessNumbers } from './process-names.ts';
 import { Remarks } from './remarks.ts';
+import { UnnamedProcesses } from './unnamed-processes.ts';
 
 const READS: ReadonlySet<string> = new Set(['read', 'get', 'read-init']);
+/** Functions of locks and containers that need no argument, so that [k nil] can only be a key. */
+const WITHOUT_ARGUMENT: ReadonlySet<string> = new Set([
+  'acquire',
+  'release',
+  'holder',
+  'dequeue',
+  'drain',
+  'pop',
+  'pop-front',
+  'pop-back',
+  'delete-min',
+]);
 
 export interface SinkOptions {
   readonly file: string;
@@ -42,6 +55,9 @@ export class DecidingSink implements EventSink {
   #isKeyed: boolean | undefined;
   readonly remarks = new Remarks();
   #lastTime = 0;
+  /** Subtracted from times beyond 2^53. */
+  #timeOrigin: bigint | undefined;
+  readonly #unnamed: UnnamedProcesses;
   readonly #numbers = new ProcessNumbers();
   /** Processes with a name whose operation is outstanding. */
   readonly #named = new Set<number>();
@@ -54,6 +70,7 @@ export class DecidingSink implements EventSink {
 
   constructor(options: SinkOptions) {
     this.#options = options;
+    this.#unnamed = new UnnamedProcesses(options.file);
     this.#as = options.as;
     this.#isKeyed = options.isKeyed;
     this.#openIfDecided();
@@ -64,10 +81,18 @@ export class DecidingSink implements EventSink {
   }
 
   push(event: ImportedEvent): void {
-    const { process, time } = event;
+    const { process, wideTime } = event;
     let taken = event;
     if (typeof process !== 'number' || hasName(process)) taken = this.#withNumber(event);
-    if (typeof taken.process === 'number') this.#functionsOfClients.add(event.f);
+    if (process !== undefined && typeof taken.process === 'number') {
+      this.#functionsOfClients.add(event.f);
+    }
+    if (wideTime !== undefined) {
+      this.#timeOrigin ??= wideTime - BigInt(this.#lastTime);
+      const sinceOrigin = Number(wideTime - this.#timeOrigin);
+      taken = { ...taken, time: Math.min(sinceOrigin, Number.MAX_SAFE_INTEGER) };
+    }
+    const { time } = taken;
     if (time !== undefined) {
       if (time >= this.#lastTime) this.#lastTime = time;
       else {
@@ -82,9 +107,10 @@ export class DecidingSink implements EventSink {
   #withNumber(event: ImportedEvent): ImportedEvent {
     const { process, type, line, f } = event;
     if (process === undefined) {
-      this.remarks.add('no-process', line);
       if (!this.#withoutProcess.has(f)) this.#withoutProcess.set(f, line);
-      return event;
+      const name = this.#unnamed.nameOf(event);
+      this.remarks.add(name === undefined ? 'no-process' : 'unnamed', line);
+      return name === undefined ? event : { ...event, process: this.#numbers.of(name) };
     }
     const number = process === 'nemesis' ? -1 : this.#numbers.of(process);
     // What only informs, and was never asked for anything, is a nemesis by another name.
@@ -119,8 +145,8 @@ export class DecidingSink implements EventSink {
   }
 
   /**
-   * Elle takes events without a process for the nemesis's. Among those of clients that would lose
-   * operations, unless they do what no client does.
+   * If a function has a process on some events and none on others, an event without one may be
+   * the return of any client's call.
    */
   #judgeWithoutProcess(): void {
     const { file } = this.#options;
@@ -132,7 +158,7 @@ export class DecidingSink implements EventSink {
 
   #learn(event: ImportedEvent): void {
     const { f, type, value } = event;
-    if (isPairWith(value, isTransaction)) {
+    if (isPairWith(value, isTransaction) || (f === 'txn' && isPairWith(value, isListOfLists))) {
       this.#as ??= 'ops';
       this.#isKeyed ??= true;
     } else if (f === 'txn' || isTransaction(value)) {
@@ -144,7 +170,9 @@ export class DecidingSink implements EventSink {
     if (event.key !== undefined) this.#isKeyed ??= false;
     if (type !== 'invoke') return;
     if (READS.has(f)) this.#isKeyed ??= isPairWith(value, (item) => item === null);
-    if (f === 'cas') this.#isKeyed ??= isPairWith(value, (item) => Array.isArray(item));
+    if (WITHOUT_ARGUMENT.has(f) && isPairWith(value, (item) => item === null))
+      this.#isKeyed ??= true;
+    if (f === 'cas') this.#isKeyed ??= isFlatCas(event) || isPairWith(value, Array.isArray);
   }
 
   #openIfDecided(): void {
@@ -159,6 +187,11 @@ export class DecidingSink implements EventSink {
   #withKey(event: ImportedEvent): ImportedEvent {
     const { process, value, type } = event;
     if (typeof process !== 'number') return event;
+    if (isFlatCas(event)) {
+      const [key, ...pair] = value as [Json, Json, Json];
+      this.#keys.set(process, key);
+      return { ...event, key, value: pair };
+    }
     if (Array.isArray(value) && value.length === 2) {
       const [key, inner] = value as [Json, Json];
       this.#keys.set(process, key);
@@ -172,6 +205,16 @@ export class DecidingSink implements EventSink {
     }
     return { ...event, key };
   }
+}
+
+/** A compare-and-set written as [key from to]. */
+function isFlatCas({ f, value }: ImportedEvent): boolean {
+  return f === 'cas' && Array.isArray(value) && value.length === 3;
+}
+
+/** True for micro-operations of any name. A single micro-operation starts with a name instead. */
+function isListOfLists(value: Json): boolean {
+  return Array.isArray(value) && value.every(Array.isArray);
 }
 
 function isPairWith(value: Json | undefined, isSecond: (item: Json) => boolean): boolean {

@@ -20,6 +20,8 @@ export interface ImportedEvent {
   readonly isRefused: boolean;
   /** Nanoseconds; `undefined` where the file has no times. */
   readonly time: number | undefined;
+  /** A time beyond 2^53, which replaces `time`. */
+  readonly wideTime?: bigint | undefined;
   /** Position in the history as the file has it. */
   readonly index: number | undefined;
   /** Source line, from 1. */

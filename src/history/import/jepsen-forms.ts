@@ -1,11 +1,10 @@
 // Jepsen's histories as files: EDN or JSON, one map after another or in one list.
 
 import type { Json } from '../../base/json.ts';
-import { parseJsonLine } from '../jsonl.ts';
 import { badInput, type Place } from '../place.ts';
 import { EdnError, parseEdn } from './edn.ts';
 import type { EventSink } from './event.ts';
-import { checkExact } from './exact-numbers.ts';
+import { parseExactly } from './exact-numbers.ts';
 import { eventOfJepsen, isReadOfJepsen } from './jepsen-op.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import type { LineReader } from './json-lines.ts';
@@ -23,15 +22,12 @@ export function ednReader(file: string, sink: EventSink): (text: string, line: n
 export function jsonReader(file: string, sink: EventSink): (text: string, line: number) => void {
   return (text, line) => {
     const place = { file, line };
-    const json = parseJsonLine(text, place);
-    checkExact(json, text, place);
-    sink.push(eventOfJepsen(json, place));
+    sink.push(eventOfJepsen(parseExactly(text, place), place));
   };
 }
 
 /** One operation in JSON on each line. */
 export class JepsenJsonLines implements LineReader {
-  readonly skipsBlankLines = true;
   readonly #file: string;
   readonly #sink: EventSink;
 

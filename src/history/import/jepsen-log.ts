@@ -1,10 +1,11 @@
 // The lines in which Jepsen prints its operations: process, type, function, value and error, with
-// tabs between them. In `history.txt` they stand by themselves; in the logs of early tests they
+// tabs between them. In `history.txt` they stand by themselves; in `jepsen.log` they
 // follow the name of the logger:
 //   0	:invoke	:write	3
 //   INFO  jepsen.util - 3	:invoke	:cas	[0 4]
 //   INFO  jepsen.util - 3	:info	:cas	:timed-out
-// After `:fail` and `:info` a keyword in place of the value is the error.
+// After `:fail` and `:info` a keyword in place of the value is the error. Other messages, and the
+// errors of operations, may continue over several lines.
 
 import { isUtf8 } from 'node:buffer';
 import { InputError } from '../../base/errors.ts';
@@ -19,12 +20,16 @@ import type { TruncationOptions } from './json-lines.ts';
 import type { BlockParser } from './line-blocks.ts';
 import type { Remarks } from './remarks.ts';
 
-/** The line of an operation: what follows the name of the logger. */
-const OPERATION = /\bjepsen\.util(?: -|:)?\s+(.*)$/;
-const FIELDS = /^(\d+|:?[\w.-]+)\s+:(\w+)\s+(?::([^\s]+)|nil)(?:\s+(.*))?$/;
-/** A line of another logger, which says nothing about operations. */
-const OTHER_LOGGER =
-  /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b.*\s(?!jepsen\.util\b)[\w.$-]+(?: -|:)\s/;
+/** A message of the logger that prints operations; newer versions call it jepsen.print. */
+const MESSAGE = /\bjepsen\.(?:util|print)(?: -|:)?\s+(.*)$/s;
+/** The start of an operation, damaged or not. The same logger prints other messages too. */
+const OPERATION = /^(?:(?:\d+|:\S+)\s+:|\S+\s+:(?:invoke|ok|fail|info)\b|\d+$)/;
+const FIELDS = /^(\d+|:?[\w.-]+)\s+:(\w+)\s+(?::([^\s]+)|nil)(?:\s+(.*))?$/s;
+/** The function of a nemesis may be any value, such as [:clock :bump]. */
+const NEMESIS_FIELDS = /^(:nemesis)\s+:(\w+)\s+([^\t]+)(?:\t(.*))?$/s;
+/** The first line of a message of any logger. */
+const HEADER = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b.*\s[\w.$-]+(?: -|:)(?:\s|$)/;
+const TEST_START = /\bjepsen\.core(?: -|:)?\s+Running test\b/;
 
 export interface JepsenLogOptions extends TruncationOptions {
   /** The lines are operations and nothing else, as in `history.txt`. */
@@ -37,6 +42,9 @@ export class JepsenLog implements BlockParser {
   readonly #remarks: Remarks;
   readonly #options: JepsenLogOptions;
   #line = 0;
+  /** The message above may continue on the next line. */
+  #mayContinue = false;
+  #hasOperations = false;
 
   constructor(file: string, sink: EventSink, remarks: Remarks, options: JepsenLogOptions) {
     this.#file = file;
@@ -70,27 +78,38 @@ export class JepsenLog implements BlockParser {
   }
 
   #read(bytes: Buffer, place: Place): void {
-    if (!isUtf8(bytes)) throw badInput(place, 'not UTF-8 text');
     const text = bytes.toString('utf8').trimEnd();
     if (text === '') return;
-    const operation = this.#options.isBare ? text : OPERATION.exec(text)?.[1];
-    if (operation === undefined) {
-      if (!OTHER_LOGGER.test(text)) {
-        throw badInput(place, `expected a log line of jepsen.util, found ${shortened(text)}`);
-      }
-      this.#remarks.add('log', place.line);
+    const { isBare } = this.#options;
+    const message = isBare ? text : MESSAGE.exec(text)?.[1];
+    if (message !== undefined && (OPERATION.test(message) || (isBare && !this.#mayContinue))) {
+      if (!isUtf8(bytes)) throw badInput(place, 'not UTF-8 text');
+      this.#push(message, place);
       return;
     }
-    this.#push(operation, place);
+    if (!this.#mayContinue && message === undefined && !HEADER.test(text)) {
+      if (!isUtf8(bytes)) throw badInput(place, 'not UTF-8 text');
+      throw badInput(place, `expected a log line of jepsen.util, found ${shortened(text)}`);
+    }
+    if (this.#hasOperations && TEST_START.test(text)) {
+      throw badInput(place, 'a second test starts here', 'check the log of one test at a time');
+    }
+    this.#mayContinue = true;
+    this.#remarks.add('log', place.line);
   }
 
   #push(operation: string, place: Place): void {
-    const [, process = '', type = '', f = '', rest = ''] = FIELDS.exec(operation) ?? [];
+    const fields = FIELDS.exec(operation) ?? NEMESIS_FIELDS.exec(operation) ?? [];
+    const [, process = '', type = '', f = '', rest = ''] = fields;
     if (!/^(?:invoke|ok|fail|info)$/.test(type)) {
       const expected = 'process, :invoke, :ok, :fail or :info, function and value';
       throw badInput(place, `expected ${expected}, found ${shortened(operation)}`);
     }
-    const { value, error } = valueAndError(type as OpType, rest, place);
+    const isNemesis = process === ':nemesis';
+    const read = isNemesis ? nemesisValueAndError : valueAndError;
+    const { value, error } = read(type as OpType, rest, place);
+    this.#mayContinue = isNemesis || error !== undefined;
+    this.#hasOperations = true;
     this.#sink.push({
       type: type as OpType,
       process: /^\d+$/.test(process) ? Number(process) : process.replace(':', ''),
@@ -125,6 +144,16 @@ function valueAndError(type: OpType, rest: string, place: Place): ValueAndError 
     value: isError ? undefined : forms[0],
     error: errorOf(isError ? forms[0] : forms[1]),
   };
+}
+
+/** No checker compares what the nemesis returns, so a value that is not EDN is kept as text. */
+function nemesisValueAndError(type: OpType, rest: string, place: Place): ValueAndError {
+  try {
+    return valueAndError(type, rest, place);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { value: rest, error: undefined };
+  }
 }
 
 function printedError(text: string, place: Place): OpError | undefined {

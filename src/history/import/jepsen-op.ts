@@ -9,6 +9,7 @@ import { isRefusal } from '../refusal.ts';
 import type { OpError, OpType } from '../types.ts';
 import { canonicalJson } from '../value-pool.ts';
 import type { ImportedEvent } from './event.ts';
+import { wideTimeOf } from './wide-times.ts';
 
 const TYPES: ReadonlySet<Json | undefined> = new Set<Json>(['invoke', 'ok', 'fail', 'info']);
 /** Of the other fields, times and errors among them, no value is compared with another. */
@@ -37,6 +38,7 @@ export function eventOfJepsen(form: Json, place: Place): ImportedEvent {
   if (!isObject(map)) throw badInput(place, `expected an operation {…}, found ${quoted(form)}`);
   const { type, value, key, time, index, position, link } = map;
   if (!TYPES.has(type)) {
+    if (isEtcdOperation(map)) throw etcdRefusal(place);
     throw badInput(place, `"type" must be invoke, ok, fail or info; it is ${quoted(type)}`);
   }
   const process = processOf(map, place);
@@ -51,12 +53,25 @@ export function eventOfJepsen(form: Json, place: Place): ImportedEvent {
     error,
     isRefused: isRefusal(type as OpType, error),
     time: isWhole(time) ? time : undefined,
+    wideTime: wideTimeOf(time),
     index: isWhole(index) ? index : undefined,
     line: place.line,
     ...(position === undefined ? {} : { position }),
     ...(link === undefined ? {} : { link }),
     ...(map['final?'] === true || map['final'] === true ? { final: true } : {}),
   };
+}
+
+function isEtcdOperation({ Input: input, Call: call }: JsonObject): boolean {
+  return call !== undefined && isObject(input) && 'LeaseGrant' in input;
+}
+
+function etcdRefusal(place: Place): Error {
+  return badInput(
+    place,
+    "this is an operations.json of etcd's robustness tests, which Ordeal cannot check",
+    "it holds one client's operations and needs a model of revisions and leases; use etcd's tests/robustness/validate",
+  );
 }
 
 /** True for a list of micro-operations, such as [["append", "x", 1], ["r", "y", null]]. */
@@ -116,7 +131,7 @@ function functionOf(map: JsonObject, process: number | string | undefined, place
   // The transactional checkers of Jepsen never look at `:f`, and recorded histories leave it out.
   if (f === undefined && isTransaction(map['value'])) return 'txn';
   // What others than clients do may have no name, or be more than a name.
-  if (process === undefined || (typeof process === 'string' && map['type'] === 'info')) {
+  if (typeof process !== 'number' && map['type'] === 'info') {
     return f === undefined || f === null ? 'nemesis' : canonicalJson(f);
   }
   throw badInput(place, `"f" must be a name; it is ${quoted(f)}`);

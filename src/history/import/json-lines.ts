@@ -3,15 +3,13 @@
 
 import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../base/json.ts';
-import { parseJsonLine } from '../jsonl.ts';
 import { badInput, type Place } from '../place.ts';
-import { checkExact } from './exact-numbers.ts';
+import { parseExactly } from './exact-numbers.ts';
 import { JsonCursor } from './json-cursor.ts';
 import type { BlockParser } from './line-blocks.ts';
 
 /** What is done with each line. The two ways in must come to the same. */
 export interface LineReader {
-  readonly skipsBlankLines: boolean;
   /**
    * Reads the line at the cursor up to and with its newline, and returns true; or returns false,
    * having done nothing, when the line is not ordinary.
@@ -79,10 +77,8 @@ export class JsonLines implements BlockParser {
     const place = { file: this.#file, line: this.#line };
     if (!isUtf8(bytes)) throw badInput(place, 'not UTF-8 text');
     const text = bytes.toString('utf8');
-    if (this.#reader.skipsBlankLines && text.trim() === '') return;
-    const json = parseJsonLine(text, place);
-    checkExact(json, text, place);
-    this.#reader.read(json, place);
+    if (text.trim() === '') return;
+    this.#reader.read(parseExactly(text, place), place);
   }
 }
 

@@ -14,8 +14,6 @@ const QUOTE = 0x22;
 
 /** Keeps what the fields of a line say, and takes the line when all of it has been read. */
 export abstract class ObjectLines implements LineReader {
-  abstract readonly skipsBlankLines: boolean;
-
   scan(cursor: JsonCursor, line: number): boolean {
     this.forget();
     cursor.expect(OBJECT_START);

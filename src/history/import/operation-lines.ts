@@ -7,6 +7,7 @@
 import type { Json, JsonObject } from '../../base/json.ts';
 import {
   type ColumnsBuilder,
+  type OperationColumns,
   OUTCOME_INFO,
   OUTCOME_OK,
   OUTCOME_REFUSED,
@@ -20,6 +21,7 @@ import { ByteInterner } from './byte-interner.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import { ObjectLines } from './object-lines.ts';
 import { hasName, type ProcessNames, ProcessNumbers } from './process-names.ts';
+import { narrowing, wideTimeOf } from './wide-times.ts';
 
 const CLIENT = Buffer.from('client');
 const KEY = Buffer.from('key');
@@ -34,12 +36,14 @@ const INT32_MAX = 0x7fffffff;
 
 /** Reads operations straight into columns. */
 export class OperationLines extends ObjectLines {
-  override readonly skipsBlankLines = true;
   readonly #builder: ColumnsBuilder;
   readonly #keys: ByteInterner;
   readonly #strings: ByteInterner;
   readonly #functions: ByteInterner;
   readonly #numbers = new ProcessNumbers();
+  /** Exact times beyond 2^53, by row; the builder has them rounded until `finish`. */
+  readonly #wideCalls: (bigint | undefined)[] = [];
+  readonly #wideReturns: (bigint | undefined)[] = [];
   /** By function id. */
   readonly #takesPair: boolean[] = [];
   readonly #isRefusable: boolean[] = [];
@@ -67,6 +71,26 @@ export class OperationLines extends ObjectLines {
     return this.#numbers.names;
   }
 
+  /** The columns, after the last line. Throws `HistoryError`. */
+  finish(): OperationColumns {
+    if (this.#wideCalls.length > 0 || this.#wideReturns.length > 0) this.#narrowTimes();
+    return this.#builder.finish();
+  }
+
+  #narrowTimes(): void {
+    const builder = this.#builder;
+    const exact = Array.from({ length: builder.size }, (_, row): readonly [bigint, bigint?] => {
+      const [call, returned] = builder.timesOf(row);
+      const exactCall = this.#wideCalls[row] ?? BigInt(call);
+      if (returned === Infinity) return [exactCall];
+      return [exactCall, this.#wideReturns[row] ?? BigInt(returned)];
+    });
+    const narrow = narrowing(exact.flat() as bigint[]);
+    for (const [row, [call, returned]] of exact.entries()) {
+      builder.setTimes(row, narrow(call), returned === undefined ? Infinity : narrow(returned));
+    }
+  }
+
   override read(json: Json, place: Place): void {
     if (!isObject(json)) throw badInput(place, `expected an operation {…}, found ${quoted(json)}`);
     const { builder, f } = { builder: this.#builder, f: json['f'] };
@@ -79,7 +103,8 @@ export class OperationLines extends ObjectLines {
     if (isPair && !(Array.isArray(arg) && arg.length === 2)) {
       throw wrong(place, 'arg', `a pair [from, to] for ${f}`, arg);
     }
-    const returned = json['return'] === null ? null : moment(json, 'return', place);
+    const returned =
+      json['return'] === null ? null : this.#moment(json, 'return', this.#wideReturns, place);
     builder.append(
       this.#clientOf(json, place),
       this.#functionId(f),
@@ -87,7 +112,7 @@ export class OperationLines extends ObjectLines {
       builder.values.intern(isPair ? (arg as Json[])[0] : arg),
       isPair ? builder.values.intern((arg as Json[])[1]) : ABSENT,
       this.#outputOf(json, returned),
-      moment(json, 'call', place),
+      this.#moment(json, 'call', this.#wideCalls, place),
       returned ?? Infinity,
       outcomeOf(json, isPair, returned, place),
       place.line,
@@ -198,6 +223,16 @@ export class OperationLines extends ObjectLines {
     return true;
   }
 
+  #moment(json: JsonObject, field: string, wide: (bigint | undefined)[], place: Place): number {
+    const value = json[field];
+    if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value;
+    // A wide integer is a string by now. A number such as 1.7e18 may have lost digits.
+    const time = typeof value === 'string' ? wideTimeOf(value) : undefined;
+    if (time === undefined) throw wrong(place, field, 'a whole number from 0 to 2^64', value);
+    wide[this.#builder.size] = time;
+    return Number(time);
+  }
+
   #clientOf(json: JsonObject, place: Place): number {
     const { client } = json;
     if (typeof client === 'string' && client !== '') return this.#numbers.of(client);
@@ -237,12 +272,6 @@ function outcomeOf(
   }
   if (isPair && typeof ret !== 'boolean') throw wrong(place, 'ret', 'true or false', ret);
   return ret === false && REFUSED_BY_FALSE.has(json['f'] as string) ? OUTCOME_REFUSED : OUTCOME_OK;
-}
-
-function moment(json: JsonObject, field: string, place: Place): number {
-  const value = json[field];
-  if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value;
-  throw wrong(place, field, `a whole number from 0 to ${Number.MAX_SAFE_INTEGER}`, value);
 }
 
 function wrong(place: Place, field: string, expected: string, found: Json | undefined): Error {

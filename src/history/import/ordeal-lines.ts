@@ -1,6 +1,6 @@
 // Ordeal's own `history.jsonl`, read by bytes. What is accepted, and what is said about the rest,
 // is the same as in `readHistoryFile`, but for what other tools do in lines of this form: processes
-// may have names, and times may go backwards.
+// may have names, and times may go backwards or exceed 2^53.
 
 import type { Json, JsonObject } from '../../base/json.ts';
 import { checkSequence } from '../jsonl.ts';
@@ -11,6 +11,7 @@ import type { Op, OpType } from '../types.ts';
 import type { EventSink } from './event.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import { ObjectLines } from './object-lines.ts';
+import { wideTimeOf } from './wide-times.ts';
 
 const INDEX = Buffer.from('index');
 const TIME = Buffer.from('time');
@@ -32,7 +33,6 @@ const QUOTE = 0x22;
 
 /** Hands the events of Ordeal's history to `sink`. */
 export class OrdealLines extends ObjectLines {
-  override readonly skipsBlankLines = false;
   readonly #sink: EventSink;
   #position = 0;
   // The fields of the line that is being scanned. -1 marks a number that has not been seen.
@@ -53,10 +53,14 @@ export class OrdealLines extends ObjectLines {
   override read(json: Json, place: Place): void {
     const name = isObject(json) ? json['process'] : undefined;
     const hasName = typeof name === 'string' && name !== '' && name !== 'nemesis';
-    const op = opOfJson(hasName ? { ...(json as JsonObject), process: 0 } : json, place);
+    const wideTime = isObject(json) ? wideTimeOf(json['time']) : undefined;
+    let plain = json;
+    if (hasName) plain = { ...(plain as JsonObject), process: 0 };
+    if (wideTime !== undefined) plain = { ...(plain as JsonObject), time: 0 };
+    const op = opOfJson(plain, place);
     // Of the two, only the index must follow: the order of the lines is the order of time.
     checkSequence(op, this.#position, 0, place);
-    this.#push(op, hasName ? name : op.process, place.line);
+    this.#push(op, hasName ? name : op.process, wideTime, place.line);
   }
 
   protected override forget(): void {
@@ -144,7 +148,7 @@ export class OrdealLines extends ObjectLines {
     return true;
   }
 
-  #push(op: Op, process: number | string, line: number): void {
+  #push(op: Op, process: number | string, wideTime: bigint | undefined, line: number): void {
     this.#position++;
     this.#sink.push({
       type: op.type,
@@ -155,6 +159,7 @@ export class OrdealLines extends ObjectLines {
       error: op.error,
       isRefused: isRefusal(op.type, op.error),
       time: op.time,
+      wideTime,
       index: op.index,
       line,
       ...(op.position === undefined ? {} : { position: op.position }),

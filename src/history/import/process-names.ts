@@ -6,7 +6,7 @@
 const FIRST = 2 ** 30;
 const MENTION = /\bprocess (\d{10,})\b/g;
 
-/** Numbers of processes with names; absent ones have none. */
+/** Names by process number. Line breaks are escaped, so that a name cannot start an output line. */
 export type ProcessNames = ReadonlyMap<number, string>;
 
 /** Whether a process that a file calls by a number is treated as one with a name. */
@@ -26,7 +26,10 @@ export class ProcessNumbers {
     if (known !== undefined) return known;
     const number = FIRST + this.names.size;
     this.#numbers.set(name, number);
-    this.names.set(number, name);
+    this.names.set(
+      number,
+      name.replace(/[\n\r]/g, (end) => (end === '\n' ? '\\n' : '\\r')),
+    );
     return number;
   }
 }

@@ -56,12 +56,11 @@ export async function readFormat(
 }
 
 async function readOperations(source: OpenSource, options: ReadOptions): Promise<ReadResult> {
-  const builder = new ColumnsBuilder();
-  const reader = new OperationLines(builder);
+  const reader = new OperationLines(new ColumnsBuilder());
   const { processNames } = reader;
   const { columns, lineCount } = await namingProcesses(processNames, async () => {
     const count = await readJsonLines(source, reader, options);
-    return { columns: builder.finish(), lineCount: count };
+    return { columns: reader.finish(), lineCount: count };
   });
   const sunk: SunkHistory =
     options.as === 'ops'

@@ -28,6 +28,8 @@ export function recognise(head: Buffer, file: string): FormatName {
   if (/^[rw]\(-?\d+,-?\d+,\d+,/.test(text)) return 'plume';
   if (/^(?:(?:-+|=+)\s+)*[rw][ \t]+-?\d+[ \t]+-?\d+\s/.test(`${text}\n`)) return 'awdit';
   if (/\bjepsen\.util\b/.test(text)) return 'jepsen-log';
+  // The setup of a test can fill the whole head before the first operation is logged.
+  if (/\b(?:INFO|WARN)\b.{0,200}\sjepsen\.[a-z]/.test(text)) return 'jepsen-log';
   // The last character may have been cut, so only what comes before the last line feed must be
   // text.
   const end = head.lastIndexOf(0x0a);

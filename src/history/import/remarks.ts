@@ -8,6 +8,8 @@ const KINDS = {
   nemesis: (events: string, are: string) =>
     `${events} of the nemesis, or of others that only inform, ${are} left out`,
   'no-process': (events: string, are: string) => `${events} without a process ${are} left out`,
+  unnamed: (events: string, are: string) =>
+    `${events} without a process ${are} checked with one process per operation, so without session order`,
   'time-backwards': (events: string, are: string) =>
     `${events} ${are} earlier than what stands above by the times in the file; the order of lines decides`,
   log: (lines: string, are: string) => `${lines} of other loggers ${are} left out`,

@@ -59,11 +59,7 @@ describe('a malformed history', () => {
   const replaced = (from: string, to: string) => `${FIRST}\n${SECOND.replace(from, to)}\n`;
   const cases: readonly (readonly [string, string, string])[] = [
     ['no JSON', `${FIRST}\nreally\n`, '2: not JSON: really'],
-    [
-      'an empty line',
-      `${FIRST}\n\n${SECOND}\n`,
-      '2: expected an operation {…}, found an empty line',
-    ],
+    ['no JSON after empty lines', `${FIRST}\n\n \r\n${SECOND}\nreally\n`, '5: not JSON: really'],
     ['no object', `${FIRST}\n[1]\n`, '2: expected an operation {…}, found [1]'],
     [
       'an unknown type',

@@ -38,7 +38,6 @@ function jepsen(): Reading {
 function counting(reader: LineReader): LineReader & { taken: number } {
   return {
     taken: 0,
-    skipsBlankLines: reader.skipsBlankLines,
     scan(cursor, line) {
       const isTaken = reader.scan(cursor, line);
       if (isTaken) this.taken++;
@@ -50,7 +49,6 @@ function counting(reader: LineReader): LineReader & { taken: number } {
 
 function withoutBytes(reader: LineReader): LineReader {
   return {
-    skipsBlankLines: reader.skipsBlankLines,
     scan: () => false,
     read: (json, place) => reader.read(json, place),
   };

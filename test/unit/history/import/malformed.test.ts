@@ -28,9 +28,9 @@ describe('a malformed history', () => {
     ['a missing call', write(1, 2).replace('"call":1,', ''), '1: '],
     ['a time that is no whole number', write(1.5, 2), '1: "call" must be a whole number'],
     [
-      'a time beyond 2^53',
-      write(1, 2).replace(':2}', ':9007199254740993}'),
-      '1: the whole number 9007199254740993 cannot be read exactly',
+      'a time beyond 2^64',
+      write(1, 2).replace(':2}', ':900719925474099300001}'),
+      '1: the whole number 900719925474099300001 cannot be read exactly',
     ],
     [
       'a result without a return',
@@ -68,11 +68,6 @@ describe('a malformed history', () => {
       'an index out of order',
       event(0, '"type":"invoke","process":0,"f":"read"').repeat(2).replace('}{', '}\n{'),
       '2: "index" must be 1',
-    ],
-    [
-      'a blank line in Ordeal’s own',
-      `${event(0, '"type":"invoke","process":0,"f":"read"')}\n\n`,
-      '2: expected an operation {…}, found an empty line',
     ],
     [
       'EDN without an end',
@@ -129,6 +124,11 @@ describe('a malformed history', () => {
       'a keyed history with a bare value',
       '{:type :invoke, :f :read, :value [1 nil], :process 0}\n{:type :ok, :f :read, :value 4, :process 0}',
       '2: expected a pair [key, value]',
+    ],
+    [
+      'an operation of etcd’s robustness tests',
+      '{"ClientId":2,"Input":{"Type":"range","LeaseGrant":null},"Call":1,"Output":{},"Return":2}',
+      "1: this is an operations.json of etcd's robustness tests",
     ],
     [
       'a process here and none there',

@@ -182,13 +182,6 @@ describe('what an imported event means', () => {
       '[{"type":"ok","process":0,"value":[["r","x",null]]},{"type":"ok","process":0,"value":[["w","x",1]]}]';
     expect(await outcomeOf(text)).toMatchObject([{ type: 'ok' }, { type: 'ok' }]);
   });
-
-  it('counts events without a process as nobody’s, and says so', async () => {
-    const text = '{:type :invoke, :value [[:r 1 nil]]}\n{:type :ok, :value [[:r 1 []]]}';
-    const { summary } = await readHistory(sourceOf(text));
-    expect(summary.operationCount).toBe(0);
-    expect(summary.warnings).toEqual(['file:1: 2 events without a process are left out']);
-  });
 });
 
 describe('a file', () => {
