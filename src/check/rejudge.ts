@@ -65,6 +65,7 @@ export async function rejudgeRun(
     stopped: before?.stopped ?? null,
     ...(before?.reached === undefined ? {} : { reached: before.reached }),
     runtime: spec.runtime,
+    rate: spec.rate,
     availability: spec.availability,
   };
   const { checkers, doubts: fresh } = await judgeHistory(history, about, budget);

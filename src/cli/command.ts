@@ -78,6 +78,8 @@ export interface Command<T extends OptionTable = OptionTable> {
   readonly description?: string;
   readonly operands: readonly Operand[];
   readonly options: T;
+  /** Flags of the tool that this command replaces which it does not support, with the reason. */
+  readonly refusedFlags?: Readonly<Record<string, string>>;
   readonly examples: readonly Example[];
   /** Loads what the command does; the record itself is loaded for every help, and must be cheap. */
   load(): Promise<{ readonly run: Action<NoInfer<T>> }>;

@@ -39,11 +39,11 @@ export function duration(text: string): Parsed<number> {
 export function rate(text: string): Parsed<number | null> {
   if (text === 'unlimited') return { ok: true, value: null };
   const value = Number(text);
-  if (/^\d+(\.\d+)?$/.test(text) && value > 0 && value <= 1_000_000) return { ok: true, value };
+  if (/^\d+(\.\d+)?$/.test(text) && value <= 1_000_000) return { ok: true, value };
   return {
     ok: false,
     problem: 'is not a rate',
-    hint: 'give operations per second, above 0 and up to 1,000,000, or unlimited',
+    hint: 'give operations per second, from 0 to 1,000,000, or unlimited',
   };
 }
 

@@ -86,6 +86,12 @@ function addCommand(
     if (row.kind === 'value') option.argParser(onlyOnce(flagUsage(key, row)));
     sub.addOption(option);
   }
+  for (const [flags, hint] of Object.entries(command.refusedFlags ?? {})) {
+    const option = new Option(flags).hideHelp();
+    sub.addOption(option).on(`option:${option.name()}`, () => {
+      throw new UsageError({ message: `${option.long} is not supported`, hint });
+    });
+  }
   sub.action(async (...received: unknown[]) => {
     const texts = sub.opts<Texts>();
     const operands = received

@@ -27,6 +27,7 @@ export interface JudgedRun {
   /** The violation at which it was cut short, if it was. */
   readonly stopped: EarlyStop | null;
   readonly runtime: RunSpec['runtime'];
+  readonly rate: RunSpec['rate'];
   /** The part of all operations that must succeed; absent: any. */
   readonly availability?: RunSpec['availability'] | undefined;
 }
@@ -36,6 +37,12 @@ export interface Findings {
   readonly checkers: Readonly<Record<string, CheckResult>>;
   readonly doubts: readonly Doubt[];
 }
+
+/** Final reads alone could satisfy a workload. */
+const NO_LOAD: Doubt = {
+  code: 'required-operation-missing',
+  text: 'the rate is 0, so nothing was tested',
+};
 
 /** Whether a spec calls for faults at all. */
 export function asksForFaults({ plan, nemesis }: RunSpec): boolean {
@@ -47,9 +54,9 @@ export function hasGeneratedPlan({ plan, profile }: RunSpec): boolean {
   return plan === null || profile !== null;
 }
 
-/** Without faults there is nothing to recover from. */
+/** Without faults there is nothing to recover from, and without requests nothing to serve. */
 export function asksForLiveness(spec: RunSpec): boolean {
-  return spec.liveness === 'core' && asksForFaults(spec);
+  return spec.liveness === 'core' && asksForFaults(spec) && spec.rate !== 0;
 }
 
 /** Without the checker that has no opinion. */
@@ -60,7 +67,18 @@ export function untallied({ checkers, required }: JudgedRun['work']): JudgedRun[
 /** Judges the history of a run. */
 export async function judgeHistory(
   history: History,
-  { work, plan, isGenerated, faults, liveness, inside, stopped, runtime, availability }: JudgedRun,
+  {
+    work,
+    plan,
+    isGenerated,
+    faults,
+    liveness,
+    inside,
+    stopped,
+    runtime,
+    rate,
+    availability,
+  }: JudgedRun,
   budget: CheckBudget,
 ): Promise<Findings> {
   const judged = await runCheckers(work.checkers, history, budget);
@@ -75,7 +93,7 @@ export async function judgeHistory(
   // one matters.
   if (stopped !== null) return { checkers, doubts: doubtStop(stopped, checkers) };
   const doubts = [
-    ...doubtRequired(history, work.required),
+    ...(rate === 0 ? [NO_LOAD] : doubtRequired(history, work.required)),
     ...doubtFaults(history, plan, faults, isGenerated),
     ...doubtEncounters(faults, runtime),
   ];

@@ -5,12 +5,17 @@ import { closedLoop } from '../generator/closed-loop.ts';
 import type { Generator } from '../generator/generator.ts';
 import { script } from '../generator/script.ts';
 import { stagger } from '../generator/stagger.ts';
+import { pending } from '../generator/step.ts';
 import type { RunSpec } from './types.ts';
+
+/** Generates nothing, and lets the phase run to its time limit. */
+const idle: Generator = { next: () => pending(idle), update: () => idle };
 
 /** The operations of a workload at the pace of the spec; its script instead, where it has one. */
 export function mainGenerator(spec: RunSpec, random: Random, operations: Generator): Generator {
   const { rate, shape = {} } = spec;
   if (spec.script !== null) return script(spec.script.main);
+  if (rate === 0) return idle;
   if (shape.closedLoop === true && rate !== null) return closedLoop(random, rate, operations);
   const gaps = shape.bursts === true ? 'bursts' : 'exponential';
   return stagger({ random, rate, gaps }, operations);

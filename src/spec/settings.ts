@@ -72,8 +72,8 @@ const SETTINGS: {
   timeLimitMs: { flag: '--time-limit', ...duration },
   rate: {
     flag: '--rate',
-    expected: 'a positive number, or null for no limit',
-    accepts: (value) => value === null || isPositive(value),
+    expected: 'a number of at least 0, or null for no limit',
+    accepts: (value) => value === null || value === 0 || isPositive(value),
     write: (value) => (value === null ? 'unlimited' : decimal(value)),
   },
   concurrency: { flag: '--concurrency', ...integerFrom(1) },

@@ -1,12 +1,13 @@
 // `ordeal maelstrom`, as people from there would type it: right nodes, wrong ones, and such as do
 // not speak the protocol.
 
+import { once } from 'node:events';
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { ordeal } from './support/ordeal.ts';
+import { ordeal, startOrdeal } from './support/ordeal.ts';
 
 const folder = temporaryFolder('maelstrom');
 const example = (name: string): string => join(root, 'examples/maelstrom', `${name}.mjs`);
@@ -78,6 +79,53 @@ serve({
     expect(stderr).toMatch(/^fault {2}f1 kill [abc]/m);
     expect(stderr).toMatch(/^fault {2}f2 partition/m);
     expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/^valid/)]);
+  });
+});
+
+describe("Maelstrom's command lines", () => {
+  const echo = ['maelstrom', 'test', '-w', 'echo', '--node-count', '1', '--time-limit', '1'];
+
+  it('find --bin in the working directory, pass it arguments, and repeat the test', async () => {
+    program('local.sh', `#!/bin/sh\necho "got $1|$2" >&2\nexec ${example('echo')}\n`);
+    const flags = ['--bin', 'local.sh', '--rate', '20', '--concurrency', '20n', '--log-stderr'];
+    const words = [...echo, ...flags, '--test-count', '2', '--seed', '7', 'a b', '--', '-x'];
+    const { exitCode, stdout, stderr } = await startOrdeal(words, {}, folder);
+    expect(stderr.match(/^n0 {2}got a b\|-x$/gm)).toHaveLength(2);
+    expect(stdout.match(/--op-timeout 5s .*--seed \d+/g)?.map((text) => text.at(-1))).toEqual([
+      '7',
+      '8',
+    ]);
+    expect(exitCode).toBe(0);
+  });
+
+  it('with --rate 0 start the nodes, send no request, and stop at that unknown run', async () => {
+    const flags = ['--bin', example('echo'), '--rate', '0', '--test-count', '3', '--out', folder];
+    const { exitCode, stdout } = await ordeal([...echo, ...flags]);
+    expect(stdout.match(/^unknown/gm)).toHaveLength(1);
+    expect(stdout).toMatch(/\b0 operations/);
+    expect(exitCode).toBe(2);
+  });
+
+  it.each([
+    [['--no-ssh'], '--no-ssh is not supported', 'nodes are local processes'],
+    [['-n', 'n1'], '--node is not supported', '--nodes n1,n2'],
+    [['--leave-db-running'], '--leave-db-running is not supported', 'always stops the nodes'],
+  ])('are refused for %j with the reason', async (flags, message, hint) => {
+    const { exitCode, stderr } = await ordeal([...echo, '--bin', example('echo'), ...flags]);
+    expect(stderr).toContain(message);
+    expect(stderr).toContain(hint);
+    expect(exitCode).toBe(254);
+  });
+
+  it('include serve, which shows the stored runs', async () => {
+    const server = startOrdeal(['maelstrom', 'serve', '-p', '0', '--out', folder]);
+    try {
+      const [line] = await Promise.race([once(server.stdout, 'data'), server.then(() => [])]);
+      expect((await fetch(/http:\S+/.exec(`${line}`)[0])).status).toBe(200);
+    } finally {
+      server.kill('SIGINT');
+      await server;
+    }
   });
 });
 

@@ -68,6 +68,14 @@ describe('run', () => {
     expect(stored(second.directory)).toEqual(stored(directory));
   });
 
+  it('is unknown at a rate of 0, although the final reads succeed', async () => {
+    const request = { system: 'gossip', runtime: 'sim', nemesis: ['pause'], timeLimitMs: 2_000 };
+    const { verdict, results } = await run({ ...request, rate: 0, seed: 1, out });
+    expect(results.reachedRate).toBe(0);
+    expect(results.doubts[0].text).toBe('the rate is 0, so nothing was tested');
+    expect(verdict).toBe('unknown');
+  });
+
   it('tries further seeds for a planted bug if none is given', async () => {
     const report = await run({ system: 'raft-kv', runtime: 'sim', bugs: ['stale-read'], out });
     expect(report.verdict).toBe('invalid');

@@ -15,30 +15,33 @@ import type { RunOutcome } from '../../run/types.ts';
 import { ClientLinks } from '../../runtime/client-links.ts';
 import type { RecordMessage } from '../../runtime/message-trace.ts';
 import { chooseParts } from '../../spec/choose-parts.ts';
-import type { TestRequest } from '../../spec/request.ts';
 import { type CommandContext, readOptions } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { type MaelstromOptions, maelstromActions } from '../options/maelstrom.ts';
 import { selftestOptions } from '../options/selftest.ts';
 import type { Output } from '../output.ts';
-import { requestOf } from '../run/request.ts';
+import { requestOfTest } from '../run/maelstrom-request.ts';
 import { runChosen } from './run.ts';
 import { testFindings } from './selftest-findings.ts';
-
-const SYSTEM = 'maelstrom';
-const WORKLOAD = 'lin-kv';
-const RATE = 5;
+import { run as serve } from './serve.ts';
 
 export async function run(
   context: CommandContext,
-  [action = '']: readonly string[],
+  [action = '', ...args]: readonly string[],
   options: MaelstromOptions,
 ): Promise<ExitCode> {
+  if (action !== 'test' && args.length > 0) {
+    throw new UsageError({
+      message: `ordeal maelstrom ${action} takes no arguments, got '${args[0]}'`,
+    });
+  }
   switch (action) {
     case 'test':
-      return await test(context, options);
+      return await test(context, args, options);
     case 'demo':
       return await demo(context, options);
+    case 'serve':
+      return await serve(context, [], options);
     case 'doc':
       context.output.text(documentation(options.workload));
       return exitCodes.valid;
@@ -50,53 +53,34 @@ export async function run(
   }
 }
 
-async function test(context: CommandContext, options: MaelstromOptions): Promise<ExitCode> {
-  const { output } = context;
-  if (options.bin === null) {
-    const hint = 'ordeal maelstrom test -w echo --bin ./node';
-    throw new UsageError({ message: '--bin is missing: the program of the nodes', hint });
+async function test(
+  { output }: CommandContext,
+  args: readonly string[],
+  options: MaelstromOptions,
+): Promise<ExitCode> {
+  const { json, testCount, seed } = options;
+  if (json && testCount > 1) {
+    const hint = 'leave out --json, or run the command several times';
+    throw new UsageError({
+      message: '--json prints one result, but --test-count asks for several',
+      hint,
+    });
   }
-  const registry = await registryFor([SYSTEM], null);
-  const chosen = chooseParts(requestOfTest(options), registry);
-  const traffic = new Traffic(output, options);
-  const { exitCode, outcome } = await runChosen(
-    output,
-    chosen,
-    { json: options.json, verbose: false },
-    traffic.record,
-  );
-  if (outcome !== null && !options.json) output.result(traffic.linesOf(outcome));
-  if (outcome !== null && options.logStderr) printLogs(output, outcome);
+  const request = requestOfTest(options, args);
+  const registry = await registryFor([request.system], null);
+  let exitCode: ExitCode = exitCodes.valid;
+  for (let done = 0; done < testCount && exitCode === exitCodes.valid; done++) {
+    const chosen = chooseParts(
+      { ...request, seed: seed === null ? undefined : seed + done },
+      registry,
+    );
+    const traffic = new Traffic(output, options);
+    const result = await runChosen(output, chosen, { json, verbose: false }, traffic.record);
+    if (result.outcome !== null && !json) output.result(traffic.linesOf(result.outcome));
+    if (result.outcome !== null && options.logStderr) printLogs(output, result.outcome);
+    exitCode = result.exitCode;
+  }
   return exitCode;
-}
-
-function requestOfTest(options: MaelstromOptions): TestRequest {
-  const { bin, workload, concurrency, latency, rate, nodes } = options;
-  const count = nodes?.length ?? options.nodeCount ?? 5;
-  return requestOf(SYSTEM, {
-    runtime: 'process',
-    binary: bin,
-    nodes: count,
-    nodeNames: nodes,
-    rate: rate === undefined ? RATE : rate,
-    workload: workloadsByName[workload ?? WORKLOAD],
-    concurrency: concurrency.count * (concurrency.perNode ? count : 1),
-    option: [
-      `topology=${options.topology}`,
-      ...(latency === 0 ? [] : [`latency=${latency}`, `latency-dist=${options.latencyDist}`]),
-    ],
-    nemesis: options.nemesis ?? [],
-    nemesisInterval: options.nemesis === null ? null : options.nemesisInterval,
-    timeLimit: options.timeLimit,
-    availability: options.availability,
-    consistency: options.consistencyModels,
-    keys: options.keyCount,
-    opsPerKey: options.maxWritesPerKey,
-    txnLength: options.maxTxnLength,
-    seed: options.seed,
-    messages: options.messages,
-    out: options.out,
-  });
 }
 
 /** What nodes say to each other: the challenges ask for how much, and for how long it takes. */

@@ -3,21 +3,42 @@
 import { defineCommand } from '../command.ts';
 import { maelstromActions, maelstromOptions } from '../options/maelstrom.ts';
 
+const NO_SSH = 'leave it out: nodes are local processes, so it has no effect in Maelstrom either';
+
 export const maelstromCommand = defineCommand({
   name: 'maelstrom',
   summary: "test a program that speaks Maelstrom's protocol, as `maelstrom` would",
   description:
     'test runs a workload against nodes of your program; demo does so with small programs that come ' +
-    'with Ordeal, some of them wrong on purpose; doc prints the messages of a workload.',
+    'with Ordeal, some of them wrong on purpose; doc prints the messages of a workload; serve shows stored runs in the browser.',
   operands: [
     {
       name: 'action',
-      summary: 'test, demo or doc',
+      summary: 'test, demo, doc or serve',
       required: true,
       choices: () => maelstromActions,
     },
+    {
+      name: 'args',
+      summary: 'arguments for the program; put -- before any that start with a dash',
+      required: false,
+      variadic: true,
+    },
   ],
   options: maelstromOptions,
+  refusedFlags: {
+    '-n, --node <name>': 'list the nodes in one flag: --nodes n1,n2',
+    '--nodes-file <file>': 'list the nodes in one flag: --nodes n1,n2',
+    '--username <name>': NO_SSH,
+    '--password <text>': NO_SSH,
+    '--ssh-private-key <file>': NO_SSH,
+    '--strict-host-key-checking': NO_SSH,
+    '--no-ssh': NO_SSH,
+    '--leave-db-running': "Ordeal always stops the nodes; their logs are in the run's directory",
+    '--logging-json':
+      "there is no jepsen.log; use --json, or the JSON files in the run's directory",
+    '-b, --host <address>': 'serve listens on 127.0.0.1 only, because runs may hold private data',
+  },
   examples: [
     { line: 'maelstrom test -w echo --bin ./echo --time-limit 5', what: 'the first challenge' },
     {

@@ -7,7 +7,7 @@ import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts
 import { anyText, duration, names, oneOf, wholeNumber } from '../option-values.ts';
 import { runOptions } from '../run/options.ts';
 
-export const maelstromActions = ['test', 'demo', 'doc'] as const;
+export const maelstromActions = ['test', 'demo', 'doc', 'serve'] as const;
 
 /** Seconds, with or without their unit; milliseconds. */
 function seconds(text: string): Parsed<number> {
@@ -22,12 +22,14 @@ export interface Concurrency {
   readonly perNode: boolean;
 }
 
+export const CLIENTS_MAX = 1_000;
+
 function concurrency(text: string): Parsed<Concurrency> {
   const [, digits, unit] = /^(\d+)(n?)$/.exec(text) ?? [];
   const count = Number(digits);
   const perNode = unit === 'n';
-  if (count >= 1 && count <= (perNode ? 10 : 1_000)) return { ok: true, value: { count, perNode } };
-  const hint = 'write up to 1000, or up to 10n for 10 per node';
+  if (count >= 1 && count <= CLIENTS_MAX) return { ok: true, value: { count, perNode } };
+  const hint = `write a number up to ${CLIENTS_MAX}, or 4n for four per node`;
   return { ok: false, problem: 'is no number of clients', hint };
 }
 
@@ -76,6 +78,14 @@ export const maelstromOptions = {
     shown: '1n',
   }),
   rate: { ...runOptions.rate, shown: '5' },
+  testCount: valueRow({
+    group: 'Load',
+    placeholder: 'n',
+    summary: 'run the test this many times, and stop at the first run that is not valid',
+    parse: wholeNumber(1, 1_000_000),
+    initial: 1,
+    shown: '1',
+  }),
   timeLimit: valueRow<number>({
     group: 'Load',
     placeholder: 'seconds',
@@ -134,6 +144,14 @@ export const maelstromOptions = {
   logStderr: flagRow('print what nodes wrote to their stderr', 'Output'),
   logNetSend: flagRow('print every message that is sent', 'Output'),
   logNetRecv: flagRow('print every message that is received', 'Output'),
+  port: valueRow({
+    short: 'p',
+    placeholder: 'n',
+    summary: 'for serve: port on 127.0.0.1',
+    parse: wholeNumber(0, 65_535),
+    initial: 8080,
+    shown: '8080',
+  }),
   seed: seed,
   messages: messages,
   out: out,

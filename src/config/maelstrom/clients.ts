@@ -95,11 +95,11 @@ function consumer(take: Take, tell: (body: Body) => Promise<void>): WorkloadClie
   /** Of the last poll, not committed yet. */
   let last: Offsets = {};
   return {
-    send: (key, msg) => take({ type: 'send', key, msg }, 'offset', isNumber),
+    send: (key, msg) => take({ type: 'send', key: wireKey(key), msg }, 'offset', isNumber),
     async assign({ keys, from }) {
-      const asked = { type: 'list_committed_offsets', keys };
+      const asked = { type: 'list_committed_offsets', keys: keys.map(wireKey) };
       const committed = await take<Offsets>(asked, 'offsets', isObject);
-      const places = keys.map((key) => [key, committed[key] ?? null] as const);
+      const places = keys.map((key) => [key, committed[wireKey(key)] ?? null] as const);
       next = Object.fromEntries(
         places.map(([key, offset]) => [key, from === 'start' || offset === null ? 0 : offset + 1]),
       );
@@ -107,11 +107,13 @@ function consumer(take: Take, tell: (body: Body) => Promise<void>): WorkloadClie
       return Object.fromEntries(places);
     },
     async poll({ signal }) {
-      if (Object.keys(last).length > 0) await tell({ type: 'commit_offsets', offsets: last });
+      if (Object.keys(last).length > 0)
+        await tell({ type: 'commit_offsets', offsets: mapKeys(last, wireKey) });
       last = {};
       if (Object.keys(next).length === 0) return {};
-      const asked = { type: 'poll', offsets: { ...next } };
-      const msgs = await take<Record<string, [number, number][]>>(asked, 'msgs', isObject);
+      const asked = { type: 'poll', offsets: mapKeys(next, wireKey) };
+      const polled = await take<Record<string, [number, number][]>>(asked, 'msgs', isObject);
+      const msgs = mapKeys(polled, (key) => `k${key}`);
       // What comes too late is not told either, and has to come once more.
       if (signal.aborted) return msgs;
       for (const [key, messages] of Object.entries(msgs)) {
@@ -123,6 +125,15 @@ function consumer(take: Take, tell: (body: Body) => Promise<void>): WorkloadClie
       return msgs;
     },
   };
+}
+
+/** Maelstrom's Kafka keys are numbers in strings: `k12` is `"12"`. */
+function wireKey(key: string): string {
+  return String(numberOf(key));
+}
+
+function mapKeys<T>(values: Record<string, T>, rename: (key: string) => string): Record<string, T> {
+  return Object.fromEntries(Object.entries(values).map(([key, value]) => [rename(key), value]));
 }
 
 /** `k12` is 12. */

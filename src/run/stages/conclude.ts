@@ -46,6 +46,7 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
     inside: run.invariants.result,
     stopped,
     runtime: spec.runtime,
+    rate: spec.rate,
     availability: spec.availability,
   };
   const { checkers, doubts } = await judgeHistory(history, about, {

@@ -33,7 +33,7 @@ interface Store {
 
 function answer(store: Store, body: Body): Body {
   const { type, value = null, from = null, to = null } = body as Body & JsonObject;
-  const key = JSON.stringify(body['key'] ?? null);
+  const key = canonicalText(body['key'] ?? null);
   const held = store.get(key);
   switch (type) {
     case 'read':
@@ -43,7 +43,7 @@ function answer(store: Store, body: Body): Body {
       return { type: 'write_ok' };
     case 'cas':
       if (held === undefined && body['create_if_not_exists'] !== true) return absent(key);
-      if (held !== undefined && JSON.stringify(held) !== JSON.stringify(from)) {
+      if (held !== undefined && canonicalText(held) !== canonicalText(from)) {
         const text = `${key} holds ${JSON.stringify(held)}, not ${JSON.stringify(from)}`;
         return { type: 'error', code: MaelstromError.preconditionFailed, text };
       }
@@ -52,6 +52,15 @@ function answer(store: Store, body: Body): Body {
     default:
       return unknown(type);
   }
+}
+
+/** Equal values give the same text, whatever the order of their maps' keys. */
+function canonicalText(value: Json): string {
+  return JSON.stringify(value, (_, part: Json) =>
+    typeof part === 'object' && part !== null && !Array.isArray(part)
+      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : part,
+  );
 }
 
 function absent(key: string): Body {

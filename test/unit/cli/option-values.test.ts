@@ -29,7 +29,7 @@ describe('values after flags', () => {
     ['200', 200],
     ['0.5', 0.5],
     ['unlimited', null],
-    ['0', 'refused'],
+    ['0', 0],
     ['-5', 'refused'],
     ['NaN', 'refused'],
     ['Infinity', 'refused'],

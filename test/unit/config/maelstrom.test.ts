@@ -81,20 +81,21 @@ describe('a client', () => {
   it('goes through logs from what was committed, and commits what it has told', async () => {
     const { client, asked } = clientOf(({ type }) =>
       type === 'poll'
-        ? { type: 'poll_ok', msgs: { k1: [[5, 50]] } }
-        : { type: `${type}_ok`, offsets: { k1: 4 } },
+        ? { type: 'poll_ok', msgs: { 1: [[5, 50]] } }
+        : { type: `${type}_ok`, offsets: { 1: 4 } },
     );
     const { assign, poll } = client.kafka;
     expect(await assign({ keys: ['k1', 'k2'], from: 'committed' }, call)).toEqual({
       k1: 4,
       k2: null,
     });
+    expect(await poll(call)).toEqual({ k1: [[5, 50]] });
     await poll(call);
-    await poll(call);
-    expect(asked.slice(1)).toEqual([
-      { type: 'poll', offsets: { k1: 5, k2: 0 } },
-      { type: 'commit_offsets', offsets: { k1: 5 } },
-      { type: 'poll', offsets: { k1: 6, k2: 0 } },
+    expect(asked).toEqual([
+      { type: 'list_committed_offsets', keys: ['1', '2'] },
+      { type: 'poll', offsets: { 1: 5, 2: 0 } },
+      { type: 'commit_offsets', offsets: { 1: 5 } },
+      { type: 'poll', offsets: { 1: 6, 2: 0 } },
     ]);
   });
 });

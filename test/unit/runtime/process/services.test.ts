@@ -31,6 +31,18 @@ it('lin-kv shows what was written last, and changes it at one stroke', () => {
   expect(store('n0', read)).toEqual({ type: 'read_ok', value: [3] });
 });
 
+it('compares keys and values whatever the order of their maps, but not of their lists', () => {
+  const store = ask('lin-kv');
+  store('n0', { type: 'write', key: { x: 1, y: 2 }, value: { a: [{ c: 1, d: 2 }, 3], b: 2 } });
+  const cas = { type: 'cas', key: { y: 2, x: 1 }, to: 0 };
+  expect(store('n1', { ...cas, from: { b: 2, a: [3, { d: 2, c: 1 }] } })).toMatchObject({
+    code: 22,
+  });
+  expect(store('n1', { ...cas, from: { b: 2, a: [{ d: 2, c: 1 }, 3] } })).toEqual({
+    type: 'cas_ok',
+  });
+});
+
 it('seq-kv may lag behind, but goes back for nobody, and shows everybody their own writes', () => {
   const store = ask('seq-kv');
   const seen: number[] = [];

@@ -1,0 +1,66 @@
+// Turns the options of `ordeal maelstrom test` into a request.
+
+import { statSync } from 'node:fs';
+import { UsageError } from '../../base/errors.ts';
+import { workloadsByName } from '../../config/maelstrom/clients.ts';
+import type { TestRequest } from '../../spec/request.ts';
+import { CLIENTS_MAX, type MaelstromOptions } from '../options/maelstrom.ts';
+
+/** Maelstrom's defaults. */
+const NODES = 5;
+const RATE = 5;
+const TIMEOUT_MS = 5_000;
+
+/** `args` are the arguments for the program. Throws a `UsageError`. */
+export function requestOfTest(options: MaelstromOptions, args: readonly string[]): TestRequest {
+  const { bin, latency, rate = RATE } = options;
+  if (bin === null) {
+    const hint = 'ordeal maelstrom test -w echo --bin ./node';
+    throw new UsageError({ message: '--bin is missing: the program of the nodes', hint });
+  }
+  const workload = options.workload ?? 'lin-kv';
+  const nodes = options.nodes?.length ?? options.nodeCount ?? NODES;
+  return {
+    system: 'maelstrom',
+    runtime: 'process',
+    binary: pathOf(bin),
+    nodes,
+    nodeNames: options.nodes ?? undefined,
+    workload: workloadsByName[workload],
+    rate,
+    concurrency: clientsOf(options, nodes),
+    // Maelstrom's clients of lin-kv have a timeout of their own.
+    operationTimeoutMs: workload === 'lin-kv' ? Math.max(10 * latency, 1_000) : TIMEOUT_MS,
+    options: {
+      topology: options.topology,
+      ...(latency === 0 ? {} : { latency, 'latency-dist': options.latencyDist }),
+      ...(args.length === 0 ? {} : { args: JSON.stringify(args) }),
+    },
+    nemesis: options.nemesis ?? [],
+    nemesisIntervalMs: options.nemesis === null ? undefined : options.nemesisInterval,
+    timeLimitMs: options.timeLimit,
+    availability: options.availability ?? undefined,
+    consistency: options.consistencyModels ?? undefined,
+    keys: options.keyCount ?? undefined,
+    operationsPerKeyMax: options.maxWritesPerKey,
+    txnLengthMax: options.maxTxnLength ?? undefined,
+    seed: options.seed ?? undefined,
+    messages: options.messages,
+    out: options.out,
+  };
+}
+
+/** As in Maelstrom, a bare name is a file in the working directory. PATH is the fallback. */
+function pathOf(bin: string): string {
+  if (bin.includes('/')) return bin;
+  return statSync(bin, { throwIfNoEntry: false })?.isFile() === true ? `./${bin}` : bin;
+}
+
+function clientsOf({ concurrency }: MaelstromOptions, nodes: number): number {
+  const clients = concurrency.count * (concurrency.perNode ? nodes : 1);
+  if (clients <= CLIENTS_MAX) return clients;
+  throw new UsageError({
+    message: `--concurrency: expected at most ${CLIENTS_MAX} clients in all, got ${clients}`,
+    hint: 'use fewer nodes, or fewer clients per node',
+  });
+}
