@@ -66,7 +66,10 @@ function testIn(folder: string, files: readonly string[]): StoredTest | null {
     const name = names.find((each) => files.includes(each));
     return name === undefined ? null : join(folder, name);
   };
-  const [history, journal, results] = [first(HISTORIES), first(JOURNALS), first(['results.edn'])];
+  // Maelstrom's history.edn can lack the results of Kafka's final polls; history.txt has them.
+  const isKafka = basename(dirname(realpathSync(folder))) === 'kafka';
+  const history = first(isKafka ? ['history.txt', ...HISTORIES] : HISTORIES);
+  const [journal, results] = [first(JOURNALS), first(['results.edn'])];
   if (history === null && journal === null && results === null) return null;
   return { folder, history: history ?? (results === null ? null : journal), results };
 }

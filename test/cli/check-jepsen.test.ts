@@ -94,6 +94,7 @@ describe("Jepsen's Kafka histories", () => {
 
   it.each([
     ['unseen', poll('[0 10] [1 11]'), 1],
+    ['no recorded result', poll('[0 10] [1 11]') + pair('poll', '[[:poll]]'), 2],
     ['inconsistent-offsets', all + poll('[0 11]'), 1],
     ['poll-skip', all + first + assign('[8 9]') + poll('[2 12]'), 1],
     ['valid', all + first + assign('[8]') + assign('[9]') + poll('[2 12]'), 0],
@@ -148,6 +149,19 @@ describe("elle-cli's flags", () => {
     expect(stdout + stderr).toMatch(output);
     expect(exitCode).toBe(code);
   });
+});
+
+it("a Kafka test is checked by its history.txt, which has the final polls' results", async () => {
+  const sent = pair('send', '[[:send "a" 1]]', '[[:send "a" [0 1]]]');
+  file('kafka/1/history.edn', sent + pair('poll', '[[:poll]]'));
+  const lines = [
+    '0\t:invoke\t:send\t[[:send "a" 1]]',
+    '0\t:ok\t:send\t[[:send "a" [0 1]]]',
+    '0\t:invoke\t:poll\t[[:poll]]',
+    '0\t:ok\t:poll\t[[:poll {"a" [[0 1]]}]]',
+  ];
+  file('kafka/1/history.txt', `${lines.join('\n')}\n`);
+  expect((await check(join(folder, 'kafka/1'))).exitCode).toBe(0);
 });
 
 describe('a store folder', () => {
