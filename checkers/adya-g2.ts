@@ -5,10 +5,9 @@
 // Operation: `insert`, whose value is `[a, b]`, the id of one row and null for the other, for a
 // key; or `[key, [a, b]]`.
 
-import type { Json } from '../src/base/json.ts';
+import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { opNames } from './op-names.ts';
 
 /** Statistics: how many keys there are, and of how many more than one insert succeeded. */
@@ -22,7 +21,7 @@ function checkInserts(history: History): CheckResult {
   const insertedBy = new Map<string, number[]>();
   for (const op of history) {
     if (op.f !== 'insert') continue;
-    const name = canonical(keyOf(op));
+    const name = canonicalJson(keyOf(op));
     const ops = insertedBy.get(name) ?? [];
     insertedBy.set(name, ops);
     if (op.type === 'ok') ops.push(op.index);

@@ -1,9 +1,9 @@
 // Registers whose copies may differ for a while: once all writes are over, everybody comes to read
 // the same (Terry et al. 1995; Vogels, "Eventually Consistent", 2009).
 
+import { canonicalJson } from '../src/base/json.ts';
 import type { History, Op, Process } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
 interface Key {
@@ -60,12 +60,12 @@ function readKeys(history: History): readonly Key[] {
     if (known === undefined) keys.set(key, entry);
     if (type === 'invoke') open.set(process, op);
     if (op.f === 'write') {
-      if (type === 'invoke') entry.written.add(canonical(value));
+      if (type === 'invoke') entry.written.add(canonicalJson(value));
       if (type === 'ok') entry.acknowledged ??= op;
     } else if (type === 'ok') {
       const invoked = open.get(process) ?? op;
       if (invoked.index <= over) continue;
-      const text = canonical(value);
+      const text = canonicalJson(value);
       // Whoever reads last is last.
       entry.last.delete(process);
       entry.last.set(process, { invoked, completed: op, text });
@@ -100,7 +100,7 @@ function anomalyOf(
   }
   if (text === 'null') {
     if (acknowledged === null) return null;
-    const summary = `In the end ${by} found nothing in ${key}, to which ${nameOf(acknowledged.index)} had written ${canonical(acknowledged.value ?? null)}.`;
+    const summary = `In the end ${by} found nothing in ${key}, to which ${nameOf(acknowledged.index)} had written ${canonicalJson(acknowledged.value ?? null)}.`;
     return { kind: 'forgotten-key', key, summary, ops: [acknowledged.index, completed.index] };
   }
   if (written.has(text)) return null;

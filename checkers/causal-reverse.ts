@@ -4,10 +4,9 @@
 //
 // Operations: `write` of a unique value, `read` that returns all values written so far.
 
-import type { Json } from '../src/base/json.ts';
+import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { opNames } from './op-names.ts';
 
 /**
@@ -35,7 +34,7 @@ function checkCausalReverse(history: History): CheckResult {
         statistics: { [MALFORMED_OPERATION]: op.index },
       };
     }
-    const seen = new Set((op.value as readonly Json[]).map((value) => canonical(value)));
+    const seen = new Set((op.value as readonly Json[]).map((value) => canonicalJson(value)));
     // Writes complete before a write began are the first few to complete, so the largest number
     // says it all.
     let expectedCount = 0;
@@ -79,7 +78,7 @@ function writesInTime(history: History): WritesInTime {
   const before = new Map<string, number>();
   for (const op of history as readonly Op[]) {
     if (op.f !== 'write') continue;
-    const value = canonical(op.value ?? null);
+    const value = canonicalJson(op.value ?? null);
     if (op.type === 'invoke') before.set(value, completed.length);
     if (op.type === 'ok') completed.push({ value, index: op.index });
   }

@@ -2,10 +2,9 @@
 // Maelstrom judges such sets, passes an element that some nodes never get, as long as the last read
 // of all happens to show it; here everybody's last read counts.
 
-import type { Json } from '../src/base/json.ts';
+import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { doubtOf, type FinalReading, finalReadings } from './final-readings.ts';
 import { opNames } from './op-names.ts';
 
@@ -31,7 +30,7 @@ export const convergenceChecker: Checker = {
         return { verdict: 'unknown', reason, statistics };
       }
       for (const element of op.f === 'read' ? (value as readonly Json[]) : [value]) {
-        const text = canonical(element);
+        const text = canonicalJson(element);
         if (!known.has(text)) known.set(text, op);
       }
     }
@@ -52,7 +51,9 @@ function lackOf(
   known: ReadonlyMap<string, Op>,
   nameOf: (index: number) => string,
 ): Anomaly | null {
-  const seen = new Set((completed.value as readonly Json[]).map((element) => canonical(element)));
+  const seen = new Set(
+    (completed.value as readonly Json[]).map((element) => canonicalJson(element)),
+  );
   const lacking = [...known].filter(
     ([element, { index }]) => index < invoked.index && !seen.has(element),
   );

@@ -6,10 +6,9 @@
 //
 // 2 never came out, but it may be what the fourth operation took. Without that it would be lost.
 
-import type { Json } from '../src/base/json.ts';
+import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 
 /** What a history says of one queue. */
 interface Queue {
@@ -73,7 +72,7 @@ function readQueues(history: History): readonly Queue[] | string {
     const invoked = open.get(op.process);
     if (op.type === 'invoke') {
       open.set(op.process, op);
-      const element = canonical(op.value ?? null);
+      const element = canonicalJson(op.value ?? null);
       if (op.f === 'dequeue') queue.doubtful++;
       else if (queue.put.has(element))
         return `operation ${op.index}: ${element} was enqueued before`;
@@ -98,7 +97,7 @@ function queueOf(queues: Map<string, Queue>, key: string): Queue {
 function complete(queue: Queue, invoked: Op, op: Op): void {
   if (op.type === 'info') return;
   if (op.f === 'enqueue') {
-    const put = queue.put.get(canonical(invoked.value ?? null));
+    const put = queue.put.get(canonicalJson(invoked.value ?? null));
     if (put !== undefined) put.completed = op;
     return;
   }
@@ -107,7 +106,7 @@ function complete(queue: Queue, invoked: Op, op: Op): void {
   const wasEmpty = (op.value ?? null) === null;
   if (invoked.index > queue.last.began) queue.last = { began: invoked.index, wasEmpty };
   if (wasEmpty) return;
-  const element = canonical(op.value ?? null);
+  const element = canonicalJson(op.value ?? null);
   queue.taken.set(element, [...(queue.taken.get(element) ?? []), op]);
 }
 

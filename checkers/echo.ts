@@ -1,8 +1,8 @@
 // Whoever says something hears the same. Counterpart: Maelstrom's echo workload.
 
+import { canonicalJson } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
 import type { Checker } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 
 /** Operations: `echo`, whose result is its own value. Finds `wrong-echo`. */
 export const echoChecker: Checker = {
@@ -14,7 +14,7 @@ export const echoChecker: Checker = {
       if (op.type === 'invoke') sent.set(op.process, op);
       const invoked = sent.get(op.process);
       if (op.f !== 'echo' || op.type !== 'ok' || invoked === undefined) return [];
-      const [asked, heard] = [invoked, op].map(({ value = null }) => canonical(value));
+      const [asked, heard] = [invoked, op].map(({ value = null }) => canonicalJson(value));
       if (asked === heard) return [];
       const summary = `Client ${op.process} sent ${asked}, and ${heard} came back.`;
       return [{ kind: 'wrong-echo', summary, ops: [invoked.index, op.index] }];

@@ -1,8 +1,8 @@
 // What was asked for and is recorded as failed certainly did not happen, so nobody can see it.
 // Jepsen's checkers of sets and queues take every attempt for possible, and let that pass.
 
+import { canonicalJson } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import { canonical } from './elle/interner.ts';
 
 export interface FailedCalls {
   /** Whether the call of an operation is one of them. */
@@ -22,7 +22,7 @@ export function failedCalls(history: History, f: string): FailedCalls {
       const call = open.get(op.process);
       if (call === undefined) continue;
       failed.add(call);
-      byValue.set(canonical(call.value ?? null), call);
+      byValue.set(canonicalJson(call.value ?? null), call);
     }
   }
   return {

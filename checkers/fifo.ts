@@ -9,9 +9,9 @@
 // which. Then the plainest way is tried, which shows that a history is right; then one that allows
 // more than is possible, which shows that it is wrong; and only then every way.
 
+import { canonicalJson } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import type { Checker } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { independentKeys } from './independent.ts';
 import { linearizable } from './linearizable/checker.ts';
 import { fifoQueue } from './linearizable/models/queue.ts';
@@ -61,12 +61,12 @@ function readQueue(history: History): Queue | null {
     if (invoked.f !== 'dequeue' || completed?.type !== 'ok') continue;
     const { value = null } = completed;
     if (value === null) emptyAt = Math.max(emptyAt, invoked.index);
-    else returned.set(canonical(value), completed);
+    else returned.set(canonicalJson(value), completed);
   }
   const missing = operations.flatMap(({ invoked, completed }) =>
     invoked.f === 'enqueue' &&
     completed?.type === 'ok' &&
-    !returned.has(canonical(invoked.value ?? null))
+    !returned.has(canonicalJson(invoked.value ?? null))
       ? [{ invoked, completed }]
       : [],
   );
@@ -108,7 +108,7 @@ function settled(queue: Queue, how: 'in-order' | 'loose'): History {
     .filter((op) => op.type !== 'info' && !undecided.has(op))
     .map((op) => ({ at: op.index, op }));
   for (const { invoked } of enqueues) {
-    const seen = returned.get(canonical(invoked.value ?? null));
+    const seen = returned.get(canonicalJson(invoked.value ?? null));
     if (seen === undefined) continue;
     // An element can come out before it is put in, if the queue is broken.
     const over = seen.index < invoked.index ? invoked : seen;

@@ -4,10 +4,9 @@
 // What sends and polls say of a key is put together into one log, message by offset. Offsets may
 // have gaps that nobody ever sees; a message is skipped only where somebody else has seen it there.
 
-import type { Json, JsonObject } from '../src/base/json.ts';
+import { canonicalJson, type Json, type JsonObject } from '../src/base/json.ts';
 import type { History, Op, Process } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { findSkippedByAll, type Placed, type Say, type Way, wayAfter } from './kafka-groups.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
@@ -112,7 +111,7 @@ function polledIn(value: Json | undefined, by: Op): ReadonlyMap<string, readonly
     for (const pair of pairs) {
       const [offset, message = null] = Array.isArray(pair) ? (pair as readonly Json[]) : [];
       if (typeof offset !== 'number') return null;
-      placed.push({ offset, message: canonical(message), by });
+      placed.push({ offset, message: canonicalJson(message), by });
     }
     polled.set(key, placed);
   }
@@ -128,7 +127,7 @@ function readLogs(history: History, logs: Map<string, Log>, say: Say, nameOf: Op
       if (type === 'invoke') {
         const sent: Sent = { invoked: op, completed: null };
         sending.set(process, sent);
-        logOf(logs, key).sends.set(canonical(value), sent);
+        logOf(logs, key).sends.set(canonicalJson(value), sent);
         continue;
       }
       const sent = sending.get(process);
@@ -136,7 +135,7 @@ function readLogs(history: History, logs: Map<string, Log>, say: Say, nameOf: Op
       sent.completed = op;
       if (type !== 'ok') continue;
       if (typeof value !== 'number') return op;
-      const message = canonical(sent.invoked.value ?? null);
+      const message = canonicalJson(sent.invoked.value ?? null);
       place(logOf(logs, key), { offset: value, message, by: op }, say, nameOf);
     }
     if (f !== 'poll' || type !== 'ok') continue;

@@ -5,10 +5,9 @@
 // key, value|null]…]`. Of any two reads of a group, one must have seen everything that the other
 // saw.
 
-import type { Json } from '../src/base/json.ts';
+import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
 /** How the keys are grouped. */
@@ -48,12 +47,14 @@ function checkLongFork(history: History, options: LongForkOptions): CheckResult 
     }
     const mops = op.value as readonly (readonly Json[])[];
     if (op.f === 'write' && op.type === 'invoke') {
-      const key = canonical(mops[0]?.[1] ?? null);
+      const key = canonicalJson(mops[0]?.[1] ?? null);
       if (written.has(key)) return unknown(op, `key ${key} is written more than once`);
       written.add(key);
     }
     if (op.f !== 'read' || op.type !== 'ok') continue;
-    const values = new Map(mops.map(([, key, value]) => [canonical(key ?? null), value ?? null]));
+    const values = new Map(
+      mops.map(([, key, value]) => [canonicalJson(key ?? null), value ?? null]),
+    );
     groupSize ??= mops.length;
     if (values.size !== groupSize || mops.length !== groupSize) {
       return unknown(op, `a read must be of ${groupSize} keys`);
@@ -103,7 +104,7 @@ function addForks(
       );
       for (const [key, value] of read.values) {
         const theirs = other.values.get(key) ?? null;
-        if (value !== null && theirs !== null && canonical(value) !== canonical(theirs)) {
+        if (value !== null && theirs !== null && canonicalJson(value) !== canonicalJson(theirs)) {
           return unknown(read.op, `key ${key} is read with two values, but is written once`);
         }
       }

@@ -5,9 +5,9 @@
 // that succeeded must then find its value. This finds values out of thin air and values handed out
 // twice, not lost ones: for those see total-queue.
 
+import { canonicalJson } from '../src/base/json.ts';
 import type { History } from '../src/history/types.ts';
 import type { Checker, CheckResult } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { failedCalls } from './failed-calls.ts';
 import { opNames } from './op-names.ts';
 
@@ -25,7 +25,7 @@ function checkQueue(history: History): CheckResult {
   const failed = failedCalls(history, 'enqueue');
   const waiting = new Map<string, number>();
   for (const op of history) {
-    const value = canonical(op.value ?? null);
+    const value = canonicalJson(op.value ?? null);
     if (op.f === 'enqueue' && op.type === 'invoke' && !failed.has(op)) {
       waiting.set(value, (waiting.get(value) ?? 0) + 1);
     }

@@ -8,10 +8,9 @@
 // Jepsen's, this checker notices duplicates (there the test can never be true) and elements that
 // nobody tried to add.
 
-import type { Json } from '../src/base/json.ts';
+import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { type FailedCalls, failedCalls } from './failed-calls.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
@@ -74,7 +73,7 @@ function checkSetFull(history: History, { linearizable }: SetFullOptions): Check
 }
 
 function noteAdd(elements: Map<string, Element>, op: Op, hasFailed: boolean): void {
-  const value = canonical(op.value ?? null);
+  const value = canonicalJson(op.value ?? null);
   const element = elements.get(value);
   if (op.type === 'invoke' && element !== undefined) element.isPossible ||= !hasFailed;
   if (op.type === 'invoke' && element === undefined) {
@@ -100,7 +99,7 @@ function noteRead(
 ): void {
   const counts = new Map<string, number>();
   for (const one of list) {
-    const value = canonical(one);
+    const value = canonicalJson(one);
     counts.set(value, (counts.get(value) ?? 0) + 1);
   }
   for (const [value, count] of counts) {

@@ -3,10 +3,9 @@
 // Operations: `add` of a value, `read` that returns all values. The last ok read decides: every
 // added value that was acknowledged must be there, and nothing that nobody tried to add.
 
-import type { Json } from '../src/base/json.ts';
+import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { failedCalls } from './failed-calls.ts';
 import { opNames } from './op-names.ts';
 
@@ -28,7 +27,7 @@ function checkSet(history: History): CheckResult {
   const added = new Map<string, Op>();
   let finalRead: Op | undefined;
   for (const op of history) {
-    const value = canonical(op.value ?? null);
+    const value = canonicalJson(op.value ?? null);
     if (op.f === 'add' && op.type === 'invoke') {
       attempted.set(value, op);
       if (!failed.has(op)) possible.add(value);
@@ -44,7 +43,7 @@ function checkSet(history: History): CheckResult {
       statistics: { [MALFORMED_OPERATION]: finalRead.index },
     };
   }
-  const read = new Set((finalRead.value as readonly Json[]).map((value) => canonical(value)));
+  const read = new Set((finalRead.value as readonly Json[]).map((value) => canonicalJson(value)));
   const ok = [...read].filter((value) => attempted.has(value));
   const unexpected = [...read].filter((value) => !attempted.has(value));
   const lost = [...added].filter(([value]) => !read.has(value));

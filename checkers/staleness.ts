@@ -8,9 +8,9 @@
 // A write is later than the one that was read only if it began when that was over; where two were
 // under way at the same time, the one that suits the system best counts as the later.
 
+import { canonicalJson } from '../src/base/json.ts';
 import type { History, Op, Process } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { opNames } from './op-names.ts';
 
 export interface StalenessOptions {
@@ -45,7 +45,7 @@ export function stalenessChecker({ maxStaleness, maxVersionsBehind }: StalenessO
         const found = lagOf({ began, ended }, writes.get(key) ?? new Map());
         const by = nameOf(ended.index);
         if (found === null) {
-          const summary = `${by} read ${canonical(value)} in ${key}, which nobody had written.`;
+          const summary = `${by} read ${canonicalJson(value)} in ${key}, which nobody had written.`;
           anomalies.push({ kind: 'unwritten-read', key, summary, ops: [ended.index] });
           continue;
         }
@@ -55,7 +55,7 @@ export function stalenessChecker({ maxStaleness, maxVersionsBehind }: StalenessO
         longest = Math.max(longest, ms);
         most = Math.max(most, versions);
         const ops = [since.index, ended.index];
-        const what = `${by} read ${canonical(value)} in ${key}`;
+        const what = `${by} read ${canonicalJson(value)} in ${key}`;
         if (ms > maxStaleness) {
           const summary = `${what}, which ${nameOf(since.index)} had replaced ${Math.floor(ms)} ms before; it may be ${maxStaleness} ms.`;
           anomalies.push({ kind: 'too-stale', key, summary, ops });
@@ -84,7 +84,7 @@ function lagOf(
   { began: read, ended: { index: end, value = null } }: { readonly began: Op; readonly ended: Op },
   writes: ReadonlyMap<string, Write>,
 ): { readonly ms: number; readonly versions: number; readonly since: Op | null } | null {
-  const seen = value === null ? undefined : writes.get(canonical(value));
+  const seen = value === null ? undefined : writes.get(canonicalJson(value));
   if (value !== null && (seen === undefined || seen.began.index > end)) return null;
   const from = seen === undefined ? -1 : (seen.ended?.index ?? Number.POSITIVE_INFINITY);
   const later = [...writes.values()]
@@ -110,10 +110,10 @@ function readKeys(history: History) {
     const began = open.get(process) ?? op;
     if (op.f === 'read') {
       if (type === 'ok') reads.push({ began, ended: op });
-    } else if (type === 'invoke') ofKey.set(canonical(value), { began, ended: null });
-    else if (type === 'ok') ofKey.set(canonical(value), { began, ended: op });
+    } else if (type === 'invoke') ofKey.set(canonicalJson(value), { began, ended: null });
+    else if (type === 'ok') ofKey.set(canonicalJson(value), { began, ended: op });
     // What was refused was never there.
-    else if (type === 'fail') ofKey.delete(canonical(began.value ?? null));
+    else if (type === 'fail') ofKey.delete(canonicalJson(began.value ?? null));
   }
   return { reads, writes };
 }

@@ -6,10 +6,9 @@
 // are unexpected. Values that came out more than once (duplicated), or though their enqueue was not
 // acknowledged (recovered), are only counted.
 
-import type { Json } from '../src/base/json.ts';
+import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { failedCalls } from './failed-calls.ts';
 
 /**
@@ -35,7 +34,7 @@ function checkTotalQueue(history: History): CheckResult {
     const isTaken = (op.f === 'dequeue' || op.f === 'drain') && op.type === 'ok';
     const values = op.f === 'drain' && Array.isArray(op.value) ? op.value : [op.value ?? null];
     for (const one of values as readonly Json[]) {
-      const value = canonical(one);
+      const value = canonicalJson(one);
       if (op.f === 'enqueue' && op.type === 'invoke') {
         add(attempts, value);
         if (!failed.has(op)) possible.add(value);

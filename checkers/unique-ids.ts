@@ -1,10 +1,9 @@
 // Identifiers that must never repeat. Counterpart: jepsen.checker/unique-ids. Operation:
 // `generate`, which returns one.
 
-import type { Json } from '../src/base/json.ts';
+import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { opNames } from './op-names.ts';
 
 /**
@@ -29,7 +28,7 @@ function checkUniqueIds(history: History): CheckResult {
     if (op.type !== 'ok') continue;
     const value = op.value ?? null;
     acknowledged += 1;
-    const name = canonical(value);
+    const name = canonicalJson(value);
     const ops = givenBy.get(name);
     if (ops === undefined) givenBy.set(name, [op.index]);
     else ops.push(op.index);
@@ -59,5 +58,7 @@ function checkUniqueIds(history: History): CheckResult {
 
 /** Numbers by size, everything else by its text. */
 function before(a: Json, b: Json): boolean {
-  return typeof a === 'number' && typeof b === 'number' ? a < b : canonical(a) < canonical(b);
+  return typeof a === 'number' && typeof b === 'number'
+    ? a < b
+    : canonicalJson(a) < canonicalJson(b);
 }

@@ -10,10 +10,9 @@
 // The log must agree with the order of the writes in time: what was acknowledged before another was
 // asked for comes before it.
 
-import type { Json, JsonObject } from '../src/base/json.ts';
+import { canonicalJson, type Json, type JsonObject } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
-import { canonical } from './elle/interner.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
 interface Write {
@@ -78,14 +77,14 @@ export const watchChecker: Checker = {
 function logOf(logs: Map<string, Log>, key: string): Log {
   const known = logs.get(key);
   if (known !== undefined) return known;
-  const places = new Map([[canonical(null), 0]]);
+  const places = new Map([[canonicalJson(null), 0]]);
   const log: Log = { key, writes: new Map(), events: [], places, anomaly: null };
   logs.set(key, log);
   return log;
 }
 
 function noteWrite({ writes }: Log, invoked: Op, op: Op): void {
-  const value = canonical(invoked.value ?? null);
+  const value = canonicalJson(invoked.value ?? null);
   if (op.type === 'invoke') writes.set(value, { invoked, completed: null });
   const write = writes.get(value);
   if (write !== undefined && (op.type === 'ok' || op.type === 'fail')) write.completed = op;
@@ -95,9 +94,9 @@ function noteWrite({ writes }: Log, invoked: Op, op: Op): void {
 function noteAnswer(log: Log, invoked: Op, op: Op, nameOf: OpNames): string | null {
   const { events, next } = (op.value ?? {}) as JsonObject;
   if (!Array.isArray(events) || next === undefined) return 'a watch must return {events, next}';
-  const start = log.places.get(canonical(invoked.value ?? null));
+  const start = log.places.get(canonicalJson(invoked.value ?? null));
   if (start === undefined) return 'a watch must begin where another one ended, or at the start';
-  const values = events.map((event) => canonical(event));
+  const values = events.map((event) => canonicalJson(event));
   for (const [turn, value] of values.entries()) {
     const known = log.events[start + turn];
     if (known?.value === value) continue;
@@ -106,7 +105,7 @@ function noteAnswer(log: Log, invoked: Op, op: Op, nameOf: OpNames): string | nu
     log.events.push({ value, by: op });
   }
   const end = start + values.length;
-  const named = canonical(next);
+  const named = canonicalJson(next);
   const before = log.places.get(named) ?? end;
   log.places.set(named, end);
   if (before === end) return null;

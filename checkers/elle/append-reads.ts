@@ -7,12 +7,11 @@
 //   duplicate-elements  [1 1]
 //   incompatible-order  [1 2] and [1 3] of the same key: no list that only grows was ever both
 
-import type { Json } from '../../src/base/json.ts';
+import { canonicalJson, type Json } from '../../src/base/json.ts';
 import { appendOfSlot, slotOfRead } from './append-graph.ts';
 import { type AppendOrders, appendOf } from './append-orders.ts';
 import { type Findings, show, showApart, showKey } from './findings.ts';
 import type { Doubt } from './half-done.ts';
-import { canonical } from './interner.ts';
 import { FAIL, opIndex, type TransactionTable } from './transactions.ts';
 
 /** Where in a list the first bad element of each sort is; NONE when there is none. */
@@ -79,7 +78,7 @@ function landmarks(table: TransactionTable, key: number, list: readonly Json[]):
     const append = appendOf(mops, key, value);
     if (append < 0) garbage = Math.min(garbage, i);
     else if (table.outcome[mops.txn[append]!] === FAIL) failed = Math.min(failed, i);
-    const identity = typeof value === 'object' && value !== null ? canonical(value) : value;
+    const identity = typeof value === 'object' && value !== null ? canonicalJson(value) : value;
     const times = seen.get(identity) ?? 0;
     if (times > 0 && times >= timesFailed(table, append)) duplicate = Math.min(duplicate, i);
     seen.set(identity, times + 1);

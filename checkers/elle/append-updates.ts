@@ -6,9 +6,9 @@
 //   dirty-update  the append of 1 failed, yet a committed transaction's append of 2 comes after
 //                 it in [1 2]
 
+import { canonicalJson } from '../../src/base/json.ts';
 import type { AppendOrders } from './append-orders.ts';
 import { type Findings, listed, show, showKey } from './findings.ts';
-import { canonical } from './interner.ts';
 import { type MicroOpColumns, WRITE } from './micro-ops.ts';
 import { FAIL, OK, opIndex, type TransactionTable } from './transactions.ts';
 
@@ -40,7 +40,7 @@ export function checkLostUpdates(
       else addTo(groups, state, first, read);
       continue;
     }
-    const state = `${key} ${canonical(list)}`;
+    const state = `${key} ${canonicalJson(list)}`;
     const first = unusual.get(state);
     if (first === undefined) unusual.set(state, read);
     else addTo(groups, state, first, read);

@@ -1,6 +1,6 @@
 // Small integers for JSON values, so that a million transactions fit into typed arrays.
 
-import type { Json } from '../../src/base/json.ts';
+import { canonicalJson, type Json } from '../../src/base/json.ts';
 
 /** The code of null: for a register, the initial state. */
 export const NIL_CODE = 0x7fffffff;
@@ -12,16 +12,7 @@ const DIRECT_LIMIT = 0x40000000;
 export function sameValue(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  return canonical(a as Json) === canonical(b as Json);
-}
-
-/** JSON text with sorted names, so that equal values have equal texts. */
-export function canonical(value: Json): string {
-  if (Array.isArray(value)) return `[${value.map((item) => canonical(item)).join(',')}]`;
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const record = value as { readonly [name: string]: Json };
-  const fields = Object.keys(record).sort();
-  return `{${fields.map((name) => `${JSON.stringify(name)}:${canonical(record[name] as Json)}`).join(',')}}`;
+  return canonicalJson(a as Json) === canonicalJson(b as Json);
 }
 
 /** Gives equal values equal int32 codes and different values different ones. */
@@ -37,7 +28,7 @@ export class ValueInterner {
     }
     if (value === null) return NIL_CODE;
     return typeof value === 'object'
-      ? this.#assign(this.#compounds, canonical(value))
+      ? this.#assign(this.#compounds, canonicalJson(value))
       : this.#assign(this.#primitives, value);
   }
 

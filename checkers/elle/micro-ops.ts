@@ -2,9 +2,9 @@
 // `['append', key, value]` and `['r', key, list | null]`; register transactions of `['w', key,
 // value]` and `['r', key, value | null]`.
 
-import type { Json } from '../../src/base/json.ts';
+import { canonicalJson, type Json } from '../../src/base/json.ts';
 import type { Op } from '../../src/history/types.ts';
-import { canonical, NIL_CODE, PairIndex, ValueInterner } from './interner.ts';
+import { NIL_CODE, PairIndex, ValueInterner } from './interner.ts';
 import { int32Column } from './large-columns.ts';
 import { MalformedHistory } from './malformed.ts';
 
@@ -152,7 +152,7 @@ export class MicroOpReader {
 
   #keyId(op: Op, key: Json | undefined): number {
     if (key === undefined || key === null) throw new MalformedHistory(op.index, 'it has no key');
-    const compound = typeof key === 'object' ? canonical(key) : undefined;
+    const compound = typeof key === 'object' ? canonicalJson(key) : undefined;
     const known =
       compound === undefined ? this.#keyIds.get(key) : this.#compoundKeyIds.get(compound);
     if (known !== undefined) return known;

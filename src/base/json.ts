@@ -30,3 +30,12 @@ export function extended<Base extends object, const More extends object>(
   for (const name in more) whole[name] = more[name];
   return whole as Base & More;
 }
+
+/** JSON text with object keys sorted, equal for equal values. */
+export function canonicalJson(value: Json): string {
+  if (value === null || typeof value !== 'object') return JSON.stringify(value);
+  if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
+  const object = value as JsonObject;
+  const names = Object.keys(object).sort();
+  return `{${names.map((name) => `${JSON.stringify(name)}:${canonicalJson(object[name] as Json)}`).join(',')}}`;
+}

@@ -2,6 +2,7 @@
 // become times of the events; where a call and a return fall on the same moment the call comes
 // first, because they are concurrent.
 
+import { canonicalJson } from '../base/json.ts';
 import {
   type OperationColumns,
   OUTCOME_FAIL,
@@ -12,7 +13,7 @@ import {
 } from './columns.ts';
 import { PRECONDITION_FAILED } from './refusal.ts';
 import type { Op, OpType } from './types.ts';
-import { ABSENT, canonicalJson } from './value-pool.ts';
+import { ABSENT } from './value-pool.ts';
 
 /**
  * The events of `columns`. An indeterminate operation returns with `info` only where its process

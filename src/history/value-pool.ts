@@ -2,7 +2,7 @@
 // from 0 to 2^31 - 1 is its own code and needs no table; everything else is numbered downwards from
 // below the constants.
 
-import type { Json } from '../base/json.ts';
+import { canonicalJson, type Json } from '../base/json.ts';
 
 /** Code of a value that was not given at all, which is not the same as `null`. */
 export const ABSENT = -1;
@@ -79,13 +79,4 @@ export class ValuePool {
     this.#pooled.push(value);
     return FIRST_POOLED - (this.#pooled.length - 1);
   }
-}
-
-/** JSON text with object keys sorted, equal for equal values. */
-export function canonicalJson(value: Json): string {
-  if (value === null || typeof value !== 'object') return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
-  const object = value as { readonly [name: string]: Json };
-  const names = Object.keys(object).sort();
-  return `{${names.map((name) => `${JSON.stringify(name)}:${canonicalJson(object[name] as Json)}`).join(',')}}`;
 }

@@ -2,8 +2,7 @@
 // matter here, only which file was written to or read. A refusal says that a name was taken, or
 // that there was no such file.
 
-import { type Json, type JsonObject, objectIn } from '../../../src/base/json.ts';
-import { canonicalJson } from '../../../src/history/value-pool.ts';
+import { canonicalJson, type Json, type JsonObject, objectIn } from '../../../src/base/json.ts';
 import { type Model, type Operation, outcomeNote } from '../model.ts';
 import { sameJson, unknownFunction } from './same-json.ts';
 

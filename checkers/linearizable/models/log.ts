@@ -1,8 +1,7 @@
 // An append log: append an element at the end, read the whole list. State: the list.
 // Counterpart: the list-append workloads, for one key at a time.
 
-import type { Json } from '../../../src/base/json.ts';
-import { canonicalJson } from '../../../src/history/value-pool.ts';
+import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import type { Model } from '../model.ts';
 import { sameJson, unknownFunction } from './same-json.ts';
 

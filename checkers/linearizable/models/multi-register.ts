@@ -2,8 +2,7 @@
 // 1, y: 2}`. Or as Knossos writes it, `txn [["write", "x", 1], ["read", "y", 2]]`, one after the
 // other. Counterpart: knossos.model/multi-register; but there a read of nil may have seen anything.
 
-import type { Json, JsonObject } from '../../../src/base/json.ts';
-import { canonicalJson } from '../../../src/history/value-pool.ts';
+import { canonicalJson, type Json, type JsonObject } from '../../../src/base/json.ts';
 import type { Model } from '../model.ts';
 import { sameJson, unknownFunction } from './same-json.ts';
 

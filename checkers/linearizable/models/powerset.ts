@@ -2,8 +2,7 @@
 // model deterministic: its state is the set of states that are possible, and an operation is
 // impossible when that set becomes empty. Counterpart: porcupine's NondeterministicModel.ToModel.
 
-import type { Json } from '../../../src/base/json.ts';
-import { canonicalJson } from '../../../src/history/value-pool.ts';
+import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import type { Model, Operation } from '../model.ts';
 
 /**

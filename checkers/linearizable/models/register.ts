@@ -3,8 +3,7 @@
 // one that was refused says that the value was another one at some moment, as in porcupine's model
 // of etcd. Counterpart: knossos.model/cas-register.
 
-import type { Json } from '../../../src/base/json.ts';
-import { canonicalJson } from '../../../src/history/value-pool.ts';
+import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import { type Model, type Operation, outcomeNote } from '../model.ts';
 import { sameJson, unknownFunction } from './same-json.ts';
 

@@ -1,7 +1,6 @@
 // Equality of JSON values, quick where they are plain.
 
-import type { Json } from '../../../src/base/json.ts';
-import { canonicalJson } from '../../../src/history/value-pool.ts';
+import { canonicalJson, type Json } from '../../../src/base/json.ts';
 
 /** True when both are the same JSON value, whatever the order of object keys. */
 export function sameJson(a: Json | undefined, b: Json | undefined): boolean {

@@ -2,8 +2,7 @@
 // that is sure of what it was told goes only as far as everything is known; another may run ahead
 // of it on assumptions, from a copy.
 
-import type { Json } from '../../../src/base/json.ts';
-import { canonicalJson } from '../../../src/history/value-pool.ts';
+import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import type { Model, Operation } from '../model.ts';
 import { guarded } from '../tables/classes.ts';
 import { OnlineFrontier } from './frontier.ts';

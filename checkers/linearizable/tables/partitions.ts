@@ -2,9 +2,8 @@
 // & Wing 1990), so the history is split by key, or as the model says, and the parts are decided one
 // by one.
 
-import type { Json } from '../../../src/base/json.ts';
+import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import type { OperationColumns } from '../../../src/history/columns.ts';
-import { canonicalJson } from '../../../src/history/value-pool.ts';
 import { ValueIndex } from '../decide/value-index.ts';
 import { TURN_QUESTIONS } from '../in-turns.ts';
 import type { Model } from '../model.ts';

@@ -1,8 +1,7 @@
 // The model as a table: state number × class number → state number. Filled as the search goes, so a
 // model's own functions run once per pair that is met, however many configurations meet it.
 
-import type { Json } from '../../../src/base/json.ts';
-import { canonicalJson } from '../../../src/history/value-pool.ts';
+import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import type { Model, Operation } from '../model.ts';
 import { guarded } from './classes.ts';
 import { doubled } from './doubled.ts';

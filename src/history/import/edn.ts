@@ -5,8 +5,7 @@
 // own JSON has it); a tag is dropped and its value kept. A whole number that a double cannot hold
 // is kept exactly, as a string of its digits.
 
-import type { Json } from '../../base/json.ts';
-import { canonicalJson } from '../value-pool.ts';
+import { canonicalJson, type Json } from '../../base/json.ts';
 import { arrayOf } from './array-of.ts';
 import { BLANKS, characterOf, EdnError, escapedString, numberOf, tokenAt } from './edn-atoms.ts';
 

@@ -1,12 +1,11 @@
 // What becomes of the events of a file: columns for the linearizability checker, ops for every
 // other.
 
-import type { Json } from '../../base/json.ts';
+import { canonicalJson, type Json } from '../../base/json.ts';
 import type { OperationColumns } from '../columns.ts';
 import { EventColumnsBuilder } from '../event-columns.ts';
 import { HistoryError } from '../history-error.ts';
 import type { Op } from '../types.ts';
-import { canonicalJson } from '../value-pool.ts';
 import type { EventSink, ImportedEvent } from './event.ts';
 
 /** Pairs events into the columns of their operations; what is not a client's is left out. */

@@ -3,8 +3,7 @@
 // tag of its own is given to who knows the tag. Written after the table of codes of
 // https://github.com/Datomic/fressian.
 
-import type { Json } from '../../base/json.ts';
-import { canonicalJson } from '../value-pool.ts';
+import { canonicalJson, type Json } from '../../base/json.ts';
 import { sorted } from './edn.ts';
 import { isExact } from './exact-numbers.ts';
 

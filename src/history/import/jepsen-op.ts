@@ -2,12 +2,11 @@
 //   {:index 3, :time 9, :type :ok, :process 0, :f :read, :value 4}
 // Only `:type` is always there.
 
-import type { Json, JsonObject } from '../../base/json.ts';
+import { canonicalJson, type Json, type JsonObject } from '../../base/json.ts';
 import { isObject } from '../op-shape.ts';
 import { badInput, type Place, quoted } from '../place.ts';
 import { isRefusal } from '../refusal.ts';
 import type { OpError, OpType } from '../types.ts';
-import { canonicalJson } from '../value-pool.ts';
 import type { ImportedEvent } from './event.ts';
 import { wideTimeOf } from './wide-times.ts';
 

@@ -2,7 +2,7 @@
 // after and nothing more, and a clock that never says the same twice. No fault reaches them.
 // Counterpart: Maelstrom's services, by their documentation (doc/services.md).
 
-import type { Json, JsonObject } from '../../base/json.ts';
+import { canonicalJson, type Json, type JsonObject } from '../../base/json.ts';
 import type { Random } from '../../base/random.ts';
 import { MaelstromError } from '../../node/errors.ts';
 import type { Body } from '../../node/types.ts';
@@ -33,7 +33,7 @@ interface Store {
 
 function answer(store: Store, body: Body): Body {
   const { type, value = null, from = null, to = null } = body as Body & JsonObject;
-  const key = canonicalText(body['key'] ?? null);
+  const key = canonicalJson(body['key'] ?? null);
   const held = store.get(key);
   switch (type) {
     case 'read':
@@ -43,7 +43,7 @@ function answer(store: Store, body: Body): Body {
       return { type: 'write_ok' };
     case 'cas':
       if (held === undefined && body['create_if_not_exists'] !== true) return absent(key);
-      if (held !== undefined && canonicalText(held) !== canonicalText(from)) {
+      if (held !== undefined && canonicalJson(held) !== canonicalJson(from)) {
         const text = `${key} holds ${JSON.stringify(held)}, not ${JSON.stringify(from)}`;
         return { type: 'error', code: MaelstromError.preconditionFailed, text };
       }
@@ -52,15 +52,6 @@ function answer(store: Store, body: Body): Body {
     default:
       return unknown(type);
   }
-}
-
-/** Equal values give the same text, whatever the order of their maps' keys. */
-function canonicalText(value: Json): string {
-  return JSON.stringify(value, (_, part: Json) =>
-    typeof part === 'object' && part !== null && !Array.isArray(part)
-      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : part,
-  );
 }
 
 function absent(key: string): Body {

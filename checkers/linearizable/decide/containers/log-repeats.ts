@@ -3,9 +3,8 @@
 // that an element stands there takes n appends of it. Which append made which is left open, so what
 // this does not refute is for a search.
 
-import type { Json } from '../../../../src/base/json.ts';
+import { canonicalJson, type Json } from '../../../../src/base/json.ts';
 import { OUTCOME_INFO } from '../../../../src/history/columns.ts';
-import { canonicalJson } from '../../../../src/history/value-pool.ts';
 import { TURN_ITEMS } from '../../in-turns.ts';
 import type { CheckedColumns } from '../../tables/checked-columns.ts';
 import { type DirectOutcome, invalid, UNDECIDED } from '../outcome.ts';

@@ -6,9 +6,8 @@
 //   read → [1 2]  says: append 1, reads of [1], append 2, reads of [1 2],
 //                 and whatever else after that
 
-import type { Json } from '../../../../src/base/json.ts';
+import { canonicalJson, type Json } from '../../../../src/base/json.ts';
 import { OUTCOME_FAIL, OUTCOME_INFO, OUTCOME_REFUSED } from '../../../../src/history/columns.ts';
-import { canonicalJson } from '../../../../src/history/value-pool.ts';
 import { TURN_ITEMS } from '../../in-turns.ts';
 import type { CheckedColumns } from '../../tables/checked-columns.ts';
 import type { DirectOutcome } from '../outcome.ts';

@@ -6,9 +6,8 @@ import { checkSync as checkLinearizableSync } from '../../../../checkers/lineari
 import type { Model, Operation } from '../../../../checkers/linearizable/model.ts';
 import { kv } from '../../../../checkers/linearizable/models/kv.ts';
 import { operationOf } from '../../../../checkers/linearizable/tables/classes.ts';
-import type { Json } from '../../../../src/base/json.ts';
+import { canonicalJson, type Json } from '../../../../src/base/json.ts';
 import { OUTCOME_FAIL } from '../../../../src/history/columns.ts';
-import { canonicalJson } from '../../../../src/history/value-pool.ts';
 import { columnsOf, type Drawn } from './hand-written.ts';
 import { drawsFrom } from './random-histories.ts';
 import { historyOf, SUBJECTS } from './random-models.ts';
