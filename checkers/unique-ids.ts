@@ -58,7 +58,12 @@ function checkUniqueIds(history: History): CheckResult {
 
 /** Numbers by size, everything else by its text. */
 function before(a: Json, b: Json): boolean {
-  return typeof a === 'number' && typeof b === 'number'
-    ? a < b
-    : canonicalJson(a) < canonicalJson(b);
+  const [first, second] = [sizeOf(a), sizeOf(b)];
+  return first !== null && second !== null ? first < second : canonicalJson(a) < canonicalJson(b);
+}
+
+/** Histories hold an integer that a double would round as a string of its digits. */
+function sizeOf(id: Json): number | bigint | null {
+  if (typeof id === 'number') return id;
+  return typeof id === 'string' && /^-?\d{16,}$/.test(id) ? BigInt(id) : null;
 }

@@ -18,6 +18,7 @@ import {
   readStoredRun,
   writeRunFile,
 } from '../run/stored-run.ts';
+import { trafficResults } from '../run/traffic.ts';
 import type { Doubt, FaultRecord, RunResults, RunSpec } from '../run/types.ts';
 import { countOperations, judgeRun } from '../run/verdict.ts';
 import { INSIDE } from '../system/invariant.ts';
@@ -149,6 +150,7 @@ function assemble(
     doubts,
     faults,
     operations: countOperations(history),
+    ...trafficResults(before?.messages ?? null, countOperations(history)),
     reachedRate: before?.reachedRate ?? null,
     ...(before?.outsidePromise === undefined ? {} : { outsidePromise: before.outsidePromise }),
     nodes: before?.nodes ?? {},

@@ -7,7 +7,7 @@ import { formatDuration, formatMoment } from '../base/duration.ts';
 import type { Json } from '../base/json.ts';
 import { count, formatNumber } from '../base/text.ts';
 import type { History } from '../history/types.ts';
-import type { RunResults, RunSpec } from '../run/types.ts';
+import type { RunResults, RunSpec, Traffic } from '../run/types.ts';
 import { INSIDE } from '../system/invariant.ts';
 import type { PlantedBug } from '../system/system.ts';
 import { findingsOf } from './account.ts';
@@ -132,12 +132,26 @@ function countLines(run: ReportedRun): Line[] {
       ...(latency === null ? [] : [span('dim', `; ${latency}`)]),
       ...rateSpans(run),
     ],
+    ...trafficLines(results),
     checkers.flatMap(([name, result], position) => [
       position === 0 ? 'checkers: ' : ', ',
       `${name} `,
       span(result.verdict, result.verdict),
     ]),
     ...checkers.flatMap(([, { statistics }]) => judgedLine(statistics)),
+  ];
+}
+
+/** The numbers by which Maelstrom programs are graded. */
+function trafficLines({ messages, availability = null }: RunResults): Line[] {
+  if (messages === undefined || availability === null) return [];
+  const text = ({ sent, perOperation }: Traffic, what: string): string =>
+    `${formatNumber(sent)} ${what} (${perOperation?.toFixed(1)} per operation)`;
+  // Rounded down, so that 100 % means every operation.
+  const percent = Math.floor(availability * 10_000 + 1e-9) / 100;
+  return [
+    [`messages: ${text(messages.servers, 'between servers')}, ${text(messages.all, 'in all')}`],
+    [`availability: ${percent} %`],
   ];
 }
 

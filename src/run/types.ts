@@ -189,6 +189,10 @@ export interface RunResults {
    * runs of older versions.
    */
   readonly reachedRate?: number | null;
+  /** Maelstrom programs only. `servers` includes the messages of services. */
+  readonly messages?: Readonly<Record<'all' | 'clients' | 'servers', Traffic>>;
+  /** Maelstrom programs only: the fraction of operations that ended `ok`; null without any. */
+  readonly availability?: number | null;
   /**
    * What the system takes for granted and the faults broke, in words that go on after "it assumes
    * that": whatever came of it is no broken promise. Absent: nothing.
@@ -209,6 +213,14 @@ export interface RunResults {
   readonly liveness?: LivenessAttempt | null;
   /** Absent in runs of older versions. */
   readonly reached?: Reached;
+}
+
+/** Messages of one kind, counted as Maelstrom counts them. */
+export interface Traffic {
+  readonly sent: number;
+  readonly received: number;
+  /** Sent messages per invoked operation; null without operations. */
+  readonly perOperation: number | null;
 }
 
 /** What a run came near, besides what its faults struck. */

@@ -28,7 +28,7 @@ describe('a right node', () => {
       ...['--time-limit', '4', '--rate', '20', '--latency', '5', '--seed', '1'],
     );
     expect(stdout).toMatch(/^valid {2}no violation found in maelstrom \(broadcast, 3 nodes/);
-    expect(stdout).toMatch(/^Messages {2}\d+ between nodes, \d+\.\d for each operation$/m);
+    expect(stdout).toMatch(/^ {2}messages: \d+ between servers \(\d+\.\d per operation\)/m);
     expect(stdout).toMatch(/^Spreading {2}\d+ ms in the median, \d+ ms at most$/m);
     expect(exitCode).toBe(0);
   });

@@ -3,16 +3,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
-import type { Json, JsonObject } from '../../base/json.ts';
+import { objectIn } from '../../base/json.ts';
 import { packageRoot } from '../../base/package-root.ts';
 import { hintFor } from '../../base/suggest.ts';
-import { formatNumber } from '../../base/text.ts';
 import { workloadsByName } from '../../config/maelstrom/clients.ts';
 import { openRegistry, registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
 import { readJsonLines } from '../../report/stored/read-lines.ts';
 import type { RunOutcome } from '../../run/types.ts';
-import { ClientLinks } from '../../runtime/client-links.ts';
 import type { RecordMessage } from '../../runtime/message-trace.ts';
 import { chooseParts } from '../../spec/choose-parts.ts';
 import { type CommandContext, readOptions } from '../command.ts';
@@ -74,52 +72,35 @@ async function test(
       { ...request, seed: seed === null ? undefined : seed + done },
       registry,
     );
-    const traffic = new Traffic(output, options);
-    const result = await runChosen(output, chosen, { json, verbose: false }, traffic.record);
-    if (result.outcome !== null && !json) output.result(traffic.linesOf(result.outcome));
+    const logger = messageLogger(output, options);
+    const result = await runChosen(output, chosen, { json, verbose: false }, logger);
+    if (result.outcome !== null && !json) output.result(spreadingLines(result.outcome));
     if (result.outcome !== null && options.logStderr) printLogs(output, result.outcome);
     exitCode = result.exitCode;
   }
   return exitCode;
 }
 
-/** What nodes say to each other: the challenges ask for how much, and for how long it takes. */
-class Traffic {
-  readonly #output: Output;
-  readonly #options: MaelstromOptions;
-  #sent = 0;
-
-  constructor(output: Output, options: MaelstromOptions) {
-    this.#output = output;
-    this.#options = options;
-  }
-
-  readonly record: RecordMessage = (message) => {
-    const { logNetSend, logNetRecv } = this.#options;
-    const isSent = message.event === 'sent';
-    if (isSent && !ClientLinks.owns({ from: message.src, to: message.dest })) this.#sent++;
-    if (!(isSent ? logNetSend : logNetRecv && message.event === 'received')) return;
-    const { src, dest, body } = message;
+/** Prints messages for --log-net-send and --log-net-recv; undefined without these flags. */
+function messageLogger(
+  output: Output,
+  { logNetSend, logNetRecv }: MaelstromOptions,
+): RecordMessage | undefined {
+  if (!logNetSend && !logNetRecv) return undefined;
+  return ({ event, src, dest, body }) => {
+    const isSent = event === 'sent';
+    if (!(isSent ? logNetSend : logNetRecv && event === 'received')) return;
     const text = ` ${src} → ${dest} ${JSON.stringify(body)}`;
-    this.#output.progress([span('dim', isSent ? 'send  ' : 'recv  '), text]);
+    output.progress([span('dim', isSent ? 'send  ' : 'recv  '), text]);
   };
+}
 
-  linesOf({ results }: RunOutcome): readonly Line[] {
-    const { invoked } = results.operations;
-    const each = invoked === 0 ? 0 : this.#sent / invoked;
-    const messages = `${formatNumber(this.#sent)} between nodes, ${each.toFixed(1)} for each operation`;
-    const { statistics = null } = results.checkers['set-full'] ?? {};
-    const latencies = (statistics as JsonObject | null)?.['stable-latencies'] as
-      | Readonly<Record<string, Json>>
-      | undefined;
-    return [
-      [''],
-      ['Messages  ', messages],
-      ...(latencies === undefined
-        ? []
-        : [[`Spreading  ${latencies['0.5']} ms in the median, ${latencies['1']} ms at most`]]),
-    ];
-  }
+/** How long a broadcast takes to reach all nodes; the challenges set limits for it. */
+function spreadingLines({ results }: RunOutcome): readonly Line[] {
+  const { statistics } = results.checkers['set-full'] ?? {};
+  const { '0.5': median, '1': most } = objectIn(objectIn(statistics)['stable-latencies']);
+  if (median === undefined) return [];
+  return [[''], [`Spreading  ${median} ms in the median, ${most} ms at most`]];
 }
 
 function printLogs(output: Output, { results, directory }: RunOutcome): void {

@@ -5,10 +5,12 @@ import { type EngineLostError, InterruptedError, messageOf } from '../../base/er
 import { reachedBy } from '../../coverage/reached.ts';
 import { brokenAssumptions } from '../../faults/assumptions.ts';
 import type { History } from '../../history/types.ts';
+import type { MessageCounts } from '../../runtime/abilities/messages.ts';
 import { asksForFaults, hasGeneratedPlan, judgeHistory, untallied } from '../judge.ts';
 import { lossOf } from '../live/failures.ts';
 import type { LiveRun } from '../live-run.ts';
 import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from '../run-checkers.ts';
+import { trafficResults } from '../traffic.ts';
 import type { RunOutcome, RunResults } from '../types.ts';
 import { countOperations, judgeRun, reachedRate } from '../verdict.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -17,9 +19,10 @@ import { storeResults } from './store.ts';
 /** What a run leaves in memory. */
 interface Happened extends Pick<LiveRun, 'faults' | 'stopped' | 'moments'> {
   readonly history: History;
+  readonly messages: MessageCounts | null;
 }
 
-const NOTHING: Happened = { history: [], faults: [], stopped: null, moments: {} };
+const NOTHING: Happened = { history: [], faults: [], stopped: null, moments: {}, messages: null };
 
 /** If the user interrupted the run, stores what there is and throws an `InterruptedError`. */
 export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunOutcome> {
@@ -27,7 +30,8 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
   const { signal, directory, tally = true } = run.dependencies;
   const { history } = live.recording.recorder;
   const { faults, stopped, moments } = live;
-  const happened = { history, faults, stopped, moments };
+  const messages = live.cluster.messages?.counts?.() ?? null;
+  const happened = { history, faults, stopped, moments, messages };
   if (signal.aborted) {
     run.doubts.push({ code: 'interrupted', text: 'the run was interrupted' });
     storeResults(run, resultsOf(run, happened, {}));
@@ -67,17 +71,19 @@ export function concludeLostRun(run: PreparedRun, error: EngineLostError): RunOu
 
 function resultsOf(
   run: PreparedRun,
-  { history, faults, stopped, moments }: Happened,
+  { history, faults, stopped, moments, messages }: Happened,
   checkers: RunResults['checkers'],
 ): RunResults {
   const { spec, dependencies, plan, phases, invariants } = run;
   const { verdict, doubts } = judgeRun(checkers, run.doubts);
+  const operations = countOperations(history);
   return {
     verdict,
     checkers,
     doubts,
     faults,
-    operations: countOperations(history),
+    operations,
+    ...trafficResults(messages, operations),
     reachedRate: reachedRate(history, phases.startsNs),
     ...brokenAssumptions(faults, dependencies.system, spec.options),
     nodes: run.statuses,

@@ -9,6 +9,20 @@ export interface Messages {
   connect(client: string, node: NodeId): Promise<Connection>;
   /** What nodes said against the protocol that they speak; absent: nothing. */
   misspoken?(): readonly Misspoken[];
+  /** The messages so far; present for Maelstrom programs only. */
+  counts?(): MessageCounts;
+}
+
+export interface MessageCounts {
+  /** From or to a client, including `init` and `topology`. */
+  readonly clients: MessageCount;
+  /** Between nodes, and between nodes and services. */
+  readonly servers: MessageCount;
+}
+
+export interface MessageCount {
+  readonly sent: number;
+  readonly received: number;
 }
 
 /** One client's connection to one node. */

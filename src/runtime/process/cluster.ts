@@ -78,7 +78,9 @@ export class ProcessCluster implements Cluster {
     this.processes = createPipedProcesses({ spec, clock, host, switchboard, nodeOf, exited });
     this.links = createRoutedLinks(router, clients);
     if (host.clocks !== undefined) this.clocks = host.clocks;
-    this.messages = createPipedMessages(nodeOf, switchboard, clients);
+    const messages = createPipedMessages(nodeOf, switchboard, clients);
+    const isSpeaker = spec.implementation.kind === 'speaker';
+    this.messages = isSpeaker ? { ...messages, counts: () => router.counts } : messages;
     this.observation = createPipedObservation(events, host);
   }
 

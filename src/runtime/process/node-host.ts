@@ -21,8 +21,10 @@ export interface NodeHost {
   settle(node: NodeId, began: 'life' | 'resumed'): Promise<void>;
   /** A message as the node reads it; `line` is the message as it was written. */
   lineFor(message: Message, line: string): string;
-  /** How long a message between two nodes takes, before faults see it; milliseconds. */
-  latencyMs(): number;
+  /** The body of a reply as its client gets it. */
+  replyIn(message: Message, line: string): Body;
+  /** How long a message takes, before faults see it; milliseconds. */
+  latencyMs(message: Message): number;
   /** Whether a node may send a message in this name. */
   maySend(node: NodeId, name: string): boolean;
   /** What is wrong with a line that a node wrote; null: it is a message, and right. */

@@ -5,7 +5,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { builtFile } from '../../base/built-files.ts';
 import type { HostConfig } from '../../node/host.ts';
-import type { MetricValues, NodeId } from '../../node/types.ts';
+import type { Body, Message, MetricValues, NodeId } from '../../node/types.ts';
 import type { Clocks } from '../abilities/clocks.ts';
 import type { Observation } from '../abilities/observation.ts';
 import { HostClocks } from './abilities/host-clocks.ts';
@@ -72,6 +72,10 @@ export class OwnHost implements NodeHost {
 
   lineFor(_: unknown, line: string): string {
     return line;
+  }
+
+  replyIn({ body }: Message): Body {
+    return body;
   }
 
   latencyMs(): number {

@@ -2,12 +2,13 @@
 // after and nothing more, and a clock that never says the same twice. No fault reaches them.
 // Counterpart: Maelstrom's services, by their documentation (doc/services.md).
 
-import { canonicalJson, type Json, type JsonObject } from '../../base/json.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
 import type { Random } from '../../base/random.ts';
 import { MaelstromError } from '../../node/errors.ts';
 import type { Body } from '../../node/types.ts';
+import { comparableText, stringifyVerbatim } from './wire-numbers.ts';
 
-/** Answers a request of `client`. */
+/** Answers a request of `client`. Both bodies hold numbers in the form of `parseVerbatim`. */
 export type Service = (client: string, body: Body) => Body;
 
 /** By name. */
@@ -33,7 +34,7 @@ interface Store {
 
 function answer(store: Store, body: Body): Body {
   const { type, value = null, from = null, to = null } = body as Body & JsonObject;
-  const key = canonicalJson(body['key'] ?? null);
+  const key = comparableText(body['key'] ?? null);
   const held = store.get(key);
   switch (type) {
     case 'read':
@@ -43,8 +44,8 @@ function answer(store: Store, body: Body): Body {
       return { type: 'write_ok' };
     case 'cas':
       if (held === undefined && body['create_if_not_exists'] !== true) return absent(key);
-      if (held !== undefined && canonicalJson(held) !== canonicalJson(from)) {
-        const text = `${key} holds ${JSON.stringify(held)}, not ${JSON.stringify(from)}`;
+      if (held !== undefined && comparableText(held) !== comparableText(from)) {
+        const text = `${key} holds ${stringifyVerbatim(held)}, not ${stringifyVerbatim(from)}`;
         return { type: 'error', code: MaelstromError.preconditionFailed, text };
       }
       store.set(key, to);

@@ -5,13 +5,20 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { InputError, NodeError, UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
-import type { Message, NodeId } from '../../node/types.ts';
+import type { Body, Message, NodeId } from '../../node/types.ts';
 import type { Misspoken } from '../abilities/messages.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { SpeakerImplementation } from '../implementation.ts';
 import { findCommand } from './commands.ts';
+import { involvesClient } from './message-counter.ts';
 import type { HostParts, NodeHost } from './node-host.ts';
 import { createServices } from './services.ts';
+import {
+  mayLoseNumbers,
+  parseVerbatim,
+  parseWithoutRounding,
+  stringifyVerbatim,
+} from './wire-numbers.ts';
 
 /** How long a node may take to answer what it is told at its start. */
 const GREETING_MS = 10_000;
@@ -41,10 +48,11 @@ export class SpeakerHost implements NodeHost {
     const { router, random } = this.#parts;
     for (const [name, service] of createServices(random.fork('services'))) {
       this.#known.add(name);
-      router.attach(name, (_, { src, body }) => {
+      router.attach(name, (line) => {
+        const { src, body } = parseVerbatim(line) as Message;
         const asked = body.msg_id === undefined ? {} : { in_reply_to: body.msg_id };
         const reply = { src: name, dest: src, body: { ...service(src, body), ...asked } };
-        router.route(JSON.stringify(reply), reply);
+        router.route(stringifyVerbatim(reply), reply, { latencyMs: this.latencyMs(reply) });
         return null;
       });
     }
@@ -74,11 +82,24 @@ export class SpeakerHost implements NodeHost {
   }
 
   /** Each message gets a number, as Maelstrom gives it. */
-  lineFor({ src, dest, body }: Message): string {
-    return JSON.stringify({ id: this.#messages++, src, dest, body });
+  lineFor({ src, dest, body }: Message, line: string): string {
+    const id = this.#messages++;
+    if (!mayLoseNumbers(line)) return JSON.stringify({ id, src, dest, body });
+    return stringifyVerbatim({ id, src, dest, body: (parseVerbatim(line) as Message).body });
   }
 
-  latencyMs(): number {
+  /**
+   * Large integers that a node chose, such as ids, must stay distinct in the history. A read
+   * returns what clients wrote, so a large integer there is wrong, rounded or not.
+   */
+  replyIn({ body }: Message, line: string): Body {
+    if (body.type === 'read_ok' || !mayLoseNumbers(line)) return body;
+    return (parseWithoutRounding(line) as Message).body;
+  }
+
+  /** As in Maelstrom, messages of services are delayed too, and those of clients are not. */
+  latencyMs(message: Message): number {
+    if (involvesClient(message)) return 0;
     return this.#implementation.latencyMs(this.#parts.spec.options, this.#latencies);
   }
 

@@ -11,12 +11,11 @@ import type { NodeEvents } from '../node-events.ts';
 import { type MessageIds, PendingRequests } from '../pending-requests.ts';
 import type { Child } from './child.ts';
 import { ProcessConnection } from './connection.ts';
+import { HARNESS } from './message-counter.ts';
 import type { NodeHost } from './node-host.ts';
 import type { PipedNode } from './piped-node.ts';
 import { NOBODY_THERE, type Router } from './router.ts';
 
-/** The harness's own end of each node's pipes; what goes over it is no message of the system's. */
-export const HARNESS = 'ordeal';
 /** So many lines of a node that are no messages are kept. */
 const STRAY_LINES_MAX = 1_000;
 
@@ -48,22 +47,25 @@ export class Switchboard {
 
   /** Opens a client's connection to a node, and closes its previous one. */
   open(client: string, { id, connections }: PipedNode): ProcessConnection {
-    const { nodes, clock, router } = this.#parts;
+    const { nodes, clock, router, host } = this.#parts;
     connections.get(client)?.close();
     const connection = new ProcessConnection(client, id, {
       pending: new PendingRequests(clock, this.#messageIds),
       send: (message, traced) =>
-        router.route(JSON.stringify(message), message, traced ?? this.#traceOf(message)),
+        router.route(JSON.stringify(message), message, {
+          traced: traced ?? this.#traceOf(message),
+        }),
       onClose: () => connections.delete(client),
     });
     connections.set(client, connection);
     // A client's replies come from all the nodes it talks to; each goes to the connection with that
     // node.
-    router.attach(client, (_, { src, body }) => {
+    router.attach(client, (line, message) => {
+      const body = host.replyIn(message, line);
       const accepts = (node: PipedNode | undefined): boolean =>
         node?.connections.get(client)?.accept(body) === true;
       // Most often the node that was asked; it may have passed the request on.
-      const isAwaited = accepts(nodes.get(src)) || [...nodes.values()].some(accepts);
+      const isAwaited = accepts(nodes.get(message.src)) || [...nodes.values()].some(accepts);
       return isAwaited ? null : NOBODY_THERE;
     });
     return connection;
@@ -91,7 +93,7 @@ export class Switchboard {
 
   /** Handles one line of a node's stdout. */
   receive(node: PipedNode, line: string): void {
-    const { nodes, clock, router, host, events } = this.#parts;
+    const { router, host, events } = this.#parts;
     const message = messageIn(line);
     // What is harmless must not hide what is not.
     if (this.#misspoken.get(node.id)?.isHarmless !== false) {
@@ -105,10 +107,7 @@ export class Switchboard {
     }
     if (events.isWatched) events.happened(node.id, 'sends', message.body.type);
     const traced = this.#traceOf(message);
-    const latencyMs = nodes.has(message.dest) ? host.latencyMs() : 0;
-    const pass = (): void => router.route(line, message, traced, node.id);
-    if (latencyMs > 0) clock.setTimer(latencyMs, pass);
-    else pass();
+    router.route(line, message, { traced, from: node.id, latencyMs: host.latencyMs(message) });
   }
 
   /** Undefined where a message is not followed, or not from here on. */

@@ -6,9 +6,10 @@ import type { NodeId } from '../../../node/types.ts';
 import type { Processes } from '../../abilities/processes.ts';
 import type { ClusterSpec, NodeExit, NodeState } from '../../types.ts';
 import { startChild } from '../child.ts';
+import { HARNESS } from '../message-counter.ts';
 import type { NodeHost } from '../node-host.ts';
 import type { PipedNode } from '../piped-node.ts';
-import { HARNESS, type Switchboard } from '../switchboard.ts';
+import type { Switchboard } from '../switchboard.ts';
 
 /** How long a node may take to answer its host's first message. */
 const START_TIMEOUT_MS = 20_000;
