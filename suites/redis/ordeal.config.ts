@@ -2,9 +2,10 @@
 // one promoted when the primary seems to be gone.
 
 import type { Redis } from 'ioredis';
-import { attempt, defineConfig, defineSystem, fail, info, type NodeId, ok } from 'ordeal';
+import { defineConfig, defineSystem, fail, info, type NodeId, ok } from 'ordeal';
 import { Connections, connect } from './connections.ts';
 import { findings } from './findings.ts';
+import { Redirects } from './redirects.ts';
 import { Redlock } from './redlock.ts';
 import { FIRST_PORT, PROGRAM, server } from './server.ts';
 
@@ -111,39 +112,40 @@ const redis = defineSystem({
       Number(wait) === 0 || (await primary.wait(Number(wait), timeoutMs / 2)) >= Number(wait);
     const confirmed = async (primary: Redis, timeoutMs: number) =>
       (await isConfirmed(primary, timeoutMs)) ? ok() : info('unconfirmed');
-    const readable = () => (reads === 'replica' ? connections.to('redis') : connections.primary());
+    const redirects = new Redirects(connections);
+    const primary = () => connections.primary();
+    const readable = reads === 'replica' ? () => connections.to('redis') : primary;
     return {
       set: {
         add: (set, element, { timeoutMs }) =>
-          attempt(async () => {
-            const primary = await connections.primary();
-            await primary.sadd(set, element);
-            return confirmed(primary, timeoutMs);
+          redirects.run(set, primary, async (server) => {
+            await server.sadd(set, element);
+            return confirmed(server, timeoutMs);
           }),
-        async read(set, { timeoutMs }) {
-          const primary = await connections.primary();
-          const elements = (await primary.smembers(set)).map(Number);
-          // Who has a write has all that came before it: with this one, what was read.
-          if (Number(wait) > 0) await primary.incr('reads');
-          return (await isConfirmed(primary, timeoutMs)) ? elements : fail('unconfirmed');
-        },
+        read: (set, { timeoutMs }) =>
+          redirects.run(set, primary, async (server) => {
+            const elements = (await server.smembers(set)).map(Number);
+            // A replica that has this write has everything that was read. The braces keep the
+            // key in the set's cluster slot.
+            if (Number(wait) > 0) await server.incr(`{${set}}reads`);
+            return (await isConfirmed(server, timeoutMs)) ? elements : fail('unconfirmed');
+          }),
       },
       register: {
-        async read(key) {
-          const value = await (await readable()).get(key);
-          return value === null ? null : Number(value);
-        },
+        read: (key) =>
+          redirects.run(key, readable, async (server) => {
+            const value = await server.get(key);
+            return value === null ? null : Number(value);
+          }),
         write: (key, value, { timeoutMs }) =>
-          attempt(async () => {
-            const primary = await connections.primary();
-            await primary.set(key, value);
-            return confirmed(primary, timeoutMs);
+          redirects.run(key, primary, async (server) => {
+            await server.set(key, value);
+            return confirmed(server, timeoutMs);
           }),
         cas: (key, [from, to], { timeoutMs }) =>
-          attempt(async () => {
-            const primary = await connections.primary();
-            const done = await primary.eval(COMPARE_AND_SET, 1, key, from ?? '', to);
-            return done === 1 ? confirmed(primary, timeoutMs) : fail('precondition');
+          redirects.run(key, primary, async (server) => {
+            const done = await server.eval(COMPARE_AND_SET, 1, key, from ?? '', to);
+            return done === 1 ? confirmed(server, timeoutMs) : fail('precondition');
           }),
       },
       lock: new Redlock(connections, locks === 'trusted'),

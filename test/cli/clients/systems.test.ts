@@ -3,6 +3,7 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { readHistoryFile } from '../../../src/history/jsonl.ts';
 import { readyClient, readyClients } from '../../../src/library/ordeal.ts';
 import { loadSuite } from '../../../src/registry/suites.ts';
 import { root } from '../../support/imports.ts';
@@ -33,6 +34,18 @@ it.each(Object.entries(programs))('%s', async (name, program) => {
   ];
   const { exitCode, stderr } = await ordeal(['run', `my-${name}`, ...words, '--out', runs]);
   expect(exitCode, stderr).toBe(0);
+});
+
+it('the Redis client follows the redirections of a cluster', async () => {
+  if (!isThere('redis-server', 'the client for redis')) return;
+  const words = 'run my-redis-cluster --runtime process --nemesis none --time-limit 2s --json';
+  const { stdout, stderr } = await ordeal([...words.split(' '), '--config', config, '--out', runs]);
+  const { verdict, directory } = JSON.parse(stdout);
+  expect(verdict, stderr).toBe('valid');
+  const history = readHistoryFile(join(directory, 'history.jsonl'));
+  expect(history.filter(({ error }) => error && error.code !== 'precondition')).toEqual([]);
+  const written = history.filter(({ type, f }) => type === 'ok' && f === 'write');
+  expect(new Set(written.map(({ key }) => key)).size).toBeGreaterThan(2);
 });
 
 it('a connection that is used on after an info is seen, where clients are watched', async () => {

@@ -1,0 +1,79 @@
+// Follows the redirections of Redis Cluster. A command that is answered with MOVED or ASK was not
+// executed, so it is safe to send it again.
+
+import type { Redis } from 'ioredis';
+import { attempt, type NodeId, type Outcome } from 'ordeal';
+import type { Connections } from './connections.ts';
+
+const REDIRECTS_MAX = 5;
+const REDIRECT = /^(MOVED|ASK) \d+ (\S*)/;
+/** Errors with which a cluster node declines a command. */
+const DECLINED = /^(MOVED|ASK|CLUSTERDOWN|TRYAGAIN) /;
+
+type Command<T> = (server: Redis) => Promise<T | Outcome<T>>;
+
+export class Redirects {
+  readonly #connections: Connections;
+  /** The last known owner of each key that was redirected. */
+  readonly #owners = new Map<string, NodeId>();
+
+  constructor(connections: Connections) {
+    this.#connections = connections;
+  }
+
+  /** Runs a command on the server that owns `key`. `first` finds a server if none is known. */
+  run<T>(key: string, first: () => Promise<Redis>, command: Command<T>): Promise<T | Outcome<T>> {
+    return attempt(() => this.#follow(key, first, command), {
+      definite: (error) => error instanceof Error && DECLINED.test(error.message),
+    });
+  }
+
+  async #follow<T>(
+    key: string,
+    first: () => Promise<Redis>,
+    command: Command<T>,
+  ): Promise<T | Outcome<T>> {
+    let owner = this.#owners.get(key);
+    // It is remembered again if it answers.
+    this.#owners.delete(key);
+    let server = await (owner === undefined ? first() : this.#connections.to('redis', owner));
+    for (let redirects = 0; ; redirects++) {
+      try {
+        const result = await command(server);
+        if (owner !== undefined) this.#owners.set(key, owner);
+        return result;
+      } catch (error) {
+        const [, kind, address = ''] = REDIRECT.exec((error as Error).message) ?? [];
+        if (kind === undefined || redirects === REDIRECTS_MAX) throw error;
+        const node = await this.#nodeAt(address, server).catch(() => Promise.reject(error));
+        server = await this.#connections.to('redis', node);
+        if (kind === 'MOVED') owner = node;
+        else await server.asking().catch(() => Promise.reject(error));
+      }
+    }
+  }
+
+  /**
+   * Servers name each other by addresses that a client outside their network may not reach. Their
+   * cluster ids identify them from anywhere.
+   */
+  async #nodeAt(address: string, source: Redis): Promise<NodeId> {
+    const id = clusterIdAt(address, String(await source.call('CLUSTER', 'NODES')));
+    return Promise.any(
+      this.#connections.nodes.map(async (node) => {
+        const server = await this.#connections.to('redis', node);
+        if ((await server.call('CLUSTER', 'MYID')) === id) return node;
+        throw new Error(`${node} is not ${address}`);
+      }),
+    );
+  }
+}
+
+/** Each line of CLUSTER NODES starts with `id ip:port@bus-port[,hostname]`. */
+function clusterIdAt(address: string, nodes: string): string | undefined {
+  for (const line of nodes.split('\n')) {
+    const [, id, ip, port, hostname] = /^(\S+) (\S*):(\d+)@\d+,?([^, ]*)/.exec(line) ?? [];
+    if (address === `${ip}:${port}` || address === `${hostname}:${port}`) return id;
+  }
+  return undefined;
+}
