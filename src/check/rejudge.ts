@@ -58,6 +58,9 @@ export async function rejudgeRun(
   const work = createWork(workload, spec);
   const about = {
     work,
+    operations: workload.operations,
+    phasesNs: before?.phasesNs ?? {},
+    hasProfile: spec.profile !== null,
     plan: asksForFaults(spec) ? (readStoredPlan(directory) ?? []) : null,
     isGenerated: hasGeneratedPlan(spec),
     faults: before?.faults ?? readHealedFaults(directory),
@@ -123,6 +126,8 @@ function keptDoubts(before: RunResults | null): readonly Doubt[] {
   }
   const foundAnew: readonly Doubt['code'][] = [
     'required-operation-missing',
+    'operations-failed',
+    'no-checker',
     'no-operation-under-fault',
     'faults-met-nothing',
     'fault-without-evidence',

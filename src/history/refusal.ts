@@ -35,11 +35,11 @@ export const REFUSED_BY_FALSE: ReadonlySet<string> = new Set([
 export function isRefusal(type: OpType, error: OpError | undefined): boolean {
   if (type !== 'fail') return false;
   if (error === undefined) return true;
-  return REFUSALS.has(plain(error.code)) || plain(error.text) === PRECONDITION_FAILED;
+  return REFUSALS.has(plainWords(error.code)) || plainWords(error.text) === PRECONDITION_FAILED;
 }
 
 /** `Precondition failed`, `precondition_failed` and `preconditionFailed` say the same. */
-function plain(words: string): string {
+export function plainWords(words: string): string {
   return words
     .replace(/([a-z])([A-Z])/g, '$1-$2')
     .toLowerCase()

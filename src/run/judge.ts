@@ -5,17 +5,23 @@ import { AVAILABILITY, checkAvailability } from '../../checkers/availability.ts'
 import type { CheckBudget, CheckResult } from '../../checkers/checker.ts';
 import { type LivenessAttempt, withLiveness } from '../../checkers/liveness.ts';
 import { statsChecker } from '../../checkers/stats.ts';
-import type { WorkloadRun } from '../../workloads/workload.ts';
+import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
 import type { History } from '../history/types.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import { INSIDE } from '../system/invariant.ts';
+import { doubtFailureRate } from './failure-rate.ts';
 import { runCheckers } from './run-checkers.ts';
-import type { Doubt, EarlyStop, FaultRecord, RunSpec } from './types.ts';
-import { doubtEncounters, doubtFaults, doubtRequired, doubtStop } from './verdict.ts';
+import type { Doubt, EarlyStop, FaultRecord, RunResults, RunSpec } from './types.ts';
+import { doubtCheckers, doubtLoad } from './untested.ts';
+import { doubtEncounters, doubtFaults, doubtStop } from './verdict.ts';
 
 /** What is known of a run beside its history. */
 export interface JudgedRun {
   readonly work: Pick<WorkloadRun, 'checkers' | 'required'>;
+  readonly operations: Workload['operations'];
+  readonly phasesNs: RunResults['phasesNs'];
+  /** Whether the run has a simulation profile. */
+  readonly hasProfile: boolean;
   /** Null where no faults were asked for. */
   readonly plan: FaultPlan | null;
   /** See `hasGeneratedPlan`. */
@@ -37,12 +43,6 @@ export interface Findings {
   readonly checkers: Readonly<Record<string, CheckResult>>;
   readonly doubts: readonly Doubt[];
 }
-
-/** Final reads alone could satisfy a workload. */
-const NO_LOAD: Doubt = {
-  code: 'required-operation-missing',
-  text: 'the rate is 0, so nothing was tested',
-};
 
 /** Whether a spec calls for faults at all. */
 export function asksForFaults({ plan, nemesis }: RunSpec): boolean {
@@ -67,20 +67,10 @@ export function untallied({ checkers, required }: JudgedRun['work']): JudgedRun[
 /** Judges the history of a run. */
 export async function judgeHistory(
   history: History,
-  {
-    work,
-    plan,
-    isGenerated,
-    faults,
-    liveness,
-    inside,
-    stopped,
-    runtime,
-    rate,
-    availability,
-  }: JudgedRun,
+  run: JudgedRun,
   budget: CheckBudget,
 ): Promise<Findings> {
+  const { work, plan, isGenerated, faults, liveness, inside, stopped, runtime, availability } = run;
   const judged = await runCheckers(work.checkers, history, budget);
   const checkers = {
     ...withLiveness(judged, history, liveness, work.required),
@@ -92,8 +82,11 @@ export async function judgeHistory(
   // A run that was cut short on purpose was not to do all it could: only whether the violation is
   // one matters.
   if (stopped !== null) return { checkers, doubts: doubtStop(stopped, checkers) };
+  const untested = doubtLoad(history, run);
   const doubts = [
-    ...(rate === 0 ? [NO_LOAD] : doubtRequired(history, work.required)),
+    ...untested,
+    ...(untested.length > 0 ? [] : doubtFailureRate(history, run)),
+    ...doubtCheckers(inside === null ? judged : { ...judged, [INSIDE]: inside }),
     ...doubtFaults(history, plan, faults, isGenerated),
     ...doubtEncounters(faults, runtime),
   ];

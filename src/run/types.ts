@@ -148,6 +148,8 @@ export interface RunObserver {
 export interface Doubt {
   readonly code:
     | 'required-operation-missing'
+    | 'operations-failed'
+    | 'no-checker'
     | 'no-operation-under-fault'
     | 'faults-met-nothing'
     | 'fault-without-evidence'

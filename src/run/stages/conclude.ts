@@ -43,6 +43,9 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
   phases.enter('check', `${history.length} events`);
   const about = {
     work: tally ? work : untallied(work),
+    operations: run.dependencies.workload.operations,
+    phasesNs: phases.startsNs,
+    hasProfile: spec.profile !== null,
     plan: asksForFaults(spec) ? run.plan : null,
     isGenerated: hasGeneratedPlan(spec),
     faults,

@@ -1,0 +1,37 @@
+// Separates the errors that a healthy system returns in normal operation from those that point to
+// a broken client, connection or node.
+
+import { isRefusal, plainWords } from './refusal.ts';
+import type { Op } from './types.ts';
+
+/** Regular answers to any operation. Maelstrom's nodes use the last one for "not the leader". */
+const EXPECTED_CODES: ReadonlySet<string> = new Set([
+  'abort',
+  'aborted',
+  'conflict',
+  'txn-conflict',
+  'not-found',
+  'http-404',
+  'key-does-not-exist',
+  'key-already-exists',
+  'temporarily-unavailable',
+]);
+
+/** How a node says that another node takes this request; matched against `plainWords`. */
+const NOT_LEADER = /\bnot-?(the-|a-)?(writable-)?(leader|primary|master)\b|\bread-?only\b/;
+
+/** The request did not reach a working node, or the node did not understand it. */
+const BROKEN_CODES =
+  /^(e(conn|host|net|notfound|pipe|timedout|ai-).*|http-(40[01357]|5\d\d)|timeout|unreachable|unavailable|closed|no-client|no-reply|not-sent|client-.*|node-not-found|not-supported|malformed-request)$/;
+
+/**
+ * Whether a `fail` or `info` is a regular answer. `canBeRefused`: the workload expects refusals of
+ * this operation (a held lock, an aborted transaction), whose codes each client chooses itself.
+ */
+export function isExpectedError({ type, error }: Op, canBeRefused: boolean): boolean {
+  if (error === undefined || isRefusal(type, error)) return type === 'fail';
+  const code = plainWords(error.code);
+  if (NOT_LEADER.test(`${code} ${plainWords(error.text)}`)) return true;
+  if (type !== 'fail') return false;
+  return EXPECTED_CODES.has(code) || (canBeRefused && !BROKEN_CODES.test(code));
+}

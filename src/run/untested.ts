@@ -1,0 +1,52 @@
+// Runs whose load or checkers could not have revealed a violation. Faults that tested nothing are
+// covered in verdict.ts, and operations that mostly fail in failure-rate.ts.
+
+import { statsChecker } from '../../checkers/stats.ts';
+import type { WorkloadRun } from '../../workloads/workload.ts';
+import type { History, Op } from '../history/types.ts';
+import type { Doubt, RunResults, RunSpec } from './types.ts';
+import { doubtRequired } from './verdict.ts';
+
+export interface LoadContext {
+  readonly work: Pick<WorkloadRun, 'required'>;
+  readonly rate: RunSpec['rate'];
+  readonly phasesNs: RunResults['phasesNs'];
+}
+
+export function doubtLoad(history: History, context: LoadContext): readonly Doubt[] {
+  // Final reads alone could satisfy a workload.
+  if (context.rate === 0) return [untested('the rate is 0')];
+  const missing = doubtRequired(history, context.work.required);
+  if (missing.length > 0) return missing;
+  const operations = history.filter(({ process }) => process !== 'nemesis');
+  if (!operations.some(({ type }) => type === 'ok')) return [untested('no operation succeeded')];
+  const { liveness, heal = Number.POSITIVE_INFINITY } = context.phasesNs;
+  if ((operations[0] as Op).time >= (liveness ?? heal)) {
+    return [untested('no operation began before the time limit')];
+  }
+  return doubtTransactions(operations);
+}
+
+/** A run needs a checker that can find a violation, or invariants. */
+export function doubtCheckers(results: RunResults['checkers']): readonly Doubt[] {
+  if (Object.keys(results).some((name) => name !== statsChecker.name)) return [];
+  return [{ code: 'no-checker', text: 'the workload has no checker, so nothing was checked' }];
+}
+
+/** Reads of an empty database are consistent under every isolation level. */
+function doubtTransactions(operations: History): readonly Doubt[] {
+  if (operations.some((op) => op.type === 'ok' && isWritingTransaction(op))) return [];
+  const last = operations.findLast((op) => op.type !== 'invoke' && isWritingTransaction(op));
+  if (last === undefined) return [];
+  return [untested('no transaction with a write committed', last.error?.text)];
+}
+
+function isWritingTransaction({ f, value }: Op): boolean {
+  if (f !== 'txn' || !Array.isArray(value)) return false;
+  return value.some((step) => Array.isArray(step) && (step[0] === 'w' || step[0] === 'append'));
+}
+
+function untested(reason: string, error?: string): Doubt {
+  const text = `${reason}, so nothing was tested${error === undefined ? '' : `: ${error}`}`;
+  return { code: 'required-operation-missing', text };
+}
