@@ -240,11 +240,11 @@ function step(consumer: Consumer, log: Log, next: Placed, say: Say, nameOf: OpNa
   say(`${kind}poll-skip`, log.key, summary, skipped.by, before.by, next.by);
 }
 
-/** Nobody can have come further than the log goes. */
+/** No offset beyond the end of a log can be committed. Many nodes report 0 for an unused key. */
 function checkCommitted(op: Op, logs: ReadonlyMap<string, Log>, say: Say, nameOf: OpNames): void {
   for (const [key, offset] of Object.entries((op.value ?? {}) as JsonObject)) {
     const end = logs.get(key)?.end ?? -1;
-    if (offset === null || Number(offset) <= end) continue;
+    if (offset === null || Number(offset) <= Math.max(end, 0)) continue;
     const summary = `${nameOf(op.index)} was told that ${key} is committed up to offset ${String(offset)}, but it ends at ${end}.`;
     say('commit-beyond', key, summary, op);
   }

@@ -101,7 +101,7 @@ export const kafka: Workload = {
  * Goes through all logs from their start to their ends: a broker may have given up old messages
  * that were done with.
  */
-function readAll(keys: readonly string[], ends: ReadonlyMap<string, number>): Errand {
+export function readAll(keys: readonly string[], ends: ReadonlyMap<string, number>): Errand {
   /** By process, since each goes its own way: by key the last offset that it was given. */
   const reached = new Map<Process, Map<string, number>>();
   const poll = (): Errand => {
@@ -118,7 +118,7 @@ function readAll(keys: readonly string[], ends: ReadonlyMap<string, number>): Er
           if (last !== undefined) at.set(key, last[0]);
         }
         if ([...ends].every(([key, end]) => (at.get(key) ?? -1) >= end)) return null;
-        return given.length > 0 ? poll() : errand;
+        return given.some(([, pairs]) => (pairs as readonly Json[]).length > 0) ? poll() : errand;
       },
     };
     return errand;

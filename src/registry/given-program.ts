@@ -58,6 +58,15 @@ export function withNodeNames(
   });
 }
 
+/** Throws a `UsageError` unless the nodes are Maelstrom programs. */
+export function refuseOtherProtocols({ name, implementation }: System): void {
+  if (implementation.kind === 'speaker') return;
+  throw new UsageError({
+    message: `--like-maelstrom: the nodes of ${name} are not Maelstrom programs`,
+    hint: 'leave out --like-maelstrom',
+  });
+}
+
 /** Sidecars that run the same program get the same. */
 function replaced(node: ServerNode, given: GivenProgram): ServerNode {
   const sources = JSON.stringify(node.processes[0]?.sources);

@@ -18,6 +18,8 @@ export const runDefaults = {
   keys: 5,
   operationsPerKeyMax: 200,
   operationTimeoutMs: 2_000,
+  /** Only with `likeMaelstrom`. */
+  maelstromRecoveryMs: 10_000,
   out: 'runs',
 } as const;
 

@@ -3,6 +3,7 @@
 import type { Random } from '../base/random.ts';
 import { closedLoop } from '../generator/closed-loop.ts';
 import type { Generator } from '../generator/generator.ts';
+import { roundRobin } from '../generator/round-robin.ts';
 import { script } from '../generator/script.ts';
 import { stagger } from '../generator/stagger.ts';
 import { pending } from '../generator/step.ts';
@@ -16,6 +17,9 @@ export function mainGenerator(spec: RunSpec, random: Random, operations: Generat
   const { rate, shape = {} } = spec;
   if (spec.script !== null) return script(spec.script.main);
   if (rate === 0) return idle;
+  if (spec.likeMaelstrom === true) {
+    return stagger({ random, rate, gaps: 'uniform' }, roundRobin(operations));
+  }
   if (shape.closedLoop === true && rate !== null) return closedLoop(random, rate, operations);
   const gaps = shape.bursts === true ? 'bursts' : 'exponential';
   return stagger({ random, rate, gaps }, operations);

@@ -52,6 +52,10 @@ export interface RunSpec {
   readonly availability?: number;
   /** How the operations are spread; absent: as usual. */
   readonly shape?: LoadShape;
+  /** The run uses Maelstrom's operation mix, pacing and final reads. */
+  readonly likeMaelstrom?: true;
+  /** Idle time between healing and the final reads; absent: none. */
+  readonly recoveryMs?: number;
   /** The system's own settings. */
   readonly options: JsonObject;
   /** A plan to carry out instead of the one the nemeses would draw. */

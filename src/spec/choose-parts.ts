@@ -8,7 +8,7 @@ import type { JsonObject } from '../base/json.ts';
 import { hintFor } from '../base/suggest.ts';
 import { count } from '../base/text.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
-import { withNodeNames, withProgram } from '../registry/given-program.ts';
+import { refuseOtherProtocols, withNodeNames, withProgram } from '../registry/given-program.ts';
 import {
   bugsNamed,
   findingNamed,
@@ -69,6 +69,7 @@ export function chooseParts(
   const nodes =
     request.nodes ?? request.nodeNames?.length ?? inherited.nodes ?? defined.nodes.default;
   refuseTooFewNodes(nodes, defined);
+  if (request.likeMaelstrom === true) refuseOtherProtocols(defined);
   const system = withNodeNames(defined, nodes, request.nodeNames);
   const nemesis = request.nemesis ?? (request.plan === undefined ? inherited.nemesis : []);
   const nemeses = nemesis === undefined ? null : nemesesNamed(nemesis, system);

@@ -39,7 +39,9 @@ export function makeSpec(
   const nemeses = chosen.nemeses ?? defaultNemeses(capabilities, { system, nodes, options });
   const isSearch = request.seeds !== undefined;
   const names = system.nodes.names?.(nodes);
-  const { availability, txnLengthMax } = request;
+  const { availability, txnLengthMax, likeMaelstrom = false } = request;
+  const recoveryMs =
+    request.recoveryMs ?? (likeMaelstrom ? runDefaults.maelstromRecoveryMs : undefined);
   const spec: RunSpec = {
     system: system.name,
     workload: chosen.workload.name,
@@ -62,6 +64,8 @@ export function makeSpec(
     ...(chosen.settings === undefined ? {} : { settings: chosen.settings }),
     ...(availability === undefined ? {} : { availability }),
     ...(txnLengthMax === undefined ? {} : { shape: { txnLengthMax } }),
+    ...(likeMaelstrom ? { likeMaelstrom } : {}),
+    ...(recoveryMs === undefined ? {} : { recoveryMs }),
     options,
     plan: planOfFinding(chosen),
     // A search samples the profile and the load for each of its seeds.

@@ -54,6 +54,10 @@ export interface SpecSettings {
   readonly txnLengthMax?: number | undefined;
   /** The fraction of operations that must succeed, from 0 to 1. */
   readonly availability?: number | undefined;
+  /** For Maelstrom programs: uses Maelstrom's operation mix, pacing and final reads. */
+  readonly likeMaelstrom?: boolean | undefined;
+  /** Idle time between healing and the final reads. Default: none, or 10 s with `likeMaelstrom`. */
+  readonly recoveryMs?: number | undefined;
   /** Checks the history during the run, and stops at the first violation. */
   readonly stopOnViolation?: boolean | undefined;
   /** Values for the options that the system declares. */

@@ -92,6 +92,8 @@ const SETTINGS: {
     accepts: (value) => typeof value === 'number' && value >= 0 && value <= 1,
     write: decimal,
   },
+  likeMaelstrom: { flag: '--like-maelstrom', ...toggle },
+  recoveryMs: { flag: '--recovery-time', ...duration },
   stopOnViolation: { flag: '--stop-on-violation', ...toggle },
   options: {
     flag: '--option',

@@ -26,6 +26,7 @@ describe('a right node', () => {
     const { exitCode, stdout } = await test(
       ...['-w', 'broadcast', '--bin', example('broadcast'), '--node-count', '3'],
       ...['--time-limit', '4', '--rate', '20', '--latency', '5', '--seed', '1'],
+      ...['--recovery-time', '2'],
     );
     expect(stdout).toMatch(/^valid {2}no violation found in maelstrom \(broadcast, 3 nodes/);
     expect(stdout).toMatch(/^ {2}messages: \d+ between servers \(\d+\.\d per operation\)/m);

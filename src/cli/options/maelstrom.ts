@@ -94,6 +94,7 @@ export const maelstromOptions = {
     initial: 60_000,
     shown: '60',
   }),
+  recoveryTime: { ...runOptions.recoveryTime, placeholder: 'seconds', parse: seconds, shown: '10' },
   latency: valueRow<number>({
     group: 'Cluster',
     placeholder: 'ms',
@@ -131,7 +132,7 @@ export const maelstromOptions = {
   }),
   availability: availability,
   consistencyModels: consistency,
-  keyCount: runOptions.keys,
+  keyCount: { ...runOptions.keys, shown: '10; for lin-kv, one for every 2n clients' },
   maxTxnLength: valueRow<number | null>({
     group: 'Load',
     placeholder: 'n',
@@ -140,7 +141,14 @@ export const maelstromOptions = {
     initial: null,
     shown: '4',
   }),
-  maxWritesPerKey: runOptions.opsPerKey,
+  maxWritesPerKey: valueRow({
+    group: 'Load',
+    placeholder: 'n',
+    summary: 'for transactions and kafka: writes to one key before it is retired',
+    parse: wholeNumber(1, 1_000_000),
+    initial: 16,
+    shown: '16',
+  }),
   logStderr: flagRow('print what nodes wrote to their stderr', 'Output'),
   logNetSend: flagRow('print every message that is sent', 'Output'),
   logNetRecv: flagRow('print every message that is received', 'Output'),

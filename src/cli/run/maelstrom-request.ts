@@ -9,6 +9,7 @@ import { CLIENTS_MAX, type MaelstromOptions } from '../options/maelstrom.ts';
 /** Maelstrom's defaults. */
 const NODES = 5;
 const RATE = 5;
+const KEYS = 10;
 const TIMEOUT_MS = 5_000;
 
 /** `args` are the arguments for the program. Throws a `UsageError`. */
@@ -20,6 +21,8 @@ export function requestOfTest(options: MaelstromOptions, args: readonly string[]
   }
   const workload = options.workload ?? 'lin-kv';
   const nodes = options.nodes?.length ?? options.nodeCount ?? NODES;
+  const concurrency = clientsOf(options, nodes);
+  const isLinKv = workload === 'lin-kv';
   return {
     system: 'maelstrom',
     runtime: 'process',
@@ -28,9 +31,11 @@ export function requestOfTest(options: MaelstromOptions, args: readonly string[]
     nodeNames: options.nodes ?? undefined,
     workload: workloadsByName[workload],
     rate,
-    concurrency: clientsOf(options, nodes),
+    concurrency,
+    likeMaelstrom: true,
+    recoveryMs: options.recoveryTime ?? undefined,
     // Maelstrom's clients of lin-kv have a timeout of their own.
-    operationTimeoutMs: workload === 'lin-kv' ? Math.max(10 * latency, 1_000) : TIMEOUT_MS,
+    operationTimeoutMs: isLinKv ? Math.max(10 * latency, 1_000) : TIMEOUT_MS,
     options: {
       topology: options.topology,
       ...(latency === 0 ? {} : { latency, 'latency-dist': options.latencyDist }),
@@ -41,8 +46,9 @@ export function requestOfTest(options: MaelstromOptions, args: readonly string[]
     timeLimitMs: options.timeLimit,
     availability: options.availability ?? undefined,
     consistency: options.consistencyModels ?? undefined,
-    keys: options.keyCount ?? undefined,
-    operationsPerKeyMax: options.maxWritesPerKey,
+    // In lin-kv, each group of 2n clients has one key, and writes to it are not limited.
+    keys: options.keyCount ?? (isLinKv ? Math.ceil(concurrency / (2 * nodes)) : KEYS),
+    operationsPerKeyMax: isLinKv ? undefined : options.maxWritesPerKey,
     txnLengthMax: options.maxTxnLength ?? undefined,
     seed: options.seed ?? undefined,
     messages: options.messages,

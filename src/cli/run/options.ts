@@ -220,6 +220,18 @@ export const runOptions = {
     parse: availability,
     initial: null,
   }),
+  likeMaelstrom: flagRow(
+    "for Maelstrom programs: use Maelstrom's operation mix and final reads",
+    LOAD,
+  ),
+  recoveryTime: valueRow<number | null>({
+    group: LOAD,
+    placeholder: 'duration',
+    summary: 'idle time between healing and the final reads',
+    parse: duration,
+    initial: null,
+    shown: 'none; 10s with --like-maelstrom',
+  }),
   negativeBalances: flagRow(
     'for banks: accounts may be below zero, so no transfer is refused',
     LOAD,

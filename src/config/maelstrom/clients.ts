@@ -110,7 +110,6 @@ function consumer(take: Take, tell: (body: Body) => Promise<void>): WorkloadClie
       if (Object.keys(last).length > 0)
         await tell({ type: 'commit_offsets', offsets: mapKeys(last, wireKey) });
       last = {};
-      if (Object.keys(next).length === 0) return {};
       const asked = { type: 'poll', offsets: mapKeys(next, wireKey) };
       const polled = await take<Record<string, [number, number][]>>(asked, 'msgs', isObject);
       const msgs = mapKeys(polled, (key) => `k${key}`);

@@ -4,7 +4,6 @@ import { sleep } from '../../base/clock.ts';
 import { hook } from '../../base/hook.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { Generator } from '../../generator/generator.ts';
-import { script } from '../../generator/script.ts';
 import { lookAtFiles } from '../invariants/files.ts';
 import { awaitRest } from '../invariants/rest.ts';
 import { asksForLiveness } from '../judge.ts';
@@ -14,11 +13,10 @@ import { leaveCoreAlone } from '../liveness-phase.ts';
 import { mainGenerator } from '../main-generator.ts';
 import { coreOf } from '../parts.ts';
 import { createController } from './create-controller.ts';
+import { finalPhase } from './final-phase.ts';
 import type { PreparedRun } from './prepare.ts';
 import { awaitRecovery, awaitStart } from './readiness.ts';
 
-/** How long the final reads may take. */
-const FINAL_TIMEOUT_MS = 20_000;
 /** How often the nodes are asked for their status while a run goes on. */
 const STATUS_INTERVAL_MS = 500;
 
@@ -99,18 +97,4 @@ function healPhase(run: PreparedRun, live: LiveRun, faults: FaultController): Pr
     .healAll()
     .then(() => faults.hold({}))
     .catch((error) => live.failures.fail(error));
-}
-
-async function finalPhase(
-  { spec, work, phases, doubts }: PreparedRun,
-  { cluster, clients, signals }: LiveRun,
-): Promise<void> {
-  if (work.final === null) return;
-  const generator = spec.script === null ? work.final() : script(spec.script.final);
-  phases.enter('final', 'final reads', cluster.clock);
-  const { ended } = await clients.interpret(generator, FINAL_TIMEOUT_MS);
-  if (!ended && !signals.work.aborted) {
-    const text = `the final reads were not done within ${FINAL_TIMEOUT_MS / 1000} s`;
-    doubts.push({ code: 'final-reads-failed', text });
-  }
 }

@@ -2,6 +2,7 @@
 // runtime cannot carry out. Nothing is started or written yet.
 
 import type { LivenessAttempt } from '../../../checkers/liveness.ts';
+import { withMaelstromLoad } from '../../../workloads/maelstrom/index.ts';
 import type { WorkloadRun } from '../../../workloads/workload.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import { createRandom, type Random, randomSeed } from '../../base/random.ts';
@@ -46,7 +47,7 @@ export async function prepareRun(
   const capabilities = await runtime.capabilities(system.implementation);
   const plan = makePlan(spec, { nodes: nodeNames(spec), nemeses, system, intensity });
   checkCapabilities(plan, capabilities, runtime.name);
-  const work = workload.create({
+  const options = {
     random: random.fork('workload'),
     concurrency,
     operationsPerKeyMax,
@@ -54,7 +55,9 @@ export async function prepareRun(
     systemOptions: spec.options,
     ...(settings === undefined ? {} : { settings }),
     ...(shape === undefined ? {} : { shape }),
-  });
+  };
+  const created = workload.create(options);
+  const work = spec.likeMaelstrom ? withMaelstromLoad(created, workload.name, options) : created;
   return {
     spec,
     dependencies,

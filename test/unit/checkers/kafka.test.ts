@@ -71,6 +71,9 @@ describe('each anomaly', () => {
     ['nonmonotonic-poll', [send(7, 0), send(8, 1), poll([1, 8]), poll([0, 7])]],
     ['nonmonotonic-send', [send(7, 1), send(8, 0), poll([0, 8], [1, 7])]],
     ['commit-beyond', [send(7, 0), poll([0, 7]), assign(3)]],
+    // A key without messages may be reported as committed at 0, but no further.
+    ['valid', [send(7, 0), poll([0, 7]), [0, 'assign', { keys: ['u'] }, { u: 0 }] as Step]],
+    ['commit-beyond', [send(7, 0), poll([0, 7]), [0, 'assign', { keys: ['u'] }, { u: 1 }] as Step]],
     // Others who share the log may have had what is between.
     [
       'valid',

@@ -305,6 +305,7 @@ export const layers: readonly Layer[] = [
       'src/faults/',
       'src/generator/',
       'src/history/',
+      'workloads/maelstrom/index.ts',
     ],
     types: [
       'checkers/checker.ts',

@@ -1,0 +1,46 @@
+// The final reads of a run, after all faults are healed.
+
+import { sleep } from '../../base/clock.ts';
+import { formatDuration } from '../../base/duration.ts';
+import { script } from '../../generator/script.ts';
+import type { History, Op } from '../../history/types.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { Doubt } from '../types.ts';
+import type { PreparedRun } from './prepare.ts';
+
+/** How long the final reads may take. */
+const FINAL_TIMEOUT_MS = 20_000;
+
+export async function finalPhase(
+  { spec, work, phases, doubts }: PreparedRun,
+  { cluster, clients, signals, recording }: LiveRun,
+): Promise<void> {
+  if (work.final === null) return;
+  const { clock } = cluster;
+  if (spec.recoveryMs !== undefined && !signals.work.aborted) {
+    phases.enter('heal', `waiting ${formatDuration(spec.recoveryMs)} for recovery`);
+    await sleep(clock, spec.recoveryMs, signals.work);
+  }
+  const generator = spec.script === null ? work.final() : script(spec.script.final);
+  phases.enter('final', 'final reads', clock);
+  const start = recording.recorder.history.length;
+  const { ended } = await clients.interpret(generator, FINAL_TIMEOUT_MS);
+  if (signals.work.aborted) return;
+  if (!ended) {
+    const text = `the final reads were not done within ${FINAL_TIMEOUT_MS / 1000} s`;
+    doubts.push({ code: 'final-reads-failed', text });
+  } else if (spec.likeMaelstrom === true) {
+    doubts.push(...doubtFailedReads(recording.recorder.history.slice(start)));
+  }
+}
+
+/** Maelstrom's final reads end without success too, and then a client's node was not checked. */
+function doubtFailedReads(events: History): readonly Doubt[] {
+  const lasts = new Map<Op['process'], Op>();
+  for (const op of events) if (op.process !== 'nemesis') lasts.set(op.process, op);
+  const failed = [...lasts.values()].find(({ type }) => type !== 'ok');
+  if (failed === undefined) return [];
+  const { f, process, error, type } = failed;
+  const text = `the final ${f} of client ${process} failed: ${error?.text ?? type}`;
+  return [{ code: 'final-reads-failed', text }];
+}
