@@ -21,6 +21,9 @@ export interface KubernetesJob {
  */
 const NAME_MAX = 40;
 
+/** The default of `--image`: built from the Dockerfile and loaded into the cluster's nodes. */
+const LOCAL_IMAGE = 'ordeal:latest';
+
 /** A config map holds 1 MiB with everything around it. */
 export const KUBERNETES_FILE_BYTES_MAX = 1_000_000;
 
@@ -37,6 +40,8 @@ export function kubernetesJob(job: KubernetesJob): string {
   const container = {
     name: 'ordeal',
     image,
+    // Kubernetes always pulls a `latest` tag by default, and no registry has this image.
+    ...(image === LOCAL_IMAGE ? { imagePullPolicy: 'IfNotPresent' } : {}),
     command: [...command, '--exit-zero', '--reporter', 'blob=-', '--out', '/tmp/runs'],
     // JOB_COMPLETION_INDEX is set by Kubernetes itself.
     env: [{ name: 'ORDEAL_SHARDS', value: String(shards) }],
@@ -69,6 +74,9 @@ export function kubernetesJob(job: KubernetesJob): string {
     },
   };
   return [
+    "# Build the image from Ordeal's Dockerfile, then push it or load it into the cluster:",
+    `#   docker build -t ${/^[\w./:-]+$/.test(image) ? image : 'IMAGE'} node_modules/ordeal`,
+    '# In a checkout of Ordeal, the build context is . instead.',
     '# kubectl apply -f THIS-FILE, then, once it is complete:',
     `#   kubectl logs -l batch.kubernetes.io/job-name=${name} --tail=-1 --prefix > pods.log`,
     '#   ordeal merge pods.log',

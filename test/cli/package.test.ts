@@ -137,7 +137,14 @@ async function compile(cwd: string, options: Readonly<Record<string, unknown>>):
 describe('the tarball', () => {
   it('has what is to be used and read, and nothing else', () => {
     const folders = /^(?:clients|dist|docs|schemas|types|examples\/(?:etcd-in-python|maelstrom))\//;
-    const single = ['CHANGELOG.md', 'LICENSE', 'README.md', 'bin/ordeal.mjs', 'package.json'];
+    const single = [
+      'CHANGELOG.md',
+      'Dockerfile',
+      'LICENSE',
+      'README.md',
+      'bin/ordeal.mjs',
+      'package.json',
+    ];
     expect(packed.filter((path) => !folders.test(path) && !single.includes(path))).toEqual([]);
     for (const path of ['LICENSE', 'README.md', 'docs/library.md', 'schemas/history.schema.json']) {
       expect(packed).toContain(path);

@@ -28,7 +28,7 @@ export const exportCommand = defineCommand({
     }),
     image: valueRow({
       placeholder: 'name',
-      summary: 'for kubernetes: an image in which `ordeal` is a command',
+      summary: "for kubernetes: an image built from Ordeal's Dockerfile",
       parse: anyText,
       initial: 'ordeal:latest',
       shown: 'ordeal:latest',

@@ -1,0 +1,29 @@
+# The image for the Job that `ordeal export kubernetes` writes. The build context is a checkout after
+# `npm ci`, or an installed package:
+#   docker build -t ordeal:latest .
+#   docker build -t ordeal:latest node_modules/ordeal
+
+# Any image with a shell, npm and Node.js 20.19 or newer.
+ARG BASE=node:22-bookworm-slim
+FROM ${BASE}
+
+USER 0
+WORKDIR /opt/ordeal
+COPY package.json ./
+RUN npm pkg delete devDependencies scripts \
+  && npm install --omit=dev --ignore-scripts --no-audit --no-fund --no-package-lock
+COPY bin/ordeal.mjs bin/
+COPY dist dist/
+COPY schemas schemas/
+COPY clients clients/
+COPY docs docs/
+COPY examples/maelstrom examples/maelstrom/
+RUN chmod -R a+rX . \
+  && chmod a+x bin/ordeal.mjs \
+  && mkdir -p /usr/local/bin \
+  && ln -s /opt/ordeal/bin/ordeal.mjs /usr/local/bin/ordeal
+
+# A numeric user, so that a cluster that requires runAsNonRoot accepts the image.
+USER 1000:1000
+WORKDIR /tmp
+ENTRYPOINT ["ordeal"]
