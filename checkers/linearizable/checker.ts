@@ -102,7 +102,8 @@ function placeOf(error: Error): string {
   return 'line' in error ? ` (at event ${String(error.line)})` : '';
 }
 
-function checkResultOf<State>(
+/** The result as a checker reports it, with an explanation where it is `invalid`. */
+export function checkResultOf<State>(
   columns: OperationColumns,
   model: Model<State>,
   result: LinearizabilityResult,

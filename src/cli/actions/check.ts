@@ -6,8 +6,10 @@ import type { CheckBudget } from '../../../checkers/checker.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { InputError, UsageError } from '../../base/errors.ts';
+import { findEtcdReports } from '../../check/etcd-reports.ts';
 import { readRecordedResults } from '../../check/jepsen-results.ts';
 import { findStoredTests, recordedOptions, type StoredTest } from '../../check/jepsen-store.ts';
+import { judgeEtcdReport } from '../../check/judge-etcd-report.ts';
 import { rejudgeRun, storeFirstVerdict } from '../../check/rejudge.ts';
 import type { CheckObserver } from '../../check/watched-source.ts';
 import { isLogFolder } from '../../history/import/cobra.ts';
@@ -19,7 +21,11 @@ import type { RunSpec } from '../../run/types.ts';
 import { workloadSettings } from '../../spec/workload-settings.ts';
 import { checkApart, isLarge } from '../check/apart.ts';
 import { checkFiles } from '../check/check-files.ts';
-import { type CheckHistoriesOptions, checkHistories } from '../check/check-histories.ts';
+import {
+  type CheckHistoriesOptions,
+  checkHistories,
+  printChecks,
+} from '../check/check-histories.ts';
 import { judgeSettings } from '../check/check-options.ts';
 import { checkStore, recordedText } from '../check/check-store.ts';
 import { ignoredFlagNotes, withoutAliases } from '../check/elle-cli.ts';
@@ -91,6 +97,16 @@ function prepare(
 ): PreparedCheck {
   const { output } = context;
   const { model, budget: timeMsMax, memory: memoryBytesMax, jobs, json: asJson } = options;
+  const aborting = signal === undefined ? {} : { signal };
+  const budget: CheckBudget = { timeMsMax, memoryBytesMax, now: hostMonotonicMs, ...aborting };
+  const reports = names.some((name) => isRun(name)) ? [] : findEtcdReports(names);
+  if (reports.length > 0) {
+    refuseMeaningless('etcd', options);
+    const checks = reports.map((report) => () => judgeEtcdReport(report, budget));
+    const how = { explains: options.explain, asJson };
+    // No paths: reading and searching both yield to the event loop, so no thread is needed.
+    return { paths: [], judge: () => printChecks(output, checks, how, budget) };
+  }
   if (model !== null) {
     refuseMeaningless('model', options);
     refuseOtherThanModel(model);
@@ -99,8 +115,6 @@ function prepare(
     const tools = { now: hostMonotonicMs, signal, observer };
     return { paths, judge: () => checkFiles(output, paths, { settings, jobs, asJson }, tools) };
   }
-  const aborting = signal === undefined ? {} : { signal };
-  const budget: CheckBudget = { timeMsMax, memoryBytesMax, now: hostMonotonicMs, ...aborting };
   if (names.every((name) => storedTests(name).length > 0)) {
     return prepareStore(output, names, options, budget, observer);
   }

@@ -27,28 +27,39 @@ export interface CheckHistoriesOptions extends HistoryFileSettings {
  * Judges every file; the worst exit code of all. A single file that is no history is thrown as the
  * `InputError` that it is; among several it is a line like the others.
  */
-export async function checkHistories(
+export function checkHistories(
   output: Output,
   paths: readonly string[],
   options: CheckHistoriesOptions,
   budget: CheckBudget,
 ): Promise<ExitCode> {
+  const checks = paths.map((path) => () => judgeHistoryFile(path, options, budget));
+  return printChecks(output, checks, options, budget);
+}
+
+/** Runs the checks one after another and prints each result, as `checkHistories` does. */
+export async function printChecks(
+  output: Output,
+  checks: readonly (() => Promise<HistoryFileJudgement>)[],
+  options: Pick<CheckHistoriesOptions, 'explains' | 'asJson'>,
+  budget: CheckBudget,
+): Promise<ExitCode> {
   const judgements: HistoryFileJudgement[] = [];
-  for (const path of paths) {
-    const judgement = await judgeHistoryFile(path, options, budget);
+  for (const check of checks) {
+    const judgement = await check();
     if (budget.signal?.aborted === true) {
-      const message = `interrupted after ${judgements.length} of ${paths.length} files`;
+      const message = `interrupted after ${judgements.length} of ${checks.length} files`;
       throw new InterruptedError({ message });
     }
     if ('warnings' in judgement) warn(output, judgement.warnings);
-    if ('error' in judgement && paths.length === 1) throw judgement.error;
-    if (!options.asJson) output.result(linesOf(judgement, paths.length > 1, options.explains));
+    if ('error' in judgement && checks.length === 1) throw judgement.error;
+    if (!options.asJson) output.result(linesOf(judgement, checks.length > 1, options.explains));
     judgements.push(judgement);
   }
   const exitCode = worstExitCode(judgements.map(exitCodeOf));
   const documents = judgements.map(documentOf);
   if (options.asJson)
-    output.json(paths.length === 1 ? documents[0] : { exitCode, files: documents });
+    output.json(checks.length === 1 ? documents[0] : { exitCode, files: documents });
   return exitCode;
 }
 

@@ -30,6 +30,10 @@ const MEANINGFUL = {
     ],
     words: 'without --model',
   },
+  etcd: {
+    flags: ALWAYS,
+    words: "for a report of etcd's robustness tests, which is checked against a model of etcd",
+  },
   run: {
     flags: [...ALWAYS, 'consistency'],
     words: 'for a stored run, which says itself how it is judged; give its history.jsonl instead',

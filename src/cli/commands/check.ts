@@ -10,7 +10,7 @@ export const checkCommand = defineCommand({
     {
       name: 'run|file',
       summary:
-        "a run's folder, the end of its name, latest, a history, or a Jepsen store/ folder; - is standard input",
+        "a run's folder, the end of its name, latest, a history, a Jepsen store/ folder, or an etcd robustness report; - is standard input",
       required: true,
       variadic: true,
       choices: () => ['latest'],

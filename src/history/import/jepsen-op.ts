@@ -68,8 +68,8 @@ function isEtcdOperation({ Input: input, Call: call }: JsonObject): boolean {
 function etcdRefusal(place: Place): Error {
   return badInput(
     place,
-    "this is an operations.json of etcd's robustness tests, which Ordeal cannot check",
-    "it holds one client's operations and needs a model of revisions and leases; use etcd's tests/robustness/validate",
+    "this is an operations.json of etcd's robustness tests, which is one part of a report",
+    "give the report's folder to ordeal check",
   );
 }
 

@@ -1,0 +1,50 @@
+// Checks a report of etcd's robustness tests for linearizability.
+
+import type { Anomaly, CheckBudget, CheckResult } from '../../checkers/checker.ts';
+import { etcdChecker } from '../../checkers/etcd/checker.ts';
+import { InputError } from '../base/errors.ts';
+import { objectIn } from '../base/json.ts';
+import { count } from '../base/text.ts';
+import { readEtcdHistory } from '../history/import/etcd/read-report.ts';
+import type { Place } from '../history/place.ts';
+import { runCheckers } from '../run/run-checkers.ts';
+import type { EtcdReport } from './etcd-reports.ts';
+import type { HistoryFileJudgement } from './judge-history-file.ts';
+import { resultsOfHistory } from './rejudge.ts';
+
+const NOT_CHECKED =
+  "not checked: watches (watch.json), lease expiry, the errors of failed requests, and the servers' data";
+
+/** Throws nothing that the files are to blame for. */
+export async function judgeEtcdReport(
+  report: EtcdReport,
+  budget: CheckBudget,
+): Promise<HistoryFileJudgement> {
+  const { name: file, files } = report;
+  try {
+    const { history, places } = await readEtcdHistory(files);
+    const checked = Object.entries(await runCheckers([etcdChecker(report)], history, budget));
+    const placed = checked.map(([name, result]) => [name, withPlaces(result, places)]);
+    const results = resultsOfHistory(Object.fromEntries(placed), history, []);
+    const warnings = [
+      `${file}: checking the key-value requests of ${count(files.length, 'client')} against a model of etcd`,
+      NOT_CHECKED,
+    ];
+    return { file, workload: 'etcd', history, results, warnings, processNames: new Map() };
+  } catch (error) {
+    if (error instanceof InputError) return { file, error };
+    throw error;
+  }
+}
+
+function withPlaces(result: CheckResult, places: readonly Place[]): CheckResult {
+  if (result.verdict !== 'invalid') return result;
+  return { ...result, anomalies: result.anomalies.map((each) => withPlace(each, places)) };
+}
+
+/** The explanation numbers the events of the merged history; the summary adds the file and line. */
+function withPlace(anomaly: Anomaly, places: readonly Place[]): Anomaly {
+  const place = places[Number(objectIn(objectIn(anomaly.details)['failing'])['line'])];
+  if (place === undefined) return anomaly;
+  return { ...anomaly, summary: `${place.file}:${place.line}: ${anomaly.summary}` };
+}
