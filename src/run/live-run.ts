@@ -8,7 +8,7 @@ import type { Cluster } from '../runtime/types.ts';
 import { RunClients } from './clients/run-clients.ts';
 import type { RunDependencies } from './dependencies.ts';
 import { Failures, lossOf } from './live/failures.ts';
-import { doubtMessages, warnOfMessages } from './live/message-doubts.ts';
+import { doubtMessages, type MessageContext, warnOfMessages } from './live/message-doubts.ts';
 import { NodeExits } from './live/node-exits.ts';
 import { Recording } from './live/recording.ts';
 import { RunSignals } from './live/run-signals.ts';
@@ -31,14 +31,17 @@ export class LiveRun {
   readonly moments: Readonly<Record<string, boolean>>;
   faults: RunResults['faults'] = [];
   readonly #dependencies: RunDependencies;
+  readonly #messages: MessageContext;
   /** Null unless the spec asks to stop at the first violation. */
   readonly #violations: ViolationWatch | null;
 
-  constructor({ spec, dependencies, random, work, invariants }: PreparedRun, cluster: Cluster) {
-    const { observer, system } = dependencies;
+  constructor(run: PreparedRun, cluster: Cluster) {
+    const { spec, dependencies, random, work, invariants, serviceUse } = run;
+    const { observer, system, workload } = dependencies;
     const { clock } = cluster;
     this.cluster = cluster;
     this.#dependencies = dependencies;
+    this.#messages = { cluster, workload, serviceUse };
     this.signals = new RunSignals(dependencies.signal);
     this.failures = new Failures(this.signals);
     this.exits = new NodeExits(this.failures, observer);
@@ -88,11 +91,7 @@ export class LiveRun {
 
   /** What was in doubt on the way; to be asked for once the run has stopped. */
   get allDoubts(): readonly Doubt[] {
-    return [
-      ...this.failures.doubts,
-      ...doubtMessages(this.cluster, this.#dependencies.workload),
-      ...this.clients.doubts,
-    ];
+    return [...this.failures.doubts, ...doubtMessages(this.#messages), ...this.clients.doubts];
   }
 
   /** Watches for violations until the clients' work ends. */
@@ -106,7 +105,7 @@ export class LiveRun {
     this.clients.stop();
     this.monitor.close();
     const left = await this.cluster.stop();
-    for (const text of warnOfMessages(this.cluster)) this.#dependencies.observer.warning?.(text);
+    for (const text of warnOfMessages(this.#messages)) this.#dependencies.observer.warning?.(text);
     this.recording.close();
     return left;
   }

@@ -130,6 +130,92 @@ describe("Maelstrom's command lines", () => {
   });
 });
 
+describe("Maelstrom's final reads", () => {
+  const counter = ['-w', 'g-counter', '--rate', '30', '--seed', '1'];
+
+  it('are not retried, so a stale one is invalid, also when the run is repeated', async () => {
+    // The first read after half a second without requests is stale.
+    const node = program(
+      'stale',
+      `#!/usr/bin/env node
+import { serve } from '${example('node')}';
+let sum = 0;
+let last = Infinity;
+serve({
+  add: ({ delta }) => { sum += delta; last = Date.now(); return {}; },
+  read() {
+    const isStale = Date.now() - last > 500;
+    last = Date.now();
+    return { value: isStale ? sum - 1 : sum };
+  },
+});
+`,
+      '.mjs',
+    );
+    const flags = ['--node-count', '1', '--time-limit', '1'];
+    const first = await test(...counter, '--bin', node, ...flags, '--recovery-time', '1');
+    const directory = /^Files +(.+)$/m.exec(first.stdout)[1];
+    const repeat = /^Repeat +npx ordeal (.+)$/m.exec(first.stdout)[1].split(' ');
+    const others = [repeat, ['replay', directory], ['check', directory]];
+    const again = await Promise.all(others.map((words) => startOrdeal(words, {}, folder)));
+    for (const { stdout, exitCode } of [first, ...again]) {
+      expect([exitCode, stdout]).toEqual([1, expect.stringContaining('wrong-count')]);
+    }
+  });
+
+  it('make the run unknown if one fails', async () => {
+    const node = program(
+      'no-reads-on-n1',
+      `#!/usr/bin/env node
+import { serve } from '${example('node')}';
+const node = serve({
+  add: async ({ delta }) => {
+    if (node.id === 'n1') return node.ask('n0', { type: 'add', delta }).then(() => ({}));
+    sum += delta;
+    return {};
+  },
+  read: () => (node.id === 'n1' ? Promise.reject({ code: 11, text: 'busy' }) : { value: sum }),
+});
+let sum = 0;
+`,
+      '.mjs',
+    );
+    const times = ['--time-limit', '1', '--recovery-time', '0.1'];
+    const { exitCode, stdout } = await test(
+      ...counter,
+      '--bin',
+      node,
+      '--node-count',
+      '2',
+      ...times,
+    );
+    expect(stdout).toMatch(/final-reads-failed: the final read of client 1 failed: .*busy/);
+    expect(exitCode).toBe(2);
+  });
+
+  it('pass a counter that uses only a service under partitions, with a note', async () => {
+    const faults = ['--nemesis', 'partition', '--time-limit', '2', '--recovery-time', '0.1'];
+    const { exitCode, stderr } = await test(
+      ...counter,
+      '--bin',
+      example('counter'),
+      '--node-count',
+      '2',
+      ...faults,
+    );
+    expect(stderr).toContain('the partition could not affect the nodes: they used lin-kv');
+    expect(exitCode).toBe(0);
+  });
+});
+
+it('kafka can be totally available', async () => {
+  const { exitCode, stdout } = await test(
+    ...['-w', 'kafka', '--bin', example('kafka'), '--node-count', '1', '--rate', '200'],
+    ...['--availability', 'total', '--time-limit', '1', '--recovery-time', '0.1', '--seed', '1'],
+  );
+  expect([exitCode, stdout]).toEqual([0, expect.stringContaining('availability valid')]);
+});
+
 it('a node that tells others once only is invalid once it was cut off', async () => {
   const { exitCode, stdout } = await ordeal([
     ...['run', 'broadcast', '--config', join(root, 'examples/maelstrom/ordeal.config.ts')],

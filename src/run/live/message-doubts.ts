@@ -3,23 +3,44 @@
 import type { Workload } from '../../../workloads/workload.ts';
 import type { Cluster } from '../../runtime/types.ts';
 import type { Doubt } from '../types.ts';
+import type { ServiceUse } from './service-use.ts';
 
 const NOTHING_CUT: Doubt = {
   code: 'no-message-cut',
   text: 'links were cut, and no message was on any: nodes that say nothing to each other cannot be parted',
 };
 
+export interface MessageContext {
+  readonly cluster: Pick<Cluster, 'messages' | 'links'>;
+  readonly workload: Pick<Workload, 'servedAlone'>;
+  /** Null unless the run is to give Maelstrom's verdict on partitions. */
+  readonly serviceUse: ServiceUse | null;
+}
+
 /** Protocol violations, and partitions that stopped no message. */
-export function doubtMessages({ messages, links }: Cluster, workload: Workload): readonly Doubt[] {
-  const doubts = (messages?.misspoken?.() ?? [])
+export function doubtMessages(context: MessageContext): readonly Doubt[] {
+  const doubts = (context.cluster.messages?.misspoken?.() ?? [])
     .filter(({ isHarmless }) => !isHarmless)
     .map(({ text }): Doubt => ({ code: 'node-misspoke', text }));
-  if (links?.messagesCut?.() === 0 && !workload.servedAlone) doubts.push(NOTHING_CUT);
+  if (cutNothing(context) && context.serviceUse?.isExclusive !== true) doubts.push(NOTHING_CUT);
   return doubts;
 }
 
-/** Protocol violations that do not affect the verdict. */
-export function warnOfMessages({ messages }: Cluster): readonly string[] {
-  const harmless = (messages?.misspoken?.() ?? []).filter(({ isHarmless }) => isHarmless);
-  return harmless.map(({ text }) => text);
+/** Protocol violations that do not affect the verdict, and partitions that could not. */
+export function warnOfMessages(context: MessageContext): readonly string[] {
+  const { cluster, serviceUse } = context;
+  const warnings = (cluster.messages?.misspoken?.() ?? [])
+    .filter(({ isHarmless }) => isHarmless)
+    .map(({ text }) => text);
+  if (cutNothing(context) && serviceUse?.isExclusive === true) {
+    const services = serviceUse.services.join(', ');
+    warnings.push(
+      `the partition could not affect the nodes: they used ${services} and never sent to each other`,
+    );
+  }
+  return warnings;
+}
+
+function cutNothing({ cluster, workload }: MessageContext): boolean {
+  return cluster.links?.messagesCut?.() === 0 && !workload.servedAlone;
 }

@@ -3,6 +3,7 @@
 import { hostTimestamp } from '../../base/clock.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { needsOf } from '../../faults/capabilities.ts';
+import type { RecordMessage } from '../../runtime/message-trace.ts';
 import type { Cluster, ClusterSpec } from '../../runtime/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { LiveRun } from '../live-run.ts';
@@ -14,14 +15,14 @@ import { storePlan, storeTest } from './store.ts';
 
 /** Returns the stopped run, with everything that it recorded. */
 export async function performRun(run: PreparedRun): Promise<LiveRun> {
-  const { runtime, signal, directory, observer, keepMessages, onMessage } = run.dependencies;
+  const { runtime, signal, directory, observer, keepMessages } = run.dependencies;
   const startedAt = hostTimestamp();
   // First of all, so that a run that is killed before its cluster is there can be seen.
   storeTest(run, {}, startedAt);
   storePlan(run);
   const spec = clusterSpecOf(run);
   run.phases.enter('start', `${spec.nodes.length} nodes of ${spec.system} on ${runtime.name}`);
-  const messages = openMessageLog(keepMessages === true ? directory : null, onMessage);
+  const messages = openMessageLog(keepMessages === true ? directory : null, listenerOf(run));
   try {
     const cluster = await runtime.start({ ...spec, ...messages.recorder }, signal);
     const live = new LiveRun(run, cluster);
@@ -40,6 +41,16 @@ export async function performRun(run: PreparedRun): Promise<LiveRun> {
     const failure = messages.close();
     if (failure !== null) observer.warning?.(`the record of messages is not whole: ${failure}`);
   }
+}
+
+/** Undefined if nothing listens, so that the runtime need not trace messages. */
+function listenerOf({ dependencies, serviceUse }: PreparedRun): RecordMessage | undefined {
+  const { onMessage } = dependencies;
+  if (serviceUse === null) return onMessage;
+  return (event) => {
+    serviceUse.record(event);
+    onMessage?.(event);
+  };
 }
 
 function clusterSpecOf({ spec, dependencies, runId, plan, invariants }: PreparedRun): ClusterSpec {

@@ -13,6 +13,7 @@ import type { Capabilities } from '../../runtime/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import type { RunDependencies } from '../dependencies.ts';
 import { type InvariantWatch, watchInvariants } from '../invariants/watch.ts';
+import { ServiceUse } from '../live/service-use.ts';
 import { PhaseLog } from '../phase-log.ts';
 import type { Doubt, RunResults, RunSpec } from '../types.ts';
 
@@ -27,6 +28,8 @@ export interface PreparedRun {
   readonly work: WorkloadRun;
   readonly invariants: InvariantWatch;
   readonly phases: PhaseLog;
+  /** Null unless the run has faults and `likeMaelstrom`. */
+  readonly serviceUse: ServiceUse | null;
   /** Reasons for an `unknown` verdict; each stage adds its own. */
   readonly doubts: Doubt[];
   /** Set by the liveness phase. */
@@ -68,6 +71,7 @@ export async function prepareRun(
     work,
     invariants,
     phases: new PhaseLog(observer),
+    serviceUse: spec.likeMaelstrom && plan.length > 0 ? new ServiceUse(nodeNames(spec)) : null,
     doubts: [],
     liveness: null,
     statuses: {},
