@@ -1,8 +1,17 @@
 // Finds the tests in a `store/` folder of Jepsen or Maelstrom: `store/NAME/TIMESTAMP/`.
 
-import { closeSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readdirSync,
+  readSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
+import { RunFile, readStoredRun, type StoredRun } from '../run/stored-run.ts';
 
 /** The folder of one test. */
 export interface StoredTest {
@@ -20,6 +29,9 @@ export interface RecordedOptions {
   readonly consistency?: readonly string[];
   readonly totalAmount?: number;
 }
+
+/** In a test that `ordeal maelstrom` wrote: the folder with `test.json` and `results.json`. */
+export const ORDEAL_FOLDER = 'ordeal';
 
 const HISTORIES = ['history.edn', 'history.edn.gz', 'history.txt'] as const;
 /** These are written while a test runs, so they are complete only if it has results. */
@@ -72,6 +84,12 @@ function testIn(folder: string, files: readonly string[]): StoredTest | null {
   const [journal, results] = [first(JOURNALS), first(['results.edn'])];
   if (history === null && journal === null && results === null) return null;
   return { folder, history: history ?? (results === null ? null : journal), results };
+}
+
+/** Null for a test that Jepsen or Maelstrom wrote. Throws an `InputError` for damaged files. */
+export function ordealRunOf({ folder }: StoredTest): StoredRun | null {
+  const directory = join(folder, ORDEAL_FOLDER);
+  return existsSync(join(directory, RunFile.test)) ? readStoredRun(directory) : null;
 }
 
 export function recordedOptions({ folder }: StoredTest): RecordedOptions {

@@ -8,7 +8,7 @@ import { hostMonotonicMs } from '../../base/clock.ts';
 import { InputError, UsageError } from '../../base/errors.ts';
 import { findEtcdReports } from '../../check/etcd-reports.ts';
 import { readRecordedResults } from '../../check/jepsen-results.ts';
-import { findStoredTests, recordedOptions, type StoredTest } from '../../check/jepsen-store.ts';
+import { findStoredTests, type StoredTest } from '../../check/jepsen-store.ts';
 import { judgeEtcdReport } from '../../check/judge-etcd-report.ts';
 import { rejudgeRun, storeFirstVerdict } from '../../check/rejudge.ts';
 import type { CheckObserver } from '../../check/watched-source.ts';
@@ -30,6 +30,7 @@ import { judgeSettings } from '../check/check-options.ts';
 import { checkStore, recordedText } from '../check/check-store.ts';
 import { ignoredFlagNotes, withoutAliases } from '../check/elle-cli.ts';
 import { judgingBy } from '../check/judge-named.ts';
+import { judgingOfStored } from '../check/judge-stored.ts';
 import { refuseMeaningless, refuseOtherThanModel } from '../check/meaningful.ts';
 import type { CommandContext } from '../command.ts';
 import type { ExitCode } from '../exit-codes.ts';
@@ -142,7 +143,7 @@ function prepareStore(
   const how = historiesOptions(options, observer);
   const settingsOf = (test: StoredTest): CheckHistoriesOptions => ({
     ...how,
-    judging: judgingBy(options, recordedOptions(test)),
+    judging: judgingOfStored(test, options),
   });
   const tests = names.flatMap(storedTests);
   const paths = historiesIn(tests, names);

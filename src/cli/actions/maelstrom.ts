@@ -6,6 +6,7 @@ import { UsageError } from '../../base/errors.ts';
 import { objectIn } from '../../base/json.ts';
 import { packageRoot } from '../../base/package-root.ts';
 import { hintFor } from '../../base/suggest.ts';
+import { expectedError } from '../../base/system-error.ts';
 import { workloadsByName } from '../../config/maelstrom/clients.ts';
 import { openRegistry, registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
@@ -15,10 +16,12 @@ import type { RecordMessage } from '../../runtime/message-trace.ts';
 import { chooseParts } from '../../spec/choose-parts.ts';
 import { type CommandContext, readOptions } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
+import { storeRoot, writeStore } from '../maelstrom/store.ts';
 import { type MaelstromOptions, maelstromActions } from '../options/maelstrom.ts';
 import { selftestOptions } from '../options/selftest.ts';
 import type { Output } from '../output.ts';
 import { requestOfTest } from '../run/maelstrom-request.ts';
+import { shownPath } from '../shown-path.ts';
 import { runChosen } from './run.ts';
 import { testFindings } from './selftest-findings.ts';
 import { run as serve } from './serve.ts';
@@ -74,11 +77,29 @@ async function test(
     );
     const logger = messageLogger(output, options);
     const result = await runChosen(output, chosen, { json, verbose: false }, logger);
+    if (result.outcome !== null) store(output, result.outcome, options);
     if (result.outcome !== null && !json) output.result(spreadingLines(result.outcome));
     if (result.outcome !== null && options.logStderr) printLogs(output, result.outcome);
     exitCode = result.exitCode;
   }
   return exitCode;
+}
+
+/** A store that cannot be written is reported, and changes no verdict. */
+function store(output: Output, outcome: RunOutcome, options: MaelstromOptions): void {
+  const note = (text: string): void => output.progress([span('unknown', 'note  '), ` ${text}`]);
+  const root = storeRoot(options.out);
+  try {
+    const { folder, blockedLinks } = writeStore(root, options.workload ?? 'lin-kv', outcome);
+    for (const link of blockedLinks) {
+      note(`${shownPath(link)} is not a symbolic link, so it was left as it is`);
+    }
+    if (!options.json) output.result([[span('heading', 'Store'), `   ${shownPath(folder)}`]]);
+  } catch (thrown) {
+    const error = expectedError(thrown);
+    if (error === null) throw thrown;
+    note(`${shownPath(root)} was not updated: ${error.message}`);
+  }
 }
 
 /** Prints messages for --log-net-send and --log-net-recv; undefined without these flags. */

@@ -1,0 +1,54 @@
+// Chooses the checkers for one test of a `store/` folder. A test that `ordeal maelstrom` wrote keeps
+// what its history does not show: the run's settings, and its reasons for `unknown`.
+
+import {
+  AVAILABILITY,
+  availabilityPromise,
+  checkAvailability,
+} from '../../../checkers/availability.ts';
+import type { Checker } from '../../../checkers/checker.ts';
+import { findHistoryJudge } from '../../../workloads/histories.ts';
+import { findWorkload } from '../../../workloads/index.ts';
+import { ordealRunOf, recordedOptions, type StoredTest } from '../../check/jepsen-store.ts';
+import type { HistoryFileSettings } from '../../check/judge-history-file.ts';
+import { createWork } from '../../check/rejudge.ts';
+import type { Doubt, RunSpec } from '../../run/types.ts';
+import type { CheckOptions } from '../options/check.ts';
+import { judgingBy } from './judge-named.ts';
+
+/** The checkers run again, so they report these again if they still apply. */
+const OF_CHECKERS: readonly Doubt['code'][] = ['checker-undecided', 'checker-crashed'];
+
+/** With `--workload`, only the history counts. */
+export function judgingOfStored(
+  test: StoredTest,
+  options: CheckOptions,
+): HistoryFileSettings['judging'] {
+  const run = options.workload === null ? ordealRunOf(test) : null;
+  if (run === null) return judgingBy(options, recordedOptions(test));
+  const { spec } = run.test;
+  const judge = findHistoryJudge(spec.workload);
+  const recorded = judge?.settings.includes('consistency') ? spec.settings?.consistency : null;
+  const consistency = options.consistency ?? recorded ?? null;
+  const judgingOf = judgingBy({ ...options, workload: spec.workload, consistency });
+  const workload = judge === null ? findWorkload(spec.workload) : null;
+  const kept = (run.results?.doubts ?? []).filter(({ code }) => !OF_CHECKERS.includes(code));
+  return (history, file) => {
+    const judging = judgingOf(history, file);
+    const { checkers } = workload === null ? judging : createWork(workload, spec);
+    return {
+      ...judging,
+      checkers: [...checkers, ...availabilityCheckers(spec)],
+      doubts: (ops) => [
+        ...kept,
+        ...judging.doubts(ops).filter(({ text }) => kept.every((doubt) => doubt.text !== text)),
+      ],
+    };
+  };
+}
+
+function availabilityCheckers({ availability }: RunSpec): readonly Checker[] {
+  if (availability === undefined) return [];
+  const check: Checker['check'] = (history) => checkAvailability(history, availability);
+  return [{ name: AVAILABILITY, promise: availabilityPromise, check }];
+}

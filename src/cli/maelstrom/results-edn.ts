@@ -1,0 +1,94 @@
+// The results of a run in the shape of Maelstrom's `results.edn`.
+
+import { AVAILABILITY } from '../../../checkers/availability.ts';
+import type { Verdict } from '../../../checkers/checker.ts';
+import { groupBy } from '../../../checkers/group-by.ts';
+import { statsChecker } from '../../../checkers/stats.ts';
+import { objectIn } from '../../base/json.ts';
+import type { History } from '../../history/types.ts';
+import type { RunResults, Traffic } from '../../run/types.ts';
+import { judgeRun } from '../../run/verdict.ts';
+import { type Edn, EdnFloat, type EdnMap, prettyEdn } from './pretty-edn.ts';
+
+const VALIDITY: Readonly<Record<Verdict, Edn>> = {
+  valid: true,
+  invalid: false,
+  unknown: Symbol('unknown'),
+};
+
+/** The last `:valid?` is the run's verdict, on the last line as in Maelstrom. */
+export function resultsEdn(results: RunResults, history: History): string {
+  const { checkers, doubts, messages, availability, verdict } = results;
+  const reasons = doubts.map(({ code, text }) => ({ code: Symbol(code), text }));
+  const document: EdnMap = {
+    stats: statsOf(history, doubts),
+    availability: {
+      'valid?': VALIDITY[checkers[AVAILABILITY]?.verdict ?? 'valid'],
+      'ok-fraction': new EdnFloat(availability ?? 1),
+    },
+    ...(messages === undefined ? {} : { net: netOf(messages) }),
+    workload: workloadOf(checkers),
+    ...(reasons.length === 0 ? {} : { ordeal: { 'valid?': VALIDITY.unknown, doubts: reasons } }),
+    'valid?': VALIDITY[verdict],
+  };
+  return `${prettyEdn(document)}\n`;
+}
+
+function statsOf(history: History, doubts: RunResults['doubts']): EdnMap {
+  const ended = history.filter(({ process, type }) => process !== 'nemesis' && type !== 'invoke');
+  const byF = [...groupBy(ended, ({ f }) => f)].map(([f, ops]): [string, Edn] => {
+    const hasOk = ops.some(({ type }) => type === 'ok');
+    return [f, { 'valid?': VALIDITY[hasOk ? 'valid' : 'unknown'], ...countsOf(ops) }];
+  });
+  const isTested = doubts.every(({ code }) => code !== 'required-operation-missing');
+  return {
+    'valid?': VALIDITY[isTested ? 'valid' : 'unknown'],
+    ...countsOf(ended),
+    'by-f': Object.fromEntries(byF.sort(([a], [b]) => (a < b ? -1 : 1))),
+  };
+}
+
+function countsOf(ops: History): EdnMap {
+  const count = (type: string): number => ops.filter((op) => op.type === type).length;
+  return {
+    count: ops.length,
+    'ok-count': count('ok'),
+    'fail-count': count('fail'),
+    'info-count': count('info'),
+  };
+}
+
+function netOf({ all, clients, servers }: NonNullable<RunResults['messages']>): EdnMap {
+  const counts = ({ sent, received }: Traffic): EdnMap => ({
+    'send-count': sent,
+    'recv-count': received,
+    'msg-count': sent,
+  });
+  const withRatio = (traffic: Traffic): EdnMap =>
+    traffic.perOperation === null
+      ? counts(traffic)
+      : { ...counts(traffic), 'msgs-per-op': new EdnFloat(traffic.perOperation) };
+  return {
+    all: withRatio(all),
+    clients: counts(clients),
+    servers: withRatio(servers),
+    'valid?': true,
+  };
+}
+
+/** Maelstrom has one checker for each workload, so the statistics of Ordeal's are merged. */
+function workloadOf(checkers: RunResults['checkers']): EdnMap {
+  const entries = Object.entries(checkers).filter(
+    ([name]) => name !== statsChecker.name && name !== AVAILABILITY,
+  );
+  const statistics = entries.flatMap(([, result]) => Object.entries(objectIn(result.statistics)));
+  const anomalies = entries.flatMap(([, result]) =>
+    result.verdict === 'invalid' ? result.anomalies : [],
+  );
+  const kinds = [...new Set(anomalies.map(({ kind }) => kind))].map((kind) => Symbol(kind));
+  return {
+    'valid?': VALIDITY[judgeRun(Object.fromEntries(entries), []).verdict],
+    ...Object.fromEntries(statistics),
+    ...(kinds.length === 0 ? {} : { 'anomaly-types': kinds }),
+  };
+}
