@@ -299,6 +299,7 @@ export const layers: readonly Layer[] = [
       ...registries,
       'checkers/availability.ts',
       'checkers/liveness.ts',
+      'workloads/workload.ts',
       'checkers/stats.ts',
       'nemeses/',
       'src/coverage/reached.ts',
