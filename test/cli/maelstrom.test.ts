@@ -156,8 +156,13 @@ serve({
     const first = await test(...counter, '--bin', node, ...flags, '--recovery-time', '1');
     const directory = /^Files +(.+)$/m.exec(first.stdout)[1];
     const repeat = /^Repeat +npx ordeal (.+)$/m.exec(first.stdout)[1].split(' ');
-    const others = [repeat, ['replay', directory], ['check', directory]];
-    const again = await Promise.all(others.map((words) => startOrdeal(words, {}, folder)));
+    const out = ['--out', folder];
+    const others = [
+      [...repeat, ...out],
+      ['replay', directory, ...out],
+      ['check', directory],
+    ];
+    const again = await Promise.all(others.map((words) => ordeal(words)));
     for (const { stdout, exitCode } of [first, ...again]) {
       expect([exitCode, stdout]).toEqual([1, expect.stringContaining('wrong-count')]);
     }
