@@ -4,6 +4,8 @@ import { columnsOf } from '../../src/history/event-columns.ts';
 import type { Checker } from '../checker.ts';
 import { checkAsync } from '../linearizable/check.ts';
 import { checkResultOf } from '../linearizable/checker.ts';
+import { failingRowOf } from '../linearizable/explain/explain.ts';
+import { anomalyAt } from './anomaly.ts';
 import { answeredIn } from './exchanges.ts';
 import { etcdModel } from './model.ts';
 import { otherWriters } from './other-writers.ts';
@@ -38,8 +40,11 @@ export function etcdChecker({ missing, isPartial }: Coverage): Checker {
         return { verdict: 'unknown', reason };
       }
       // The search narrows failed writes by later responses, so it can stop before the operation
-      // that is to blame. Without a failing row, the explanation finds the shortest failing prefix.
-      return checkResultOf(columns, model, { ...result, failingRow: -1 }, budget);
+      // that is to blame. The shortest failing prefix ends with that operation.
+      const limits = { ...budget, timeMsMax: budget.timeMsMax / Math.log2(columns.size + 1) };
+      const failing = failingRowOf(columns, model, { ...result, failingRow: -1 }, limits);
+      const statistics = { ...result.statistics };
+      return { verdict: 'invalid', anomalies: [anomalyAt(columns, failing)], statistics };
     },
   };
 }

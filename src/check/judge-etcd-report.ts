@@ -44,7 +44,7 @@ function withPlaces(result: CheckResult, places: readonly Place[]): CheckResult 
 
 /** The explanation numbers the events of the merged history; the summary adds the file and line. */
 function withPlace(anomaly: Anomaly, places: readonly Place[]): Anomaly {
-  const place = places[Number(objectIn(objectIn(anomaly.details)['failing'])['line'])];
+  const place = places[Number(objectIn(anomaly.details)['event'])];
   if (place === undefined) return anomaly;
   return { ...anomaly, summary: `${place.file}:${place.line}: ${anomaly.summary}` };
 }

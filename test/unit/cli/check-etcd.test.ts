@@ -203,6 +203,16 @@ describe('the model', () => {
     expect((await check(writeReport([putA, ...failed, seen]))).verdict).toBe('valid');
   });
 
+  it('explains a stale read by the revisions around it', async () => {
+    const { results } = await check(writeReport([putA, overwrite, [get('a'), found(2, [a])]]));
+    const [{ summary, ops }] = results.checkers.linearizable.anomalies;
+    expect(summary.split('; ').slice(1)).toEqual([
+      'before its call, a client already had put "a" "2" → revision 3',
+      'revision 2 was created by put "a" "1" → revision 2',
+    ]);
+    expect(ops).toEqual([0, 1, 2, 3, 4, 5]);
+  });
+
   it('blames the second write of a revision, by file and line', async () => {
     const report = writeReport([
       putA,

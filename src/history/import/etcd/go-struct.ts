@@ -61,6 +61,7 @@ export class GoStruct {
   /** An integer that was quoted before parsing, so that it keeps all of its digits. */
   digits(name: string): string {
     const value = this.#fields[name] ?? '0';
+    if (Number.isSafeInteger(value)) return String(value);
     if (typeof value === 'string' && /^-?\d+$/.test(value)) return value;
     throw this.#expected(name, 'an integer');
   }
