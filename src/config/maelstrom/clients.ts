@@ -37,6 +37,8 @@ export function maelstromClient({ request }: Pick<ClientLinks, 'request'>) {
     throw new Error(`the answer was ${JSON.stringify(reply)}; ${wanted}`);
   };
   const tell = async (body: Body): Promise<void> => void (await request(body));
+  const readList = async (field: string) =>
+    (await take<number[] | null>({ type: 'read' }, field, isListOrNull)) ?? [];
   const counter: WorkloadClients['g-counter'] = {
     add: (delta) => tell({ type: 'add', delta }),
     read: () => take({ type: 'read' }, 'value', isNumber),
@@ -56,11 +58,11 @@ export function maelstromClient({ request }: Pick<ClientLinks, 'request'>) {
     'unique-ids': { generate: () => take({ type: 'generate' }, 'id', isThere) },
     broadcast: {
       broadcast: (message) => tell({ type: 'broadcast', message }),
-      read: () => take({ type: 'read' }, 'messages', isList),
+      read: () => readList('messages'),
     },
     'g-set': {
       add: (element) => tell({ type: 'add', element }),
-      read: () => take({ type: 'read' }, 'value', isList),
+      read: () => readList('value'),
     },
     'g-counter': counter,
     'pn-counter': counter,
@@ -87,6 +89,7 @@ export function maelstromClient({ request }: Pick<ClientLinks, 'request'>) {
 }
 
 type Offsets = Record<string, number>;
+type Polled = Record<string, [offset: number, message: number][] | null>;
 
 /** It keeps where it is: the nodes know only what was committed. */
 function consumer(take: Take, tell: (body: Body) => Promise<void>): WorkloadClients['kafka'] {
@@ -111,8 +114,10 @@ function consumer(take: Take, tell: (body: Body) => Promise<void>): WorkloadClie
         await tell({ type: 'commit_offsets', offsets: mapKeys(last, wireKey) });
       last = {};
       const asked = { type: 'poll', offsets: mapKeys(next, wireKey) };
-      const polled = await take<Record<string, [number, number][]>>(asked, 'msgs', isObject);
-      const msgs = mapKeys(polled, (key) => `k${key}`);
+      const polled = await take<Polled>(asked, 'msgs', isObject);
+      const msgs = Object.fromEntries(
+        Object.entries(polled).map(([key, messages]) => [`k${key}`, messages ?? []]),
+      );
       // What comes too late is not told either, and has to come once more.
       if (signal.aborted) return msgs;
       for (const [key, messages] of Object.entries(msgs)) {
@@ -142,6 +147,8 @@ function numberOf(key: string): number {
 
 const isNumber = (value: unknown): boolean => typeof value === 'number';
 const isList = (value: unknown): boolean => Array.isArray(value);
+/** Go encodes a nil slice as null, and Maelstrom accepts that for a list. */
+const isListOrNull = (value: unknown): boolean => value === null || isList(value);
 const isObject = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isThere = (value: unknown): boolean => value !== undefined;

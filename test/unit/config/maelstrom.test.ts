@@ -78,6 +78,19 @@ describe('a client', () => {
     );
   });
 
+  it('takes null for an empty list, as Maelstrom does', async () => {
+    const { client } = clientOf(({ type }) => ({
+      type: `${type}_ok`,
+      messages: null,
+      value: null,
+      msgs: { 1: null },
+    }));
+    expect(await client.broadcast.read()).toEqual([]);
+    expect(await client['g-set'].read()).toEqual([]);
+    expect(await client.kafka.poll(call)).toEqual({ k1: [] });
+    await expect(client['g-counter'].read()).rejects.toThrow('by read_ok with value');
+  });
+
   it('goes through logs from what was committed, and commits what it has told', async () => {
     const { client, asked } = clientOf(({ type }) =>
       type === 'poll'
