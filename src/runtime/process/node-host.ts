@@ -29,6 +29,8 @@ export interface NodeHost {
   maySend(node: NodeId, name: string): boolean;
   /** What is wrong with a line that a node wrote; null: it is a message, and right. */
   problemWith(node: NodeId, line: string, message: Message | null): Misspoken | null;
+  /** Whether the program may mishandle another node's message that closely follows `init`. */
+  readonly needsStartHold?: boolean;
   /** Absent where the program reads this machine's clock directly. */
   readonly clocks?: Clocks;
   /** Absent where the program's metrics and storage are not Ordeal's. */

@@ -26,6 +26,7 @@ const GREETING_MS = 10_000;
 const SHOWN_LENGTH = 160;
 
 export class SpeakerHost implements NodeHost {
+  readonly needsStartHold = true;
   readonly #implementation: SpeakerImplementation;
   readonly #parts: HostParts;
   readonly #latencies: Random;

@@ -15,6 +15,7 @@ import { HARNESS } from './message-counter.ts';
 import type { NodeHost } from './node-host.ts';
 import type { PipedNode } from './piped-node.ts';
 import { NOBODY_THERE, type Router } from './router.ts';
+import { StartHold } from './start-hold.ts';
 
 /** So many lines of a node that are no messages are kept. */
 const STRAY_LINES_MAX = 1_000;
@@ -36,6 +37,7 @@ export class Switchboard {
   readonly #messageIds: MessageIds = { next: 1 };
   /** By node: the first thing that it said against the protocol. */
   readonly #misspoken = new Map<NodeId, Misspoken>();
+  readonly #startHolds = new Map<NodeId, StartHold>();
 
   constructor(parts: SwitchboardParts) {
     this.#parts = parts;
@@ -73,19 +75,24 @@ export class Switchboard {
 
   /**
    * Delivers a node's messages to its new process. Requests of clients are held until the returned
-   * function is called, because the node must receive `init` first.
+   * function is called, because the node must receive `init` first. If the host asks for it,
+   * messages of other nodes are held until the node writes its first message.
    */
   attach(id: NodeId, child: Child): () => void {
-    const { router, host } = this.#parts;
+    const { nodes, clock, router, host } = this.#parts;
+    const hold = host.needsStartHold === true ? new StartHold(clock) : null;
+    if (hold !== null) this.#startHolds.set(id, hold);
     const early: (() => void)[] = [];
     let isOpen = false;
     router.attach(id, (line, message) => {
       const send = () => child.send(host.lineFor(message, line));
+      if (nodes.has(message.src) && hold?.keep(send)) return null;
       if (isOpen || !ClientLinks.isClient(message.src)) return send();
       early.push(send);
       return null;
     });
     return () => {
+      hold?.release();
       for (const send of early.splice(0)) send();
       isOpen = true;
     };
@@ -105,6 +112,7 @@ export class Switchboard {
       if (node.strayLines++ < STRAY_LINES_MAX) node.log.note('not-a-message', line.slice(0, 1000));
       return;
     }
+    this.#startHolds.get(node.id)?.release();
     if (events.isWatched) events.happened(node.id, 'sends', message.body.type);
     const traced = this.#traceOf(message);
     router.route(line, message, { traced, from: node.id, latencyMs: host.latencyMs(message) });

@@ -43,7 +43,10 @@ async function network(latencyMs = 0) {
     write(client, `{"type":"${type}_ok","in_reply_to":${id},${fields}}`);
     return (await reply).body;
   };
-  return { router, timers, inbox, write, ask };
+  const restart = (id) => board.attach(id, { send });
+  const writeAsN1 = (dest, body) =>
+    board.receive(nodes.get('n1'), JSON.stringify({ src: 'n1', dest, body }));
+  return { router, timers, inbox, write, ask, restart, writeAsN1 };
 }
 
 it('passes numbers unchanged between nodes and through a service', async () => {
@@ -107,4 +110,26 @@ it('counts init among the messages of clients, and services among the servers', 
     },
     availability: 0.5,
   });
+});
+
+const typesIn = (inbox) => inbox.map((line) => JSON.parse(line).body.type);
+
+it('holds messages of other nodes until a starting node has written one', async () => {
+  const { inbox, write, restart, writeAsN1 } = await network();
+  restart('n1');
+  write('n1', '{"type":"first"}');
+  write('n1', '{"type":"second"}');
+  expect(inbox).toEqual([]);
+  writeAsN1('n0', { type: 'hello' });
+  write('n1', '{"type":"welcome"}');
+  expect(typesIn(inbox)).toEqual(['first', 'second', 'hello', 'welcome']);
+});
+
+it('delivers to a starting node that stays silent after 5 s', async () => {
+  const { inbox, write, restart, timers } = await network();
+  restart('n1');
+  write('n1', '{"type":"leader"}');
+  expect(timers.map(({ ms }) => ms)).toEqual([5000]);
+  timers[0].fire();
+  expect(typesIn(inbox)).toEqual(['leader']);
 });
