@@ -62,6 +62,8 @@ export interface ServerImplementation {
    * prepares the database. Only in containers; absent: nothing.
    */
   readonly helpers?: readonly NodeId[];
+  /** The IPv4 subnets, in CIDR notation, that the definition expects its nodes to be in. */
+  readonly subnets?: readonly string[];
   /** Whether nodes can be asked for the time: nothing else shows that a clock was set. */
   readonly tellsTime?: boolean;
 }
@@ -97,6 +99,8 @@ export interface ServerNode {
   readonly aliases?: readonly string[];
   /** What it calls itself; absent: its id. */
   readonly hostname?: string;
+  /** Fixed IPv4 addresses at which the others must reach it. */
+  readonly fixedAddresses?: readonly string[];
   /** What must have come about before its first life begins; absent: nothing. */
   readonly after?: readonly Dependency[];
 }
@@ -139,6 +143,20 @@ export interface ContainerSettings {
   /** Folders in memory: their options, by path. */
   readonly tmpfs: Readonly<Record<string, string>>;
   readonly mounts: readonly ServerMount[];
+  /** Such as `linux/amd64`; absent: the engine's own. */
+  readonly platform?: string;
+  /** Whether an init process forwards signals and reaps children. */
+  readonly hasInit?: boolean;
+  /** The size of `/dev/shm`. */
+  readonly shmBytes?: number;
+  /** Further entries of `/etc/hosts`, each `name:address`. */
+  readonly extraHosts?: readonly string[];
+  /** Whether the root file system is read-only. */
+  readonly isReadOnly?: boolean;
+  /** Namespaced kernel parameters. */
+  readonly sysctls?: Readonly<Record<string, string>>;
+  /** Security options that only restrict, such as `no-new-privileges:true`. */
+  readonly securityOptions?: readonly string[];
 }
 
 export interface Ulimit {
@@ -155,6 +173,11 @@ export interface ServerMount {
   readonly target: string;
   readonly volume?: string;
   readonly path?: string;
+  /**
+   * The real path of a file or folder of the project, which need not exist. Each run makes one
+   * writable copy, shared by all mounts of it.
+   */
+  readonly copyOf?: string;
   readonly isReadOnly?: boolean;
 }
 

@@ -29,7 +29,7 @@ export function composedNodes(
 ): Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf'> {
   const project =
     typeof compose === 'string' ? openNamed(file, compose) : (compose as ComposeProject);
-  const { services, notes } = project;
+  const { services, notes, subnets } = project;
   const chosen = wanted?.map((name) => {
     const service = services.get(name);
     if (service !== undefined) return service;
@@ -57,6 +57,7 @@ export function composedNodes(
       kind: 'server',
       node: ({ id }) => memberOf(id).node,
       helpers: [...members.keys()].filter((id) => !names.includes(id)),
+      ...(subnets === undefined ? {} : { subnets }),
     },
     nodes: { default: names.length, minimum: names.length, names: (count) => only(names, count) },
     notes,
@@ -120,7 +121,7 @@ function describe(
   services: ReadonlyMap<string, ComposeService>,
   given: readonly number[],
 ): ServerNode {
-  const { name, process, ports, aliases, hostname, after } = service;
+  const { name, process, ports, aliases, hostname, fixedAddresses, after } = service;
   const [source] = process.sources;
   const known = source?.kind === 'image' ? knownServer(source.name)?.peers : [];
   const peers = [...given, ...(known ?? [])];
@@ -132,6 +133,7 @@ function describe(
     peerPorts: peers,
     aliases: [...new Set([name, ...aliases])],
     ...(hostname === undefined ? {} : { hostname }),
+    ...(fixedAddresses === undefined ? {} : { fixedAddresses }),
     after: after.flatMap(({ service: other, until }): readonly Dependency[] =>
       instancesOf(services.get(other) as ComposeService).map((on) => ({ on, until })),
     ),

@@ -9,6 +9,8 @@ export interface ComposeProject {
   readonly services: ReadonlyMap<string, ComposeService>;
   /** What of the file is not done, with its place and why: `docker-compose.yml:7:5: …`. */
   readonly notes: readonly string[];
+  /** The IPv4 subnets of its networks' `ipam`. */
+  readonly subnets?: readonly string[];
 }
 
 export interface ComposeService {
@@ -21,6 +23,8 @@ export interface ComposeService {
   readonly ports: readonly number[];
   readonly hostname?: string;
   readonly aliases: readonly string[];
+  /** Its `ipv4_address` in each network that has one. */
+  readonly fixedAddresses?: readonly string[];
   readonly after: readonly ServiceDependency[];
 }
 
