@@ -79,6 +79,11 @@ export interface Link {
   readonly to: NodeId;
 }
 
+/** `from` opened a connection to this port of `to`. Data may flow both ways on it. */
+export interface UsedLink extends Link {
+  readonly port: number;
+}
+
 /** What a crash in the middle of a sync leaves of what the sync was to keep. */
 export type UnsyncedFate = 'kept' | 'lost' | 'torn';
 

@@ -1,7 +1,7 @@
 // What is known of a cluster at the moment a fault is injected.
 
 import type { NodeId } from '../../node/types.ts';
-import type { Link, Phase } from '../../runtime/faults.ts';
+import type { Link, Phase, UsedLink } from '../../runtime/faults.ts';
 
 /** What the cluster is like at the moment of injection. */
 export interface ClusterView {
@@ -22,6 +22,11 @@ export interface ClusterView {
   readonly zones?: Readonly<Record<string, readonly NodeId[]>>;
   /** The connections of clients, each with its node. */
   readonly clients?: readonly Link[];
+  /**
+   * The connections between services that were observed so far, sorted. Either end may be a helper,
+   * which is not among `nodes`. Absent where the runtime does not observe connections.
+   */
+  readonly traffic?: readonly UsedLink[];
   /** Nodes whose synced data may be damaged without the last good copy being lost; absent: none. */
   readonly spareDisks?: readonly NodeId[];
 }
