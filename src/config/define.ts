@@ -37,9 +37,12 @@ export function debian(packages: string | readonly string[], program: string): S
 
 /**
  * The nodes are services of this Compose file: those that are named, or else those of which there
- * are several.
+ * are several. A list of files is merged in its order.
  */
-export function compose(file: string, services?: readonly string[]): ComposeDefinition {
+export function compose(
+  file: string | readonly string[],
+  services?: readonly string[],
+): ComposeDefinition {
   return { compose: file, ...(services === undefined ? {} : { services }) };
 }
 

@@ -135,8 +135,14 @@ export const systemSchema = object(
 /** The forms of `node` other than a function, by the field that identifies each. */
 export const nodeSchemas = {
   compose: object(
-    { compose: either(name, object({ services: { type: 'object' }, notes: listOf(string) })) },
-    { services: someNames, peers: listOf(port) },
+    {
+      compose: either(
+        name,
+        someNames,
+        object({ services: { type: 'object' }, notes: listOf(string) }),
+      ),
+    },
+    { services: someNames, without: someNames, peers: listOf(port) },
   ),
   speaks: object({
     speaks: { const: 'maelstrom' },

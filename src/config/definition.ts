@@ -177,8 +177,10 @@ export interface SpeakerDefinition {
 
 /** Services of a Compose file as nodes. Made by `compose`. */
 export interface ComposeDefinition {
-  /** A path, from the folder of the config file; or what was read of one. */
-  readonly compose: string | object;
+  /** A path from the config file's folder, a list of paths to merge, or a project already read. */
+  readonly compose: string | readonly string[] | object;
+  /** Services to leave out, together with every dependency on them. */
+  readonly without?: readonly string[];
   /** The services that are nodes; others run beside them, and no fault hits them. */
   readonly services?: readonly string[];
   /** Ports over which they reach each other; those of well-known databases are known. */

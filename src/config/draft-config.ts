@@ -4,8 +4,9 @@
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../base/errors.ts';
-import { composedNodes, openProject } from './compose/composed-nodes.ts';
+import { composedNodes } from './compose/composed-nodes.ts';
 import { clientOfService } from './compose/known-images.ts';
+import { openProject } from './compose/open-project.ts';
 import { exposedBy } from './compose/service.ts';
 import { COMPOSE_NAMES, systemNameOf } from './find-config.ts';
 import { nodesFor } from './yaml/read-config.ts';
@@ -35,18 +36,23 @@ const NO_CLIENT = `    # How to ask it, for more than whether it comes back afte
 `;
 
 /** Null where nothing could be tested. Throws an `InputError` where a file holds a mistake. */
-export async function draftConfig(folder: string, askPort: AskPort): Promise<ConfigDraft | null> {
+export async function draftConfig(
+  folder: string,
+  askPort: AskPort,
+  without: readonly string[] = [],
+): Promise<ConfigDraft | null> {
   const system = systemNameOf(folder);
   const compose = COMPOSE_NAMES.find((name) => existsSync(join(folder, name)));
-  if (compose !== undefined) return forCompose(folder, compose);
+  if (compose !== undefined) return forCompose(folder, compose, without);
   if (existsSync(join(folder, 'Dockerfile'))) return forDockerfile(folder, system, askPort);
   const program = programIn(folder);
   return program === null ? null : forProgram(program, system, askPort);
 }
 
-function forCompose(folder: string, compose: string): ConfigDraft {
+function forCompose(folder: string, compose: string, without: readonly string[]): ConfigDraft {
   const path = join(folder, compose);
-  const project = openProject(path);
+  const project = openProject(path, { without });
+  const leftOut = without.length === 0 ? '' : `    without: [${without.join(', ')}]\n`;
   const [client = null] = [...project.services.values()].flatMap(
     (service) => clientOfService(service) ?? [],
   );
@@ -59,7 +65,7 @@ function forCompose(folder: string, compose: string): ConfigDraft {
   return {
     ...{ name: 'ordeal.yaml', system: name, hasClient: client !== null },
     seen: `${compose} with ${names.join(', ')}`,
-    text: `${SCHEMA}systems:\n  ${name}:\n    compose: ./${compose}\n${ask}`,
+    text: `${SCHEMA}systems:\n  ${name}:\n    compose: ./${compose}\n${leftOut}${ask}`,
   };
 }
 

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { createRequire } from 'node:module';
-import { basename, dirname } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { NodeId } from '../node/types.ts';
@@ -51,8 +51,8 @@ export async function withSuites(names: readonly string[]): Promise<Registry> {
  * names file and line.
  */
 export async function loadConfig(path: string, known = bundled): Promise<Registry> {
+  if (isYaml(path)) return loadYaml(path, known);
   const file = { path, text: readConfigText(path) };
-  if (isYaml(path)) return registryOf(readYamlConfig(file), file, known);
   const exported = await importFile(path).catch((error: unknown) => {
     const place = firstPlaceIn(path, error) ?? shownFile(path);
     const [reason = ''] = messageOf(error).split(path);
@@ -60,6 +60,16 @@ export async function loadConfig(path: string, known = bundled): Promise<Registr
     throw new InputError({ message: `${place}: ${reason.trim()}`, hint, cause: error });
   });
   return registryOf(exported['default'], file, known);
+}
+
+/** `paths` is one file, or several Compose files to merge: `compose.yaml,compose.test.yaml`. */
+function loadYaml(paths: string, known: Registry): Registry {
+  const [path = paths, ...overrides] = paths.split(/(?<=\.ya?ml),/i).map((each) => resolve(each));
+  const file = { path, text: readConfigText(path) };
+  const registry = registryOf(readYamlConfig(file, overrides), file, known);
+  // Worker threads open the registry again from this path, so it names all files.
+  const config = registry.config && { ...registry.config, path: [path, ...overrides].join(',') };
+  return { ...registry, config };
 }
 
 /**

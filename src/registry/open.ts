@@ -86,7 +86,7 @@ function trusted(found: FoundConfig): string {
 
 /** `ordeal run ./docker-compose.yml`: the first system of a file goes by the file's name too. */
 async function registryOfFile(name: string): Promise<Registry> {
-  const registry = await openRegistry({ config: resolve(name), suites: [] });
+  const registry = await openRegistry({ config: name, suites: [] });
   const [first] = registry.systems.values();
   assert(first !== undefined, 'a file that was read defines a system');
   return { ...registry, systems: new Map([...registry.systems, [name, first]]) };

@@ -13,10 +13,16 @@ import { type ExitCode, exitCodes } from '../exit-codes.ts';
 
 const PORT_DEFAULT = 8080;
 
+interface InitOptions {
+  readonly yes: boolean;
+  readonly force: boolean;
+  readonly without: readonly string[];
+}
+
 export async function run(
   { output }: CommandContext,
   _operands: readonly string[],
-  { yes, force }: { readonly yes: boolean; readonly force: boolean },
+  { yes, force, without }: InitOptions,
 ): Promise<ExitCode> {
   const folder = process.cwd();
   const [present] = configsIn(folder);
@@ -25,7 +31,7 @@ export async function run(
     throw new UsageError({ message: `there is ${present} already`, hint });
   }
   const canAsk = !yes && process.stdin.isTTY && process.stderr.isTTY;
-  const draft = await draftConfig(folder, canAsk ? askPort : async () => PORT_DEFAULT);
+  const draft = await draftConfig(folder, canAsk ? askPort : async () => PORT_DEFAULT, without);
   if (draft === null) {
     throw new UsageError({
       message: 'there is nothing here that could be tested',

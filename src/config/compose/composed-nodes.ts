@@ -1,34 +1,24 @@
 // A Compose file as the nodes of a system: which of its services are nodes, what each of them runs,
 // and what runs beside them.
 
-import { existsSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { assert, InputError, UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Dependency, ServerNode } from '../../runtime/implementation.ts';
-import { LocatedFile } from '../../yaml/located-file.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { ComposeDefinition } from '../definition.ts';
 import type { OwnSystem } from '../own.ts';
-import {
-  type FoundFile,
-  placeOfField,
-  placeOfPath,
-  readConfigText,
-  shownFile,
-} from '../place-in.ts';
+import { type FoundFile, placeOfField } from '../place-in.ts';
 import { isJob, knownServer, portName } from './known-images.ts';
-import { readProject } from './read-project.ts';
-import type { ComposeProject, ComposeService } from './types.ts';
+import { projectOf } from './open-project.ts';
+import type { ComposeService } from './types.ts';
 
 /** `file` is where the definition stands. Throws an `InputError` that names the line. */
 export function composedNodes(
   file: FoundFile,
-  { compose, services: wanted, peers = [] }: ComposeDefinition,
+  { compose, services: wanted, peers = [], without }: ComposeDefinition,
 ): Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf'> {
-  const project =
-    typeof compose === 'string' ? openNamed(file, compose) : (compose as ComposeProject);
+  const project = projectOf(file, compose, without);
   const { services, notes, subnets } = project;
   const chosen = wanted?.map((name) => {
     const service = services.get(name);
@@ -66,20 +56,6 @@ export function composedNodes(
       return { ports: Object.keys(node.ports), sidecars: [], place: at.place };
     },
   };
-}
-
-/** Opens the Compose file that a config names. */
-function openNamed(file: FoundFile, name: string): ComposeProject {
-  const path = resolve(dirname(file.path), name);
-  if (existsSync(path)) return openProject(path);
-  const message = `${placeOfPath(file, ['compose', name])}: there is no ${name}`;
-  throw new InputError({ message, hint: 'name your Compose file' });
-}
-
-/** `path` is absolute. */
-export function openProject(path: string): ComposeProject {
-  const file = new LocatedFile(shownFile(path), readConfigText(path));
-  return readProject({ file, folder: dirname(path), environment: process.env });
 }
 
 function only(names: readonly NodeId[], count: number): readonly NodeId[] {

@@ -13,11 +13,11 @@ import { readEnvFile } from './env-file.ts';
 import { interpolate, type Variables } from './interpolate.ts';
 import { projectFile } from './project-file.ts';
 import { readService } from './service.ts';
-import type { ComposeContext, ComposeProject, ComposeService } from './types.ts';
+import type { ComposeContext, ComposeProject, ComposeService, ProjectChoices } from './types.ts';
 
 const FIELDS = ['name', 'version', 'services', 'volumes', 'networks', 'secrets', 'configs'];
 
-export interface ComposeSource {
+export interface ComposeSource extends ProjectChoices {
   readonly file: LocatedFile;
   /** Where in the file it stands; empty where that is all there is. */
   readonly path?: FilePath;

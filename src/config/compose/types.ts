@@ -13,6 +13,14 @@ export interface ComposeProject {
   readonly subnets?: readonly string[];
 }
 
+/** What a config says about a project, besides naming its files. */
+export interface ProjectChoices {
+  /** The config file's folder. It is the top of the project if it contains the Compose file. */
+  readonly root?: string;
+  /** Services to leave out, together with every dependency on them. */
+  readonly without?: readonly string[];
+}
+
 export interface ComposeService {
   readonly name: string;
   /** For complaints. */

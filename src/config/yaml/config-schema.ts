@@ -41,9 +41,10 @@ const system: JsonObject = {
   properties: {
     summary: text('one line for ordeal list and reports'),
     compose: {
-      description: 'the Compose file with its services, or what such a file says',
-      oneOf: [{ type: 'string', minLength: 1 }, { type: 'object' }],
+      description: 'the Compose file, a list of files to merge, or the content of such a file',
+      oneOf: [{ type: 'string', minLength: 1 }, texts('merged in this order'), { type: 'object' }],
     },
+    without: texts('services to leave out, together with every dependency on them'),
     nodes: texts('the services that are nodes; absent: those of which there are several'),
     peers: {
       ...{ type: 'array', items: { type: 'integer', minimum: 1, maximum: 65_535 }, minItems: 1 },

@@ -1,8 +1,7 @@
 // Reads `ordeal.yaml`, or a Compose file by itself, as the definitions that a config file in
 // TypeScript would export.
 
-import { existsSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { hintFor } from '../../base/suggest.ts';
 import type { SystemOption } from '../../system/system.ts';
 import { checkSchema } from '../../yaml/check-schema.ts';
@@ -14,10 +13,9 @@ import type { HttpMapping } from '../clients/http-mapping.ts';
 import { parsePath } from '../clients/json-path.ts';
 import { type ProcessClientSettings, processClient } from '../clients/process-client.ts';
 import { readyClient, readyClients } from '../clients/ready-client.ts';
-import { openProject } from '../compose/composed-nodes.ts';
 import { credentialsOf } from '../compose/credentials.ts';
 import { clientOfService, databaseOf, portName } from '../compose/known-images.ts';
-import { readProject } from '../compose/read-project.ts';
+import { openProject, projectOfSystem } from '../compose/open-project.ts';
 import type { ComposeProject } from '../compose/types.ts';
 import type { Config, SystemDefinition } from '../definition.ts';
 import { systemNameOf } from '../find-config.ts';
@@ -32,13 +30,16 @@ import {
   type YamlPort,
 } from './http-status.ts';
 
-/** Throws an `InputError` that names the line. */
-export function readYamlConfig({ path, text }: FoundFile): Config {
+/** `overrides` are merged into a Compose file. Throws an `InputError` that names the line. */
+export function readYamlConfig(
+  { path, text }: FoundFile,
+  overrides: readonly string[] = [],
+): Config {
   const file = new LocatedFile(shownFile(path), text);
   const folder = dirname(path);
   const value = file.value();
-  if (isCompose(value)) {
-    const project = readProject({ file, folder, environment: process.env });
+  if (isCompose(value) || overrides.length > 0) {
+    const project = openProject(overrides.length === 0 ? path : [path, ...overrides]);
     const name = systemNameOf(project.name ?? folder);
     const summary = `the services of ${basename(path)}`;
     return { systems: [{ name, summary, node: { compose: project } }] };
@@ -47,17 +48,8 @@ export function readYamlConfig({ path, text }: FoundFile): Config {
   const { systems } = value as { readonly systems: Readonly<Record<string, YamlSystem>> };
   return {
     systems: Object.entries(systems).map(([name, system]) => {
-      const { compose } = system;
-      const inside = { file, folder, environment: process.env, path: ['systems', name, 'compose'] };
       const at = new LocatedValue(file, system, ['systems', name]);
-      if (typeof compose === 'string' && !existsSync(resolve(folder, compose))) {
-        throw (at.field('compose') ?? at).problem(
-          `there is no ${compose}`,
-          'name your Compose file',
-        );
-      }
-      const project =
-        typeof compose === 'string' ? openProject(resolve(folder, compose)) : readProject(inside);
+      const project = projectOfSystem(at, file, folder);
       for (const field of ['status', 'ready', 'clock']) checkRequest(at.field(field), project);
       const { client = 'etcd' } = system;
       if (typeof client === 'string' && !readyClients.has(client)) {
@@ -88,9 +80,8 @@ function checkRequest(at: LocatedValue | null, { services }: ComposeProject): vo
 }
 
 function isCompose(value: unknown): boolean {
-  return (
-    typeof value === 'object' && value !== null && 'services' in value && !('systems' in value)
-  );
+  if (typeof value !== 'object' || value === null || 'systems' in value) return false;
+  return 'services' in value || 'include' in value;
 }
 
 /** As `configSchema` has it. */
