@@ -1,9 +1,9 @@
 // The line to a sandbox's agent: the attached stdin and stdout of its container.
 
-import type { Duplex } from 'node:stream';
 import type Docker from 'dockerode';
 import { messageOf } from '../../base/errors.ts';
 import { type Agent, type AgentEars, talkTo } from '../sandbox/agent.ts';
+import { attach } from './attach.ts';
 import { createDemultiplexer } from './demultiplex.ts';
 
 /**
@@ -11,13 +11,7 @@ import { createDemultiplexer } from './demultiplex.ts';
  * sandbox of n1`.
  */
 export async function attachAgent(container: Docker.Container, where: string): Promise<Agent> {
-  const stream = (await container.attach({
-    stream: true,
-    stdin: true,
-    stdout: true,
-    stderr: true,
-    hijack: true,
-  })) as Duplex;
+  const stream = await attach(container, { stdin: true });
   const decoder = new TextDecoder();
   const line = {
     write: (text: string) => void stream.write(text),

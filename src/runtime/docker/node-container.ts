@@ -1,7 +1,6 @@
 // A node's own container through its lives: started, killed, paused, watched. The engine's view of
 // it is the truth.
 
-import type { Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 import { InputError, messageOf } from '../../base/errors.ts';
@@ -9,6 +8,7 @@ import type { MetricValues } from '../../node/types.ts';
 import type { NodeLog } from '../node-log.ts';
 import type { NodeState } from '../types.ts';
 import { withDeadline } from '../with-deadline.ts';
+import { attach } from './attach.ts';
 import { containerMetrics } from './container-metrics.ts';
 import { createDemultiplexer } from './demultiplex.ts';
 import { call } from './engine.ts';
@@ -180,12 +180,7 @@ export class NodeContainer {
   }
 
   async #attachLog(): Promise<void> {
-    const stream = (await this.#container.attach({
-      stream: true,
-      stdout: true,
-      stderr: true,
-      hijack: true,
-    })) as Duplex;
+    const stream = await attach(this.#container, { stdin: false });
     const decoder = new TextDecoder();
     stream.on(
       'data',
