@@ -26,7 +26,7 @@ import { type FoundFile, firstPlaceIn, placeOfPath } from './place-in.ts';
 const SYSTEM_FIELDS = [
   ...['name', 'summary', 'nodes', 'roles', 'node', 'status', 'ready', 'setup', 'progress'],
   ...['progressCore', 'moments', 'options', 'bugs', 'findings', 'invariants'],
-  ...['metrics', 'alerts', 'clock'],
+  ...['metrics', 'alerts', 'clock', 'statusTimeoutMs'],
   ...['nemeses', 'usualNemeses', 'workloads', 'client', 'packages'],
 ];
 const NEMESIS_FIELDS = ['name', 'summary', 'durationMs', 'draw', 'inject', 'heal', 'evidence'];

@@ -111,6 +111,7 @@ export const systemSchema = object(
     roles: names,
     packages: names,
     status: callable,
+    statusTimeoutMs: { type: 'integer', minimum: 1, maximum: 60_000 },
     ready: callable,
     clock: callable,
     setup: callable,

@@ -71,6 +71,8 @@ export interface ClusterDefinition {
     node: HookLinks,
     signal: AbortSignal,
   ) => Promise<StatusAnswer | null> | StatusAnswer | null;
+  /** The time limit of `status`, in milliseconds; 400 by default. A slower node counts as down. */
+  readonly statusTimeoutMs?: number;
   /**
    * Whether clients can be served, from what each node said; null for those that said nothing.
    * Without it: all nodes are there.

@@ -4,14 +4,13 @@
 import { NodeError, type OrdealError } from '../base/errors.ts';
 import type { NodeId } from '../node/types.ts';
 import type { FailedStart } from '../system/system.ts';
-import { acceptsConnection } from './accepts-connection.ts';
 import type { OwnSystem } from './own.ts';
 
 const CONNECT_TIMEOUT_MS = 500;
 
 export async function explainStart(
   { definition, shapeOf, placeOfField }: OwnSystem,
-  { waitedMs, statuses, exits, access }: FailedStart,
+  { waitedMs, statuses, statusErrors, exits, access }: FailedStart,
 ): Promise<OrdealError> {
   const nodes = [...statuses.keys()];
   const placeOf = (node: NodeId, field: string): string =>
@@ -36,15 +35,20 @@ export async function explainStart(
   const [port] = way === null ? [] : shapeOf(way.node, way.nodes).ports;
   if (way !== null && port !== undefined) {
     const address = await way.endpoint(port);
-    if (!(await acceptsConnection(address, CONNECT_TIMEOUT_MS))) {
+    if (!(await way.isListening(port, CONNECT_TIMEOUT_MS))) {
       const message = `${placeOf(silent ?? '', 'ports')}: ${waited}: nothing listens at port ${port} (${address.port}) of ${silent}`;
       const hint = `let it listen at 0.0.0.0, or correct the port; nodes/${silent}.log has what it said`;
       return new NodeError({ message, hint });
     }
   }
   if (silent !== undefined) {
-    const message = `${placeOf(silent, 'status')}: ${waited}: ${silent} listens, and its status never came`;
-    return new NodeError({ message, hint: 'status() returned null, threw, or took too long' });
+    const error = statusErrors.get(silent);
+    const outcome = error === undefined ? 'returned null' : `failed: ${error}`;
+    const message = `${placeOf(silent, 'status')}: ${waited}: status() of ${silent} ${outcome}`;
+    const hint = error?.includes('took longer than')
+      ? 'raise its time limit with statusTimeoutMs'
+      : `check the status request; nodes/${silent}.log has the node's output`;
+    return new NodeError({ message, hint });
   }
   const roles = [...statuses].map(([node, status]) => `${node} ${status?.role}`).join(', ');
   const message = `${placeOfField('ready')}: ${waited}: ready() never said yes`;

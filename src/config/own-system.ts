@@ -9,7 +9,6 @@ import type { NodeAccess } from '../system/node-access.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { OwnFault } from '../system/own-fault.ts';
 import type { FailedStart, NodeStatus, System } from '../system/system.ts';
-import { acceptsConnection } from './accepts-connection.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
 import type { HookLinks, NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
 import { explainStart } from './explain-start.ts';
@@ -25,7 +24,7 @@ const SILENT: NodeStatus = { role: 'node', leader: null, details: {} };
 
 export function systemOf(own: OwnSystem): System {
   const { name, progressCore, options, moments, invariants } = own.definition;
-  const { metrics, alerts, usualNemeses } = own.definition;
+  const { metrics, alerts, usualNemeses, statusTimeoutMs } = own.definition;
   const setup = setupOf(own.definition);
   return {
     name,
@@ -53,6 +52,7 @@ export function systemOf(own: OwnSystem): System {
     ...(metrics === undefined
       ? {}
       : { metrics: (access, timeoutMs) => scrape(metrics, access, timeoutMs) }),
+    ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),
     status: (access, timeoutMs) => statusOf(own, access, timeoutMs),
     isReady: (statuses) => isReady(own.definition, [...statuses.values()]),
     ...(setup === undefined
@@ -167,7 +167,7 @@ async function statusOf(
   if (definition.status === undefined) {
     const [port] = own.shapeOf(access.node, access.nodes).ports;
     if (port === undefined) return SILENT;
-    return (await acceptsConnection(await access.endpoint(port), timeoutMs)) ? SILENT : null;
+    return (await access.isListening(port, timeoutMs)) ? SILENT : null;
   }
   const { status } = definition;
   const answer = await within(access.clock, timeoutMs, async (signal) =>
@@ -186,7 +186,7 @@ async function statusMistake(
   const [silent] = [...statuses].find(([, status]) => status === null) ?? [];
   if (silent === undefined || exits.length > 0) return null;
   try {
-    await statusOf(own, access(silent), STATUS_MS);
+    await statusOf(own, access(silent), Math.max(STATUS_MS, own.definition.statusTimeoutMs ?? 0));
     return null;
   } catch (error) {
     if (error instanceof InputError) return error;

@@ -2,7 +2,9 @@
 // serves, and for the report's lanes of roles and terms.
 
 import { type Clock, OVER, sleep } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
+import { clip, sanitize } from '../base/text.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Phase } from '../runtime/faults.ts';
 import type { Cluster, Connection } from '../runtime/types.ts';
@@ -11,7 +13,7 @@ import type { NodeAccess } from '../system/node-access.ts';
 import type { NamedTarget, NodeStatus, System } from '../system/system.ts';
 import { connectTo, endpointOf } from './reach-node.ts';
 
-/** How long a node may take to say how it is. */
+/** The time limit of a status request, unless the system sets one. */
 const STATUS_TIMEOUT_MS = 400;
 /** The name that it connects under: no client's, so that no fault disturbs it. */
 const MONITOR = 'monitor';
@@ -29,6 +31,7 @@ export class Monitor {
   #last: Statuses = new Map();
   /** What each node said last, or that it did not; a poll that goes on has its part in it. */
   readonly #newest = new Map<NodeId, NodeStatus | null>();
+  readonly #errors = new Map<NodeId, string>();
 
   /** `options` are the system's own settings for this run. */
   constructor(cluster: Cluster, system: System, options: JsonObject) {
@@ -40,6 +43,11 @@ export class Monitor {
   /** What the last poll found. */
   get last(): Statuses {
     return this.#last;
+  }
+
+  /** Why the latest status request failed, for each node whose request threw or timed out. */
+  get errors(): ReadonlyMap<NodeId, string> {
+    return this.#errors;
   }
 
   /**
@@ -79,14 +87,18 @@ export class Monitor {
   async #status(node: NodeId): Promise<NodeStatus | null> {
     const { status } = await this.#cluster.nodeState(node);
     if (status !== 'running') {
+      this.#errors.delete(node);
       this.#drop(node);
       return null;
     }
     try {
-      const answer = await this.#system.status(this.accessTo(node), STATUS_TIMEOUT_MS);
+      const { statusTimeoutMs = STATUS_TIMEOUT_MS } = this.#system;
+      const answer = await this.#system.status(this.accessTo(node), statusTimeoutMs);
+      this.#errors.delete(node);
       if (answer === null) this.#drop(node);
       return answer;
-    } catch {
+    } catch (error) {
+      this.#errors.set(node, describeError(error));
       // Not reachable now, or not over this connection any more: the next poll tries again.
       this.#drop(node);
       return null;
@@ -102,6 +114,8 @@ export class Monitor {
       options: this.#options,
       connect: (other = node) => this.#connect(other),
       endpoint: (port, other = node) => endpointOf(this.#cluster, MONITOR, other, port),
+      isListening: async (port, timeoutMs) =>
+        (await this.#cluster.servers?.isListening(node, port, timeoutMs)) ?? false,
       execute: async (argv, signal, other = node) => {
         const printed = await this.#cluster.servers?.execute(other, argv, signal);
         if (printed === undefined) throw noCommands(other);
@@ -182,6 +196,13 @@ export class Monitor {
   close(): void {
     for (const node of this.#cluster.nodes) this.#drop(node);
   }
+}
+
+/** Includes the cause: `fetch` reports every network error as "fetch failed". */
+function describeError(error: unknown): string {
+  const cause = error instanceof Error && error.cause !== undefined ? messageOf(error.cause) : '';
+  const message = messageOf(error);
+  return clip(sanitize(message.includes(cause) ? message : `${message} (${cause})`), 300);
 }
 
 /** The node that leads, if any says so: the one with the highest term, where two do. */

@@ -18,6 +18,8 @@ export interface NodeAccess {
   connect(node?: NodeId): Promise<Connection>;
   /** Where nodes have ports of their own. */
   endpoint(port: string, node?: NodeId): Promise<Address>;
+  /** Whether the node accepts connections on a port; see `Servers.isListening`. */
+  isListening(port: string, timeoutMs: number): Promise<boolean>;
   /** Runs a command where the node runs; see `Servers.execute`. */
   execute(argv: readonly string[], signal: AbortSignal, node?: NodeId): Promise<string>;
   /** Ends one process of the node, or starts it again; see `Servers.setProcess`. */

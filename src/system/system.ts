@@ -66,6 +66,8 @@ export interface FailedStart {
   /** How long it was waited for. */
   readonly waitedMs: number;
   readonly statuses: ReadonlyMap<NodeId, NodeStatus | null>;
+  /** Why the last status request failed, for each node whose request threw or timed out. */
+  readonly statusErrors: ReadonlyMap<NodeId, string>;
   /** Nodes that stopped by themselves: then nothing was waited for. */
   readonly exits: readonly NodeExit[];
   access(node: NodeId): NodeAccess;
@@ -366,6 +368,8 @@ export interface System {
    * it such a run is `unknown`.
    */
   explainStart?(failure: FailedStart): Promise<OrdealError>;
+  /** The time limit of `status`; 400 ms by default. */
+  readonly statusTimeoutMs?: number;
   /** Asks one node for its status; null, or a rejection, where it does not answer in time. */
   status(access: NodeAccess, timeoutMs: number): Promise<NodeStatus | null>;
   /**

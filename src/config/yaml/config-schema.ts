@@ -70,6 +70,12 @@ const system: JsonObject = {
         leader: path('where the leader is, by the name of its node: $.leader'),
       },
     },
+    statusTimeoutMs: {
+      type: 'integer',
+      minimum: 1,
+      maximum: 60_000,
+      description: 'time limit of a status or ready request, in milliseconds; default: 400',
+    },
     clock: {
       type: 'object',
       description: 'a request that tells the time by the clock of a node, which can then be skewed',

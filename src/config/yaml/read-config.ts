@@ -93,6 +93,7 @@ interface YamlSystem {
   readonly roles?: readonly string[];
   readonly ready?: { readonly http: string; readonly port?: YamlPort };
   readonly status?: StatusRequest;
+  readonly statusTimeoutMs?: number;
   readonly clock?: ClockRequest;
   readonly client?: string | { readonly http: HttpMapping } | ProcessClientSettings;
   readonly workloads?: readonly string[];
@@ -118,7 +119,7 @@ function definitionOf(
   }: YamlSystem,
   compose: ComposeProject,
 ): SystemDefinition {
-  const { summary, nemesis, clock, alerts = {} } = system;
+  const { summary, nemesis, clock, statusTimeoutMs, alerts = {} } = system;
   const client = system.client === undefined ? null : clientOf(system.client, compose);
   const ask = status ?? ready;
   const served = nodes ?? nodesFor(system.client, compose);
@@ -134,6 +135,7 @@ function definitionOf(
     ...(summary === undefined ? {} : { summary }),
     ...(roles === undefined ? {} : { roles }),
     ...(statusOf === undefined ? {} : { status: statusOf }),
+    ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),
     ...(clock === undefined ? {} : { clock: askClock(clock) }),
     ...(progress === undefined ? {} : { progressCore: progress }),
     ...(nemesis === undefined ? {} : { usualNemeses: nemesis }),

@@ -82,7 +82,10 @@ export class RunClients {
     const { nodes, clock } = cluster;
     const { system, workload } = dependencies;
     const asks = (node: NodeId): void => encounters.asked(process, node);
-    if (workload.needsNoClient) return healthClient({ monitor, system, asks, nodes });
+    if (workload.needsNoClient) {
+      // The history of a simulated seed must not depend on the wording of errors.
+      return healthClient({ monitor, system, asks, nodes, showsErrors: spec.runtime !== 'sim' });
+    }
     return system.openClient({
       run: this.#clientRun,
       process,

@@ -25,13 +25,14 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
     throw await system.explainStart({
       waitedMs: START_TIMEOUT_MS,
       statuses: monitor.last,
+      statusErrors: monitor.errors,
       exits: exits.all,
       access: (node) => monitor.accessTo(node),
     });
   }
   run.doubts.push({
     code: 'no-recovery',
-    text: `the cluster did not serve within ${START_TIMEOUT_MS / 1000} s of its start`,
+    text: `the cluster did not serve within ${START_TIMEOUT_MS / 1000} s of its start${statusError(live)}`,
   });
   return false;
 }
@@ -44,8 +45,14 @@ export async function awaitRecovery(run: PreparedRun, live: LiveRun): Promise<bo
   if (!live.signals.run.aborted) {
     run.doubts.push({
       code: 'no-recovery',
-      text: `the cluster did not serve again within ${READY_TIMEOUT_MS / 1000} s of healing`,
+      text: `the cluster did not serve again within ${READY_TIMEOUT_MS / 1000} s of healing${statusError(live)}`,
     });
   }
   return false;
+}
+
+/** The end of a sentence that names the first failed status request; empty if there is none. */
+function statusError({ monitor }: LiveRun): string {
+  const node = [...monitor.last.keys()].find((id) => monitor.errors.has(id));
+  return node === undefined ? '' : `; status() of ${node} failed: ${monitor.errors.get(node)}`;
 }

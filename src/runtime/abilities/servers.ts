@@ -8,6 +8,11 @@ export interface Servers {
    */
   endpoint(client: string, node: NodeId, port: string): Promise<Address>;
   /**
+   * Whether the node itself accepts connections on a port. Connecting to its endpoint does not show
+   * that: a proxy in between accepts them even if nothing listens behind it.
+   */
+  isListening(node: NodeId, port: string, timeoutMs: number): Promise<boolean>;
+  /**
    * Runs a command where the first process of a node runs, and resolves to what it printed. Rejects
    * where it ends with another code than 0, and with the signal.
    */

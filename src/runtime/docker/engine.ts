@@ -35,6 +35,8 @@ export type EngineSearch =
 const PING_DEADLINE_MS = 10_000;
 const CALL_DEADLINE_MS = 60_000;
 const API_MINOR_MIN = 40;
+/** Set to 1, it makes clients use published ports even if the engine's bridge is reachable. */
+const PUBLISH_VARIABLE = 'ORDEAL_PUBLISH_PORTS';
 
 /** Looks for an engine where Docker's own tools would. Never rejects. */
 export async function findEngine(patienceMs = PING_DEADLINE_MS): Promise<EngineSearch> {
@@ -90,7 +92,7 @@ export async function openEngine(
     os: version.Os,
     architecture: version.Arch,
     kernel: version.KernelVersion ?? 'unknown',
-    isHere: isOwnAddress,
+    isHere: async (given) => process.env[PUBLISH_VARIABLE] !== '1' && (await isOwnAddress(given)),
   };
 }
 

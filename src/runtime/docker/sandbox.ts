@@ -4,6 +4,7 @@
 import type Docker from 'dockerode';
 import { HarnessError } from '../../base/errors.ts';
 import type { Address } from '../abilities/servers.ts';
+import { acceptsConnection } from '../sandbox/accepts-connection.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
 import { attachAgent } from './attach-agent.ts';
@@ -49,6 +50,17 @@ export class Sandbox extends NetworkEnd {
     const { network, address } = this.#place;
     if (network.isHere) return { host: address, port };
     return { host: '127.0.0.1', port: this.#published.get(port) ?? port };
+  }
+
+  /**
+   * Whether the node listens on the port that an address from `wayTo` leads to. The engine's proxy
+   * accepts every connection to a published port, so such a port is probed from inside.
+   */
+  async isListeningBehind(way: Address, timeoutMs: number): Promise<boolean> {
+    const { network, address } = this.#place;
+    if (network.isHere) return await acceptsConnection(way, timeoutMs);
+    const [port = way.port] = [...this.#published].find(([, outer]) => outer === way.port) ?? [];
+    return await this.agent.canConnect({ host: address, port }, timeoutMs);
   }
 
   /** Why its process ended, or null while it runs. */

@@ -13,6 +13,8 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { assert } from '../../base/errors.ts';
 import type { ClockSetting } from '../abilities/clocks.ts';
+import type { Address } from '../abilities/servers.ts';
+import { acceptsConnection } from './accepts-connection.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';
 import { allProcesses, type GroupSignal, networkOf } from './neighbours.ts';
@@ -53,6 +55,12 @@ export type AgentRequest =
       readonly count: number;
     }
   | { readonly id: number; readonly op: 'count-numbered'; readonly address: string }
+  | {
+      readonly id: number;
+      readonly op: 'connect';
+      readonly address: Address;
+      readonly timeoutMs: number;
+    }
   | { readonly id: number; readonly op: 'set-clock'; readonly setting: ClockSetting }
   /** Only where the node's processes are the agent's neighbours. */
   | { readonly id: number; readonly op: 'signal'; readonly signal: GroupSignal }
@@ -139,6 +147,8 @@ async function perform(request: AgentRequest): Promise<string> {
     }
     case 'count-numbered':
       return JSON.stringify(probes.counts(request.address));
+    case 'connect':
+      return String(await acceptsConnection(request.address, request.timeoutMs));
     case 'set-clock':
       clocks.set(request.setting);
       return '';

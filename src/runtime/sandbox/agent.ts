@@ -4,6 +4,7 @@ import { HarnessError, messageOf } from '../../base/errors.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import type { ClockSetting } from '../abilities/clocks.ts';
 import type { Transit } from '../abilities/links.ts';
+import type { Address } from '../abilities/servers.ts';
 import { withDeadline } from '../with-deadline.ts';
 import type { AgentAnswer, AgentRequest } from './agent-main.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';
@@ -32,6 +33,8 @@ export interface Agent {
   probe(probe: TransitRequest): Promise<Transit>;
   sendNumbered(host: string, port: number, count: number): Promise<void>;
   countNumbered(address: string): Promise<DatagramCounts>;
+  /** Whether a TCP connection from inside the sandbox to this address is accepted. */
+  canConnect(address: Address, timeoutMs: number): Promise<boolean>;
   /** Of all processes of the node that the agent sees, and of those that are yet to come. */
   setClock(setting: ClockSetting): Promise<void>;
   /** Signals all processes of the node, where they are the agent's neighbours. */
@@ -129,6 +132,10 @@ class DistantAgent implements Agent {
   async countNumbered(address: string): Promise<DatagramCounts> {
     const output = await this.#ask({ op: 'count-numbered', address }, 'counting probes');
     return JSON.parse(output) as DatagramCounts;
+  }
+
+  async canConnect(address: Address, timeoutMs: number): Promise<boolean> {
+    return (await this.#ask({ op: 'connect', address, timeoutMs }, 'probing a port')) === 'true';
   }
 
   async setClock(setting: ClockSetting): Promise<void> {

@@ -40,6 +40,7 @@ export const simulatedSystem = {
     details: { term: '1' },
     targets: { holders: { nodes: ["'n1'"] } },
   }),
+  statusTimeoutMs: '400',
   ready: returns('!statuses.includes(null)', 'statuses'),
   setup: returns('undefined'),
   progress: "'All nodes run.'",

@@ -22,7 +22,13 @@ export function createServerAbilities(
     return node;
   };
   return {
-    servers: createSandboxedServers(serverOf, clients),
+    servers: {
+      ...createSandboxedServers(serverOf, clients),
+      async isListening(id, port, timeoutMs) {
+        const server = serverOf(id);
+        return await server.sandbox.isListeningBehind(server.address(port), timeoutMs);
+      },
+    },
     clocks: {
       setClock: (id, state) => serverOf(id).setClock(state),
     },

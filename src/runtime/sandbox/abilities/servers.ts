@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../../node/types.ts';
 import type { Address, Servers } from '../../abilities/servers.ts';
+import { acceptsConnection } from '../accepts-connection.ts';
 import type { ClientForwards } from '../client-forwards.ts';
 
 export interface SandboxedServer {
@@ -20,6 +21,8 @@ export function createSandboxedServers(
       const address = serverOf(id).address(port);
       return clients?.endpoint(client, id, address) ?? address;
     },
+    isListening: async (id, port, timeoutMs) =>
+      acceptsConnection(serverOf(id).address(port), timeoutMs),
     execute: async (id, argv, signal) => serverOf(id).execute(argv, signal),
     setProcess: async (id, name, isUp) => serverOf(id).setProcess(name, isUp),
     lastSent: clients?.lastSent,

@@ -1,7 +1,7 @@
 // Whether something listens at an address: the plainest way to ask a server whether it is there.
 
 import { createConnection } from 'node:net';
-import type { Address } from '../runtime/types.ts';
+import type { Address } from '../abilities/servers.ts';
 
 export function acceptsConnection(address: Address, timeoutMs: number): Promise<boolean> {
   return new Promise((resolve) => {
