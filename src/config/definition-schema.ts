@@ -143,7 +143,7 @@ export const nodeSchemas = {
         object({ services: { type: 'object' }, notes: listOf(string) }),
       ),
     },
-    { services: someNames, without: someNames, peers: listOf(port) },
+    { services: someNames, clientServices: someNames, without: someNames, peers: listOf(port) },
   ),
   speaks: object({
     speaks: { const: 'maelstrom' },

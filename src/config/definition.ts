@@ -185,6 +185,8 @@ export interface ComposeDefinition {
   readonly without?: readonly string[];
   /** The services that are nodes; others run beside them, and no fault hits them. */
   readonly services?: readonly string[];
+  /** The nodes' services that clients use, and that `status` is called for; absent: all. */
+  readonly clientServices?: readonly string[];
   /** Ports over which they reach each other; those of well-known databases are known. */
   readonly peers?: readonly number[];
 }

@@ -4,12 +4,10 @@
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../base/errors.ts';
-import { composedNodes } from './compose/composed-nodes.ts';
-import { clientOfService } from './compose/known-images.ts';
+import { chooseServices } from './compose/choose-services.ts';
 import { openProject } from './compose/open-project.ts';
 import { exposedBy } from './compose/service.ts';
 import { COMPOSE_NAMES, systemNameOf } from './find-config.ts';
-import { nodesFor } from './yaml/read-config.ts';
 
 export interface ConfigDraft {
   /** The file to write. */
@@ -35,6 +33,14 @@ const NO_CLIENT = `    # How to ask it, for more than whether it comes back afte
     #       write: { put: "/kv/{key}", body: { value: "{value}" } }
 `;
 
+const NO_RULES = `    # Without actions and checks, a run checks only that the services recover from faults.
+    # State your business rules here (docs/business-rules.md):
+    # actions:
+    #   order: { post: /orders, body: { id: "{id}" }, fail: [400, 409] }
+    # checks:
+    #   charged-once: { exactlyOnce: order, get: /charges, value: "$[*].orderId" }
+`;
+
 /** Null where nothing could be tested. Throws an `InputError` where a file holds a mistake. */
 export async function draftConfig(
   folder: string,
@@ -52,21 +58,32 @@ export async function draftConfig(
 function forCompose(folder: string, compose: string, without: readonly string[]): ConfigDraft {
   const path = join(folder, compose);
   const project = openProject(path, { without });
-  const leftOut = without.length === 0 ? '' : `    without: [${without.join(', ')}]\n`;
-  const [client = null] = [...project.services.values()].flatMap(
-    (service) => clientOfService(service) ?? [],
-  );
-  const services = nodesFor(client, project);
-  const chosen = { compose: project, ...(services === undefined ? {} : { services }) };
-  const { nodes } = composedNodes({ path, text: '' }, chosen);
-  const names = nodes.names?.(nodes.default) ?? [];
+  const { nodes, clientServices, client, hasApplication } = chooseServices(project);
   const name = systemNameOf(project.name ?? folder);
-  const ask = client === null ? NO_CLIENT : `    client: ${client}\n`;
+  const lines = [
+    `compose: ./${compose}`,
+    ...(without.length === 0 ? [] : [`without: ${yamlList(without)}`]),
+    '# The services that get faults.',
+    `nodes: ${yamlList(nodes)}`,
+    ...(clientServices.length === 0
+      ? ['# No service declares a port. Add `expose:` to one, and name it in clientServices.']
+      : ['# The services that get requests.', `clientServices: ${yamlList(clientServices)}`]),
+    ...(client === null ? [] : [`client: ${client}`]),
+  ];
+  const advice = client !== null ? '' : hasApplication ? NO_RULES : NO_CLIENT;
   return {
-    ...{ name: 'ordeal.yaml', system: name, hasClient: client !== null },
-    seen: `${compose} with ${names.join(', ')}`,
-    text: `${SCHEMA}systems:\n  ${name}:\n    compose: ./${compose}\n${leftOut}${ask}`,
+    name: 'ordeal.yaml',
+    system: name,
+    hasClient: client !== null,
+    seen: `${compose} with ${nodes.join(', ')}`,
+    text: `${SCHEMA}systems:\n  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}${advice}`,
   };
+}
+
+/** Quotes the names that YAML would not read as strings. */
+function yamlList(names: readonly string[]): string {
+  const isPlain = (name: string): boolean => /^(?!(true|false|null)$)[a-z_][\w.-]*$/i.test(name);
+  return `[${names.map((name) => (isPlain(name) ? name : JSON.stringify(name))).join(', ')}]`;
 }
 
 async function forDockerfile(

@@ -135,7 +135,7 @@ function isInstalled(name: string, path: string): boolean {
 /** Nodes that are spoken to in messages. */
 const NO_PORTS: NodeShape = { ports: [], sidecars: [] };
 
-type OwnNodes = Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf'>;
+type OwnNodes = Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf' | 'clientNodes'>;
 
 function nodesOf(file: FoundFile, definition: SystemDefinition, isChecked: boolean): OwnNodes {
   const { node } = definition;

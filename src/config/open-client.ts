@@ -14,9 +14,10 @@ type Functions = Readonly<Record<string, unknown>>;
 
 export async function openClient(own: OwnSystem, context: ClientContext): Promise<Client> {
   const { definition, workloads } = own;
-  const { process, nodes, timeoutMs } = context;
-  const portsOf = (node: NodeId): readonly string[] => own.shapeOf(node, nodes).ports;
-  const home = homeOf(context, portsOf);
+  const { process, timeoutMs } = context;
+  const nodes = own.clientNodes ?? context.nodes;
+  const portsOf = (node: NodeId): readonly string[] => own.shapeOf(node, context.nodes).ports;
+  const home = homeOf(process, nodes, portsOf);
   assert(definition.client !== undefined, 'a system that serves a workload has a client');
   const workload = workloads.get(context.workload) as Workload;
   const asked = new Set<NodeId>();
@@ -66,9 +67,11 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
 
 /** Where nodes are of several kinds, clients keep to those with the first port of the first one. */
 function homeOf(
-  { process, home, nodes }: ClientContext,
+  process: number,
+  nodes: readonly NodeId[],
   portsOf: (node: NodeId) => readonly string[],
 ): NodeId {
+  const home = nodes[process % nodes.length] as NodeId;
   const [port] = portsOf(nodes[0] ?? home);
   if (port === undefined || portsOf(home).includes(port)) return home;
   const serving = nodes.filter((node) => portsOf(node).includes(port));

@@ -25,7 +25,7 @@ const SILENT: NodeStatus = { role: 'node', leader: null, details: {} };
 export function systemOf(own: OwnSystem): System {
   const { name, progressCore, options, moments, invariants } = own.definition;
   const { metrics, alerts, usualNemeses, statusTimeoutMs } = own.definition;
-  const setup = setupOf(own.definition);
+  const setup = setupOf(own);
   return {
     name,
     summary: own.definition.summary ?? 'a system of your own',
@@ -67,7 +67,10 @@ const CLOCK_MS = 500;
 /** Clocks of servers are set where they can be asked for the time. */
 function timeTelling(own: OwnSystem): Pick<System, 'implementation' | 'wallClock'> {
   const { implementation, definition } = own;
-  const clock = definition.clock ?? (definition.client as ClientMaker | undefined)?.clock;
+  // A client can read the clocks of its own nodes only.
+  const servesAll = (own.clientNodes?.length ?? own.nodes.default) === own.nodes.default;
+  const client = servesAll ? (definition.client as ClientMaker | undefined) : undefined;
+  const clock = definition.clock ?? client?.clock;
   if (clock === undefined || implementation.kind !== 'server') return { implementation };
   return {
     implementation: { ...implementation, tellsTime: true },
@@ -79,12 +82,15 @@ function timeTelling(own: OwnSystem): Pick<System, 'implementation' | 'wallClock
 }
 
 /** The system's own, then that of its clients. */
-function setupOf({ setup, client }: SystemDefinition): SystemDefinition['setup'] {
+function setupOf({ definition, clientNodes }: OwnSystem): SystemDefinition['setup'] {
+  const { setup, client } = definition;
   const { setup: prepare } = (client ?? {}) as Partial<ClientMaker>;
-  if (setup === undefined || prepare === undefined) return setup ?? prepare;
+  if (prepare === undefined) return setup;
   return async (cluster, signal) => {
-    await setup(cluster, signal);
-    await prepare(cluster, signal);
+    await setup?.(cluster, signal);
+    const nodes = clientNodes ?? cluster.nodes;
+    const home = nodes.includes(cluster.home) ? cluster.home : (nodes[0] ?? cluster.home);
+    await prepare({ ...cluster, nodes, home }, signal);
   };
 }
 
@@ -164,7 +170,7 @@ async function statusOf(
   timeoutMs: number,
 ): Promise<NodeStatus | null> {
   const { definition } = own;
-  if (definition.status === undefined) {
+  if (definition.status === undefined || own.clientNodes?.includes(access.node) === false) {
     const [port] = own.shapeOf(access.node, access.nodes).ports;
     if (port === undefined) return SILENT;
     return (await access.isListening(port, timeoutMs)) ? SILENT : null;

@@ -18,6 +18,8 @@ export interface OwnSystem {
   readonly folder: string;
   readonly implementation: Implementation;
   readonly nodes: System['nodes'];
+  /** The nodes that clients use, and that `status` is called for; absent: all. */
+  readonly clientNodes?: readonly NodeId[];
   /** What of its definition is not done, each with its place and why. */
   readonly notes: readonly string[];
   /** What a node is made of; nodes may be of several kinds. */

@@ -126,7 +126,7 @@ function withAnyPort<L extends Links>(links: L): L {
   };
   return {
     ...links,
-    address: (port, node) => links.address(nameFor(port, node), node),
-    url: (port, node) => links.url(nameFor(port, node), node),
+    address: (port, node = links.home) => links.address(nameFor(port, node), node),
+    url: (port, node = links.home) => links.url(nameFor(port, node), node),
   };
 }

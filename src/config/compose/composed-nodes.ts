@@ -16,16 +16,17 @@ import type { ComposeService } from './types.ts';
 /** `file` is where the definition stands. Throws an `InputError` that names the line. */
 export function composedNodes(
   file: FoundFile,
-  { compose, services: wanted, peers = [], without }: ComposeDefinition,
-): Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf'> {
+  { compose, services: wanted, clientServices, peers = [], without }: ComposeDefinition,
+): Pick<OwnSystem, 'implementation' | 'nodes' | 'notes' | 'shapeOf' | 'clientNodes'> {
   const project = projectOf(file, compose, without);
   const { services, notes, subnets } = project;
-  const chosen = wanted?.map((name) => {
+  const serviceNamed = (name: string): ComposeService => {
     const service = services.get(name);
     if (service !== undefined) return service;
     const message = `${placeOfField(file.path, file.text, name)}: there is no service ${name}`;
     throw new InputError({ message, hint: hintFor(name, [...services.keys()]) });
-  });
+  };
+  const chosen = wanted?.map(serviceNamed);
   const members = new Map<NodeId, { readonly at: LocatedValue; readonly node: ServerNode }>();
   for (const service of services.values()) {
     const { at } = service;
@@ -36,6 +37,13 @@ export function composedNodes(
     }
   }
   const names = (chosen ?? likelyNodes([...services.values()])).flatMap(instancesOf);
+  const clientNodes = clientServices?.flatMap((name) => {
+    const instances = instancesOf(serviceNamed(name));
+    if (instances.every((id) => names.includes(id))) return instances;
+    const place = placeOfField(file.path, file.text, 'clientServices');
+    const message = `${place}: clientServices: ${name} is not one of the nodes`;
+    throw new InputError({ message, hint: `add ${name} to nodes` });
+  });
   // Whoever wants a node as an example names none of ours.
   const memberOf = (id: NodeId) => {
     const member = members.get(id) ?? members.get(names[0] ?? '');
@@ -51,6 +59,7 @@ export function composedNodes(
     },
     nodes: { default: names.length, minimum: names.length, names: (count) => only(names, count) },
     notes,
+    ...(clientNodes === undefined ? {} : { clientNodes }),
     shapeOf(id) {
       const { at, node } = memberOf(id);
       return { ports: Object.keys(node.ports), sidecars: [], place: at.place };
@@ -67,7 +76,7 @@ function only(names: readonly NodeId[], count: number): readonly NodeId[] {
 }
 
 /** `kv`, or `kv-1`, `kv-2` … where there are several. */
-function instancesOf({ name, replicas }: ComposeService): readonly NodeId[] {
+export function instancesOf({ name, replicas }: ComposeService): readonly NodeId[] {
   if (replicas === 1) return [name];
   return Array.from({ length: replicas }, (_, index) => `${name}-${index + 1}`);
 }
@@ -99,14 +108,15 @@ function describe(
 ): ServerNode {
   const { name, process, ports, aliases, hostname, fixedAddresses, after } = service;
   const [source] = process.sources;
-  const known = source?.kind === 'image' ? knownServer(source.name)?.peers : [];
-  const peers = [...given, ...(known ?? [])];
+  const known = (source?.kind === 'image' ? knownServer(source.name)?.peers : []) ?? [];
+  // A port in `peers` may serve clients too, but it is their default only if there is no other.
+  const served = ports
+    .filter((port) => !known.includes(port))
+    .sort((a, b) => Number(given.includes(a)) - Number(given.includes(b)));
   return {
     processes: [process],
-    ports: Object.fromEntries(
-      ports.filter((port) => !peers.includes(port)).map((port) => [portName(port), port]),
-    ),
-    peerPorts: peers,
+    ports: Object.fromEntries(served.map((port) => [portName(port), port])),
+    peerPorts: [...new Set([...given, ...known])],
     aliases: [...new Set([name, ...aliases])],
     ...(hostname === undefined ? {} : { hostname }),
     ...(fixedAddresses === undefined ? {} : { fixedAddresses }),

@@ -34,9 +34,17 @@ export const knownServers: readonly KnownServer[] = [
 
 /** What an image of this name runs; undefined where that is not known. */
 export function knownServer(image: string): KnownServer | undefined {
+  return knownServers.find(({ images }) => images.includes(shortName(image)));
+}
+
+/** Without registry, namespace and version; null if the service is built. */
+export function imageNameOf({ process: { sources } }: ComposeService): string | null {
+  return sources[0]?.kind === 'image' ? shortName(sources[0].name) : null;
+}
+
+function shortName(image: string): string {
   const [path = ''] = image.split('@');
-  const name = (path.split('/').at(-1) ?? '').split(':')[0] ?? '';
-  return knownServers.find(({ images }) => images.includes(name));
+  return (path.split('/').at(-1) ?? '').split(':')[0] ?? '';
 }
 
 /** A sentinel is another program of the same image. */

@@ -46,6 +46,7 @@ const system: JsonObject = {
     },
     without: texts('services to leave out, together with every dependency on them'),
     nodes: texts('the services that are nodes; absent: those of which there are several'),
+    clientServices: texts('the services among the nodes that clients use; default: all'),
     peers: {
       ...{ type: 'array', items: { type: 'integer', minimum: 1, maximum: 65_535 }, minItems: 1 },
       description: 'ports over which nodes reach each other: their links can then be slowed down',

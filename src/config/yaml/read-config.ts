@@ -89,6 +89,7 @@ interface YamlSystem {
   readonly summary?: string;
   readonly compose: string | object;
   readonly nodes?: readonly string[];
+  readonly clientServices?: readonly string[];
   readonly peers?: readonly number[];
   readonly roles?: readonly string[];
   readonly ready?: { readonly http: string; readonly port?: YamlPort };
@@ -109,6 +110,7 @@ function definitionOf(
   {
     compose: _,
     nodes,
+    clientServices,
     peers,
     ready,
     status,
@@ -130,6 +132,7 @@ function definitionOf(
     node: {
       compose,
       ...(served === undefined ? {} : { services: served }),
+      ...(clientServices === undefined ? {} : { clientServices }),
       ...(peers === undefined ? {} : { peers }),
     },
     ...(summary === undefined ? {} : { summary }),
@@ -147,10 +150,7 @@ function definitionOf(
 }
 
 /** What a ready client is for: an application beside its database is no node then. */
-export function nodesFor(
-  client: unknown,
-  { services }: ComposeProject,
-): readonly string[] | undefined {
+function nodesFor(client: unknown, { services }: ComposeProject): readonly string[] | undefined {
   if (typeof client !== 'string') return undefined;
   const found = [...services.values()].filter((service) => databaseOf(service) === client);
   return found.length === 0 ? undefined : found.map(({ name }) => name);

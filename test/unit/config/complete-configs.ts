@@ -174,7 +174,15 @@ export const otherSystems = [
     clock: returns('0'),
     metrics: { port: "'client'", path: "'/metrics'", only: ["'store_'"] },
   },
-  { name: "'stack'", node: { compose: "'compose.yaml'", services: ["'kv'"], peers: ['8081'] } },
+  {
+    name: "'stack'",
+    node: {
+      compose: "'compose.yaml'",
+      services: ["'kv'"],
+      clientServices: ["'kv'"],
+      peers: ['8081'],
+    },
+  },
   {
     name: "'speaker'",
     node: {
@@ -220,6 +228,7 @@ export const yamlConfig = {
         volumes: { data: '{}' },
       },
       nodes: ['kv'],
+      clientServices: ['kv'],
       peers: ['8081'],
       roles: ['leader'],
       ready: request,

@@ -1,0 +1,112 @@
+// What `ordeal init` proposes for a Compose project: the services that get faults, and those that
+// get the clients' requests. The choice is written into the config, where the user can correct it.
+
+import {
+  clientOfService,
+  databaseOf,
+  imageNameOf,
+  isJob,
+  isSentinel,
+  wordsOf,
+} from './known-images.ts';
+import type { ComposeProject, ComposeService } from './types.ts';
+
+export interface ServiceChoice {
+  /** Every long-running service. */
+  readonly nodes: readonly string[];
+  /** Empty if no service is known to take requests. */
+  readonly clientServices: readonly string[];
+  /** The ready client for them; null if there is none. */
+  readonly client: string | null;
+  /** Whether the stack has an application besides databases, brokers and tools. */
+  readonly hasApplication: boolean;
+}
+
+/** These patterns match the last part of an image's name. */
+const TOOL =
+  /adminer|pgadmin|phpmyadmin|pgweb|mongo-express|commander|insight|[-_]ui$|kafdrop|akhq|console|control-center|kibana|grafana|prometheus|alertmanager|exporter|cadvisor|jaeger|zipkin|all-in-one|otel|opentelemetry|loki|promtail|logstash|beat$|fluent|mailhog|mailpit|maildev|portainer|watchtower|certbot|busybox/;
+const PROXY = /^(nginx|httpd|caddy|traefik|haproxy|envoy)/;
+const STORE =
+  /redis|valkey|keydb|dragonfly|memcached|postgres|postgis|pgvector|timescale|mysql|maria|percona|mssql|^server$|sql-edge|mongo|couch|cassandra|scylla|cockroach|clickhouse|influx|neo4j|elasticsearch|opensearch|minio|etcd|consul|zookeeper|kafka|redpanda|rabbitmq|nats|pulsar|activemq|mosquitto/;
+const ONE_OFF = /(^|[-_])(init|migrate|migrations?|setup|seed|bootstrap|flyway|liquibase)($|[-_])/;
+
+export function chooseServices({ services }: ComposeProject): ServiceChoice {
+  const all = [...services.values()];
+  const lasting = longRunning(all);
+  const nodes = lasting.length > 0 ? lasting : all;
+  const stores = nodes.filter(isStore);
+  const applications = nodes.filter(
+    (service) => !stores.includes(service) && !TOOL.test(imageNameOf(service) ?? ''),
+  );
+  const names = (group: readonly ComposeService[]): string[] => group.map(({ name }) => name);
+  const choice = { nodes: names(nodes), hasApplication: applications.length > 0 };
+  // A proxy in front of databases is not an application.
+  if (applications.some((service) => !isProxy(service)) || stores.length === 0) {
+    const rank = (service: ComposeService): number => entryRank(service, stores, nodes);
+    return { ...choice, clientServices: names(bestGroup(applications, rank)), client: null };
+  }
+  const served = bestGroup(stores, (service) => storeRank(service, stores));
+  const client = served[0] === undefined ? null : clientOfService(served[0]);
+  // A ready client finds the primary among all services of its database, sentinels included.
+  const asked = client === null ? served : nodes.filter((each) => databaseOf(each) === client);
+  return { ...choice, hasApplication: false, clientServices: names(asked), client };
+}
+
+function longRunning(services: readonly ComposeService[]): readonly ComposeService[] {
+  const awaited = services.flatMap(({ after }) => after);
+  const isAwaitedToEnd = (name: string): boolean =>
+    awaited.some(({ service, until }) => service === name && until === 'completed');
+  return services.filter(
+    (service) => !isAwaitedToEnd(service.name) && !isJob(service) && !ONE_OFF.test(service.name),
+  );
+}
+
+function isStore(service: ComposeService): boolean {
+  const image = imageNameOf(service);
+  return image !== null && STORE.test(image) && !TOOL.test(image);
+}
+
+function isProxy(service: ComposeService): boolean {
+  return PROXY.test(imageNameOf(service) ?? '') || /nginx|proxy/.test(service.name);
+}
+
+/** The service that uses a database has the API that matters; a front end only calls it. */
+function entryRank(
+  service: ComposeService,
+  stores: readonly ComposeService[],
+  nodes: readonly ComposeService[],
+): number {
+  if (stores.some((store) => dependsOn(service, store))) return 4;
+  if (isProxy(service)) return 3;
+  // What others depend on may be a database that is not known here.
+  return nodes.some((other) => dependsOn(other, service)) ? 1 : 2;
+}
+
+/** A store that another kind of store needs, as Kafka needs ZooKeeper, is not what clients use. */
+function storeRank(service: ComposeService, stores: readonly ComposeService[]): number {
+  const image = imageNameOf(service) ?? '';
+  const isNeeded = stores.some(
+    (other) =>
+      imageNameOf(other) !== image && !isSentinel(wordsOf(other)) && dependsOn(other, service),
+  );
+  if (isNeeded || image.includes('zookeeper') || isSentinel(wordsOf(service))) return 1;
+  return clientOfService(service) === null ? 2 : 3;
+}
+
+function dependsOn({ after }: ComposeService, { name }: ComposeService): boolean {
+  return after.some(({ service }) => service === name);
+}
+
+/** The first service of the highest rank that has a port, with those that are copies of it. */
+function bestGroup(
+  services: readonly ComposeService[],
+  rank: (service: ComposeService) => number,
+): readonly ComposeService[] {
+  const listening = services.filter(({ ports }) => ports.length > 0);
+  const [best] = listening.toSorted((a, b) => rank(b) - rank(a));
+  if (best === undefined) return [];
+  const sourcesOf = ({ process }: ComposeService): string => JSON.stringify(process.sources);
+  return listening.filter(
+    (each) => rank(each) === rank(best) && sourcesOf(each) === sourcesOf(best),
+  );
+}

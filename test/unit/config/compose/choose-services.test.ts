@@ -1,0 +1,135 @@
+// The nodes and client services that `ordeal init` writes, and what a config makes of them.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { createRealClock } from '../../../../src/base/clock.ts';
+import { composedNodes } from '../../../../src/config/compose/composed-nodes.ts';
+import { draftConfig } from '../../../../src/config/draft-config.ts';
+import { loadConfig } from '../../../../src/config/load-config.ts';
+import { exampleOf } from '../../../../src/runtime/server-capabilities.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+function project(services) {
+  const folder = temporaryFolder('choice');
+  writeFileSync(join(folder, 'compose.yaml'), JSON.stringify({ name: 'stack', services }));
+  return folder;
+}
+
+async function systemOf(services, fields) {
+  const path = join(project(services), 'ordeal.yaml');
+  const systems = { stack: { compose: 'compose.yaml', ...fields } };
+  writeFileSync(path, JSON.stringify({ systems }));
+  return (await loadConfig(path)).systems.get('stack');
+}
+
+const db = { image: 'postgres:16' };
+const app = { image: 'shop:1', expose: [3000], depends_on: ['db'] };
+const replicas = { ...app, deploy: { replicas: 2 } };
+
+it.each([
+  ['an application and its database', { db, app }, ['db', 'app'], ['app']],
+  [
+    'replicas and an unknown database',
+    { db: { image: 'vendor/store', expose: [7000] }, app: replicas },
+    ['db', 'app'],
+    ['app'],
+  ],
+  [
+    'a front end, a proxy and an API',
+    {
+      web: { image: 'web:1', expose: [80], depends_on: ['app'] },
+      proxy: { image: 'nginx', depends_on: ['app'] },
+      app,
+      db,
+    },
+    ['web', 'proxy', 'app', 'db'],
+    ['app'],
+  ],
+  [
+    'a worker without ports',
+    { db, worker: { image: 'shop:1', depends_on: ['db'] } },
+    ['db', 'worker'],
+    undefined,
+  ],
+  [
+    'one-off jobs',
+    {
+      db,
+      'db-migrate': { image: 'shop:1' },
+      assets: { image: 'shop:1' },
+      app: { ...app, depends_on: { assets: { condition: 'service_completed_successfully' } } },
+    },
+    ['db', 'app'],
+    ['app'],
+  ],
+  [
+    'ZooKeeper and Kafka',
+    {
+      zk: { image: 'zookeeper', deploy: { replicas: 3 } },
+      k1: { image: 'confluentinc/cp-kafka' },
+      k2: { image: 'confluentinc/cp-kafka' },
+    },
+    ['zk', 'k1', 'k2'],
+    ['k1', 'k2'],
+  ],
+  [
+    'a database and its admin page',
+    { admin: { image: 'dpage/pgadmin4', expose: [80], depends_on: ['db'] }, db },
+    ['admin', 'db'],
+    ['db'],
+    'postgresql',
+  ],
+])('init: %s', async (_, services, nodes, clientServices, client = undefined) => {
+  const { text } = await draftConfig(project(services), null);
+  const { stack } = parse(text).systems;
+  expect([stack.nodes, stack.clientServices, stack.client]).toEqual([
+    nodes,
+    clientServices,
+    client,
+  ]);
+});
+
+it('a config without nodes keeps the released choice', async () => {
+  const names = async (fields) => {
+    const { nodes } = await systemOf({ db, app: replicas }, fields);
+    return nodes.names(nodes.default);
+  };
+  expect(await names({})).toEqual(['app-1', 'app-2']);
+  expect(await names({ client: 'postgresql' })).toEqual(['db']);
+});
+
+it('a client service must be a node', async () => {
+  const loading = systemOf({ db, app }, { nodes: ['db'], clientServices: ['app'] });
+  await expect(loading).rejects.toThrow(/ordeal.yaml:1.*app is not one of the nodes/);
+});
+
+it('clients are spread over the client services only', async () => {
+  const register = {
+    read: { get: '/{key}' },
+    write: { put: '/{key}/{value}' },
+    cas: { put: '/{key}/{from}/{to}' },
+  };
+  const fields = { nodes: ['db', 'app'], clientServices: ['app'], client: { http: { register } } };
+  const system = await systemOf({ db, app: replicas }, fields);
+  const reached = new Set();
+  await system.openClient({
+    process: 0,
+    nodes: ['db', 'app-1', 'app-2'],
+    workload: 'register',
+    options: {},
+    clock: createRealClock(),
+    endpoint: async (node) => reached.add(node) && { host: '127.0.0.1', port: 1 },
+  });
+  expect([...reached]).toEqual(['app-1', 'app-2']);
+});
+
+it('a port in peers still serves clients', () => {
+  const folder = project({ kv: { image: 'kv:1', expose: [7000, 8080] } });
+  const file = { path: join(folder, 'ordeal.yaml'), text: '' };
+  const { implementation } = composedNodes(file, { compose: 'compose.yaml', peers: [7000] });
+  const { ports, peerPorts } = exampleOf(implementation, 'kv');
+  expect(Object.values(ports)).toEqual([8080, 7000]);
+  expect(peerPorts).toEqual([7000]);
+});
