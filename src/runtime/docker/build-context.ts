@@ -2,19 +2,35 @@
 // leaves out.
 
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join, posix, relative, sep } from 'node:path';
 import type { TarEntry } from './tar.ts';
 
+export interface BuildContext {
+  readonly entries: readonly TarEntry[];
+  /** The Dockerfile's path among them. */
+  readonly file: string;
+}
+
+/** The name for a Dockerfile that is outside its context. */
+const OUTSIDE_NAME = '.ordeal.Dockerfile';
+
 /** All that is in `folder`, as the engine is sent it; `dockerfile` comes along in any case. */
-export async function buildContext(
-  folder: string,
-  dockerfile: string,
-): Promise<readonly TarEntry[]> {
-  const path = join(folder, '.dockerignore');
-  if (!existsSync(path)) return entriesOf(folder, '', () => true);
+export async function buildContext(folder: string, dockerfile: string): Promise<BuildContext> {
+  const file = relative(folder, dockerfile).split(sep).join('/');
+  const ignoreFile = [`${dockerfile}.dockerignore`, join(folder, '.dockerignore')].find(existsSync);
   const { default: dockerignore } = await import('@balena/dockerignore');
-  const rules = dockerignore.default({ ignorecase: false }).add(readFileSync(path, 'utf8'));
-  return entriesOf(folder, '', (name) => name === dockerfile || !rules.ignores(name));
+  const rules = dockerignore.default({ ignorecase: false });
+  if (ignoreFile !== undefined) rules.add(readFileSync(ignoreFile, 'utf8'));
+  const entries = entriesOf(folder, '', (name) => name === file || !rules.ignores(name));
+  if (!file.startsWith('../')) return { entries, file };
+  const content = readFileSync(dockerfile);
+  const outside: TarEntry = { kind: 'text', path: OUTSIDE_NAME, mode: 0o644, content };
+  return { entries: [...entries, outside], file: OUTSIDE_NAME };
+}
+
+/** Whether this is the folder in which Ordeal stores its runs. */
+export function isRunStore(path: string): boolean {
+  return basename(path) === 'runs' && existsSync(join(path, 'latest'));
 }
 
 /** A folder that is left out may still hold what is taken back in: `!node_modules/own`. */
@@ -24,10 +40,10 @@ function entriesOf(
   isWanted: (path: string) => boolean,
 ): readonly TarEntry[] {
   return readdirSync(join(folder, below), { withFileTypes: true }).flatMap((found): TarEntry[] => {
-    const path = join(below, found.name);
-    // With the runs of yesterday in it, every run would have another image.
-    if (path === 'runs' && existsSync(join(folder, path, 'latest'))) return [];
+    const path = posix.join(below, found.name);
     const source = join(folder, path);
+    // With the runs of yesterday in it, every run would have another image.
+    if (path === 'runs' && isRunStore(source)) return [];
     if (found.isDirectory()) {
       const inside = entriesOf(folder, path, isWanted);
       const { mode } = statSync(source);

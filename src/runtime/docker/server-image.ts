@@ -1,14 +1,15 @@
 // Images of systems that are not Ordeal's: taken as they are, pulled or built by the engine.
 
-import { dirname, relative } from 'node:path';
 import { assert, CapabilityError, InputError, messageOf } from '../../base/errors.ts';
 import type { ServerNode, ServerProcess, ServerSource } from '../implementation.ts';
-import { shortHash } from '../short-hash.ts';
-import { buildContext } from './build-context.ts';
+import { buildImage } from './build-image.ts';
 import { buildDebianImage, debianImageName } from './debian-image.ts';
 import { call, type Engine } from './engine.ts';
+import { followProgress, IMAGE_DEADLINE_MS } from './engine-progress.ts';
 import { findImage } from './find-image.ts';
-import { packTar } from './tar.ts';
+import { fitsPlatform } from './platform.ts';
+import { pullImage } from './pull-image.ts';
+import { registryOf } from './registry-credentials.ts';
 
 /** What the engine says of an image. */
 export interface ServerImage {
@@ -26,16 +27,10 @@ export interface ServerImage {
   readonly healthcheck: readonly string[];
 }
 
-type BuildSource = Extract<ServerSource, { readonly kind: 'build' }>;
 type ImageSource = Exclude<ServerSource, { readonly kind: 'command' }>;
 
 function isImage(source: ServerSource): source is ImageSource {
   return source.kind !== 'command';
-}
-
-/** A line of what the engine says while it works. */
-interface Said {
-  readonly error?: string;
 }
 
 /** What the types of the engine's interface lack. */
@@ -70,7 +65,7 @@ export class ServerImages {
   }
 
   /** Rejects with an `InputError` where there is no such image and none can be had. */
-  of({ name, sources }: ServerProcess): Promise<ServerImage> {
+  of({ name, sources, container }: ServerProcess): Promise<ServerImage> {
     const source = sources.find(isImage);
     if (source === undefined) {
       return Promise.reject(
@@ -80,14 +75,14 @@ export class ServerImages {
         }),
       );
     }
-    const key = JSON.stringify(source);
-    const image = this.#images.get(key) ?? this.#ensure(source);
+    const key = JSON.stringify([source, container?.platform]);
+    const image = this.#images.get(key) ?? this.#ensure(source, container?.platform);
     this.#images.set(key, image);
     return image;
   }
 
-  async #ensure(source: ImageSource): Promise<ServerImage> {
-    const { name, found } = await this.#find(source);
+  async #ensure(source: ImageSource, platform: string | undefined): Promise<ServerImage> {
+    const { name, found } = await this.#find(source, platform);
     const { Volumes: volumes, User: user, Healthcheck: health } = found.Config as ImageConfig;
     return {
       id: found.Id,
@@ -100,22 +95,25 @@ export class ServerImages {
     };
   }
 
-  async #find(source: ImageSource) {
+  async #find(source: ImageSource, platform: string | undefined) {
     switch (source.kind) {
       case 'build':
-        return this.#made(await this.#build(source));
+        this.#progress(`building ${source.dockerfile}`);
+        return this.#made(await buildImage(this.#engine, source, platform));
       case 'debian': {
         const name = debianImageName(source);
         const found = await findImage(this.#engine, name);
         if (found !== null) return { name, found };
         await buildDebianImage(this.#engine, source, this.#progress, (answer) =>
-          this.#follow(answer),
+          call('importing the image', followProgress(answer), IMAGE_DEADLINE_MS),
         );
         return this.#made(name);
       }
       case 'image': {
         const { name } = source;
-        return { name, found: (await findImage(this.#engine, name)) ?? (await this.#pull(name)) };
+        const found = await findImage(this.#engine, name);
+        if (found !== null && fitsPlatform(found.Architecture, platform)) return { name, found };
+        return { name, found: await this.#pull(name, platform) };
       }
     }
   }
@@ -126,62 +124,23 @@ export class ServerImages {
     return { name, found };
   }
 
-  async #pull(name: string) {
-    this.#progress(`pulling the image ${name} (once)`);
+  async #pull(name: string, platform: string | undefined) {
+    const wanted = platform === undefined ? name : `${name} for ${platform}`;
+    this.#progress(`pulling the image ${wanted} (once)`);
     try {
-      await this.#follow(await this.#engine.docker.pull(name));
+      await pullImage(this.#engine, name, platform);
       const pulled = await findImage(this.#engine, name);
       if (pulled !== null) return pulled;
       throw new Error('the engine has none of that name');
     } catch (cause) {
+      const reason = messageOf(cause);
       throw new InputError({
-        message: `there is no image ${name}, and it cannot be pulled: ${messageOf(cause)}`,
-        hint: 'docker images lists those that are there; docker build -t makes one',
+        message: `there is no image ${wanted}, and it cannot be pulled: ${reason}`,
+        hint: /unauthorized|denied|credential/i.test(reason)
+          ? `check its name; a private image needs docker login ${registryOf(name)}`
+          : 'docker images lists those that are there; docker build -t makes one',
         cause,
       });
     }
-  }
-
-  /** The engine keeps what has not changed: a second build is over at once. */
-  async #build({ kind: _, ...source }: BuildSource): Promise<string> {
-    const { dockerfile, context = dirname(dockerfile), args = {}, target } = source;
-    const name = `ordeal-own:${shortHash(JSON.stringify(source))}`;
-    this.#progress(`building ${dockerfile}`);
-    const file = relative(context, dockerfile);
-    const options = {
-      t: name,
-      dockerfile: file,
-      buildargs: { ...args },
-      forcerm: true,
-      ...(target === undefined ? {} : { target }),
-    };
-    try {
-      const files = packTar(await buildContext(context, file));
-      await this.#follow(await this.#engine.docker.buildImage(files, options));
-    } catch (cause) {
-      throw new InputError({
-        message: `${dockerfile} cannot be built: ${messageOf(cause)}`,
-        hint: `docker build -f ${dockerfile} ${context} shows all that it says`,
-        cause,
-      });
-    }
-    return name;
-  }
-
-  /** Until the engine is done; rejects with what it complains of. */
-  async #follow(stream: NodeJS.ReadableStream): Promise<void> {
-    const { docker } = this.#engine;
-    const done = new Promise<void>((resolve, reject) => {
-      docker.modem.followProgress(stream, (error: Error | null, said: readonly Said[] = []) => {
-        // What goes wrong on the way is a line of the answer, and no error of the request.
-        const wrong = said.find((line) => line.error !== undefined)?.error;
-        if (error === null && wrong === undefined) resolve();
-        else reject(error ?? new Error(wrong));
-      });
-    });
-    await call('waiting for the engine', done, IMAGE_DEADLINE_MS);
   }
 }
-
-/** A large image over a slow line. */
-const IMAGE_DEADLINE_MS = 30 * 60_000;
