@@ -23,8 +23,9 @@ import { NODE_PORT, type NodePlace } from './container-specs.ts';
 import { type Patience, waitFor } from './dependencies.ts';
 import { type Engine, engineLost, pingEngine } from './engine.ts';
 import { runLabels } from './labels.ts';
-import { createNetwork, type Network } from './network.ts';
+import type { Network, RunName } from './network.ts';
 import { type NodeImage, PROGRAM_PATH, STORAGE_PATH } from './node-image.ts';
+import { prepareRun, type RunPreparation } from './prepare-run.ts';
 import { createProgramNode } from './program-node.ts';
 import { Resources } from './resources.ts';
 import type { ServerImages } from './server-image.ts';
@@ -54,6 +55,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
   /** Resolved once their first lives have begun. */
   readonly #started = new Map<NodeId, Promise<ClusterNode>>();
   #facts: JsonObject = {};
+  #prepared: RunPreparation | null = null;
   /** What the nodes run, as text; null where it comes with Ordeal. */
   #program: string | null = null;
 
@@ -89,11 +91,19 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     if (implementation.kind === 'program') {
       this.#program = (await implementation.packed?.()) ?? null;
     }
-    const run = this.#run();
-    const network = await createNetwork(this.#engine, this.#resources, run);
+    this.#prepared = await prepareRun({
+      engine: this.#engine,
+      resources: this.#resources,
+      images: this.#servers,
+      imageId: this.#image.id,
+      run: this.#run(),
+      spec: this.#spec,
+    });
+    const { network, addresses } = this.#prepared;
     this.#peers = this.nodes.map((id, index) => ({
       id,
       address: nodeAddress(network.subnet, index),
+      fixedAddresses: addresses.members[index]?.fixedAddresses ?? [],
       ...this.#peerPorts(),
     }));
     this.nodeLinks = new NodeLinks({
@@ -113,7 +123,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     this.#facts = this.#gatherFacts(network);
   }
 
-  #run(): { readonly id: string; readonly cell: string; readonly name: string } {
+  #run(): RunName {
     const { runId, system, seed } = this.#spec;
     // The engine's names allow less than run ids may hold.
     const allowed = runId.replace(/[^A-Za-z0-9_.-]/g, '-');
@@ -215,7 +225,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const implementation = serverOf(kind);
     const described = { implementation, spec: this.#spec, hostOf };
     const { ports, hostname, aliases = [] } = describeServer(place.id, 1, described).node;
+    assert(this.#prepared !== null, 'the run is prepared');
     return createServerNode({
+      copy: this.#prepared.copy,
+      addresses: this.#prepared.addresses,
       ...about,
       ...described,
       images: this.#servers,

@@ -9,6 +9,7 @@ import type { Facilities } from '../sandbox/facilities.ts';
 import { FAKETIME_PATH } from './host-files.ts';
 import { type Labels, NODE_LABEL, PART_LABEL } from './labels.ts';
 import type { Network } from './network.ts';
+import type { NetworkSettings } from './network-settings.ts';
 import {
   AGENT_PATH,
   CLOCK_PATH,
@@ -48,6 +49,7 @@ export interface NodePlace {
   readonly hostname?: string;
   /** By which others reach it, besides its id. */
   readonly aliases?: readonly string[];
+  readonly settings?: NetworkSettings;
 }
 
 /** Owns the addresses, the way in for clients and the fault tools; outlives the node. */
@@ -68,6 +70,8 @@ export function sandboxSpec(place: NodePlace): Docker.ContainerCreateOptions {
       ...common(SANDBOX_MEMORY_BYTES),
       NetworkMode: network.name,
       CapAdd: ['NET_ADMIN', 'NET_RAW'],
+      ExtraHosts: [...(place.settings?.extraHosts ?? [])],
+      Sysctls: { ...place.settings?.sysctls },
       PortBindings: Object.fromEntries(
         published.map((port) => [`${port}/tcp`, [{ HostIp: '127.0.0.1', HostPort: '' }]]),
       ),
@@ -174,6 +178,6 @@ function volumes(place: NodePlace, copy: boolean): Docker.MountSettings[] {
 }
 
 /** Host names allow letters, digits and hyphens. */
-function hostnameOf(id: NodeId): string {
+export function hostnameOf(id: NodeId): string {
   return id.replace(/[^A-Za-z0-9-]/g, '-').slice(0, 63);
 }

@@ -12,6 +12,13 @@ import type { Resources } from './resources.ts';
 const TRIES_MAX = 32;
 const CREATE_DEADLINE_MS = 60_000;
 
+export interface RunName {
+  readonly id: string;
+  readonly cell: string;
+  /** As the engine allows it. */
+  readonly name: string;
+}
+
 export interface Network {
   readonly name: string;
   readonly subnet: Subnet;
@@ -19,13 +26,17 @@ export interface Network {
   readonly isHere: boolean;
 }
 
-/** Creates the network of a run. Rejects with a `HarnessError` where every subnet is taken. */
+/**
+ * Creates the network of a run, outside the `reserved` ranges. Rejects with a `HarnessError` where
+ * every subnet is taken.
+ */
 export async function createNetwork(
   engine: Engine,
   resources: Resources,
-  run: { readonly id: string; readonly cell: string; readonly name: string },
+  run: RunName,
+  reserved: readonly string[] = [],
 ): Promise<Network> {
-  const taken = await takenNetworks(engine);
+  const taken = [...reserved, ...(await takenNetworks(engine))];
   const free = candidateSubnets(run.id).filter(
     (subnet) => !taken.some((cidr) => overlaps(subnet, cidr)),
   );

@@ -18,7 +18,10 @@ import { disturbsClocks } from '../wrong-clocks.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import type { NodePlace } from './container-specs.ts';
 import { call, type Engine } from './engine.ts';
+import { type AddressPlan, fixedHosts } from './fixed-addresses.ts';
+import { networkSettingsOf } from './network-settings.ts';
 import { NodeContainer } from './node-container.ts';
+import type { ProjectCopy } from './project-copy.ts';
 import type { Resources } from './resources.ts';
 import { createSandbox, type Sandbox } from './sandbox.ts';
 import { ServerClock } from './server-clock.ts';
@@ -31,6 +34,7 @@ import {
   volumeOf,
 } from './server-specs.ts';
 import { packTar, type TarEntry } from './tar.ts';
+import { translateAddresses } from './translate-addresses.ts';
 
 export interface ServerNodeParts {
   readonly engine: Engine;
@@ -38,6 +42,8 @@ export interface ServerNodeParts {
   readonly place: NodePlace;
   readonly implementation: ServerImplementation;
   readonly images: ServerImages;
+  readonly copy: ProjectCopy;
+  readonly addresses: AddressPlan;
   readonly spec: Pick<ClusterSpec, 'nodes' | 'options' | 'needs'>;
   /** The address under which nodes reach a node. */
   readonly hostOf: (node: NodeId) => string;
@@ -114,7 +120,7 @@ export class ServerNode implements ClusterNode {
   }
 
   async #make({ processes }: ServerDescription, named: ReadonlySet<string>): Promise<void> {
-    const { place, images, resources } = this.#parts;
+    const { place, images, resources, copy } = this.#parts;
     await Promise.all(this.#containers.map((container) => container.remove()));
     this.#containers = await Promise.all(
       processes.map(async (process, index) => {
@@ -126,10 +132,10 @@ export class ServerNode implements ClusterNode {
         // What an image keeps outlives a kill only in a volume of the run.
         const folders = [...new Set([...named, ...image.volumes])].filter((one) => !taken.has(one));
         for (const folder of folders) resources.note('volume', folderVolume(place, folder));
-        for (const mount of mounts.filter(({ path }) => path === undefined)) {
+        for (const mount of mounts.filter(({ path, copyOf }) => (path ?? copyOf) === undefined)) {
           resources.note('volume', volumeOf(place, mount));
         }
-        return this.#makeContainer({ name, process, image, folders });
+        return this.#makeContainer({ name, process, image, folders, copy });
       }),
     );
   }
@@ -267,7 +273,8 @@ export function describeServer(
 /** New volumes belong to root; a server that runs as somebody else could not write to them. */
 function ownedFolders({ process, image, folders }: ServerContainer): readonly TarEntry[] {
   const owner = Number.parseInt(process.user ?? image.user, 10);
-  if (!(owner > 0)) return [];
+  // The engine writes to no read-only container. Its volumes keep the image's owners.
+  if (!(owner > 0) || process.container?.isReadOnly === true) return [];
   return folders.map((folder) => ({
     kind: 'directory',
     path: folder.slice(1),
@@ -287,8 +294,13 @@ function writtenFiles({ process }: ServerContainer): readonly TarEntry[] {
 
 /** Makes a node's sandbox and starts it; its first life is not begun. */
 export async function createServerNode(parts: ServerNodeParts): Promise<ServerNode> {
-  const { engine, resources, place } = parts;
-  const sandbox = await createSandbox(engine, resources, place);
+  const { engine, resources, place, addresses } = parts;
+  const own = addresses.members.find(({ id }) => id === place.id);
+  assert(own !== undefined, `${place.id} has an address`);
+  const { processes } = describeServer(place.id, 1, parts).node;
+  const settings = networkSettingsOf(processes, fixedHosts(addresses, own));
+  const sandbox = await createSandbox(engine, resources, { ...place, settings });
   await sandbox.start(resources);
+  await translateAddresses(sandbox.agent, place, addresses, own);
   return new ServerNode(parts, sandbox);
 }

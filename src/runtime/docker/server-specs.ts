@@ -3,10 +3,12 @@
 // it could get past a partition.
 
 import type Docker from 'dockerode';
-import type { ServerMount, ServerProcess } from '../implementation.ts';
+import type { ContainerSettings, ServerMount, ServerProcess } from '../implementation.ts';
 import { shortHash } from '../short-hash.ts';
 import { NODE_CPU_SHARES, type NodePlace } from './container-specs.ts';
 import { type Labels, NODE_LABEL, PART_LABEL } from './labels.ts';
+import { isNetworkSysctl } from './network-settings.ts';
+import type { ProjectCopy } from './project-copy.ts';
 import type { ServerImage } from './server-image.ts';
 
 /** Where folders are mounted that a definition names without a place. */
@@ -18,6 +20,7 @@ export interface ServerContainer {
   readonly image: ServerImage;
   /** Folders that outlive it, by their absolute paths. */
   readonly folders: readonly string[];
+  readonly copy: ProjectCopy;
 }
 
 /** The path inside for `data(name)`. */
@@ -32,7 +35,7 @@ export function folderVolume(place: NodePlace, folder: string): string {
 
 export function serverSpec(
   place: NodePlace,
-  { name, process, image, folders }: ServerContainer,
+  { name, process, image, folders, copy }: ServerContainer,
 ): Docker.ContainerCreateOptions {
   const { args, env, user, memoryBytes, stop, container } = process;
   const { program } = image;
@@ -41,6 +44,7 @@ export function serverSpec(
   return {
     name,
     Image: image.id,
+    ...(container?.platform === undefined ? {} : { platform: container.platform }),
     // An empty one takes the image's own away.
     ...(entrypoint === null
       ? {}
@@ -60,6 +64,7 @@ export function serverSpec(
         Hard: hard,
       })),
       Tmpfs: { ...container?.tmpfs },
+      ...(container === undefined ? {} : optionalSettings(container)),
       ...(memoryBytes === undefined ? {} : { Memory: memoryBytes, MemorySwap: memoryBytes }),
       CpuShares: NODE_CPU_SHARES,
       NetworkMode: `container:${place.sandboxName}`,
@@ -68,9 +73,23 @@ export function serverSpec(
       LogConfig: { Type: 'none', Config: {} },
       Mounts: [
         ...folders.map((folder) => volumeMount(folderVolume(place, folder), folder, labels)),
-        ...(container?.mounts ?? []).map((mount) => givenMount(place, mount, labels)),
+        ...(container?.mounts ?? []).map(
+          (mount) => copy.mountOf(mount) ?? givenMount(place, mount, labels),
+        ),
       ],
     },
+  };
+}
+
+/** Those of the network namespace are the sandbox's: see `networkSettingsOf`. */
+function optionalSettings(container: ContainerSettings): Docker.HostConfig {
+  const { hasInit, shmBytes, isReadOnly = false, sysctls = {}, securityOptions = [] } = container;
+  return {
+    ...(hasInit === undefined ? {} : { Init: hasInit }),
+    ...(shmBytes === undefined ? {} : { ShmSize: shmBytes }),
+    ReadonlyRootfs: isReadOnly,
+    Sysctls: Object.fromEntries(Object.entries(sysctls).filter(([key]) => !isNetworkSysctl(key))),
+    SecurityOpt: [...securityOptions],
   };
 }
 

@@ -7,8 +7,17 @@ import { pipeline } from 'node:stream/promises';
 import { extract, type Header, type Pack, pack } from 'tar-stream';
 import { dateAt } from '../../base/clock.ts';
 
+/** What a copy keeps of its original. */
+export interface TarAttributes {
+  readonly uid: number;
+  readonly gid: number;
+  readonly mtime: Date;
+}
+
 /** One entry. Paths are relative, without a leading slash. */
-export type TarEntry =
+export type TarEntry = TarContent & { readonly attributes?: TarAttributes };
+
+type TarContent =
   | {
       readonly kind: 'directory';
       readonly path: string;
@@ -33,7 +42,7 @@ export type TarEntry =
       readonly size: number;
     };
 
-/** Every entry has this time, so that the same files always give the same bytes. */
+/** Entries without attributes have this time, so that the same files always give the same bytes. */
 const EPOCH = dateAt(0);
 
 /**
@@ -64,7 +73,7 @@ async function* chunks(entries: readonly TarEntry[]): AsyncGenerator<unknown> {
 
 async function addAll(archive: Pack, entries: readonly TarEntry[]): Promise<void> {
   for (const entry of entries) {
-    const sink = archive.entry({ ...headerOf(entry), mtime: EPOCH });
+    const sink = archive.entry({ ...headerOf(entry), mtime: EPOCH, ...entry.attributes });
     await pipeline(contentOf(entry), sink);
   }
   archive.finalize();

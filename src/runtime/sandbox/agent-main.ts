@@ -17,6 +17,7 @@ import type { Address } from '../abilities/servers.ts';
 import { acceptsConnection } from './accepts-connection.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';
+import { followListeners, type InboundAddresses } from './inbound-addresses.ts';
 import { allProcesses, type GroupSignal, networkOf } from './neighbours.ts';
 import { ProbeListener, sendNumbered, sendProbe, type TransitRequest } from './prober.ts';
 import { Relay, type RelayRoute, type RelayState } from './relay.ts';
@@ -61,6 +62,7 @@ export type AgentRequest =
       readonly address: Address;
       readonly timeoutMs: number;
     }
+  | { readonly id: number; readonly op: 'follow-listeners'; readonly inbound: InboundAddresses }
   | { readonly id: number; readonly op: 'set-clock'; readonly setting: ClockSetting }
   /** Only where the node's processes are the agent's neighbours. */
   | { readonly id: number; readonly op: 'signal'; readonly signal: GroupSignal }
@@ -149,6 +151,10 @@ async function perform(request: AgentRequest): Promise<string> {
       return JSON.stringify(probes.counts(request.address));
     case 'connect':
       return String(await acceptsConnection(request.address, request.timeoutMs));
+    case 'follow-listeners':
+      // A later failure ends the agent, and with it the run.
+      void followListeners(request.inbound);
+      return '';
     case 'set-clock':
       clocks.set(request.setting);
       return '';

@@ -7,6 +7,7 @@ import type { Transit } from '../abilities/links.ts';
 import type { Address } from '../abilities/servers.ts';
 import { withDeadline } from '../with-deadline.ts';
 import type { AgentAnswer, AgentRequest } from './agent-main.ts';
+import type { InboundAddresses } from './inbound-addresses.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';
 import type { DatagramCounts, TransitRequest } from './prober.ts';
 import type { RelayRoute, RelayState } from './relay.ts';
@@ -35,6 +36,8 @@ export interface Agent {
   countNumbered(address: string): Promise<DatagramCounts>;
   /** Whether a TCP connection from inside the sandbox to this address is accepted. */
   canConnect(address: Address, timeoutMs: number): Promise<boolean>;
+  /** Leads inbound packets to the fixed address on which their server listens; called once. */
+  followListeners(inbound: InboundAddresses): Promise<void>;
   /** Of all processes of the node that the agent sees, and of those that are yet to come. */
   setClock(setting: ClockSetting): Promise<void>;
   /** Signals all processes of the node, where they are the agent's neighbours. */
@@ -136,6 +139,10 @@ class DistantAgent implements Agent {
 
   async canConnect(address: Address, timeoutMs: number): Promise<boolean> {
     return (await this.#ask({ op: 'connect', address, timeoutMs }, 'probing a port')) === 'true';
+  }
+
+  async followListeners(inbound: InboundAddresses): Promise<void> {
+    await this.#ask({ op: 'follow-listeners', inbound }, 'following listeners');
   }
 
   async setClock(setting: ClockSetting): Promise<void> {

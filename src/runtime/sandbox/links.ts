@@ -21,6 +21,11 @@ export interface LinkPeer {
   readonly id: NodeId;
   readonly address: string;
   /**
+   * Further addresses, by which sockets know it. Only `nat` rules see them: the `filter` and
+   * `mangle` rules of faults see `address`.
+   */
+  readonly fixedAddresses?: readonly string[];
+  /**
    * Where it takes messages, each connection carrying them one way; null where that is not known of
    * the system.
    */

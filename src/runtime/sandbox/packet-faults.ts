@@ -38,7 +38,7 @@ export class PacketFaults {
     const means = new Set(asked.map((ability) => meansFor(ability, this.#facilities)));
     const routes = means.has('relay') ? relayRoutes(own, peers, PROBE_PORT) : [];
     await this.#agent.openRelay(routes, PROBE_PORT);
-    if (routes.length > 0) await this.#restore(redirectRules(routes));
+    if (routes.length > 0) await this.#restore(redirectRules(routes, peers));
     if (means.has('htb') || means.has('netem')) await this.#restore(SHAPING_SET_UP);
     this.#prepared = true;
   }

@@ -36,7 +36,10 @@ export function relayRoutes(
  * Rules for `iptables-restore --noflush` that lead these connections to the relay, but not the
  * relay's own.
  */
-export function redirectRules(routes: readonly RelayRoute[]): string {
+export function redirectRules(
+  routes: readonly RelayRoute[],
+  peers: readonly LinkPeer[] = [],
+): string {
   const { minimum, maximum } = RELAY_SOURCE_PORTS;
   return [
     '*nat',
@@ -44,12 +47,18 @@ export function redirectRules(routes: readonly RelayRoute[]): string {
     `-A ${CHAIN} -p tcp --sport ${minimum}:${maximum} -j RETURN`,
     ...routes.map(
       ({ host, toPort, port }) =>
-        `-A ${CHAIN} -p tcp -d ${host} --dport ${toPort} -j REDIRECT --to-ports ${port}`,
+        `-A ${CHAIN} -p tcp -d ${addressesOf(host, peers)} --dport ${toPort} -j REDIRECT --to-ports ${port}`,
     ),
-    `-A OUTPUT -p tcp -j ${CHAIN}`,
+    // Ahead of the rules that translate fixed addresses: only the first match counts.
+    `-I OUTPUT -p tcp -j ${CHAIN}`,
     'COMMIT',
     '',
   ].join('\n');
+}
+
+/** All addresses to which a node may connect to reach `host`, as a list for iptables. */
+function addressesOf(host: string, peers: readonly LinkPeer[]): string {
+  return [host, ...(peers.find(({ address }) => address === host)?.fixedAddresses ?? [])].join();
 }
 
 /**

@@ -1,6 +1,7 @@
 // The addresses of a run's network: one /24 of 198.18.0.0/15, which is reserved for benchmarks of
 // network devices (RFC 2544) and so belongs to nobody. 512 runs can share an engine.
 
+import { isIPv4 } from 'node:net';
 import { shortHash } from '../short-hash.ts';
 
 /** Four parts of an IPv4 network `a.b.c.0/24`, as text: `198.18.7`. */
@@ -36,13 +37,33 @@ export function nodeAddress(subnet: Subnet, index: number): string {
 }
 
 /** Whether a network in CIDR notation, such as `10.0.0.0/8`, shares addresses with a subnet. */
-export function overlaps(subnet: Subnet, cidr: string): boolean {
+export function overlaps(subnet: Pick<Subnet, 'cidr'>, cidr: string): boolean {
   const own = parse(subnet.cidr);
   const other = parse(cidr);
   if (own === null || other === null) return false;
   const bits = Math.min(own.bits, other.bits);
   const shift = 2 ** (32 - bits);
   return Math.floor(own.address / shift) === Math.floor(other.address / shift);
+}
+
+/** Whether a text is an IPv4 network in CIDR notation. */
+export function isSubnet(cidr: string): boolean {
+  return isIPv4(cidr.split('/')[0] ?? '') && (parse(cidr)?.bits ?? 33) <= 32;
+}
+
+export function contains(cidr: string, address: string): boolean {
+  return overlaps({ cidr }, `${address}/32`);
+}
+
+/** At most `count` addresses of a network, from the one after its gateway on. */
+export function addressesIn(cidr: string, count: number): readonly string[] {
+  const { address, bits } = parse(cidr) ?? { address: 0, bits: 32 };
+  const size = 2 ** (32 - bits);
+  const first = address - (address % size) + 2;
+  // Three are taken: those of the network, of its gateway and of broadcasts.
+  return Array.from({ length: Math.min(count, size - 3) }, (_, index) =>
+    [24, 16, 8, 0].map((shift) => ((first + index) >>> shift) & 255).join('.'),
+  );
 }
 
 function parse(cidr: string): { readonly address: number; readonly bits: number } | null {

@@ -1,0 +1,87 @@
+// What the nodes of a run share, prepared before the first of them is created: the network, their
+// addresses, and the copy of the project's files.
+
+import { CapabilityError } from '../../base/errors.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { ServerProcess } from '../implementation.ts';
+import { nodeAddress } from '../sandbox/subnet.ts';
+import type { ClusterSpec } from '../types.ts';
+import { disturbsClocks } from '../wrong-clocks.ts';
+import { hostnameOf } from './container-specs.ts';
+import { type AddressPlan, fixedRanges, planAddresses } from './fixed-addresses.ts';
+import { runLabels } from './labels.ts';
+import { createNetwork, type Network, type RunName } from './network.ts';
+import { fitsPlatform } from './platform.ts';
+import { copyProject, type ProjectCopy, type ProjectCopyParts } from './project-copy.ts';
+import { describeServer } from './server-node.ts';
+
+export interface RunPreparation {
+  readonly network: Network;
+  readonly addresses: AddressPlan;
+  readonly copy: ProjectCopy;
+}
+
+export interface PreparationParts extends Omit<ProjectCopyParts, 'name' | 'labels'> {
+  readonly run: RunName;
+  readonly spec: Pick<ClusterSpec, 'implementation' | 'nodes' | 'options' | 'needs'>;
+}
+
+/** Rejects with an `InputError` or a `CapabilityError` where the definition cannot be run. */
+export async function prepareRun(parts: PreparationParts): Promise<RunPreparation> {
+  const { engine, resources, run, spec } = parts;
+  const { subnets, members } = membersOf(spec);
+  if (spec.needs?.some(disturbsClocks)) {
+    for (const { id, node } of members.slice(0, spec.nodes.length)) {
+      for (const process of node.processes) checkClock(id, process, engine.architecture);
+    }
+  }
+  const fixed = members.flatMap(({ node }) => node.fixedAddresses ?? []);
+  const network = await createNetwork(engine, resources, run, fixedRanges(subnets, fixed));
+  const addresses = planAddresses(
+    subnets,
+    members.map(({ id, node }, index) => ({
+      id,
+      address: nodeAddress(network.subnet, index),
+      fixedAddresses: node.fixedAddresses ?? [],
+      names: [...new Set([id, hostnameOf(id), ...(node.aliases ?? [])])],
+    })),
+  );
+  const copy = await copyProject(
+    // No node's name has a dot in this place.
+    { ...parts, name: `${run.name}.copy`, labels: runLabels(run.id, run.cell) },
+    members.flatMap(({ node }) => node.processes),
+  );
+  return { network, addresses, copy };
+}
+
+/** The servers in the order of their addresses: nodes, then helpers. */
+function membersOf(spec: PreparationParts['spec']) {
+  const { implementation, nodes } = spec;
+  if (implementation.kind !== 'server') return { subnets: [], members: [] };
+  const { subnets = [], helpers = [] } = implementation;
+  // There is no network yet, and nothing that is read here depends on it.
+  const hostOf = (): string => '127.0.0.1';
+  const members = [...nodes, ...helpers].map((id) => ({
+    id,
+    node: describeServer(id, 1, { implementation, spec, hostOf }).node,
+  }));
+  return { subnets, members };
+}
+
+/** A clock is set by writing to the vDSO of each process, from another container. */
+function checkClock(id: NodeId, { container }: ServerProcess, architecture: string): void {
+  const refuse = (reason: string): CapabilityError =>
+    new CapabilityError({
+      message: `the clock of ${id} cannot be set: ${reason}`,
+      hint: 'leave the nemesis clock out, or remove that setting',
+    });
+  if (!fitsPlatform(architecture, container?.platform)) {
+    throw refuse(`its platform is ${container?.platform}, and the engine's is ${architecture}`);
+  }
+  const confinement = container?.securityOptions?.find((option) =>
+    /^(apparmor|label)[:=](?!docker-default$)/.test(option),
+  );
+  if (confinement !== undefined) {
+    throw refuse(`the security option ${confinement} keeps other containers out of its processes`);
+  }
+}

@@ -1,0 +1,135 @@
+// A run's copy of the project files that its services may write to. It is one volume of the run,
+// filled through the engine's API, so the engine needs no access to this machine's files and the
+// copy is removed like any other volume.
+
+import type Docker from 'dockerode';
+import type { ServerMount, ServerProcess } from '../implementation.ts';
+import { copyRoots, listCopiedFiles, pathInCopy } from './copied-files.ts';
+import { type FileSharing, type Identity, identityOf, withOwners } from './copy-owners.ts';
+import { call, type Engine } from './engine.ts';
+import { type Labels, PART_LABEL } from './labels.ts';
+import type { Resources } from './resources.ts';
+import type { ServerImages } from './server-image.ts';
+import { packTar } from './tar.ts';
+
+export interface ProjectCopy {
+  /** The part of the copy that serves a mount; null where the mount is not copied. */
+  mountOf(mount: ServerMount): Docker.MountSettings | null;
+}
+
+export interface ProjectCopyParts {
+  readonly engine: Engine;
+  readonly resources: Resources;
+  readonly images: ServerImages;
+  /** Of the volume, and of the container through which it is filled. */
+  readonly name: string;
+  readonly labels: Labels;
+  /** Any image that the engine has; it is never started. */
+  readonly imageId: string;
+}
+
+const STAGING_PATH = '/copy';
+const COPY_DEADLINE_MS = 15 * 60_000;
+/** From this API version on, a part of a volume can be mounted. */
+const SUBPATH_API_MINOR = 45;
+
+/** Makes the copy for all processes of a run. Rejects with an `InputError` for a bad source. */
+export async function copyProject(
+  parts: ProjectCopyParts,
+  processes: readonly ServerProcess[],
+): Promise<ProjectCopy> {
+  const mounts = processes.flatMap(mountsOf);
+  const roots = copyRoots(mounts);
+  if (roots.length === 0) return { mountOf: () => null };
+  const sources = mounts.flatMap((mount) => sourceOf(mount) ?? []);
+  const files = listCopiedFiles(roots, sources);
+  const entries = withOwners(files, await sharingOf(parts, roots, processes));
+
+  const { engine, resources, name } = parts;
+  const what = 'copying the bind mounts';
+  resources.note('volume', name);
+  // It stays until the run ends, so that the volume is in use and cannot be pruned.
+  const staging = await call(
+    what,
+    resources.make('container', name, () => engine.docker.createContainer(stagingSpec(parts))),
+  );
+  const options = { path: STAGING_PATH, copyUIDGID: false };
+  await call(what, staging.putArchive(packTar(entries), options), COPY_DEADLINE_MS);
+  const { Mountpoint: folder } = await call(what, engine.docker.getVolume(name).inspect());
+  const hasSubpaths = Number(engine.apiVersion.split('.')[1]) >= SUBPATH_API_MINOR;
+  return {
+    mountOf(mount) {
+      const source = sourceOf(mount);
+      const path = source === undefined ? null : pathInCopy(roots, source);
+      if (path === null) return null;
+      const common = {
+        Target: mount.target,
+        ReadOnly: mount.copyOf === undefined || mount.isReadOnly === true,
+      };
+      if (!hasSubpaths) return { ...common, Type: 'bind', Source: `${folder}/${path}` };
+      const VolumeOptions = { ...volumeOptions(parts.labels), Subpath: path };
+      return { ...common, Type: 'volume', Source: name, VolumeOptions };
+    },
+  };
+}
+
+function mountsOf({ container }: ServerProcess): readonly ServerMount[] {
+  return container?.mounts ?? [];
+}
+
+function sourceOf({ copyOf, path }: ServerMount): string | undefined {
+  return copyOf ?? path;
+}
+
+function volumeOptions(labels: Labels): NonNullable<Docker.MountSettings['VolumeOptions']> {
+  return { NoCopy: true, Labels: labels, DriverConfig: { Name: 'local', Options: {} } };
+}
+
+function stagingSpec({ name, labels, imageId }: ProjectCopyParts): Docker.ContainerCreateOptions {
+  return {
+    name,
+    Image: imageId,
+    Cmd: ['node', '--version'],
+    Labels: { ...labels, [PART_LABEL]: 'copy' },
+    HostConfig: {
+      NetworkMode: 'none',
+      Mounts: [
+        {
+          Type: 'volume',
+          Source: name,
+          Target: STAGING_PATH,
+          VolumeOptions: volumeOptions(labels),
+        },
+      ],
+    },
+  };
+}
+
+async function sharingOf(
+  { engine, images }: ProjectCopyParts,
+  roots: readonly string[],
+  processes: readonly ServerProcess[],
+): Promise<FileSharing> {
+  const info = (await call('asking the engine about itself', engine.docker.info())) as {
+    readonly SecurityOptions?: readonly string[] | null;
+    readonly OperatingSystem?: string;
+  };
+  if (process.platform === 'linux' && info.OperatingSystem !== 'Docker Desktop') {
+    const isRootless = (info.SecurityOptions ?? []).some((option) => option.includes('rootless'));
+    return { kind: isRootless ? 'rootless' : 'direct' };
+  }
+  const writers: { readonly path: string; readonly user: Identity }[] = [];
+  for (const one of processes) {
+    for (const source of mountsOf(one).flatMap(({ copyOf }) => copyOf ?? [])) {
+      const user = identityOf(one.user ?? (await images.of(one)).user);
+      if (user.uid !== 0) writers.push({ path: pathInCopy(roots, source) ?? '', user });
+    }
+  }
+  // The innermost mount decides.
+  writers.sort((a, b) => b.path.length - a.path.length);
+  return {
+    kind: 'virtual',
+    userOf: (path) =>
+      writers.find((writer) => `${path}/`.startsWith(`${writer.path}/`))?.user ?? identityOf(''),
+  };
+}

@@ -1,0 +1,37 @@
+// Puts the fixed addresses of a run in force in one sandbox.
+
+import { CapabilityError, messageOf } from '../../base/errors.ts';
+import type { Agent } from '../sandbox/agent.ts';
+import { restore } from '../sandbox/facilities.ts';
+import type { NodePlace } from './container-specs.ts';
+import {
+  type AddressedMember,
+  type AddressPlan,
+  addressCommands,
+  translationRules,
+} from './fixed-addresses.ts';
+
+/** Does nothing where the run has no fixed addresses. */
+export async function translateAddresses(
+  agent: Agent,
+  { image, network }: NodePlace,
+  plan: AddressPlan,
+  own: AddressedMember,
+): Promise<void> {
+  if (plan.members.every(({ fixedAddresses }) => fixedAddresses.length === 0)) return;
+  const { firewall } = image.facilities;
+  try {
+    if (firewall === null) throw new Error('no iptables works in its sandbox');
+    await agent.run(['ip', '-batch', '-'], addressCommands(plan, own, network.subnet));
+    await agent.run(restore(firewall), translationRules(plan, own));
+    if (own.fixedAddresses.length === 0) return;
+    const addresses = [...own.fixedAddresses, own.address];
+    await agent.followListeners({ restore: restore(firewall), addresses });
+  } catch (cause) {
+    throw new CapabilityError({
+      message: `${own.id} cannot be given fixed addresses: ${messageOf(cause)}`,
+      hint: 'they need iptables and iproute2 on this machine, and a kernel with NAT: `ordeal doctor`',
+      cause,
+    });
+  }
+}

@@ -1,0 +1,82 @@
+// Runs in the sandbox of a node with fixed addresses. All packets arrive at the node's address in
+// the run's network, and go on to its first fixed address. A server that listens on only one of its
+// other addresses gets a rule for its port.
+
+import { readFileSync } from 'node:fs';
+import { createRealClock, sleep } from '../../base/clock.ts';
+import { runTool } from './run-tool.ts';
+
+export const INBOUND_CHAIN = 'ordeal-inbound';
+
+export interface InboundAddresses {
+  /** The command that applies rules. */
+  readonly restore: readonly string[];
+  /** All that the node has; the first is the default. */
+  readonly addresses: readonly string[];
+}
+
+export interface Listener {
+  readonly protocol: 'tcp' | 'udp';
+  readonly address: string;
+  readonly port: number;
+}
+
+/** For this long, a server that has just begun to listen may seem not to have. */
+const POLL_MS = 100;
+/** The states in /proc/net of a listening TCP socket and of an unconnected UDP socket. */
+const LISTENING = { tcp: '0A', udp: '07' } as const;
+const SOCKET_LINE = /^ *\d+: (?:0{32}|(?:0{16}FFFF0000)?(\w{8})):(\w{4}) \w+:\w{4} (\w\w) /gm;
+
+/** Reads /proc/net/tcp, udp, tcp6 or udp6. Java binds IPv4 addresses through IPv6 sockets. */
+export function parseListeners(protocol: Listener['protocol'], table: string): readonly Listener[] {
+  return [...table.matchAll(SOCKET_LINE)]
+    .filter(([, , , state]) => state === LISTENING[protocol])
+    .map(([, address = '00000000', port = '']) => ({
+      protocol,
+      address: Buffer.from(address, 'hex').reverse().join('.'),
+      port: Number.parseInt(port, 16),
+    }));
+}
+
+/** The whole chain, as input of `iptables-restore --noflush`. */
+export function inboundRules(addresses: readonly string[], listeners: readonly Listener[]): string {
+  const [first] = addresses;
+  const keyOf = ({ protocol, port }: Listener): string => `-p ${protocol} --dport ${port}`;
+  const served = new Set(listeners.filter(({ address }) => address === first).map(keyOf));
+  const exceptions = listeners
+    .filter((listener) => addresses.includes(listener.address) && !served.has(keyOf(listener)))
+    .map((one) => `-A ${INBOUND_CHAIN} ${keyOf(one)} -j DNAT --to-destination ${one.address}`);
+  return [
+    '*nat',
+    `:${INBOUND_CHAIN} - [0:0]`,
+    ...new Set(exceptions.sort()),
+    `-A ${INBOUND_CHAIN} -j DNAT --to-destination ${first}`,
+    'COMMIT',
+    '',
+  ].join('\n');
+}
+
+/** Keeps the chain up to date for as long as the agent lives. Rejects where iptables fails. */
+export async function followListeners({ restore, addresses }: InboundAddresses): Promise<never> {
+  const clock = createRealClock();
+  let applied = inboundRules(addresses, []);
+  for (;;) {
+    const listeners = (['tcp', 'udp'] as const).flatMap((protocol) =>
+      parseListeners(protocol, `${tableOf(protocol)}${tableOf(`${protocol}6`)}`),
+    );
+    const rules = inboundRules(addresses, listeners);
+    if (rules !== applied) await runTool(restore, rules);
+    applied = rules;
+    await sleep(clock, POLL_MS);
+  }
+}
+
+/** Empty where the kernel has no IPv6. */
+function tableOf(name: string): string {
+  try {
+    return readFileSync(`/proc/net/${name}`, 'latin1');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return '';
+    throw error;
+  }
+}
