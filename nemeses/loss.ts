@@ -6,6 +6,7 @@ import { droppedMeasured, LinkEvidence } from './parts/link-evidence.ts';
 import { askOf, linksFrom, sendersOf } from './parts/links.ts';
 import { linksSchema, percentSchema, targetSchema } from './parts/schemas.ts';
 import { aimedAt, chooseTargets } from './parts/targets.ts';
+import { isOpenTarget, reaim } from './parts/used-links.ts';
 import { drawWhole, pickWeighted, type Weighted } from './parts/weights.ts';
 import { linksText } from './parts/words.ts';
 
@@ -48,7 +49,9 @@ export const loss = defineNemesis<Loss, ResolvedLoss>({
   needs: () => ['lose-messages'],
   resolve({ targets, params }, view, random) {
     const { nodes, ...note } = chooseTargets(targets, view, random);
-    return { links: linksFrom(nodes, view.nodes), percent: params.percent, ...note };
+    const links = linksFrom(nodes, view.nodes);
+    const used = isOpenTarget(targets) ? reaim(links, 'out', view, random) : null;
+    return { links, percent: params.percent, ...note, ...used };
   },
   resolvedSchema: { links: linksSchema, percent: { type: 'number' } },
   actors: ({ links }) => sendersOf(links),

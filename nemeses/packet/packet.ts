@@ -7,6 +7,7 @@ import { defineNemesis, type Targeted } from '../../src/faults/vocabulary/nemesi
 import type { Link, Target } from '../../src/runtime/faults.ts';
 import { askOf, chooseLinks, type Direction, sendersOf } from '../parts/links.ts';
 import { linksSchema } from '../parts/schemas.ts';
+import { isOpenTarget, reaim } from '../parts/used-links.ts';
 import { drawMagnitude, pickWeighted, type Weighted } from '../parts/weights.ts';
 import { linksText } from '../parts/words.ts';
 import { effectAsk, effectText, needOf, type PacketEffect } from './effect.ts';
@@ -80,7 +81,10 @@ export const packet = defineNemesis<PacketFault, ResolvedPacketFault>({
   },
   resolve({ targets, params }, view, random) {
     const { effect, direction, peers } = params;
-    return { ...chooseLinks(targets, peers, direction, view, random), effect };
+    const planned = chooseLinks(targets, peers, direction, view, random);
+    const isOpen = isOpenTarget(targets) && peers === undefined;
+    const used = isOpen ? reaim(planned.links, direction, view, random) : null;
+    return { ...(used ?? planned), effect };
   },
   resolvedSchema: { links: linksSchema, effect: resolvedEffectSchema },
   actors: ({ links }) => sendersOf(links),

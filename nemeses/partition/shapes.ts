@@ -6,6 +6,7 @@ import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Link } from '../../src/runtime/faults.ts';
 import { chooseTargets } from '../parts/targets.ts';
+import { reaim } from '../parts/used-links.ts';
 import { cutBetween, cutBridge, cutMajorityRing, cutOneWay } from './grudges.ts';
 
 /** How a partition cuts the cluster (Jepsen's grudges). */
@@ -24,8 +25,17 @@ export interface Cut {
   readonly note?: string;
 }
 
-/** What a shape comes down to in this cluster. One node has no links: then nothing is cut. */
+/** The links of a shape in this cluster, or one used link if the shape would cut none. */
 export function cutLinks(shape: PartitionShape, view: ClusterView, random: Random): Cut {
+  const planned = cutShape(shape, view, random);
+  if (shape === 'zone') return planned;
+  // One way, only the replies are cut: TCP then stalls after the first request has arrived.
+  const used = reaim(planned.cut, shape === 'one-way' ? 'in' : 'both', view, random);
+  return used === null ? planned : { cut: used.links, note: used.note };
+}
+
+/** One node has no links: then nothing is cut. */
+function cutShape(shape: PartitionShape, view: ClusterView, random: Random): Cut {
   if (view.nodes.length < 2) return { cut: [], note: 'one node has no links to cut' };
   const order = random.shuffle(view.nodes);
   switch (shape) {

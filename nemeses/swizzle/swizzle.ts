@@ -11,6 +11,7 @@ import { droppedMeasured } from '../parts/link-evidence.ts';
 import { askOf, sendersOf } from '../parts/links.ts';
 import { nameSchema, targetSchema } from '../parts/schemas.ts';
 import { chooseTargets } from '../parts/targets.ts';
+import { isOpenTarget, reaim } from '../parts/used-links.ts';
 import { pickWeighted, type Weighted } from '../parts/weights.ts';
 import { inOrder, nodesText } from '../parts/words.ts';
 import { SwizzleEvidence, type TimedCut } from './evidence.ts';
@@ -96,7 +97,9 @@ export function swizzleLinks(
   random: Random,
 ): { readonly cuts: readonly TimedCut[]; readonly note?: string } {
   const { nodes, ...note } = chooseTargets(target, view, random);
-  const pairs = pairsWith(nodes, view.nodes);
+  const planned = pairsWith(nodes, view.nodes);
+  const used = isOpenTarget(target) ? reaim(planned, 'out', view, random) : null;
+  const pairs = used?.links ?? planned;
   if (pairs.length === 0) return { cuts: [], note: 'one node has no links to cut' };
   const cutOrder = random.shuffle(pairs);
   const healOrder = random.shuffle(pairs);
@@ -110,7 +113,7 @@ export function swizzleLinks(
       { ...back, cutAt, healAt },
     ];
   });
-  return { cuts, ...note };
+  return used === null ? { cuts, ...note } : { cuts, note: used.note };
 }
 
 /** Each pair of nodes once, of which one at least is a target. */

@@ -1,8 +1,10 @@
 // Which operations a fault met: those in progress while it was on that had to do with a node or a
 // link that it acts on. A fault that met none tested nothing, however well it was carried out.
+// An operation also depends on the services that its node connects to, directly or through others.
 
 import type { Op } from '../history/types.ts';
 import type { NodeId } from '../node/types.ts';
+import type { Link } from '../runtime/faults.ts';
 import { type Asks, nodesIn } from './vocabulary/asks.ts';
 
 /** An operation in progress. */
@@ -27,6 +29,8 @@ export class Encounters {
   readonly #involvesAll: boolean;
   /** Where every fault meets every operation, it is enough to count them. */
   readonly #counts = { begun: 0, over: 0 };
+  /** By node, the services that it connects to, directly or through others. */
+  #dependencies: ReadonlyMap<NodeId, readonly NodeId[]> = new Map();
 
   /**
    * `involvesAll`: no node can serve by itself, as where a majority has to agree: then every
@@ -57,6 +61,13 @@ export class Encounters {
     this.#look(process, open);
   }
 
+  /** Takes all links on which connections were observed so far; `from` opened them. */
+  useLinks(links: readonly Link[]): void {
+    const callers = new Set(links.map(({ from }) => from));
+    this.#dependencies = new Map([...callers].map((node) => [node, reachedFrom(node, links)]));
+    for (const [process, open] of this.#open) this.#look(process, open);
+  }
+
   /** A fault is on, and acts on this; may be told more of one fault later. */
   begin(fault: string, asks: Asks, actors: readonly NodeId[]): void {
     const met = this.#faults.get(fault) ?? {
@@ -82,12 +93,25 @@ export class Encounters {
   }
 
   #meet(met: Met, process: number, { nodes, faults }: Open): void {
-    if (faults.includes(met) || !isHit(met, process, nodes)) return;
+    if (faults.includes(met) || !this.#isHit(met, process, nodes)) return;
     faults.push(met);
     met.operations++;
   }
+
+  #isHit({ places }: Met, process: number, nodes: readonly NodeId[]): boolean {
+    const isTarget = (place: string): boolean => places.has(place);
+    return (
+      isTarget(`c${process}`) ||
+      nodes.some((node) => isTarget(node) || this.#dependencies.get(node)?.some(isTarget))
+    );
+  }
 }
 
-function isHit({ places }: Met, process: number, nodes: readonly NodeId[]): boolean {
-  return places.has(`c${process}`) || nodes.some((node) => places.has(node));
+function reachedFrom(start: NodeId, links: readonly Link[]): readonly NodeId[] {
+  const reached = new Set([start]);
+  // The loop also visits the nodes that it adds.
+  for (const node of reached) {
+    for (const { from, to } of links) if (from === node) reached.add(to);
+  }
+  return [...reached];
 }

@@ -12,11 +12,15 @@ import { doubtMessages, type MessageContext, warnOfMessages } from './live/messa
 import { NodeExits } from './live/node-exits.ts';
 import { Recording } from './live/recording.ts';
 import { RunSignals } from './live/run-signals.ts';
+import { ServiceWatch } from './live/service-watch.ts';
 import { Monitor } from './monitor.ts';
 import { coreOf } from './parts.ts';
 import type { PreparedRun } from './stages/prepare.ts';
 import type { Doubt, EarlyStop, RunResults } from './types.ts';
 import { ViolationWatch } from './violation-watch.ts';
+
+/** How long the last observation of connections may delay the end of a run. */
+const LAST_OBSERVATION_MS = 2_000;
 
 export class LiveRun {
   readonly cluster: Cluster;
@@ -25,6 +29,8 @@ export class LiveRun {
   readonly exits: NodeExits;
   readonly monitor: Monitor;
   readonly encounters: Encounters;
+  /** Null unless the nodes are servers. */
+  readonly services: ServiceWatch | null;
   readonly recording: Recording;
   readonly clients: RunClients;
   /** Which of the system's moments have come, as far as the runtime sees them. */
@@ -51,6 +57,11 @@ export class LiveRun {
       : null;
     this.moments = noteMoments(cluster, system.moments ?? [], this.signals.watch);
     this.encounters = new Encounters(coreOf(system, spec) === 'majority');
+    this.services =
+      cluster.traffic === undefined
+        ? null
+        : new ServiceWatch(cluster.traffic, clock, (links) => this.encounters.useLinks(links));
+    void this.services?.run(this.signals.watch);
     this.recording = new Recording({
       spec,
       dependencies,
@@ -104,6 +115,7 @@ export class LiveRun {
     this.signals.close();
     this.clients.stop();
     this.monitor.close();
+    if (this.services !== null) await this.services.refresh(LAST_OBSERVATION_MS);
     const left = await this.cluster.stop();
     for (const text of warnOfMessages(this.#messages)) this.#dependencies.observer.warning?.(text);
     this.recording.close();

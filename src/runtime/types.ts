@@ -13,6 +13,7 @@ import type { Messages } from './abilities/messages.ts';
 import type { Observation } from './abilities/observation.ts';
 import type { Processes } from './abilities/processes.ts';
 import type { Servers } from './abilities/servers.ts';
+import type { ServiceTraffic } from './abilities/traffic.ts';
 import type { Implementation, NodeKind } from './implementation.ts';
 import type { RecordMessage } from './message-trace.ts';
 
@@ -160,6 +161,7 @@ export interface ClusterAbilities {
   readonly messages: Messages;
   readonly servers: Servers;
   readonly observation: Observation;
+  readonly traffic: ServiceTraffic;
 }
 
 export interface Runtime {

@@ -12,6 +12,7 @@ import type { FaultLog, FaultLogOptions } from '../fault-log.ts';
 import type { OwnFaults } from '../own-faults.ts';
 import type { Turns } from '../turns.ts';
 import type { UndisturbedClocks } from '../undisturbed-clocks.ts';
+import type { ClusterView } from '../vocabulary/cluster-view.ts';
 import type { Nemesis } from '../vocabulary/nemesis.ts';
 import type { ActiveFaults } from './active-faults.ts';
 
@@ -21,7 +22,7 @@ export interface FaultControllerOptions extends FaultLogOptions {
   readonly plan: FaultPlan;
   readonly random: Random;
   /** What the nodes are: asked now, or as they said last. */
-  readonly survey: (isAsked: boolean) => Promise<Survey>;
+  readonly survey: (isAsked: boolean) => Promise<Survey & Pick<ClusterView, 'traffic'>>;
   /** What faults may lie in wait for. */
   readonly moments: readonly Moment[];
   /** The record of a kind of fault. */

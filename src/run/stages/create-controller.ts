@@ -4,17 +4,22 @@ import { nemesisOf } from '../../../nemeses/index.ts';
 import { createRandom } from '../../base/random.ts';
 import { FaultController } from '../../faults/controller.ts';
 import { OwnFaults } from '../../faults/own-faults.ts';
+import type { ClusterView } from '../../faults/vocabulary/cluster-view.ts';
 import type { LiveRun } from '../live-run.ts';
-import { surveyOf } from '../monitor.ts';
+import { type Statuses, type Survey, surveyOf } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
 
 /** How long a fault that is due waits for nodes to say what they are. */
 const GLANCE_MS = 50;
 
 export function createController(run: PreparedRun, live: LiveRun): FaultController {
-  const { cluster, monitor, recording, encounters } = live;
+  const { cluster, monitor, recording, encounters, services } = live;
   const { system, observer } = run.dependencies;
   const oneByOne = run.spec.runtime === 'sim';
+  const surveyWith = (statuses: Statuses): Survey & Pick<ClusterView, 'traffic'> => ({
+    ...surveyOf(statuses, system),
+    ...(services === null ? {} : { traffic: services.links }),
+  });
   return new FaultController({
     cluster,
     capabilities: run.capabilities,
@@ -24,8 +29,13 @@ export function createController(run: PreparedRun, live: LiveRun): FaultControll
     recorder: recording.recorder,
     observer,
     survey: async (isAsked) => {
-      if (!isAsked) return surveyOf(monitor.last, system);
-      return surveyOf(await (oneByOne ? monitor.poll() : monitor.glance(GLANCE_MS)), system);
+      if (!isAsked) return surveyWith(monitor.last);
+      if (oneByOne) return surveyWith(await monitor.poll());
+      const [statuses] = await Promise.all([
+        monitor.glance(GLANCE_MS),
+        services?.refresh(GLANCE_MS),
+      ]);
+      return surveyWith(statuses);
     },
     moments: system.moments ?? [],
     nemesisOf,

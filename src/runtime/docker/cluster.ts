@@ -14,6 +14,7 @@ import type { LinkPeer } from '../sandbox/links.ts';
 import { NodeLinks } from '../sandbox/node-links.ts';
 import { SandboxedCluster } from '../sandbox/sandboxed-cluster.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
+import { TrafficObserver } from '../sandbox/traffic-observer.ts';
 import { exampleOf, serverOf } from '../server-capabilities.ts';
 import type { Cluster, ClusterSpec } from '../types.ts';
 import { createProgramAbilities } from './abilities/programs.ts';
@@ -48,6 +49,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
   readonly #resources: Resources;
   /** Null where no fault will hit the connections of clients. */
   readonly #clients: ClientLinks | ClientForwards | null;
+  readonly #observer: TrafficObserver;
   readonly #messageIds: MessageIds = { next: 1 };
   #peers: readonly LinkPeer[] = [];
   /** What runs beside the nodes. */
@@ -67,6 +69,8 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     this.#servers = servers;
     this.#spec = spec;
     this.#resources = new Resources(engine);
+    const helpers = spec.implementation.kind === 'server' ? spec.implementation.helpers : [];
+    this.#observer = new TrafficObserver([...spec.nodes, ...(helpers ?? [])]);
     const disturbed = spec.needs?.includes('disturb-clients') === true;
     const random = createRandom(spec.seed).fork('clients');
     const nodeOf = (id: NodeId): ClusterNode => this.member(id);
@@ -76,6 +80,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     } else {
       this.#clients = disturbed ? new ClientForwards(this.clock, random) : null;
       Object.assign(this, createServerAbilities(nodeOf, this.#clients, this.events));
+      Object.assign(this, { traffic: this.#observer.ability });
     }
   }
 
@@ -215,7 +220,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     });
   }
 
-  #createServer(
+  async #createServer(
     place: NewPlace,
     about: Pick<ServerNodeParts, 'log' | 'onExit'>,
   ): Promise<ServerNode> {
@@ -226,9 +231,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const described = { implementation, spec: this.#spec, hostOf };
     const { ports, hostname, aliases = [] } = describeServer(place.id, 1, described).node;
     assert(this.#prepared !== null, 'the run is prepared');
-    return createServerNode({
-      copy: this.#prepared.copy,
-      addresses: this.#prepared.addresses,
+    const { copy, addresses } = this.#prepared;
+    const server = await createServerNode({
+      copy,
+      addresses,
       ...about,
       ...described,
       images: this.#servers,
@@ -242,6 +248,14 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
         ...(hostname === undefined ? {} : { hostname }),
       },
     });
+    const fixedAddresses = addresses.members.find(({ id }) => id === place.id)?.fixedAddresses;
+    await this.#observer.add({
+      id: place.id,
+      addresses: [place.address, ...(fixedAddresses ?? [])],
+      agent: server.sandbox.agent,
+      firewall: this.#image.facilities.firewall,
+    });
+    return server;
   }
 
   #hostConfig(id: NodeId): HostConfig {

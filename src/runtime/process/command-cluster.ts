@@ -11,6 +11,7 @@ import type { NodeId } from '../../node/types.ts';
 import type { Clocks } from '../abilities/clocks.ts';
 import type { Observation } from '../abilities/observation.ts';
 import type { Servers } from '../abilities/servers.ts';
+import type { ServiceTraffic } from '../abilities/traffic.ts';
 import type { ServerImplementation } from '../implementation.ts';
 import { createLogObservation } from '../sandbox/abilities/observation.ts';
 import { createSandboxedServers } from '../sandbox/abilities/servers.ts';
@@ -19,6 +20,7 @@ import type { Facilities } from '../sandbox/facilities.ts';
 import { NodeLinks } from '../sandbox/node-links.ts';
 import { SandboxedCluster } from '../sandbox/sandboxed-cluster.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
+import { TrafficObserver } from '../sandbox/traffic-observer.ts';
 import type { Cluster, ClusterSpec } from '../types.ts';
 import { createServerClocks } from './abilities/server-clocks.ts';
 import { type CommandNode, createCommandNode } from './command-node.ts';
@@ -38,6 +40,8 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
   readonly clocks: Clocks = createServerClocks((id) => this.member(id));
   readonly observation: Observation = createLogObservation(this.events);
   readonly servers: Servers;
+  readonly #observer = new TrafficObserver(this.nodes);
+  readonly traffic: ServiceTraffic = this.#observer.ability;
   readonly #parts: CommandClusterParts;
   #network: ServerNetwork | null = null;
   /** Null where no fault will hit the connections of clients. */
@@ -99,6 +103,12 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
       peers.map(async (peer, index) => {
         const node = this.member(peer.id);
         await network.join(index, peer.address, node.local);
+        await this.#observer.add({
+          id: peer.id,
+          addresses: [peer.address],
+          agent: node.end.agent,
+          firewall: this.#parts.facilities.firewall,
+        });
         await node.end.packets.prepare(peer, peers, this.#parts.spec.needs ?? []);
       }),
     );

@@ -8,7 +8,7 @@
 // there to set the clocks in it.
 
 import { createSocket } from 'node:dgram';
-import { renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { assert } from '../../base/errors.ts';
@@ -31,6 +31,7 @@ export type AgentRequest =
       readonly argv: readonly string[];
       readonly stdin: string;
     }
+  | { readonly id: number; readonly op: 'read'; readonly path: string }
   | { readonly id: number; readonly op: 'write'; readonly path: string; readonly text: string }
   | {
       readonly id: number;
@@ -126,6 +127,8 @@ async function perform(request: AgentRequest): Promise<string> {
   switch (request.op) {
     case 'run':
       return await runTool(request.argv, request.stdin);
+    case 'read':
+      return readFileSync(request.path, 'utf8');
     case 'write':
       // Written aside and renamed: libfaketime must never read half a line.
       writeFileSync(`${request.path}.new`, request.text);

@@ -25,6 +25,7 @@ export interface Agent {
    * said.
    */
   run(argv: readonly string[], stdin?: string): Promise<string>;
+  read(path: string): Promise<string>;
   /** Replaces a file atomically. */
   write(path: string, text: string): Promise<void>;
   sendDatagrams(host: string, port: number, count: number): Promise<void>;
@@ -106,6 +107,10 @@ class DistantAgent implements Agent {
 
   run(argv: readonly string[], stdin = ''): Promise<string> {
     return this.#ask({ op: 'run', argv, stdin }, argv[0] ?? '');
+  }
+
+  read(path: string): Promise<string> {
+    return this.#ask({ op: 'read', path }, `reading ${path}`);
   }
 
   async write(path: string, text: string): Promise<void> {
