@@ -15,13 +15,15 @@ const VERSION_DEADLINE_MS = 20_000;
 const OUTPUT_KEPT = 16 * 1024;
 
 const BUILDKIT_SYNTAX = [
-  /^\s*(RUN|COPY|ADD)\s(.*\\\r?\n)*.*?(--(mount|network|security|chmod|link|parents|exclude|checksum)\b|<<-?["']?\w)/im,
+  /^\s*(RUN|COPY|ADD)(\s+--\S+)*\s+--(mount|network|security|chmod|link|parents|exclude|checksum)\b/im,
+  /^\s*(RUN|COPY|ADD)\s(.*\s)?<<-?["']?\w/im,
   /^\s*FROM\s+--platform=\$/im,
 ];
 
 /** Whether a Dockerfile has syntax that the engine's classic builder rejects. */
 export function needsBuildKit(dockerfile: string): boolean {
-  return BUILDKIT_SYNTAX.some((pattern) => pattern.test(dockerfile));
+  const joined = dockerfile.replace(/\\\r?\n/g, ' ');
+  return BUILDKIT_SYNTAX.some((pattern) => pattern.test(joined));
 }
 
 /** The arguments that start a BuildKit build, or why there can be none. */

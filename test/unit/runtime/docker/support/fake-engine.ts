@@ -1,7 +1,7 @@
 // An engine that answers as it is told: for what a real one does rarely, such as running out of
 // disk.
 
-import { createServer } from 'node:http';
+import { createServer, type IncomingHttpHeaders } from 'node:http';
 import { join } from 'node:path';
 import { type Engine, openEngine } from '../../../../../src/runtime/docker/engine.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
@@ -10,6 +10,8 @@ export interface FakeRequest {
   readonly method: string;
   /** Without the query. */
   readonly path: string;
+  readonly query: URLSearchParams;
+  readonly headers: IncomingHttpHeaders;
   readonly body: string;
 }
 
@@ -46,10 +48,16 @@ export async function startFakeEngine(
     const chunks: Buffer[] = [];
     for await (const chunk of incoming) chunks.push(chunk as Buffer);
     const body = Buffer.concat(chunks).toString('latin1');
-    const path = (incoming.url ?? '').split('?')[0] ?? '';
+    const [path = '', search] = (incoming.url ?? '').split('?');
     const method = incoming.method ?? '';
     requests.push(`${method} ${path}`);
-    const given = answer({ method, path, body });
+    const given = answer({
+      method,
+      path,
+      query: new URLSearchParams(search),
+      headers: incoming.headers,
+      body,
+    });
     if (given === null) return;
     const missing: FakeAnswer = path === '/version' ? [200, VERSION] : [404, { message: 'none' }];
     const [status, content] = given ?? missing;
