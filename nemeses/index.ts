@@ -5,6 +5,7 @@ import { assert } from '../src/base/errors.ts';
 import type { Nemesis } from '../src/faults/vocabulary/nemesis.ts';
 import type { System } from '../src/system/system.ts';
 import { clock } from './clock/clock.ts';
+import { connection } from './connection/connection.ts';
 import { disk } from './disk/disk.ts';
 import { kill } from './kill.ts';
 import { killAtSync } from './kill-at-sync/kill-at-sync.ts';
@@ -31,6 +32,7 @@ export const nemeses: readonly Nemesis[] = [
   zoneOutage,
   zonePartition,
   zoneSlow,
+  connection,
 ];
 
 /** Every kind that a fault of a plan can be of: what systems do themselves is a kind, too. */

@@ -1,7 +1,12 @@
 // Faults of packets as JSON Schema: in a plan, and in what a fault came down to.
 
 import type { JsonObject } from '../../src/base/json.ts';
-import { percentSchema, targetSchema, variantsSchema } from '../parts/schemas.ts';
+import {
+  percentSchema,
+  plannedVariantsSchema,
+  targetSchema,
+  variantsSchema,
+} from '../parts/schemas.ts';
 import type { PacketEffect } from './effect.ts';
 
 /** The fields of each effect. */
@@ -27,20 +32,7 @@ export const packetSchema: JsonObject = {
     properties: {
       direction: { enum: ['out', 'in', 'both'] },
       peers: targetSchema,
-      effect: {
-        type: 'object',
-        required: ['type'],
-        properties: { type: { enum: Object.keys(FIELDS) } },
-        allOf: Object.entries(FIELDS).map(([type, fields]) => ({
-          if: { required: ['type'], properties: { type: { const: type } } },
-          // biome-ignore lint/suspicious/noThenProperty: `then` is a keyword of JSON Schema.
-          then: {
-            required: Object.keys(fields),
-            properties: { type: true, ...fields },
-            additionalProperties: false,
-          },
-        })),
-      },
+      effect: plannedVariantsSchema(FIELDS),
     },
     additionalProperties: false,
   },

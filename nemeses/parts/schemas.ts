@@ -71,3 +71,21 @@ export function variantsSchema(types: Readonly<Record<string, JsonObject>>): Jso
     })),
   };
 }
+
+/** The same for a plan, in a form that makes a validator report only the problems of one type. */
+export function plannedVariantsSchema(types: Readonly<Record<string, JsonObject>>): JsonObject {
+  return {
+    type: 'object',
+    required: ['type'],
+    properties: { type: { enum: Object.keys(types) } },
+    allOf: Object.entries(types).map(([type, fields]) => ({
+      if: { required: ['type'], properties: { type: { const: type } } },
+      // biome-ignore lint/suspicious/noThenProperty: `then` is a keyword of JSON Schema.
+      then: {
+        required: Object.keys(fields),
+        properties: { type: true, ...fields },
+        additionalProperties: false,
+      },
+    })),
+  };
+}

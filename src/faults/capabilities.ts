@@ -41,11 +41,18 @@ export function checkCapabilities(
 
 /** Why a runtime cannot do something; null where it can. */
 export function missingFor(need: Need, capabilities: Capabilities): Lack | null {
-  const capability = capabilities[need] ?? UNKNOWN_TO_IT;
+  const capability = capabilities[need] ?? (need === 'break-exchanges' ? NO_TCP : UNKNOWN_TO_IT);
   return capability.available ? null : capability;
 }
 
 export type Lack = Extract<Capability, { readonly available: false }>;
+
+const NO_TCP: Capability = {
+  available: false,
+  reason:
+    'it acts on the TCP connections of servers, and these nodes exchange messages through Ordeal',
+  remedy: 'use the nemeses packet and loss, which delay and lose messages',
+};
 
 const UNKNOWN_TO_IT: Capability = {
   available: false,

@@ -8,10 +8,15 @@ import type { System } from '../system/system.ts';
 import { type Lack, missingFor } from './capabilities.ts';
 import { NO_TOLERANCE } from './vocabulary/nemesis.ts';
 
-/** Names of all that can strike a system: those of zones only where it has some. */
+/**
+ * Names of all that a search uses by default: those of zones only where the system has some, and
+ * none that needs real servers.
+ */
 export function nemesesFor({ zones }: System): readonly string[] {
-  const able = nemeses.filter(({ needsZones }) => needsZones !== true || zones !== undefined);
-  return able.map(({ name }) => name);
+  return nemeses
+    .filter(({ needsZones }) => needsZones !== true || zones !== undefined)
+    .filter(({ needsServers }) => needsServers !== true)
+    .map(({ name }) => name);
 }
 
 /** Their draws differ in what they need. */
@@ -26,7 +31,8 @@ export interface NemesisChance {
 /** Of all that can strike a system with its usual nodes. */
 export function chancesOf(system: System, capabilities: Capabilities): readonly NemesisChance[] {
   const nodes = usualNodes(system.nodes);
-  const names = [...nemesesFor(system), ...(system.faults ?? []).map(({ name }) => name)];
+  const others = [...nemeses.filter(({ needsServers }) => needsServers), ...(system.faults ?? [])];
+  const names = [...nemesesFor(system), ...others.map(({ name }) => name)];
   const random = createRandom(0);
   return names.flatMap((name): NemesisChance[] => {
     const nemesis = findNemesis(name, system);

@@ -104,6 +104,7 @@ function worsen(link: Changing<LinkState>, ask: LinkAsk): void {
   join(link, 'resetEveryMs', ask.resetEveryMs, Math.min);
   join(link, 'duplicatePercent', ask.duplicatePercent, Math.max);
   join(link, 'reorderPercent', ask.reorderPercent, Math.max);
+  if (ask.exchanges !== undefined) link.exchanges = [...(link.exchanges ?? []), ...ask.exchanges];
 }
 
 /** What all ask of one node, in their order. */

@@ -3,6 +3,7 @@
 // makes the run `unknown`, never `valid`.
 
 import type { CheckResult, Verdict } from '../../checkers/checker.ts';
+import { kindNamed } from '../../nemeses/index.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
 import type { History, Op } from '../history/types.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
@@ -63,7 +64,12 @@ export function doubtFaults(
   isGenerated = false,
 ): readonly Doubt[] {
   if (plan === null) return [];
-  const hits = faults.filter(({ evidence }) => !(isGenerated && evidence.missed));
+  const mayMiss = (kind: string): boolean =>
+    kindNamed(kind)?.mustHitOnce !== true ||
+    faults.some((other) => other.kind === kind && other.evidence.effective);
+  const hits = faults.filter(
+    ({ kind, evidence }) => !(isGenerated && evidence.missed && mayMiss(kind)),
+  );
   // If all of them missed, nothing was tested, and their evidence says why.
   const counted = hits.length > 0 ? hits : faults;
   const doubts: Doubt[] = counted

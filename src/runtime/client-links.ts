@@ -7,6 +7,7 @@ import { NodeError } from '../base/errors.ts';
 import { hook } from '../base/hook.ts';
 import type { Random } from '../base/random.ts';
 import type { Body, NodeId } from '../node/types.ts';
+import { ALL_CLIENTS } from '../system/node-names.ts';
 import type { LinkState } from './abilities/links.ts';
 import type { Connection, Reply } from './abilities/messages.ts';
 import type { Link } from './faults.ts';
@@ -36,7 +37,9 @@ export class ClientLinks {
 
   /** Whether one end of a link is a client. */
   static owns(link: Link): boolean {
-    return ClientLinks.isClient(link.from) || ClientLinks.isClient(link.to);
+    return (
+      link.from === ALL_CLIENTS || ClientLinks.isClient(link.from) || ClientLinks.isClient(link.to)
+    );
   }
 
   static isClient(name: string): boolean {

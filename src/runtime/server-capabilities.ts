@@ -12,15 +12,6 @@ import type {
 } from './implementation.ts';
 import type { Capabilities, Capability } from './types.ts';
 
-const PEER_ABILITIES = [
-  'delay-messages',
-  'limit-bandwidth',
-  'clog-links',
-  'reset-connections',
-  'duplicate-messages',
-  'reorder-messages',
-] as const;
-
 export const CLOCK: Capability = {
   available: false,
   reason: 'the clock of a program that is not made for Ordeal cannot be set',
@@ -43,12 +34,6 @@ export async function withPlace<T>(
 }
 
 type ClockAbility = 'skew-clock-offset' | 'skew-clock-rate';
-
-const NO_PEER_PORTS: Capability = {
-  available: false,
-  reason: 'the ports between the nodes are not known',
-  remedy: 'name them where the system is defined: peers: [2380]',
-};
 
 /** A node as it might be, to see what it needs; nodes may be of several kinds. */
 export function exampleOf(
@@ -101,14 +86,14 @@ export function serverClock({ tellsTime }: ServerImplementation, architecture: s
 }
 
 export function serverCapabilities(
-  { peerPorts }: ServerNode,
   clock: Capability,
   usual: Omit<Capabilities, ClockAbility>,
 ): Capabilities {
-  const hidden = peerPorts.length > 0 ? [] : PEER_ABILITIES.map((name) => [name, NO_PEER_PORTS]);
+  // Both need the relay and nothing else.
+  const relay = usual['reset-connections'];
   return {
     ...usual,
-    ...Object.fromEntries(hidden),
+    ...(relay === undefined ? {} : { 'break-exchanges': relay }),
     'cut-links': wholeCuts(usual['cut-links']),
     'disturb-clients': { available: true, mechanism: 'forwarder of each client' },
     'skew-clock-offset': clock,

@@ -46,6 +46,7 @@ export type ExtraAbility =
   | 'limit-bandwidth'
   | 'clog-links'
   | 'reset-connections'
+  | 'break-exchanges'
   | 'disturb-clients'
   | 'stop'
   | 'kill-at-sync'

@@ -18,3 +18,6 @@ export function nodeNames({ nodes, names }: NamedNodes): readonly NodeId[] {
 export function usualNodes({ default: nodes, names }: System['nodes']): readonly NodeId[] {
   return names?.(nodes) ?? nodeNames({ nodes });
 }
+
+/** The `from` of a link that stands for every client, including those that connect later. */
+export const ALL_CLIENTS = 'c*';

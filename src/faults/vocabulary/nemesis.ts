@@ -49,6 +49,10 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   readonly nodesMin?: number;
   /** It is for nodes that are in zones. */
   readonly needsZones?: true;
+  /** It is for nodes that are real servers. */
+  readonly needsServers?: true;
+  /** Generated faults of this kind may miss (`Evidence.missed`), but not all of those in a run. */
+  readonly mustHitOnce?: true;
   /** How long one of its faults lasts: drawn between these, milliseconds. */
   readonly durationMs: { readonly minimum: number; readonly maximum: number };
   /**

@@ -1,6 +1,7 @@
 // The ability to inject faults into network links, and to measure their effect.
 
 import type { Link } from '../faults.ts';
+import type { ExchangeCounts, ExchangeFault } from './exchanges.ts';
 
 export interface Links {
   /** Sets every link: those listed as they say, all others clear. */
@@ -18,6 +19,8 @@ export interface Links {
   linkEffects(link: Link, probe: boolean): Promise<LinkEffects>;
   /** Sends something harmless down a link, which no node program sees, and tells how it fared. */
   transit(link: Link, options: ProbeOptions): Promise<Transit>;
+  /** What a fault did to the connections that `link.from` opened (`break-exchanges`). */
+  exchanges?(link: Link, fault: ExchangeFault): Promise<ExchangeCounts>;
   /** The connections that clients have open, each with its node. */
   clients(): readonly Link[];
   /**
@@ -53,6 +56,8 @@ export interface LinkState extends Link {
    * (`reset-connections`).
    */
   readonly resetEveryMs?: number;
+  /** Faults of the connections that `from` opens to `to` (`break-exchanges`). */
+  readonly exchanges?: readonly ExchangeFault[];
 }
 
 /** What faults have done to the messages of a link, counted since the cluster started. */

@@ -15,7 +15,7 @@ import { NodeLinks } from '../sandbox/node-links.ts';
 import { SandboxedCluster } from '../sandbox/sandboxed-cluster.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
 import { TrafficObserver } from '../sandbox/traffic-observer.ts';
-import { exampleOf, serverOf } from '../server-capabilities.ts';
+import { serverOf } from '../server-capabilities.ts';
 import type { Cluster, ClusterSpec } from '../types.ts';
 import { createProgramAbilities } from './abilities/programs.ts';
 import { createServerAbilities } from './abilities/servers.ts';
@@ -109,7 +109,8 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       id,
       address: nodeAddress(network.subnet, index),
       fixedAddresses: addresses.members[index]?.fixedAddresses ?? [],
-      ...this.#peerPorts(),
+      // Only of programs is it known that each of their connections carries messages one way.
+      port: implementation.kind === 'program' ? NODE_PORT : null,
     }));
     this.nodeLinks = new NodeLinks({
       clock: this.clock,
@@ -142,7 +143,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const node = await this.#createNode(place, this.openLog(id));
     this.members.set(id, node);
     node.sandbox.agent.onLost((reason) => void this.#sandboxLost(node, reason));
-    await node.sandbox.packets.prepare(this.#peer(id), this.#peers, this.#spec.needs ?? []);
+    await this.nodeLinks?.prepare(id, this.#spec.needs ?? []);
     await this.#startAfterOthers(node);
     return node;
   }
@@ -192,13 +193,6 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       labels: runLabels(run.id, run.cell),
       image: this.#image,
     };
-  }
-
-  /** Only of programs is it known that each of their connections carries messages one way. */
-  #peerPorts(): Pick<LinkPeer, 'port' | 'peerPorts'> {
-    const { implementation } = this.#spec;
-    if (implementation.kind === 'program') return { port: NODE_PORT, peerPorts: [] };
-    return { port: null, peerPorts: exampleOf(serverOf(implementation)).peerPorts };
   }
 
   #createNode(place: NewPlace, log: NodeLog): Promise<ClusterNode> {

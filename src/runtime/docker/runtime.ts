@@ -45,7 +45,7 @@ export function createDockerRuntime(options: DockerRuntimeOptions = {}): Runtime
       const node = exampleOf(server);
       await withPlace(server, () => servers.prepare(node));
       const clock = serverClock(server, engine.architecture);
-      return serverCapabilities(node, clock, describeCapabilities(image.facilities, pause, false));
+      return serverCapabilities(clock, describeCapabilities(image.facilities, pause, false));
     },
     start: async (spec, signal) => startCluster(await ready(), spec, signal),
   };

@@ -32,8 +32,6 @@ export interface CommandClusterParts {
   readonly facilities: Facilities;
   /** Paths of what nodes run. */
   readonly programs: readonly string[];
-  /** Where nodes reach each other. */
-  readonly peerPorts: readonly number[];
 }
 
 export class CommandCluster extends SandboxedCluster<CommandNode> implements Cluster {
@@ -87,7 +85,6 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
       address: nodeAddress(network.subnet, index),
       // What a server says may go either way on each of its connections.
       port: null,
-      peerPorts: this.#parts.peerPorts,
     }));
     const links = new NodeLinks({
       clock: this.clock,
@@ -109,7 +106,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
           agent: node.end.agent,
           firewall: this.#parts.facilities.firewall,
         });
-        await node.end.packets.prepare(peer, peers, this.#parts.spec.needs ?? []);
+        await links.prepare(peer.id, this.#parts.spec.needs ?? []);
       }),
     );
     await Promise.all([

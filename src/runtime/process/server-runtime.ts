@@ -19,8 +19,8 @@ let facilities: Promise<Facilities> | null = null;
 export async function capabilitiesOfServers(
   implementation: ServerImplementation,
 ): Promise<Capabilities> {
-  const node = await withPlace(implementation, () => checkCommands(implementation));
-  return serverCapabilities(node, serverClock(implementation, process.arch), {
+  await withPlace(implementation, () => checkCommands(implementation));
+  return serverCapabilities(serverClock(implementation, process.arch), {
     kill: { available: true, mechanism: 'SIGKILL to all processes' },
     stop: { available: true, mechanism: 'stop signal' },
     pause: { available: true, mechanism: 'SIGSTOP to all processes' },
@@ -39,14 +39,13 @@ export async function startServers(
       hint: `use at most ${NODE_COUNT_MAX} nodes`,
     });
   }
-  const { processes, peerPorts } = checkCommands(implementation);
+  const { processes } = checkCommands(implementation);
   const programs = processes.map(findProgram);
   const found = await findFacilities();
   const cluster = new CommandCluster({
     spec,
     implementation,
     programs,
-    peerPorts,
     facilities: found,
   });
   try {

@@ -11,13 +11,16 @@ import { createSocket } from 'node:dgram';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
+import { createRealClock } from '../../base/clock.ts';
 import { assert } from '../../base/errors.ts';
 import type { ClockSetting } from '../abilities/clocks.ts';
+import type { ExchangeFault } from '../abilities/exchanges.ts';
 import type { Address } from '../abilities/servers.ts';
 import { acceptsConnection } from './accepts-connection.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';
 import { followListeners, type InboundAddresses } from './inbound-addresses.ts';
+import { watchListeningPorts } from './listening-ports.ts';
 import { allProcesses, type GroupSignal, networkOf } from './neighbours.ts';
 import { ProbeListener, sendNumbered, sendProbe, type TransitRequest } from './prober.ts';
 import { Relay, type RelayRoute, type RelayState } from './relay.ts';
@@ -40,13 +43,17 @@ export type AgentRequest =
       readonly port: number;
       readonly count: number;
     }
-  /** Opens the relay and answers probes; once per sandbox. */
+  /** Once per sandbox. */
+  | { readonly id: number; readonly op: 'answer-probes'; readonly port: number }
+  | { readonly id: number; readonly op: 'route-relay'; readonly routes: readonly RelayRoute[] }
   | {
       readonly id: number;
-      readonly op: 'open-relay';
-      readonly routes: readonly RelayRoute[];
-      readonly probePort: number;
+      readonly op: 'count-exchanges';
+      readonly host: string;
+      readonly fault: ExchangeFault;
     }
+  /** From the first of these on, every change is reported as a `PortsNotice`. */
+  | { readonly id: number; readonly op: 'check-ports' }
   | { readonly id: number; readonly op: 'set-relay'; readonly states: readonly RelayState[] }
   | { readonly id: number; readonly op: 'probe'; readonly probe: TransitRequest }
   | {
@@ -76,6 +83,12 @@ export interface AgentAnswer {
   readonly output: string;
 }
 
+/** Sent without a request: the ports on which the node listens now. */
+export interface PortsNotice {
+  readonly listening: readonly number[];
+}
+
+let checkPorts: (() => void) | null = null;
 const relay = new Relay();
 const probes = new ProbeListener();
 const {
@@ -137,8 +150,19 @@ async function perform(request: AgentRequest): Promise<string> {
     case 'send-datagrams':
       await sendDatagrams(request.host, request.port, request.count);
       return '';
-    case 'open-relay':
-      await Promise.all([relay.open(request.routes), probes.open(request.probePort)]);
+    case 'answer-probes':
+      await probes.open(request.port);
+      return '';
+    case 'route-relay':
+      await relay.route(request.routes);
+      return '';
+    case 'count-exchanges':
+      return JSON.stringify(relay.counts(request.host, request.fault));
+    case 'check-ports':
+      checkPorts ??= watchListeningPorts(createRealClock(), (listening) => {
+        process.stdout.write(`${JSON.stringify({ listening } satisfies PortsNotice)}\n`);
+      });
+      checkPorts();
       return '';
     case 'set-relay':
       relay.set(request.states);

@@ -3,10 +3,11 @@
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import type { ClockSetting } from '../abilities/clocks.ts';
+import type { ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { Transit } from '../abilities/links.ts';
 import type { Address } from '../abilities/servers.ts';
 import { withDeadline } from '../with-deadline.ts';
-import type { AgentAnswer, AgentRequest } from './agent-main.ts';
+import type { AgentAnswer, AgentRequest, PortsNotice } from './agent-main.ts';
 import type { InboundAddresses } from './inbound-addresses.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';
 import type { DatagramCounts, TransitRequest } from './prober.ts';
@@ -29,8 +30,13 @@ export interface Agent {
   /** Replaces a file atomically. */
   write(path: string, text: string): Promise<void>;
   sendDatagrams(host: string, port: number, count: number): Promise<void>;
-  /** Opens the relay, and answers other sandboxes' probes from then on; to be called once. */
-  openRelay(routes: readonly RelayRoute[], probePort: number): Promise<void>;
+  /** Answers other sandboxes' probes from now on; to be called once. */
+  answerProbes(port: number): Promise<void>;
+  /** Makes the relay listen on these routes and no others. */
+  routeRelay(routes: readonly RelayRoute[]): Promise<void>;
+  countExchanges(host: string, fault: ExchangeFault): Promise<ExchangeCounts>;
+  /** Reports the node's listening ports: before it resolves if they changed, then at each change. */
+  watchPorts(report: (ports: readonly number[]) => void): Promise<void>;
   setRelay(states: readonly RelayState[]): Promise<void>;
   probe(probe: TransitRequest): Promise<Transit>;
   sendNumbered(host: string, port: number, count: number): Promise<void>;
@@ -82,6 +88,7 @@ class DistantAgent implements Agent {
   readonly #ready: Promise<string>;
   #lost: string | null = null;
   #onLost: (reason: string) => void = () => undefined;
+  #onPorts: (ports: readonly number[]) => void = () => undefined;
   #closed = false;
   #nextId = 1;
   #errorText = '';
@@ -121,8 +128,22 @@ class DistantAgent implements Agent {
     await this.#ask({ op: 'send-datagrams', host, port, count }, 'sending probes');
   }
 
-  async openRelay(routes: readonly RelayRoute[], probePort: number): Promise<void> {
-    await this.#ask({ op: 'open-relay', routes, probePort }, 'opening the relay');
+  async answerProbes(port: number): Promise<void> {
+    await this.#ask({ op: 'answer-probes', port }, 'listening for probes');
+  }
+
+  async routeRelay(routes: readonly RelayRoute[]): Promise<void> {
+    await this.#ask({ op: 'route-relay', routes }, 'opening the relay');
+  }
+
+  async countExchanges(host: string, fault: ExchangeFault): Promise<ExchangeCounts> {
+    const output = await this.#ask({ op: 'count-exchanges', host, fault }, 'counting exchanges');
+    return JSON.parse(output) as ExchangeCounts;
+  }
+
+  async watchPorts(report: (ports: readonly number[]) => void): Promise<void> {
+    this.#onPorts = report;
+    await this.#ask({ op: 'check-ports' }, 'listing the listening ports');
   }
 
   async setRelay(states: readonly RelayState[]): Promise<void> {
@@ -178,7 +199,8 @@ class DistantAgent implements Agent {
     const answer = new Promise<string>((resolve, reject) => {
       if (this.#lost !== null) reject(new Error(this.#lost));
       this.#waiting.set(id, { resolve, reject });
-      this.#line.write(`${JSON.stringify({ ...request, id })}\n`);
+      if (this.#closed) reject(new Error('its agent was closed'));
+      else this.#line.write(`${JSON.stringify({ ...request, id })}\n`);
     });
     try {
       return await withDeadline(answer, ANSWER_DEADLINE_MS, what);
@@ -194,11 +216,15 @@ class DistantAgent implements Agent {
   }
 
   #answered(line: string): void {
-    let answer: AgentAnswer;
+    let answer: AgentAnswer | PortsNotice;
     try {
-      answer = JSON.parse(line) as AgentAnswer;
+      answer = JSON.parse(line) as AgentAnswer | PortsNotice;
     } catch {
       return; // Not from the agent: only it writes JSON here.
+    }
+    if ('listening' in answer) {
+      if (!this.#closed) this.#onPorts(answer.listening);
+      return;
     }
     const waiting = this.#waiting.get(answer.id);
     if (answer.ok) waiting?.resolve(answer.output);

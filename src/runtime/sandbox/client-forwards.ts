@@ -2,58 +2,132 @@
 // port of each node through a forwarder of its own, here in the harness. Counterpart for nodes that
 // speak in messages: src/runtime/client-links.ts.
 
-import { createConnection, createServer, type Server, type Socket } from 'node:net';
+import { createConnection, type Socket } from 'node:net';
 import type { Clock } from '../../base/clock.ts';
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
+import { ALL_CLIENTS } from '../../system/node-names.ts';
+import type { ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { LinkState } from '../abilities/links.ts';
 import type { Address } from '../abilities/servers.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
 import { LinkGate } from '../link-gate.ts';
 import { joinSockets } from './join-sockets.ts';
+import { LinkExchanges } from './link-exchanges.ts';
+import type { LinkPeer } from './links.ts';
+import { PROBE_PORT } from './prober.ts';
+import { LOOPBACK, SwitchedListener } from './switched-listener.ts';
+
+interface Forwarder {
+  readonly node: NodeId;
+  readonly target: Address;
+  readonly listener: Promise<SwitchedListener>;
+}
+
+/** A node whose listening ports are reported. */
+interface Followed {
+  readonly address: string;
+  /** Resolves once `ports` is up to date. */
+  readonly refresh: () => Promise<void>;
+  ports: readonly number[];
+}
 
 export class ClientForwards {
   readonly gate: LinkGate;
   /** See `Servers.lastSent`. */
   readonly lastSent = new Map<string, number>();
   readonly #clock: Clock;
-  readonly #servers = new Map<string, Promise<Server>>();
+  readonly #random: Random;
+  readonly #forwarders = new Map<string, Forwarder>();
+  readonly #followed = new Map<NodeId, Followed>();
+  readonly #exchanges = new Map<NodeId, LinkExchanges>();
   readonly #open = new Map<Socket, Link>();
+  /** The sockets to the nodes; a half-open one outlives that of its client. */
+  readonly #upstream = new Set<Socket>();
   #states: readonly LinkState[] = [];
 
   constructor(clock: Clock, random: Random) {
     this.#clock = clock;
+    this.#random = random;
     // TCP connects again in its own time.
     this.gate = new LinkGate(clock, random, 0);
   }
 
   /** Where this client is to connect to reach `target`. Others than clients go there directly. */
   async endpoint(client: string, node: NodeId, target: Address): Promise<Address> {
+    await this.catchUp(node, target);
     if (!ClientLinks.isClient(client)) return target;
     const key = `${client} ${node} ${target.port}`;
-    const opening = this.#servers.get(key) ?? this.#listen({ from: client, to: node }, target);
-    this.#servers.set(key, opening);
-    const address = (await opening).address();
-    return { host: '127.0.0.1', port: typeof address === 'object' ? (address?.port ?? 0) : 0 };
+    const forwarder = this.#forwarders.get(key) ?? {
+      node,
+      target,
+      listener: SwitchedListener.onFreePort((near) =>
+        this.#join(near, { from: client, to: node }, target),
+      ),
+    };
+    this.#forwarders.set(key, forwarder);
+    await this.#switch(forwarder);
+    return { host: LOOPBACK, port: (await forwarder.listener).port };
   }
 
-  #listen(out: Link, target: Address): Promise<Server> {
-    const server = createServer({ noDelay: true, allowHalfOpen: true }, (near) => {
-      this.#open.set(near, out);
-      near.once('close', () => this.#open.delete(near));
-      near.on('data', () => this.lastSent.set(out.from, this.#clock.now()));
-      const far = createConnection({ ...target, noDelay: true, allowHalfOpen: true });
-      const back: Link = { from: out.to, to: out.from };
-      joinSockets(this.gate, [
+  /** Opens the forwarders to a port that has opened since the last report. */
+  async catchUp(node: NodeId, target: Address): Promise<void> {
+    if (!this.#listens(node, target)) await this.#followed.get(node)?.refresh();
+  }
+
+  /** From now on, clients are refused at the ports that `setListening` does not list. */
+  follow({ id, address }: LinkPeer, refresh: () => Promise<void>): void {
+    this.#followed.set(id, { address, refresh, ports: [] });
+  }
+
+  async setListening(node: NodeId, ports: readonly number[]): Promise<void> {
+    const followed = this.#followed.get(node);
+    if (followed !== undefined) followed.ports = ports.filter((port) => port !== PROBE_PORT);
+    const forwarders = [...this.#forwarders.values()].filter((one) => one.node === node);
+    await Promise.all(forwarders.map((forwarder) => this.#switch(forwarder)));
+  }
+
+  async #switch({ node, target, listener }: Forwarder): Promise<void> {
+    await (await listener).set(this.#listens(node, target));
+  }
+
+  #listens(node: NodeId, target: Address): boolean {
+    const followed = this.#followed.get(node);
+    if (followed === undefined) return true;
+    const { address, ports } = followed;
+    // A port that the engine publishes has another number than the one behind it.
+    return target.host === address ? ports.includes(target.port) : ports.length > 0;
+  }
+
+  #join(near: Socket, out: Link, target: Address): void {
+    const far = createConnection({ ...target, noDelay: true, allowHalfOpen: true });
+    this.#open.set(near, out);
+    this.#upstream.add(far);
+    near.once('close', () => this.#open.delete(near));
+    far.once('close', () => this.#upstream.delete(far));
+    near.on('data', () => this.lastSent.set(out.from, this.#clock.now()));
+    const back: Link = { from: out.to, to: out.from };
+    joinSockets(
+      this.gate,
+      [
         { source: near, target: far, link: out, speed: () => this.#stateOf(out) },
         { source: far, target: near, link: back, speed: () => this.#stateOf(back) },
-      ]);
-    });
-    return new Promise((resolve, reject) => {
-      server.once('error', reject);
-      server.listen(0, '127.0.0.1', () => resolve(server));
-    });
+      ],
+      { clock: this.#clock, exchanges: this.#exchangesWith(out.to) },
+    );
+  }
+
+  /** Of all clients together. */
+  counts(node: NodeId, fault: ExchangeFault): ExchangeCounts {
+    return this.#exchangesWith(node).counts(fault);
+  }
+
+  #exchangesWith(node: NodeId): LinkExchanges {
+    const exchanges =
+      this.#exchanges.get(node) ?? new LinkExchanges(this.#random.fork(`exchanges ${node}`));
+    this.#exchanges.set(node, exchanges);
+    return exchanges;
   }
 
   #stateOf({ from, to }: Link): LinkState | undefined {
@@ -63,6 +137,10 @@ export class ClientForwards {
   /** What is cut or lost is sent again by TCP: it comes once the link is whole. */
   setLinks(states: readonly LinkState[]): void {
     this.#states = states.filter((state) => ClientLinks.owns(state));
+    const called = this.#states.filter(({ from }) => from === ALL_CLIENTS).map(({ to }) => to);
+    for (const to of new Set([...this.#exchanges.keys(), ...called])) {
+      this.#exchangesWith(to).set(this.#stateOf({ from: ALL_CLIENTS, to })?.exchanges ?? []);
+    }
     this.gate.setLinks(
       this.#states.map((state) =>
         state.cut ? { ...state, cut: false, clogged: true } : { ...state, lossPercent: 0 },
@@ -80,7 +158,11 @@ export class ClientForwards {
 
   /** Ends every connection. */
   async close(): Promise<void> {
-    for (const socket of this.#open.keys()) socket.destroy();
-    for (const server of this.#servers.values()) (await server.catch(() => null))?.close();
+    this.#followed.clear();
+    for (const { listener } of this.#forwarders.values()) {
+      await (await listener.catch(() => null))?.close();
+    }
+    this.#forwarders.clear();
+    for (const socket of [...this.#open.keys(), ...this.#upstream]) socket.destroy();
   }
 }

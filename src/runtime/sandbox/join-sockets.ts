@@ -4,6 +4,7 @@
 import type { Socket } from 'node:net';
 import type { Link } from '../faults.ts';
 import type { LinkGate } from '../link-gate.ts';
+import { type End, ExchangeTap, reset, type TapParts } from './exchange-tap.ts';
 
 /** One direction of a joined connection. */
 export interface Way {
@@ -20,31 +21,41 @@ const PIECE_BYTES = { minimum: 256, maximum: 16 * 1024 };
 /** A throttled link carries pieces of as many bytes as it takes this long for. */
 const PIECE_SECONDS = 0.05;
 
-/** Joins them until one end breaks or the gate resets a link; returns what breaks both off. */
-export function joinSockets(gate: LinkGate, ways: readonly [Way, Way]): () => void {
-  const sockets = ways.map(({ source }) => source);
+/**
+ * Joins them until one end breaks or a fault resets them. The first way is that of the caller.
+ * Returns a function that resets both.
+ */
+export function joinSockets(
+  gate: LinkGate,
+  ways: readonly [Way, Way],
+  { clock, exchanges }: Pick<TapParts, 'clock' | 'exchanges'>,
+): () => void {
+  const [{ source: caller }, { source: callee }] = ways;
   const abort = (): void => {
     for (const { link } of ways) gate.offReset(link, abort);
-    for (const socket of sockets) socket.resetAndDestroy();
+    tap.close();
+    reset(caller);
+    reset(callee);
   };
+  const tap = new ExchangeTap({ clock, exchanges, sockets: { caller, callee }, abort });
   for (const way of ways) {
+    const end = way.source === caller ? 'caller' : 'callee';
     gate.onReset(way.link, abort);
-    pass(gate, way);
-  }
-  for (const socket of sockets) {
-    socket.on('error', abort);
-    socket.on('close', () => {
+    pass(gate, way, tap, end);
+    way.source.on('error', () => tap.ended(end, abort));
+    way.source.on('close', () => {
       // One end that is gone has been told to the other by then, or never will be.
-      if (sockets.every(({ destroyed }) => destroyed)) abort();
+      if (caller.destroyed && callee.destroyed) abort();
     });
   }
   return abort;
 }
 
 /** Carries bytes one way, and the end of them. */
-function pass(gate: LinkGate, { source, target, link, speed }: Way): void {
+function pass(gate: LinkGate, way: Way, tap: ExchangeTap, from: End): void {
+  const { source, target, link, speed } = way;
   let waiting = 0;
-  source.on('data', (chunk: Buffer) => {
+  const forward = (chunk: Buffer): void => {
     for (const piece of piecesOf(chunk, speed()?.bytesPerSecond)) {
       waiting += piece.length;
       gate.send(link, piece.length, () => {
@@ -54,9 +65,12 @@ function pass(gate: LinkGate, { source, target, link, speed }: Way): void {
       });
     }
     if (waiting > WAITING_BYTES_MAX || target.writableLength > WAITING_BYTES_MAX) source.pause();
-  });
+  };
+  const ended = (): void => tap.ended(from, () => gate.send(link, 0, () => target.end()));
+  source.on('data', (chunk: Buffer) => tap.data(from, () => forward(chunk)));
   target.on('drain', () => source.resume());
-  source.on('end', () => gate.send(link, 0, () => target.end()));
+  if (source.readableEnded) ended();
+  else source.on('end', ended);
 }
 
 function piecesOf(chunk: Buffer, bytesPerSecond: number | undefined): readonly Buffer[] {

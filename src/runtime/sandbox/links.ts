@@ -30,8 +30,6 @@ export interface LinkPeer {
    * the system.
    */
   readonly port: number | null;
-  /** Where else nodes reach it, by connections that carry messages both ways. */
-  readonly peerPorts: readonly number[];
 }
 
 const CHAIN = 'ordeal';

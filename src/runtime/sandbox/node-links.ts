@@ -4,13 +4,16 @@
 import { type Clock, sleep } from '../../base/clock.ts';
 import { assert } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { LinkEffects, LinkState, ProbeOptions, Transit } from '../abilities/links.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
 import type { LinkGate } from '../link-gate.ts';
-import type { ClientForwards } from './client-forwards.ts';
+import type { Ability, ExtraAbility } from '../types.ts';
+import { ClientForwards } from './client-forwards.ts';
 import { type LinkPeer, probeCount } from './links.ts';
 import type { NetworkEnd } from './network-end.ts';
+import { PortMirror } from './port-mirror.ts';
 import { PROBE_PORT } from './prober.ts';
 
 /** Where nobody takes datagrams (RFC 863). */
@@ -35,10 +38,21 @@ export interface NodeLinksParts {
 
 export class NodeLinks {
   readonly #parts: NodeLinksParts;
+  readonly #forwards: ClientForwards | null;
+  readonly #mirror: PortMirror;
   #links: readonly LinkState[] = [];
 
   constructor(parts: NodeLinksParts) {
     this.#parts = parts;
+    this.#forwards = parts.clients instanceof ClientForwards ? parts.clients : null;
+    this.#mirror = new PortMirror(this.#forwards);
+  }
+
+  /** Prepares a node's sandbox for the faults of the plan, before the node starts. */
+  async prepare(id: NodeId, needs: readonly (Ability | ExtraAbility)[]): Promise<void> {
+    const { peers, endOf } = this.#parts;
+    await endOf(id).packets.prepare(this.peer(id), peers, needs);
+    await this.#mirror.add(this.peer(id), endOf(id));
   }
 
   peer(id: NodeId): LinkPeer {
@@ -58,6 +72,16 @@ export class NodeLinks {
     const between = links.filter((link) => !ClientLinks.owns(link));
     this.#links = between;
     await Promise.all(peers.map((peer) => endOf(peer.id).setLinks(peer, peers, between)));
+    this.#mirror.check();
+  }
+
+  async exchanges(link: Link, fault: ExchangeFault): Promise<ExchangeCounts> {
+    if (!ClientLinks.owns(link)) {
+      const { agent } = this.#parts.endOf(link.from);
+      return await agent.countExchanges(this.peer(link.to).address, fault);
+    }
+    assert(this.#forwards !== null, 'faults of clients were announced before the cluster started');
+    return this.#forwards.counts(link.to, fault);
   }
 
   /** What does it to a client's link; null for those between nodes. */

@@ -9,13 +9,17 @@ import { type Facilities, restore, TC_BATCH } from './facilities.ts';
 import type { LinkPeer } from './links.ts';
 import { meansFor, packetAbilities } from './mechanisms.ts';
 import { PROBE_PORT } from './prober.ts';
-import { redirectRules, relayRoutes, relayStates } from './relay-routes.ts';
+import { type ListeningPorts, REDIRECT_SET_UP, RelayRoutes, relayStates } from './relay-routes.ts';
 import { SHAPING_SET_UP, SHAPING_TEAR_DOWN, shapingOf } from './shaping.ts';
 
 export class PacketFaults {
   readonly #agent: Agent;
   readonly #facilities: Facilities;
   #prepared = false;
+  /** Null where no connection goes through the relay. */
+  #routes: RelayRoutes | null = null;
+  #redirectText = '';
+  #routing: Promise<void> = Promise.resolve();
   #shaped = false;
   #relayText = '[]';
   #shapingText = '';
@@ -34,13 +38,33 @@ export class PacketFaults {
     needs: readonly (Ability | ExtraAbility)[],
   ): Promise<void> {
     const asked = packetAbilities.filter((ability) => needs.includes(ability));
-    if (asked.length === 0) return;
     const means = new Set(asked.map((ability) => meansFor(ability, this.#facilities)));
-    const routes = means.has('relay') ? relayRoutes(own, peers, PROBE_PORT) : [];
-    await this.#agent.openRelay(routes, PROBE_PORT);
-    if (routes.length > 0) await this.#restore(redirectRules(routes, peers));
+    if (needs.includes('break-exchanges')) means.add('relay');
+    if (means.size === 0) return;
+    await this.#agent.answerProbes(PROBE_PORT);
+    if (means.has('relay')) {
+      await this.#restore(REDIRECT_SET_UP);
+      this.#routes = new RelayRoutes(own, peers, PROBE_PORT);
+    }
     if (means.has('htb') || means.has('netem')) await this.#restore(SHAPING_SET_UP);
     this.#prepared = true;
+  }
+
+  get hasRelay(): boolean {
+    return this.#routes !== null;
+  }
+
+  /** Routes the relay to the ports on which the other nodes listen. */
+  route(listening: ListeningPorts): Promise<void> {
+    const apply = async (): Promise<void> => {
+      if (this.#routes === null) return;
+      await this.#agent.routeRelay(this.#routes.update(listening));
+      const rules = this.#routes.rules();
+      if (rules !== this.#redirectText) await this.#restore(rules);
+      this.#redirectText = rules;
+    };
+    this.#routing = this.#routing.then(apply, apply);
+    return this.#routing;
   }
 
   /**

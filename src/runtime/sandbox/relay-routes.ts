@@ -1,7 +1,9 @@
 // How a sandbox's relay is laid: which of the node's outbound connections are redirected to it, and
 // what it is to do to them. REDIRECT forgets where a connection was going, so every destination has
-// a port of the relay to itself.
+// a port of the relay to itself. The routes to a server follow the ports on which it listens, and
+// connections to its other ports are refused.
 
+import type { NodeId } from '../../node/types.ts';
 import type { LinkState } from '../abilities/links.ts';
 import type { Facilities } from './facilities.ts';
 import type { LinkPeer } from './links.ts';
@@ -10,55 +12,89 @@ import { RELAY_SOURCE_PORTS, type RelayRoute, type RelayState } from './relay.ts
 
 /** Above it are the relay's own; see `PROBE_PORT`. */
 const FIRST_PORT = 61_100;
+const LAST_PORT = 65_535;
+/** Nothing listens here. */
+const REFUSING_PORT = 61_099;
 const CHAIN = 'ordeal-relay';
 
 /**
- * The ways from a node to the others, with the probes' own. Nodes whose ports are not known have
- * only the latter.
+ * Makes the chain that `RelayRoutes.rules` fills; needed once. It comes before the rules that
+ * translate fixed addresses, because only the first match counts.
  */
-export function relayRoutes(
-  own: LinkPeer,
-  peers: readonly LinkPeer[],
-  probePort: number,
-): readonly RelayRoute[] {
-  return peers
-    .filter((peer) => peer.id !== own.id)
-    .flatMap(({ address, port, peerPorts }) =>
-      [...(port === null ? [] : [port]), ...peerPorts, probePort].map((toPort) => ({
-        host: address,
-        toPort,
-      })),
-    )
-    .map((way, index) => ({ ...way, port: FIRST_PORT + index }));
-}
+export const REDIRECT_SET_UP = ['*nat', `:${CHAIN} - [0:0]`, `-I OUTPUT -p tcp -j ${CHAIN}`]
+  .concat('COMMIT', '')
+  .join('\n');
 
-/**
- * Rules for `iptables-restore --noflush` that lead these connections to the relay, but not the
- * relay's own.
- */
-export function redirectRules(
-  routes: readonly RelayRoute[],
-  peers: readonly LinkPeer[] = [],
-): string {
-  const { minimum, maximum } = RELAY_SOURCE_PORTS;
-  return [
-    '*nat',
-    `:${CHAIN} - [0:0]`,
-    `-A ${CHAIN} -p tcp --sport ${minimum}:${maximum} -j RETURN`,
-    ...routes.map(
-      ({ host, toPort, port }) =>
-        `-A ${CHAIN} -p tcp -d ${addressesOf(host, peers)} --dport ${toPort} -j REDIRECT --to-ports ${port}`,
-    ),
-    // Ahead of the rules that translate fixed addresses: only the first match counts.
-    `-I OUTPUT -p tcp -j ${CHAIN}`,
-    'COMMIT',
-    '',
-  ].join('\n');
-}
+/** The ports on which each server listens. */
+export type ListeningPorts = ReadonlyMap<NodeId, readonly number[]>;
 
-/** All addresses to which a node may connect to reach `host`, as a list for iptables. */
-function addressesOf(host: string, peers: readonly LinkPeer[]): string {
-  return [host, ...(peers.find(({ address }) => address === host)?.fixedAddresses ?? [])].join();
+/** The routes from one node to the others. */
+export class RelayRoutes {
+  readonly #others: readonly LinkPeer[];
+  readonly #probePort: number;
+  /** Closed routes are kept, so that a restart of a server needs no new firewall rules. */
+  readonly #known = new Map<string, RelayRoute>();
+
+  constructor(own: LinkPeer, peers: readonly LinkPeer[], probePort: number) {
+    this.#others = peers.filter((peer) => peer.id !== own.id);
+    this.#probePort = probePort;
+  }
+
+  /** Returns the routes that are open now, including those of the probes. */
+  update(listening: ListeningPorts): readonly RelayRoute[] {
+    const wanted = new Map<string, Omit<RelayRoute, 'port'>>();
+    for (const { id, address: host, port } of this.#others) {
+      const ports = port === null ? (listening.get(id) ?? []) : [port];
+      for (const toPort of [...ports, this.#probePort]) {
+        wanted.set(`${host}:${toPort}`, { host, toPort });
+      }
+    }
+    return [...wanted].flatMap(([key, destination]) => {
+      const port = this.#known.get(key)?.port ?? this.#freePort(wanted);
+      if (port === null) return [];
+      const route = { ...destination, port };
+      this.#known.set(key, route);
+      return [route];
+    });
+  }
+
+  /** Rules for `iptables-restore --noflush` that redirect all but the relay's own connections. */
+  rules(): string {
+    const { minimum, maximum } = RELAY_SOURCE_PORTS;
+    const redirect = (match: string, port: number): string =>
+      `-A ${CHAIN} -p tcp ${match} -j REDIRECT --to-ports ${port}`;
+    return [
+      '*nat',
+      `:${CHAIN} - [0:0]`,
+      `-A ${CHAIN} -p tcp --sport ${minimum}:${maximum} -j RETURN`,
+      ...[...this.#known.values()].map(({ host, toPort, port }) =>
+        redirect(`-d ${this.#addressesOf(host)} --dport ${toPort}`, port),
+      ),
+      // A connection to a port that has just opened would otherwise bypass the relay for good.
+      ...this.#others
+        .filter(({ port }) => port === null)
+        .map(({ address }) => redirect(`-d ${this.#addressesOf(address)}`, REFUSING_PORT)),
+      'COMMIT',
+      '',
+    ].join('\n');
+  }
+
+  /** All addresses to which a node may connect to reach `host`, as a list for iptables. */
+  #addressesOf(host: string): string {
+    const peer = this.#others.find(({ address }) => address === host);
+    return [host, ...(peer?.fixedAddresses ?? [])].join();
+  }
+
+  /** Takes the port of a closed route once all ports are given out; null if all are open. */
+  #freePort(wanted: ReadonlyMap<string, unknown>): number | null {
+    if (FIRST_PORT + this.#known.size <= LAST_PORT) return FIRST_PORT + this.#known.size;
+    for (const [key, { port }] of this.#known) {
+      if (wanted.has(key)) continue;
+      this.#known.delete(key);
+      return port;
+    }
+    return null;
+  }
 }
 
 /**
@@ -78,6 +114,8 @@ export function relayStates(
     const up = partFor('relay', find(own.id, peer.id), facilities);
     const back = peer.port === null ? find(peer.id, own.id) : undefined;
     const down = partFor('relay', back, facilities);
+    const exchanges = find(own.id, peer.id)?.exchanges;
+    if (exchanges !== undefined) return [{ host: peer.address, up, down, exchanges }];
     return up === null && down === null ? [] : [{ host: peer.address, up, down }];
   });
 }

@@ -1,15 +1,18 @@
-// Runs in a node's sandbox, for kernels that cannot delay packets: the node's outbound connections
-// are redirected here (iptables REDIRECT) and passed on, late, slowly, not for now, or not at all.
-// Works for any TCP system, since only addresses and ports are known. Counterpart: toxiproxy,
-// without the system having to be told of it.
+// Runs in a node's sandbox: the node's outbound connections are redirected here (iptables REDIRECT)
+// and passed on, late, slowly, not for now, or not at all. Works for any TCP system, since only
+// addresses and ports are known. Counterpart: toxiproxy, without the system having to be told of it.
 
-import { createConnection, createServer, type Socket } from 'node:net';
+import { createConnection, type Socket } from 'node:net';
 import { createRealClock } from '../../base/clock.ts';
 import { createRandom, randomSeed } from '../../base/random.ts';
+import type { ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { LinkState } from '../abilities/links.ts';
 import type { Link } from '../faults.ts';
 import { LinkGate } from '../link-gate.ts';
+import { reset } from './exchange-tap.ts';
 import { joinSockets } from './join-sockets.ts';
+import { LinkExchanges } from './link-exchanges.ts';
+import { SwitchedListener } from './switched-listener.ts';
 
 /** One way through the relay: what comes in on `port` is for `host:toPort`. */
 export interface RelayRoute {
@@ -23,6 +26,8 @@ export interface RelayState {
   readonly host: string;
   readonly up: RelayEffect | null;
   readonly down: RelayEffect | null;
+  /** Faults of the connections that this node opens to the host. */
+  readonly exchanges?: readonly ExchangeFault[];
 }
 
 export type RelayEffect = Pick<
@@ -41,23 +46,38 @@ export const RELAY_SOURCE_PORTS = { minimum: 10_000, maximum: 19_999 };
  */
 const CONNECT_TIMEOUT_MS = 600;
 
+/** A source port may be in use by the node itself. */
+const SOURCE_PORT_TRIES = 20;
+
 const clock = createRealClock();
 
 export class Relay {
   // TCP connects again in its own time; the pause that messages need would only lose the first
   // bytes.
   readonly #gate = new LinkGate(clock, createRandom(randomSeed()), 0);
+  readonly #listeners = new Map<number, SwitchedListener>();
+  readonly #exchanges = new Map<string, LinkExchanges>();
+  #routes: readonly RelayRoute[] = [];
   #states: readonly RelayState[] = [];
   #nextSourcePort = RELAY_SOURCE_PORTS.minimum;
 
-  /** Resolves once every route is listened on. */
-  async open(routes: readonly RelayRoute[]): Promise<void> {
-    await Promise.all(routes.map((route) => this.#listen(route)));
+  /** Listens on these routes and no others. Connections that are open stay so. */
+  async route(routes: readonly RelayRoute[]): Promise<void> {
+    this.#routes = routes;
+    const ports = new Set(routes.map(({ port }) => port));
+    for (const port of ports) {
+      if (this.#listeners.has(port)) continue;
+      this.#listeners.set(port, new SwitchedListener(port, (near) => this.#accept(near, port)));
+    }
+    await Promise.all([...this.#listeners].map(([port, one]) => one.set(ports.has(port))));
   }
 
   /** Puts these effects in force in place of those before. */
   set(states: readonly RelayState[]): void {
     this.#states = states;
+    for (const host of new Set([...this.#exchanges.keys(), ...states.map(({ host }) => host)])) {
+      this.#exchangesWith(host).set(this.#effectOn(host)?.exchanges ?? []);
+    }
     this.#gate.setLinks(
       states.flatMap(({ host, up, down }) => {
         const links: LinkState[] = [];
@@ -68,31 +88,65 @@ export class Relay {
     );
   }
 
-  #listen(route: RelayRoute): Promise<void> {
-    const server = createServer({ noDelay: true, allowHalfOpen: true }, (near) =>
-      this.#join(near, route),
-    );
-    return new Promise((resolve, reject) => {
-      server.once('error', reject);
-      server.listen(route.port, '127.0.0.1', resolve);
-    });
+  counts(host: string, fault: ExchangeFault): ExchangeCounts {
+    return this.#exchangesWith(host).counts(fault);
   }
 
-  #join(near: Socket, { host, toPort }: RelayRoute): void {
+  #accept(near: Socket, port: number): void {
+    near.on('error', () => undefined);
+    const route = this.#routes.find((one) => one.port === port);
+    if (route === undefined) reset(near);
+    else this.#dial(near, route, SOURCE_PORT_TRIES);
+  }
+
+  #dial(near: Socket, route: RelayRoute, tries: number): void {
     const far = createConnection({
-      host,
-      port: toPort,
+      host: route.host,
+      port: route.toPort,
       localPort: this.#sourcePort(),
       noDelay: true,
       allowHalfOpen: true,
     });
-    const timer = clock.setTimer(CONNECT_TIMEOUT_MS, () => abort());
-    far.once('connect', () => timer.cancel());
-    const abort = joinSockets(this.#gate, [
-      { source: near, target: far, link: upTo(host), speed: () => this.#effectOn(host)?.up },
-      { source: far, target: near, link: downFrom(host), speed: () => this.#effectOn(host)?.down },
-    ]);
-    for (const socket of [near, far]) socket.once('close', () => timer.cancel());
+    const failed = (error?: NodeJS.ErrnoException): void => {
+      timer.cancel();
+      far.destroy();
+      const isTaken = error?.code === 'EADDRINUSE' || error?.code === 'EADDRNOTAVAIL';
+      if (isTaken && tries > 1) this.#dial(near, route, tries - 1);
+      else reset(near);
+    };
+    // On a busy machine the timer can fire before a connection that is already made is noticed.
+    const timer = clock.setTimer(CONNECT_TIMEOUT_MS, () => {
+      clock.setTimer(1, () => far.connecting && failed());
+    });
+    far.once('error', failed);
+    far.once('connect', () => {
+      timer.cancel();
+      far.off('error', failed);
+      this.#join(near, far, route.host);
+    });
+  }
+
+  #join(near: Socket, far: Socket, host: string): void {
+    const abort = joinSockets(
+      this.#gate,
+      [
+        { source: near, target: far, link: upTo(host), speed: () => this.#effectOn(host)?.up },
+        {
+          source: far,
+          target: near,
+          link: downFrom(host),
+          speed: () => this.#effectOn(host)?.down,
+        },
+      ],
+      { clock, exchanges: this.#exchangesWith(host) },
+    );
+    if (near.destroyed) abort();
+  }
+
+  #exchangesWith(host: string): LinkExchanges {
+    const exchanges = this.#exchanges.get(host) ?? new LinkExchanges(createRandom(randomSeed()));
+    this.#exchanges.set(host, exchanges);
+    return exchanges;
   }
 
   #effectOn(host: string): RelayState | undefined {

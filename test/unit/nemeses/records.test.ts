@@ -9,6 +9,7 @@ import { planSchema } from '../../../src/faults/plan/schema.ts';
 import type { ClusterView } from '../../../src/faults/vocabulary/cluster-view.ts';
 import type { Nemesis } from '../../../src/faults/vocabulary/nemesis.ts';
 import type { PlannedFault } from '../../../src/runtime/faults.ts';
+import { ALL_CLIENTS } from '../../../src/system/node-names.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const view: ClusterView = { nodes, running: nodes, leader: 'n2', spareDisks: ['n3', 'n4'] };
@@ -71,7 +72,9 @@ describe.each(nemeses.map((nemesis) => [nemesis.name, nemesis] as const))('%s', 
       validate(resolved);
       expect(validate.errors ?? []).toEqual([]);
       expect(JSON.parse(JSON.stringify(resolved))).toEqual(resolved);
-      expect(nodes).toEqual(expect.arrayContaining([...nemesis.actors(resolved)]));
+      expect([...nodes, ALL_CLIENTS]).toEqual(
+        expect.arrayContaining([...nemesis.actors(resolved)]),
+      );
       expect(nemesis.text(resolved)).toMatch(/^\S.*\S$/);
     }
   });

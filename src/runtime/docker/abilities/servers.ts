@@ -26,7 +26,10 @@ export function createServerAbilities(
       ...createSandboxedServers(serverOf, clients),
       async isListening(id, port, timeoutMs) {
         const server = serverOf(id);
-        return await server.sandbox.isListeningBehind(server.address(port), timeoutMs);
+        const address = server.address(port);
+        const isListening = await server.sandbox.isListeningBehind(address, timeoutMs);
+        if (isListening) await clients?.catchUp(id, address);
+        return isListening;
       },
     },
     clocks: {

@@ -21,8 +21,12 @@ export function createSandboxedServers(
       const address = serverOf(id).address(port);
       return clients?.endpoint(client, id, address) ?? address;
     },
-    isListening: async (id, port, timeoutMs) =>
-      acceptsConnection(serverOf(id).address(port), timeoutMs),
+    async isListening(id, port, timeoutMs) {
+      const address = serverOf(id).address(port);
+      const isListening = await acceptsConnection(address, timeoutMs);
+      if (isListening) await clients?.catchUp(id, address);
+      return isListening;
+    },
     execute: async (id, argv, signal) => serverOf(id).execute(argv, signal),
     setProcess: async (id, name, isUp) => serverOf(id).setProcess(name, isUp),
     lastSent: clients?.lastSent,

@@ -14,7 +14,6 @@ const peers: readonly LinkPeer[] = ['n1', 'n2', 'n3'].map((id, index) => ({
   id,
   address: `198.18.0.1${index}`,
   port: 7000,
-  peerPorts: [],
 }));
 const [n1, n2] = peers as [LinkPeer, LinkPeer];
 

@@ -10,11 +10,7 @@ import {
   meansFor,
   packetCapability,
 } from '../../../../src/runtime/sandbox/mechanisms.ts';
-import {
-  redirectRules,
-  relayRoutes,
-  relayStates,
-} from '../../../../src/runtime/sandbox/relay-routes.ts';
+import { RelayRoutes, relayStates } from '../../../../src/runtime/sandbox/relay-routes.ts';
 import { shapingOf } from '../../../../src/runtime/sandbox/shaping.ts';
 
 const yes = (mechanism: string): Facility => ({ works: true, mechanism });
@@ -39,7 +35,6 @@ const peers: readonly LinkPeer[] = ['n1', 'n2', 'n3'].map((id, index) => ({
   id,
   address: `198.18.0.1${index}`,
   port: 7000,
-  peerPorts: [],
 }));
 const [n1] = peers as [LinkPeer];
 const link = (from: string, to: string, more: Partial<LinkState>): LinkState => ({
@@ -142,25 +137,48 @@ describe('shaping by the kernel', () => {
 
 describe('the relay', () => {
   it('has a port for every destination, and its own connections are not led to it', () => {
-    const routes = relayRoutes(n1, peers, 7002);
-    expect(routes).toEqual([
+    const routes = new RelayRoutes(n1, peers, 7002);
+    expect(routes.update(new Map())).toEqual([
       { host: '198.18.0.11', toPort: 7000, port: 61_100 },
       { host: '198.18.0.11', toPort: 7002, port: 61_101 },
       { host: '198.18.0.12', toPort: 7000, port: 61_102 },
       { host: '198.18.0.12', toPort: 7002, port: 61_103 },
     ]);
-    const rules = redirectRules(routes).split('\n');
+    const rules = routes.rules().split('\n');
     expect(rules.slice(2, 4)).toEqual([
       '-A ordeal-relay -p tcp --sport 10000:19999 -j RETURN',
       '-A ordeal-relay -p tcp -d 198.18.0.11 --dport 7000 -j REDIRECT --to-ports 61100',
     ]);
   });
 
-  it('leads to all ports over which a server is reached by its peers', () => {
-    const servers = peers.map((peer) => ({ ...peer, port: null, peerPorts: [2380, 2381] }));
-    const ways = relayRoutes(servers[0] as LinkPeer, servers, 7002);
-    const ports = ways.filter(({ host }) => host === '198.18.0.11').map(({ toPort }) => toPort);
-    expect(ports).toEqual([2380, 2381, 7002]);
-    expect(new Set(ways.map(({ port }) => port)).size).toBe(6);
+  it('follows the ports on which each server listens, and refuses all others', () => {
+    const servers = peers.map((peer) => ({ ...peer, port: null }));
+    const routes = new RelayRoutes(servers[0] as LinkPeer, servers, 7002);
+    const open = (listening) =>
+      routes.update(new Map(Object.entries(listening))).filter(({ toPort }) => toPort !== 7002);
+    const both = open({ n1: [80], n2: [5432], n3: [25] });
+    expect(both).toEqual([
+      { host: '198.18.0.11', toPort: 5432, port: 61_100 },
+      { host: '198.18.0.12', toPort: 25, port: 61_102 },
+    ]);
+    const rules = routes.rules();
+    expect(rules.split('\n').slice(-4, -2)).toEqual([
+      '-A ordeal-relay -p tcp -d 198.18.0.11 -j REDIRECT --to-ports 61099',
+      '-A ordeal-relay -p tcp -d 198.18.0.12 -j REDIRECT --to-ports 61099',
+    ]);
+    expect(open({ n2: [], n3: [25] })).toEqual([both[1]]);
+    expect(open({ n2: [5432], n3: [25] })).toEqual(both);
+    expect(routes.rules()).toBe(rules);
+  });
+
+  it('reuses the ports of closed routes when a server keeps opening new ones', () => {
+    const servers = peers.map((peer) => ({ ...peer, port: null }));
+    const routes = new RelayRoutes(servers[0] as LinkPeer, servers, 7002);
+    const last = Array.from({ length: 5_000 }, (_, index) =>
+      routes.update(new Map([['n2', [30_000 + index]]])),
+    ).at(-1);
+    expect(last.map(({ toPort }) => toPort)).toEqual([34_999, 7002, 7002]);
+    expect(new Set(last.map(({ port }) => port)).size).toBe(3);
+    expect(Math.max(...last.map(({ port }) => port))).toBeLessThan(65_536);
   });
 });

@@ -1,0 +1,79 @@
+// The links of a connection fault: those that its plan names, or links that are in use.
+
+import type { Random } from '../../src/base/random.ts';
+import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
+import type { FieldProblem } from '../../src/faults/vocabulary/nemesis.ts';
+import type { NodeId } from '../../src/node/types.ts';
+import type { Link } from '../../src/runtime/faults.ts';
+import { ALL_CLIENTS } from '../../src/system/node-names.ts';
+import { type ChosenLinks, linksFrom } from '../parts/links.ts';
+import { inOrder } from '../parts/words.ts';
+
+/**
+ * `clients`: from all clients to the nodes that they use. `services`: to one node from all nodes
+ * that call it.
+ */
+export type PlannedLinks = 'clients' | 'services' | readonly Link[];
+
+export function aimAt(planned: PlannedLinks, view: ClusterView, random: Random): ChosenLinks {
+  if (typeof planned !== 'string') return { links: planned };
+  if (planned === 'clients') return { links: clientLinks(view) };
+  const links = serviceLinks(view, random);
+  if (links.length > 0) return { links };
+  const note = 'no connection between nodes was observed: the links of clients instead';
+  return { links: clientLinks(view), note };
+}
+
+/** Clients that connect for each request may have no connection open: then any node may be next. */
+function clientLinks({ clients = [], nodes, running }: ClusterView): readonly Link[] {
+  const used = inOrder(clients.map(({ to }) => to));
+  const callees = used.some((node) => running.includes(node)) ? used : nodes;
+  return callees.map((to) => ({ from: ALL_CLIENTS, to }));
+}
+
+function serviceLinks({ traffic, nodes, running }: ClusterView, random: Random): readonly Link[] {
+  if (traffic === undefined) return linksFrom(nodes, nodes);
+  const used = linksFrom(nodes, nodes).filter(({ from, to }) =>
+    traffic.some((seen) => seen.from === from && seen.to === to),
+  );
+  if (used.length === 0) return [];
+  const live = used.filter(({ from, to }) => running.includes(from) && running.includes(to));
+  const callee = random.pick(live.length > 0 ? live : used).to;
+  return used.filter(({ to }) => to === callee);
+}
+
+export function linkProblems(
+  planned: PlannedLinks,
+  nodes: readonly NodeId[],
+): readonly FieldProblem[] {
+  if (typeof planned === 'string') return [];
+  const known = nodes.join(', ');
+  return planned.flatMap(({ from, to }, index): FieldProblem[] => {
+    const field = `params/links/${index}`;
+    if (from !== ALL_CLIENTS && !nodes.includes(from)) {
+      const message = `names an unknown node: ${from} (expected ${known}, or ${ALL_CLIENTS} for the clients)`;
+      return [{ field: `${field}/from`, message }];
+    }
+    if (!nodes.includes(to)) {
+      return [
+        { field: `${field}/to`, message: `names an unknown node: ${to} (expected ${known})` },
+      ];
+    }
+    return from === to
+      ? [{ field, message: `must join two different nodes, got ${to} twice` }]
+      : [];
+  });
+}
+
+/** The links whose nodes stay in a smaller cluster, by their new names. */
+export function linksAmong(
+  planned: PlannedLinks,
+  names: ReadonlyMap<NodeId, NodeId>,
+): PlannedLinks {
+  if (typeof planned === 'string') return planned;
+  return planned.flatMap((link) => {
+    const from = link.from === ALL_CLIENTS ? ALL_CLIENTS : names.get(link.from);
+    const to = names.get(link.to);
+    return from === undefined || to === undefined ? [] : [{ from, to }];
+  });
+}

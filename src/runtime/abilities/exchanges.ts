@@ -1,0 +1,28 @@
+// Faults of exchanges on TCP connections. An exchange is data from the caller, which opened the
+// connection, and the first data that the callee sends after it. This needs no knowledge of the
+// protocol.
+
+export type ExchangeEffect =
+  /** The reply and all later ones are discarded. Healing resets the connection. */
+  | { readonly type: 'lost-reply' }
+  /** The reply is held for this long, or until the fault is healed. */
+  | { readonly type: 'late-reply'; readonly delayMs: number }
+  /** Both ends are reset in place of the reply. */
+  | { readonly type: 'reset' }
+  /** One end is reset. The other stays open and receives nothing, also after healing. */
+  | { readonly type: 'half-open'; readonly gone: 'caller' | 'callee' };
+
+export interface ExchangeFault {
+  readonly effect: ExchangeEffect;
+  /** The share of exchanges that it hits, each chosen at random. */
+  readonly percent: number;
+}
+
+/** Counted for one fault on one link, since the cluster started. */
+export interface ExchangeCounts {
+  /** Exchanges that it could have hit. */
+  readonly seen: number;
+  readonly hit: number;
+  /** Of those hit, how many the caller gave up on by closing the connection. */
+  readonly abandoned: number;
+}

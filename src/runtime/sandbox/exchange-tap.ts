@@ -1,0 +1,114 @@
+// Follows the exchanges of one relayed connection, and applies the effect of a fault that hits one.
+
+import type { Socket } from 'node:net';
+import type { Clock } from '../../base/clock.ts';
+import { unreachable } from '../../base/errors.ts';
+import type { ExchangeHit, LinkExchanges } from './link-exchanges.ts';
+
+export type End = 'caller' | 'callee';
+
+export interface TapParts {
+  readonly clock: Clock;
+  readonly exchanges: LinkExchanges;
+  readonly sockets: Readonly<Record<End, Socket>>;
+  /** Resets both ends. */
+  readonly abort: () => void;
+}
+
+export class ExchangeTap {
+  readonly #parts: TapParts;
+  #awaitsReply = false;
+  /** Null while the connection works. */
+  #hit: ExchangeHit | null = null;
+  #isAbandoned = false;
+  /** Forwards what the callee sent during a late reply, in order. */
+  #held: (() => void)[] = [];
+  #cancel: () => void = () => undefined;
+
+  constructor(parts: TapParts) {
+    this.#parts = parts;
+  }
+
+  /** One end sent data, which `forward` passes on. */
+  data(from: End, forward: () => void): void {
+    const startsReply = from === 'callee' && this.#awaitsReply;
+    this.#awaitsReply = from === 'caller';
+    if (this.#hit === null) {
+      const hit = this.#parts.exchanges.choose(startsReply);
+      if (hit !== null) this.#apply(hit);
+    }
+    this.#carry(from, forward);
+  }
+
+  /** One end closed its side or broke, which `forward` reports to the other. */
+  ended(from: End, forward: () => void): void {
+    const { sockets } = this.#parts;
+    const effect = this.#hit?.effect;
+    const isGone =
+      effect?.type === 'reset' || (effect?.type === 'half-open' && effect.gone === from);
+    if (from === 'caller' && !isGone && !this.#isAbandoned) {
+      this.#isAbandoned = true;
+      this.#hit?.abandon();
+    }
+    if (effect?.type === 'half-open') sockets[from].destroy();
+    this.#carry(from, forward);
+  }
+
+  /** The connection is over. */
+  close(): void {
+    this.#cancel();
+  }
+
+  #carry(from: End, forward: () => void): void {
+    const type = this.#hit?.effect.type;
+    if (type === 'half-open' || type === 'reset') return;
+    if (type === undefined || from === 'caller') forward();
+    else if (type === 'late-reply') {
+      this.#held.push(forward);
+      this.#parts.sockets.callee.pause();
+    }
+  }
+
+  #apply(hit: ExchangeHit): void {
+    const { clock, sockets, abort } = this.#parts;
+    const { effect } = hit;
+    this.#hit = hit;
+    switch (effect.type) {
+      case 'reset':
+        abort();
+        break;
+      case 'lost-reply':
+        // A byte stream cannot continue after a gap.
+        this.#cancel = hit.onHeal(abort);
+        break;
+      case 'late-reply': {
+        const timer = clock.setTimer(effect.delayMs, () => this.#release());
+        const forget = hit.onHeal(() => this.#release());
+        this.#cancel = () => {
+          timer.cancel();
+          forget();
+        };
+        break;
+      }
+      case 'half-open':
+        reset(sockets[effect.gone]);
+        break;
+      default:
+        unreachable(effect);
+    }
+  }
+
+  #release(): void {
+    this.#cancel();
+    this.#hit = null;
+    this.#parts.sockets.callee.resume();
+    for (const forward of this.#held.splice(0)) forward();
+  }
+}
+
+/** Ends a connection with a TCP reset, where its state allows one. */
+export function reset(socket: Socket): void {
+  const isShuttingDown = socket.writableEnded && !socket.writableFinished;
+  if (socket.destroyed || socket.connecting || isShuttingDown) socket.destroy();
+  else socket.resetAndDestroy();
+}

@@ -1,0 +1,82 @@
+// The exchange faults in force on one link: chooses the exchanges that they hit, and counts them.
+
+import type { Random } from '../../base/random.ts';
+import type { ExchangeCounts, ExchangeEffect, ExchangeFault } from '../abilities/exchanges.ts';
+
+/** One exchange that a fault has hit. */
+export interface ExchangeHit {
+  readonly effect: ExchangeEffect;
+  /** Counts that the caller gave up. */
+  abandon(): void;
+  /** Calls back when the fault is healed. Returns a function that cancels this. */
+  onHeal(callback: () => void): () => void;
+}
+
+interface Tally {
+  readonly counts: { -readonly [Name in keyof ExchangeCounts]: number };
+  readonly onHeal: Set<() => void>;
+}
+
+export class LinkExchanges {
+  readonly #random: Random;
+  readonly #tallies = new Map<string, Tally>();
+  #faults: readonly ExchangeFault[] = [];
+
+  constructor(random: Random) {
+    this.#random = random;
+  }
+
+  /** Replaces the faults in force. */
+  set(faults: readonly ExchangeFault[]): void {
+    this.#faults = faults;
+    const active = new Set(faults.map(keyOf));
+    for (const [key, { onHeal }] of this.#tallies) {
+      if (active.has(key)) continue;
+      const callbacks = [...onHeal];
+      onHeal.clear();
+      for (const callback of callbacks) callback();
+    }
+  }
+
+  counts(fault: ExchangeFault): ExchangeCounts {
+    return { ...this.#tallyOf(fault).counts };
+  }
+
+  /**
+   * Decides on data that is about to pass; null lets it pass. A connection can become half-open at
+   * any data, so that one-way streams are hit too. The other effects wait for the start of a reply,
+   * which shows that the request was delivered.
+   */
+  choose(startsReply: boolean): ExchangeHit | null {
+    for (const fault of this.#faults) {
+      if (!startsReply && fault.effect.type !== 'half-open') continue;
+      const { counts, onHeal } = this.#tallyOf(fault);
+      counts.seen++;
+      if (!this.#random.chance(fault.percent, 100)) continue;
+      counts.hit++;
+      return {
+        effect: fault.effect,
+        abandon: () => void counts.abandoned++,
+        onHeal(callback) {
+          onHeal.add(callback);
+          return () => void onHeal.delete(callback);
+        },
+      };
+    }
+    return null;
+  }
+
+  #tallyOf(fault: ExchangeFault): Tally {
+    const key = keyOf(fault);
+    const tally = this.#tallies.get(key) ?? {
+      counts: { seen: 0, hit: 0, abandoned: 0 },
+      onHeal: new Set(),
+    };
+    this.#tallies.set(key, tally);
+    return tally;
+  }
+}
+
+function keyOf({ effect, percent }: ExchangeFault): string {
+  return JSON.stringify([percent, Object.entries(effect).sort()]);
+}

@@ -1,0 +1,53 @@
+// Keeps the relays and the clients' forwarders listening on exactly the ports on which the servers
+// behind them listen. So any port is relayed without being declared, and a closed port refuses.
+
+import type { NodeId } from '../../node/types.ts';
+import type { ClientForwards } from './client-forwards.ts';
+import type { LinkPeer } from './links.ts';
+import type { NetworkEnd } from './network-end.ts';
+
+export class PortMirror {
+  readonly #forwards: ClientForwards | null;
+  readonly #ends = new Map<NodeId, NetworkEnd>();
+  readonly #listening = new Map<NodeId, readonly number[]>();
+  #mirroring: Promise<unknown> = Promise.resolve();
+  #failure: { readonly error: unknown } | null = null;
+
+  constructor(forwards: ClientForwards | null) {
+    this.#forwards = forwards;
+  }
+
+  /** To be called before the node starts. */
+  async add(peer: LinkPeer, end: NetworkEnd): Promise<void> {
+    this.#ends.set(peer.id, end);
+    await end.packets.route(this.#listening);
+    // The one port of a bundled program is known.
+    if (peer.port !== null || (!end.packets.hasRelay && this.#forwards === null)) return;
+    const refresh = async (): Promise<void> => {
+      await end.agent.watchPorts((ports) => this.#changed(peer.id, ports));
+      await this.#mirroring;
+    };
+    this.#forwards?.follow(peer, refresh);
+    await refresh();
+  }
+
+  /** Throws if a change could not be mirrored, because callers may have been refused since. */
+  check(): void {
+    if (this.#failure !== null) throw this.#failure.error;
+  }
+
+  #changed(node: NodeId, ports: readonly number[]): void {
+    this.#listening.set(node, ports);
+    const others = [...this.#ends].filter(([id]) => id !== node);
+    this.#mirroring = Promise.all([
+      this.#mirroring,
+      this.#forwards?.setListening(node, ports),
+      ...others.map(([, { packets }]) => packets.route(this.#listening)),
+    ]).then(
+      () => undefined,
+      (error: unknown) => {
+        this.#failure ??= { error };
+      },
+    );
+  }
+}
