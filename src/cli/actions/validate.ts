@@ -3,6 +3,7 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { OWN } from '../../../nemeses/index.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
@@ -16,7 +17,7 @@ import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
 import { span } from '../../report/line.ts';
 import { type Finding, validationLines } from '../../report/validation.ts';
 import { createRunDirectory, RunFile } from '../../run/stored-run.ts';
-import type { RunOutcome } from '../../run/types.ts';
+import type { FaultRecord, RunOutcome } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { sharedVolumes } from '../../runtime/server-capabilities.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
@@ -90,7 +91,7 @@ export async function run(
     ...startFindings(outcome, system),
     ...sharingFindings(system),
     ...operationFindings(chosen, history),
-    ...chances.map((chance) => faultFinding(chance, outcome)),
+    ...chances.map((chance) => faultFinding(chance, outcome.results.faults)),
     ...wrongFindings(chosen, history, outcome),
   ];
   const exitCode = findings.some(({ state }) => state === 'wrong')
@@ -155,13 +156,21 @@ function operationFindings({ workload }: Chosen, history: History): Finding[] {
   });
 }
 
-function faultFinding({ name, obstacle }: NemesisChance, { results }: RunOutcome): Finding {
+export function faultFinding(
+  { name, obstacle }: NemesisChance,
+  faults: readonly FaultRecord[],
+): Finding {
   const what = `fault ${name}`;
   if (obstacle !== null)
     return { state: 'refused', what, text: obstacle.reason, hint: obstacle.remedy };
-  const { evidence } = results.faults.find(({ kind }) => kind === name) ?? {};
+  const { evidence } = faults.find((fault) => nemesisNameOf(fault) === name) ?? {};
   if (evidence === undefined) return { state: 'wrong', what, text: 'it was not carried out' };
   return { state: evidence.effective ? 'works' : 'wrong', what, text: evidence.summary };
+}
+
+/** All custom nemeses share one kind, and differ by name. */
+function nemesisNameOf({ kind, resolved }: FaultRecord): unknown {
+  return kind === OWN ? resolved['name'] : kind;
 }
 
 function wrongFindings(

@@ -1,0 +1,28 @@
+// What `ordeal validate` reports for each nemesis.
+
+import { expect, it } from 'vitest';
+import { faultFinding } from '../../../src/cli/actions/validate.ts';
+
+const record = (kind: string, resolved: object, effective: boolean) => ({
+  kind,
+  resolved: { kind, ...resolved },
+  evidence: { effective, summary: 'the evidence' },
+});
+const faults = [
+  record('kill', {}, true),
+  record('own', { name: 'compact' }, false),
+  record('own', { name: 'defragment' }, true),
+];
+
+it.each([
+  ['kill', 'works', 'the evidence'],
+  ['defragment', 'works', 'the evidence'],
+  ['compact', 'wrong', 'the evidence'],
+  ['snapshot', 'wrong', 'it was not carried out'],
+])('the nemesis %s: %s', (name, state, text) => {
+  expect(faultFinding({ name, obstacle: null }, faults)).toEqual({
+    state,
+    what: `fault ${name}`,
+    text,
+  });
+});
