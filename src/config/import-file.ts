@@ -2,12 +2,25 @@
 // Node.js does it by itself where it strips types; before that, jiti does.
 
 import * as nodeModule from 'node:module';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { packageRoot } from '../base/package-root.ts';
 import { runsFromSources } from '../base/worker-thread.ts';
 
 /** The name of this package in files of the user. */
 export const OURS = 'ordeal';
-const LIBRARY = new URL(runsFromSources ? '../library/ordeal.ts' : './ordeal.mjs', import.meta.url);
+const SUBPATHS = ['checkers', 'elle', 'generator', 'history', 'linearizable'];
+/** The URL of each module that the package exports, by its import name. */
+const MODULES: ReadonlyMap<string, string> = new Map([
+  [OURS, moduleUrl('ordeal')],
+  ...SUBPATHS.map((name) => [`${OURS}/${name}`, moduleUrl(name)] as const),
+]);
+/** The JSON files that it exports, which are imported by their paths in the package. */
+const DATA_PATHS = ['schemas', 'package.json'];
+
+function moduleUrl(name: string): string {
+  return new URL(runsFromSources ? `../library/${name}.ts` : `./${name}.mjs`, import.meta.url).href;
+}
 
 /** Of newer versions of Node.js than those that its types here are for. */
 interface Resolved {
@@ -30,10 +43,22 @@ export async function importFile(path: string): Promise<Readonly<Record<string, 
     return import(pathToFileURL(path).href);
   }
   const { createJiti } = await import('jiti');
-  const virtualModules = { [OURS]: await import(LIBRARY.href) };
-  const options = { interopDefault: false, fsCache: false, virtualModules };
+  const loading = [...MODULES].map(async ([name, url]) => [name, await import(url)] as const);
+  const virtualModules = Object.fromEntries(await Promise.all(loading));
+  const alias = Object.fromEntries(
+    DATA_PATHS.map((data) => [`${OURS}/${data}`, join(packageRoot(), data)]),
+  );
+  const options = { interopDefault: false, fsCache: false, virtualModules, alias };
   return createJiti(import.meta.url, options).import(path);
 }
 
-const findOurs: Resolve = (name, _context, next) =>
-  name === OURS ? { url: LIBRARY.href, shortCircuit: true } : next(name);
+const findOurs: Resolve = (name, _context, next) => {
+  const url = MODULES.get(name) ?? dataUrl(name);
+  return url === null ? next(name) : { url, shortCircuit: true };
+};
+
+function dataUrl(name: string): string | null {
+  const [owner, ...path] = name.split('/');
+  if (owner !== OURS || !DATA_PATHS.includes(path[0] ?? '')) return null;
+  return pathToFileURL(join(packageRoot(), ...path)).href;
+}
