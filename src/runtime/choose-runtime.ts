@@ -1,12 +1,13 @@
 // Which runtime a run gets, and why.
 
 import { HarnessError } from '../base/errors.ts';
+import { describeBaseImage, ensureBaseImage, isBaseDownloaded } from './docker/base-image.ts';
 import { findEngine } from './docker/engine.ts';
 import { createDockerRuntime } from './docker/runtime.ts';
 import type { NodeKind } from './implementation.ts';
-import { prefixFor } from './process/privilege.ts';
+import { findPrivilege, prefixFor } from './process/privilege.ts';
 import { createProcessRuntime } from './process/runtime.ts';
-import { isLocalOnly } from './server-capabilities.ts';
+import { exampleOf, isLocalOnly } from './server-capabilities.ts';
 import { createSimRuntime } from './sim/sim-runtime.ts';
 import type { Runtime, RuntimeName } from './types.ts';
 
@@ -28,9 +29,9 @@ export interface Asker {
 }
 
 /**
- * For systems whose nodes are of these kinds. `auto` is docker where an engine answers and they can
- * run there, else process. Throws a `HarnessError` where the runtime that was asked for by name
- * cannot be had.
+ * For systems whose nodes are of these kinds. `auto` is docker if an engine answers, the nodes can
+ * run there and the base image is available; otherwise it is process. Throws a `HarnessError` if
+ * the runtime that was requested by name is not available.
  */
 export async function chooseRuntime(
   name: RuntimeName | 'auto',
@@ -71,9 +72,30 @@ async function chooseDocker(
   const search = await findEngine();
   if (search.found) {
     const { engine } = search;
+    if (name === 'auto' && isBaseDownloaded(engine) && (await canRunAsProcesses(kinds))) {
+      try {
+        await ensureBaseImage(engine, describeBaseImage(engine), asker.progress);
+      } catch (error) {
+        if (!(error instanceof HarnessError)) throw error;
+        asker.progress(`${error.message}; using local processes instead of containers`);
+        return await chooseProcess(kinds, asker, 'the base image could not be downloaded');
+      }
+    }
     const why = name === 'auto' ? `Docker ${engine.version} answers at ${engine.address}` : null;
     return { runtime: createDockerRuntime({ engine, progress: asker.progress }), why };
   }
   if (name === 'docker') throw new HarnessError({ message: search.reason, hint: search.remedy });
   return await chooseProcess(kinds, asker, search.reason);
+}
+
+/** Servers need a command of this machine for each process, and network namespaces. */
+async function canRunAsProcesses(kinds: readonly NodeKind[]): Promise<boolean> {
+  const processes = kinds.flatMap((kind) =>
+    kind.kind === 'server' ? exampleOf(kind).processes : [],
+  );
+  if (processes.length === 0) return true;
+  const haveCommands = processes.every(({ sources }) =>
+    sources.some(({ kind }) => kind === 'command'),
+  );
+  return haveCommands && (await findPrivilege()).kind !== 'none';
 }

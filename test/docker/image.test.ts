@@ -10,6 +10,7 @@ import { findHostFiles } from '../../src/runtime/docker/host-files.ts';
 import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
 import { removeAll } from '../../src/runtime/docker/removal.ts';
 import { createDockerRuntime } from '../../src/runtime/docker/runtime.ts';
+import { withThrowaway } from '../../src/runtime/docker/throwaway.ts';
 import type { Connection } from '../../src/runtime/types.ts';
 import type { NodeAccess } from '../../src/system/node-access.ts';
 import { findSystem } from '../../systems/index.ts';
@@ -34,6 +35,30 @@ describeWithEngine('the node image', () => {
       expect(config.Labels).toMatchObject({ 'dev.ordeal.image': '1' });
     } finally {
       expect(await removeAll(engine(), [{ kind: 'image', name: built.tag }])).toEqual([]);
+    }
+  });
+
+  it('is probed again on request, if it records a tool as missing that now works', async () => {
+    const payload = await buildPayload('parrot');
+    appendFileSync(payload.agentFile, `\n// ${randomSeed()}\n`);
+    const ensure = (options?) => ensureNodeImage(engine(), payload, () => undefined, options);
+    const { id, tag, facilities } = await ensure();
+    const drop = { works: false, reason: 'no such module' };
+    const outdated = JSON.stringify({ ...facilities, found: { ...facilities.found, drop } });
+    const [repo, version] = tag.split(':');
+    const changes = [`LABEL dev.ordeal.facilities=${Buffer.from(outdated).toString('base64url')}`];
+    const made = await withThrowaway(engine(), 'a test', { Image: id }, (container) =>
+      container.commit({
+        _query: { container: container.id, repo, tag: version, changes },
+        _body: {},
+      }),
+    );
+    try {
+      expect((await ensure()).facilities.found.drop).toEqual(drop);
+      await ensure({ recheck: true });
+      expect((await ensure()).facilities.found.drop).toEqual(facilities.found.drop);
+    } finally {
+      for (const name of [tag, made.Id, id]) await removeAll(engine(), [{ kind: 'image', name }]);
     }
   });
 
@@ -105,6 +130,7 @@ function accessBy(connection: Connection): NodeAccess {
     ...common,
     connect: async () => connection,
     endpoint,
+    isListening: endpoint,
     execute: endpoint,
     setProcess: endpoint,
   };

@@ -8,6 +8,7 @@ import { HarnessError } from '../../base/errors.ts';
 import { clip, sanitize } from '../../base/text.ts';
 import { shortHash } from '../short-hash.ts';
 import { call, type Engine } from './engine.ts';
+import { findImage } from './find-image.ts';
 import {
   describeHostFiles,
   FAKETIME_PATH,
@@ -46,8 +47,7 @@ export const BASE_IMAGE_VARIABLE = 'ORDEAL_BASE_IMAGE';
 export function describeBaseImage(engine: Engine): BaseImage {
   const given = process.env[BASE_IMAGE_VARIABLE];
   if (given) return { tag: given, build: () => Promise.reject(missingBase(given)) };
-  const architecture = { x64: 'amd64', arm64: 'arm64', arm: 'arm' }[process.arch as string];
-  if (process.platform === 'linux' && architecture === engine.architecture) {
+  if (canRunHostFiles(engine)) {
     const files = findHostFiles();
     const tag = `ordeal-base:${shortHash(`${LAYOUT}${describeHostFiles(files)}`)}`;
     return {
@@ -62,6 +62,25 @@ export function describeBaseImage(engine: Engine): BaseImage {
     tag,
     build: (progress) => extendOfficialImage(engine, official, tag, progress),
   };
+}
+
+function canRunHostFiles(engine: Engine): boolean {
+  const architecture = { x64: 'amd64', arm64: 'arm64', arm: 'arm' }[process.arch as string];
+  return process.platform === 'linux' && architecture === engine.architecture;
+}
+
+/** Whether the base image is made from a registry's image, and so needs the network once. */
+export function isBaseDownloaded(engine: Engine): boolean {
+  return !process.env[BASE_IMAGE_VARIABLE] && !canRunHostFiles(engine);
+}
+
+/** Finds the image, or builds it; resolves to its id. Rejects with a `HarnessError`. */
+export async function ensureBaseImage(
+  engine: Engine,
+  base: BaseImage,
+  progress: (text: string) => void,
+): Promise<string> {
+  return (await findImage(engine, base.tag))?.Id ?? (await base.build(progress));
 }
 
 function missingBase(tag: string): HarnessError {

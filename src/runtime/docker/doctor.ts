@@ -94,7 +94,8 @@ async function checkSandbox(
   options: DoctorOptions,
 ): Promise<readonly DoctorCheck[]> {
   const payload = options.payload ?? findPayload();
-  const image = await ensureNodeImage(engine, payload, options.progress ?? (() => undefined));
+  const progress = options.progress ?? (() => undefined);
+  const image = await ensureNodeImage(engine, payload, progress, { recheck: true });
   return describeFacilities(image.facilities);
 }
 

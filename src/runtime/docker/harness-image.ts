@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { HarnessError } from '../../base/errors.ts';
 import { packageRoot } from '../../base/package-root.ts';
-import { describeBaseImage } from './base-image.ts';
+import { describeBaseImage, ensureBaseImage } from './base-image.ts';
 import { call, type Engine } from './engine.ts';
 import { findImage } from './find-image.ts';
 import { imageChanges } from './labels.ts';
@@ -38,7 +38,7 @@ export async function ensureHarnessImage(
   const content = readFileSync(file);
   const tag = `ordeal-harness:${hashOf(base.tag, entries, content)}`;
   const name = `${FILES}/${basename(file)}`;
-  if ((await findImage(engine, base.tag)) === null) await base.build(progress);
+  await ensureBaseImage(engine, base, progress);
   if ((await findImage(engine, tag)) === null) {
     progress('building the image of the harness');
     const own: TarEntry[] = [

@@ -4,15 +4,15 @@
 
 import { readFileSync } from 'node:fs';
 import type Docker from 'dockerode';
-import { type Facilities, probeFacilities, WHAT_IS_TRIED } from '../sandbox/facilities.ts';
+import { type Facilities, WHAT_IS_TRIED } from '../sandbox/facilities.ts';
 import { shortHash } from '../short-hash.ts';
 import { attachAgent } from './attach-agent.ts';
-import { describeBaseImage } from './base-image.ts';
+import { describeBaseImage, ensureBaseImage } from './base-image.ts';
 import { call, type Engine } from './engine.ts';
 import { findImage } from './find-image.ts';
-import { FAKETIME_PATH } from './host-files.ts';
 import { imageChanges } from './labels.ts';
 import type { Payload } from './package-files.ts';
+import { probeAgent } from './probe-agent.ts';
 import { packTar } from './tar.ts';
 import { withThrowaway } from './throwaway.ts';
 
@@ -41,11 +41,15 @@ const RIGHT_CLOCK = '+0 x1\n';
 
 const FACILITIES_LABEL = 'dev.ordeal.facilities';
 
-/** Finds the image, or builds it. Rejects with a `HarnessError` where that fails. */
+/**
+ * Finds the image, or builds it. Rejects with a `HarnessError` where that fails. With `recheck`, a
+ * cached result that lacks a facility is probed again: a kernel module may have been loaded since.
+ */
 export async function ensureNodeImage(
   engine: Engine,
   payload: Payload,
   progress: (text: string) => void,
+  { recheck = false }: { readonly recheck?: boolean } = {},
 ): Promise<NodeImage> {
   const base = describeBaseImage(engine);
   const host = readFileSync(payload.hostFile);
@@ -57,9 +61,11 @@ export async function ensureNodeImage(
   const existing = await findImage(engine, tag);
   if (existing !== null) {
     const facilities = decodeFacilities(existing.Config.Labels?.[FACILITIES_LABEL]);
-    if (facilities !== null) return { id: existing.Id, tag, facilities };
+    if (facilities !== null && !(recheck && (await hasGained(engine, existing.Id, facilities)))) {
+      return { id: existing.Id, tag, facilities };
+    }
   }
-  const baseId = (await findImage(engine, base.tag))?.Id ?? (await base.build(progress));
+  const baseId = await ensureBaseImage(engine, base, progress);
   progress('finding out which faults this engine and kernel allow (once)');
   const built = await addPrograms(engine, baseId, tag, host, agent);
   return { ...built, tag };
@@ -74,19 +80,7 @@ async function addPrograms(
   agent: Buffer,
 ): Promise<{ readonly id: string; readonly facilities: Facilities }> {
   const what = 'building the node image';
-  const options = {
-    Image: baseId,
-    Cmd: ['node', AGENT_PATH],
-    OpenStdin: true,
-    HostConfig: {
-      NetworkMode: 'none',
-      CapDrop: ['ALL'],
-      CapAdd: ['NET_ADMIN', 'NET_RAW'],
-      SecurityOpt: ['no-new-privileges'],
-      LogConfig: { Type: 'none', Config: {} },
-    },
-  };
-  return await withThrowaway(engine, what, options, async (container) => {
+  return await withThrowaway(engine, what, probeSpec(baseId), async (container) => {
     await call(what, container.putArchive(packTar(programs(host, agent)), { path: '/' }));
     const facilities = await probe(container, what);
     const [repo, version] = tag.split(':');
@@ -100,12 +94,37 @@ async function addPrograms(
   });
 }
 
+/** Whether a facility works now that did not when the image was built. */
+async function hasGained(engine: Engine, image: string, cached: Facilities): Promise<boolean> {
+  const working = ({ found }: Facilities): number =>
+    Object.values(found).filter(({ works }) => works).length;
+  if (working(cached) === Object.keys(cached.found).length) return false;
+  const what = 'checking the fault tools';
+  const now = await withThrowaway(engine, what, probeSpec(image), (one) => probe(one, what));
+  return working(now) > working(cached);
+}
+
+function probeSpec(image: string): Docker.ContainerCreateOptions {
+  return {
+    Image: image,
+    Cmd: ['node', AGENT_PATH],
+    OpenStdin: true,
+    HostConfig: {
+      NetworkMode: 'none',
+      CapDrop: ['ALL'],
+      CapAdd: ['NET_ADMIN', 'NET_RAW'],
+      SecurityOpt: ['no-new-privileges'],
+      LogConfig: { Type: 'none', Config: {} },
+    },
+  };
+}
+
 async function probe(container: Docker.Container, what: string): Promise<Facilities> {
   const agent = await call(what, attachAgent(container, 'a probe container'));
   try {
     await call(what, container.start());
     await call(what, agent.ready());
-    return await probeFacilities((argv, stdin) => agent.run(argv, stdin), FAKETIME_PATH);
+    return await probeAgent(agent);
   } finally {
     agent.close();
   }

@@ -159,6 +159,7 @@ async function probeFaketime(run: RunTool, path: string): Promise<string | null>
     const before = [Date.now(), Number(process.hrtime.bigint()) / 1e6];
     const env = { ...process.env, LD_PRELOAD: library, FAKETIME: '+1000', FAKETIME_DONT_FAKE_MONOTONIC: '1' };
     const run = spawnSync(process.execPath, ['-e', ask], { env, encoding: 'utf8', timeout: 10000 });
+    if (run.error?.code === 'ETIMEDOUT') process.kill(process.pid, 'SIGKILL');
     const after = JSON.parse(run.stdout);
     if (Math.abs(after[0] - before[0] - 1e6) > 9e3) throw new Error('libfaketime does not move the wall clock');
     if (after[1] - before[1] > 9e3) throw new Error('libfaketime moves the monotonic clock too');

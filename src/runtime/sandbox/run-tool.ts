@@ -4,6 +4,8 @@ import { execFile } from 'node:child_process';
 
 const DEADLINE_MS = 20_000;
 const OUTPUT_BYTES_MAX = 4 * 1024 * 1024;
+/** In the error of a tool that ran out of time or memory. */
+export const KILLED = 'was killed before it finished';
 
 /** Runs a tool somewhere, as `runTool` does it here. */
 export type RunTool = (argv: readonly string[], stdin?: string) => Promise<string>;
@@ -14,6 +16,8 @@ export function runTool(argv: readonly string[], stdin = ''): Promise<string> {
   return new Promise((resolve, reject) => {
     const child = execFile(argv[0] ?? '', argv.slice(1), options, (error, stdout, stderr) => {
       if (error === null) resolve(stdout);
+      else if (error.killed || error.signal === 'SIGKILL')
+        reject(new Error(`${argv[0]} ${KILLED}`));
       else reject(new Error(`${stderr}${error.message}`));
     });
     // A tool that ends early leaves a broken pipe; its own complaint is the better message.
