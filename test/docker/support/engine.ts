@@ -3,10 +3,11 @@
 
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { describe } from 'vitest';
+import { afterAll, describe } from 'vitest';
 import { type Engine, findEngine } from '../../../src/runtime/docker/engine.ts';
 import type { Payload } from '../../../src/runtime/docker/package-files.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { startRelay } from './relay.ts';
 
 const search = await findEngine();
 if (!search.found) {
@@ -15,13 +16,19 @@ if (!search.found) {
   process.stderr.write(`\n*** SKIPPED, ${text} ***\n\n`);
 }
 
+/** Imitates Docker Desktop: published ports, and a socket proxy. See CONTRIBUTING.md. */
+const isProxied = search.found && process.env['ORDEAL_TEST_PROXIED'] === '1';
+if (isProxied) process.env['ORDEAL_PUBLISH_PORTS'] = '1';
+const relay = isProxied ? await startRelay(search.engine, { splitsWrites: true }) : null;
+afterAll(() => relay?.cut());
+
 /** `describe`, or its skipped form where there is no engine. */
 export const describeWithEngine = search.found ? describe : describe.skip;
 
 /** The engine; to be called inside `describeWithEngine` only. */
 export function engine(): Engine {
   if (!search.found) throw new Error(search.reason);
-  return search.engine;
+  return relay?.engine ?? search.engine;
 }
 
 /** Builds what goes into the image from the sources, so that no test depends on an older build. */

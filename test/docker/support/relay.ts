@@ -1,8 +1,10 @@
-// An engine that can be taken away: a socket that leads to the real one until it is cut.
-// Deterministic, and the real engine, which others use too, goes on.
+// A socket that leads to the real engine. It can be cut, while the real engine keeps running, and
+// it can split writes, as the socket proxies of other engines do.
 
 import { createConnection, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { Transform } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Engine, openEngine } from '../../../src/runtime/docker/engine.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -12,7 +14,7 @@ export interface Relay {
   cut(): void;
 }
 
-export async function startRelay(target: Engine): Promise<Relay> {
+export async function startRelay(target: Engine, { splitsWrites = false } = {}): Promise<Relay> {
   const folder = temporaryFolder('relay');
   const path = join(folder, 'docker.sock');
   const sockets = new Set<Socket>();
@@ -23,7 +25,7 @@ export async function startRelay(target: Engine): Promise<Relay> {
       [far, near],
     ] as const) {
       sockets.add(one);
-      one.pipe(other);
+      (splitsWrites ? one.pipe(splitter()) : one).pipe(other);
       one.on('error', () => other.destroy());
       one.on('close', () => sockets.delete(one));
     }
@@ -36,6 +38,23 @@ export async function startRelay(target: Engine): Promise<Relay> {
       for (const socket of sockets) socket.destroy();
     },
   };
+}
+
+/** Long enough for the engine to act on the headers of a request before its body arrives. */
+const BODY_DELAY_MS = 20;
+
+/** Passes each chunk on in two writes: HTTP headers and the rest, or else two halves. */
+function splitter(): Transform {
+  return new Transform({
+    async transform(chunk: Buffer, _, done) {
+      const headersEnd = chunk.indexOf('\r\n\r\n');
+      const at = headersEnd < 0 ? Math.ceil(chunk.length / 2) : headersEnd + 4;
+      if (at === chunk.length) return done(null, chunk);
+      this.push(chunk.subarray(0, at));
+      await sleep(headersEnd < 0 ? 1 : BODY_DELAY_MS);
+      done(null, chunk.subarray(at));
+    },
+  });
 }
 
 /** `unix:///path` or `tcp://host:port`. */
