@@ -5,6 +5,7 @@ import { appendFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createRealClock } from '../../src/base/clock.ts';
 import { randomSeed } from '../../src/base/random.ts';
+import { commitImage } from '../../src/runtime/docker/commit-image.ts';
 import { checkDocker } from '../../src/runtime/docker/doctor.ts';
 import { findHostFiles } from '../../src/runtime/docker/host-files.ts';
 import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
@@ -45,20 +46,16 @@ describeWithEngine('the node image', () => {
     const { id, tag, facilities } = await ensure();
     const drop = { works: false, reason: 'no such module' };
     const outdated = JSON.stringify({ ...facilities, found: { ...facilities.found, drop } });
-    const [repo, version] = tag.split(':');
     const changes = [`LABEL dev.ordeal.facilities=${Buffer.from(outdated).toString('base64url')}`];
     const made = await withThrowaway(engine(), 'a test', { Image: id }, (container) =>
-      container.commit({
-        _query: { container: container.id, repo, tag: version, changes },
-        _body: {},
-      }),
+      commitImage(container, tag, changes),
     );
     try {
       expect((await ensure()).facilities.found.drop).toEqual(drop);
       await ensure({ recheck: true });
       expect((await ensure()).facilities.found.drop).toEqual(facilities.found.drop);
     } finally {
-      for (const name of [tag, made.Id, id]) await removeAll(engine(), [{ kind: 'image', name }]);
+      for (const name of [tag, made, id]) await removeAll(engine(), [{ kind: 'image', name }]);
     }
   });
 

@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers';
 import { HarnessError } from '../../base/errors.ts';
 import { clip, sanitize } from '../../base/text.ts';
 import { shortHash } from '../short-hash.ts';
+import { commitImage } from './commit-image.ts';
 import { call, type Engine } from './engine.ts';
 import { findImage } from './find-image.ts';
 import {
@@ -95,16 +96,15 @@ async function importHostFiles(
   progress: (text: string) => void,
 ): Promise<string> {
   progress('building the container image from this machine’s Node.js and network tools (once)');
-  const [repo, version] = tag.split(':');
   const changes = [`ENV PATH=${SEARCH_PATH}`, ...imageChanges()];
   if (files.iptablesPlugins !== null) changes.push(`ENV XTABLES_LIBDIR=${files.iptablesPlugins}`);
   const archive = packTar(await listImageEntries(files));
   const what = 'building the container image';
   // An import rather than a build: one layer, half the time, and engines without the old builder
-  // know it too.
+  // know it too. The tag is part of `repo`, because Podman ignores the parameter `tag`.
   const output = await call(
     what,
-    engine.docker.importImage(archive, { repo, tag: version, changes }) as Promise<Readable>,
+    engine.docker.importImage(archive, { repo: tag, changes }) as Promise<Readable>,
     BUILD_DEADLINE_MS,
   );
   await finish(what, output);
@@ -141,9 +141,8 @@ async function extendOfficialImage(
       const log = await call(what, container.logs({ stdout: true, stderr: true, tail: 20 }));
       throw buildError(what, printableLines(log.toString('latin1')));
     }
-    const [repo, version] = tag.split(':');
     const changes = [`ENV PATH=${SEARCH_PATH}`, ...imageChanges()];
-    return (await call(what, container.commit({ repo, tag: version, changes }))).Id as string;
+    return await call(what, commitImage(container, tag, changes));
   });
 }
 

@@ -73,11 +73,10 @@ export async function buildDebianImage(
       ['--create', '--directory', join(folder, 'root'), '--owner=0', '--group=0', '.'],
       { stdio: ['ignore', 'pipe', 'ignore'] },
     );
-    const [repo, tag] = debianImageName(source).split(':');
+    // The tag is part of `repo`, because Podman ignores the parameter `tag`.
+    const repo = debianImageName(source);
     const changes = [`ENTRYPOINT ["${program}"]`, `USER ${NOBODY}`, ...imageChanges()];
-    await finish(
-      (await engine.docker.importImage(archive.stdout, { repo, tag, changes })) as Readable,
-    );
+    await finish((await engine.docker.importImage(archive.stdout, { repo, changes })) as Readable);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

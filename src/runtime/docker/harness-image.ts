@@ -7,6 +7,7 @@ import { basename, dirname, join, relative, sep } from 'node:path';
 import { HarnessError } from '../../base/errors.ts';
 import { packageRoot } from '../../base/package-root.ts';
 import { describeBaseImage, ensureBaseImage } from './base-image.ts';
+import { commitImage } from './commit-image.ts';
 import { call, type Engine } from './engine.ts';
 import { findImage } from './find-image.ts';
 import { imageChanges } from './labels.ts';
@@ -73,15 +74,7 @@ async function addFiles(
   const what = 'building the image of the harness';
   await withThrowaway(engine, what, { Image: base, Cmd: ['node'] }, async (container) => {
     await call(what, container.putArchive(packTar(entries), { path: '/' }), 300_000);
-    const [repo, version] = tag.split(':');
-    const query = {
-      container: container.id,
-      repo,
-      tag: version,
-      changes: imageChanges(),
-      pause: false,
-    };
-    await call(what, container.commit({ _query: query, _body: {} }));
+    await call(what, commitImage(container, tag, imageChanges()));
   });
 }
 

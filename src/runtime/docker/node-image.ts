@@ -8,6 +8,7 @@ import { type Facilities, WHAT_IS_TRIED } from '../sandbox/facilities.ts';
 import { shortHash } from '../short-hash.ts';
 import { attachAgent } from './attach-agent.ts';
 import { describeBaseImage, ensureBaseImage } from './base-image.ts';
+import { commitImage } from './commit-image.ts';
 import { call, type Engine } from './engine.ts';
 import { findImage } from './find-image.ts';
 import { imageChanges } from './labels.ts';
@@ -83,14 +84,11 @@ async function addPrograms(
   return await withThrowaway(engine, what, probeSpec(baseId), async (container) => {
     await call(what, container.putArchive(packTar(programs(host, agent)), { path: '/' }));
     const facilities = await probe(container, what);
-    const [repo, version] = tag.split(':');
     const changes = [
       ...imageChanges(),
       `LABEL ${FACILITIES_LABEL}=${encodeFacilities(facilities)}`,
     ];
-    const query = { container: container.id, repo, tag: version, changes, pause: false };
-    const committed = await call(what, container.commit({ _query: query, _body: {} }));
-    return { id: committed.Id as string, facilities };
+    return { id: await call(what, commitImage(container, tag, changes)), facilities };
   });
 }
 
