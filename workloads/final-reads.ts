@@ -29,6 +29,8 @@ export interface Errand {
   readonly after: (event: Op) => Errand | null;
   /** So many tries it has; as many as there is time for where it is absent. */
   readonly attemptsMax?: number;
+  /** Nanoseconds between its tries; default: 200 ms. */
+  readonly pauseNs?: number;
 }
 
 interface Attempt {
@@ -160,5 +162,5 @@ function attemptAfter({ errand, failed }: Attempt, event: Op, time: number): Att
   if (next === null) return null;
   if (event.type === 'ok' && next !== errand) return { errand: next, failed: 0, due: 0 };
   if (failed + 1 >= (errand.attemptsMax ?? ATTEMPTS_MAX)) return null;
-  return { errand: next, failed: failed + 1, due: time + PAUSE_NS };
+  return { errand: next, failed: failed + 1, due: time + (errand.pauseNs ?? PAUSE_NS) };
 }

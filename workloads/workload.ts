@@ -44,6 +44,8 @@ export interface WorkloadRun {
   readonly generator: Generator;
   /** Asked after everything is healed; finite. Null where the workload needs no final reads. */
   readonly final: (() => Generator) | null;
+  /** How long the final reads may take, in milliseconds; default: 20,000. */
+  readonly finalTimeoutMs?: number;
   readonly checkers: readonly Checker[];
   /** Kinds of operation (`f`) of which at least one must succeed, or the run shows nothing. */
   readonly required: readonly string[];

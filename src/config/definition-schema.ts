@@ -233,12 +233,10 @@ export const resultSchemas = {
     object({ summary: string, nodes: names }, { values: { type: 'object' } }),
   ),
   duration,
-  workloadRun: object({
-    generator,
-    final: either(nothing, callable),
-    checkers: listOf(checker),
-    required: names,
-  }),
+  workloadRun: object(
+    { generator, final: either(nothing, callable), checkers: listOf(checker), required: names },
+    { finalTimeoutMs: duration },
+  ),
   generator,
   step: either(
     object({ kind: { const: 'op' }, op: generatedOp, rest: generator }),

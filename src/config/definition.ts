@@ -320,6 +320,8 @@ export interface ClientLinks extends Links {
   /** Where the config file is. */
   readonly folder: string;
   readonly run: ClientRun;
+  /** Access to all nodes that bypasses faults on clients' connections, until `signal` aborts. */
+  inspect(signal: AbortSignal): Promise<HookLinks>;
 }
 
 /** What a node says of itself. */

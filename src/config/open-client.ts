@@ -5,6 +5,8 @@ import type { OperationShape, Workload } from '../../workloads/workload.ts';
 import { assert, InputError, messageOf } from '../base/errors.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Client, ClientContext } from '../system/system.ts';
+import type { HookLinks } from './definition.ts';
+import { hookLinksOf } from './hook-links.ts';
 import { type OwnSystem, settled } from './own.ts';
 import { type ClientMistake, isSlip, OwnClient } from './own-client.ts';
 import { openLinks } from './own-links.ts';
@@ -39,7 +41,10 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
   let made: object | undefined;
   try {
     const { folder } = own;
-    made = await definition.client({ ...links, process, workload, folder, run: context.run });
+    const { run } = context;
+    const inspect = (signal: AbortSignal): Promise<HookLinks> =>
+      hookLinksOf(own, context.access(), timeoutMs, signal);
+    made = await definition.client({ ...links, process, workload, folder, run, inspect });
   } catch (error) {
     links.close();
     if (error instanceof InputError) context.giveUp(error);

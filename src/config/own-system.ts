@@ -12,10 +12,10 @@ import type { FailedStart, NodeStatus, System } from '../system/system.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
 import type { HookLinks, NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
 import { explainStart } from './explain-start.ts';
+import { hookLinksOf } from './hook-links.ts';
 import { openClient } from './open-client.ts';
-import { type OwnSystem, settled } from './own.ts';
+import type { OwnSystem } from './own.ts';
 import { isSlip } from './own-client.ts';
-import { openHookLinks } from './own-links.ts';
 import { scrape } from './scrape.ts';
 import { sidecarFaults } from './sidecar-faults.ts';
 
@@ -111,6 +111,8 @@ async function setUp(
     await within(access.clock, SETUP_MS, work, signal);
   } catch (error) {
     if (signal.aborted) return;
+    // The setup of a client names its own position.
+    if (error instanceof InputError && own.definition.setup === undefined) throw error;
     const place = own.placeOf(error) ?? own.placeOfField('setup');
     throw new InputError({
       message: `${place}: the setup of ${own.definition.name} failed: ${messageOf(error)}`,
@@ -161,7 +163,7 @@ async function withLinks<T>(
   signal: AbortSignal,
   work: (node: HookLinks) => Promise<T> | T,
 ): Promise<T> {
-  return await work(await linksOf(own, access, MESSAGE_MS, signal));
+  return await work(await hookLinksOf(own, access, MESSAGE_MS, signal));
 }
 
 async function statusOf(
@@ -177,7 +179,7 @@ async function statusOf(
   }
   const { status } = definition;
   const answer = await within(access.clock, timeoutMs, async (signal) =>
-    status(await linksOf(own, access, timeoutMs, signal), signal),
+    status(await hookLinksOf(own, access, timeoutMs, signal), signal),
   );
   return answer === null ? null : { leader: null, details: {}, ...answer };
 }
@@ -201,22 +203,6 @@ async function statusMistake(
     const message = `${place}: ${own.definition.name}: status() threw an error: ${messageOf(error)}`;
     return new InputError({ message, hint: 'correct this function', cause: error });
   }
-}
-
-async function linksOf(
-  { definition, shapeOf }: OwnSystem,
-  { node: home, nodes, options, ...access }: NodeAccess,
-  timeoutMs: number,
-  signal: AbortSignal,
-): Promise<HookLinks> {
-  return openHookLinks({
-    ...{ home, nodes, timeoutMs, options: settled(definition, options) },
-    portsOf: (node) => shapeOf(node, nodes).ports,
-    endpoint: (node, port) => access.endpoint(port, node),
-    connect: (node) => access.connect(node),
-    execute: (node, argv) => access.execute(argv, signal, node),
-    asks: () => undefined,
-  });
 }
 
 function isReady({ ready }: SystemDefinition, statuses: readonly (StatusAnswer | null)[]): boolean {

@@ -1,6 +1,7 @@
 // `ordeal/generator`: what clients do next, as pure values that combine. Source: jepsen.generator
 // (0.3).
 
+export { finalOperations, finalReads } from '../../workloads/final-reads.ts';
 export type { Json, JsonObject } from '../base/json.ts';
 export { createRandom, type Random } from '../base/random.ts';
 export { any } from '../generator/any.ts';

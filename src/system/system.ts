@@ -47,6 +47,8 @@ export interface MessagingContext {
 /** What a client gets to work with. */
 export interface ClientContext extends MessagingContext {
   readonly run: ClientRun;
+  /** The access that status checks have, which faults on clients do not disturb. */
+  access(): NodeAccess;
   /** The workload whose operations it will be asked for. */
   readonly workload: string;
   /** Where nodes have ports of their own; rejects where the node has no port of that name. */

@@ -9,14 +9,9 @@ import { attempt, type Call, fail, type Outcome } from '../../system/outcome.ts'
 import type { ClientLinks } from '../definition.ts';
 import { checkMapping, checkRequests } from './check-http.ts';
 import type { ClientMaker } from './client-maker.ts';
-import {
-  type HttpMapping,
-  type HttpRequest,
-  partsOf,
-  requestsIn,
-  targetOf,
-} from './http-mapping.ts';
+import { type HttpMapping, type HttpRequest, partsOf, requestsIn } from './http-mapping.ts';
 import { parsePath, valueAt } from './json-path.ts';
+import { readAnswer, sendRequest } from './send-request.ts';
 import { fill, fillText, type Scope } from './template.ts';
 
 /** So much of an answer is shown. */
@@ -82,29 +77,9 @@ async function send(
   scope: Scope,
   signal: AbortSignal,
 ): Promise<Response> {
-  const { method, path } = targetOf(request);
   const port = mapping.port ?? Object.keys(links.addresses[links.home] ?? {})[0] ?? '';
-  const body = request.body === undefined ? undefined : fill(request.body, scope);
-  const isText = typeof body === 'string';
-  const headers = Object.entries({ ...mapping.headers, ...request.headers });
-  return fetch(`${links.url(port)}${fillText(path, scope, encodeURIComponent)}`, {
-    method,
-    headers: {
-      ...(body === undefined || isText ? {} : { 'content-type': 'application/json' }),
-      ...Object.fromEntries(headers.map(([name, text]) => [name, fillText(text, scope)])),
-    },
-    ...(body === undefined ? {} : { body: isText ? body : JSON.stringify(body) }),
-    signal,
-  });
-}
-
-/** As JSON where it is that, whatever its headers say; else as the text that it is. */
-function readAnswer(text: string): Json {
-  try {
-    return JSON.parse(text) as Json;
-  } catch {
-    return text;
-  }
+  const headers = { ...mapping.headers, ...request.headers };
+  return sendRequest(links.url(port), { ...request, headers }, scope, { signal });
 }
 
 function outcomeOf(

@@ -4,6 +4,7 @@
 import type { JsonObject } from '../../base/json.ts';
 import { httpClientSchema } from '../clients/http-schema.ts';
 import { processClientSchema } from '../clients/process-client.ts';
+import { actionsSchema, checksSchema } from '../rules/rules-schema.ts';
 
 const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 const texts = (description: string): JsonObject => ({
@@ -99,6 +100,8 @@ const system: JsonObject = {
         processClientSchema,
       ],
     },
+    actions: actionsSchema,
+    checks: checksSchema,
     workloads: texts('what is asked of it; the first is the usual one'),
     options: { type: 'array', items: option, description: 'settings that clients are given' },
     nemesis: texts('the faults of a run that names none'),

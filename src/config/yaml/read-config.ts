@@ -2,6 +2,7 @@
 // TypeScript would export.
 
 import { basename, dirname } from 'node:path';
+import type { Workload } from '../../../workloads/workload.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { SystemOption } from '../../system/system.ts';
 import { checkSchema } from '../../yaml/check-schema.ts';
@@ -13,6 +14,7 @@ import type { HttpMapping } from '../clients/http-mapping.ts';
 import { parsePath } from '../clients/json-path.ts';
 import { type ProcessClientSettings, processClient } from '../clients/process-client.ts';
 import { readyClient, readyClients } from '../clients/ready-client.ts';
+import { APPLICATION_NEMESES } from '../compose/choose-services.ts';
 import { credentialsOf } from '../compose/credentials.ts';
 import { clientOfService, databaseOf, portName } from '../compose/known-images.ts';
 import { openProject, projectOfSystem } from '../compose/open-project.ts';
@@ -20,6 +22,7 @@ import type { ComposeProject } from '../compose/types.ts';
 import type { Config, SystemDefinition } from '../definition.ts';
 import { systemNameOf } from '../find-config.ts';
 import { type FoundFile, shownFile } from '../place-in.ts';
+import { readRules } from '../rules/read-rules.ts';
 import { configSchema } from './config-schema.ts';
 import {
   askClock,
@@ -46,7 +49,9 @@ export function readYamlConfig(
   }
   checkSchema(file, value, configSchema);
   const { systems } = value as { readonly systems: Readonly<Record<string, YamlSystem>> };
+  const workloads: Workload[] = [];
   return {
+    workloads,
     systems: Object.entries(systems).map(([name, system]) => {
       const at = new LocatedValue(file, system, ['systems', name]);
       const project = projectOfSystem(at, file, folder);
@@ -57,7 +62,13 @@ export function readYamlConfig(
         const message = `no client named ${client} comes with Ordeal`;
         throw (at.field('client') ?? at).problem(message, hint);
       }
-      return definitionOf(name, system, project);
+      const rules = readRules(at, project);
+      if (rules === null)
+        return definitionOf(name, system, project, clientOf(system.client, project));
+      workloads.push(rules.workload);
+      const { nodes, clientServices } = rules;
+      const settings = { nemesis: APPLICATION_NEMESES, ...system, nodes, clientServices };
+      return definitionOf(name, settings, project, rules.client);
     }),
   };
 }
@@ -120,9 +131,9 @@ function definitionOf(
     ...system
   }: YamlSystem,
   compose: ComposeProject,
+  client: ClientMaker | null,
 ): SystemDefinition {
   const { summary, nemesis, clock, statusTimeoutMs, alerts = {} } = system;
-  const client = system.client === undefined ? null : clientOf(system.client, compose);
   const ask = status ?? ready;
   const served = nodes ?? nodesFor(system.client, compose);
   const statusOf = ask === undefined ? client?.status : askStatus(ask);
@@ -156,10 +167,8 @@ function nodesFor(client: unknown, { services }: ComposeProject): readonly strin
   return found.length === 0 ? undefined : found.map(({ name }) => name);
 }
 
-function clientOf(
-  client: NonNullable<YamlSystem['client']>,
-  { services }: ComposeProject,
-): ClientMaker {
+function clientOf(client: YamlSystem['client'], { services }: ComposeProject): ClientMaker | null {
+  if (client === undefined) return null;
   if (typeof client === 'string') {
     const asked = [...services.values()].find((service) => clientOfService(service) === client);
     return readyClient(client, asked === undefined ? {} : credentialsOf(client, asked));

@@ -86,11 +86,13 @@ export class RunClients {
       // The history of a simulated seed must not depend on the wording of errors.
       return healthClient({ monitor, system, asks, nodes, showsErrors: spec.runtime !== 'sim' });
     }
+    const home = nodes[process % nodes.length] as NodeId;
     return system.openClient({
       run: this.#clientRun,
+      access: () => monitor.accessTo(home),
       process,
       nodes,
-      home: nodes[process % nodes.length] as NodeId,
+      home,
       clock,
       random: random.fork(`c${process}`),
       timeoutMs: spec.operationTimeoutMs,

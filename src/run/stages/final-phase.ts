@@ -24,10 +24,11 @@ export async function finalPhase(
   const generator = spec.script === null ? work.final() : script(spec.script.final);
   phases.enter('final', 'final reads', clock);
   const start = recording.recorder.history.length;
-  const { ended } = await clients.interpret(generator, FINAL_TIMEOUT_MS);
+  const { finalTimeoutMs = FINAL_TIMEOUT_MS } = work;
+  const { ended } = await clients.interpret(generator, finalTimeoutMs);
   if (signals.work.aborted) return;
   if (!ended) {
-    const text = `the final reads were not done within ${FINAL_TIMEOUT_MS / 1000} s`;
+    const text = `the final reads were not done within ${finalTimeoutMs / 1000} s`;
     doubts.push({ code: 'final-reads-failed', text });
   } else if (spec.likeMaelstrom === true) {
     doubts.push(...doubtFailedReads(recording.recorder.history.slice(start)));

@@ -122,6 +122,8 @@ export const surface: Readonly<Record<EntryPoint, Names>> = {
       'evolve',
       'fillIn',
       'filter',
+      'finalOperations',
+      'finalReads',
       'generate',
       'limit',
       'map',

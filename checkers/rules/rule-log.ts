@@ -1,0 +1,70 @@
+// The actions and observations of a history, collected event by event. The checker reads a whole
+// history into it; the workload follows the running one, to know when to stop observing.
+
+import type { Json, JsonObject } from '../../src/base/json.ts';
+import type { Op } from '../../src/history/types.ts';
+import { OBSERVE, OBSERVE_FINAL, type Observation } from './rule.ts';
+
+export interface Action {
+  readonly id: string;
+  readonly invocation: Op;
+  /** Null while it is in progress. */
+  completion: Op | null;
+}
+
+export interface Observed {
+  /** Those that succeeded, in order. */
+  readonly observations: Observation[];
+  /** The completion of the last final observation, successful or not. */
+  final: Op | null;
+}
+
+export class RuleLog {
+  readonly #actions = new Map<string, Action[]>();
+  readonly #observed = new Map<string, Observed>();
+  readonly #open = new Map<Op['process'], Action>();
+  /** The index of the first action's invocation. */
+  firstAction = Number.POSITIVE_INFINITY;
+
+  push(op: Op): void {
+    if (op.process === 'nemesis') return;
+    const isObservation = op.f === OBSERVE || op.f === OBSERVE_FINAL;
+    if (op.type === 'invoke') {
+      const id = String((op.value as JsonObject | undefined)?.['id']);
+      const action = { id, invocation: op, completion: null };
+      this.#open.set(op.process, action);
+      if (isObservation) return;
+      this.firstAction = Math.min(this.firstAction, op.index);
+      this.actions(op.f).push(action);
+      return;
+    }
+    const open = this.#open.get(op.process);
+    if (open === undefined) return;
+    this.#open.delete(op.process);
+    open.completion = op;
+    if (!isObservation) return;
+    const observed = this.observed(op.key ?? '');
+    const isFinal = op.f === OBSERVE_FINAL;
+    if (isFinal) observed.final = op;
+    if (op.type !== 'ok') return;
+    const rows = op.value as readonly Json[];
+    observed.observations.push({
+      invoked: open.invocation.index,
+      completed: op.index,
+      isFinal,
+      rows,
+    });
+  }
+
+  actions(name: string): Action[] {
+    const actions = this.#actions.get(name) ?? [];
+    this.#actions.set(name, actions);
+    return actions;
+  }
+
+  observed(rule: string): Observed {
+    const observed = this.#observed.get(rule) ?? { observations: [], final: null };
+    this.#observed.set(rule, observed);
+    return observed;
+  }
+}

@@ -1,0 +1,42 @@
+// A business rule: a condition on the rows that an observation of the system returns, given the
+// actions that clients performed.
+
+import type { Json } from '../../src/base/json.ts';
+
+/** An observation during the main phase. Its key is the rule's name, and its result the rows. */
+export const OBSERVE = 'observe';
+/** The same after all faults are healed. */
+export const OBSERVE_FINAL = 'observe-final';
+
+/** What the ids among the rows must show of one action. */
+export const EFFECT_KINDS = ['exactlyOnce', 'atLeastOnce', 'atMostOnce', 'notIfFailed'] as const;
+
+export interface EffectCondition {
+  readonly kind: (typeof EFFECT_KINDS)[number];
+  readonly action: string;
+  /** The action's request in words: `POST /orders`. */
+  readonly request: string;
+}
+
+export type Condition =
+  | EffectCondition
+  /** `unchanged`: the sum before the first action. */
+  | { readonly kind: 'sum'; readonly total: number | 'unchanged' }
+  | { readonly kind: 'noRows' };
+
+export interface Rule {
+  readonly name: string;
+  readonly condition: Condition;
+  /** If set, the rule is observed this often, and must hold each time. Otherwise only at the end. */
+  readonly everyMs: number | null;
+  /** How long after recovery the rule may take to hold. */
+  readonly withinMs: number;
+}
+
+export interface Observation {
+  /** The indices of its invocation and its completion in the history. */
+  readonly invoked: number;
+  readonly completed: number;
+  readonly isFinal: boolean;
+  readonly rows: readonly Json[];
+}

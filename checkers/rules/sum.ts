@@ -1,0 +1,58 @@
+// Checks that the rows of an observation add up to a total. Amounts are added as decimals, because
+// binary fractions would turn 0.1 + 0.2 into a violation.
+
+import type { Json } from '../../src/base/json.ts';
+import { clip } from '../../src/base/text.ts';
+import type { CheckResult } from '../checker.ts';
+import type { Observation } from './rule.ts';
+
+/** Sums are compared to this many decimal places. */
+const PLACES = 6;
+/** Rows are added with more places, so that their rounding does not add up. */
+const EXTRA_PLACES = 12;
+
+/** `expected` are rows too: the configured total, or the first observation. */
+export function checkSum(expected: readonly Json[], observation: Observation): CheckResult {
+  const rows = [...expected, ...observation.rows];
+  const odd = rows.find((row) => scaled(row) === null);
+  if (odd !== undefined || rows.length === 0) {
+    const got = odd === undefined ? 'no rows' : clip(JSON.stringify(odd), 80);
+    return { verdict: 'unknown', reason: `expected one number per row, got ${got}` };
+  }
+  const [wanted, found] = [sumOf(expected), sumOf(observation.rows)];
+  if (wanted === found && observation.rows.length === 0) {
+    return { verdict: 'unknown', reason: 'expected one number per row, got no rows' };
+  }
+  if (wanted === found) return { verdict: 'valid', statistics: { sum: textOf(found) } };
+  const anomaly = {
+    kind: 'sum-not-conserved',
+    summary: `expected a sum of ${textOf(wanted)}, got ${textOf(found)}.`,
+    ops: [observation.invoked, observation.completed],
+    details: { expected: textOf(wanted), found: textOf(found) },
+  };
+  return { verdict: 'invalid', anomalies: [anomaly] };
+}
+
+/** In units of the last compared place. */
+function sumOf(rows: readonly Json[]): bigint {
+  const sum = rows.reduce<bigint>((total, row) => total + (scaled(row) ?? 0n), 0n);
+  const unit = 10n ** BigInt(EXTRA_PLACES);
+  return (sum + (sum < 0n ? -unit : unit) / 2n) / unit;
+}
+
+/** Databases return `bigint` and `numeric` columns as strings. Null for anything but a number. */
+function scaled(row: Json): bigint | null {
+  if (typeof row !== 'number' && typeof row !== 'string') return null;
+  const match = /^([+-]?\d+)(?:\.(\d*))?(?:e([+-]?\d{1,3}))?$/i.exec(String(row).trim());
+  if (match === null) return null;
+  const [, whole = '', fraction = '', exponent = '0'] = match;
+  const shift = PLACES + EXTRA_PLACES + Number(exponent) - fraction.length;
+  const digits = BigInt(whole + fraction);
+  return shift >= 0 ? digits * 10n ** BigInt(shift) : digits / 10n ** BigInt(-shift);
+}
+
+function textOf(sum: bigint): string {
+  const digits = String(sum < 0n ? -sum : sum).padStart(PLACES + 1, '0');
+  const fraction = digits.slice(-PLACES).replace(/0+$/, '');
+  return `${sum < 0n ? '-' : ''}${digits.slice(0, -PLACES)}${fraction === '' ? '' : `.${fraction}`}`;
+}

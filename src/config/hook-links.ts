@@ -1,0 +1,23 @@
+// Gives a user's function access to the nodes that no fault on clients disturbs.
+
+import type { NodeAccess } from '../system/node-access.ts';
+import type { HookLinks } from './definition.ts';
+import { type OwnSystem, settled } from './own.ts';
+import { openHookLinks } from './own-links.ts';
+
+/** `timeoutMs` limits messages, and `signal` ends commands. */
+export async function hookLinksOf(
+  { definition, shapeOf }: OwnSystem,
+  { node: home, nodes, options, ...access }: NodeAccess,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<HookLinks> {
+  return openHookLinks({
+    ...{ home, nodes, timeoutMs, options: settled(definition, options) },
+    portsOf: (node) => shapeOf(node, nodes).ports,
+    endpoint: (node, port) => access.endpoint(port, node),
+    connect: (node) => access.connect(node),
+    execute: (node, argv) => access.execute(argv, signal, node),
+    asks: () => undefined,
+  });
+}

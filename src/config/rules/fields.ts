@@ -1,0 +1,42 @@
+// Checks that actions and checks have in common. Each throws an `InputError` with the position.
+
+import { hintFor } from '../../base/suggest.ts';
+import type { LocatedValue } from '../../yaml/located-value.ts';
+import { portName } from '../compose/known-images.ts';
+import type { ComposeService } from '../compose/types.ts';
+
+export function checkName(at: LocatedValue, reserved: readonly string[]): void {
+  if (reserved.includes(at.key)) {
+    throw at.problem(`the name ${at.key} is reserved`, 'use another name');
+  }
+  if (!/^[a-z][\w-]*$/i.test(at.key)) {
+    throw at.problem(
+      `expected a name of letters, digits and hyphens, got ${JSON.stringify(at.key)}`,
+    );
+  }
+}
+
+/** The name of the only one of these fields that `at` has. */
+export function theOneOf<Name extends string>(at: LocatedValue, names: readonly Name[]): Name {
+  const found = names.filter((name) => at.field(name) !== null);
+  if (found.length === 1) return found[0] as Name;
+  const got = found.length === 0 ? 'none' : found.join(' and ');
+  throw at.problem(`${at.key}: expected one of ${names.join(', ')}, got ${got}`);
+}
+
+/** Each of `services` must have the port that `at` names, or any port if it names none. */
+export function checkPort(at: LocatedValue, services: readonly ComposeService[]): void {
+  const port = at.field('port');
+  for (const { name, ports } of services) {
+    if (ports.length === 0) {
+      const hint = `add \`expose: [PORT]\` to ${name} in the Compose file`;
+      throw at.problem(`${at.key}: the service ${name} declares no port`, hint);
+    }
+    const names = ports.flatMap((number) => [String(number), portName(number)]);
+    if (port === null || names.includes(port.text())) continue;
+    throw port.problem(
+      `${name} has no port ${port.text()}`,
+      hintFor(port.text(), ports.map(String)),
+    );
+  }
+}

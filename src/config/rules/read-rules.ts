@@ -1,0 +1,74 @@
+// Turns `actions` and `checks` of a system in `ordeal.yaml` into a workload and its client.
+
+import { rulesWorkload } from '../../../workloads/rules/rules.ts';
+import type { Workload } from '../../../workloads/workload.ts';
+import { hintFor } from '../../base/suggest.ts';
+import type { LocatedValue } from '../../yaml/located-value.ts';
+import type { ClientMaker } from '../clients/client-maker.ts';
+import { chooseServices } from '../compose/choose-services.ts';
+import type { ComposeProject, ComposeService } from '../compose/types.ts';
+import { readAction } from './read-actions.ts';
+import { readCheck } from './read-checks.ts';
+import { rulesClient } from './rules-client.ts';
+
+export interface Rules {
+  readonly workload: Workload;
+  readonly client: ClientMaker;
+  /** The names of services, as configured or else as `ordeal init` would choose them. */
+  readonly nodes: readonly string[];
+  readonly clientServices: readonly string[];
+}
+
+/** Null if the system has no rules. Throws an `InputError` with the position. */
+export function readRules(system: LocatedValue, project: ComposeProject): Rules | null {
+  const [actionsAt, checksAt] = [system.field('actions'), system.field('checks')];
+  if (actionsAt === null || checksAt === null) {
+    const only = actionsAt ?? checksAt;
+    if (only === null) return null;
+    const missing = actionsAt === null ? 'actions' : 'checks';
+    throw only.problem(`${only.key} test nothing without ${missing}`, 'see docs/business-rules.md');
+  }
+  for (const name of ['client', 'workloads']) {
+    const field = system.field(name);
+    if (field === null) continue;
+    const hint = 'remove it, or define a second system for it';
+    throw field.problem(`${name} cannot be combined with actions and checks`, hint);
+  }
+  const choice = chooseServices(project);
+  const nodes = servicesIn(system.field('nodes'), choice.nodes, project);
+  const clientServices = servicesIn(system.field('clientServices'), choice.clientServices, project);
+  if (clientServices.length === 0) {
+    throw actionsAt.problem(
+      'no service is known to take these requests',
+      'name it in clientServices',
+    );
+  }
+  const actions = actionsAt.fields().map(([, at]) => readAction(at, clientServices));
+  const byName = new Map(actions.map((action) => [action.load.name, action]));
+  const context = { actions: byName, nodes, clientServices };
+  const checks = checksAt.fields().map(([, at]) => readCheck(at, context));
+  const name = `${system.key}-rules`;
+  return {
+    workload: rulesWorkload(
+      name,
+      actions.map(({ load }) => load),
+      checks.map(({ rule }) => rule),
+    ),
+    client: rulesClient(name, actions, checks),
+    nodes: nodes.map((service) => service.name),
+    clientServices: clientServices.map((service) => service.name),
+  };
+}
+
+function servicesIn(
+  list: LocatedValue | null,
+  defaults: readonly string[],
+  { services }: ComposeProject,
+): readonly ComposeService[] {
+  if (list === null) return defaults.flatMap((name) => services.get(name) ?? []);
+  return list.items().map((at) => {
+    const service = services.get(at.text());
+    if (service !== undefined) return service;
+    throw at.problem(`there is no service ${at.text()}`, hintFor(at.text(), [...services.keys()]));
+  });
+}

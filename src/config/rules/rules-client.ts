@@ -1,0 +1,80 @@
+// The client of a system with business rules: performs its actions and its observations.
+
+import { OBSERVE, OBSERVE_FINAL } from '../../../checkers/rules/rule.ts';
+import { createRealClock, sleep, within } from '../../base/clock.ts';
+import { InputError, messageOf } from '../../base/errors.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import type { Call } from '../../system/outcome.ts';
+import type { ClientMaker } from '../clients/client-maker.ts';
+import type { ClientLinks, HookLinks } from '../definition.ts';
+import { performAction } from './perform-action.ts';
+import type { ReadAction } from './read-actions.ts';
+import type { ReadCheck } from './read-checks.ts';
+
+/** How long the system has to create its tables and routes before an observation counts as wrong. */
+const TRIAL_MS = 15_000;
+const TRIAL_TIMEOUT_MS = 5_000;
+const TRIAL_PAUSE_MS = 250;
+/** A few rows show that there are some. */
+const UNEXPECTED_ROWS_MAX = 20;
+
+export function rulesClient(
+  workload: string,
+  actions: readonly ReadAction[],
+  checks: readonly ReadCheck[],
+): ClientMaker {
+  const open = (links: ClientLinks): object => {
+    const observe = async (name: string, { signal }: Call): Promise<readonly Json[]> => {
+      const { rule, observe } = checks.find(({ rule }) => rule.name === name) as ReadCheck;
+      const rows = await observe(await links.inspect(signal), signal).catch((error: unknown) => {
+        // It worked in its trial, so the system is at fault, and the run goes on.
+        throw new Error(reasonOf(error));
+      });
+      return rule.condition.kind === 'noRows' ? rows.slice(0, UNEXPECTED_ROWS_MAX) : rows;
+    };
+    const performers = actions.map(({ load, settings }) => [
+      load.name,
+      (values: JsonObject, call: Call) => performAction(settings, links, values, call),
+    ]);
+    const observers = { [OBSERVE]: observe, [OBSERVE_FINAL]: observe };
+    return { [workload]: { ...Object.fromEntries(performers), ...observers } };
+  };
+  return Object.assign(open, {
+    workloads: [workload],
+    packages: checks.some(({ usesSql }) => usesSql) ? ['pg'] : [],
+    async setup(cluster: HookLinks, signal: AbortSignal): Promise<void> {
+      const trials = await Promise.allSettled(
+        checks.map((check) => tryOut(check, cluster, signal)),
+      );
+      for (const trial of trials) if (trial.status === 'rejected') throw trial.reason;
+    },
+  });
+}
+
+/** Finds a wrong observation before the run, instead of at its end. */
+async function tryOut(
+  { rule, observe, at }: ReadCheck,
+  cluster: HookLinks,
+  signal: AbortSignal,
+): Promise<void> {
+  const clock = createRealClock();
+  const end = clock.now() + TRIAL_MS * 1e6;
+  while (!signal.aborted) {
+    try {
+      await within(clock, TRIAL_TIMEOUT_MS, (limit) => observe(cluster, limit), signal);
+      return;
+    } catch (error) {
+      const isWrong = error instanceof InputError;
+      if (isWrong || clock.now() > end) {
+        const hint = isWrong ? error.hint : `it was tried for ${TRIAL_MS / 1000} s after the start`;
+        throw at.problem(`the observation of ${rule.name} failed: ${reasonOf(error)}`, hint);
+      }
+    }
+    await sleep(clock, TRIAL_PAUSE_MS, signal);
+  }
+}
+
+/** `fetch` keeps the reason in `cause`. */
+function reasonOf(error: unknown): string {
+  return messageOf(error instanceof TypeError ? (error.cause ?? error) : error);
+}

@@ -1,0 +1,84 @@
+// examples/shop in containers: business rules from ordeal.yaml, from the start to the verdict.
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { startOrdeal } from '../cli/support/ordeal.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { describeWithEngine, engine } from './support/engine.ts';
+import { copyShop } from './support/shop.ts';
+
+/** Orders that are acknowledged while the mailer is down are never confirmed, without an outbox. */
+const PLAN = JSON.stringify([
+  {
+    id: 'f1',
+    kind: 'kill',
+    at: 1_000,
+    until: 4_000,
+    targets: { select: 'nodes', nodes: ['mailer'] },
+  },
+]);
+
+const MORE_CHECKS = `      by-command:
+        noRows: always
+        service: app
+        command: [node, -e, "process.exitCode = 0"]
+`;
+
+describeWithEngine('the shop', () => {
+  let folder = '';
+  let config = '';
+  const run = (bug, text) => {
+    writeFileSync(join(folder, 'ordeal.yaml'), text);
+    const words = [
+      'run',
+      '--time-limit',
+      '5s',
+      '--rate',
+      '30',
+      '--op-timeout',
+      '10s',
+      '--plan',
+      PLAN,
+      '--json',
+    ];
+    return startOrdeal(words, { DOCKER_HOST: engine().address, SHOP_BUG: bug }, folder);
+  };
+
+  beforeAll(async () => {
+    folder = temporaryFolder('shop');
+    await copyShop(engine(), folder);
+    config = readFileSync(join(folder, 'ordeal.yaml'), 'utf8');
+  });
+
+  it('loses messages without its outbox, and keeps its other rules', async () => {
+    const text = config.replace('atLeastOnce: order', '$&\n        within: 2s') + MORE_CHECKS;
+    const { exitCode, stdout, stderr } = await run('lost-message', text);
+    expect(exitCode, stdout + stderr).toBe(1);
+    const { results, directory } = JSON.parse(stdout);
+    expect(results.checkers).toMatchObject({
+      'charged-once': { verdict: 'valid' },
+      'refusals-are-free': { verdict: 'valid' },
+      'stock-adds-up': { verdict: 'valid' },
+      'by-command': { verdict: 'valid' },
+      'confirmed-by-mail': { verdict: 'invalid' },
+    });
+    const [{ summary }] = results.checkers['confirmed-by-mail'].anomalies;
+    expect(summary).toMatch(/requests to POST \/orders had no effect.*: [0-9a-f-]{36}/);
+    const stored = readdirSync(resolve(folder, directory), { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => readFileSync(join(entry.parentPath, entry.name), 'utf8'));
+    expect(stored.filter((content) => content.includes('shop:example@'))).toEqual([]);
+  });
+
+  it('is not run with a query that is wrong', async () => {
+    const { exitCode, stdout } = await run(
+      'none',
+      config.replace('SELECT order_id', 'SELEC order_id'),
+    );
+    expect(JSON.parse(stdout).error.message).toMatch(
+      /ordeal.yaml:\d+:\d+: the observation of charged-once failed: syntax error/,
+    );
+    expect(exitCode).toBe(254);
+  });
+});

@@ -1,0 +1,126 @@
+// The checkers of business rules.
+
+import { describe, expect, it } from 'vitest';
+import { ruleChecker } from '../../../checkers/rules/rule-checker.ts';
+import { createRandom } from '../../../src/base/random.ts';
+
+const order = (id, type) => [
+  { type: 'invoke', f: 'order', value: { id } },
+  { type, f: 'order', value: { id } },
+];
+const observe = (rows, f = 'observe') => [
+  { type: 'invoke', f, key: 'rule' },
+  rows === null
+    ? { type: 'fail', f, key: 'rule', error: { code: 'timeout', text: 'no answer' } }
+    : { type: 'ok', f, key: 'rule', value: rows },
+];
+const final = (rows) => observe(rows, 'observe-final');
+const fault = (edge) => [
+  { type: 'info', process: 'nemesis', f: `kill-${edge}`, value: { id: 'f1' } },
+];
+const effects = (kind) => ({ kind, action: 'order', request: 'POST /orders' });
+
+function check(condition, events, everyMs = null) {
+  const history = events.flat().map((op, index) => ({ process: 0, ...op, index, time: index }));
+  return ruleChecker({ name: 'rule', condition, everyMs, withinMs: 1 }).check(history);
+}
+
+describe('effects', () => {
+  it('agree with counting by hand', () => {
+    const random = createRandom(1);
+    const verdicts = new Set();
+    for (let round = 0; round < 500; round++) {
+      const orders = Array.from({ length: 1 + random.int(3) }, (_, id) => ({
+        id,
+        type: random.pick(['ok', 'ok', 'fail', 'info']),
+        times: random.pick([0, 1, 1, 1, 2]),
+      }));
+      const rows = orders.flatMap(({ id, times }) => Array(times).fill(id));
+      const lost = orders.some(({ type, times }) => type === 'ok' && times === 0);
+      const doubled = orders.some(({ times }) => times > 1);
+      const ghost = orders.some(({ type, times }) => type === 'fail' && times > 0);
+      const tested = orders.some(({ type, times }) => type === 'ok' && times > 0);
+      const broken = {
+        exactlyOnce: lost || doubled,
+        atLeastOnce: lost,
+        atMostOnce: doubled,
+        notIfFailed: ghost,
+      };
+      const events = [...orders.map(({ id, type }) => order(id, type)), final([...rows, 99, 99])];
+      for (const [kind, isBroken] of Object.entries(broken)) {
+        const expected = isBroken ? 'invalid' : tested ? 'valid' : 'unknown';
+        expect(check(effects(kind), events).verdict, JSON.stringify({ kind, orders })).toBe(
+          expected,
+        );
+        verdicts.add(`${kind} ${expected}`);
+      }
+    }
+    expect(verdicts.size).toBe(12);
+  });
+
+  it('name the ids, the request and the faults', () => {
+    const events = [
+      order('a', 'ok'),
+      fault('start'),
+      order('b', 'info'),
+      fault('heal'),
+      final(['A', 'b', 'b']),
+    ];
+    expect(check(effects('exactlyOnce'), events).anomalies).toEqual([
+      {
+        kind: 'duplicate-effect',
+        summary:
+          '1 request to POST /orders took effect more than once: b (2 times, during kill f1).',
+        ops: [3, 4],
+        details: { count: 1, actions: [{ id: 'b', times: 2, operation: 3, faults: ['f1'] }] },
+      },
+    ]);
+  });
+
+  it('may arrive late, unless the check is periodic', () => {
+    const events = [order('a', 'ok'), observe([]), final([]), final(['a'])];
+    expect(check(effects('atLeastOnce'), events).verdict).toBe('valid');
+    expect(check(effects('atLeastOnce'), events, 1_000).verdict).toBe('invalid');
+  });
+
+  it('need not include an action that was acknowledged during the observation', () => {
+    const [asked, answered] = observe(['a']).map((op) => ({ ...op, process: 1 }));
+    const events = [order('a', 'ok'), asked, order('b', 'ok'), answered, final(['a', 'b'])];
+    expect(check(effects('exactlyOnce'), events, 1_000).verdict).toBe('valid');
+  });
+});
+
+it.each([
+  [0.3, [0.1, 0.2], 'valid'],
+  [0.3, [0.30000000000000004], 'valid'],
+  [0, ['9007199254740993', '-9007199254740992'], 'invalid'],
+  [1e12, ['999999999999.99', 0.01], 'valid'],
+  [1e12, ['999999999999.99'], 'invalid'],
+  [100, [], 'invalid'],
+  [0, [], 'unknown'],
+  [0, [null], 'unknown'],
+  [0, [{ a: 0, b: 0 }], 'unknown'],
+])('a sum of %d over %j is %s', (total, rows, verdict) => {
+  expect(check({ kind: 'sum', total }, [order('a', 'ok'), final(rows)]).verdict).toBe(verdict);
+});
+
+it('an unchanged sum is compared with the one before the first action', () => {
+  const sum = { kind: 'sum', total: 'unchanged' };
+  const { anomalies } = check(sum, [observe([5, 5]), order('a', 'ok'), final([5, 4.5])]);
+  expect(anomalies[0].summary).toBe('expected a sum of 10, got 9.5.');
+  expect(check(sum, [observe([5, 5]), order('a', 'ok'), final([3, 7])]).verdict).toBe('valid');
+  expect(check(sum, [order('a', 'ok'), observe([9]), final([9])]).verdict).toBe('unknown');
+});
+
+it.each([
+  ['eventually', null, [observe(['x']), final(['x']), final([])], 'valid'],
+  ['eventually', null, [final([]), final(['x'])], 'invalid'],
+  ['always', 1_000, [observe(['x']), final([])], 'invalid'],
+  ['always, and the final observation fails', 1_000, [observe(['x']), final(null)], 'invalid'],
+  ['always', 1_000, [observe([]), observe(null), final([])], 'valid'],
+  ['always, but never observed during the run', 1_000, [observe(null), final([])], 'unknown'],
+  ['eventually, but the last observation fails', null, [final([]), final(null)], 'unknown'],
+  ['eventually, but never observed', null, [], 'unknown'],
+])('no rows %s', (_, everyMs, events, verdict) => {
+  expect(check({ kind: 'noRows' }, [order('a', 'ok'), ...events], everyMs).verdict).toBe(verdict);
+});

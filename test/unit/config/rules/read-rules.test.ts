@@ -1,0 +1,65 @@
+// Mistakes in `actions` and `checks` are reported with their position before anything starts.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { loadConfig } from '../../../../src/config/load-config.ts';
+import { root } from '../../../support/imports.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+const ACTION = '{ post: /orders, body: "{id}" }';
+const CHECK = '{ exactlyOnce: order, sql: SELECT 1 }';
+
+async function load({ action = ACTION, check = CHECK, more = '' }) {
+  const path = join(temporaryFolder('rules'), 'ordeal.yaml');
+  const text = `systems:
+  shop:
+    compose: { services: { app: { image: shop, expose: [80] }, db: { image: postgres }, job: { image: job } } }
+    actions: { order: ${action} }
+    ${check === null ? '' : `checks: { once: ${check} }`}
+    ${more}
+`;
+  writeFileSync(path, text);
+  return (await loadConfig(path)).systems.get('shop');
+}
+
+it('without nodes, every long-running service gets faults', async () => {
+  const { nodes, workloads } = await load({});
+  expect(nodes.names(nodes.default)).toEqual(['app', 'db', 'job']);
+  expect(workloads).toEqual(['shop-rules']);
+});
+
+it('reads examples/shop', async () => {
+  const { systems } = await loadConfig(join(root, 'examples/shop/ordeal.yaml'));
+  const { nodes } = systems.get('shop');
+  expect(nodes.names(nodes.default)).toEqual(['app-1', 'app-2', 'mailer', 'db']);
+});
+
+it.each([
+  [{ action: '{ body: "{id}" }' }, 4, 'expected one of get, put, post, patch, delete, got none'],
+  [{ action: '{ get: /a, body: "{id}" }' }, 4, 'a GET request cannot have a body'],
+  [{ action: '{ post: "/{id}/{amout}" }' }, 4, 'unknown placeholder {amout}'],
+  [{ action: '{ post: "/{id}", port: 81 }' }, 4, 'app has no port 81'],
+  [{ action: '{ post: "/{id}", ok: 303, fail: 303 }' }, 4, 'status 303 is in both'],
+  [{ action: '{ post: "/{id}", fail: 200 }' }, 4, 'ok must list the others'],
+  [{ action: '{ post: "/{id}", values: { n: { min: 2, max: 1 } } }' }, 4, 'min to be at most max'],
+  [{ action: '{ post: /orders }' }, 5, 'the action order does not send {id}'],
+  [{ check: null }, 4, 'actions test nothing without checks'],
+  [{ check: '{ exactlyOnce: ordr, sql: x }' }, 5, 'there is no action ordr'],
+  [{ check: '{ sql: x }' }, 5, 'expected one of exactlyOnce'],
+  [{ check: '{ sum: 1, noRows: always, sql: x }' }, 5, 'got sum and noRows'],
+  [{ check: '{ sum: 1 }' }, 5, 'expected one of sql, command, get, post, got none'],
+  [{ check: '{ sum: 1, command: ls }' }, 5, 'command needs a service'],
+  [{ check: '{ sum: 1, command: ls, service: dbs }' }, 5, 'dbs is not one of the nodes'],
+  [{ check: '{ sum: 1, get: /a, service: job }' }, 5, 'the service job declares no port'],
+  [{ check: '{ sum: 1, get: "/a/{id}" }' }, 5, 'an observation has no {id}'],
+  [{ check: '{ sum: 1, get: /a, value: total }' }, 5, 'expected a path'],
+  [{ check: '{ sum: 1, sql: x, value: $.a }' }, 5, 'value cannot be used with sql'],
+  [{ check: '{ sum: 1, sql: x, every: often }' }, 5, 'expected a duration'],
+  [{ check: '{ noRows: eventually, sql: x, every: 1s }' }, 5, 'every makes a check hold always'],
+  [{ more: 'client: postgresql' }, 6, 'client cannot be combined'],
+])('%j', async (parts, line, message) => {
+  const error = await load(parts).catch((thrown) => thrown);
+  expect(error.message).toContain(`ordeal.yaml:${line}:`);
+  expect(error.message).toContain(message);
+});

@@ -1,0 +1,45 @@
+// Generates the values of a user's actions: a unique id, and whatever else their requests name.
+
+import type { Json, JsonObject } from '../../src/base/json.ts';
+import type { Random } from '../../src/base/random.ts';
+
+/** One of a list, or an integer in a range that includes both ends. */
+export type ValueChoice = readonly Json[] | { readonly min: number; readonly max: number };
+
+export interface ActionLoad {
+  readonly name: string;
+  /** Its request in words: `POST /orders`. */
+  readonly request: string;
+  readonly id: 'uuid' | 'integer';
+  readonly values: Readonly<Record<string, ValueChoice>>;
+  /** Its share among the actions. */
+  readonly weight: number;
+}
+
+/** Above the ids of seeded rows, and within a signed 32-bit column. */
+const FIRST_INTEGER_ID = 1_000_000_001;
+
+export function pickAction(random: Random, actions: readonly ActionLoad[]): ActionLoad {
+  let place = random.int(actions.reduce((sum, { weight }) => sum + weight, 0));
+  return actions.find(({ weight }) => {
+    place -= weight;
+    return place < 0;
+  }) as ActionLoad;
+}
+
+/** `serial` counts the actions of the run from 0, which makes the id unique. */
+export function valuesOf(random: Random, action: ActionLoad, serial: number): JsonObject {
+  const values = Object.entries(action.values).map(([name, choice]) => [
+    name,
+    'min' in choice ? choice.min + random.int(choice.max - choice.min + 1) : random.pick(choice),
+  ]);
+  const id = action.id === 'integer' ? FIRST_INTEGER_ID + serial : uuidOf(random, serial);
+  return { id, ...Object.fromEntries(values) };
+}
+
+/** Has the form of a version 4 UUID, and ends in `serial`. */
+function uuidOf(random: Random, serial: number): string {
+  const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0');
+  const part = (digits: number): string => hex(random.int(16 ** digits), digits);
+  return `${part(8)}-${part(4)}-4${part(3)}-8${part(3)}-${hex(serial, 12)}`;
+}

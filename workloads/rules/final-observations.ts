@@ -1,0 +1,58 @@
+// Observes each rule after recovery until its result is settled. Queues and retries may still be at
+// work then, so a rule may take a while to hold, and a duplicate may arrive after it first held.
+
+import { OBSERVE_FINAL, type Rule } from '../../checkers/rules/rule.ts';
+import { checkObservation } from '../../checkers/rules/rule-checker.ts';
+import type { RuleLog } from '../../checkers/rules/rule-log.ts';
+import type { Generator } from '../../src/generator/generator.ts';
+import { type Errand, finalErrands } from '../final-reads.ts';
+
+/** A rule must hold for this long before its observations end early. */
+const SETTLED_NS = 2e9;
+/** Each observation is stored with all its rows, so they are not made more often. */
+const PAUSE_NS = 1e9;
+/** How long an observation that fails at the rule's deadline is still repeated. */
+export const FAILING_GRACE_MS = 3_000;
+
+/** `log` has the events so far, and gets those of these observations. */
+export function finalObservations(rules: readonly Rule[], log: RuleLog): Generator {
+  return recorded(finalErrands(rules.map((rule) => untilSettled(rule, log))), log);
+}
+
+function untilSettled(rule: Rule, log: RuleLog): Errand {
+  let start: number | null = null;
+  let holdsSince: number | null = null;
+  const errand: Errand = {
+    op: { f: OBSERVE_FINAL, key: rule.name },
+    attemptsMax: Number.POSITIVE_INFINITY,
+    pauseNs: PAUSE_NS,
+    after({ type, time }) {
+      start ??= time;
+      const lateMs = (time - start) / 1e6 - rule.withinMs;
+      const observation = log.observed(rule.name).observations.at(-1);
+      if (type !== 'ok' || observation === undefined) {
+        return lateMs < FAILING_GRACE_MS ? errand : null;
+      }
+      const { verdict } = checkObservation(rule, log, observation);
+      // One violation is enough for a rule that must always hold.
+      if (lateMs >= 0 || (verdict === 'invalid' && rule.everyMs !== null)) return null;
+      holdsSince = verdict === 'valid' ? (holdsSince ?? time) : null;
+      return holdsSince !== null && time - holdsSince >= SETTLED_NS ? null : errand;
+    },
+  };
+  return errand;
+}
+
+/** The same generator, whose events also go to `log`. */
+export function recorded(generator: Generator, log: RuleLog): Generator {
+  return {
+    next(context) {
+      const step = generator.next(context);
+      return step.kind === 'done' ? step : { ...step, rest: recorded(step.rest, log) };
+    },
+    update(context, event) {
+      log.push(event);
+      return recorded(generator.update(context, event), log);
+    },
+  };
+}

@@ -1,0 +1,104 @@
+// The workload of a system with business rules: the user's actions at random, observations between
+// them, and one checker for each rule.
+
+import { OBSERVE, OBSERVE_FINAL, type Rule } from '../../checkers/rules/rule.ts';
+import { ruleChecker } from '../../checkers/rules/rule-checker.ts';
+import { RuleLog } from '../../checkers/rules/rule-log.ts';
+import { statsChecker } from '../../checkers/stats.ts';
+import type { Random } from '../../src/base/random.ts';
+import { evolve } from '../../src/generator/evolve.ts';
+import type { Generator } from '../../src/generator/generator.ts';
+import { phases } from '../../src/generator/phases.ts';
+import { finalOperations } from '../final-reads.ts';
+import type { OperationShape, Workload } from '../workload.ts';
+import { type ActionLoad, pickAction, valuesOf } from './actions.ts';
+import { FAILING_GRACE_MS, finalObservations, recorded } from './final-observations.ts';
+
+/** Added to the rules' own time for the observations that are in progress at its end. */
+const FINAL_MARGIN_MS = 15_000;
+
+const observation: OperationShape = {
+  summary: 'observes the state that a check needs',
+  key: true,
+  takes: null,
+  gives: 'a list of rows',
+  fits: Array.isArray,
+  idempotent: true,
+};
+
+export function rulesWorkload(
+  name: string,
+  actions: readonly ActionLoad[],
+  rules: readonly Rule[],
+): Workload {
+  const initial = rules.filter(
+    ({ condition }) => condition.kind === 'sum' && condition.total === 'unchanged',
+  );
+  const periodic = rules.filter(({ everyMs }) => everyMs !== null);
+  const withinMs = Math.max(...rules.map((rule) => rule.withinMs));
+  return {
+    name,
+    summary: `the actions and checks of a config: ${rules.map((rule) => rule.name).join(', ')}`,
+    promise: 'its business rules hold',
+    operations: {
+      ...Object.fromEntries(actions.map((action) => [action.name, shapeOf(action)])),
+      [OBSERVE]: { ...observation, optional: true },
+      [OBSERVE_FINAL]: observation,
+    },
+    create({ random }) {
+      const log = new RuleLog();
+      const before = finalOperations(initial.map((rule) => ({ f: OBSERVE, key: rule.name })));
+      return {
+        generator: recorded(phases(before, load(random, actions, periodic)), log),
+        final: () => finalObservations(rules, log),
+        finalTimeoutMs: withinMs + FAILING_GRACE_MS + FINAL_MARGIN_MS,
+        checkers: [...rules.map(ruleChecker), statsChecker],
+        required: actions.map((action) => action.name),
+      };
+    },
+  };
+}
+
+function shapeOf({ request }: ActionLoad): OperationShape {
+  return {
+    summary: `sends ${request}`,
+    key: false,
+    takes: 'its id and its values, by name',
+    gives: null,
+    refused: 'the status is one of those in `fail`',
+  };
+}
+
+interface State {
+  readonly serial: number;
+  /** When each periodic rule is next due, in nanoseconds. */
+  readonly due: readonly number[];
+  /** Whether the last operation was an observation. */
+  readonly hasObserved: boolean;
+}
+
+function load(
+  random: Random,
+  actions: readonly ActionLoad[],
+  periodic: readonly Rule[],
+): Generator {
+  return evolve<State>({
+    random,
+    start: { serial: 0, due: periodic.map(() => 0), hasObserved: true },
+    draw(draws, { serial, due, hasObserved }, { time }) {
+      const next = due.indexOf(Math.min(...due));
+      const rule = periodic[next];
+      // At a low rate, observations must not crowd out the actions.
+      if (rule !== undefined && !hasObserved && (due[next] as number) <= time) {
+        const later = due.with(next, time + (rule.everyMs as number) * 1e6);
+        return {
+          op: { f: OBSERVE, key: rule.name },
+          state: { serial, due: later, hasObserved: true },
+        };
+      }
+      const action = pickAction(draws, actions);
+      const op = { f: action.name, value: valuesOf(draws, action, serial) };
+      return { op, state: { serial: serial + 1, due, hasObserved: false } };
+    },
+  });
+}
