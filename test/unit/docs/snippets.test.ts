@@ -37,7 +37,7 @@ function complaints(files: ReadonlyMap<string, string>): readonly string[] {
   host.fileExists = (path) => files.has(path) || fileExists(path);
   host.directoryExists = (path) => folders.has(path) || (directoryExists?.(path) ?? false);
   host.getSourceFile = (path, version) => {
-    const known = parsed.get(path);
+    const known = files.has(path) ? undefined : parsed.get(path);
     if (known !== undefined) return known;
     const text = host.readFile(path);
     if (text === undefined) return undefined;
