@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { InputError } from '../base/errors.ts';
 import { chooseServices } from './compose/choose-services.ts';
 import { openProject } from './compose/open-project.ts';
-import { exposedBy } from './compose/service.ts';
+import { exposedBy } from './compose/ports.ts';
 import { COMPOSE_NAMES, systemNameOf } from './find-config.ts';
 
 export interface ConfigDraft {

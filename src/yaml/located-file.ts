@@ -2,7 +2,7 @@
 // and column.
 
 import { readFileSync, statSync } from 'node:fs';
-import { type Document, isMap, isNode, isPair, LineCounter, parseDocument } from 'yaml';
+import { type Document, isMap, isNode, isPair, LineCounter, parseDocument, visit } from 'yaml';
 import { InputError, messageOf } from '../base/errors.ts';
 
 /** Keys and positions from the root: `['include', 0, 'seeds']`. */
@@ -13,7 +13,7 @@ const BYTES_MAX = 4 * 1024 * 1024;
 
 export class LocatedFile {
   readonly path: string;
-  readonly #document: Document;
+  readonly document: Document;
   readonly #lines: LineCounter;
 
   /** Throws an `InputError` where the file cannot be read, is not YAML, or refers to itself. */
@@ -22,13 +22,13 @@ export class LocatedFile {
     this.#lines = new LineCounter();
     // YAML allows a lone carriage return as a line break; the parser does not.
     const source = text.replaceAll(/\r(?!\n)/g, '\n');
-    this.#document = parseDocument(source, {
+    this.document = parseDocument(source, {
       lineCounter: this.#lines,
       prettyErrors: false,
       // `<<: *defaults`, as Compose and most others have it.
       merge: true,
     });
-    const [error] = this.#document.errors;
+    const [error] = this.document.errors;
     if (error !== undefined) {
       throw this.#problemAt(error.pos[0], `not YAML: ${error.message}`, syntaxHint(source));
     }
@@ -38,8 +38,9 @@ export class LocatedFile {
   value(): unknown {
     let value: unknown;
     try {
-      value = this.#document.toJS({ maxAliasCount: 1_000 });
+      value = this.document.toJS({ maxAliasCount: 1_000 });
     } catch (cause) {
+      this.#checkAliases();
       throw new InputError({ message: `${this.path}:1:1: ${messageOf(cause)}`, cause });
     }
     if (hasCycle(value, new Set())) {
@@ -59,7 +60,7 @@ export class LocatedFile {
 
   /** A complaint about a key of the map at `path`. */
   keyProblem(path: FilePath, key: string, message: string, hint?: string): InputError {
-    const map = path.length === 0 ? this.#document.contents : this.#document.getIn(path, true);
+    const map = path.length === 0 ? this.document.contents : this.document.getIn(path, true);
     const pair = isMap(map)
       ? map.items.find((item) => isPair(item) && String(item.key) === key)
       : undefined;
@@ -69,25 +70,37 @@ export class LocatedFile {
 
   /** `campaign.yaml:12:5` */
   placeOf(path: FilePath): string {
-    return this.#placeAt(this.#offsetOf(path));
+    return this.placeAt(this.#offsetOf(path));
+  }
+
+  /** The parser's own message has no position, and quotes what may be a password. */
+  #checkAliases(): void {
+    visit(this.document, {
+      Alias: (_, alias) => {
+        if (alias.resolve(this.document) !== undefined) return;
+        const hint = 'define the anchor above it, or put a value that starts with * in quotes';
+        throw this.#problemAt(alias.range?.[0] ?? 0, 'this alias has no anchor', hint);
+      },
+    });
   }
 
   #offsetOf(path: FilePath): number {
     for (let length = path.length; length > 0; length--) {
-      const node = this.#document.getIn(path.slice(0, length), true);
+      const node = this.document.getIn(path.slice(0, length), true);
       if (isNode(node) && node.range != null) return node.range[0];
     }
-    return this.#document.contents?.range?.[0] ?? 0;
+    return this.document.contents?.range?.[0] ?? 0;
   }
 
   #problemAt(offset: number, message: string, hint?: string): InputError {
     return new InputError({
-      message: `${this.#placeAt(offset)}: ${message}`,
+      message: `${this.placeAt(offset)}: ${message}`,
       ...(hint === undefined ? {} : { hint }),
     });
   }
 
-  #placeAt(offset: number): string {
+  /** The position of a character of the file. */
+  placeAt(offset: number): string {
     const { line, col } = this.#lines.linePos(offset);
     return `${this.path}:${Math.max(1, line)}:${Math.max(1, col)}`;
   }

@@ -5,7 +5,6 @@ import { assert, InputError, UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Dependency, ServerNode } from '../../runtime/implementation.ts';
-import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { ComposeDefinition } from '../definition.ts';
 import type { OwnSystem } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
@@ -27,7 +26,10 @@ export function composedNodes(
     throw new InputError({ message, hint: hintFor(name, [...services.keys()]) });
   };
   const chosen = wanted?.map(serviceNamed);
-  const members = new Map<NodeId, { readonly at: LocatedValue; readonly node: ServerNode }>();
+  const members = new Map<
+    NodeId,
+    { readonly at: ComposeService['at']; readonly node: ServerNode }
+  >();
   for (const service of services.values()) {
     const { at } = service;
     const node = describe(service, services, peers);

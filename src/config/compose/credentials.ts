@@ -1,6 +1,6 @@
 // With what a ready client gets in: as the images of these databases are told it themselves.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import type { JsonObject } from '../../base/json.ts';
 import { wordsOf } from './known-images.ts';
 import type { ComposeService } from './types.ts';
@@ -20,8 +20,10 @@ export function credentialsOf(client: string, service: ComposeService): JsonObje
 }
 
 /** `NAME`, or what is in the secret that `NAME_FILE` leads to. */
-function secretOf({ process: { env, container } }: ComposeService, name: string) {
+function secretOf({ process: { env, container, files } }: ComposeService, name: string) {
   const target = env[`${name}_FILE`];
-  const path = container?.mounts.find((mount) => mount.target === target)?.path;
-  return path === undefined ? env[name] : readFileSync(path, 'utf8').trimEnd();
+  const mount = container?.mounts.find((each) => each.target === target);
+  const path = mount?.path ?? mount?.copyOf;
+  const isFile = path !== undefined && statSync(path, { throwIfNoEntry: false })?.isFile();
+  return (isFile ? readFileSync(path, 'utf8') : files[target ?? ''])?.trimEnd() ?? env[name];
 }

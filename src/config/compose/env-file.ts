@@ -1,61 +1,94 @@
-// Files of variables as Compose reads them: `.env` and `env_file`. Node's own reader takes a `#` in
-// the middle of a password for a comment, and a name without a value for a part of the next line.
+// Parses `.env` and `env_file` with the same results as compose-go. Errors name the line but never
+// its content, which may be a secret.
 
-import { readFileSync } from 'node:fs';
 import { messageOf } from '../../base/errors.ts';
 import { interpolate, type Variables } from './interpolate.ts';
 
-/** `NAME=`, `export NAME=`, `NAME: `, or a name alone; then what follows on the line. */
-const LINE = /^\s*(?:export\s+)?([A-Za-z_][\w.-]*)[ \t]*(?:([=:])[ \t]*(.*))?$/;
-const ESCAPED: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
+type Values = Readonly<Record<string, string>>;
+
+const BLANKS_AND_COMMENTS = /(?:\s+|#[^\n]*)*/y;
+/** `NAME=`, `export NAME=`, `NAME: `, or a name alone on its line. */
+const NAME = /(?:export[^\S\n]+)?([\p{L}\p{N}_.[\]-]*)[^\S\n]*(?:([=:])[^\S\n]*|\n|$)/uy;
+const QUOTED = /"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'/sy;
+const REST_OF_LINE = /[^\n]*/y;
+const ESCAPES: Values = {
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+  '"': '"',
+  '\\': '\\',
+  $: '$$',
+};
 
 /**
- * By name. Between single quotes a value is left as it is; elsewhere variables are put in. A name
- * alone is passed on from `environment`. Throws an `Error` that names the line.
+ * Returns `earlier` with the file's variables added. References are looked up in `outer` first. A
+ * name without a value is copied from `outer`. Throws an `Error` that names the line.
  */
-export function readEnvFile(
-  path: string,
-  environment: Readonly<Record<string, string | undefined>>,
-): Readonly<Record<string, string>> {
-  const found: Record<string, string> = {};
-  const variables: Variables = (name) => environment[name] ?? found[name];
-  const lines = readFileSync(path, 'utf8').split(/\r?\n/);
-  for (let at = 0; at < lines.length; at++) {
-    const line = lines[at] ?? '';
-    if (/^\s*(#|$)/.test(line)) continue;
-    const [, name, sign, rest = ''] = LINE.exec(line) ?? [];
-    const begin = at + 1;
-    if (name === undefined) throw new Error(`line ${begin} is no NAME=value`);
+export function parseEnvFile(content: string, outer: Variables, earlier: Values = {}): Values {
+  const text = withoutByteOrderMark(content);
+  const found = new Map(Object.entries(earlier));
+  const variables: Variables = (name) => outer(name) ?? found.get(name);
+  let offset = 0;
+  const take = (pattern: RegExp): RegExpExecArray | null => {
+    pattern.lastIndex = offset;
+    const match = pattern.exec(text);
+    offset += match?.[0].length ?? 0;
+    return match;
+  };
+  const takeValue = (): string => {
+    if (text[offset] !== '"' && text[offset] !== "'") {
+      const [beforeComment = ''] = (take(REST_OF_LINE)?.[0] ?? '').split(' #');
+      return interpolate(beforeComment.trimEnd(), variables);
+    }
+    const [, double, single] = take(QUOTED) ?? [];
+    if (double !== undefined) return interpolate(unescaped(double), variables);
+    if (single === undefined) throw new Error('a quote is not closed');
+    return single.replace(/\\(.)/gs, (pair, next) => (next === "'" ? next : pair));
+  };
+  for (take(BLANKS_AND_COMMENTS); offset < text.length; take(BLANKS_AND_COMMENTS)) {
+    const start = offset;
     try {
-      if (sign === undefined) {
-        const passed = environment[name];
-        if (passed !== undefined) found[name] = passed;
-        continue;
-      }
-      // A value between quotes may go on over several lines.
-      let text = rest;
-      while (isOpen(text) && at + 1 < lines.length) text += `\n${lines[++at]}`;
-      found[name] = valueFrom(text, variables);
+      const [, name, sign] = take(NAME) ?? [];
+      if (name === undefined) throw new Error('expected NAME=value');
+      const value = sign === undefined ? outer(name) : takeValue();
+      if (value !== undefined && name !== '') found.set(name, value);
     } catch (error) {
-      throw new Error(`line ${begin}: ${messageOf(error)}`);
+      throw new Error(`line ${text.slice(0, start).split('\n').length}: ${messageOf(error)}`);
     }
   }
-  return found;
+  return Object.fromEntries(found);
 }
 
-const QUOTED = /^(["'])((?:\\[\s\S]|(?!\1)[^\\])*)\1\s*(?:#.*)?$/;
-
-function isOpen(text: string): boolean {
-  return /^["']/.test(text) && !QUOTED.test(text);
-}
-
-function valueFrom(text: string, variables: Variables): string {
-  const [, quote, inside = ''] = QUOTED.exec(text) ?? [];
-  if (quote === "'") return inside;
-  if (quote === '"') {
-    const plain = inside.replace(/\\([\s\S])/g, (_, next: string) => ESCAPED[next] ?? next);
-    return interpolate(plain, variables);
+/** The same for `format: raw`, where quotes, `$` and `#` in values have no meaning. */
+export function parseRawEnvFile(content: string, outer: Variables, earlier: Values = {}): Values {
+  const found = new Map(Object.entries(earlier));
+  for (const [index, line] of withoutByteOrderMark(content).split(/\r?\n/).entries()) {
+    if (/^\s*(#|$)/.test(line)) continue;
+    const [, name, written] = /^\s*([^\s=]+)(?:=(.*))?$/s.exec(line) ?? [];
+    if (name === undefined) throw new Error(`line ${index + 1}: expected NAME=value`);
+    const value = written ?? outer(name);
+    if (value !== undefined) found.set(name, value);
   }
-  if (isOpen(text)) throw new Error('a quote is not closed');
-  return interpolate(text.replace(/(^|\s+)#.*$/, '').trimEnd(), variables);
+  return Object.fromEntries(found);
+}
+
+function withoutByteOrderMark(text: string): string {
+  if (text.includes('\0')) throw new Error('expected UTF-8 text, found UTF-16 or binary data');
+  return text.replace(/^\uFEFF/, '');
+}
+
+/** Unknown escapes are kept, as in `"^\d+"` and `"C:\dir"`. */
+function unescaped(text: string): string {
+  return text.replace(
+    /\\(?:0(\d{0,3})|(.))/gs,
+    (whole, octal: string | undefined, next: string) => {
+      if (octal === undefined) return ESCAPES[next] ?? whole;
+      const isByte = /^[0-3][0-7]{2}$/.test(octal);
+      return isByte ? String.fromCharCode(Number.parseInt(octal, 8)) : `\\${octal}`;
+    },
+  );
 }

@@ -1,59 +1,74 @@
-// The environment of a service: from files, and what the Compose file says itself goes before them.
+// Environment variables: those of the project, for interpolation, and those of a service.
 
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { messageOf } from '../../base/errors.ts';
-import type { LocatedValue } from '../../yaml/located-value.ts';
-import { readEnvFile } from './env-file.ts';
-import { projectFile } from './project-file.ts';
+import type { ComposeValue, Environment } from './compose-value.ts';
+import { parseEnvFile, parseRawEnvFile } from './env-file.ts';
+import { longForm } from './merge.ts';
+import type { ProjectFiles, ProjectPath } from './project-file.ts';
 import type { ComposeContext } from './types.ts';
 
 type Values = Readonly<Record<string, string>>;
 
-export function readEnvironment(
-  files: LocatedValue | null,
-  own: LocatedValue | null,
-  context: ComposeContext,
-): Values {
-  const fromFiles = (files?.oneOrMore() ?? []).map((at) => {
-    const path = at.isMap ? at.field('path') : at;
-    if (path === null) throw at.problem('it lacks path', 'write it as path: ./store.env');
-    const isNeeded = at.field('required')?.flag() ?? true;
-    if (!isNeeded && !existsSync(resolve(context.folder, path.text()))) return {};
-    const file = projectFile(context.folder, path, path.text());
-    try {
-      return readEnvFile(file, context.environment);
-    } catch (error) {
-      throw path.problem(`${path.text()}: ${messageOf(error)}`, 'correct it there');
-    }
-  });
-  return Object.assign({}, ...fromFiles, readPairs(own, context)) as Values;
+/** Adds the variables of files such as `.env`. Those of `environment` take precedence. */
+export function withEnvFiles(
+  environment: Environment,
+  paths: readonly ProjectPath[],
+  files: ProjectFiles,
+): Environment {
+  const found = paths.reduce<Values>(
+    (earlier, path) =>
+      files.read(path, (text) => parseEnvFile(text, (name) => environment[name], earlier)),
+    {},
+  );
+  // Without a prototype, `$constructor` is an unset variable like any other.
+  return Object.assign(Object.create(null), found, environment);
+}
+
+/** `environment` takes precedence over `env_file`, even for a name that it leaves unset. */
+export function readEnvironment(service: ComposeValue, context: ComposeContext): Values {
+  const { files, findings, environment } = context;
+  const own = readPairs(service.field('environment'));
+  const outer = (name: string) => environment[name] ?? own.get(name);
+  let fromFiles: Values = {};
+  for (const entry of service.field('env_file')?.oneOrMore() ?? []) {
+    findings.attempt(() => {
+      const name = entry.isMap ? entry.field('path') : entry;
+      if (name === null)
+        throw entry.problem('env_file: expected a path', 'write it as path: ./app.env');
+      const format = entry.field('format');
+      if (format !== null && format.text() !== 'raw') throw format.invalid('raw');
+      const path = files.locate(name);
+      if (path.kind === 'missing' && entry.field('required')?.flag() === false) return;
+      const parse = format === null ? parseEnvFile : parseRawEnvFile;
+      fromFiles = files.read(path, (text) => parse(text, outer, fromFiles));
+    });
+  }
+  return definedValues([...Object.entries(fromFiles), ...own]);
 }
 
 /**
- * `NAME: value`, or a list of `NAME=value`. A name without a value is passed on from here, where it
- * has one.
+ * A map, or a list of `NAME=value`. A name without a value takes that of the shell or `.env`;
+ * `environment` replaces those of the file that has the name.
  */
 export function readPairs(
-  own: LocatedValue | null,
-  { environment }: Pick<ComposeContext, 'environment'>,
-): Values {
-  if (own === null) return {};
-  const given = own.isList
-    ? own.items().map((at): readonly [string, string | null] => {
-        const [name = '', ...value] = at.text().split('=');
-        return [name, at.text().includes('=') ? value.join('=') : null];
-      })
-    : own
-        .fields()
-        .map(([name, at]): readonly [string, string | null] => [
-          name,
-          at.value === null ? null : at.text(),
-        ]);
+  pairs: ComposeValue | null,
+  environment?: Environment,
+): ReadonlyMap<string, string | undefined> {
+  if (pairs === null) return new Map();
+  const { findings } = pairs.parts.origin;
+  const fields = longForm(pairs, 'environment').fields();
+  return new Map(
+    findings.each(fields, ([name, value]) => [
+      [
+        name,
+        value.isNull ? (environment ?? value.parts.origin.environment)[name] : value.text(),
+      ] as const,
+    ]),
+  );
+}
+
+/** The last entry for each name, unless it has no value. */
+export function definedValues(entries: Iterable<readonly [string, string | undefined]>): Values {
   return Object.fromEntries(
-    given.flatMap(([name, value]) => {
-      const found = value ?? environment[name];
-      return found === undefined ? [] : [[name, found]];
-    }),
+    [...new Map(entries)].flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])),
   );
 }

@@ -1,105 +1,71 @@
-// Variables in the values of a Compose file: `${VAR:-default}` and its relatives, as the Compose
-// specification has them (Interpolation).
+// Variables in Compose files and env files: `${VAR:-default}` and its relatives, with the same
+// results as compose-go. Errors never contain the text, which may be a secret.
 
-/** What stands for a name; undefined where nothing does. */
+/** The value of a variable; undefined if it is not set. */
 export type Variables = (name: string) => string | undefined;
 
-const NAME = /[A-Za-z_][A-Za-z0-9_]*/y;
+/** Receives the name of an unset variable, or null if the name may be part of a password. */
+export type OnUnset = (name: string | null) => void;
+
+/** `$$`, `$NAME`, `${NAME}`, `${NAME:-…}` up to the line's last brace, or a malformed `${`. */
+const REFERENCE = /\$(?:\$|([a-z_]\w*)|\{(?:([a-z_]\w*)(?:(:?[-+?])[^\n]*)?\})?)/gi;
 
 /**
- * The text with its variables put in; `$$` stands for `$`. `unset` is told of names that stand for
- * nothing and have no default. Throws an `Error` where a variable is required, or what follows a
- * `$` is none.
+ * Replaces the variables in a text. `$$` stands for `$`, and a `$` that starts no variable is kept.
+ * Throws an `Error` if a required variable is missing, or a `${` is malformed.
  */
 export function interpolate(
   text: string,
   variables: Variables,
-  unset: (name: string) => void = () => undefined,
+  onUnset: OnUnset = () => undefined,
 ): string {
-  return new Interpolation(text, variables, unset).read(false);
+  const expand = (part: string): string => interpolate(part, variables, onUnset);
+  return text.replace(
+    REFERENCE,
+    (
+      match,
+      bare: string | undefined,
+      braced: string | undefined,
+      operator: string | undefined,
+      offset: number,
+    ) => {
+      if (match === '$$') return '$';
+      const name = bare ?? braced;
+      if (name === undefined) {
+        throw new Error('invalid variable: expected a name and a closing brace after "${"');
+      }
+      const value = variables(name);
+      if (operator === undefined) {
+        const isDeliberate = braced !== undefined || looksDeliberate(name, text[offset - 1]);
+        if (value === undefined) onUnset(isDeliberate ? name : null);
+        return value ?? '';
+      }
+      const end = closingBrace(match);
+      const word = match.slice(`\${${name}${operator}`.length, end);
+      const isSet = value !== undefined && !(operator.startsWith(':') && value === '');
+      if (operator.endsWith('?') && !isSet) {
+        throw new Error(`${name} is required${word === '' ? '' : `: ${word}`}`);
+      }
+      const usesWord = operator.endsWith('+') ? isSet : !isSet;
+      return (usesWord ? expand(word) : (value ?? '')) + expand(match.slice(end + 1));
+    },
+  );
 }
 
-class Interpolation {
-  readonly #text: string;
-  readonly #variables: Variables;
-  readonly #unset: (name: string) => void;
-  #at = 0;
+/** False for the `$word` in `pa$word`. */
+function looksDeliberate(name: string, before = ''): boolean {
+  return /^[A-Z][A-Z_]*\d?$/.test(name) && !/\w/.test(before);
+}
 
-  constructor(text: string, variables: Variables, unset: (name: string) => void) {
-    this.#text = text;
-    this.#variables = variables;
-    this.#unset = unset;
+/** The index of the brace that closes the first one, or else of the last brace. */
+function closingBrace(reference: string): number {
+  let depth = 0;
+  for (let index = 0; index < reference.length; index++) {
+    if (reference[index] === '}' && --depth === 0) return index;
+    if (reference[index] !== '{') continue;
+    depth += 1;
+    // Compose does not count the character after an opening brace.
+    index += 1;
   }
-
-  /** Up to the end, or to the brace that closes a default. */
-  read(isInside: boolean): string {
-    let result = '';
-    while (this.#at < this.#text.length) {
-      const character = this.#text[this.#at] as string;
-      if (isInside && character === '}') return result;
-      this.#at += 1;
-      result += character === '$' ? this.#variable() : character;
-    }
-    return result;
-  }
-
-  #variable(): string {
-    if (this.#take('$')) return '$';
-    if (!this.#take('{')) return this.#valueOf(this.#name());
-    const name = this.#name();
-    const value = this.#variables(name);
-    const isEmptyToo = this.#take(':');
-    const isThere = value !== undefined && !(isEmptyToo && value === '');
-    const [operator] = ['-', '?', '+'].filter((each) => this.#take(each));
-    if (operator === undefined && isEmptyToo) throw this.#broken();
-    // What is not used must not complain either.
-    const isUsed = operator === '+' ? isThere : !isThere;
-    const word = operator === undefined ? '' : this.#word(isUsed);
-    if (!this.#take('}')) throw this.#broken();
-    if (operator === undefined) return this.#valueOf(name);
-    if (operator === '+') return isThere ? word : '';
-    if (isThere) return value;
-    if (operator === '-') return word;
-    throw new Error(`${name} is required${word === '' ? '' : `: ${word}`}`);
-  }
-
-  #word(isUsed: boolean): string {
-    if (isUsed) return this.read(true);
-    // Nothing is missing there.
-    const quiet = new Interpolation(
-      this.#text,
-      () => 'x',
-      () => undefined,
-    );
-    quiet.#at = this.#at;
-    const word = quiet.read(true);
-    this.#at = quiet.#at;
-    return word;
-  }
-
-  #valueOf(name: string): string {
-    const value = this.#variables(name);
-    if (value === undefined) this.#unset(name);
-    return value ?? '';
-  }
-
-  #name(): string {
-    NAME.lastIndex = this.#at;
-    const [name] = NAME.exec(this.#text) ?? [];
-    if (name === undefined) throw this.#broken();
-    this.#at += name.length;
-    return name;
-  }
-
-  #take(character: string): boolean {
-    if (this.#text[this.#at] !== character) return false;
-    this.#at += 1;
-    return true;
-  }
-
-  #broken(): Error {
-    return new Error(
-      'after a $ stands a name, {NAME} or {NAME:-default}; write $$ for the sign itself',
-    );
-  }
+  return reference.length - 1;
 }

@@ -1,136 +1,199 @@
-// What a service of a Compose file finds mounted: volumes, files of the project, secrets, configs.
+// The `volumes` of a service. No mount lets a service change the user's files, or read files outside
+// the project.
 
+import { createHash } from 'node:crypto';
+import { posix } from 'node:path';
 import type { ServerMount } from '../../runtime/implementation.ts';
-import type { LocatedValue } from '../../yaml/located-value.ts';
-import { readSize } from './amounts.ts';
-import { projectFile } from './project-file.ts';
-import type { ComposeContext } from './types.ts';
+import { sizeOf } from './amounts.ts';
+import type { ComposeValue } from './compose-value.ts';
+import { checkKeys } from './fields.ts';
+import { ENGINE_SOCKET } from './isolation.ts';
+import { isExternal } from './networks.ts';
+import { contains } from './project-file.ts';
+import type { ComposeContext, ComposeService } from './types.ts';
 
-/** Of `volumes`; those in memory by their options. */
+const SOCKET = /(^|[/\\])((docker|podman|containerd|crio)\.sock(\.raw)?|docker_engine)$/;
+const TIME_ZONE = ['/etc/localtime', '/etc/timezone', '/usr/share/zoneinfo'];
+/** The other options concern SELinux, propagation and macOS caching, and do not affect a test. */
+const OPTION = /^(ro|rw|z|Z|nocopy|cached|delegated|consistent|r?(shared|slave|private))$/;
+/** `[SOURCE:]TARGET[:OPTIONS]`. The source may start with a Windows drive. */
+const SHORT_FORM = /^(?:((?:[a-z]:(?=\\|\/.*:\/))?[^:]+):)?([^:]+)(?::([^:]+))?$/i;
+
 export interface Mounts {
   readonly mounts: readonly ServerMount[];
+  /** Mount options by target. */
   readonly tmpfs: Readonly<Record<string, string>>;
 }
 
-export function readVolumes(list: LocatedValue | null, context: ComposeContext): Mounts {
-  const mounts: ServerMount[] = [];
-  const tmpfs: Record<string, string> = {};
-  for (const at of list?.items() ?? []) {
-    const wanted = at.isMap ? longVolume(at) : shortVolume(at);
-    if (!wanted.target.startsWith('/')) {
-      throw at.problem(
-        `${wanted.target || 'it'} is no absolute path`,
-        'write it as data:/var/lib/data',
-      );
-    }
-    if (wanted.type === 'tmpfs') tmpfs[wanted.target] = wanted.options ?? '';
-    else mounts.push(mountOf(at, wanted, context));
-  }
-  return { mounts, tmpfs };
-}
-
-interface WantedVolume {
+interface Volume {
+  readonly at: ComposeValue;
   readonly type: string;
   readonly source: string | null;
+  /** The source as messages name it. */
+  readonly shown: string;
   readonly target: string;
   readonly isReadOnly: boolean;
-  readonly options?: string;
 }
 
-/** `data:/var/lib/data`, `./init.sql:/init.sql:ro`, `/var/lib/data` */
-function shortVolume(at: LocatedValue): WantedVolume {
-  const parts = at.text().split(':');
-  if (parts.length === 1)
-    return { type: 'volume', source: null, target: at.text(), isReadOnly: false };
-  const [source = '', target = '', mode = 'rw'] = parts;
-  const words = mode.split(',');
-  // Labels for SELinux mean nothing to what is only read.
-  const strange = words.find((word) => !['ro', 'rw', 'z', 'Z'].includes(word));
-  if (strange !== undefined || parts.length > 3) {
-    throw at.problem(`${at.text()} is no volume`, 'write it as SOURCE:TARGET, or SOURCE:TARGET:ro');
-  }
-  const type = /^[./~]/.test(source) ? 'bind' : 'volume';
-  return { type, source, target, isReadOnly: words.includes('ro') };
+export function readVolumes(service: ComposeValue, context: ComposeContext): Mounts {
+  const { findings } = context;
+  const listed = findings.each(service.field('volumes')?.items() ?? [], (at) => {
+    const volume = at.isMap ? longVolume(at) : shortVolume(at);
+    if (volume.target.startsWith('/')) return [{ ...volume, target: posix.resolve(volume.target) }];
+    throw at.problem(
+      'volumes: expected an absolute path in the container',
+      'write it as data:/var/lib/data',
+    );
+  });
+  const volumes = [...new Map(listed.map((volume) => [volume.target, volume])).values()];
+  const tmpfs = findings.each(volumes, ({ type, target, at }) =>
+    type === 'tmpfs' ? [[target, tmpfsOptions(at.field('tmpfs'))] as const] : [],
+  );
+  const mounts = findings.each(volumes, (volume) => {
+    if (volume.type === 'tmpfs') return [];
+    return volume.type === 'volume'
+      ? [namedVolume(volume, context)]
+      : bindMount(service.key, volume, context);
+  });
+  return { mounts, tmpfs: Object.fromEntries(tmpfs) };
 }
 
-const LONG_FIELDS = ['type', 'source', 'target', 'read_only', 'tmpfs'];
+function shortVolume(at: ComposeValue): Volume {
+  const [, source = null, target, mode = 'rw'] = SHORT_FORM.exec(at.text()) ?? [];
+  const options = mode.split(',');
+  if (target === undefined || !options.every((option) => OPTION.test(option))) {
+    throw at.invalid('SOURCE:TARGET or SOURCE:TARGET:ro');
+  }
+  const type = /^([./~\\]|[a-z]:)/i.test(source ?? '') ? 'bind' : 'volume';
+  const shown = at.written.replace(/:\/[^:}]*(:[\w,]+)?$/, '');
+  return { at, type, source, shown, target, isReadOnly: options.includes('ro') };
+}
 
-function longVolume(at: LocatedValue): WantedVolume {
-  const strange = at.fields().find(([name]) => !LONG_FIELDS.includes(name));
-  if (strange !== undefined) {
-    const hint = `of a volume there can be ${LONG_FIELDS.join(', ')}`;
-    throw at.keyProblem(strange[0], `${strange[0]} is not done here`, hint);
-  }
-  const type = at.field('type')?.text() ?? 'volume';
-  if (!['volume', 'bind', 'tmpfs'].includes(type)) {
-    throw at.problem(`there are no volumes of the type ${type} here`, 'take volume, bind or tmpfs');
-  }
-  const options = optionsOf(at.field('tmpfs'));
+function longVolume(at: ComposeValue): Volume {
+  checkKeys(at, [
+    'type',
+    'source',
+    'target',
+    'read_only',
+    'tmpfs',
+    'bind',
+    'volume',
+    'consistency',
+  ]);
+  const options = at.field('volume');
+  if (options !== null) checkKeys(options, [], ['nocopy', 'labels']);
+  const type = at.field('type');
+  if (type !== null && !['volume', 'bind', 'tmpfs'].includes(type.text()))
+    throw type.invalid('volume, bind or tmpfs');
+  const source = at.field('source');
   return {
-    ...{ type, source: at.field('source')?.text() ?? null },
+    // Paths start from the folder of the file that has this entry.
+    at,
+    type: type?.text() ?? 'volume',
+    source: source?.text() || null,
+    shown: source?.written ?? '',
     target: at.field('target')?.text() ?? '',
     isReadOnly: at.field('read_only')?.flag() ?? false,
-    ...(options === '' ? {} : { options }),
   };
 }
 
-function optionsOf(tmpfs: LocatedValue | null): string {
-  const options = (tmpfs?.fields() ?? []).map(([name, at]) => {
-    const bytes = name === 'size' ? readSize(at.text()) : null;
-    if (bytes !== null) return `size=${bytes}`;
-    if (name === 'mode') return `mode=${at.text()}`;
-    throw at.problem(`${name} ${at.text()} is none of a tmpfs`, 'write it as size: 64m');
-  });
-  return options.join(',');
+function tmpfsOptions(tmpfs: ComposeValue | null): string {
+  if (tmpfs === null) return '';
+  checkKeys(tmpfs, ['size', 'mode']);
+  const [size, mode] = [tmpfs.field('size'), tmpfs.field('mode')];
+  return [
+    ...(size === null ? [] : [`size=${sizeOf(size)}`]),
+    ...(mode === null ? [] : [`mode=${mode.whole(0, 0o7777).toString(8)}`]),
+  ].join(',');
 }
 
-function mountOf(
-  at: LocatedValue,
-  { type, source, target, isReadOnly }: WantedVolume,
-  { folder, volumes }: ComposeContext,
+function namedVolume(
+  { at, source, shown, target, isReadOnly }: Volume,
+  { tree, findings }: ComposeContext,
 ): ServerMount {
-  if (type === 'volume') {
-    if (source === null) return { target };
-    if (volumes.has(source)) return { target, volume: source, isReadOnly };
+  if (source === null) return { target };
+  const declared = new Map(tree.field('volumes')?.fields()).get(source);
+  if (declared === undefined) {
     throw at.problem(
-      `there is no volume ${source}`,
-      `name it under volumes: at the top of the file`,
+      `there is no volume ${shown}`,
+      'declare it under the top-level volumes, or start a path with ./',
     );
   }
-  if (!isReadOnly) {
-    const hint = 'add :ro, or keep data in a named volume';
-    throw at.problem(`nodes may not write to ${source}: all runs would share it`, hint);
+  const options = declared.field('driver_opts');
+  if (options !== null && /\br?bind\b/.test(options.field('o')?.text() ?? '')) {
+    const message = `driver_opts binds the volume ${source} to a folder of the host, which a run would change`;
+    throw options.atKey.problem(
+      message,
+      'remove driver_opts, or mount a folder of the project: ./data:/data',
+    );
   }
-  return { target, path: projectFile(folder, at, source ?? ''), isReadOnly };
+  const hasDriver = options !== null || (declared.field('driver')?.text() ?? 'local') !== 'local';
+  if (hasDriver || isExternal(declared) || declared.field('name') !== null) {
+    findings.note(declared, `the volume ${source} is replaced by an empty one for each run`);
+  }
+  return { target, volume: source, isReadOnly };
 }
 
-const GRANT_FIELDS = ['source', 'target'];
-
-/** `secrets` and `configs` of a service: each a file that is only read. */
-export function readGranted(
-  kind: 'secrets' | 'configs',
-  list: LocatedValue | null,
-  { files }: ComposeContext,
+function bindMount(
+  service: string,
+  { at, source, shown, target, isReadOnly }: Volume,
+  { files, findings }: ComposeContext,
 ): readonly ServerMount[] {
-  return (list?.items() ?? []).map((at) => {
-    const strange = at.isMap
-      ? at.fields().find(([name]) => !GRANT_FIELDS.includes(name))
-      : undefined;
-    if (strange !== undefined) {
-      const hint = 'there can be source and target; all may read it';
-      throw at.keyProblem(strange[0], `${strange[0]} is not done here`, hint);
-    }
-    const source = at.isMap ? (at.field('source')?.text() ?? '') : at.text();
-    const path = files[kind].get(source);
-    if (path === undefined) {
-      throw at.problem(
-        `there is none of the ${kind} named ${source}`,
-        `name it under ${kind}: at the top`,
-      );
-    }
-    const wanted = at.isMap ? at.field('target')?.text() : undefined;
-    const usual = kind === 'secrets' ? '/run/secrets' : '';
-    const target = wanted?.startsWith('/') ? wanted : `${usual}/${wanted ?? source}`;
-    return { target, path, isReadOnly: true };
+  if (source === null) throw at.problem('a bind mount needs a source');
+  const found = files.locate(at, source, shown);
+  const { path, real, kind } = found;
+  if (SOCKET.test(path) || SOCKET.test(real)) {
+    findings.refuse(service, at, ENGINE_SOCKET);
+    return [];
+  }
+  if (TIME_ZONE.some((zone) => contains(zone, path))) {
+    findings.note(at, `${shown} is not mounted: services keep the time zone of their image`);
+    return [];
+  }
+  if (kind === 'special') {
+    findings.refuse(
+      service,
+      at,
+      `${shown} is a socket, a device or another special file of the host`,
+    );
+    return [];
+  }
+  if (kind === 'file') files.require(found, 'file');
+  if (!found.isInside || /^[a-z]:/i.test(source)) {
+    findings.note(at, `${shown} is outside of the project: an empty volume takes its place`);
+    const volume = `outside-${createHash('sha256').update(real).digest('hex').slice(0, 12)}`;
+    return [{ target, volume, isReadOnly }];
+  }
+  if (kind === 'missing')
+    findings.note(at, `${shown} does not exist: each run starts with an empty folder`);
+  else if (isReadOnly) return [{ target, path: real, isReadOnly }];
+  else
+    findings.note(at, 'writable bind mounts are copied for each run, so your files do not change');
+  return [{ target, copyOf: real, isReadOnly }];
+}
+
+/**
+ * Turns a read-only bind mount into a mount of the run's copy if a service writes to the same files,
+ * so that it sees the changes, or if the engine would have to create a mount point in it.
+ */
+export function withSharedCopies(services: readonly ComposeService[]): readonly ComposeService[] {
+  const written = services
+    .flatMap(({ process }) => process.container?.mounts ?? [])
+    .flatMap(({ copyOf, isReadOnly }) => (copyOf === undefined || isReadOnly ? [] : [copyOf]));
+  return services.map((service) => {
+    const { container } = service.process;
+    if (container === undefined) return service;
+    const targets = [
+      ...container.mounts.map(({ target }) => target),
+      ...Object.keys(container.tmpfs),
+    ];
+    const mounts = container.mounts.map((mount): ServerMount => {
+      const { path, target } = mount;
+      if (path === undefined || service.grantedTargets.includes(target)) return mount;
+      const isWritten = written.some((other) => contains(other, path) || contains(path, other));
+      const hasMountPoint = targets.some((other) => other !== target && contains(target, other));
+      return isWritten || hasMountPoint ? { target, copyOf: path, isReadOnly: true } : mount;
+    });
+    return { ...service, process: { ...service.process, container: { ...container, mounts } } };
   });
 }

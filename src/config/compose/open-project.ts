@@ -50,14 +50,16 @@ export function projectOfSystem(
 }
 
 /**
- * `paths` are absolute. The files of a list are merged in its order, as with several `-f`. Throws
- * an `InputError` that lists all problems.
+ * `paths` are absolute. The files of a list are merged in its order, as with several `-f`. A single
+ * path also brings in the override file that Compose would add. Throws an
+ * `InputError` that lists all problems.
  */
 export function openProject(
   paths: string | readonly string[],
   choices: ProjectChoices = {},
 ): ComposeProject {
-  const [path = ''] = [paths].flat();
+  const [path = '', ...overrides] = [paths].flat();
   const file = new LocatedFile(shownFile(path), readConfigText(path));
-  return readProject({ file, folder: dirname(path), environment: process.env, ...choices });
+  const source = { file, folder: dirname(path), environment: process.env, ...choices };
+  return readProject(typeof paths === 'string' ? source : { ...source, overrides });
 }

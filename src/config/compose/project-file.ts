@@ -1,31 +1,103 @@
-// Files and folders that a Compose file names: they must be there, and inside of the project, also
-// behind symbolic links.
+// Locates the paths that a Compose file names. Nothing outside the project is ever read, not even
+// through a symbolic link.
 
-import { realpathSync } from 'node:fs';
-import { isAbsolute, relative, resolve, sep } from 'node:path';
-import type { LocatedValue } from '../../yaml/located-value.ts';
+import { readFileSync, readlinkSync, realpathSync, type Stats, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { messageOf } from '../../base/errors.ts';
+import type { ComposeValue } from './compose-value.ts';
 
-/** The absolute path. Throws an `InputError` where there is no such file, or it is outside. */
-export function projectFile(folder: string, at: LocatedValue, path: string): string {
-  const wanted = resolve(folder, path);
-  if (/(^|\/)docker\.sock$/.test(wanted)) {
-    const hint = 'leave the service out; what can start containers can end those of the test too';
-    throw at.problem("the engine's socket is not handed on", hint);
-  }
-  const outside = (what: string) =>
-    at.problem(`${path} ${what}`, `copy what is needed into ${folder}`);
-  if (isOutside(folder, wanted)) throw outside('is outside of the project');
-  let real: string;
-  try {
-    real = realpathSync(wanted);
-  } catch {
-    throw at.problem(`there is no ${path}`, `it is looked for in ${folder}`);
-  }
-  if (isOutside(realpathSync(folder), real)) throw outside('leads out of the project');
-  return wanted;
+/** Far more than any Compose file, env file or Dockerfile has. */
+const BYTES_MAX = 4 * 1024 * 1024;
+const LINKS_MAX = 40;
+
+export interface ProjectPath {
+  /** Absolute, with symbolic links kept. */
+  readonly path: string;
+  /** Absolute, with symbolic links resolved. */
+  readonly real: string;
+  readonly isInside: boolean;
+  readonly kind: 'file' | 'folder' | 'missing' | 'special';
+  /** As messages name it. */
+  readonly shown: string;
+  readonly at: ComposeValue;
 }
 
-function isOutside(folder: string, path: string): boolean {
+export class ProjectFiles {
+  readonly #root: string;
+
+  constructor(root: string) {
+    this.#root = realPathOf(root);
+  }
+
+  /** `name` is relative to the folder of `at`, and is its text by default. */
+  locate(at: ComposeValue, name = at.text(), shown = at.written): ProjectPath {
+    const path = resolve(at.parts.origin.folder, name.replace(/^~(?=\/|$)/, homedir));
+    const real = realPathOf(path);
+    return { path, real, isInside: contains(this.#root, real), kind: kindOf(real), shown, at };
+  }
+
+  /** Returns the absolute path. Throws an `InputError` unless it is of this kind and inside. */
+  require({ path, isInside, kind, shown, at }: ProjectPath, expected: 'file' | 'folder'): string {
+    if (!isInside) {
+      const how = contains(this.#root, path) ? 'leads out of' : 'is outside of';
+      const hint = `copy it into ${this.#root}, or put ordeal.yaml in a folder that contains both`;
+      throw at.problem(`${shown} ${how} the project`, hint);
+    }
+    if (kind === 'missing') {
+      throw at.problem(`there is no ${shown}`, `paths start from ${at.parts.origin.folder}`);
+    }
+    if (kind !== expected) throw at.problem(`${shown} is not a ${expected}`);
+    return path;
+  }
+
+  /** Applies `parse` to the text of a file of the project. Throws an `InputError`. */
+  read<T = string>(file: ProjectPath, parse: (text: string) => T): T {
+    const path = this.require(file, 'file');
+    try {
+      if (statSync(path).size > BYTES_MAX) throw new Error('the file is larger than 4 MiB');
+      return parse(readFileSync(path, 'utf8'));
+    } catch (error) {
+      throw file.at.problem(`${file.shown}: ${messageOf(error)}`);
+    }
+  }
+}
+
+/** Whether `path` is `folder` or lies below it. */
+export function contains(folder: string, path: string): boolean {
   const way = relative(folder, path);
-  return way === '..' || way.startsWith(`..${sep}`) || isAbsolute(way);
+  return way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
+}
+
+/** Also resolves paths that do not exist yet, and links to such paths. */
+function realPathOf(path: string, links = 0): string {
+  try {
+    return realpathSync.native(path);
+  } catch {
+    if (dirname(path) === path) return path;
+    const inRealFolder = join(realPathOf(dirname(path), links), basename(path));
+    const target = links < LINKS_MAX ? linkTargetOf(inRealFolder) : null;
+    return target === null
+      ? inRealFolder
+      : realPathOf(resolve(dirname(inRealFolder), target), links + 1);
+  }
+}
+
+function linkTargetOf(path: string): string | null {
+  try {
+    return readlinkSync(path);
+  } catch {
+    return null;
+  }
+}
+
+function kindOf(path: string): ProjectPath['kind'] {
+  let stats: Stats;
+  try {
+    stats = statSync(path);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ELOOP' ? 'special' : 'missing';
+  }
+  if (stats.isDirectory()) return 'folder';
+  return stats.isFile() ? 'file' : 'special';
 }

@@ -1,7 +1,9 @@
 // A Compose file as it was understood.
 
 import type { Dependency, ServerProcess } from '../../runtime/implementation.ts';
-import type { LocatedValue } from '../../yaml/located-value.ts';
+import type { ComposeValue, Environment } from './compose-value.ts';
+import type { Findings } from './findings.ts';
+import type { ProjectFiles } from './project-file.ts';
 
 export interface ComposeProject {
   /** What it is called; null: as its folder. */
@@ -9,7 +11,7 @@ export interface ComposeProject {
   readonly services: ReadonlyMap<string, ComposeService>;
   /** What of the file is not done, with its place and why: `docker-compose.yml:7:5: …`. */
   readonly notes: readonly string[];
-  /** The IPv4 subnets of its networks' `ipam`. */
+  /** The IPv4 subnets that hold the fixed addresses of its services. */
   readonly subnets?: readonly string[];
 }
 
@@ -24,7 +26,7 @@ export interface ProjectChoices {
 export interface ComposeService {
   readonly name: string;
   /** For complaints. */
-  readonly at: LocatedValue;
+  readonly at: ComposeValue;
   readonly replicas: number;
   readonly process: ServerProcess;
   /** Where it listens, as far as the file, its Dockerfile or its image's name tell. */
@@ -33,6 +35,8 @@ export interface ComposeService {
   readonly aliases: readonly string[];
   /** Its `ipv4_address` in each network that has one. */
   readonly fixedAddresses?: readonly string[];
+  /** The mount targets of its secrets and configs. */
+  readonly grantedTargets: readonly string[];
   readonly after: readonly ServiceDependency[];
 }
 
@@ -45,14 +49,10 @@ export interface ServiceDependency {
 
 /** What the services of a file are read with. */
 export interface ComposeContext {
-  /** The absolute path of the folder that the file's paths start from. */
-  readonly folder: string;
-  /** Of this machine, by name; what is passed on without a value. */
-  readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Takes down something that is not done. */
-  readonly note: (at: LocatedValue, text: string) => void;
-  /** Files of the top-level `secrets` and `configs`, by name. */
-  readonly files: Readonly<Record<'secrets' | 'configs', ReadonlyMap<string, string>>>;
-  /** Names of the top-level `volumes`. */
-  readonly volumes: ReadonlySet<string>;
+  /** The merged content of all files. */
+  readonly tree: ComposeValue;
+  /** The variables of the shell and of `.env`. */
+  readonly environment: Environment;
+  readonly files: ProjectFiles;
+  readonly findings: Findings;
 }

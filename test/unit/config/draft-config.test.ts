@@ -68,6 +68,8 @@ it('nothing', async () => {
 it('a Compose file with a mistake', async () => {
   const text = 'services:\n  a:\n    image: x\n    privileged: true\n';
   const folder = folderWith('broken', { 'compose.yaml': text });
-  await expect(draftConfig(folder, askPort)).rejects.toThrow('compose.yaml:4:5: privileged');
+  await expect(draftConfig(folder, askPort)).rejects.toThrow(
+    'cannot be isolated: it is privileged',
+  );
   expect(existsSync(join(folder, 'ordeal.yaml'))).toBe(false);
 });

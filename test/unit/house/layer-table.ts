@@ -224,7 +224,7 @@ export const layers: readonly Layer[] = [
       'src/node/',
       ...runtimeTypes,
     ],
-    packages: ['jiti'],
+    packages: ['jiti', 'yaml'],
     builtins: 'all',
   },
   {

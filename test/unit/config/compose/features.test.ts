@@ -1,7 +1,7 @@
 // Every word of the Compose specification that Ordeal knows, with what it comes to; and what is
 // refused, with its line.
 
-import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readProject } from '../../../../src/config/compose/read-project.ts';
@@ -216,34 +216,41 @@ for (const [feature, fields, wanted, top] of done) {
 }
 
 it.each([
-  ['privileged: true', '5:5: privileged cannot be done here'],
-  ['network_mode: host', '5:5: network_mode cannot be done here'],
-  ['pid: host', '5:5: pid cannot be done here'],
-  ['sysctls: {a: 1}', '5:5: sysctls is not done here'],
-  ['enviroment: {A: 1}', '5:5: enviroment is not done here'],
-  ['cap_add: [NET_ADMIN]', '5:15: no node may have NET_ADMIN'],
-  ['cap_add: [cap_sys_admin]', '5:15: no node may have SYS_ADMIN'],
-  ['cap_add: [ALL]', '5:15: no node may have ALL'],
-  ['volumes: ["./init.sql:/init.sql"]', '5:15: nodes may not write to ./init.sql'],
-  ['volumes: ["../up:/up:ro"]', '5:15: ../up is outside of the project'],
-  ['volumes: ["/etc:/up:ro"]', '5:15: /etc is outside of the project'],
-  ['volumes: ["./etc:/up:ro"]', '5:15: ./etc leads out of the project'],
-  ['volumes: ["./none:/up:ro"]', '5:15: there is no ./none'],
-  ['volumes: ["/var/run/docker.sock:/s:ro"]', "5:15: the engine's socket is not handed on"],
+  ['privileged: true', '5:5: kv cannot be isolated: it is privileged'],
+  ['network_mode: host', "5:5: kv cannot be isolated: it uses the host's network"],
+  ['network_mode: service:db', '5:5: kv cannot be isolated: network_mode is service:db'],
+  ['pid: host', '5:5: kv cannot be isolated: it shares the process namespace of the host'],
+  ['ipc: service:db', '5:5: kv cannot be isolated: it shares the IPC namespace of another'],
+  ['gpus: all', '5:5: kv cannot be isolated: it uses devices of the host'],
+  ['use_api_socket: true', "5:5: kv cannot be isolated: it has the container engine's socket"],
+  ['sysctls: {vm.swappiness: 1}', '5:15: kv cannot be isolated: the sysctl vm.swappiness is not'],
+  ['security_opt: [seccomp=unconfined]', '5:20: kv cannot be isolated: security_opt seccomp'],
+  ['extra_hosts: ["h:host-gateway"]', '5:19: kv cannot be isolated: host-gateway'],
+  ['extra_hosts: [h]', '5:19: extra_hosts: expected NAME=ADDRESS, got "h"'],
+  ['enviroment: {A: 1}', '5:5: kv.enviroment is not a supported field'],
+  ['volumes_from: [db]', '5:5: volumes_from is not supported'],
+  ['cap_add: [NET_ADMIN]', '5:15: kv cannot be isolated: the capability NET_ADMIN'],
+  ['cap_add: [ALL]', '5:15: kv cannot be isolated: the capability ALL'],
+  ['volumes: ["./etc/passwd:/up:ro"]', '5:15: ./etc/passwd leads out of the project'],
+  ['volumes: ["/var/run/docker.sock:/s:ro"]', '5:15: kv cannot be isolated: it has the container'],
   ['volumes: ["data:/data"]', '5:15: there is no volume data'],
-  ['volumes: [{type: npipe, target: /x}]', '5:15: there are no volumes of the type npipe'],
+  ['volumes: [".:/data:r0"]', '5:15: volumes: expected SOURCE:TARGET or SOURCE:TARGET:ro'],
+  ['volumes: [{type: npipe, target: /x}]', '5:22: type: expected volume, bind or tmpfs'],
   ['depends_on: [dB]', '5:17: kv depends on dB, which is not there'],
+  ['links: [dB]', '5:12: kv depends on dB, which is not there'],
+  ['links: ["db:kv"]', '5:13: the name kv would stand for both kv and db'],
   ['depends_on: [kv]', '5:17: kv waits for itself'],
-  ['depends_on: {db: {condition: healthy}}', '5:34: healthy is no condition'],
-  ['ports: [99999]', '5:13: 99999 is no port'],
+  ['depends_on: {db: {condition: healthy}}', '5:34: condition: expected one of service_started'],
+  ['ports: [99999]', '5:13: ports: expected a port such as "8080" or "8080:80", got "99999"'],
   ["command: 'a \"b'", '5:14: the quote " is not closed'],
   // biome-ignore lint/suspicious/noTemplateCurlyInString: it is that of the file.
   ['command: "${NOT_SET:?say it}"', '5:14: NOT_SET is required: say it'],
-  ['healthcheck: {tests: x}', '5:19: healthcheck.tests is not known'],
+  ['healthcheck: {tests: x}', '5:19: healthcheck.tests is not a supported field'],
   ['deploy: {replicas: many}', '5:24: replicas: expected an integer'],
-  ['deploy: {placement: {}}', '5:14: deploy.placement is not done here'],
-  ['build: {ssh: default}', '4:13: build.ssh is not done here'],
-  ['networks: {back: {ipv4_address: 1.2.3.4}}', '5:23: ipv4_address of a network'],
+  ['build: {ssh: default}', '4:13: build.ssh is not a supported field'],
+  ['build: https://example.test/a.git', '4:12: remote build contexts are not supported'],
+  ['networks: {back: {ipv4_address: 1.2.3}}', '5:37: ipv4_address: expected an IPv4 address'],
+  ['networks: {back: {ipv4_address: 10.0.0.2}}\nscale: 2', '5:37: the 2 replicas of kv cannot'],
   ['image: a:1\nimage: a:2', '5:5: not YAML: Map keys must be unique'],
 ])('refuses %s', (fields, message) => {
   expect(() => serviceOf(fields)).toThrow(`compose.yaml:${message}`);
@@ -254,8 +261,8 @@ it('says what it leaves out, once for each reason', () => {
     'services:\n  a: {image: a, restart: always, tty: true}\n  b: {image: b, restart: always}\n  c: {image: c, restart: no}',
   );
   expect(notes).toEqual([
-    'compose.yaml:2:26: restart is left out: a node that a fault has killed must stay down until it is started again (and at 2 more places)',
-    'compose.yaml:2:39: tty is left out: nobody types here',
+    'compose.yaml:2:26: restart is left out: a killed node must stay down until the test restarts it (and at 2 more places)',
+    'compose.yaml:2:39: tty is left out: a test is not interactive',
   ]);
 });
 
@@ -269,16 +276,34 @@ it.each([
 
 it('refuses capabilities, however they are written', () => {
   for (const name of ['CAP_CAP_NET_ADMIN', 'SYS_MODULE', 'sys_rawio', 'BPF']) {
-    expect(() => serviceOf(`cap_add: [${name}]`)).toThrow('no node may have');
+    expect(() => serviceOf(`cap_add: [${name}]`)).toThrow('cannot be isolated: the capability');
   }
 });
 
-it('says that a file beside it is not merged', () => {
-  const override = join(folder, 'compose.override.yaml');
-  writeFileSync(override, '');
-  const { notes } = read('services: { a: { image: a } }');
-  rmSync(override);
-  expect(notes.join()).toContain('compose.override.yaml is left out');
+it('accepts harmless values of fields that can break isolation', () => {
+  const fields = 'privileged: false\nnetwork_mode: bridge\nipc: shareable\ndevices: []\ncpus: 2';
+  expect(serviceOf(fields)).toMatchObject({ name: 'kv' });
+});
+
+it('keeps the subnet of a fixed address, and checks that the address is in it', () => {
+  const project = (address: string, network: string) =>
+    read(
+      `services: { a: { image: a, networks: { n: { ipv4_address: ${address} } } } }\nnetworks: { n: ${network} }`,
+    );
+  const ipam = '{ ipam: { config: [{ subnet: 10.5.0.0/16 }, { subnet: "fd00::/64" }] } }';
+  expect(project('10.5.1.2', ipam).subnets).toEqual(['10.5.0.0/16']);
+  expect(project('10.5.1.2', '{ external: true }').subnets).toEqual(['10.5.1.0/24']);
+  expect(() => project('10.6.1.2', ipam)).toThrow('expected an address in 10.5.0.0/16');
+});
+
+it("refuses the host's network under another name, and volumes that bind a host folder", () => {
+  expect(() => serviceOf('networks: [n]', 'networks: {n: {external: true, name: host}}')).toThrow(
+    "the host's network",
+  );
+  const bind = 'volumes: {v: {driver_opts: {type: none, o: bind, device: /srv}}}';
+  expect(() => serviceOf('volumes: ["v:/v"]', bind)).toThrow(
+    '1:15: driver_opts binds the volume v',
+  );
 });
 
 it('wants a service to start', () => {

@@ -47,9 +47,10 @@ it.each([
   expect(() => put(text)).toThrow(new Error(message));
 });
 
-it.each(['5%', '% SET', '%{SET', '%{SET!}', '%{SET:x}', '%{}', '%-'])(
-  '%s is no variable',
-  (text) => {
-    expect(() => put(text)).toThrow('after a $ stands a name');
-  },
-);
+it.each(['%{SET', '%{SET!}', '%{SET:x}', '%{}'])('%s is malformed', (text) => {
+  expect(() => put(text)).toThrow('invalid variable');
+});
+
+it('does not name an unset variable that may be part of a password', () => {
+  expect(put('pa%sword PA%SWORD %2a%10%N9qo8').unset).toEqual([null, null, null]);
+});

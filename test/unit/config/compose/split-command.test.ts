@@ -1,5 +1,5 @@
-// Commands are taken apart as the shell does it, for texts in which nothing but words, quotes and
-// backslashes means anything.
+// Commands are taken apart as the shell does it, for texts in which nothing but words and quotes
+// means anything. For backslashes and operators, Compose differs: see differential.test.ts.
 
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
@@ -7,20 +7,7 @@ import { expect, it } from 'vitest';
 import { splitCommand } from '../../../../src/config/compose/split-command.ts';
 import { scaled } from '../../../support/tiers.ts';
 
-const pieces = fc.constantFrom(
-  'a',
-  'bc',
-  ' ',
-  '  ',
-  "'",
-  '"',
-  '\\',
-  "'x y'",
-  '"x y"',
-  '\\ ',
-  '-p',
-  '=',
-);
+const pieces = fc.constantFrom('a', 'bc', ' ', '  ', "'", '"', "'x y'", '"x y"', '-p', '=');
 const texts = fc.array(pieces, { maxLength: 12 }).map((all) => all.join(''));
 
 /** Null where the shell finds a quote that is not closed. */
@@ -35,17 +22,15 @@ function byShell(text: string): readonly string[] | null {
 
 function byUs(text: string): readonly string[] | null {
   try {
-    return splitCommand(text);
+    return splitCommand(text).words;
   } catch {
     return null;
   }
 }
 
 it('splits as sh does', () => {
-  // A backslash at the very end waits for a next line in a shell.
-  const whole = texts.filter((text) => !/\\$/.test(text));
   fc.assert(
-    fc.property(whole, (text) => {
+    fc.property(texts, (text) => {
       expect(byUs(text)).toEqual(byShell(text));
     }),
     { numRuns: scaled(200, 50) },
@@ -53,6 +38,10 @@ it('splits as sh does', () => {
 });
 
 it('knows what people write', () => {
-  expect(splitCommand(`sh -c 'echo "a b" > /tmp/x'`)).toEqual(['sh', '-c', 'echo "a b" > /tmp/x']);
-  expect(splitCommand('redis-server  --save ""')).toEqual(['redis-server', '--save', '']);
+  expect(splitCommand(`sh -c 'echo "a b" > /tmp/x'`).words).toEqual([
+    'sh',
+    '-c',
+    'echo "a b" > /tmp/x',
+  ]);
+  expect(splitCommand('redis-server  --save ""').words).toEqual(['redis-server', '--save', '']);
 });

@@ -1,4 +1,4 @@
-# refused: 7:15: no node may have NET_ADMIN
+# refused: 7:15: zookeeper cannot be isolated: the capability NET_ADMIN
 services:
   vpn: { image: "example/vpn:1" }
   zookeeper:

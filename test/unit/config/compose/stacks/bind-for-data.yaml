@@ -1,4 +1,4 @@
-# refused: 6:9: nodes may not write to ./data
+# nodes: mongo
 services:
   mongo:
     image: mongo:7

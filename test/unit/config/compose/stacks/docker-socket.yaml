@@ -1,4 +1,4 @@
-# refused: 7:9: the engine's socket is not handed on
+# refused: 7:9: traefik cannot be isolated: it has the container engine's socket
 services:
   traefik:
     image: traefik:v3

@@ -1,4 +1,4 @@
-# refused: 8:5: extends cannot be done here
+# nodes: base roach1
 services:
   base:
     image: cockroachdb/cockroach:v24.1.0

@@ -1,4 +1,4 @@
-# refused: 7:20: external of volume data is not done here
+# nodes: minio
 services:
   minio:
     image: minio/minio

@@ -1,4 +1,4 @@
-# refused: 5:5: devices cannot be done here
+# refused: 5:5: store cannot be isolated: it uses devices of the host
 services:
   store:
     image: example/store

@@ -1,4 +1,4 @@
-# refused: 2:10: include is not done here
+# refused: 2:11: there is no ./database.yaml
 include: [./database.yaml]
 services:
   app: { image: "app:1" }

@@ -1,4 +1,4 @@
-# refused: 16:5: network_mode cannot be done here
+# refused: 16:5: ui cannot be isolated: network_mode is service:kafka
 services:
   kafka:
     image: apache/kafka:3.8.0

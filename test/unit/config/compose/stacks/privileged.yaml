@@ -1,4 +1,4 @@
-# refused: 6:5: privileged cannot be done here
+# refused: 6:5: ceph cannot be isolated: it is privileged
 services:
   ceph:
     image: example/ceph:18

@@ -1,4 +1,4 @@
-# refused: 7:11: ipam of network consul is not done here
+# nodes: consul1
 services:
   consul1:
     image: hashicorp/consul:1.19

@@ -1,4 +1,4 @@
-# refused: 6:28: deploy.placement is not done here
+# nodes: nats-1 nats-2 nats-3
 services:
   nats:
     image: nats:2.10

@@ -1,0 +1,55 @@
+// The settings of a service's container.
+
+import type { ContainerSettings, Ulimit } from '../../runtime/implementation.ts';
+import { sizeOf } from './amounts.ts';
+import type { ComposeValue } from './compose-value.ts';
+import { readCapabilities, readExtraHosts, readSecurityOptions, readSysctls } from './isolation.ts';
+import { readVolumes } from './mounts.ts';
+import type { ComposeContext } from './types.ts';
+
+export function readContainer(service: ComposeValue, context: ComposeContext): ContainerSettings {
+  const { findings } = context;
+  const field = <T>(name: string, read: (at: ComposeValue) => T): T | undefined => {
+    const at = service.field(name);
+    return at === null ? undefined : findings.attempt(() => read(at));
+  };
+  const volumes = field('volumes', () => readVolumes(service, context));
+  const workingDir = field('working_dir', (at) => at.text());
+  const platform = field('platform', (at) => at.text());
+  const hasInit = field('init', (at) => at.flag());
+  const isReadOnly = field('read_only', (at) => at.flag());
+  const shmBytes = field('shm_size', sizeOf);
+  const extraHosts = field('extra_hosts', () => readExtraHosts(service, context));
+  const sysctls = field('sysctls', () => readSysctls(service, context));
+  const securityOptions = field('security_opt', () => readSecurityOptions(service, context));
+  return {
+    capAdd: field('cap_add', () => readCapabilities(service, context)) ?? [],
+    capDrop: field('cap_drop', (at) => at.items().map((name) => name.text())) ?? [],
+    ulimits:
+      field('ulimits', (at) => findings.each(at.fields(), ([, limit]) => [ulimitOf(limit)])) ?? [],
+    tmpfs: { ...volumes?.tmpfs, ...field('tmpfs', tmpfsOf) },
+    mounts: volumes?.mounts ?? [],
+    ...(workingDir ? { workingDir } : {}),
+    ...(platform ? { platform } : {}),
+    ...(hasInit ? { hasInit } : {}),
+    ...(isReadOnly ? { isReadOnly } : {}),
+    ...(shmBytes ? { shmBytes } : {}),
+    ...(extraHosts ? { extraHosts } : {}),
+    ...(sysctls ? { sysctls } : {}),
+    ...(securityOptions ? { securityOptions } : {}),
+  };
+}
+
+function tmpfsOf(at: ComposeValue): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    at.oneOrMore().map((each) => {
+      const [path = '', ...options] = each.text().split(':');
+      return [path, options.join(':')];
+    }),
+  );
+}
+
+function ulimitOf(at: ComposeValue): Ulimit {
+  const limit = (name: string) => (at.field(name) ?? at).whole(-1, Number.MAX_SAFE_INTEGER);
+  return { name: at.key, soft: limit('soft'), hard: limit('hard') };
+}

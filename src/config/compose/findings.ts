@@ -1,0 +1,77 @@
+// Collects the problems and notes of a Compose project, so that all are reported at once.
+
+import { InputError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
+
+/** Anything that has a position: `compose.yaml:12:5`. */
+interface Placed {
+  readonly place: string;
+}
+
+export class Findings {
+  /** By message: an anchor can bring the same problem into several services. */
+  readonly #problems = new Map<string, InputError>();
+  /** The places of each note. */
+  readonly #notes = new Map<string, Set<string>>();
+  readonly #refusedServices = new Set<string>();
+
+  note({ place }: Placed, text: string): void {
+    this.#notes.set(text, (this.#notes.get(text) ?? new Set<string>()).add(place));
+  }
+
+  report(problem: InputError): void {
+    this.#problems.set(problem.message, problem);
+  }
+
+  /** Reports a service that cannot run in a test. The hint shows how to leave it out. */
+  refuse(service: string, { place }: Placed, reason: string): void {
+    this.#refusedServices.add(service);
+    this.report(new InputError({ message: `${place}: ${service} cannot be isolated: ${reason}` }));
+  }
+
+  /** The result of `read`, or undefined if it throws an `InputError`, which is reported. */
+  attempt<T>(read: () => T): T | undefined {
+    try {
+      return read();
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      this.report(error);
+      return undefined;
+    }
+  }
+
+  /** Like `flatMap`, but an item with a problem is reported and skipped. */
+  each<T, R>(items: readonly T[], read: (item: T) => readonly R[]): readonly R[] {
+    return items.flatMap((item) => this.attempt(() => read(item)) ?? []);
+  }
+
+  get notes(): readonly string[] {
+    return [...this.#notes].map(([text, [place, ...others]]) => {
+      const more = others.length === 0 ? '' : ` (and at ${count(others.length, 'more place')})`;
+      return `${place}: ${text}${more}`;
+    });
+  }
+
+  /** Throws one `InputError` for all problems. `without` are the services already left out. */
+  throwProblems(without: readonly string[]): void {
+    const problems = [...this.#problems.values()].sort((a, b) =>
+      a.message.localeCompare(b.message, 'en', { numeric: true }),
+    );
+    const [first] = problems;
+    if (first === undefined) return;
+    const hint = this.#refusedServices.size === 0 ? undefined : this.#leaveOutHint(without);
+    if (problems.length === 1 && hint === undefined) throw first;
+    const lines = problems.flatMap(({ message, hint: fix }) =>
+      fix === undefined ? [`  ${message}`] : [`  ${message}`, `    hint: ${fix}`],
+    );
+    const list = [`the Compose project has ${problems.length} problems:`, ...lines].join('\n');
+    const message = problems.length === 1 ? first.message : list;
+    throw new InputError(hint === undefined ? { message } : { message, hint });
+  }
+
+  #leaveOutHint(without: readonly string[]): string {
+    const names = [...without, ...this.#refusedServices];
+    const field = `"without: [${names.join(', ')}]"`;
+    return `to test the other services, run "ordeal init --without ${names.join(',')}", or add ${field} to the system in ordeal.yaml`;
+  }
+}

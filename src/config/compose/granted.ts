@@ -1,0 +1,67 @@
+// The `secrets` and `configs` of a service: files that it can only read.
+
+import { posix } from 'node:path';
+import type { ServerMount } from '../../runtime/implementation.ts';
+import type { ComposeValue } from './compose-value.ts';
+import { checkKeys } from './fields.ts';
+import type { ComposeContext } from './types.ts';
+
+export interface Granted {
+  /** Those that come from a file of the project. */
+  readonly mounts: readonly ServerMount[];
+  /** The content of those that come from a variable or from the Compose file, by target. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+type Grant = ServerMount | { readonly target: string; readonly content: string };
+
+export function readGranted(service: ComposeValue, context: ComposeContext): Granted {
+  const grants = (['secrets', 'configs'] as const).flatMap((kind) =>
+    context.findings.each(service.field(kind)?.items() ?? [], (at) => [grantOf(kind, at, context)]),
+  );
+  return {
+    mounts: grants.filter((grant) => !('content' in grant)),
+    files: Object.fromEntries(
+      grants.flatMap((grant) => ('content' in grant ? [[grant.target, grant.content]] : [])),
+    ),
+  };
+}
+
+function grantOf(
+  kind: 'secrets' | 'configs',
+  at: ComposeValue,
+  { tree, files }: ComposeContext,
+): Grant {
+  if (at.isMap) checkKeys(at, ['source', 'target'], ['uid', 'gid', 'mode']);
+  const source = at.field('source') ?? at;
+  const declared = tree.field(kind)?.field(source.text()) ?? null;
+  if (declared === null) {
+    throw at.problem(`${source.written} is not among the top-level ${kind}`, 'declare it there');
+  }
+  const target = posix.resolve(
+    kind === 'secrets' ? '/run/secrets' : '/',
+    (at.field('target') ?? source).text(),
+  );
+  const file = declared.field('file');
+  if (file !== null) {
+    const found = files.locate(file);
+    files.require(found, found.kind === 'folder' ? 'folder' : 'file');
+    return { target, path: found.real, isReadOnly: true };
+  }
+  const variable = declared.field('environment');
+  const content =
+    variable === null
+      ? declared.field('content')?.text()
+      : variable.parts.origin.environment[variable.text()];
+  if (content !== undefined) return { target, content };
+  if (variable !== null) {
+    throw variable.problem(
+      `the variable for ${declared.key} is not set`,
+      'set it in the shell or in .env',
+    );
+  }
+  throw declared.problem(
+    `${declared.key} needs file, environment or content`,
+    `external ${kind} are not available in a test`,
+  );
+}
