@@ -22,6 +22,7 @@ export interface Engine {
   readonly os: string;
   readonly architecture: string;
   readonly kernel: string;
+  readonly isPodman: boolean;
   /** Whether an address that the engine gave out, to a bridge of its own, is this machine's. */
   readonly isHere: (address: string) => Promise<boolean>;
 }
@@ -92,6 +93,7 @@ export async function openEngine(
     os: version.Os,
     architecture: version.Arch,
     kernel: version.KernelVersion ?? 'unknown',
+    isPodman: (version.Components ?? []).some(({ Name }) => Name.startsWith('Podman')),
     isHere: async (given) => process.env[PUBLISH_VARIABLE] !== '1' && (await isOwnAddress(given)),
   };
 }

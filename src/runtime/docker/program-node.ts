@@ -16,6 +16,7 @@ import { openTcpConnection } from '../tcp-connection.ts';
 import type { NodeState } from '../types.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import { NODE_MEMORY_BYTES, NODE_PORT, type NodePlace, nodeSpec } from './container-specs.ts';
+import { createContainer } from './create-container.ts';
 import { call, type Engine } from './engine.ts';
 import { NodeClockControl } from './node-clock.ts';
 import { NodeContainer } from './node-container.ts';
@@ -210,7 +211,7 @@ export async function createProgramNode(parts: ProgramNodeParts): Promise<Progra
     call(
       what,
       resources.make('container', place.containerName, () =>
-        engine.docker.createContainer(nodeSpec(place, parts.config)),
+        createContainer(engine, nodeSpec(place, parts.config)),
       ),
     ),
     sandbox.start(resources),

@@ -6,6 +6,7 @@ import type Docker from 'dockerode';
 import type { ServerMount, ServerProcess } from '../implementation.ts';
 import { copyRoots, listCopiedFiles, pathInCopy } from './copied-files.ts';
 import { type FileSharing, type Identity, identityOf, withOwners } from './copy-owners.ts';
+import { createContainer } from './create-container.ts';
 import { call, type Engine } from './engine.ts';
 import { type Labels, PART_LABEL } from './labels.ts';
 import type { Resources } from './resources.ts';
@@ -51,7 +52,7 @@ export async function copyProject(
   // It stays until the run ends, so that the volume is in use and cannot be pruned.
   const staging = await call(
     what,
-    resources.make('container', name, () => engine.docker.createContainer(stagingSpec(parts))),
+    resources.make('container', name, () => createContainer(engine, stagingSpec(parts))),
   );
   const options = { path: STAGING_PATH, copyUIDGID: false };
   await call(what, staging.putArchive(packTar(entries), options), COPY_DEADLINE_MS);

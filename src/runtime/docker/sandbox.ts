@@ -9,6 +9,7 @@ import type { Agent } from '../sandbox/agent.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
 import { attachAgent } from './attach-agent.ts';
 import { type NodePlace, sandboxSpec } from './container-specs.ts';
+import { createContainer } from './create-container.ts';
 import { call, type Engine } from './engine.ts';
 import type { Resources } from './resources.ts';
 
@@ -82,7 +83,7 @@ export async function createSandbox(
   const container = await call(
     what,
     resources.make('container', place.sandboxName, () =>
-      engine.docker.createContainer(sandboxSpec(place)),
+      createContainer(engine, sandboxSpec(place)),
     ),
   );
   const agent = await call(what, attachAgent(container, `the sandbox of ${place.id}`));

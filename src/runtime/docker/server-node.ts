@@ -17,6 +17,7 @@ import type { ClusterSpec, NodeState } from '../types.ts';
 import { disturbsClocks } from '../wrong-clocks.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import type { NodePlace } from './container-specs.ts';
+import { createContainer } from './create-container.ts';
 import { call, type Engine } from './engine.ts';
 import { type AddressPlan, fixedHosts } from './fixed-addresses.ts';
 import { networkSettingsOf } from './network-settings.ts';
@@ -146,7 +147,7 @@ export class ServerNode implements ClusterNode {
     const container = await call(
       what,
       resources.make('container', made.name, () =>
-        engine.docker.createContainer(serverSpec(place, made)),
+        createContainer(engine, serverSpec(place, made)),
       ),
     );
     const entries = [...ownedFolders(made), ...writtenFiles(made)];
