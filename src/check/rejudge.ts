@@ -158,6 +158,7 @@ function assemble(
     ...trafficResults(before?.messages ?? null, countOperations(history)),
     reachedRate: before?.reachedRate ?? null,
     ...(before?.outsidePromise === undefined ? {} : { outsidePromise: before.outsidePromise }),
+    ...(before?.services === undefined ? {} : { services: before.services }),
     nodes: before?.nodes ?? {},
     durationsMs: before?.durationsMs ?? {},
     phasesNs: before?.phasesNs ?? {},

@@ -16,6 +16,7 @@ import { faultLines, faultSummary, punctualityLine } from './faults.ts';
 import { latencyLine } from './latency.ts';
 import { indent, type Line, span } from './line.ts';
 import { explain } from './terminal-failure.ts';
+import { untestedServices } from './untested-services.ts';
 
 /** All that a report is made from. */
 export interface ReportedRun {
@@ -139,6 +140,7 @@ function countLines(run: ReportedRun): Line[] {
       span(result.verdict, result.verdict),
     ]),
     ...checkers.flatMap(([, { statistics }]) => judgedLine(statistics)),
+    ...untestedServices(results).map((text): Line => [text]),
   ];
 }
 

@@ -167,6 +167,7 @@ export interface Doubt {
     | 'client-went-on'
     | 'node-misspoke'
     | 'no-message-cut'
+    | 'no-used-link-hit'
     | 'no-recovery'
     | 'node-exited'
     | 'engine-lost'
@@ -204,6 +205,8 @@ export interface RunResults {
    * that": whatever came of it is no broken promise. Absent: nothing.
    */
   readonly outsidePromise?: readonly string[];
+  /** Systems of servers only; absent in runs of older versions. */
+  readonly services?: ServiceResults;
   /** Last status seen of each node. */
   readonly nodes: Readonly<Record<NodeId, JsonObject | null>>;
   /** Milliseconds, by phase. */
@@ -219,6 +222,33 @@ export interface RunResults {
   readonly liveness?: LivenessAttempt | null;
   /** Absent in runs of older versions. */
   readonly reached?: Reached;
+}
+
+/** The services of a run and their links. Every `faults` lists the ids of effective faults. */
+export interface ServiceResults {
+  /** The nodes, followed by the helpers, each with the faults on the service itself. */
+  readonly all: readonly {
+    readonly name: NodeId;
+    readonly isNode: boolean;
+    readonly faults: readonly string[];
+  }[];
+  readonly links: readonly ServiceLink[];
+  /** The services to which clients sent requests, each with the faults on those connections. */
+  readonly clients: readonly { readonly to: NodeId; readonly faults: readonly string[] }[];
+  /** No fault acted on them or on any of their links. */
+  readonly withoutFault: readonly NodeId[];
+  /** No client sent them a request, and no other service connected to them. */
+  readonly withoutRequest: readonly NodeId[];
+  /** Faults between services that hit none of `links`. */
+  readonly faultsOnUnusedLinks: readonly string[];
+}
+
+/** `from` opened TCP connections to these ports of `to`. */
+export interface ServiceLink {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly ports: readonly number[];
+  readonly faults: readonly string[];
 }
 
 /** Messages of one kind, counted as Maelstrom counts them. */

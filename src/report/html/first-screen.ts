@@ -9,6 +9,7 @@ import { type Account, accountOf, type FaultsThen, findingsOf } from '../account
 import { clientSuspicions, otherDoubts } from '../client-suspicion.ts';
 import { faultText } from '../faults.ts';
 import { latencyLine } from '../latency.ts';
+import { untestedServices } from '../untested-services.ts';
 import { type Content, type Markup, markup, nothing } from './markup.ts';
 import { operationsTable } from './operations-table.ts';
 import type { ReportData } from './report-data.ts';
@@ -16,7 +17,7 @@ import type { ReportData } from './report-data.ts';
 export function storySection(data: ReportData): Markup {
   return markup`
 <section id="story" class="story" aria-label="What happened">
-${storyOf(data)}
+${storyOf(data)}${untestedServices(data.results ?? {}).map((text) => markup`<p>${sentence(text)}</p>`)}
 ${repeatBlock(data.repeat)}
 </section>`;
 }

@@ -13,6 +13,7 @@ import { type Content, type Markup, markup, nothing, scriptJson, trusted } from 
 import { originSection } from './origin-section.ts';
 import { pageModel } from './page-model.ts';
 import type { ReportData } from './report-data.ts';
+import { servicesSection } from './services-section.ts';
 import { setupSection } from './setup.ts';
 import { titleOf } from './titles.ts';
 
@@ -34,7 +35,7 @@ ${storySection(data)}
 ${anomaliesSection(data)}
 ${originSection(data)}
 ${panel('timeline', 'Timeline', 'Operations of every client, and the state of every node.')}
-${faultsSection(data)}
+${faultsSection(data)}${servicesSection(data)}
 ${figuresSection(data)}
 ${data.messages === null ? nothing : panel('messages', 'Messages', 'Who sent what to whom, in the window of the timeline.')}
 ${panel('logs', 'Node logs', 'What the nodes logged, merged.')}

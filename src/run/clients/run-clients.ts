@@ -40,6 +40,8 @@ export interface RunClientsParts {
 }
 
 export class RunClients {
+  /** The nodes to which a client has turned. Health checks are Ordeal's own, and do not count. */
+  readonly requested = new Set<NodeId>();
   readonly #parts: RunClientsParts;
   readonly #threads: Threads;
   readonly #conduct = new ClientConduct();
@@ -98,7 +100,10 @@ export class RunClients {
       timeoutMs: spec.operationTimeoutMs,
       connect: (node) => this.#connect(process, node),
       endpoint: (node, port) => endpointOf(cluster, `c${process}`, node, port),
-      asks,
+      asks: (node) => {
+        this.requested.add(node);
+        asks(node);
+      },
       workload: spec.workload,
       options: spec.options,
       answeredLate: (f) => this.#conduct.answeredLate(f),

@@ -1,4 +1,4 @@
-// Follows which services of a live run connect to which, and which of them clients send requests to.
+// Follows which services of a live run connect to which.
 
 import { type Clock, OVER, sleep } from '../../base/clock.ts';
 import type { NodeId } from '../../node/types.ts';
@@ -9,7 +9,7 @@ const INTERVAL_MS = 1_000;
 
 export class ServiceWatch {
   /** The nodes, followed by the helpers. */
-  readonly services: readonly NodeId[];
+  readonly names: readonly NodeId[];
   readonly #traffic: ServiceTraffic;
   readonly #clock: Clock;
   readonly #onLinks: (links: readonly UsedLink[]) => void;
@@ -21,7 +21,7 @@ export class ServiceWatch {
     clock: Clock,
     onLinks: (links: readonly UsedLink[]) => void,
   ) {
-    this.services = traffic.services();
+    this.names = traffic.services();
     this.#traffic = traffic;
     this.#clock = clock;
     this.#onLinks = onLinks;

@@ -10,8 +10,9 @@ import { asksForFaults, hasGeneratedPlan, judgeHistory, untallied } from '../jud
 import { lossOf } from '../live/failures.ts';
 import type { LiveRun } from '../live-run.ts';
 import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from '../run-checkers.ts';
+import { doubtLinks, serviceResults } from '../service-results.ts';
 import { trafficResults } from '../traffic.ts';
-import type { RunOutcome, RunResults } from '../types.ts';
+import type { RunOutcome, RunResults, ServiceResults } from '../types.ts';
 import { countOperations, judgeRun, reachedRate } from '../verdict.ts';
 import type { PreparedRun } from './prepare.ts';
 import { storeResults } from './store.ts';
@@ -20,6 +21,7 @@ import { storeResults } from './store.ts';
 interface Happened extends Pick<LiveRun, 'faults' | 'stopped' | 'moments'> {
   readonly history: History;
   readonly messages: MessageCounts | null;
+  readonly services?: ServiceResults | undefined;
 }
 
 const NOTHING: Happened = { history: [], faults: [], stopped: null, moments: {}, messages: null };
@@ -31,7 +33,8 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
   const { history } = live.recording.recorder;
   const { faults, stopped, moments } = live;
   const messages = live.cluster.messages?.counts?.() ?? null;
-  const happened = { history, faults, stopped, moments, messages };
+  const services = servicesOf(live);
+  const happened = { history, faults, stopped, moments, messages, services };
   if (signal.aborted) {
     run.doubts.push({ code: 'interrupted', text: 'the run was interrupted' });
     storeResults(run, resultsOf(run, happened, {}));
@@ -62,8 +65,19 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
     now: hostMonotonicMs,
   });
   run.doubts.push(...doubts);
+  if (services !== undefined && stopped === null) run.doubts.push(...doubtLinks(services));
   phases.enter('check', 'done');
   return finish(run, resultsOf(run, happened, checkers));
+}
+
+function servicesOf({ services, cluster, clients, faults }: LiveRun): ServiceResults | undefined {
+  if (services === null) return undefined;
+  const { links } = services;
+  const { requested } = clients;
+  return serviceResults(
+    { services: services.names, nodes: cluster.nodes, links, requested },
+    faults,
+  );
 }
 
 /** The `unknown` outcome of a run that lost its container engine before it had a history. */
@@ -74,7 +88,7 @@ export function concludeLostRun(run: PreparedRun, error: EngineLostError): RunOu
 
 function resultsOf(
   run: PreparedRun,
-  { history, faults, stopped, moments, messages }: Happened,
+  { history, faults, stopped, moments, messages, services }: Happened,
   checkers: RunResults['checkers'],
 ): RunResults {
   const { spec, dependencies, plan, phases, invariants } = run;
@@ -89,6 +103,7 @@ function resultsOf(
     ...trafficResults(messages, operations),
     reachedRate: reachedRate(history, phases.startsNs),
     ...brokenAssumptions(faults, dependencies.system, spec.options),
+    ...(services === undefined ? {} : { services }),
     nodes: run.statuses,
     durationsMs: phases.durationsMs,
     phasesNs: phases.startsNs,

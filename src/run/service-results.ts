@@ -1,0 +1,112 @@
+// Which services and links of a run carried traffic, and which faults acted on them. A run whose
+// network faults missed all used links did not test the network.
+
+import { nemesisOf } from '../../nemeses/index.ts';
+import { nodesIn } from '../faults/vocabulary/asks.ts';
+import type { NodeId } from '../node/types.ts';
+import type { Link, UsedLink } from '../runtime/faults.ts';
+import type { Doubt, FaultRecord, ServiceLink, ServiceResults } from './types.ts';
+
+export interface ObservedServices {
+  /** The nodes, followed by the helpers. */
+  readonly services: readonly NodeId[];
+  readonly nodes: readonly NodeId[];
+  readonly links: readonly UsedLink[];
+  /** The services to which a client sent a request. */
+  readonly requested: ReadonlySet<NodeId>;
+}
+
+/** The nodes and links on which a fault acted. */
+interface Reach {
+  readonly id: string;
+  readonly nodes: readonly NodeId[];
+  readonly links: readonly Link[];
+}
+
+const LINKS_NAMED_MAX = 6;
+
+/** Faults that left no evidence do not count. */
+export function serviceResults(
+  observed: ObservedServices,
+  faults: readonly FaultRecord[],
+): ServiceResults {
+  const { services, nodes, requested } = observed;
+  const reaches = faults
+    .filter(({ evidence }) => evidence.effective)
+    .sort((a, b) => a.injectedAt - b.injectedAt)
+    .map(reachOf);
+  const isService = (name: string): boolean => services.includes(name);
+  const faultsOn = (matches: (one: string, other: string) => boolean): readonly string[] =>
+    reaches
+      .filter(({ links }) => links.some(({ from, to }) => matches(from, to) || matches(to, from)))
+      .map(({ id }) => id);
+  const all = services.map((name) => ({
+    name,
+    isNode: nodes.includes(name),
+    faults: reaches.filter((reach) => reach.nodes.includes(name)).map(({ id }) => id),
+  }));
+  const links = withPorts(observed.links).map((link) => ({
+    ...link,
+    faults: faultsOn((one, other) => one === link.from && other === link.to),
+  }));
+  const clients = services
+    .filter((to) => requested.has(to))
+    .map((to) => ({ to, faults: faultsOn((one, other) => one === to && !isService(other)) }));
+  return {
+    all,
+    links,
+    clients,
+    withoutFault: all
+      .filter(({ name, faults }) => faults.length + faultsOn((one) => one === name).length === 0)
+      .map(({ name }) => name),
+    withoutRequest: services.filter(
+      (name) => !requested.has(name) && !links.some(({ to }) => to === name),
+    ),
+    faultsOnUnusedLinks: faultsOn((one, other) => isService(one) && isService(other)).filter(
+      (id) => !links.some(({ faults }) => faults.includes(id)),
+    ),
+  };
+}
+
+/** Faults of clients' connections neither cause this reason nor remove it. */
+export function doubtLinks({ all, links, faultsOnUnusedLinks }: ServiceResults): readonly Doubt[] {
+  if (links.length === 0 || faultsOnUnusedLinks.length === 0) return [];
+  if (links.some(({ faults }) => faults.length > 0)) return [];
+  const helpers = all.filter(({ isNode }) => !isNode).map(({ name }) => name);
+  const ends = links.flatMap(({ from, to }) => [from, to]);
+  const remedy = links.every(({ from, to }) => helpers.includes(from) || helpers.includes(to))
+    ? `faults reach only nodes, so add ${helpers.filter((name) => ends.includes(name)).join(', ')} to \`nodes\``
+    : 'name these links in the fault plan, or raise --time-limit';
+  const text = `no network fault hit a link that carried traffic (${linksText(links)}): ${remedy}`;
+  return [{ code: 'no-used-link-hit', text }];
+}
+
+function reachOf({ id, kind, resolved }: FaultRecord): Reach {
+  const nemesis = nemesisOf(kind);
+  const beats = nemesis.rhythm?.(resolved)?.beats ?? [];
+  const asks = [nemesis.asks(resolved), ...beats.map((beat) => beat.asks)];
+  const damaged = (nemesis.once?.(resolved) ?? []).map(({ node }) => node);
+  return {
+    id,
+    nodes: [...asks.flatMap(nodesIn), ...damaged],
+    links: asks.flatMap(({ links = [] }) => links),
+  };
+}
+
+/** Each link once, with all of its ports. */
+function withPorts(used: readonly UsedLink[]): readonly Omit<ServiceLink, 'faults'>[] {
+  const links = new Map<string, Omit<ServiceLink, 'faults'>>();
+  for (const { from, to, port } of used) {
+    const key = `${from} ${to}`;
+    links.set(key, { from, to, ports: [...(links.get(key)?.ports ?? []), port] });
+  }
+  return [...links.values()];
+}
+
+function linksText(links: readonly ServiceLink[]): string {
+  const named = links
+    .slice(0, LINKS_NAMED_MAX)
+    .map(({ from, to, ports }) => `${from}→${to}:${ports.join(',')}`);
+  const others = links.length - named.length;
+  return `${named.join(', ')}${others > 0 ? ` and ${others} more` : ''}`;
+}
