@@ -141,6 +141,10 @@ describe.each(Object.entries(users))('servers of %s', (_, { prefix, can }) => {
         measurements: { n3: expect.stringMatching(/^seen by [1-9]/) },
       },
     ]);
+    expect(results.services.links).toMatchObject([
+      { from: 'n2', to: 'n1', ports: [8080] },
+      { from: 'n3', to: 'n1', ports: [8080] },
+    ]);
     // A busy machine may leave the rest of a run without worth; a violation is never right.
     expect([0, 2], stderr).toContain(exitCode);
     expect(processesNaming(temporary, undefined)).toEqual([]);

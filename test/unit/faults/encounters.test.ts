@@ -38,6 +38,18 @@ describe('a fault meets an operation', () => {
     expect(encounters.end('f1')).toBe(0);
   });
 
+  it('at a node that depends on its target, however late that is observed', () => {
+    const encounters = new Encounters(false);
+    for (const node of ['db', 'admin']) {
+      encounters.begin(node, { nodes: [{ node, status: 'down' }] }, []);
+    }
+    encounters.op(event(1, 'invoke'));
+    encounters.asked(1, 'proxy');
+    const calls = ['proxy app', 'app proxy', 'app db', 'admin db'].map((call) => call.split(' '));
+    encounters.useLinks(calls.map(([from, to]) => ({ from, to })));
+    expect([encounters.end('db'), encounters.end('admin')]).toEqual([1, 0]);
+  });
+
   it('at an end of a link, a client too; at any node where all have to agree', () => {
     const links = { links: [{ from: 'c1', to: 'n3', cut: true }] };
     const encounters = new Encounters(false);
