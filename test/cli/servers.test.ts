@@ -68,7 +68,7 @@ const store = defineSystem({
   node: ({ id, host, data }) => ({
     run: program,
     args: [${JSON.stringify(join(root, 'test/cli/fixtures/tiny-store.mjs'))}, data('store'), host('n1'), id === 'n1' ? 'own' : 'other'],
-    ports: { client: 8080, peers: 8080 },
+    ports: { client: 8080 },
     sidecars: { idler: { run: program, args: ['-e', 'setInterval(() => undefined, 1_000)'] } },
   }),
   nemeses: [{
@@ -104,6 +104,13 @@ const PLAN = [
   { id: 'f3', kind: 'pause', at: 3_800, until: 4_800, targets: { select: 'nodes', nodes: ['n2'] } },
   own('f4', 'kill-idler', 5_000),
   own('f5', 'look', 5_200),
+  {
+    id: 'f6',
+    kind: 'connection',
+    at: 5_200,
+    until: 5_800,
+    params: { links: 'services', effect: { type: 'lost-reply' }, percent: 100 },
+  },
 ];
 
 /** What is in the temporary folder, but for what runs the sources. */
@@ -127,9 +134,10 @@ describe.each(Object.entries(users))('servers of %s', (_, { prefix, can }) => {
   it.runIf(can)('bear faults that leave evidence, and nothing stays behind', async () => {
     const { stdout, stderr, exitCode } = await startRun(prefix);
     const { results } = JSON.parse(stdout);
-    const evidence = results.faults.map(
-      (fault: { id: string; evidence: object }) => fault.evidence,
-    );
+    const byId = (a, b) => a.id.localeCompare(b.id);
+    const evidence = results.faults
+      .sort(byId)
+      .map((fault: { id: string; evidence: object }) => fault.evidence);
     expect(evidence, stderr).toMatchObject([
       { effective: true, mechanism: expect.stringMatching(/^iptables .*, acknowledgements too$/) },
       { effective: true, summary: 'n1 down' },
@@ -140,6 +148,7 @@ describe.each(Object.entries(users))('servers of %s', (_, { prefix, can }) => {
         summary: 'n3 shows it',
         measurements: { n3: expect.stringMatching(/^seen by [1-9]/) },
       },
+      { effective: true, summary: expect.stringMatching(/^reply lost in \d+ .* → n1/) },
     ]);
     expect(results.services.links).toMatchObject([
       { from: 'n2', to: 'n1', ports: [8080] },
