@@ -3,12 +3,12 @@
 // architecture) from an official Node.js image.
 
 import type { Readable } from 'node:stream';
-import { text } from 'node:stream/consumers';
-import { HarnessError } from '../../base/errors.ts';
-import { clip, sanitize } from '../../base/text.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
+import { sanitize } from '../../base/text.ts';
 import { shortHash } from '../short-hash.ts';
 import { commitImage } from './commit-image.ts';
 import { call, type Engine } from './engine.ts';
+import { followProgress } from './engine-progress.ts';
 import { findImage } from './find-image.ts';
 import {
   describeHostFiles,
@@ -19,6 +19,7 @@ import {
   TOOL_DIRECTORY,
 } from './host-files.ts';
 import { imageChanges } from './labels.ts';
+import { pullImage } from './pull-image.ts';
 import { packTar } from './tar.ts';
 import { withThrowaway } from './throwaway.ts';
 
@@ -107,7 +108,7 @@ async function importHostFiles(
     engine.docker.importImage(archive, { repo: tag, changes }) as Promise<Readable>,
     BUILD_DEADLINE_MS,
   );
-  await finish(what, output);
+  await finish(what, followProgress(output));
   return (await call(what, engine.docker.getImage(tag).inspect())).Id;
 }
 
@@ -118,10 +119,8 @@ async function extendOfficialImage(
   tag: string,
   progress: (text: string) => void,
 ): Promise<string> {
-  const { docker } = engine;
   progress(`pulling ${official} (once)`);
-  const pulling = `pulling ${official}`;
-  await finish(pulling, (await call(pulling, docker.pull(official))) as Readable);
+  await finish(`pulling ${official}`, pullImage(engine, official));
   progress('installing iptables, iproute2 and libfaketime into the container image (once)');
   const what = 'installing the network tools into the container image';
   const script = [
@@ -146,25 +145,12 @@ async function extendOfficialImage(
   });
 }
 
-/**
- * Reads the engine's progress messages to their end; an error among them is the build's failure.
- */
-async function finish(what: string, output: Readable): Promise<void> {
-  const said = await call(what, text(output), BUILD_DEADLINE_MS);
-  for (const line of said.split('\n').filter((one) => one.trim() !== '')) {
-    const error = errorIn(line);
-    if (error !== null) throw buildError(what, [error]);
-  }
-}
-
-/** The failure that a progress message tells, or null. */
-function errorIn(line: string): string | null {
-  try {
-    const { error } = JSON.parse(line) as { readonly error?: unknown };
-    return error === undefined ? null : String(error);
-  } catch {
-    return `the engine said ${clip(line, 200)}`;
-  }
+/** Awaits a pull or an import; its failure is the build's. */
+async function finish(what: string, work: Promise<void>): Promise<void> {
+  const told = work.catch((error: unknown) => {
+    throw buildError(what, [messageOf(error)]);
+  });
+  await call(what, told, BUILD_DEADLINE_MS);
 }
 
 function buildError(what: string, output: readonly string[]): HarnessError {
