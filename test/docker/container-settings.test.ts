@@ -98,7 +98,7 @@ describeWithEngine('containers with the settings of a Compose file', () => {
           { target: '/note.txt', copyOf: join(project, 'shared/note.txt') },
         ],
       },
-      c: { mounts: [{ target: '/seen', path: join(project, 'shared'), isReadOnly: true }] },
+      c: { mounts: [{ target: '/seen', copyOf: join(project, 'shared'), isReadOnly: true }] },
     };
     const node = ({ id }) => ({
       processes: [
@@ -180,6 +180,7 @@ describeWithEngine('containers with the settings of a Compose file', () => {
       'a sees 198.51.100.12',
       'c sees 198.51.100.12',
     ]);
+    expect(await cluster.traffic.observe()).toContainEqual({ from: 'a', to: 'b', port: 7002 });
     expect(await cluster.servers.isListening('b', 'main', 5_000)).toBe(true);
   });
 

@@ -14,7 +14,6 @@ import {
 import { basename, dirname, join, sep } from 'node:path';
 import { InputError, messageOf } from '../../base/errors.ts';
 import { formatNumber } from '../../base/text.ts';
-import type { ServerMount } from '../implementation.ts';
 import { isRunStore } from './build-context.ts';
 import type { TarAttributes, TarEntry } from './tar.ts';
 
@@ -34,16 +33,9 @@ function isWithin(folder: string, path: string): boolean {
   return path === folder || path.startsWith(folder.endsWith(sep) ? folder : `${folder}${sep}`);
 }
 
-/**
- * The outermost paths to copy. A read-only mount that contains a writable one is copied too,
- * because it must show what is written there.
- */
-export function copyRoots(mounts: readonly ServerMount[]): readonly string[] {
-  const written = mounts.flatMap(({ copyOf }) => copyOf ?? []);
-  const around = mounts
-    .flatMap(({ path }) => path ?? [])
-    .filter((path) => written.some((one) => isWithin(path, one)));
-  const all = [...new Set([...written, ...around])].sort();
+/** The outermost of the paths to copy. */
+export function copyRoots(sources: readonly string[]): readonly string[] {
+  const all = [...new Set(sources)].sort();
   return all.filter((path) => !all.some((other) => other !== path && isWithin(other, path)));
 }
 

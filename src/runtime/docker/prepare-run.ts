@@ -68,20 +68,11 @@ function membersOf(spec: PreparationParts['spec']) {
   return { subnets, members };
 }
 
-/** A clock is set by writing to the vDSO of each process, from another container. */
+/** A clock is set by patching the vDSO, which is known to work only without emulation. */
 function checkClock(id: NodeId, { container }: ServerProcess, architecture: string): void {
-  const refuse = (reason: string): CapabilityError =>
-    new CapabilityError({
-      message: `the clock of ${id} cannot be set: ${reason}`,
-      hint: 'leave the nemesis clock out, or remove that setting',
-    });
-  if (!fitsPlatform(architecture, container?.platform)) {
-    throw refuse(`its platform is ${container?.platform}, and the engine's is ${architecture}`);
-  }
-  const confinement = container?.securityOptions?.find((option) =>
-    /^(apparmor|label)[:=](?!docker-default$)/.test(option),
-  );
-  if (confinement !== undefined) {
-    throw refuse(`the security option ${confinement} keeps other containers out of its processes`);
-  }
+  if (fitsPlatform(architecture, container?.platform)) return;
+  throw new CapabilityError({
+    message: `the clock of ${id} cannot be set: its platform is ${container?.platform}, and the engine's is ${architecture}`,
+    hint: 'leave the nemesis clock out, or remove the platform',
+  });
 }

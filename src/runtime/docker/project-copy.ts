@@ -39,10 +39,9 @@ export async function copyProject(
   parts: ProjectCopyParts,
   processes: readonly ServerProcess[],
 ): Promise<ProjectCopy> {
-  const mounts = processes.flatMap(mountsOf);
-  const roots = copyRoots(mounts);
-  if (roots.length === 0) return { mountOf: () => null };
-  const sources = mounts.flatMap((mount) => sourceOf(mount) ?? []);
+  const sources = processes.flatMap(mountsOf).flatMap(({ copyOf }) => copyOf ?? []);
+  if (sources.length === 0) return { mountOf: () => null };
+  const roots = copyRoots(sources);
   const files = listCopiedFiles(roots, sources);
   const entries = withOwners(files, await sharingOf(parts, roots, processes));
 
@@ -59,14 +58,10 @@ export async function copyProject(
   const { Mountpoint: folder } = await call(what, engine.docker.getVolume(name).inspect());
   const hasSubpaths = Number(engine.apiVersion.split('.')[1]) >= SUBPATH_API_MINOR;
   return {
-    mountOf(mount) {
-      const source = sourceOf(mount);
-      const path = source === undefined ? null : pathInCopy(roots, source);
+    mountOf({ copyOf, target, isReadOnly = false }) {
+      const path = copyOf === undefined ? null : pathInCopy(roots, copyOf);
       if (path === null) return null;
-      const common = {
-        Target: mount.target,
-        ReadOnly: mount.copyOf === undefined || mount.isReadOnly === true,
-      };
+      const common = { Target: target, ReadOnly: isReadOnly };
       if (!hasSubpaths) return { ...common, Type: 'bind', Source: `${folder}/${path}` };
       const VolumeOptions = { ...volumeOptions(parts.labels), Subpath: path };
       return { ...common, Type: 'volume', Source: name, VolumeOptions };
@@ -76,10 +71,6 @@ export async function copyProject(
 
 function mountsOf({ container }: ServerProcess): readonly ServerMount[] {
   return container?.mounts ?? [];
-}
-
-function sourceOf({ copyOf, path }: ServerMount): string | undefined {
-  return copyOf ?? path;
 }
 
 function volumeOptions(labels: Labels): NonNullable<Docker.MountSettings['VolumeOptions']> {
@@ -121,7 +112,8 @@ async function sharingOf(
   }
   const writers: { readonly path: string; readonly user: Identity }[] = [];
   for (const one of processes) {
-    for (const source of mountsOf(one).flatMap(({ copyOf }) => copyOf ?? [])) {
+    const written = mountsOf(one).filter(({ isReadOnly }) => isReadOnly !== true);
+    for (const source of written.flatMap(({ copyOf }) => copyOf ?? [])) {
       const user = identityOf(one.user ?? (await images.of(one)).user);
       if (user.uid !== 0) writers.push({ path: pathInCopy(roots, source) ?? '', user });
     }

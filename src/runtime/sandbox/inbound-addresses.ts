@@ -2,8 +2,9 @@
 // the run's network, and go on to its first fixed address. A server that listens on only one of its
 // other addresses gets a rule for its port.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRealClock, sleep } from '../../base/clock.ts';
+import { readListeners } from './listening-ports.ts';
 import { runTool } from './run-tool.ts';
 
 export const INBOUND_CHAIN = 'ordeal-inbound';
@@ -23,6 +24,8 @@ export interface Listener {
 
 /** For this long, a server that has just begun to listen may seem not to have. */
 const POLL_MS = 100;
+/** Two changes may leave the number of sockets as it was. */
+const POLLS_PER_READ_MAX = 10;
 /** The states in /proc/net of a listening TCP socket and of an unconnected UDP socket. */
 const LISTENING = { tcp: '0A', udp: '07' } as const;
 const SOCKET_LINE = /^ *\d+: (?:0{32}|(?:0{16}FFFF0000)?(\w{8})):(\w{4}) \w+:\w{4} (\w\w) /gm;
@@ -60,23 +63,28 @@ export function inboundRules(addresses: readonly string[], listeners: readonly L
 export async function followListeners({ restore, addresses }: InboundAddresses): Promise<never> {
   const clock = createRealClock();
   let applied = inboundRules(addresses, []);
-  for (;;) {
-    const listeners = (['tcp', 'udp'] as const).flatMap((protocol) =>
-      parseListeners(protocol, `${tableOf(protocol)}${tableOf(`${protocol}6`)}`),
-    );
-    const rules = inboundRules(addresses, listeners);
-    if (rules !== applied) await runTool(restore, rules);
-    applied = rules;
+  let counted = '';
+  for (let polls = 0; ; polls++) {
+    const counts = `${textOf('sockstat')}${textOf('sockstat6')}`.match(/inuse \d+/g)?.join() ?? '';
+    // The tables take milliseconds to read, and their sizes do not.
+    if (counts !== counted || polls % POLLS_PER_READ_MAX === 0) {
+      const rules = inboundRules(addresses, [
+        ...parseListeners(
+          'tcp',
+          `${textOf('tcp', readListeners)}\n${textOf('tcp6', readListeners)}`,
+        ),
+        ...parseListeners('udp', `${textOf('udp')}${textOf('udp6')}`),
+      ]);
+      if (rules !== applied) await runTool(restore, rules);
+      applied = rules;
+    }
+    counted = counts;
     await sleep(clock, POLL_MS);
   }
 }
 
-/** Empty where the kernel has no IPv6. */
-function tableOf(name: string): string {
-  try {
-    return readFileSync(`/proc/net/${name}`, 'latin1');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return '';
-    throw error;
-  }
+/** A file of /proc/net; empty where the kernel has no IPv6. */
+function textOf(name: string, read = (path: string) => readFileSync(path, 'latin1')): string {
+  const path = `/proc/net/${name}`;
+  return existsSync(path) ? read(path) : '';
 }

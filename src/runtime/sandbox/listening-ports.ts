@@ -69,7 +69,7 @@ export function parseListeningPorts(rows: string): readonly number[] {
 }
 
 /** The start of a table, up to its first row that is not a listener. */
-function readListeners(path: string): string {
+export function readListeners(path: string): string {
   const file = openSync(path, 'r');
   try {
     const buffer = Buffer.alloc(READ_BYTES);

@@ -28,15 +28,9 @@ function project(...files: string[]): string {
 const list = (root: string, ...inner: string[]) => listCopiedFiles([root], [root, ...inner]);
 
 describe('the roots of a copy', () => {
-  it('are the outermost paths that are written to, or that show what is written', () => {
-    const written = ['/p/data', '/p/data/a', '/p/data-2', '/p/data', '/p/site/uploads'];
-    const read = ['/p/site', '/p/data/b', '/p/other'];
-    expect(
-      copyRoots([
-        ...written.map((copyOf) => ({ target: '/t', copyOf })),
-        ...read.map((path) => ({ target: '/t', path })),
-      ]),
-    ).toEqual(['/p/data', '/p/data-2', '/p/site']);
+  it('are the outermost paths', () => {
+    const sources = ['/p/data/a', '/p/data', '/p/data-2', '/p/data'];
+    expect(copyRoots(sources)).toEqual(['/p/data', '/p/data-2']);
   });
 });
 
@@ -136,7 +130,7 @@ describe('copying', () => {
     ['1.45', { Type: 'volume', Source: 'run.copy', VolumeOptions: { Subpath: '0/a' } }],
   ])('serves a part of the copy with API %s', async (apiVersion, expected) => {
     const folder = project('data/a', 'other');
-    const inner = { target: '/a', path: join(folder, 'data/a') };
+    const inner = { target: '/a', copyOf: join(folder, 'data/a'), isReadOnly: true };
     const other = { target: '/other', path: join(folder, 'other') };
     const mounts = [{ target: '/data', copyOf: join(folder, 'data') }, inner, other];
     const { outcome } = await copy(mounts, apiVersion);

@@ -94,14 +94,12 @@ describe("a sandbox's settings", () => {
 });
 
 describe('a clock fault', () => {
-  it.each([
-    [{ platform: 'linux/arm64/v8' }, "its platform is linux/arm64/v8, and the engine's is amd64"],
-    [{ securityOptions: ['apparmor=strict'] }, 'the security option apparmor=strict'],
-  ])('is refused with %j', async (container, reason) => {
+  it('is refused for a foreign platform', async () => {
+    const container = { platform: 'linux/arm64/v8' };
     const implementation = { kind: 'server', node: () => ({ processes: [{ container }] }) };
     const spec = { implementation, nodes: ['db'], needs: ['skew-clock-offset'] };
     await expect(prepareRun({ engine: { architecture: 'amd64' }, spec })).rejects.toThrow(
-      `the clock of db cannot be set: ${reason}`,
+      "the clock of db cannot be set: its platform is linux/arm64/v8, and the engine's is amd64",
     );
   });
 });
