@@ -29,7 +29,7 @@ const ESCAPES: Values = {
  * name without a value is copied from `outer`. Throws an `Error` that names the line.
  */
 export function parseEnvFile(content: string, outer: Variables, earlier: Values = {}): Values {
-  const text = withoutByteOrderMark(content);
+  const text = normalized(content);
   const found = new Map(Object.entries(earlier));
   const variables: Variables = (name) => outer(name) ?? found.get(name);
   let offset = 0;
@@ -66,7 +66,7 @@ export function parseEnvFile(content: string, outer: Variables, earlier: Values 
 /** The same for `format: raw`, where quotes, `$` and `#` in values have no meaning. */
 export function parseRawEnvFile(content: string, outer: Variables, earlier: Values = {}): Values {
   const found = new Map(Object.entries(earlier));
-  for (const [index, line] of withoutByteOrderMark(content).split(/\r?\n/).entries()) {
+  for (const [index, line] of normalized(content).split(/\r?\n/).entries()) {
     if (/^\s*(#|$)/.test(line)) continue;
     const [, name, written] = /^\s*([^\s=]+)(?:=(.*))?$/s.exec(line) ?? [];
     if (name === undefined) throw new Error(`line ${index + 1}: expected NAME=value`);
@@ -76,9 +76,11 @@ export function parseRawEnvFile(content: string, outer: Variables, earlier: Valu
   return Object.fromEntries(found);
 }
 
-function withoutByteOrderMark(text: string): string {
+function normalized(text: string): string {
   if (text.includes('\0')) throw new Error('expected UTF-8 text, found UTF-16 or binary data');
-  return text.replace(/^\uFEFF/, '');
+  // Compose would take a file with only carriage returns for one line, and lose its variables.
+  const lines = text.includes('\n') ? text : text.replaceAll('\r', '\n');
+  return lines.replace(/^\uFEFF/, '');
 }
 
 /** Unknown escapes are kept, as in `"^\d+"` and `"C:\dir"`. */

@@ -94,6 +94,30 @@ export function subnetsOf(
   return [...new Set(subnets)];
 }
 
+/** Notes aliases that separate networks keep apart, and that one shared network makes ambiguous. */
+export function noteMergedAliases(
+  services: readonly ComposeService[],
+  { findings }: ComposeContext,
+): void {
+  const uses = services.flatMap(({ name, at }) =>
+    attachmentsOf(at).flatMap((network) =>
+      (network.field('aliases')?.items() ?? []).map((alias) => ({
+        name,
+        network: network.key,
+        alias,
+      })),
+    ),
+  );
+  for (const { name, network, alias } of uses) {
+    const first = uses.find((use) => use.alias.text() === alias.text());
+    if (first === undefined || first.name === name || first.network === network) continue;
+    findings.note(
+      alias,
+      `the alias ${alias.written} leads to both ${first.name} and ${name}, because their networks are merged`,
+    );
+  }
+}
+
 /** `external: true`, or the older `external: { name: … }`. */
 export function isExternal(resource: ComposeValue | null | undefined): boolean {
   const external = resource?.field('external') ?? null;

@@ -7,7 +7,7 @@ import { checkDependencies, withLinks } from './dependencies.ts';
 import { checkKeys } from './fields.ts';
 import { Findings } from './findings.ts';
 import { withSharedCopies } from './mounts.ts';
-import { subnetsOf } from './networks.ts';
+import { noteMergedAliases, subnetsOf } from './networks.ts';
 import { contains, ProjectFiles } from './project-file.ts';
 import { type ComposeSource, readTree } from './project-tree.ts';
 import { readService } from './service.ts';
@@ -30,9 +30,12 @@ const FIELDS = [
 export function readProject(source: ComposeSource & ProjectChoices): ComposeProject {
   const { folder, root = folder, without = [] } = source;
   const findings = new Findings();
-  const files = new ProjectFiles(contains(root, folder) ? root : folder);
+  const top = contains(root, folder) ? root : folder;
+  const files = new ProjectFiles(top);
+  // Mounts from $PWD expect Compose to start in the project, but Ordeal can start anywhere.
+  const shell = { ...source.environment, PWD: source.environment['PWD'] === top ? top : folder };
   const project = findings.attempt(() => {
-    const { tree, environment } = readTree(source, files, findings);
+    const { tree, environment } = readTree({ ...source, environment: shell }, files, findings);
     return projectOf({ tree, environment, files, findings }, without);
   });
   findings.throwProblems(without);
@@ -73,6 +76,7 @@ function projectOf(
       after: service.after.filter((dependency) => names.has(dependency.service)),
     }),
   );
+  noteMergedAliases(services, context);
   const subnets = subnetsOf(services, context);
   return {
     name: tree.field('name')?.text() ?? null,

@@ -21,3 +21,7 @@ it('names the line in a raw file', () => {
 it('passes on a name on the last line, without a line break after it', () => {
   expect(parseEnvFile('A=1\nSET', outer)).toEqual({ A: '1', SET: 'here' });
 });
+
+it('reads a file whose lines end in a carriage return alone', () => {
+  expect(parseEnvFile('# comment\rA=1\rB=2\r', outer)).toEqual({ A: '1', B: '2' });
+});

@@ -306,6 +306,13 @@ it("refuses the host's network under another name, and volumes that bind a host 
   );
 });
 
+it('notes an alias that two networks give to different services', () => {
+  const { notes } = read(`services:
+    a: { image: a, networks: { one: { aliases: [db] } } }
+    b: { image: a, networks: { two: { aliases: [db] } } }`);
+  expect(notes.join()).toContain('the alias db leads to both a and b');
+});
+
 it('wants a service to start', () => {
   expect(() => read('services: { a: { image: a, profiles: [x] } }')).toThrow(
     'no service of the file',

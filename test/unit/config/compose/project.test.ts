@@ -95,6 +95,11 @@ it("takes the config's folder as the project if it contains the Compose file", (
   expect(() => open({ root: join(top, 'outside') })).toThrow('is outside of the project');
 });
 
+it('finds mounts from $PWD when it is started in another folder', () => {
+  const { folder, mounts } = project(service('volumes: ["$PWD/conf:/conf"]'), { 'conf/f': '' });
+  expect(mounts()).toMatchObject([{ copyOf: join(folder, 'conf') }]);
+});
+
 it('shows a read-only mount what another service writes', () => {
   const { folder, mounts } = project(
     `services:
