@@ -33,6 +33,17 @@ export class InputError extends OrdealError {
   override readonly code = 'input';
 }
 
+/** Several problems that were found together. The message has them all, in one line. */
+export class InputErrorList extends InputError {
+  readonly problems: readonly InputError[];
+
+  constructor(problems: readonly InputError[], hint?: string) {
+    const message = problems.map((problem) => problem.message).join('; ');
+    super(hint === undefined ? { message } : { message, hint });
+    this.problems = problems;
+  }
+}
+
 /** The runtime cannot do what is asked: exit 254, nothing was started. */
 export class CapabilityError extends OrdealError {
   override readonly code = 'capability';

@@ -1,6 +1,6 @@
 // What went wrong, in words: for people and for programs.
 
-import { messageOf } from '../base/errors.ts';
+import { InputErrorList, messageOf } from '../base/errors.ts';
 import { stackOf } from '../base/stack.ts';
 import { BUG_HINT, causesOf, expectedError } from '../base/system-error.ts';
 import { type Line, span } from '../report/line.ts';
@@ -12,12 +12,15 @@ import { type Line, span } from '../report/line.ts';
 export function failureLines(error: unknown): readonly Line[] {
   const causes = causesOf(error);
   const hint = hintOf(error);
+  const hintLines: readonly Line[] = hint === undefined ? [] : [[span('dim', 'hint:'), ` ${hint}`]];
+  if (error instanceof InputErrorList)
+    return [...error.problems.flatMap(failureLines), ...hintLines];
   const stack = hint === BUG_HINT ? stackOf(causes.at(-1) ?? error) : [];
   return [
     [span('invalid', 'error:'), ` ${headlineOf(error)}`],
     ...newTexts(error, causes).map((text): Line => [span('dim', 'caused by:'), ` ${text}`]),
     ...stack.map((line): Line => [span('dim', `  ${line}`)]),
-    ...(hint === undefined ? [] : [[span('dim', 'hint:'), ` ${hint}`]]),
+    ...hintLines,
   ];
 }
 

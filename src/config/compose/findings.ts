@@ -1,6 +1,6 @@
 // Collects the problems and notes of a Compose project, so that all are reported at once.
 
-import { InputError } from '../../base/errors.ts';
+import { InputError, InputErrorList } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
 
 /** Anything that has a position: `compose.yaml:12:5`. */
@@ -61,12 +61,7 @@ export class Findings {
     if (first === undefined) return;
     const hint = this.#refusedServices.size === 0 ? undefined : this.#leaveOutHint(without);
     if (problems.length === 1 && hint === undefined) throw first;
-    const lines = problems.flatMap(({ message, hint: fix }) =>
-      fix === undefined ? [`  ${message}`] : [`  ${message}`, `    hint: ${fix}`],
-    );
-    const list = [`the Compose project has ${problems.length} problems:`, ...lines].join('\n');
-    const message = problems.length === 1 ? first.message : list;
-    throw new InputError(hint === undefined ? { message } : { message, hint });
+    throw new InputErrorList(problems, hint);
   }
 
   #leaveOutHint(without: readonly string[]): string {

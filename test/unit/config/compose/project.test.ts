@@ -4,6 +4,7 @@
 import { readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { failureLines } from '../../../../src/cli/failure.ts';
 import { credentialsOf } from '../../../../src/config/compose/credentials.ts';
 import { openProject } from '../../../../src/config/compose/open-project.ts';
 import { compose } from '../../../../src/config/define.ts';
@@ -141,16 +142,16 @@ it('lists all problems, each in the file that has it', () => {
   b: { image: b, env_file: none.env }`,
     { 'compose.override.yaml': 'services:\n  b: { network_mode: host, shm_size: big }' },
   );
-  const { message, hint } = errorOf(open);
-  expect(message.replaceAll(`${folder}/`, '').match(/^ {2}\S+ \S+/gm)).toEqual([
-    '  compose.override.yaml:2:8: b',
-    '  compose.override.yaml:2:38: shm_size:',
-    '  compose.yaml:2:18: a',
-    '  compose.yaml:2:44: ports:',
-    '  compose.yaml:2:47: ports:',
-    '  compose.yaml:3:28: there',
+  const lines = failureLines(errorOf(open)).map((line) => line.at(-1).replace(` ${folder}/`, ''));
+  expect(lines.join('\n').match(/^compose\S+ \S+/gm)).toEqual([
+    'compose.override.yaml:2:8: b',
+    'compose.override.yaml:2:38: shm_size:',
+    'compose.yaml:2:18: a',
+    'compose.yaml:2:44: ports:',
+    'compose.yaml:2:47: ports:',
+    'compose.yaml:3:28: there',
   ]);
-  expect(hint).toContain('ordeal init --without a,b');
+  expect(lines.at(-1)).toContain('ordeal init --without a,b');
 });
 
 it.each([
@@ -167,11 +168,9 @@ it.each([
   service('environment: { A: "${UNSET:?not $PW}" }'),
   service('env_file: bad.env'),
 ])('shows no secret in the error for %j', (text) => {
-  const { message, hint } = errorOf(
-    project(text, { '.env': 'PW=hunter2', 'bad.env': 'A="hunter2' }).open,
-  );
-  expect(message).toMatch(/compose.yaml:1:\d+: /);
-  expect(`${message} ${hint}`).not.toContain('hunter2');
+  const error = errorOf(project(text, { '.env': 'PW=hunter2', 'bad.env': 'A="hunter2' }).open);
+  expect(error.message).toMatch(/compose.yaml:1:\d+: /);
+  expect(JSON.stringify(failureLines(error))).not.toContain('hunter2');
 });
 
 it('shows no secret in notes', () => {
