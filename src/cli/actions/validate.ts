@@ -165,6 +165,10 @@ export function faultFinding(
     return { state: 'refused', what, text: obstacle.reason, hint: obstacle.remedy };
   const { evidence } = faults.find((fault) => nemesisNameOf(fault) === name) ?? {};
   if (evidence === undefined) return { state: 'wrong', what, text: 'it was not carried out' };
+  if (evidence.missed) {
+    const hint = 'its target had nothing to act on at that time; a longer run may reach it';
+    return { state: 'left out', what, text: evidence.summary, hint };
+  }
   return { state: evidence.effective ? 'works' : 'wrong', what, text: evidence.summary };
 }
 

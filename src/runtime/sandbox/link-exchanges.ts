@@ -12,7 +12,12 @@ export interface ExchangeHit {
   onHeal(callback: () => void): () => void;
 }
 
+/** Chance alone would often spare a link with little traffic. */
+const FIRST_HIT_WITHIN = 10;
+
 interface Tally {
+  /** Exchanges until a hit is certain; infinite once the fault has hit since its injection. */
+  untilFirstHit: number;
   readonly counts: { -readonly [Name in keyof ExchangeCounts]: number };
   readonly onHeal: Set<() => void>;
 }
@@ -28,6 +33,10 @@ export class LinkExchanges {
 
   /** Replaces the faults in force. */
   set(faults: readonly ExchangeFault[]): void {
+    const before = new Set(this.#faults.map(keyOf));
+    for (const fault of faults.filter((each) => !before.has(keyOf(each)))) {
+      this.#tallyOf(fault).untilFirstHit = 1 + this.#random.int(FIRST_HIT_WITHIN);
+    }
     this.#faults = faults;
     const active = new Set(faults.map(keyOf));
     for (const [key, { onHeal }] of this.#tallies) {
@@ -50,9 +59,12 @@ export class LinkExchanges {
   choose(startsReply: boolean): ExchangeHit | null {
     for (const fault of this.#faults) {
       if (!startsReply && fault.effect.type !== 'half-open') continue;
-      const { counts, onHeal } = this.#tallyOf(fault);
+      const tally = this.#tallyOf(fault);
+      const { counts, onHeal } = tally;
       counts.seen++;
-      if (!this.#random.chance(fault.percent, 100)) continue;
+      tally.untilFirstHit--;
+      if (tally.untilFirstHit > 0 && !this.#random.chance(fault.percent, 100)) continue;
+      tally.untilFirstHit = Number.POSITIVE_INFINITY;
       counts.hit++;
       return {
         effect: fault.effect,
@@ -69,6 +81,7 @@ export class LinkExchanges {
   #tallyOf(fault: ExchangeFault): Tally {
     const key = keyOf(fault);
     const tally = this.#tallies.get(key) ?? {
+      untilFirstHit: Number.POSITIVE_INFINITY,
       counts: { seen: 0, hit: 0, abandoned: 0 },
       onHeal: new Set(),
     };

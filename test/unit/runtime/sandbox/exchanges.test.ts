@@ -164,6 +164,16 @@ it('a fault hits its share of exchanges, at any step of a protocol', () => {
   });
 });
 
+it('a rare fault hits one of the first ten exchanges after each injection, whichever', () => {
+  const exchanges = new LinkExchanges(createRandom(1));
+  const firstHits = Array.from({ length: 200 }, () => {
+    exchanges.set([]);
+    exchanges.set([{ effect: { type: 'reset' }, percent: 1 }]);
+    return Array.from({ length: 20 }, () => exchanges.choose(true)).findIndex(Boolean);
+  });
+  expect([...new Set(firstHits)].sort()).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
+});
+
 it('a forwarder refuses while its node does not listen, and keeps its address', async () => {
   forwards.follow({ id: 'n1', address: '127.0.0.1', port: null }, async () => undefined);
   await forwards.setListening('n1', [target.port]);
