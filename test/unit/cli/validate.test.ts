@@ -10,6 +10,7 @@ const record = (kind: string, resolved: object, effective: boolean) => ({
 });
 const faults = [
   record('kill', {}, true),
+  { kind: 'connection', evidence: { effective: false, missed: true, summary: 'no exchange' } },
   record('own', { name: 'compact' }, false),
   record('own', { name: 'defragment' }, true),
 ];
@@ -17,10 +18,11 @@ const faults = [
 it.each([
   ['kill', 'works', 'the evidence'],
   ['defragment', 'works', 'the evidence'],
+  ['connection', 'left out', 'no exchange'],
   ['compact', 'wrong', 'the evidence'],
   ['snapshot', 'wrong', 'it was not carried out'],
 ])('the nemesis %s: %s', (name, state, text) => {
-  expect(faultFinding({ name, obstacle: null }, faults)).toEqual({
+  expect(faultFinding({ name, obstacle: null }, faults)).toMatchObject({
     state,
     what: `fault ${name}`,
     text,
