@@ -19,6 +19,11 @@ export function readGranted(service: ComposeValue, context: ComposeContext): Gra
   const grants = (['secrets', 'configs'] as const).flatMap((kind) =>
     context.findings.each(service.field(kind)?.items() ?? [], (at) => [grantOf(kind, at, context)]),
   );
+  const readOnly = service.field('read_only');
+  if (readOnly?.flag() && grants.some((grant) => 'content' in grant)) {
+    const message = 'a read_only service can only have secrets and configs that come from a file';
+    throw readOnly.atKey.problem(message, 'use file: instead of environment: or content:');
+  }
   return {
     mounts: grants.filter((grant) => !('content' in grant)),
     files: Object.fromEntries(

@@ -313,6 +313,12 @@ it('notes an alias that two networks give to different services', () => {
   expect(notes.join()).toContain('the alias db leads to both a and b');
 });
 
+it('refuses to write a config into a read-only container', () => {
+  expect(() => serviceOf('read_only: true\nconfigs: [c]', 'configs: {c: {content: x}}')).toThrow(
+    '5:5: a read_only service',
+  );
+});
+
 it('wants a service to start', () => {
   expect(() => read('services: { a: { image: a, profiles: [x] } }')).toThrow(
     'no service of the file',
