@@ -8,7 +8,7 @@ import { sanitize } from '../../base/text.ts';
 import type { ServerSource } from '../implementation.ts';
 import { shortHash } from '../short-hash.ts';
 import { buildContext } from './build-context.ts';
-import { type BuildKit, findBuildKit, needsBuildKit, runBuildKit } from './buildkit.ts';
+import { findBuildKit, needsBuildKit, runBuildKit } from './buildkit.ts';
 import type { Engine } from './engine.ts';
 import { followProgress } from './engine-progress.ts';
 import { RegistryCredentials } from './registry-credentials.ts';
@@ -36,7 +36,8 @@ export async function buildImage(
   let missing: string | null = null;
   try {
     const { entries, file } = await buildContext(context, dockerfile);
-    const buildKit = await buildKitFor(engine, variables);
+    // Podman's own builder understands the syntax.
+    const buildKit = engine.isPodman ? null : await findBuildKit(variables);
     if (buildKit !== null && 'words' in buildKit) {
       const flags = [
         ...Object.entries({ tag: name, file, ...settings }).map(([key, one]) => `--${key}=${one}`),
@@ -69,11 +70,4 @@ export async function buildImage(
           : `it uses BuildKit syntax, and ${missing}: install the docker command with buildx, or build the image yourself and name it with image:`,
     });
   }
-}
-
-/** Null for Podman, whose own builder understands the syntax. */
-async function buildKitFor(engine: Engine, variables: NodeJS.ProcessEnv): Promise<BuildKit | null> {
-  const { Components: components } = await engine.docker.version();
-  if (components?.some(({ Name }) => Name.includes('Podman'))) return null;
-  return await findBuildKit(variables);
 }
