@@ -29,8 +29,8 @@ export interface Curve {
   readonly label: Area;
 }
 
-export const BOX: Size = { width: 170, height: 62 };
-const STEP = { x: 340, y: 120 };
+export const BOX: Size = { width: 160, height: 62 };
+const STEP = { x: 310, y: 120 };
 /** The distance of a curve's control point from the straight line, in the order of preference. */
 const BENDS = [0, 50, -50, 120, -120, 200, -200, 300, -300, 400, -400];
 /** How far along its curve a label may be, in the order of preference. */

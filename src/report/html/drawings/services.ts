@@ -35,7 +35,7 @@ const CLIENTS: DrawnService = { name: 'clients', isNode: false, remarks: [], fau
 /** A larger system is only listed. */
 const SERVICES_MAX = 30;
 const LINKS_MAX = 60;
-const NAME_LENGTH_MAX = 22;
+const NAME_LENGTH_MAX = 21;
 const PORTS_LENGTH_MAX = 16;
 const SQUARES_MAX = 7;
 const SQUARE_STEP = 11;
