@@ -16,7 +16,8 @@ import { simulate } from '../support/bundled.ts';
 import { lockServerSpec, raftKvSpec, runSpec, twoPhaseCommitSpec } from '../support/run-spec.ts';
 import { scaled, slowTest } from '../support/tiers.ts';
 
-const everything = { nemesis: nemeses.map(({ name }) => name), profile: 'swarm' } as const;
+const simulated = nemeses.filter(({ needsServers }) => needsServers !== true);
+const everything = { nemesis: simulated.map(({ name }) => name), profile: 'swarm' } as const;
 
 async function history(spec: RunSpec): Promise<readonly string[]> {
   const lines: string[] = [];
