@@ -22,9 +22,6 @@ export interface ServiceChoice {
   readonly hasApplication: boolean;
 }
 
-/** The default faults for an application. */
-export const APPLICATION_NEMESES: readonly string[] = ['partition', 'kill', 'pause'];
-
 /** These patterns match the last part of an image's name. */
 const TOOL =
   /adminer|pgadmin|phpmyadmin|pgweb|mongo-express|commander|insight|[-_]ui$|kafdrop|akhq|console|control-center|kibana|grafana|prometheus|alertmanager|exporter|cadvisor|jaeger|zipkin|all-in-one|otel|opentelemetry|loki|promtail|logstash|beat$|fluent|mailhog|mailpit|maildev|portainer|watchtower|certbot|busybox/;

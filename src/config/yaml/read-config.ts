@@ -14,7 +14,6 @@ import type { HttpMapping } from '../clients/http-mapping.ts';
 import { parsePath } from '../clients/json-path.ts';
 import { type ProcessClientSettings, processClient } from '../clients/process-client.ts';
 import { readyClient, readyClients } from '../clients/ready-client.ts';
-import { APPLICATION_NEMESES } from '../compose/choose-services.ts';
 import { credentialsOf } from '../compose/credentials.ts';
 import { clientOfService, databaseOf, portName } from '../compose/known-images.ts';
 import { openProject, projectOfSystem } from '../compose/open-project.ts';
@@ -32,6 +31,9 @@ import {
   type StatusRequest,
   type YamlPort,
 } from './http-status.ts';
+
+/** The default faults if `clientServices` get requests from a client of the user's. */
+const APPLICATION_NEMESES: readonly string[] = ['partition', 'kill', 'pause', 'connection'];
 
 /** `overrides` are merged into a Compose file. Throws an `InputError` that names the line. */
 export function readYamlConfig(
@@ -67,7 +69,7 @@ export function readYamlConfig(
         return definitionOf(name, system, project, clientOf(system.client, project));
       workloads.push(rules.workload);
       const { nodes, clientServices } = rules;
-      const settings = { nemesis: APPLICATION_NEMESES, ...system, nodes, clientServices };
+      const settings = { ...system, nodes, clientServices };
       return definitionOf(name, settings, project, rules.client);
     }),
   };
@@ -133,7 +135,10 @@ function definitionOf(
   compose: ComposeProject,
   client: ClientMaker | null,
 ): SystemDefinition {
-  const { summary, nemesis, clock, statusTimeoutMs, alerts = {} } = system;
+  const { summary, clock, statusTimeoutMs, alerts = {} } = system;
+  const isApplication =
+    clientServices !== undefined && client !== null && typeof system.client !== 'string';
+  const { nemesis = isApplication ? APPLICATION_NEMESES : undefined } = system;
   const ask = status ?? ready;
   const served = nodes ?? nodesFor(system.client, compose);
   const statusOf = ask === undefined ? client?.status : askStatus(ask);
