@@ -27,7 +27,7 @@ const SYSTEM_FIELDS = [
   ...['name', 'summary', 'nodes', 'roles', 'node', 'status', 'ready', 'setup', 'progress'],
   ...['progressCore', 'moments', 'options', 'bugs', 'findings', 'invariants'],
   ...['metrics', 'alerts', 'clock', 'statusTimeoutMs'],
-  ...['nemeses', 'usualNemeses', 'workloads', 'client', 'packages'],
+  ...['nemeses', 'usualNemeses', 'faultSchedule', 'workloads', 'client', 'packages'],
 ];
 const NEMESIS_FIELDS = ['name', 'summary', 'durationMs', 'draw', 'inject', 'heal', 'evidence'];
 const INVARIANT_FIELDS = [

@@ -127,6 +127,7 @@ export const systemSchema = object(
     invariants: listOf(invariant),
     metrics: object({ port: name }, { path: name, only: listOf(string) }),
     alerts: listOf(object({ name, rule: name })),
+    faultSchedule: { enum: ['overlapping', 'sequential'] },
     usualNemeses: names,
     nemeses: listOf(nemesis),
     workloads: names,

@@ -124,6 +124,11 @@ export interface ClusterDefinition {
   readonly alerts?: readonly Alert[];
   /** What a run breaks that names no nemesis; partition, kill and pause where it is absent. */
   readonly usualNemeses?: readonly string[];
+  /**
+   * `sequential`: generated faults mostly take turns, with time to recover between them. This suits
+   * a system that any single fault stops. Default: `overlapping`.
+   */
+  readonly faultSchedule?: 'overlapping' | 'sequential';
   /** Faults that only this system can have: `--nemesis NAME`. */
   readonly nemeses?: readonly NemesisDefinition[];
 }

@@ -24,7 +24,7 @@ const SILENT: NodeStatus = { role: 'node', leader: null, details: {} };
 
 export function systemOf(own: OwnSystem): System {
   const { name, progressCore, options, moments, invariants } = own.definition;
-  const { metrics, alerts, usualNemeses, statusTimeoutMs } = own.definition;
+  const { metrics, alerts, usualNemeses, faultSchedule, statusTimeoutMs } = own.definition;
   const setup = setupOf(own);
   return {
     name,
@@ -42,6 +42,7 @@ export function systemOf(own: OwnSystem): System {
     ...(moments === undefined ? {} : { moments }),
     ...(invariants === undefined ? {} : { invariants }),
     ...(alerts === undefined ? {} : { alerts }),
+    ...(faultSchedule === undefined ? {} : { faultSchedule }),
     ...(usualNemeses === undefined ? {} : { usualNemeses }),
     bugs: own.definition.bugs ?? [],
     findings: own.definition.findings ?? [],

@@ -341,6 +341,11 @@ export interface System {
   readonly alerts?: readonly Alert[];
   /** Those of a run that names none; absent: the same as for most. */
   readonly usualNemeses?: readonly string[];
+  /**
+   * `sequential`: generated faults mostly take turns, with time to recover between them. This suits
+   * a system that any single fault stops. Default: `overlapping`.
+   */
+  readonly faultSchedule?: 'overlapping' | 'sequential';
   /** Nemeses of its own; absent where it has none. */
   readonly faults?: readonly OwnFault[];
   /** Absent where it comes with Ordeal. */

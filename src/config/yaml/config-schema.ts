@@ -105,6 +105,10 @@ const system: JsonObject = {
     workloads: texts('what is asked of it; the first is the usual one'),
     options: { type: 'array', items: option, description: 'settings that clients are given' },
     nemesis: texts('the faults of a run that names none'),
+    faultSchedule: {
+      enum: ['overlapping', 'sequential'],
+      description: 'whether generated faults take turns; default: sequential for an application',
+    },
     progress: { enum: ['majority', 'all'], description: 'how many nodes suffice to serve' },
     metrics: {
       type: 'object',

@@ -113,6 +113,7 @@ interface YamlSystem {
   readonly workloads?: readonly string[];
   readonly options?: readonly (Omit<SystemOption, 'summary'> & { readonly summary?: string })[];
   readonly nemesis?: readonly string[];
+  readonly faultSchedule?: 'overlapping' | 'sequential';
   readonly progress?: 'majority' | 'all';
   readonly metrics?: { readonly port: YamlPort; readonly path?: string; readonly only?: string[] };
   readonly alerts?: Readonly<Record<string, string>>;
@@ -136,9 +137,9 @@ function definitionOf(
   client: ClientMaker | null,
 ): SystemDefinition {
   const { summary, clock, statusTimeoutMs, alerts = {} } = system;
-  const isApplication =
-    clientServices !== undefined && client !== null && typeof system.client !== 'string';
-  const { nemesis = isApplication ? APPLICATION_NEMESES : undefined } = system;
+  const isApplication = clientServices !== undefined && typeof system.client !== 'string';
+  const { nemesis = isApplication && client !== null ? APPLICATION_NEMESES : undefined } = system;
+  const { faultSchedule = isApplication ? 'sequential' : undefined } = system;
   const ask = status ?? ready;
   const served = nodes ?? nodesFor(system.client, compose);
   const statusOf = ask === undefined ? client?.status : askStatus(ask);
@@ -157,6 +158,7 @@ function definitionOf(
     ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),
     ...(clock === undefined ? {} : { clock: askClock(clock) }),
     ...(progress === undefined ? {} : { progressCore: progress }),
+    ...(faultSchedule === undefined ? {} : { faultSchedule }),
     ...(nemesis === undefined ? {} : { usualNemeses: nemesis }),
     ...(metrics === undefined ? {} : { metrics: { ...metrics, port: portOf(metrics.port) } }),
     options: options.map((option) => ({ summary: 'for clients', ...option })),

@@ -8,6 +8,7 @@ import type { FaultFields, FaultPlan, PlannedFault } from '../../runtime/faults.
 import type { DiskTolerance } from '../../runtime/types.ts';
 import { type FaultWindow, type Nemesis, NO_TOLERANCE } from '../vocabulary/nemesis.ts';
 import type { FaultIntensity } from './intensity.ts';
+import { drawSequentialWindows } from './sequential-windows.ts';
 import { drawWindows } from './windows.ts';
 
 export interface PlanOptions {
@@ -20,22 +21,29 @@ export interface PlanOptions {
   readonly tolerance?: DiskTolerance;
   /** Absent: all nemeses take part, as hard as usual. */
   readonly intensity?: FaultIntensity;
+  /** Whether the nemeses take turns, instead of each keeping its own schedule. */
+  readonly isSequential?: boolean;
   /** What faults of this intensity may lie in wait for, by name; absent: nothing. */
   readonly moments?: readonly string[];
 }
 
 /**
- * Draws the faults of all nemeses for one run. Each family draws from streams of its own, so its
- * faults are the same whichever other families take part; only the ids, which number all faults in
- * order of `at`, differ. A run of less than about a second has no faults. Throws a `UsageError`
+ * Draws the faults of all nemeses for one run. Unless they take turns, each family draws from
+ * streams of its own, so its faults are the same whichever other families take part; only the ids,
+ * which number all faults in order of `at`, differ.
+ *
+ * A run of less than about a second has no faults. Throws a `UsageError`
  * where a nemesis has nothing to disturb in so few nodes.
  */
 export function planFaults(options: PlanOptions): FaultPlan {
   for (const nemesis of options.nemeses) requireNodes(nemesis, options.nodes.length);
-  const { intensity } = options;
-  const drawn = options.nemeses
-    .filter(({ name }) => intensity?.nemeses.includes(name) ?? true)
-    .flatMap((nemesis) => drawFamily(nemesis, options))
+  const { intensity, random, timeLimitMs, isSequential = false } = options;
+  const nemeses = options.nemeses.filter(({ name }) => intensity?.nemeses.includes(name) ?? true);
+  const turns = isSequential
+    ? drawSequentialWindows(random.fork('turns'), timeLimitMs, nemeses)
+    : null;
+  const drawn = nemeses
+    .flatMap((nemesis) => drawFamily(nemesis, options, turns?.get(nemesis.name)))
     .sort((a, b) => a.window.at - b.window.at || compare(a.kind, b.kind));
   return atOnce(drawn, intensity?.atOnceMax ?? null).map(({ kind, window, fields }, index) => ({
     id: `f${index + 1}`,
@@ -59,15 +67,15 @@ interface Drawn {
   readonly fields: FaultFields & Pick<PlannedFault, 'moment'>;
 }
 
-function drawFamily(nemesis: Nemesis, options: PlanOptions): readonly Drawn[] {
+function drawFamily(
+  nemesis: Nemesis,
+  options: PlanOptions,
+  turns: readonly FaultWindow[] | undefined,
+): readonly Drawn[] {
   const { tolerance = NO_TOLERANCE } = options;
   const random = options.random.fork(nemesis.name);
-  const windows = drawWindows(
-    random.fork('windows'),
-    options.timeLimitMs,
-    nemesis,
-    options.intensity,
-  );
+  const windows =
+    turns ?? drawWindows(random.fork('windows'), options.timeLimitMs, nemesis, options.intensity);
   // A stream for each fault: a fault that draws more than before changes no other.
   return windows.map((window, index) => {
     const fields = nemesis.draw(random.fork(`action ${index}`), options.nodes, tolerance);

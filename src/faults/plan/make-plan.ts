@@ -33,6 +33,7 @@ export function makePlan(
       timeLimitMs: spec.timeLimitMs,
       nemeses,
       tolerance,
+      isSequential: system.faultSchedule === 'sequential',
       moments: (system.moments ?? []).map(({ name }) => name),
       ...(intensity === null ? {} : { intensity }),
     });

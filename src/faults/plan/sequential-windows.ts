@@ -1,0 +1,46 @@
+// A schedule in which faults take turns. An application has no quorum: any fault on its database
+// stops it. If every kind of fault kept its own schedule, it would hardly ever serve a request.
+
+import type { Random } from '../../base/random.ts';
+import type { FaultWindow, Nemesis } from '../vocabulary/nemesis.ts';
+
+const FIRST_MS = 1_000;
+/** Time to recover, and to build up the work in progress that the next fault interrupts. */
+const GAP_MS = { minimum: 1_000, maximum: 2_500 };
+/** Longer than common timeouts, and short enough for several faults in a run. */
+const LONGEST_MS = 3_000;
+/** The end of the run may shorten a fault to this. */
+const SHORTEST_MS = 500;
+/** One fault in so many starts during the one before it, if that is of another kind. */
+const ONE_OVERLAPS_IN = 5;
+
+/** Every nemesis has one turn in each round. Windows of one nemesis never overlap. */
+export function drawSequentialWindows(
+  random: Random,
+  timeLimitMs: number,
+  nemeses: readonly Pick<Nemesis, 'name' | 'durationMs'>[],
+): ReadonlyMap<string, readonly FaultWindow[]> {
+  const windows = new Map(nemeses.map(({ name }): [string, FaultWindow[]] => [name, []]));
+  const between = (minimum: number, maximum: number): number =>
+    minimum + random.int(maximum - minimum + 1);
+  const end = timeLimitMs - Math.min(FIRST_MS, Math.floor(timeLimitMs / 10));
+  let at = Math.min(FIRST_MS, Math.floor(timeLimitMs / 4));
+  let healed = 0;
+  while (nemeses.length > 0) {
+    for (const { name, durationMs } of random.shuffle(nemeses)) {
+      const own = windows.get(name) ?? [];
+      const last = own.at(-1)?.until ?? -1;
+      if (at <= last) at = healed + GAP_MS.minimum;
+      const { minimum } = durationMs;
+      const maximum = Math.max(minimum, Math.min(durationMs.maximum, LONGEST_MS));
+      const until = Math.min(end, at + between(minimum, maximum));
+      if (until - at < Math.min(SHORTEST_MS, minimum) || until <= at) return windows;
+      own.push({ at, until });
+      healed = Math.max(healed, until);
+      at = random.chance(1, ONE_OVERLAPS_IN)
+        ? between(at, until)
+        : healed + between(GAP_MS.minimum, GAP_MS.maximum);
+    }
+  }
+  return windows;
+}
