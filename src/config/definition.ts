@@ -192,7 +192,7 @@ export interface ComposeDefinition {
   readonly services?: readonly string[];
   /** The nodes' services that clients use, and that `status` is called for; absent: all. */
   readonly clientServices?: readonly string[];
-  /** Ports over which they reach each other; those of well-known databases are known. */
+  /** Ports that other nodes use. Clients use one by default only if there is no other. */
   readonly peers?: readonly number[];
 }
 
@@ -218,8 +218,7 @@ export interface NodePlace {
 export type NodeDefinition = ProcessDefinition & {
   /**
    * Ports that clients use, by name; the first must take connections once the node is there.
-   * `peers` are those over which nodes reach each other: links can be delayed and throttled where
-   * they are known.
+   * `peers` is optional, and lists ports that only other nodes use.
    */
   readonly ports: Ports;
   /** Further processes of the same node, in the same network: a sidecar, a sentinel. */

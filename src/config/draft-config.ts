@@ -66,7 +66,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
     '# The services that get faults.',
     `nodes: ${yamlList(nodes)}`,
     ...(clientServices.length === 0
-      ? ['# No service declares a port. Add `expose:` to one, and name it in clientServices.']
+      ? ['# Name the service that gets requests in clientServices. It must declare a port.']
       : ['# The services that get requests.', `clientServices: ${yamlList(clientServices)}`]),
     ...(client === null ? [] : [`client: ${client}`]),
   ];

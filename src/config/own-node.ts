@@ -7,14 +7,13 @@ import type { NodeDefinition, ProcessDefinition } from './definition.ts';
 const GRACE_MS = 10_000;
 
 export function describeNode({ ports, sidecars = {}, ...main }: NodeDefinition): ServerNode {
-  const { peers = [], ...named } = ports;
+  const { peers: _, ...named } = ports;
   return {
     processes: [
       describeProcess('main', main),
       ...Object.entries(sidecars).map(([name, sidecar]) => describeProcess(name, sidecar)),
     ],
     ports: Object.fromEntries(Object.entries(named).map(([name, port]) => [name, Number(port)])),
-    peerPorts: [peers].flat(),
   };
 }
 

@@ -93,8 +93,6 @@ export interface ServerNode {
   readonly processes: readonly ServerProcess[];
   /** Where clients go, by name; the first is asked whether the node is up. */
   readonly ports: Readonly<Record<string, number>>;
-  /** Where nodes reach each other; empty where that is not known. */
-  readonly peerPorts: readonly number[];
   /** What the others call it, besides its id; absent: nothing. */
   readonly aliases?: readonly string[];
   /** What it calls itself; absent: its id. */

@@ -51,7 +51,6 @@ describeWithEngine('connections between servers in containers', () => {
         },
       ],
       ports: { main: DECLARED[id] },
-      peerPorts: [],
     });
     cluster = new DockerCluster(engine(), image, new ServerImages(engine(), () => undefined), {
       ...specFor(['app', 'db'], temporaryFolder('run'), newRunId()),

@@ -114,7 +114,6 @@ describeWithEngine('containers with the settings of a Compose file', () => {
         },
       ],
       ports: { main: 7000 },
-      peerPorts: [7000],
       fixedAddresses: FIXED[id],
     });
     cluster = new DockerCluster(engine(), image, new ServerImages(engine(), () => undefined), {

@@ -24,20 +24,19 @@ export interface ServiceChoice {
 
 /** These patterns match the last part of an image's name. */
 const TOOL =
-  /adminer|pgadmin|phpmyadmin|pgweb|mongo-express|commander|insight|[-_]ui$|kafdrop|akhq|console|control-center|kibana|grafana|prometheus|alertmanager|exporter|cadvisor|jaeger|zipkin|all-in-one|otel|opentelemetry|loki|promtail|logstash|beat$|fluent|mailhog|mailpit|maildev|portainer|watchtower|certbot|busybox/;
+  /adminer|pgadmin|php.*admin|kafka-connect|schema-registry|pgweb|mongo-express|commander|insight|[-_]ui$|kafdrop|akhq|console|control-center|kibana|grafana|prometheus|alertmanager|exporter|cadvisor|jaeger|zipkin|all-in-one|otel|opentelemetry|loki|promtail|logstash|beat$|fluent|mailhog|mailpit|maildev|portainer|watchtower|certbot|busybox/;
 const PROXY = /^(nginx|httpd|caddy|traefik|haproxy|envoy)/;
 const STORE =
-  /redis|valkey|keydb|dragonfly|memcached|postgres|postgis|pgvector|timescale|mysql|maria|percona|mssql|^server$|sql-edge|mongo|couch|cassandra|scylla|cockroach|clickhouse|influx|neo4j|elasticsearch|opensearch|minio|etcd|consul|zookeeper|kafka|redpanda|rabbitmq|nats|pulsar|activemq|mosquitto/;
-const ONE_OFF = /(^|[-_])(init|migrate|migrations?|setup|seed|bootstrap|flyway|liquibase)($|[-_])/;
+  /redis|valkey|keydb|dragonfly|memcached|postgres|postgis|pgvector|timescale|mysql|maria|percona|mssql|^server$|sql-edge|mongo|couch|cassandra|scylla|cockroach|clickhouse|influx|neo4j|elasticsearch|opensearch|minio|etcd|consul|zookeeper|kafka|redpanda|rabbitmq|nats|pulsar|activemq|mosquitto|openldap/;
+const ONE_OFF =
+  /(^|[-_])(init|create\w*|migrate|migrations?|setup|seed|bootstrap|flyway|liquibase)($|[-_])/;
 
 export function chooseServices({ services }: ComposeProject): ServiceChoice {
   const all = [...services.values()];
   const lasting = longRunning(all);
   const nodes = lasting.length > 0 ? lasting : all;
   const stores = nodes.filter(isStore);
-  const applications = nodes.filter(
-    (service) => !stores.includes(service) && !TOOL.test(imageNameOf(service) ?? ''),
-  );
+  const applications = nodes.filter((service) => !stores.includes(service) && !isTool(service));
   const names = (group: readonly ComposeService[]): string[] => group.map(({ name }) => name);
   const choice = { nodes: names(nodes), hasApplication: applications.length > 0 };
   // A proxy in front of databases is not an application.
@@ -62,8 +61,18 @@ function longRunning(services: readonly ComposeService[]): readonly ComposeServi
 }
 
 function isStore(service: ComposeService): boolean {
+  return matches(STORE, service) && !isTool(service);
+}
+
+function isTool(service: ComposeService): boolean {
+  return matches(TOOL, service);
+}
+
+/** A service that is built has only its name to go by, so the pattern must match all of that. */
+function matches(pattern: RegExp, service: ComposeService): boolean {
   const image = imageNameOf(service);
-  return image !== null && STORE.test(image) && !TOOL.test(image);
+  if (image !== null) return pattern.test(image);
+  return service.name !== 'server' && pattern.exec(service.name)?.[0] === service.name;
 }
 
 function isProxy(service: ComposeService): boolean {
@@ -90,7 +99,11 @@ function storeRank(service: ComposeService, stores: readonly ComposeService[]): 
       imageNameOf(other) !== image && !isSentinel(wordsOf(other)) && dependsOn(other, service),
   );
   if (isNeeded || image.includes('zookeeper') || isSentinel(wordsOf(service))) return 1;
-  return clientOfService(service) === null ? 2 : 3;
+  // A sharded MongoDB is used through its routers.
+  const isRouter = [service.name, ...wordsOf(service)].some((word) =>
+    /mongos\b|^router/.test(word),
+  );
+  return isRouter || clientOfService(service) !== null ? 3 : 2;
 }
 
 function dependsOn({ after }: ComposeService, { name }: ComposeService): boolean {

@@ -118,7 +118,6 @@ function describe(
   return {
     processes: [process],
     ports: Object.fromEntries(served.map((port) => [portName(port), port])),
-    peerPorts: [...new Set([...given, ...known])],
     aliases: [...new Set([name, ...aliases])],
     ...(hostname === undefined ? {} : { hostname }),
     ...(fixedAddresses === undefined ? {} : { fixedAddresses }),

@@ -50,7 +50,8 @@ const system: JsonObject = {
     clientServices: texts('the services among the nodes that clients use; default: all'),
     peers: {
       ...{ type: 'array', items: { type: 'integer', minimum: 1, maximum: 65_535 }, minItems: 1 },
-      description: 'ports over which nodes reach each other: their links can then be slowed down',
+      description:
+        'ports that other nodes use; clients use one by default only if there is no other',
     },
     roles: texts('what status can tell of; faults can be aimed at them'),
     ready: {

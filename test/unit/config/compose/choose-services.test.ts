@@ -14,6 +14,7 @@ import { temporaryFolder } from '../../../support/temporary-folder.ts';
 function project(services) {
   const folder = temporaryFolder('choice');
   writeFileSync(join(folder, 'compose.yaml'), JSON.stringify({ name: 'stack', services }));
+  writeFileSync(join(folder, 'Dockerfile'), 'FROM scratch\n');
   return folder;
 }
 
@@ -75,6 +76,22 @@ it.each([
     ['k1', 'k2'],
   ],
   [
+    'stores and tools that are built',
+    {
+      logstash: { build: '.', expose: [5044], depends_on: ['elasticsearch'] },
+      elasticsearch: { build: '.', expose: [9200] },
+      createbuckets: { image: 'minio/mc' },
+    },
+    ['logstash', 'elasticsearch'],
+    ['elasticsearch'],
+  ],
+  [
+    'a sharded MongoDB',
+    { shard: { image: 'mongo' }, router: { image: 'mongo', command: 'mongos --configdb c' } },
+    ['shard', 'router'],
+    ['router'],
+  ],
+  [
     'a database and its admin page',
     { admin: { image: 'dpage/pgadmin4', expose: [80], depends_on: ['db'] }, db },
     ['admin', 'db'],
@@ -129,7 +146,6 @@ it('a port in peers still serves clients', () => {
   const folder = project({ kv: { image: 'kv:1', expose: [7000, 8080] } });
   const file = { path: join(folder, 'ordeal.yaml'), text: '' };
   const { implementation } = composedNodes(file, { compose: 'compose.yaml', peers: [7000] });
-  const { ports, peerPorts } = exampleOf(implementation, 'kv');
+  const { ports } = exampleOf(implementation, 'kv');
   expect(Object.values(ports)).toEqual([8080, 7000]);
-  expect(peerPorts).toEqual([7000]);
 });

@@ -21,7 +21,6 @@ const server: ServerProcess = {
 const node = (changes: Partial<ServerProcess>): ServerNode => ({
   processes: [{ ...server, ...changes }],
   ports: { client: 1 },
-  peerPorts: [],
 });
 const check = (describeProcess: (place: ServerPlace) => Partial<ServerProcess>) =>
   checkCommands({ kind: 'server', node: (place) => node(describeProcess(place)) });
