@@ -20,6 +20,7 @@ if (!search.found) {
 const isProxied = search.found && process.env['ORDEAL_TEST_PROXIED'] === '1';
 if (isProxied) process.env['ORDEAL_PUBLISH_PORTS'] = '1';
 const relay = isProxied ? await startRelay(search.engine, { splitsWrites: true }) : null;
+if (relay !== null) process.env['DOCKER_HOST'] = relay.engine.address;
 afterAll(() => relay?.cut());
 
 /** `describe`, or its skipped form where there is no engine. */
