@@ -109,7 +109,7 @@ const mistakes: readonly {
   {
     what: 'an alias without an anchor',
     text: `name: x\nmatrix: *nothing`,
-    at: '1:1',
+    at: '2:9',
     message: /nothing/,
   },
   {
