@@ -110,7 +110,7 @@ const mistakes: readonly {
     what: 'an alias without an anchor',
     text: `name: x\nmatrix: *nothing`,
     at: '2:9',
-    message: /nothing/,
+    message: /this alias has no anchor/,
   },
   {
     what: 'the same cell twice',
