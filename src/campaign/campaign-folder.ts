@@ -1,15 +1,7 @@
 // The folder of a campaign, below that of its runs: `runs/campaigns/<UTC time>-<name>/` with its
 // plan, its journal and its reports. The runs themselves lie where all runs lie.
 
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { hostTimestamp } from '../base/clock.ts';
 import {
@@ -20,6 +12,7 @@ import {
   OrdealError,
   UsageError,
 } from '../base/errors.ts';
+import { createNewFolder } from '../base/new-folder.ts';
 import { createRunDirectory, hasBegun, RunFile } from '../run/stored-run.ts';
 import type { RunResults } from '../run/types.ts';
 import { type CarriedOver, carryOver } from './carry-over.ts';
@@ -104,7 +97,7 @@ export class CampaignFolder implements CellStore {
 
   static #make(options: FolderOptions, predecessor: Predecessor | null): CampaignFolder {
     const { out, plan, shard } = options;
-    const path = makeFolder(
+    const path = createNewFolder(
       resolve(out, CAMPAIGNS),
       `${hostTimestamp().replaceAll(':', '')}-${plan.name}`,
     );
@@ -238,19 +231,6 @@ function campaignFolders(out: string): string[] {
     .filter((entry) => entry.isDirectory())
     .map((entry) => join(parent, entry.name))
     .sort();
-}
-
-function makeFolder(parent: string, name: string): string {
-  mkdirSync(parent, { recursive: true });
-  for (let twin = 1; ; twin++) {
-    const path = join(parent, twin === 1 ? name : `${name}.${twin}`);
-    try {
-      mkdirSync(path);
-      return path;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    }
-  }
 }
 
 /**

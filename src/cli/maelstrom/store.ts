@@ -13,6 +13,7 @@ import {
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { HarnessError } from '../../base/errors.ts';
 import { openLineFile } from '../../base/line-file.ts';
+import { createNewFolder } from '../../base/new-folder.ts';
 import { ORDEAL_FOLDER } from '../../check/jepsen-store.ts';
 import { jepsenEdnLines } from '../../history/export/jepsen-edn.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
@@ -40,7 +41,9 @@ export function writeStore(root: string, workload: string, outcome: RunOutcome):
   const history = readHistoryFile(join(directory, RunFile.history));
   const parent = join(root, workload);
   for (const path of [root, parent]) ensureFolder(path);
-  const folder = newFolder(parent, readStoredRun(directory).test.startedAt);
+  // Named as by Jepsen: `20240131T235959.123Z`.
+  const timestamp = readStoredRun(directory).test.startedAt.replace(/[-:]/g, '');
+  const folder = createNewFolder(parent, timestamp);
   // First, so that even an incomplete folder is checked with the run's settings and doubts.
   mkdirSync(join(folder, ORDEAL_FOLDER));
   for (const name of [RunFile.test, RunFile.results]) {
@@ -63,20 +66,6 @@ function ensureFolder(path: string): void {
     throw new HarnessError({ message: `${path}: expected a folder, got a file or a link` });
   }
   mkdirSync(path, { recursive: true });
-}
-
-/** Named as by Jepsen, `20240131T235959.123Z`; with a suffix where that name is taken. */
-function newFolder(parent: string, startedAt: string): string {
-  const name = startedAt.replace(/[-:]/g, '');
-  for (let twin = 1; ; twin++) {
-    const folder = join(parent, twin === 1 ? name : `${name}.${twin}`);
-    try {
-      mkdirSync(folder);
-      return folder;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    }
-  }
 }
 
 /** Maelstrom's logs are the plain stderr of a node. */
