@@ -5,8 +5,8 @@ import {
   clientOfService,
   databaseOf,
   imageNameOf,
-  isJob,
   isSentinel,
+  longRunning,
   wordsOf,
 } from './known-images.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
@@ -33,7 +33,7 @@ const ONE_OFF =
 
 export function chooseServices({ services }: ComposeProject): ServiceChoice {
   const all = [...services.values()];
-  const lasting = longRunning(all);
+  const lasting = longRunning(all).filter(({ name }) => !ONE_OFF.test(name));
   const nodes = lasting.length > 0 ? lasting : all;
   const stores = nodes.filter(isStore);
   const applications = nodes.filter((service) => !stores.includes(service) && !isTool(service));
@@ -49,15 +49,6 @@ export function chooseServices({ services }: ComposeProject): ServiceChoice {
   // A ready client finds the primary among all services of its database, sentinels included.
   const asked = client === null ? served : nodes.filter((each) => databaseOf(each) === client);
   return { ...choice, hasApplication: false, clientServices: names(asked), client };
-}
-
-function longRunning(services: readonly ComposeService[]): readonly ComposeService[] {
-  const awaited = services.flatMap(({ after }) => after);
-  const isAwaitedToEnd = (name: string): boolean =>
-    awaited.some(({ service, until }) => service === name && until === 'completed');
-  return services.filter(
-    (service) => !isAwaitedToEnd(service.name) && !isJob(service) && !ONE_OFF.test(service.name),
-  );
 }
 
 function isStore(service: ComposeService): boolean {

@@ -8,7 +8,7 @@ import type { Dependency, ServerNode } from '../../runtime/implementation.ts';
 import type { ComposeDefinition } from '../definition.ts';
 import type { OwnSystem } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
-import { isJob, knownServer, portName } from './known-images.ts';
+import { knownServer, longRunning, portName } from './known-images.ts';
 import { projectOf } from './open-project.ts';
 import type { ComposeService } from './types.ts';
 
@@ -84,12 +84,7 @@ export function instancesOf({ name, replicas }: ComposeService): readonly NodeId
 }
 
 function likelyNodes(services: readonly ComposeService[]): readonly ComposeService[] {
-  const jobs = new Set(
-    services.flatMap(({ after }) =>
-      after.flatMap(({ service, until }) => (until === 'completed' ? [service] : [])),
-    ),
-  );
-  const lasting = services.filter((service) => !jobs.has(service.name) && !isJob(service));
+  const lasting = longRunning(services);
   const sameAs = ({ process }: ComposeService) =>
     lasting.filter(
       (other) => JSON.stringify(other.process.sources) === JSON.stringify(process.sources),
