@@ -32,8 +32,8 @@ export interface PlanOptions {
  * streams of its own, so its faults are the same whichever other families take part; only the ids,
  * which number all faults in order of `at`, differ.
  *
- * A run of less than about a second has no faults. Throws a `UsageError`
- * where a nemesis has nothing to disturb in so few nodes.
+ * A run of less than about a second has no faults. Throws a `UsageError` where a nemesis has
+ * nothing to disturb in so few nodes.
  */
 export function planFaults(options: PlanOptions): FaultPlan {
   for (const nemesis of options.nemeses) requireNodes(nemesis, options.nodes.length);

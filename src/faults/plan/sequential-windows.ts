@@ -3,6 +3,7 @@
 
 import type { Random } from '../../base/random.ts';
 import type { FaultWindow, Nemesis } from '../vocabulary/nemesis.ts';
+import { drawBetween } from './windows.ts';
 
 const FIRST_MS = 1_000;
 /** Time to recover, and to build up the work in progress that the next fault interrupts. */
@@ -21,8 +22,6 @@ export function drawSequentialWindows(
   nemeses: readonly Pick<Nemesis, 'name' | 'durationMs'>[],
 ): ReadonlyMap<string, readonly FaultWindow[]> {
   const windows = new Map(nemeses.map(({ name }): [string, FaultWindow[]] => [name, []]));
-  const between = (minimum: number, maximum: number): number =>
-    minimum + random.int(maximum - minimum + 1);
   const end = timeLimitMs - Math.min(FIRST_MS, Math.floor(timeLimitMs / 10));
   let at = Math.min(FIRST_MS, Math.floor(timeLimitMs / 4));
   let healed = 0;
@@ -33,13 +32,13 @@ export function drawSequentialWindows(
       if (at <= last) at = healed + GAP_MS.minimum;
       const { minimum } = durationMs;
       const maximum = Math.max(minimum, Math.min(durationMs.maximum, LONGEST_MS));
-      const until = Math.min(end, at + between(minimum, maximum));
+      const until = Math.min(end, at + drawBetween(random, minimum, maximum));
       if (until - at < Math.min(SHORTEST_MS, minimum) || until <= at) return windows;
       own.push({ at, until });
       healed = Math.max(healed, until);
       at = random.chance(1, ONE_OVERLAPS_IN)
-        ? between(at, until)
-        : healed + between(GAP_MS.minimum, GAP_MS.maximum);
+        ? drawBetween(random, at, until)
+        : healed + drawBetween(random, GAP_MS.minimum, GAP_MS.maximum);
     }
   }
   return windows;

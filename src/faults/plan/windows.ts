@@ -51,7 +51,7 @@ export function drawWindows(
   }
 }
 
-function drawBetween(random: Random, minimum: number, maximum: number): number {
+export function drawBetween(random: Random, minimum: number, maximum: number): number {
   return minimum + random.int(Math.max(1, maximum - minimum + 1));
 }
 
