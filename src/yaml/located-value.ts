@@ -31,11 +31,6 @@ export class LocatedValue {
     return this.#file.problem(this.#path, message, hint);
   }
 
-  /** A complaint about the key of this name, not about what stands there. */
-  keyProblem(key: string, message: string, hint?: string): InputError {
-    return this.#file.keyProblem(this.#path, key, message, hint);
-  }
-
   get isMap(): boolean {
     return typeof this.value === 'object' && this.value !== null && !Array.isArray(this.value);
   }
@@ -62,11 +57,6 @@ export class LocatedValue {
     return this.value.map((value, index) => this.#at(index, value));
   }
 
-  /** One, or several. */
-  oneOrMore(): readonly LocatedValue[] {
-    return this.isList ? this.items() : [this];
-  }
-
   /** Numbers and switches are texts too, as they are written. */
   text(): string {
     if (typeof this.value === 'number' && !isExact(this.value)) {
@@ -74,21 +64,6 @@ export class LocatedValue {
     }
     if (['string', 'number', 'boolean'].includes(typeof this.value)) return String(this.value);
     throw this.#wanted('a string');
-  }
-
-  /** Also where it is written as a text: `"3"`. */
-  whole(minimum: number, maximum: number): number {
-    const number = typeof this.value === 'string' ? Number(this.value.trim() || 'x') : this.value;
-    const isRight = Number.isInteger(number) && Number(number) >= minimum;
-    if (isRight && Number(number) <= maximum) return Number(number);
-    throw this.#wanted(`an integer from ${minimum} to ${maximum}`);
-  }
-
-  /** Also where it is written as a text: `"true"`. */
-  flag(): boolean {
-    const text = String(this.value);
-    if (text === 'true' || text === 'false') return text === 'true';
-    throw this.#wanted('true or false');
   }
 
   #at(key: string | number, value: unknown): LocatedValue {
