@@ -15,8 +15,8 @@ const EXTRA_PLACES = 12;
 export function checkSum(expected: readonly Json[], observation: Observation): CheckResult {
   const rows = [...expected, ...observation.rows];
   const odd = rows.find((row) => scaled(row) === null);
-  if (odd !== undefined || rows.length === 0) {
-    const got = odd === undefined ? 'no rows' : clip(JSON.stringify(odd), 80);
+  if (odd !== undefined) {
+    const got = clip(JSON.stringify(odd), 80);
     return { verdict: 'unknown', reason: `expected one number per row, got ${got}` };
   }
   const [wanted, found] = [sumOf(expected), sumOf(observation.rows)];

@@ -149,13 +149,14 @@ function assemble(
   before: RunResults | null,
 ): RunResults {
   const { verdict, doubts } = judgeRun(checkers, allDoubts);
+  const operations = countOperations(history);
   return {
     verdict,
     checkers,
     doubts,
     faults,
-    operations: countOperations(history),
-    ...trafficResults(before?.messages ?? null, countOperations(history)),
+    operations,
+    ...trafficResults(before?.messages ?? null, operations),
     reachedRate: before?.reachedRate ?? null,
     ...(before?.outsidePromise === undefined ? {} : { outsidePromise: before.outsidePromise }),
     ...(before?.services === undefined ? {} : { services: before.services }),
