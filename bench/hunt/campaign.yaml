@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/campaign.schema.json
 # What a project would run for every change: each system with each of its workloads, under the usual
-# faults. hunts.yaml is the hour after it; README.md has what `ordeal coverage` says of both.
+# faults. hunts.yaml is the hour after it; docs/benchmarks.md has the coverage of both.
 name: usual
 matrix:
   systems:

@@ -1,5 +1,5 @@
 // How many mistakes that nobody planted does the search find, and how soon? Each is made in a copy
-// of a checkout, and searched for with nothing told about it. See README.md.
+// of a checkout, and searched for with nothing told about it. See docs/benchmarks.md.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -1,5 +1,6 @@
 // Does the guided search find hard bugs sooner than random seeds do? Both look for each with
-// nothing told about it, in the same draws, until the first run that is invalid. See README.md.
+// nothing told about it, in the same draws, until the first run that is invalid.
+// See docs/benchmarks.md.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

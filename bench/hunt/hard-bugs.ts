@@ -1,5 +1,5 @@
 // Planted bugs that random search has a hard time with, chosen by its own figures alone:
-// `npx tsx bench/hunt/hard-bugs.ts` makes hard-bugs.json. See README.md.
+// `npx tsx bench/hunt/hard-bugs.ts` makes hard-bugs.json. See docs/benchmarks.md.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -2,7 +2,7 @@
 // and the default faults, by number of nodes; and what invariants and coverage take of that.
 // Checking is not counted. `npx tsx bench/sim/speed.ts [SECONDS] [JSON]`
 //
-// What limits it, and how it falls with the number of nodes: see bench/sim/README.md.
+// What limits it, and how it falls with the number of nodes: see docs/benchmarks.md.
 
 import { bundled } from '../../src/registry/registry.ts';
 import { simulate } from '../../src/search/simulate.ts';

@@ -1,7 +1,7 @@
 // What a guided search learns. Mostly it draws as a random search does, but what has not been
 // tried: kinds of faults that have not met operations of a workload. Now and then it goes on
 // from a run that was like no other (successors.ts). That finds less than new draws do as long as
-// these find anything (bench/hunt/README.md).
+// these find anything (docs/benchmarks.md).
 
 import { createRandom, type Random } from '../../base/random.ts';
 import { type Sightings, type Situation, situationsMet } from '../../coverage/sightings.ts';
