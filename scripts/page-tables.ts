@@ -14,24 +14,6 @@ import { findingRecord, TRACK_RECORD_COMMAND, trackRecord } from './track-record
 /** Markdown by marker: `<!-- systems:begin -->` … `<!-- systems:end -->`. */
 export type Texts = ReadonlyMap<string, string>;
 
-/** What there is, a line for each, as the README has it. */
-export function shortTables(): Texts {
-  const named = (text: (name: string) => string) => (entries: readonly CatalogueEntry[]) =>
-    `${entries.map(({ name }) => text(name)).join(',\n')}.`;
-  const linked = named((name) => `[${code(name)}](docs/systems/${name}.md)`);
-  const nemeses = tablesOf(['nemeses'], (entries) =>
-    table(
-      ['name', 'what it is', 'runtimes'],
-      entries.map(({ name, summary, details }) => [code(name), summary, details['runtimes'] ?? '']),
-    ),
-  );
-  return new Map([
-    ...tablesOf(['systems'], linked),
-    ...tablesOf(['workloads'], named(code)),
-    ...nemeses,
-  ]);
-}
-
 /** What there is, with all that the registries say of it. */
 export function bundledTables(): Texts {
   return tablesOf(['systems', 'workloads', 'nemeses', 'checkers', 'invariants'], wholeTable);

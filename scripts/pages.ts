@@ -8,7 +8,6 @@ import {
   commandTables,
   findingTable,
   plantedBugTables,
-  shortTables,
   type Texts,
   trackRecordTables,
 } from './page-tables.ts';
@@ -19,7 +18,6 @@ import { workloadTables } from './workload-tables.ts';
  * make.
  */
 export const generatedPages: ReadonlyMap<string, () => Texts> = new Map([
-  ['README.md', shortTables],
   ['docs/bundled.md', bundledTables],
   ['docs/commands.md', commandTables],
   ['docs/compose.md', composeTables],

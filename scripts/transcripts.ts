@@ -20,7 +20,7 @@ export interface Transcript {
 export const transcripts: readonly Transcript[] = [
   {
     name: 'transcript-invalid',
-    page: 'README.md',
+    page: 'docs/report.md',
     command: 'npx ordeal run raft-kv --runtime sim --bug stale-read --time-limit 8s --seed 4',
     isExact: true,
   },

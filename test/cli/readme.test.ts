@@ -61,11 +61,6 @@ describe('README.md', () => {
     expect(readme).toMatch(/^npm ci && npx ordeal run raft-kv( |$)/m);
     expect(readme).toMatch(/^npm ci && npm test( |$)/m);
   });
-
-  it('shows a run that fails', () => {
-    const shown = transcripts.filter(({ page }) => page === 'README.md').map(shownIn);
-    expect(shown).toMatchObject([{ exitCode: 1, printed: expect.stringMatching(/^invalid /m) }]);
-  });
 });
 
 describe('the transcripts', () => {
