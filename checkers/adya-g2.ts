@@ -13,7 +13,8 @@ import { opNames } from './op-names.ts';
 /** Statistics: how many keys there are, and of how many more than one insert succeeded. */
 export const adyaG2Checker: Checker = {
   name: 'adya-g2',
-  promise: 'of two transactions that insert only where a predicate finds nothing, one may commit',
+  promise:
+    'of two transactions that insert only if a predicate matches nothing, at most one commits',
   check: checkInserts,
 };
 

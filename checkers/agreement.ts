@@ -32,7 +32,7 @@ interface Reading {
  */
 export const agreementChecker: Checker = {
   name: 'agreement',
-  promise: 'once all writes are over, every client comes to read the same, and something written',
+  promise: 'once writes stop, all clients eventually read the same written value',
   check(history): CheckResult {
     const keys = readKeys(history);
     const nameOf = opNames(history);

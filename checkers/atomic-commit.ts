@@ -33,7 +33,7 @@ import { type OpNames, opNames } from './op-names.ts';
 export const atomicCommitChecker: Checker = {
   name: 'atomic-commit',
   promise:
-    'a transaction takes effect at all its participants or at none, and what was decided and acknowledged stays so',
+    'a transaction takes effect at all participants or none, and acknowledged decisions are final',
   check: checkAtomicCommit,
 };
 

@@ -7,7 +7,7 @@ import type { CheckResult } from './checker.ts';
 export const AVAILABILITY = 'availability';
 
 export const availabilityPromise =
-  'as many operations succeed as were asked to (`--availability`), whatever happens';
+  'the required share of operations succeeds (`--availability`), despite faults';
 
 /**
  * `least`: the part of all operations that must end `ok`, from 0 to 1; 1: every one. Finds

@@ -50,7 +50,7 @@ interface Events {
  */
 export const balanceChecker: Checker = {
   name: 'balance',
-  promise: 'requests are spread as the scheme says, and done by nodes that take some',
+  promise: 'requests are distributed according to the scheme, and drained nodes serve none',
   check(history): CheckResult {
     const events = readEvents(history);
     if ('index' in events) {

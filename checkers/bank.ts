@@ -30,7 +30,7 @@ export function bankChecker(options: BankOptions = {}): Checker {
   return {
     name: 'bank',
     promise:
-      'transfers move money and neither make nor lose any, so every read of all accounts has the same total, and are refused only where there is too little',
+      'every read of all accounts has the same total, and transfers are refused only for insufficient funds',
     check: (history) => checkBank(history, options),
   };
 }

@@ -19,7 +19,7 @@ import { type OpNames, opNames } from './op-names.ts';
  */
 export const causalRegisterChecker: Checker = {
   name: 'causal-register',
-  promise: 'whoever goes on from an operation on a register finds it as that operation left it',
+  promise: 'each operation on a register sees the state left by its causal predecessor',
   check: checkCausalRegisters,
 };
 

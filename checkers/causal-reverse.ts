@@ -16,7 +16,7 @@ import { opNames } from './op-names.ts';
  */
 export const causalReverseChecker: Checker = {
   name: 'causal-reverse',
-  promise: 'whoever sees a write sees every write that was complete before that one began',
+  promise: 'a read that sees a write also sees every write that completed before that write began',
   check: checkCausalReverse,
 };
 

@@ -18,7 +18,7 @@ const NAMED_MAX = 5;
  */
 export const convergenceChecker: Checker = {
   name: 'convergence',
-  promise: 'what was added, or once seen, is seen by every client in the end',
+  promise: 'every client eventually sees every element that was added or once read',
   check(history): CheckResult {
     const known = new Map<string, Op>();
     for (const op of history) {

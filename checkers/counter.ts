@@ -17,7 +17,7 @@ import { opNames } from './op-names.ts';
 export const counterChecker: Checker = {
   name: 'counter',
   promise:
-    'every read of the counter lies between what had certainly been added and what may have been',
+    'every read of the counter lies between the sums of acknowledged and attempted additions',
   check: checkCounter,
 };
 

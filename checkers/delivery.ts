@@ -31,14 +31,14 @@ interface Queue {
  */
 export const deliveryChecker: Checker = {
   name: 'delivery',
-  promise: 'what was enqueued and acknowledged comes out once, and nothing else comes out',
+  promise: 'every acknowledged element is delivered exactly once, and nothing else is delivered',
   check: (history) => judge(history, new Set()),
 };
 
 /** The same for queues that hand an element out again where they are in doubt. */
 export const atLeastOnceChecker: Checker = {
   name: 'delivery-at-least-once',
-  promise: 'what was enqueued and acknowledged comes out, perhaps twice, and nothing else does',
+  promise: 'every acknowledged element is delivered at least once, and nothing else is delivered',
   check: (history) => judge(history, new Set([TWICE])),
 };
 

@@ -7,7 +7,7 @@ import type { Checker } from './checker.ts';
 /** Operations: `echo`, whose result is its own value. Finds `wrong-echo`. */
 export const echoChecker: Checker = {
   name: 'echo',
-  promise: 'what comes back is what was sent',
+  promise: 'each reply equals its request',
   check(history) {
     const sent = new Map<Op['process'], Op>();
     const anomalies = history.flatMap((op) => {

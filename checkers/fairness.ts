@@ -30,7 +30,7 @@ export interface FairnessOptions {
 export function fairnessChecker({ overtakenMax }: FairnessOptions): Checker {
   return {
     name: 'fairness',
-    promise: 'whoever queued up for a lock first is served first',
+    promise: 'a lock is granted in request order',
     check: (history) => checkFairness(history, overtakenMax),
   };
 }

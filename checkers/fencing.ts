@@ -31,7 +31,7 @@ import { type OpNames, opNames } from './op-names.ts';
 export const fencingChecker: Checker = {
   name: 'fencing',
   promise:
-    'fencing tokens grow with every grant, and a write under an older token never follows one under a newer',
+    'fencing tokens increase with every grant, and no write with an older token follows one with a newer token',
   check(history): CheckResult {
     const nameOf = opNames(history);
     const locks = readLockHistory(history);

@@ -45,7 +45,7 @@ interface Directory {
  */
 export const filesChecker: Checker = {
   name: 'files',
-  promise: 'what was appended and acknowledged is in the file for good, and nothing else ever is',
+  promise: 'a file keeps every acknowledged record, and contains only records appended to it',
   check(history): CheckResult {
     const directories = readDirectories(history);
     if ('index' in directories) {

@@ -19,7 +19,7 @@ export function possibleCounts(certain: number, open: readonly number[]): Readon
  */
 export const finalCountChecker: Checker = {
   name: 'final-count',
-  promise: 'in the end every client reads the sum of all that was added',
+  promise: 'every client eventually reads the sum of all additions',
   check(history): CheckResult {
     const open = new Map<Op['process'], number>();
     const lost: number[] = [];

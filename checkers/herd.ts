@@ -24,7 +24,7 @@ interface Fetches {
  */
 export const herdChecker: Checker = {
   name: 'herd',
-  promise: 'a value that many look for is fetched by one of them',
+  promise: 'when many clients miss the same key, only one fetches it',
   check(history): CheckResult {
     const nameOf = opNames(history);
     const anomalies: Anomaly[] = [];

@@ -60,7 +60,7 @@ const STATES: ReadonlySet<Json> = new Set(['absent', 'running', 'failed', 'done'
  */
 export const jobsChecker: Checker = {
   name: 'jobs',
-  promise: 'every accepted job ends, with the output that one machine alone would have made',
+  promise: 'every accepted job finishes with the same output as a sequential run',
   check(history): CheckResult {
     const events = readEvents(history);
     if ('index' in events) {

@@ -48,7 +48,7 @@ interface Consumer {
 export const kafkaChecker: Checker = {
   name: 'kafka',
   promise:
-    'a log keeps every message that it took, each once, and whoever goes through it sees all in order',
+    'a log keeps every acknowledged message exactly once, and consumers see all of them in order',
   check: (history) => checkLogs(history, opNames(history), { checksGroups: true }),
 };
 

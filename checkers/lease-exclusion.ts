@@ -16,7 +16,7 @@ const SHOWN_MAX = 10;
  */
 export const leaseExclusionChecker: Checker = {
   name: 'lease-exclusion',
-  promise: 'no two clients can both prove, by their own clocks, that they hold a lock',
+  promise: 'no two clients hold a valid lease on a lock at once, by their own clocks',
   check(history): CheckResult {
     const locks = readLockHistory(history);
     if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };

@@ -14,7 +14,7 @@ export const LIVENESS_BOUND_MS = 20_000;
 const SETTLED_MS = LIVENESS_BOUND_MS / 2;
 
 export const livenessPromise =
-  'when enough nodes run undisturbed for it to be obliged to, the system serves again, whatever became of the others';
+  'the system serves requests again once enough nodes are healthy, even if the others stay faulty';
 
 /**
  * How a core of nodes was left alone with the others broken; times in nanoseconds since the start

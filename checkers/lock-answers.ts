@@ -33,7 +33,7 @@ const SHOWN_MAX = 10;
 export const lockAnswersChecker: Checker = {
   name: 'lock-answers',
   promise:
-    'who holds a lock is not refused it, nor is anybody while it is free, and its token is told alike to all',
+    'a lock is not refused to its holder or while it is free, and all clients see the same token for a grant',
   check(history): CheckResult {
     const locks = readLockHistory(history);
     if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };

@@ -30,7 +30,7 @@ interface GroupRead {
 export function longForkChecker(options: LongForkOptions): Checker {
   return {
     name: 'long-fork',
-    promise: 'no two readers see two independent writes in opposite orders',
+    promise: 'no two reads see two independent writes in opposite orders',
     check: (history) => checkLongFork(history, options),
   };
 }

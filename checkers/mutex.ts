@@ -31,7 +31,7 @@ import {
 export const mutexChecker: Checker = {
   name: 'mutex',
   promise:
-    'at most one holds a lock, only its owner releases it, and who asks for the holder is told the latest',
+    'a lock has at most one holder, only the holder releases it, and queries return the current holder',
   async check(history, budget): Promise<CheckResult> {
     const locks = readLockHistory(history);
     if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };

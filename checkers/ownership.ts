@@ -40,7 +40,7 @@ interface Told {
 export const ownershipChecker: Checker = {
   name: 'ownership',
   promise:
-    'nodes come to agree on who keeps what, nobody has more than it may, and no more moves than must',
+    'nodes eventually agree on key ownership, none exceeds its share, and no more keys move than necessary',
   check(history): CheckResult {
     const answers = readAnswers(history);
     if ('index' in answers) {

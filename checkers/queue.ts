@@ -17,7 +17,7 @@ import { opNames } from './op-names.ts';
  */
 export const queueChecker: Checker = {
   name: 'queue',
-  promise: 'nothing is dequeued that was not enqueued, and nothing twice',
+  promise: 'only enqueued elements are dequeued, each at most once',
   check: checkQueue,
 };
 

@@ -29,7 +29,7 @@ interface Quiet {
  */
 export const recoveryChecker: Checker = {
   name: 'recovery',
-  promise: `after every fault all health checks succeed again within ${RECOVERY_BOUND_MS / 1000} s; nothing else is judged`,
+  promise: `after every fault all health checks pass again within ${RECOVERY_BOUND_MS / 1000} s; nothing else is checked`,
   check(history): CheckResult {
     const checks = healthChecks(history);
     const anomalies: Anomaly[] = [];

@@ -52,7 +52,7 @@ export interface SagaOptions {
 export function sagaChecker({ opening }: SagaOptions): Checker {
   return {
     name: 'saga',
-    promise: 'every order is completed everywhere in the end, or undone everywhere',
+    promise: 'every order is eventually completed everywhere or undone everywhere',
     check(history): CheckResult {
       const events = readEvents(history);
       if ('index' in events) {

@@ -28,7 +28,7 @@ interface Judged {
  */
 export const searchChecker: Checker = {
   name: 'search',
-  promise: 'a line is found once it is acknowledged, after those before it, until it is deleted',
+  promise: 'searches return every acknowledged line, in order, until it is deleted',
   check(history): CheckResult {
     const events = readSearches(history);
     if ('index' in events) {

@@ -43,7 +43,7 @@ type Fate =
 export function setFullChecker(options: SetFullOptions): Checker {
   return {
     name: 'set-full',
-    promise: 'what was added and acknowledged, or once seen, is seen by reads from then on',
+    promise: 'once an element is acknowledged or read, later reads include it',
     check: (history) => checkSetFull(history, options),
   };
 }

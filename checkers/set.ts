@@ -16,7 +16,7 @@ import { opNames } from './op-names.ts';
  */
 export const setChecker: Checker = {
   name: 'set',
-  promise: 'what was added and acknowledged is there in the end, and nothing that nobody added',
+  promise: 'the final read contains every acknowledged element, and none that was never added',
   check: checkSet,
 };
 

@@ -34,7 +34,7 @@ interface Write {
 export function stalenessChecker({ maxStaleness, maxVersionsBehind }: StalenessOptions): Checker {
   return {
     name: 'staleness',
-    promise: 'a read is behind by no more than it may be, in time and in versions',
+    promise: 'reads stay within the staleness bound, in time and in versions',
     check(history): CheckResult {
       const { reads, writes } = readKeys(history);
       const nameOf = opNames(history);

@@ -17,7 +17,7 @@ import { failedCalls } from './failed-calls.ts';
  */
 export const totalQueueChecker: Checker = {
   name: 'total-queue',
-  promise: 'what was enqueued and acknowledged comes out, and nothing that nobody enqueued',
+  promise: 'every acknowledged element is dequeued, and none that was never enqueued',
   check: checkTotalQueue,
 };
 

@@ -12,7 +12,7 @@ import { opNames } from './op-names.ts';
  */
 export const uniqueIdsChecker: Checker = {
   name: 'unique-ids',
-  promise: 'no identifier is given out twice',
+  promise: 'no identifier is issued twice',
   check: checkUniqueIds,
 };
 

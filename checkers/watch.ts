@@ -44,7 +44,7 @@ interface Log {
  */
 export const watchChecker: Checker = {
   name: 'watch',
-  promise: 'who watches a key is told of every write, each once and in order',
+  promise: 'watchers of a key receive every write exactly once, in order',
   check(history): CheckResult {
     const logs = new Map<string, Log>();
     const nameOf = opNames(history);

@@ -40,7 +40,7 @@ export const kill = defineNemesis<Targeted, { readonly nodes: readonly NodeId[] 
     {
       fault: 'kill',
       measured: statusMeasured(),
-      threshold: 'every target is down whenever it is looked at',
+      threshold: 'every target is down at every check',
       otherwise: '`n2 down, then running`',
     },
   ],

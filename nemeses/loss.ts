@@ -30,7 +30,7 @@ interface ResolvedLoss {
 
 export const loss = defineNemesis<Loss, ResolvedLoss>({
   name: 'loss',
-  summary: 'loses part of the messages that the leader, a minority or all nodes send',
+  summary: 'drops some of the messages that the leader, a minority or all nodes send',
   nodesMin: 2,
   durationMs: { minimum: 700, maximum: 5_000 },
   draw: (random) => ({
@@ -62,7 +62,7 @@ export const loss = defineNemesis<Loss, ResolvedLoss>({
     {
       fault: 'loss',
       measured: droppedMeasured,
-      threshold: 'one link at least drops a probe just before it is healed',
+      threshold: 'at least one link drops a probe just before it is healed',
       otherwise: '`0 messages dropped on 4 links; in the end none on n1→n2 …`',
     },
   ],

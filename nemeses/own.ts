@@ -31,7 +31,7 @@ const params = {
 
 const record = {
   name: 'own',
-  summary: "what the system's own definition does to its nodes",
+  summary: 'a custom fault from the system’s definition',
   durationMs: { minimum: 500, maximum: 2_000 },
   draw: () => ({ targets: { select: 'one' }, params: { name: 'NAME', value: null } }),
   schema: { targets: targetSchema, params },

@@ -35,7 +35,7 @@ export const pause = defineNemesis<Targeted, { readonly nodes: readonly NodeId[]
     {
       fault: 'pause',
       measured: statusMeasured({ docker: 'frozen', process: 'stopped' }),
-      threshold: 'every target is paused, or down by another fault, whenever it is looked at',
+      threshold: 'every target is paused, or down from another fault, at every check',
       otherwise: '`n2 paused, then running`',
     },
   ],

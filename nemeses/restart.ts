@@ -19,7 +19,7 @@ const TARGETS: readonly Weighted<Target>[] = [
 
 export const restart = defineNemesis<Targeted, { readonly nodes: readonly NodeId[] }>({
   name: 'restart',
-  summary: 'asks one node, a minority, the leader or all to stop, and starts them again',
+  summary: 'gracefully stops one node, a minority, the leader or all, and restarts them',
   durationMs: { minimum: 500, maximum: 3_500 },
   draw: (random) => ({ targets: pickWeighted(random, TARGETS) }),
   schema: { targets: targetSchema },
@@ -35,7 +35,7 @@ export const restart = defineNemesis<Targeted, { readonly nodes: readonly NodeId
     {
       fault: 'restart',
       measured: statusMeasured(),
-      threshold: 'every target is down whenever it is looked at',
+      threshold: 'every target is down at every check',
       otherwise: '`n2 down, then running`',
     },
   ],

@@ -12,7 +12,7 @@ export function faultTables(): ReadonlyMap<string, string> {
     'fault',
     ...RUNTIMES.map((name) => `measured in ${name}`),
     'took effect when',
-    'else the reason says',
+    'otherwise reports',
   ];
   const rows = nemeses
     .flatMap(({ evidenceRules }) => evidenceRules)

@@ -20,7 +20,16 @@ export function bundledTables(): Texts {
 }
 
 export function plantedBugTables(): Texts {
-  return tablesOf(['bugs'], wholeTable);
+  const sections = [...bundled.systems.values()].map(({ name: system, bugs }) => {
+    const rows = bugs.map(({ name, breaks, workload, nemesis }) => [
+      code(name),
+      breaks,
+      workload,
+      nemesis.join(',') || 'none',
+    ]);
+    return `## ${system}\n\n${table(['name', 'guarantee and bug', 'workload', 'nemesis'], rows)}`;
+  });
+  return new Map([['bugs', sections.join('\n\n')]]);
 }
 
 const withDatabases = await openRegistry({ config: null, suites: suiteNames });
@@ -62,7 +71,7 @@ function tablesOf(
 function wholeTable(entries: readonly CatalogueEntry[]): string {
   const labels = [...new Set(entries.flatMap(({ details }) => Object.keys(details)))];
   return table(
-    ['name', 'what it is', ...labels],
+    ['name', 'description', ...labels],
     entries.map(({ name, summary, details }) => [
       code(name),
       summary,

@@ -10,7 +10,7 @@ import { type Texts, table } from './page-tables.ts';
 export function workloadTables(): Texts {
   const rows = workloads.map(({ name, promise }) => [promise, `[${name}](#${name})`]);
   return new Map([
-    ['workloads-by-promise', table(['it promises that …', 'workload'], rows)],
+    ['workloads-by-promise', table(['guarantee', 'workload'], rows)],
     ['workload-operations', workloads.map(sectionOf).join('\n\n')],
   ]);
 }
@@ -18,17 +18,17 @@ export function workloadTables(): Texts {
 function sectionOf(workload: Workload): string {
   const { name, summary, operations } = workload;
   const checks = checkersOf(workload).flatMap(({ name: checker, promise }) =>
-    promise === null ? [] : [[promise, `\`${checker}\``]],
+    promise === null ? [] : [`* \`${checker}\` checks that ${promise}.`],
   );
   return [
     `### ${name}`,
     '',
     summary.replace(/^./, (letter) => letter.toUpperCase()).replace(/[^?]$/, '$&.'),
     '',
-    table(['what is checked', 'by'], checks),
+    checks.join('\n'),
     '',
     table(
-      ['operation', 'key', 'value', 'result', '`fail` where'],
+      ['operation', 'key', 'value', 'result', '`fail` if'],
       Object.entries(operations).map(([f, shape]) => rowOf(f, shape)),
     ),
   ].join('\n');
@@ -36,7 +36,7 @@ function sectionOf(workload: Workload): string {
 
 function rowOf(f: string, shape: OperationShape): readonly string[] {
   const { summary, key, takes, gives, refused, optional } = shape;
-  const what = `\`${f}\` ${summary}${optional === true ? '; can be left out' : ''}`;
+  const what = `\`${f}\` ${summary}${optional === true ? ' (optional)' : ''}`;
   return [what, key ? 'yes' : '', takes ?? '', gives ?? '', refused ?? ''];
 }
 

@@ -18,21 +18,21 @@ const READS = 50;
 
 export const append: Workload = {
   name: 'append',
-  summary: 'appends to single lists, and reads of them; linearizable unless told otherwise',
-  promise: 'a list is appended to and read in one step, and there need be no transactions',
+  summary: 'appends and reads of single lists; linearizable by default',
+  promise: 'appends and reads of a list are atomic; needs no transactions',
   settings: ['consistency'],
   operations: {
     append: {
       summary: 'appends an element to a list',
       key: true,
-      takes: 'the element; no other operation on the key has it',
+      takes: 'the element, unique per key',
       gives: null,
     },
     read: {
       summary: 'reads a list',
       key: true,
       takes: null,
-      gives: 'all its elements in their order; empty or null where there is none',
+      gives: 'its elements in order; empty or null if there are none',
       fits: isNumbersOrNull,
       idempotent: true,
     },

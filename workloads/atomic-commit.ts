@@ -37,29 +37,29 @@ interface State {
 
 export const atomicCommit: Workload = {
   name: 'atomic-commit',
-  summary: 'transactions that leave their id at every participant, all or none, and for good',
-  promise: 'a transaction over several shards or services happens at all of them or at none',
+  summary: 'transactions that durably record their id at all participants or none',
+  promise: 'a transaction across shards or services commits at all of them or none',
   operations: {
     transact: {
-      summary: 'leaves an id at several participants',
+      summary: 'records an id at several participants',
       key: false,
       takes: '`{id, participants}`',
       gives: null,
       refused: 'the transaction was aborted',
     },
     read: {
-      summary: 'reads the ids at several participants, all at one moment',
+      summary: 'atomically reads the ids at several participants',
       key: false,
       takes: '`{participants}`',
       gives: '`{participant: ids}`',
       idempotent: true,
     },
     inspect: {
-      summary: 'asks one participant what it holds and what it remembers',
+      summary: 'reads one participant’s ids and decisions',
       key: false,
       takes: '`{participant}`',
       gives:
-        '`{participant, applied, decisions}`: its ids, and by id `committed`, `aborted` or `in-doubt`',
+        '`{participant, applied, decisions}`: its ids, and for each id `committed`, `aborted` or `in-doubt`',
       idempotent: true,
     },
   } satisfies OperationsOf<'atomic-commit'>,

@@ -27,28 +27,27 @@ interface Maintenance {
 
 export const balancing: Workload = {
   name: 'balancing',
-  summary: 'requests that are spread over nodes, which are drained and restored',
-  promise:
-    'requests are spread over nodes as the scheme says, and none goes to a node that is drained',
+  summary: 'load-balanced requests while nodes are drained and restored',
+  promise: 'requests are distributed according to the scheme, and never to a drained node',
   operations: {
     request: {
-      summary: 'asks for something that any node can do',
+      summary: 'sends a request that any node can serve',
       key: false,
-      takes: 'a whole number, which no other request has',
-      gives: '`{value, by}`: the same number, and who has done it',
+      takes: 'a unique integer',
+      gives: '`{value, by}`: the same number, and the node that served it',
       idempotent: true,
     },
     drain: {
       optional: true,
-      summary: 'has a node take no more requests',
+      summary: 'stops a node from taking requests',
       key: false,
-      takes: 'a whole number, which draws the node',
+      takes: 'an integer that selects the node',
       gives: 'its name',
       idempotent: true,
     },
     restore: {
       optional: true,
-      summary: 'has it take requests again',
+      summary: 'ends the drain',
       key: false,
       takes: 'the same number',
       gives: 'its name',
@@ -56,7 +55,7 @@ export const balancing: Workload = {
     },
     tally: {
       optional: true,
-      summary: 'asks a balancer what it has done',
+      summary: 'reads a balancer’s counters',
       key: false,
       takes: null,
       gives:

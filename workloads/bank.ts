@@ -27,23 +27,23 @@ const READ: OpTemplate = { f: 'read', value: { accounts: ACCOUNTS, opening: OPEN
 
 export const bank: Workload = {
   name: 'bank',
-  summary: 'transfers between accounts; every read of all of them must have the same total',
-  promise: 'transactions move things between places, and none is lost or made on the way',
+  summary: 'transfers between accounts; every read of all accounts must have the same total',
+  promise: 'transactions conserve a total, such as money across accounts',
   settings: ['negativeBalances'],
   operations: {
     read: {
-      summary: 'reads accounts, all at one moment',
+      summary: 'reads accounts atomically',
       key: false,
-      takes: '`{accounts, opening}`; `opening` is what an account holds that was never touched',
+      takes: '`{accounts, opening}`; `opening` is each account’s initial balance',
       gives: '`{account: balance}`',
       idempotent: true,
     },
     transfer: {
       summary: 'moves money from one account to another',
       key: false,
-      takes: '`{from, to, amount, opening}`; without `opening` balances may be below zero',
+      takes: '`{from, to, amount, opening}`; without `opening`, balances may be negative',
       gives: null,
-      refused: 'there is not enough in the account',
+      refused: 'funds are insufficient',
     },
   } satisfies OperationsOf<'bank'>,
   create: ({ random, settings }) => {

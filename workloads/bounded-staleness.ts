@@ -14,8 +14,8 @@ const MAX_STALENESS_MS = 5_000;
 
 export const boundedStaleness: Workload = {
   name: 'bounded-staleness',
-  summary: 'reads and writes of single keys; reads may be behind by so much, and no more',
-  promise: 'a read returns what was the latest value not long ago',
+  summary: 'reads and writes of single keys; reads may be stale up to a bound',
+  promise: 'reads are stale by at most a fixed bound',
   settings: ['maxStaleness', 'maxVersionsBehind'],
   operations: plainRegister satisfies OperationsOf<'bounded-staleness'>,
   create: (options) => {

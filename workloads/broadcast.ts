@@ -13,7 +13,7 @@ import { readsUntil, sharedOperations } from './spreading.ts';
 import type { OperationShape, Workload, WorkloadOptions, WorkloadRun } from './workload.ts';
 
 const read = {
-  summary: 'reads what the node has heard of',
+  summary: 'reads the node’s local elements',
   key: false,
   takes: null,
   gives: 'a list of all elements, in any order',
@@ -23,13 +23,13 @@ const read = {
 
 export const broadcast: Workload = {
   name: 'broadcast',
-  summary: 'messages that are told to one node, and that all come to know',
-  promise: 'what was told to one node reaches all',
+  summary: 'messages sent to one node, which must reach all nodes',
+  promise: 'a message sent to one node reaches all nodes',
   operations: {
     broadcast: {
-      summary: 'tells a message',
+      summary: 'broadcasts a message',
       key: false,
-      takes: 'the message, a number that no other has',
+      takes: 'the message, a unique number',
       gives: null,
     },
     read,
@@ -39,13 +39,13 @@ export const broadcast: Workload = {
 
 export const growingSet: Workload = {
   name: 'g-set',
-  summary: 'a set that only grows, to which any node adds, and that all come to agree on',
-  promise: 'what any node added is in everybody’s set in the end',
+  summary: 'a grow-only set that any node adds to; must converge',
+  promise: 'every node’s set eventually contains every added element',
   operations: {
     add: {
       summary: 'adds an element',
       key: false,
-      takes: 'the element; no other operation has it',
+      takes: 'a unique element',
       gives: null,
     },
     read,

@@ -18,18 +18,18 @@ const FETCHES = 5;
 
 export const caching: Workload = {
   name: 'caching',
-  summary: 'reads of keys through caches, and writes behind them',
-  promise: 'a cache is behind by no more than it may be, and keeps a crowd away from the store',
+  summary: 'reads through caches, and writes to the backing store',
+  promise: 'a cache has bounded staleness and prevents thundering herds',
   settings: ['maxStaleness', 'maxVersionsBehind'],
   operations: {
     ...plainRegister,
     fetches: {
       optional: true,
-      summary: 'asks for whom the value of a key was fetched, and when',
+      summary: 'lists the fetches of a key from the store',
       key: true,
       takes: null,
       gives:
-        '`{leaseMs, fetches}`: of each fetch for whom, and when in milliseconds; for one, not two within `leaseMs`',
+        '`{leaseMs, fetches}`: the requester and time (ms) of each fetch; at most one per requester within `leaseMs`',
       idempotent: true,
     },
   } satisfies OperationsOf<'caching'>,

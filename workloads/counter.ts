@@ -16,15 +16,15 @@ const AMOUNT_MAX = 5;
 
 export const counter: Workload = {
   name: 'counter',
-  summary: 'counters; a read lies between what had certainly been added and what may have been',
-  promise: 'every increment counts, and counts once',
+  summary: 'counters; each read lies between the acknowledged and attempted totals',
+  promise: 'every increment counts exactly once',
   operations: {
-    add: { summary: 'adds to a counter', key: true, takes: 'how much: 1 to 5', gives: null },
+    add: { summary: 'adds to a counter', key: true, takes: 'the amount: 1 to 5', gives: null },
     read: {
       summary: 'reads a counter',
       key: true,
       takes: null,
-      gives: 'its value; a counter begins with 0',
+      gives: 'its value, initially 0',
       fits: isNumber,
       idempotent: true,
     },

@@ -10,12 +10,12 @@ const WORDS_MAX = 128;
 
 export const echo: Workload = {
   name: 'echo',
-  summary: 'nodes send back what they are sent',
-  promise: 'who says something hears the same',
+  summary: 'nodes echo each request',
+  promise: 'each reply equals its request',
   servedAlone: true,
   operations: {
     echo: {
-      summary: 'sends a text',
+      summary: 'sends a string',
       key: false,
       takes: '`{text}`',
       gives: 'the same',

@@ -10,8 +10,8 @@ import type { Workload } from './workload.ts';
 
 export const eventual: Workload = {
   name: 'eventual',
-  summary: 'reads and writes of single keys, on whose values all come to agree',
-  promise: 'once nobody writes any more, every node comes to hold the same',
+  summary: 'reads and writes of single keys; eventually consistent',
+  promise: 'all nodes converge once writes stop',
   operations: plainRegister satisfies OperationsOf<'eventual'>,
   create: (options) => {
     const touched = new Set<string>();

@@ -23,23 +23,23 @@ const PAUSE_MS = 30;
 
 export const fencedRegister: Workload = {
   name: 'fenced-register',
-  summary: 'writes to a store under the token of a lock; an older token never comes after a newer',
-  promise: 'the tokens of a lock keep those out of a store who have lost it',
+  summary: 'writes guarded by fencing tokens; an older token never follows a newer one',
+  promise: 'fencing tokens keep former lock holders out of a store',
   operations: {
-    acquire: { ...acquire, gives: '`{token, leaseMs}`; the lease as far as there is one' },
+    acquire: { ...acquire, gives: '`{token, leaseMs}`; `leaseMs` only if there is a lease' },
     release,
     write: {
-      summary: 'writes to what the lock protects',
+      summary: 'writes to the protected store',
       key: true,
       takes: '`{token, value}`',
       gives: null,
-      refused: 'a newer token was seen there',
+      refused: 'the store has seen a newer token',
     },
     read: {
-      summary: 'reads what the lock protects',
+      summary: 'reads the protected store',
       key: true,
       takes: null,
-      gives: '`{token, value}`, null where nothing was written',
+      gives: '`{token, value}`, or null if never written',
       idempotent: true,
     },
   } satisfies OperationsOf<'fenced-register'>,

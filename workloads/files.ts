@@ -45,14 +45,13 @@ interface State {
 
 export const files: Workload = {
   name: 'files',
-  summary: 'files that are created, appended to, read, renamed and deleted, in small directories',
-  promise:
-    'a name stands for one file at a time, and what was appended to that stays as long as it does',
+  summary: 'creates, appends, reads, renames and deletes of files in small directories',
+  promise: 'a name refers to one file at a time, and appended records last as long as the file',
   operations: {
     create: {
-      summary: 'makes an empty file in a directory',
+      summary: 'creates an empty file in a directory',
       key: true,
-      takes: '`{name, file}`: `file` is its own for good, whatever its name is, and told with it',
+      takes: '`{name, file}`: `file` is a permanent id that survives renames',
       gives: null,
       refused: 'the name is taken',
     },
@@ -60,7 +59,7 @@ export const files: Workload = {
       summary: 'appends a record to a file',
       key: true,
       takes: '`{name, record}`',
-      gives: '`{file, offset}`: to which file, and where the record is in it',
+      gives: '`{file, offset}`: the file’s id and the record’s offset',
       refused,
     },
     read: {
@@ -72,7 +71,7 @@ export const files: Workload = {
       refused,
     },
     rename: {
-      summary: 'gives a file another name in its directory',
+      summary: 'renames a file within its directory',
       key: true,
       takes: '`{name, to}`',
       gives: null,

@@ -107,7 +107,7 @@ export const historyJudges: readonly HistoryJudge[] = [
   judge('set', 'additions to a set, and a last read of it', ['add', 'read'], setChecker),
   {
     name: 'set-full',
-    summary: 'additions to a set that is read all along',
+    summary: 'additions to a set, with concurrent reads',
     functions: ['add', 'read'],
     settings: ['linearizable'],
     create: ({ linearizable }) => setFullChecker({ linearizable: linearizable === true }),

@@ -33,22 +33,22 @@ interface State {
 
 export const jobs: Workload = {
   name: 'jobs',
-  summary: 'jobs that count words or sort numbers, in pieces; some of them cannot be done',
-  promise: 'a job that was accepted ends, with the output that one machine alone would have made',
+  summary: 'word-count and sort jobs split into tasks; some must fail',
+  promise: 'every accepted job finishes with the same output as a sequential run',
   operations: {
     submit: {
-      summary: 'submits a job; it is accepted before it is done',
+      summary: 'submits a job to run asynchronously',
       key: false,
       takes: '`{id, kind, input}`: `word-count` of lists of words, or `sort` of lists of numbers',
       gives: null,
       refused: 'it was not accepted',
     },
     result: {
-      summary: 'asks what came of a job',
+      summary: 'reads a job’s result',
       key: false,
       takes: '`{id}`',
       gives:
-        '`{id, state}`: `absent`, `running`, `failed` with a `reason`, or `done` with the `output`: `[word, count]` in any order, or all numbers in theirs',
+        '`{id, state}`: `absent`, `running`, `failed` with a `reason`, or `done` with the `output`: `[word, count]` pairs in any order, or the sorted numbers',
       idempotent: true,
     },
   } satisfies OperationsOf<'jobs'>,

@@ -26,33 +26,33 @@ interface Sending {
 
 export const kafka: Workload = {
   name: 'kafka',
-  summary: 'logs that producers append to, and that consumers go through',
-  promise: 'no message of a log is lost, skipped or moved',
+  summary: 'logs that producers append to and consumers poll',
+  promise: 'no message in a log is lost, skipped or moved',
   operations: {
     send: {
       summary: 'appends a message to a log',
       key: true,
-      takes: 'the message, a number that no other on the key has',
+      takes: 'the message, a number unique per key',
       gives: 'its offset',
       fits: (value) => typeof value === 'number',
     },
     assign: {
-      summary: 'chooses the logs to go through from now on',
+      summary: 'selects the logs to consume',
       key: false,
-      takes: '`{keys, from}`: from where they are `committed`, or from their `start`',
-      gives: 'by key the offset that was committed, null where there is none',
+      takes: '`{keys, from}`: `from` is `committed` or `start`',
+      gives: 'the committed offset of each key, or null',
       idempotent: true,
     },
     subscribe: {
       optional: true,
-      summary: 'shares logs with others who have subscribed: each is gone through by one of them',
+      summary: 'joins a consumer group, which assigns each log to one member',
       key: false,
-      takes: 'the logs, by their keys',
+      takes: 'the keys of the logs',
       gives: null,
       idempotent: true,
     },
     poll: {
-      summary: 'commits what the last poll has given, and gives what comes next',
+      summary: 'commits the previous poll and returns the next messages',
       key: false,
       takes: null,
       gives: '`{[key]: [[offset, message] …]}`',

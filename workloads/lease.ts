@@ -19,8 +19,8 @@ const RELEASED = 20;
 
 export const lease: Workload = {
   name: 'lease',
-  summary: 'leases that are extended, or run out; no two clients can prove one at a time',
-  promise: "a lock is its holder's for as long as its lease lasts",
+  summary: 'leases that are extended or expire; at most one is valid at a time',
+  promise: 'a client keeps its lock until the lease expires',
   operations: {
     acquire: { ...acquire, gives: '`{leaseMs}`' },
     extend: { ...extend, gives: '`{leaseMs}`' },

@@ -9,18 +9,15 @@ import { consistencyOf, type Workload } from './workload.ts';
 
 export const listAppend: Workload = {
   name: 'list-append',
-  summary:
-    'transactions that read and append to lists; strictly serializable unless told otherwise',
-  promise:
-    'transactions over several keys are isolated, to whatever degree, and it can append to lists',
+  summary: 'transactions that read and append to lists; strictly serializable by default',
+  promise: 'multi-key transactions are isolated, at any level; needs list appends',
   settings: ['consistency'],
   operations: {
     txn: {
-      summary: 'reads and appends to several lists at once',
+      summary: 'reads and appends to several lists in a transaction',
       key: false,
-      takes:
-        "`['r', key, null]` and `['append', key, element]`, in the order in which they are done",
-      gives: 'the same, with the list that was read in place of null; null where there is none',
+      takes: "`['r', key, null]` and `['append', key, element]`, in execution order",
+      gives: 'the same, with each read’s list filled in (null if missing)',
       refused: 'the transaction was rolled back',
     },
   } satisfies OperationsOf<'list-append'>,

@@ -21,25 +21,25 @@ export const anyLeasesChecker: Checker = {
 const GRANTS = ['acquire', 'extend'];
 
 export const acquire = {
-  summary: 'asks for a lock',
+  summary: 'requests a lock',
   key: true,
-  takes: '`{owner, wait}`: a name of its own for every request, and whether to wait for its turn',
-  gives: '`{token, leaseMs}`, as far as the lock has them',
-  refused: 'another one holds the lock',
+  takes: '`{owner, wait}`: a unique name per request, and whether to wait',
+  gives: '`{token, leaseMs}`, if the lock has them',
+  refused: 'another client holds the lock',
 } as const satisfies OperationShape;
 
 export const extend = {
-  summary: 'makes a lease begin anew',
+  summary: 'renews a lease',
   key: true,
   takes: '`{owner}`',
-  gives: '`{token, leaseMs}`, as far as the lock has them',
-  refused: "the lock is no longer the owner's",
+  gives: '`{token, leaseMs}`, if the lock has them',
+  refused: 'the owner has lost the lock',
 } as const satisfies OperationShape;
 
 export const release = {
-  summary: 'gives a lock back',
+  summary: 'releases a lock',
   key: true,
   takes: '`{owner}`',
   gives: null,
-  refused: "the lock is not the owner's",
+  refused: 'the owner does not hold the lock',
 } as const satisfies OperationShape;

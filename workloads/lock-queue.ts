@@ -20,20 +20,20 @@ const HOLD_MS = 30;
 
 export const lockQueue: Workload = {
   name: 'lock-queue',
-  summary: 'clients queue up for locks; how often is one overtaken by who came later?',
-  promise: 'a lock goes to those who wait for it in the order in which they came',
+  summary: 'clients queue for locks; measures how often later requests overtake them',
+  promise: 'a lock is granted in request order',
   operations: {
     enqueue: {
-      summary: 'queues up for a lock',
+      summary: 'queues for a lock',
       key: true,
-      takes: '`{owner}`: a name of its own for every request',
+      takes: '`{owner}`: a unique name per request',
       gives: null,
     },
     await: {
       summary: 'waits for the lock',
       key: true,
       takes: '`{owner}`',
-      gives: '`{token, leaseMs}`, as far as the lock has them',
+      gives: '`{token, leaseMs}`, if the lock has them',
       refused: 'it is still in the queue: `queued`',
       idempotent: true,
     },

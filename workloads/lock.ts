@@ -32,17 +32,17 @@ const EXTENSIONS = 20;
 
 export const lock: Workload = {
   name: 'lock',
-  summary: 'acquire, hold and release; at most one holds a lock, and tokens grow',
-  promise: 'one client at a time holds a lock; tokens and leases are judged where there are any',
+  summary: 'acquire, hold and release; at most one holder per lock, and increasing tokens',
+  promise: 'one client at a time holds a lock; tokens and leases are checked if present',
   operations: {
     acquire,
     extend: { ...extend, optional: true },
     release,
     holder: {
-      summary: 'asks who holds a lock',
+      summary: 'reads a lock’s holder',
       key: true,
       takes: null,
-      gives: '`{owner}`, null where nobody does',
+      gives: '`{owner}`; null if the lock is free',
       idempotent: true,
       optional: true,
     },

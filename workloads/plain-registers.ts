@@ -10,17 +10,17 @@ const READS = 50;
 
 export const plainRegister = {
   read: {
-    summary: 'reads a key as the node knows it',
+    summary: 'reads a key, possibly stale',
     key: true,
     takes: null,
-    gives: 'its value, null where it has none',
+    gives: 'its value, or null if unset',
     fits: isNumberOrNull,
     idempotent: true,
   },
   write: {
     summary: 'writes a key',
     key: true,
-    takes: 'the new value; no other operation on the key has it',
+    takes: 'the new value, unique per key',
     gives: null,
   },
 } as const satisfies Readonly<Record<string, OperationShape>>;

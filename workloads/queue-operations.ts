@@ -9,17 +9,17 @@ import type { OperationShape } from './workload.ts';
 const ENQUEUES = 55;
 
 export const enqueue = {
-  summary: 'puts an element into a queue',
+  summary: 'adds an element to a queue',
   key: true,
-  takes: 'the element; no other operation on the key has it',
+  takes: 'the element, unique per key',
   gives: null,
 } as const satisfies OperationShape;
 
 export const dequeue = {
-  summary: 'takes an element out of a queue',
+  summary: 'removes an element from a queue',
   key: true,
   takes: null,
-  gives: 'the element, null where the queue is empty',
+  gives: 'the element, or null if the queue is empty',
   fits: isNumberOrNull,
 } as const satisfies OperationShape;
 

@@ -11,8 +11,8 @@ import type { Workload } from './workload.ts';
 
 export const queue: Workload = {
   name: 'queue',
-  summary: 'queues, first in, first out, which must be linearizable',
-  promise: 'elements come out in the order in which they went in',
+  summary: 'linearizable FIFO queues',
+  promise: 'elements are dequeued in FIFO order',
   operations: { enqueue, dequeue } satisfies OperationsOf<'queue'>,
   create: (options) => {
     const touched = new Set<string>();

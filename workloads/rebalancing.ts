@@ -23,32 +23,32 @@ const DRAWS = 1_000;
 
 export const rebalancing: Workload = {
   name: 'rebalancing',
-  summary: 'reads and writes of single keys while nodes join and leave, and keys move',
+  summary: 'reads and writes of single keys while nodes join and leave and keys move',
   promise:
-    'keys stay linearizable while they move, no more of them move than must, and nodes agree on whose they are',
+    'keys stay linearizable while they move, movement is minimal, and nodes agree on ownership',
   operations: {
     read: { ...plainRegister.read, summary: 'reads a key' },
     write: plainRegister.write,
     join: {
-      summary: 'has a node join that is not in use',
+      summary: 'adds a spare node',
       key: false,
-      takes: 'a whole number, which draws the node',
+      takes: 'an integer that selects the node',
       gives: 'its name',
-      refused: 'keys are still moving, or every node is in use',
+      refused: 'keys are still moving, or there is no spare',
     },
     leave: {
-      summary: 'has a node leave, which goes on running',
+      summary: 'removes a node, which keeps running',
       key: false,
-      takes: 'a whole number, which draws the node',
+      takes: 'an integer that selects the node',
       gives: 'its name',
-      refused: 'keys are still moving, or nobody can be spared',
+      refused: 'keys are still moving, or too few nodes would remain',
     },
     owners: {
-      summary: 'asks a node whose the keys are',
+      summary: 'reads a node’s view of key ownership',
       key: false,
       takes: null,
       gives:
-        '`{version, isMoving, owners, most}`: by range of keys the nodes that keep it, and how many ranges a node may have',
+        '`{version, isMoving, owners, most}`: the nodes of each key range, and the maximum ranges per node',
       idempotent: true,
     },
   } satisfies OperationsOf<'rebalancing'>,

@@ -11,17 +11,17 @@ const HEALTH = { f: 'health' };
 
 export const recovery: Workload = {
   name: 'recovery',
-  summary: 'health checks, which must succeed again after every fault; nothing else is judged',
-  promise: 'it comes back by itself; no client is needed',
+  summary: 'health checks, which must pass again after every fault; nothing else is checked',
+  promise: 'the system recovers by itself; needs no client',
   needsNoClient: true,
   operations: {
     health: {
-      summary: 'asks every node how it is; the run does it by itself',
+      summary: 'checks every node’s health; needs no client',
       key: false,
       takes: null,
       gives: null,
       idempotent: true,
-      refused: 'a node does not answer, or the system does not serve',
+      refused: 'a node does not respond, or the system is not serving',
     },
   },
   create: ({ random }) => ({

@@ -18,25 +18,25 @@ import type { Workload } from './workload.ts';
 /** Every key is a register that starts out absent (null), and must be linearizable. */
 export const register: Workload = {
   name: 'register',
-  summary: 'reads, writes and compare-and-sets of single keys; linearizable unless told otherwise',
-  promise: 'a read of a key returns the latest value, and a compare-and-set is one step',
+  summary: 'reads, writes and compare-and-sets of single keys; linearizable by default',
+  promise: 'reads return the latest value, and compare-and-set is atomic',
   settings: ['consistency'],
   operations: {
     read: {
       summary: 'reads a key',
       key: true,
       takes: null,
-      gives: 'its value, null where it has none',
+      gives: 'its value, or null if unset',
       fits: isNumberOrNull,
       idempotent: true,
     },
     write: { summary: 'writes a key', key: true, takes: 'the new value', gives: null },
     cas: {
-      summary: 'writes a key that holds what is expected',
+      summary: 'writes a key if it has the expected value',
       key: true,
-      takes: '`[from, to]`; `from` is null for a key without a value',
+      takes: '`[from, to]`; `from` is null for an unset key',
       gives: null,
-      refused: 'the key holds something else',
+      refused: 'the key has another value',
       optional: true,
     },
   } satisfies OperationsOf<'register'>,

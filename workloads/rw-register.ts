@@ -8,9 +8,8 @@ import { consistencyOf, type Workload } from './workload.ts';
 
 export const rwRegister: Workload = {
   name: 'rw-register',
-  summary:
-    'transactions that read and write registers; strictly serializable unless told otherwise',
-  promise: 'transactions over several keys are isolated, and it has no lists',
+  summary: 'transactions that read and write registers; strictly serializable by default',
+  promise: 'multi-key transactions are isolated; needs no lists',
   settings: ['consistency'],
   operations: { txn: registerTransaction } satisfies OperationsOf<'rw-register'>,
   create: (options) => ({

@@ -37,29 +37,28 @@ interface State {
 
 export const saga: Workload = {
   name: 'saga',
-  summary:
-    'orders over several services that decide by themselves: all of it in the end, or nothing',
-  promise: 'what several services do for one order is done by all in the end, or undone by all',
+  summary: 'orders across independent services; each is eventually completed or undone',
+  promise: 'an order across services is eventually completed by all or undone by all',
   operations: {
     order: {
-      summary: 'asks for something at several places; it is accepted before it is done',
+      summary: 'submits an asynchronous order for stock from several places',
       key: false,
-      takes: '`{id, takes}`: amounts by place, each of which begins with 50',
+      takes: '`{id, takes}`: the amount per place; each place starts with 50',
       gives: null,
       refused: 'it was not accepted',
     },
     look: {
-      summary: 'asks what is left at a place, and which orders have taken how much',
+      summary: 'reads a place’s remaining stock and reservations',
       key: false,
       takes: '`{place}`',
-      gives: '`{place, left, taken}`: amounts by order',
+      gives: '`{place, left, taken}`: `taken` is the amount per order',
       idempotent: true,
     },
     outcomes: {
-      summary: 'asks how orders have ended',
+      summary: 'reads the state of all orders',
       key: false,
       takes: null,
-      gives: 'by order `open`, `completed` or `cancelled`',
+      gives: '`open`, `completed` or `cancelled` for each order',
       idempotent: true,
     },
   } satisfies OperationsOf<'saga'>,

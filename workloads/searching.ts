@@ -19,26 +19,26 @@ const LAST = 1_000_000;
 
 export const searching: Workload = {
   name: 'searching',
-  summary: 'lines of logs, which are deleted, and searched for by a word',
-  promise: 'lines of logs are found once they are acknowledged, in order, until they are deleted',
+  summary: 'log lines that are indexed, searched by word and deleted',
+  promise: 'acknowledged log lines are searchable, in order, until they are deleted',
   operations: {
     log: {
-      summary: 'logs a line that has the key among its words',
+      summary: 'logs a line that contains the key as a word',
       key: true,
-      takes: '`{source, id}`: no other line of the source has the id',
+      takes: '`{source, id}`: `id` is unique per source',
       gives: null,
     },
     delete: {
-      summary: 'deletes a line, whether or not it is there',
+      summary: 'deletes a line if it exists',
       key: true,
       takes: '`{source, id}`',
       gives: null,
     },
     search: {
-      summary: 'asks for all lines that have the key among their words',
+      summary: 'finds all lines that contain the key as a word',
       key: true,
       takes: null,
-      gives: 'a list of `[source, id]`, those of one source in the order in which they were logged',
+      gives: 'a list of `[source, id]`, in logging order per source',
       idempotent: true,
     },
   } satisfies OperationsOf<'searching'>,

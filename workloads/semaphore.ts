@@ -18,19 +18,19 @@ const WAITS = 60;
 
 export const semaphore: Workload = {
   name: 'semaphore',
-  summary: `semaphores of ${PERMITS} permits, which never have more holders than that`,
-  promise: 'no more clients than there are permits go on at a time',
+  summary: `semaphores with ${PERMITS} permits; holders never exceed permits`,
+  promise: 'a semaphore never has more holders than permits',
   operations: {
     acquire: {
       ...acquire,
-      summary: 'asks for one permit of a semaphore',
-      takes: '`{owner, wait, permits}`: as with locks, and how many permits the semaphore has',
-      gives: '`{leaseMs}`, as far as there is one',
+      summary: 'requests one permit',
+      takes: '`{owner, wait, permits}`: as for locks, plus the semaphore’s number of permits',
+      gives: '`{leaseMs}`, if there is a lease',
       refused: 'all permits are taken',
     },
     release: {
       ...release,
-      summary: 'gives a permit back',
+      summary: 'releases a permit',
       takes: '`{owner, permits}`',
       refused: 'the owner has no permit',
     },

@@ -18,13 +18,13 @@ const READS = 20;
 
 export const set: Workload = {
   name: 'set',
-  summary: 'elements are added to sets; none that was acknowledged is missing in the end',
-  promise: 'what was added stays',
+  summary: 'additions to sets; no acknowledged element may be missing at the end',
+  promise: 'acknowledged writes are never lost',
   operations: {
     add: {
       summary: 'adds an element to a set',
       key: true,
-      takes: 'the element; no other operation on the key has it',
+      takes: 'the element, unique per key',
       gives: null,
     },
     read: {

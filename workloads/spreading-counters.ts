@@ -12,7 +12,7 @@ import type { OperationShape, Workload, WorkloadOptions, WorkloadRun } from './w
 const AMOUNT_MAX = 5;
 
 const read = {
-  summary: 'reads the counter as the node knows it',
+  summary: 'reads the node’s local count',
   key: false,
   takes: null,
   gives: 'its value',
@@ -22,10 +22,10 @@ const read = {
 
 export const growingCounter: Workload = {
   name: 'g-counter',
-  summary: 'a counter that only grows, to which any node adds, and that all come to agree on',
-  promise: 'in the end every node has counted everything once',
+  summary: 'a grow-only counter that any node increments; must converge',
+  promise: 'every node eventually counts every increment exactly once',
   operations: {
-    add: { summary: 'adds to the counter', key: false, takes: 'how much: 0 to 5', gives: null },
+    add: { summary: 'adds to the counter', key: false, takes: 'the amount: 0 to 5', gives: null },
     read,
   } satisfies OperationsOf<'g-counter'>,
   create: (options) => spread(options, 0),
@@ -33,10 +33,10 @@ export const growingCounter: Workload = {
 
 export const upAndDownCounter: Workload = {
   name: 'pn-counter',
-  summary: 'a counter that goes up and down at any node, and that all come to agree on',
-  promise: 'in the end every node has counted everything once, up and down',
+  summary: 'a counter that any node increments or decrements; must converge',
+  promise: 'every node eventually counts every increment and decrement exactly once',
   operations: {
-    add: { summary: 'adds to the counter', key: false, takes: 'how much: -5 to 5', gives: null },
+    add: { summary: 'adds to the counter', key: false, takes: 'the amount: -5 to 5', gives: null },
     read,
   } satisfies OperationsOf<'pn-counter'>,
   create: (options) => spread(options, -AMOUNT_MAX),

@@ -11,8 +11,8 @@ import type { Workload } from './workload.ts';
 
 export const totalQueue: Workload = {
   name: 'total-queue',
-  summary: 'queues in any order; what was acknowledged comes out in the end, and nothing twice',
-  promise: 'elements come out once each, in whatever order',
+  summary: 'unordered queues; every acknowledged element is delivered exactly once',
+  promise: 'elements are delivered exactly once, in any order',
   operations: { enqueue, dequeue } satisfies OperationsOf<'total-queue'>,
   settings: ['atLeastOnce'],
   create: (options) => {

@@ -27,10 +27,10 @@ const KEY_SKEW = 2;
 
 /** The operation of workloads on registers; that on lists differs in what a read gives. */
 export const registerTransaction = {
-  summary: 'reads and writes several registers at once',
+  summary: 'reads and writes several registers in a transaction',
   key: false,
-  takes: "`['r', key, null]` and `['w', key, value]`, in the order in which they are done",
-  gives: 'the same, with the value that was read in place of null; null where there is none',
+  takes: "`['r', key, null]` and `['w', key, value]`, in execution order",
+  gives: 'the same, with each read’s value filled in (null if unset)',
   refused: 'the transaction was rolled back',
 } as const satisfies OperationShape;
 

@@ -9,15 +9,15 @@ import type { Workload } from './workload.ts';
 
 export const uniqueIds: Workload = {
   name: 'unique-ids',
-  summary: 'identifiers, of which none is given out twice',
-  promise: 'no two get the same identifier',
+  summary: 'generated identifiers, which must be unique',
+  promise: 'identifiers are unique',
   servedAlone: true,
   operations: {
     generate: {
-      summary: 'asks for an identifier',
+      summary: 'requests an identifier',
       key: false,
       takes: null,
-      gives: 'the identifier, a number or a text',
+      gives: 'the identifier, a number or a string',
       idempotent: true,
     },
   } satisfies OperationsOf<'unique-ids'>,

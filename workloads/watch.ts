@@ -31,21 +31,21 @@ interface State {
 
 export const watch: Workload = {
   name: 'watch',
-  summary: 'writes to keys that others watch; they are told of every write, once and in order',
-  promise: 'who watches is told of every change, in order',
+  summary: 'writes to watched keys; watchers receive every write once, in order',
+  promise: 'watchers receive every change, in order',
   operations: {
     write: {
       summary: 'writes a key',
       key: true,
-      takes: 'the new value; no other operation on the key has it',
+      takes: 'the new value, unique per key',
       gives: null,
     },
     watch: {
-      summary: 'asks what was written to a key since a certain place',
+      summary: 'reads a key’s writes since a position',
       key: true,
-      takes: 'the place: a `next` of before, or null for the start',
+      takes: 'the position: an earlier `next`, or null for the start',
       gives:
-        '`{events, next}`: the values written since, in order, once there are any or time runs out',
+        '`{events, next}`: the values written since, in order; waits for one or for the timeout',
       idempotent: true,
     },
   } satisfies OperationsOf<'watch'>,

@@ -22,8 +22,8 @@ interface State {
 
 export const writeSkew: Workload = {
   name: 'write-skew',
-  summary: 'transactions that read two registers and write one of them, without write skew',
-  promise: 'transactions are serializable, and not just of one snapshot each',
+  summary: 'transactions that read two registers and write one; detects write skew',
+  promise: 'transactions are serializable, not only snapshot-isolated',
   settings: ['consistency'],
   operations: { txn: registerTransaction } satisfies OperationsOf<'write-skew'>,
   create: ({ random, keys, settings }) => {

@@ -127,7 +127,7 @@ export function listAppendChecker(options: TransactionCheckOptions = {}): Checke
   demandsOf(options);
   return {
     name: 'list-append',
-    promise: 'transactions are isolated from each other as the consistency model says',
+    promise: 'transactions are isolated as the consistency model requires',
     check: (history, budget) => checkResult(checkListAppend(history, { budget, ...options })),
   };
 }

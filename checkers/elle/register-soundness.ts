@@ -70,7 +70,7 @@ export function registerModelsChecker(
   demandsOf(options);
   return {
     name: 'rw-register',
-    promise: 'transactions are isolated from each other as the consistency model says',
+    promise: 'transactions are isolated as the consistency model requires',
     check: (history, budget) => checkResult(checkRegisterModels(history, { budget, ...options })),
   };
 }

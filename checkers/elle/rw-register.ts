@@ -181,7 +181,7 @@ export function rwRegisterChecker(options: RegisterCheckOptions = {}): Checker {
   demandsOf(options);
   return {
     name: 'rw-register',
-    promise: 'transactions are isolated from each other as the consistency model says',
+    promise: 'transactions are isolated as the consistency model requires',
     check: (history, budget) => checkResult(checkRwRegister(history, { budget, ...options })),
   };
 }

@@ -21,7 +21,7 @@ export interface Coverage {
 export function etcdChecker({ missing, isPartial }: Coverage): Checker {
   return {
     name: 'linearizable',
-    promise: 'every key-value request takes effect at one instant between its call and its return',
+    promise: 'every key-value request takes effect atomically between its call and its return',
     async check(history, budget) {
       const answered = answeredIn(history);
       if (!answered.some(({ request }) => request.type === 'range' || request.type === 'txn')) {

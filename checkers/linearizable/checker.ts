@@ -50,7 +50,7 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
   return {
     name: 'linearizable',
     promise:
-      'every operation takes effect at one instant between its start and its end, so no read ever goes back in time',
+      'every operation takes effect atomically between its start and its end, so no read is stale',
     online: () => onlineCheck(options.model),
     async check(history, budget): Promise<CheckResult> {
       try {

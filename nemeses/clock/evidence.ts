@@ -25,8 +25,8 @@ const CLOCK_RESOLUTION_MS = 2;
 const RATE_TOLERANCE = 0.01;
 
 const measured: EvidenceRule['measured'] = {
-  docker: 'the wall clock that the node reads, the best of 5 round trips',
-  process: 'the wall clock that the node reads, by a round trip',
+  docker: 'the node’s wall clock, best of 5 round trips',
+  process: 'the node’s wall clock, one round trip',
   sim: 'the simulated clock, exactly',
 };
 
@@ -34,7 +34,7 @@ export const clockEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'clock jump, strobe',
     measured,
-    threshold: `the last look at every target that runs is within ${CLOCK_TOLERANCE_MS} ms and the uncertainty of the plan, and nearer to it than to an untouched clock`,
+    threshold: `the last reading of every running target is within ${CLOCK_TOLERANCE_MS} ms (plus uncertainty) of the planned offset, and closer to it than to an unchanged clock`,
     otherwise: '`n1 off by 0 ms`',
   },
   {

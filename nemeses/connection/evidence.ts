@@ -73,7 +73,7 @@ export const connectionEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'connection',
     measured: { docker: counted, process: counted, sim: null },
-    threshold: 'at least one exchange of the system’s own traffic was hit',
+    threshold: 'at least one exchange of the system’s own traffic was affected',
     otherwise: '`no exchange took place on app → db`',
   },
 ];

@@ -60,7 +60,7 @@ interface ResolvedBadDisk {
 
 export const disk = defineNemesis<BadDisk, ResolvedBadDisk>({
   name: 'disk',
-  summary: 'slow, failing and full disks, and damage where the system can bear it',
+  summary: 'slow, failing and full disks, and corruption if the system tolerates it',
   durationMs: { minimum: 700, maximum: 5_000 },
   draw(random, nodes, tolerance) {
     const types = TYPES.filter(([, type]) => isBearable(type, nodes, tolerance));

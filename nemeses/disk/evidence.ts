@@ -15,9 +15,9 @@ export const diskEvidenceRules: readonly EvidenceRule[] = [
     measured: {
       docker: null,
       process: null,
-      sim: 'what the simulated disk counts',
+      sim: 'counters of the simulated disk',
     },
-    threshold: 'one target’s disk at least did as planned',
+    threshold: 'at least one target’s disk behaved as planned',
     otherwise: '`n1 0 of 12 syncs failed`',
   },
 ];

@@ -38,7 +38,7 @@ const fateSchema = { enum: FATES.map(([, fate]) => fate) };
 
 export const killAtSync = defineNemesis<KillAtSync, ResolvedKillAtSync>({
   name: 'kill-at-sync',
-  summary: 'kills nodes during their next sync: what it was to keep is lost, torn or kept',
+  summary: 'kills nodes during their next sync; unsynced data is lost, torn or kept',
   durationMs: { minimum: 500, maximum: 3_500 },
   draw: (random) => ({
     targets: pickWeighted(random, TARGETS),
@@ -70,8 +70,8 @@ export const killAtSync = defineNemesis<KillAtSync, ResolvedKillAtSync>({
     {
       fault: 'kill-at-sync',
       measured: { ...statusMeasured(), docker: null, process: null },
-      threshold: 'one target at least is seen down or in another life',
-      otherwise: 'the targets that went on',
+      threshold: 'at least one target is seen down or restarted',
+      otherwise: 'the targets that kept running',
     },
   ],
   text: ({ nodes, unsynced }) => `${nodesText(nodes)} (what was not synced is ${unsynced})`,

@@ -39,14 +39,14 @@ export function measurePackets(
 }
 
 const probed: EvidenceRule['measured'] = {
-  docker: 'probes over TCP from sandbox to sandbox, on the path of the node’s own connections',
+  docker: 'TCP probes between sandboxes, on the path of the node’s own connections',
   process: 'probes through the message router',
   sim: 'probes through the simulated network',
 };
 const counted: EvidenceRule['measured'] = {
-  docker: 'numbered datagrams from sandbox to sandbox',
-  process: 'what the router counted, with probes',
-  sim: 'what was counted, with probes, of the simulated network',
+  docker: 'numbered datagrams between sandboxes',
+  process: 'router counters, with probes',
+  sim: 'counters of the simulated network, with probes',
 };
 
 export const packetEvidenceRules: readonly EvidenceRule[] = [
@@ -71,26 +71,26 @@ export const packetEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'packet stall',
     measured: probed,
-    threshold: `no probe arrives within ${STALL_MS} ms on links on which one did before, or does after where they were cut before`,
+    threshold: `no probe arrives within ${STALL_MS} ms on links that delivered one before the fault (or after it, if they were cut before)`,
     otherwise: '`nothing within 300 ms on 0 of 4 links; not on n1→n2 …`',
   },
   {
     fault: 'packet reset',
     measured: probed,
     threshold:
-      'the connection of a probe is reset; without connections, a probe is lost with what was on its way',
+      'a probe’s connection is reset; without connections, a probe is lost with the messages in flight',
     otherwise: '`a connection reset on 0 of 4 links; not on n1→n2 …`',
   },
   {
     fault: 'packet duplicate',
     measured: counted,
-    threshold: 'one at least came twice',
+    threshold: 'at least one message arrived twice',
     otherwise: '`0 messages duplicated on 4 links`',
   },
   {
     fault: 'packet reorder',
     measured: counted,
-    threshold: 'one at least was overtaken',
+    threshold: 'at least one message was overtaken',
     otherwise: '`0 messages overtaken on 4 links`',
   },
 ];

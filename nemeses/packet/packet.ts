@@ -64,7 +64,7 @@ interface ResolvedPacketFault {
 
 export const packet = defineNemesis<PacketFault, ResolvedPacketFault>({
   name: 'packet',
-  summary: 'delays, loses or throttles packets, stalls links, resets connections',
+  summary: 'delays, drops or throttles packets, stalls links, resets connections',
   nodesMin: 2,
   durationMs: { minimum: 700, maximum: 5_000 },
   draw: (random) => ({

@@ -9,9 +9,9 @@ import type { Cluster } from '../../src/runtime/types.ts';
 
 /** What is measured of a link that drops. */
 export const droppedMeasured: EvidenceRule['measured'] = {
-  docker: 'packet counters of iptables in the receiver’s sandbox, with probes',
+  docker: 'iptables packet counters in the receiver’s sandbox, with probes',
   process: 'messages that the router dropped, with probes',
-  sim: 'messages dropped, with probes, of the simulated network',
+  sim: 'messages that the simulated network dropped, with probes',
 };
 
 /** How often a link is looked at again after a probe, and how long between looks. */

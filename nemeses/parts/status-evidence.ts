@@ -12,9 +12,9 @@ export function statusMeasured(
 ): EvidenceRule['measured'] {
   const within = (state: string | undefined): string => (state === undefined ? '' : ` (${state})`);
   return {
-    docker: `the engine’s state of the container, and when it was started${within(states.docker)}`,
+    docker: `the container’s state and start time${within(states.docker)}`,
     process: `the state and id of the process in /proc${within(states.process)}`,
-    sim: 'the simulated node’s state and life',
+    sim: 'the simulated node’s state and incarnation',
   };
 }
 

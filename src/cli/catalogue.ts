@@ -123,7 +123,7 @@ function bugEntries({ systems }: Registry): CatalogueEntry[] {
       summary: bug.breaks,
       details: {
         system: system.name,
-        'found by': `workload ${bug.workload}, nemesis ${bug.nemesis.join(',')}, within ${count(bug.seedsMax, 'seed')}`,
+        'found by': `workload ${bug.workload}, nemesis ${bug.nemesis.join(',') || 'none'}, within ${count(bug.seedsMax, 'seed')}`,
       },
     })),
   );

@@ -6,7 +6,7 @@ export const WORK_MS = 100;
 /** An option of the system. */
 export const DELIVERED = {
   name: 'delivered',
-  summary: 'what counts as delivered: a job that was completed, or one that was worked on',
+  summary: 'when a job counts as delivered: once completed, or once a worker ran it',
   default: 'completed',
   choices: ['completed', 'worked'],
 } as const;

@@ -14,8 +14,7 @@ const LOCK_MS = 1_000;
 const findings: readonly Finding[] = [
   {
     name: 'lost-jobs',
-    shows:
-      'jobs that were added are gone once Redis, with the settings that it comes with, crashed',
+    shows: 'added jobs are lost when Redis crashes with its default settings',
     violation: 'delivery/lost-element',
     workload: 'total-queue',
     nemesis: ['kill'],
@@ -25,7 +24,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'repeated-jobs',
-    shows: 'a job that was done is done again where Redis did not hear of it',
+    shows: 'a job runs again if Redis did not record its completion',
     violation: 'delivery/delivered-twice',
     workload: 'total-queue',
     nemesis: ['kill'],
@@ -35,7 +34,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'completed-jobs',
-    shows: 'each job is completed, and once, where Redis syncs every write',
+    shows: 'each job is completed exactly once if Redis syncs every write',
     violation: null,
     workload: 'total-queue',
     nemesis: ['kill', 'pause'],
@@ -53,7 +52,7 @@ interface Ends {
 
 const bullmq = defineSystem({
   name: 'bullmq',
-  summary: 'an npm library for queues of jobs; over one Redis server',
+  summary: 'an npm job queue library, on one Redis server',
   packages: ['bullmq', 'ioredis'],
   nodes: 1,
   roles: ['running'],
@@ -70,7 +69,7 @@ const bullmq = defineSystem({
   options: [
     {
       name: 'persistence',
-      summary: 'what Redis has on its disk: every write, or a snapshot now and then',
+      summary: 'Redis persistence: every write, or periodic snapshots',
       default: 'writes',
       choices: ['writes', 'snapshots'],
     },

@@ -43,7 +43,7 @@ const allButLeaderPauses = [0, 1, 2].flatMap((round): FaultPlan => {
 export const findings: readonly Finding[] = [
   {
     name: 'stale-reads',
-    shows: 'a node that is cut off answers serializable reads with what was true before',
+    shows: 'a partitioned node returns stale values to serializable reads',
     violation: 'linearizable/nonlinearizable',
     workload: 'register',
     nemesis: ['partition'],
@@ -55,7 +55,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'lock-pause',
-    shows: 'a lock that is renewed all along has two holders once the node of one was paused',
+    shows: 'a continuously renewed lock has two holders after one holder’s node is paused',
     violation: 'mutex/mutual-exclusion',
     workload: 'lock',
     nemesis: ['pause'],
@@ -66,7 +66,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'late-writes',
-    shows: 'who holds a lock for longer than its lease overwrites what the next holder wrote',
+    shows: 'a client that outlives its lease overwrites the next lock holder’s writes',
     violation: 'fencing/older-token-accepted',
     workload: 'fenced-register',
     nemesis: [],
@@ -76,8 +76,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'lease-pause',
-    shows:
-      'a leader that was paused renews leases that are over, and ends others that were renewed',
+    shows: 'after a pause, a leader renews expired leases and revokes renewed ones',
     violation: 'lease-exclusion/overlapping-leases',
     workload: 'lease',
     nemesis: ['pause'],
@@ -88,7 +87,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'watch-after-snapshot',
-    shows: 'a node that catches up by a snapshot tells its watchers of old events once more',
+    shows: 'a node that catches up from a snapshot sends old events to its watchers again',
     violation: 'watch/repeated-event',
     workload: 'watch',
     nemesis: ['partition'],
@@ -106,7 +105,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'linearizable-reads',
-    shows: 'linearizable reads return the latest value, whatever is cut off or killed',
+    shows: 'linearizable reads return the latest value under partitions and crashes',
     violation: null,
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
@@ -117,7 +116,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'transactions',
-    shows: 'lists that are appended to by transactions are strictly serializable',
+    shows: 'list-append transactions are strictly serializable',
     violation: null,
     workload: 'list-append',
     nemesis: ['partition', 'kill', 'pause'],
@@ -128,7 +127,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'fenced-writes',
-    shows: 'transactions that ask for the lock keep out whoever has lost it',
+    shows: 'transactions that check the lock reject former holders',
     violation: null,
     workload: 'fenced-register',
     nemesis: ['partition', 'kill'],
@@ -138,7 +137,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'watches',
-    shows: 'who watches a key is told of every write, whatever is cut off or killed',
+    shows: 'watchers receive every write under partitions and crashes',
     violation: null,
     workload: 'watch',
     nemesis: ['partition', 'kill'],

@@ -31,7 +31,7 @@ const etcd = defineSystem({
     return { role: leader === header.member_id ? 'leader' : 'follower', details: { version } };
   },
   ready: (statuses) => statuses.some((status) => status?.role === 'leader'),
-  progress: 'A majority of the nodes runs and reaches each other.',
+  progress: 'A majority of nodes are up and connected.',
   progressCore: 'majority',
   options: [
     {
@@ -42,18 +42,18 @@ const etcd = defineSystem({
     },
     {
       name: 'locks',
-      summary: 'trusted: who has a lock relies on it until it is given back',
+      summary: 'trusted: a holder relies on its lock until it releases it',
       default: 'fenced',
       choices: ['fenced', 'trusted'],
     },
     {
       name: 'snapshot-count',
-      summary: 'entries between two snapshots',
+      summary: 'log entries between snapshots',
       default: 100_000,
     },
     {
       name: 'watches',
-      summary: 'cached: a cache in front of each node watches, and clients ask it',
+      summary: 'cached: clients watch through a cache in front of each node',
       default: 'direct',
       choices: ['direct', 'cached'],
     },

@@ -35,7 +35,7 @@ exec mariadbd --no-defaults --datadir="$data" --skip-grant-tables --skip-name-re
 const findings: readonly Finding[] = [
   {
     name: 'lost-update',
-    shows: 'a transaction of a healthy cluster overwrites what it has not read',
+    shows: 'a healthy cluster loses updates: a transaction overwrites a value it has not read',
     violation: 'rw-register/lost-update',
     workload: 'rw-register',
     nemesis: [],
@@ -45,7 +45,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'stale-reads',
-    shows: 'a node of a healthy cluster answers with what was true before',
+    shows: 'a node of a healthy cluster returns stale values',
     violation: 'linearizable/nonlinearizable',
     workload: 'register',
     nemesis: [],
@@ -55,7 +55,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'lost-writes',
-    shows: 'what was committed is gone once all nodes have crashed, with the settings for speed',
+    shows: 'with settings tuned for speed, committed writes are lost when all nodes crash',
     violation: 'set-full/lost-element',
     workload: 'set',
     nemesis: ['kill'],
@@ -66,7 +66,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'serializable',
-    shows: 'SERIALIZABLE transactions of one node are strictly serializable, also where it crashes',
+    shows: 'SERIALIZABLE transactions on one node are strictly serializable, even across crashes',
     violation: null,
     workload: 'list-append',
     nemesis: ['kill', 'pause'],
@@ -162,7 +162,7 @@ class Session {
 
 const mariadb = defineSystem({
   name: 'mariadb',
-  summary: 'a relational database; several nodes are a Galera Cluster',
+  summary: 'a relational database; multiple nodes form a Galera Cluster',
   packages: ['mysql2'],
   roles: ['synced', 'apart'],
   node({ id, nodes, host, data, life, options }) {
@@ -211,18 +211,18 @@ const mariadb = defineSystem({
     connection.destroy();
   },
   ready: (statuses) => statuses.every((status) => status?.role === 'synced'),
-  progress: 'A majority of the nodes runs and reaches each other.',
+  progress: 'A majority of nodes are up and connected.',
   progressCore: 'majority',
   options: [
     {
       name: 'isolation',
-      summary: 'the level of all transactions',
+      summary: 'transaction isolation level',
       default: 'repeatable-read',
       choices: ['serializable', 'repeatable-read'],
     },
     {
       name: 'flush',
-      summary: 'when a node writes down what was committed',
+      summary: 'when a node flushes commits to disk',
       default: 'every-commit',
       choices: ['every-commit', 'every-second'],
     },

@@ -23,7 +23,7 @@ const DOCUMENTS = 'https://docs.nats.io/nats-concepts/jetstream';
 const findings: readonly Finding[] = [
   {
     name: 'memory',
-    shows: 'a stream that is kept in memory, by one node, is gone once that was killed',
+    shows: 'an in-memory stream on one node is lost when the node is killed',
     violation: 'set-full/lost-element',
     workload: 'set',
     nemesis: ['kill'],
@@ -33,7 +33,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'duplicates',
-    shows: 'who publishes again until it is acknowledged is deduplicated for a while only',
+    shows: 'retried publishes are deduplicated only within a time window',
     violation: 'set-full/duplicate-elements',
     workload: 'set',
     nemesis: ['pause', 'partition'],
@@ -43,7 +43,8 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'diverged-replicas',
-    shows: 'after its leader was cut off, replicas of a stream differ, and all are called current',
+    shows:
+      'after the leader is partitioned, a stream’s replicas diverge but all report being current',
     violation: 'set-full/lost-element',
     workload: 'set',
     nemesis: ['partition'],
@@ -57,7 +58,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'replicated',
-    shows: 'three replicas in files keep what was acknowledged, whichever nodes are killed',
+    shows: 'three file-backed replicas keep acknowledged messages, whichever nodes are killed',
     violation: null,
     workload: 'set',
     nemesis: ['kill'],
@@ -117,7 +118,7 @@ async function readAll(manager: JetStreamManager, connection: NatsConnection, su
 
 const nats = defineSystem({
   name: 'nats',
-  summary: 'a message system; JetStream keeps its messages, replicated by Raft',
+  summary: 'a messaging system; JetStream stores its messages, replicated by Raft',
   packages: ['nats'],
   roles: ['leader', 'follower'],
   node: ({ id, nodes, host, data }) => ({
@@ -165,24 +166,24 @@ const nats = defineSystem({
     }
   },
   ready: (statuses) => statuses.some((status) => status?.role === 'leader'),
-  progress: 'A majority of the nodes runs and reaches each other.',
+  progress: 'A majority of nodes are up and connected.',
   progressCore: 'majority',
   options: [
     {
       name: 'storage',
-      summary: 'where nodes keep messages',
+      summary: 'where nodes store messages',
       default: 'file',
       choices: ['file', 'memory'],
     },
-    { name: 'replicas', summary: 'nodes that keep a message', default: 3 },
+    { name: 'replicas', summary: 'replicas per message', default: 3 },
     {
       name: 'window',
-      summary: 'how long a message is known again, milliseconds',
+      summary: 'deduplication window, in milliseconds',
       default: 120_000,
     },
     {
       name: 'publish',
-      summary: 'whether a message is published again until it is acknowledged',
+      summary: 'whether a publish is retried until it is acknowledged',
       default: 'once',
       choices: ['once', 'until-acknowledged'],
     },

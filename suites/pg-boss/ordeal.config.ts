@@ -22,7 +22,7 @@ const definite = (error: unknown) => (error as { readonly code?: string }).code 
 const findings: readonly Finding[] = [
   {
     name: 'repeated-jobs',
-    shows: 'a job that was done is done again where PostgreSQL did not hear of it',
+    shows: 'a job runs again if PostgreSQL did not record its completion',
     violation: 'delivery/delivered-twice',
     workload: 'total-queue',
     nemesis: ['kill'],
@@ -37,7 +37,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'completed-jobs',
-    shows: 'each job is completed, and once, whatever fails',
+    shows: 'each job is completed exactly once, despite faults',
     violation: null,
     workload: 'total-queue',
     nemesis: ['kill', 'pause'],
@@ -70,7 +70,7 @@ async function close({ client, boss }: Session): Promise<void> {
 
 const pgBoss = defineSystem({
   name: 'pg-boss',
-  summary: 'an npm library for queues of jobs; in one PostgreSQL server',
+  summary: 'an npm job queue library, on one PostgreSQL server',
   packages: ['pg', 'pg-boss'],
   nodes: 1,
   roles: ['running'],

@@ -18,7 +18,7 @@ const failover: FaultPlan = [
 export const findings: readonly Finding[] = [
   {
     name: 'write-skew',
-    shows: 'under REPEATABLE READ two transactions each overlook what the other writes',
+    shows: 'under REPEATABLE READ, two transactions each miss the other’s write',
     violation: 'list-append/G2-item',
     workload: 'list-append',
     nemesis: [],
@@ -28,7 +28,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'lost-update',
-    shows: 'under READ COMMITTED a transaction overwrites what it has not read',
+    shows: 'under READ COMMITTED, a transaction overwrites a value it has not read',
     violation: 'rw-register/lost-update',
     workload: 'rw-register',
     nemesis: [],
@@ -38,7 +38,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'lost-writes',
-    shows: 'a standby that takes over lacks what the primary acknowledged without waiting for it',
+    shows: 'with asynchronous replication, a promoted standby lacks acknowledged writes',
     violation: 'set-full/lost-element',
     workload: 'set',
     nemesis: ['partition', 'kill', 'promote'],
@@ -49,7 +49,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'stale-reads',
-    shows: 'a standby answers with what was true before',
+    shows: 'a standby returns stale values',
     violation: 'linearizable/nonlinearizable',
     workload: 'register',
     nemesis: ['partition'],
@@ -59,7 +59,8 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'early-reads',
-    shows: 'a standby shows commits that the primary, waiting for its answer, does not show yet',
+    shows:
+      'a standby shows commits that are not yet visible on the primary, which is waiting for its reply',
     violation: 'linearizable/nonlinearizable',
     workload: 'register',
     nemesis: ['partition'],
@@ -77,7 +78,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'snapshots',
-    shows: 'REPEATABLE READ is snapshot isolation, also where the server crashes',
+    shows: 'REPEATABLE READ is snapshot isolation, even across crashes',
     violation: null,
     workload: 'list-append',
     nemesis: ['kill', 'pause'],
@@ -89,7 +90,7 @@ export const findings: readonly Finding[] = [
   // But for a rare race: docs/findings/postgresql-commit-race.md.
   {
     name: 'serializable',
-    shows: 'SERIALIZABLE transactions are strictly serializable, also where the server crashes',
+    shows: 'SERIALIZABLE transactions are strictly serializable, even across crashes',
     violation: null,
     workload: 'list-append',
     nemesis: ['kill', 'pause'],
@@ -99,8 +100,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'synchronous-standby',
-    shows:
-      'a standby that takes over has all that the primary acknowledged once it was applied there',
+    shows: 'a promoted standby has every acknowledged write if commits wait for it to apply them',
     violation: null,
     workload: 'set',
     nemesis: ['partition', 'kill', 'promote'],
@@ -111,7 +111,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'current-reads',
-    shows: 'a standby that has to apply commits first answers with the latest value',
+    shows: 'a standby returns the latest value if commits wait for it to apply them',
     violation: null,
     workload: 'append',
     nemesis: ['partition', 'pause'],

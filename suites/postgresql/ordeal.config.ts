@@ -11,7 +11,7 @@ const LEVELS = ['serializable', 'repeatable-read', 'read-committed'] as const;
 /** Vanilla PostgreSQL leaves it to others to say when. */
 const promote = defineNemesis({
   name: 'promote',
-  summary: 'has a standby take over',
+  summary: 'promotes a standby',
   draw: () => ({ targets: { select: 'role', role: 'standby' } }),
   async inject(node) {
     const client = await connect(node);
@@ -77,7 +77,7 @@ const postgresql = defineSystem({
   options: [
     {
       name: 'isolation',
-      summary: 'the level of all transactions',
+      summary: 'transaction isolation level',
       default: 'serializable',
       choices: LEVELS,
     },
@@ -89,7 +89,7 @@ const postgresql = defineSystem({
     },
     {
       name: 'reads',
-      summary: 'whom single registers and lists are read from',
+      summary: 'which nodes serve reads of single registers and lists',
       default: 'primary',
       choices: ['primary', 'standby'],
     },

@@ -35,7 +35,8 @@ const DEFINITIONS = {
 const findings: readonly Finding[] = [
   {
     name: 'lost-messages',
-    shows: 'mirrored queues go on in both parts of a cluster, and what one part confirmed is lost',
+    shows:
+      'mirrored queues accept messages on both sides of a partition, and lose those of one side',
     violation: 'delivery/lost-element',
     workload: 'total-queue',
     nemesis: ['partition'],
@@ -49,7 +50,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'quorum-queues',
-    shows: 'quorum queues lose nothing that they confirmed, whatever fails',
+    shows: 'quorum queues lose no confirmed message, despite faults',
     violation: null,
     workload: 'total-queue',
     nemesis: ['partition', 'pause'],
@@ -149,7 +150,7 @@ const rabbitmq = defineSystem({
     await connection.close();
     return { role: 'running', details: { version } };
   },
-  progress: 'A majority of the nodes runs and reaches each other.',
+  progress: 'A majority of nodes are up and connected.',
   progressCore: 'majority',
   options: [
     {

@@ -11,7 +11,8 @@ const LOCK_MS = 1_000;
 const findings: readonly Finding[] = [
   {
     name: 'late-lock',
-    shows: 'who waited for a paused server gets a lock that is over, and that another one has',
+    shows:
+      'a client that waited on a paused server is granted an expired lock that another client holds',
     violation: 'mutex/mutual-exclusion',
     workload: 'lock',
     nemesis: ['pause'],
@@ -26,7 +27,7 @@ const findings: readonly Finding[] = [
   {
     name: 'timeout',
     shows:
-      'one at a time has a lock where no server is waited for longer than a tenth of that time',
+      'a lock has one holder at a time if server requests time out after a tenth of the lock’s lifetime',
     violation: null,
     workload: 'lock',
     nemesis: ['kill', 'pause'],
@@ -38,7 +39,7 @@ const findings: readonly Finding[] = [
 
 const redisSemaphore = defineSystem({
   name: 'redis-semaphore',
-  summary: 'an npm library for locks; over Redis servers that are each on their own',
+  summary: 'an npm lock library, on independent Redis servers',
   packages: ['ioredis', 'redis-semaphore'],
   roles: ['running'],
   node: ({ data }) => ({ ...server(data('redis')), ports: { redis: 6379 } }),
@@ -54,7 +55,7 @@ const redisSemaphore = defineSystem({
   options: [
     {
       name: 'timeout',
-      summary: 'milliseconds after which a server is done without; 0, as it is by default: never',
+      summary: 'request timeout per server, in milliseconds; 0 (the library’s default): none',
       default: 0,
     },
   ],

@@ -8,7 +8,7 @@ const REDLOCK = 'https://redis.io/docs/latest/develop/clients/patterns/distribut
 export const findings: readonly Finding[] = [
   {
     name: 'lost-writes',
-    shows: 'writes that a primary acknowledged are gone once another one was promoted',
+    shows: 'acknowledged writes are lost after a failover',
     violation: 'set-full/lost-element',
     workload: 'set',
     nemesis: ['partition'],
@@ -20,7 +20,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'stale-reads',
-    shows: 'a replica answers with what was true before',
+    shows: 'a replica returns stale values',
     violation: 'linearizable/nonlinearizable',
     workload: 'register',
     nemesis: ['partition'],
@@ -40,7 +40,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'late-lock',
-    shows: 'two hold a Redlock once the first works for longer than it is valid',
+    shows: 'a Redlock has two holders when the first works past its validity time',
     violation: 'mutex/mutual-exclusion',
     workload: 'lock',
     nemesis: [],
@@ -50,7 +50,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'valid-lock',
-    shows: 'nobody else gets a Redlock for as long as it is valid',
+    shows: 'no other client gets a Redlock while it is valid',
     violation: null,
     workload: 'lock',
     nemesis: ['kill', 'pause'],
@@ -60,7 +60,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'confirmed-writes',
-    shows: 'what both replicas have by the word of WAIT is there after one of them was promoted',
+    shows: 'writes that WAIT confirmed on both replicas survive a failover',
     violation: null,
     workload: 'set',
     nemesis: ['partition'],

@@ -74,30 +74,30 @@ const redis = defineSystem({
   options: [
     {
       name: 'reads',
-      summary: 'whom registers are read from',
+      summary: 'which nodes serve register reads',
       default: 'primary',
       choices: ['primary', 'replica'],
     },
     {
       name: 'primary',
-      summary: 'how clients find it: told by the sentinels, or asked of every node',
+      summary: 'how clients find the primary: from the sentinels, or by querying every node',
       default: 'told',
       choices: ['told', 'asked'],
     },
     {
       name: 'wait',
-      summary: 'replicas that must have a write, or what is read of a set, before it counts',
+      summary: 'replicas that must confirm a write, or the result of a set read, before it counts',
       default: 0,
     },
     {
       name: 'replication',
-      summary: 'off: each node is on its own, as Redlock wants it',
+      summary: 'off: nodes are independent, as Redlock requires',
       default: 'on',
       choices: ['on', 'off'],
     },
     {
       name: 'locks',
-      summary: 'trusted: who has a lock relies on it until it is given back',
+      summary: 'trusted: a holder relies on its lock until it releases it',
       default: 'timed',
       choices: ['timed', 'trusted'],
     },

@@ -37,7 +37,7 @@ const fourTimes = (fault: Pick<PlannedFault, 'kind' | 'targets' | 'params'>): Fa
 const findings: readonly Finding[] = [
   {
     name: 'stale-reads',
-    shows: 'a node answers with what was true before',
+    shows: 'a node returns stale values',
     violation: 'linearizable/nonlinearizable',
     workload: 'register',
     nemesis: ['partition'],
@@ -48,7 +48,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'stale-sync',
-    shows: 'a leader that was paused calls itself up to date, and reads after a sync are stale',
+    shows: 'after a pause, a leader considers itself current, and reads after a sync are stale',
     violation: 'linearizable/nonlinearizable',
     workload: 'register',
     nemesis: ['pause'],
@@ -59,7 +59,7 @@ const findings: readonly Finding[] = [
   },
   {
     name: 'reads-after-writes',
-    shows: 'a client that writes before it reads gets the latest value, whatever fails',
+    shows: 'a client that writes before it reads gets the latest value, despite faults',
     violation: null,
     workload: 'register',
     nemesis: ['partition', 'pause'],
@@ -96,12 +96,12 @@ const zookeeper = defineSystem({
     return role === undefined ? null : { role, details: { version } };
   },
   ready: (statuses) => statuses.some((status) => status?.role === 'leader'),
-  progress: 'A majority of the nodes runs and reaches each other.',
+  progress: 'A majority of nodes are up and connected.',
   progressCore: 'majority',
   options: [
     {
       name: 'reads',
-      summary: 'what a client does before it reads: a write, a sync, or nothing',
+      summary: 'what a client sends before a read: a write, a sync, or nothing',
       default: 'written',
       choices: ['written', 'synced', 'local'],
     },

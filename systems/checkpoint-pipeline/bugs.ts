@@ -13,34 +13,32 @@ export const CHECKPOINT_PIPELINE_BUGS: readonly PlantedBug[] = [
   {
     ...common,
     name: 'published-early',
-    breaks:
-      'What is let out is never computed again: the last node does not wait for a checkpoint that has it.',
+    breaks: 'Published output is never recomputed. Bug: the sink publishes before the checkpoint.',
   },
   {
     ...common,
     name: 'others-go-on',
-    breaks: 'All nodes go back to the same checkpoint: only the one that crashed does.',
+    breaks: 'All nodes roll back to the same checkpoint. Bug: only the crashed node does.',
   },
   {
     ...common,
     name: 'kept-left-out',
-    breaks:
-      'A checkpoint has all that a node has taken in and not passed on: it has nothing of that.',
+    breaks: 'A checkpoint includes buffered elements. Bug: it omits them.',
   },
   {
     ...common,
     name: 'offset-late',
     breaks:
-      'The source goes on from where the checkpoint began in the stream: it goes on from where it was when the checkpoint was complete.',
+      'The source resumes from the offset where the checkpoint began. Bug: it resumes from where the checkpoint completed.',
   },
   {
     ...common,
     name: 'half-a-checkpoint',
-    breaks: 'A checkpoint counts once every node has its part: that of one is taken for enough.',
+    breaks: 'A checkpoint needs every node’s part. Bug: one part is enough.',
   },
   {
     ...common,
     name: 'unsynced-state',
-    breaks: 'What a node says to have saved is on its disk: it says so before.',
+    breaks: 'State reported as saved is on disk. Bug: nodes report before syncing.',
   },
 ];

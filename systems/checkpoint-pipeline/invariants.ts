@@ -11,7 +11,7 @@ const SOURCE = 'Elnozahy, Alvisi, Wang and Johnson 2002, section 2';
 export const CHECKPOINT_PIPELINE_INVARIANTS: readonly Invariant[] = [
   {
     name: 'checkpoints-are-whole',
-    promise: 'A checkpoint that the source takes for complete is on the disks of all nodes.',
+    promise: 'A completed checkpoint is on every node’s disk.',
     source: SOURCE,
     ofStates: checkpointsAreWhole,
   },

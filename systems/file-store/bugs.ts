@@ -9,33 +9,35 @@ export const FILE_STORE_BUGS: readonly PlantedBug[] = [
   {
     ...contents,
     name: 'early-ack',
-    breaks: 'What is acknowledged is at all holders of the chunk: the primary has it, and answers.',
+    breaks:
+      'Acknowledged records are on every replica of the chunk. Bug: the primary acknowledges alone.',
     nemesis: ['partition', 'kill'],
   },
   {
     ...contents,
     name: 'own-order',
-    breaks: 'The primary gives each record its place: other holders take them as they come.',
+    breaks: 'The primary orders records. Bug: other replicas use arrival order.',
     nemesis: ['partition'],
   },
   {
     ...contents,
     name: 'stale-replica',
-    breaks: 'Who was away gets a chunk anew: it goes on with the copy that it has.',
+    breaks: 'A returning replica copies the chunk again. Bug: it keeps its stale copy.',
     nemesis: ['kill'],
     settings: { ...settings, nodes: 3 },
   },
   {
     ...contents,
     name: 'unchecked-chunk',
-    breaks: 'Damaged data is never served: nobody looks at the checksums of chunks.',
+    breaks: 'Corrupt data is never served. Bug: chunk checksums are not verified.',
     nemesis: ['disk'],
     settings: { ...settings, timeLimitMs: 20_000 },
   },
   {
     ...contents,
     name: 'no-re-replication',
-    breaks: 'Chunks get other holders when some are gone: it goes on to wait for them.',
+    breaks:
+      'Chunks on lost nodes are re-replicated. Bug: the master keeps waiting for those nodes.',
     nemesis: ['kill'],
     settings: { ...settings, nodes: 3, liveness: 'core' },
   },

@@ -12,19 +12,18 @@ import { FILE_STORE_OPTIONS } from './settings.ts';
 
 export const fileStore: System = {
   name: 'file-store',
-  summary:
-    'Distributed file system with replicated metadata, and chunks that records are appended to',
+  summary: 'Distributed file system with replicated metadata and append-only chunks',
   roles: ['leader', 'follower', 'candidate', 'pre-candidate'],
   moments: [
     ...REPLICA_MOMENTS,
-    { name: 'store', summary: 'a primary sends a record to all holders', event: 'sends store' },
-    { name: 'copy', summary: 'a node asks another for its copy of a chunk', event: 'sends copy' },
+    { name: 'store', summary: 'a primary replicates a record', event: 'sends store' },
+    { name: 'copy', summary: 'a node requests a copy of a chunk', event: 'sends copy' },
     { name: 'answer', summary: 'an append is acknowledged', event: 'sends append_ok' },
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createFileStore },
   workloads: ['files'],
-  progress: 'A majority of the nodes runs, their disks take writes, and they reach each other.',
+  progress: 'A majority of nodes are up and connected, with writable disks.',
   progressCore: 'majority',
   // Each chunk is on the disks of a majority.
   disks: { damaged: 'minority', forgotten: 'none' },

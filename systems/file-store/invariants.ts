@@ -14,14 +14,13 @@ export const FILE_STORE_INVARIANTS: readonly Invariant[] = [
   ...RAFT_INVARIANTS,
   {
     name: 'told-at-holders',
-    promise: 'What a client is told to be in a chunk is at all nodes that keep it.',
+    promise: 'A record reported to a client is on every replica of its chunk.',
     source: `${GFS}, section 3.1`,
     ofStates: toldAtHolders,
   },
   {
     name: 'chunks-are-mended',
-    promise:
-      'Every chunk comes to be at as many nodes as it should, and nobody keeps one that no file has.',
+    promise: 'Every chunk eventually has enough replicas, and orphaned chunks are removed.',
     source: `${GFS}, sections 4.3 and 4.4`,
     duty: { withinMs: replicaPatienceMs, undone: comeToNothing(['unsettled', 'orphans']) },
   },

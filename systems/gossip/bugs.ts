@@ -12,32 +12,33 @@ export const GOSSIP_BUGS: readonly PlantedBug[] = [
   {
     ...common,
     name: 'no-refutation',
-    breaks: 'Whoever lives comes to be known as alive: it does not contradict those who bury it.',
+    breaks:
+      'Live nodes are eventually seen as alive. Bug: a node does not refute reports of its death.',
     nemesis: ['pause'],
   },
   {
     ...common,
     name: 'push-only',
-    breaks: 'Everybody comes to have everything: nobody is given what it lacks but by its origin.',
+    breaks: 'Every node eventually has every message. Bug: only a message’s origin sends it.',
     nemesis: ['kill'],
   },
   {
     ...common,
     name: 'gaps-skipped',
     breaks:
-      'Of every origin a node has the first so many chunks: one that comes before its turn is counted, too.',
+      'A node has a gapless prefix of each origin’s chunks. Bug: out-of-order chunks are counted too.',
     nemesis: ['loss', 'packet'],
   },
   {
     ...common,
     name: 'unsynced-chunks',
-    breaks: 'A node has what it says to have: it says so before its disk does.',
+    breaks: 'A node has the chunks that it advertises. Bug: it advertises them before syncing.',
     nemesis: ['kill'],
   },
   {
     ...common,
     name: 'one-copy',
-    breaks: 'What counts is on a majority of the disks: that of one node is taken for enough.',
+    breaks: 'Acknowledged messages are on a majority of disks. Bug: one disk is enough.',
     nemesis: ['disk', 'kill'],
   },
 ];

@@ -10,22 +10,22 @@ import { GOSSIP_OPTIONS } from './settings.ts';
 
 export const gossip: System = {
   name: 'gossip',
-  summary: 'Peers without a centre that tell each other everything, and notice who is gone',
+  summary: 'Gossip between peers, with failure detection',
   roles: ['peer'],
   moments: [
-    { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
+    { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
     {
       name: 'exchange',
-      summary: 'a node compares itself with another one',
+      summary: 'a node starts an anti-entropy exchange',
       event: 'sends exchange',
     },
-    { name: 'ping', summary: 'a node asks another one whether it is there', event: 'sends ping' },
-    { name: 'help', summary: 'a node that got no answer asks others', event: 'sends ping_request' },
+    { name: 'ping', summary: 'a node pings a peer', event: 'sends ping' },
+    { name: 'help', summary: 'a node requests indirect pings', event: 'sends ping_request' },
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createGossip },
   workloads: ['broadcast', 'g-set'],
-  progress: 'A majority of the nodes runs, their disks take writes, and they reach each other.',
+  progress: 'A majority of nodes are up and connected, with writable disks.',
   progressCore: 'majority',
   disks: { damaged: 'minority', forgotten: 'minority' },
   bugs: GOSSIP_BUGS,

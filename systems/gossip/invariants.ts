@@ -15,18 +15,18 @@ const LOOKS_UNTIL_KNOWN = 30;
 export const GOSSIP_INVARIANTS: readonly Invariant[] = [
   {
     name: 'chunks-are-whole',
-    promise: 'A node has no chunk that is not as it was told.',
+    promise: 'No node holds a corrupt chunk.',
     ofStates: chunksAreWhole,
   },
   {
     name: 'dead-are-known',
-    promise: 'A node that has been gone for 15 s is no longer held to be alive by anybody.',
+    promise: 'No node considers a peer alive after it has been down for 15 s.',
     source: SWIM,
     ofStatuses: deadAreKnown,
   },
   {
     name: 'living-are-known',
-    promise: 'In the end nobody who lives is held to be dead.',
+    promise: 'Eventually no live node is considered dead.',
     source: SWIM,
     duty: {
       withinMs: (options) => {

@@ -8,21 +8,21 @@ import type { DetectorSettings } from './detector.ts';
 export const GOSSIP_OPTIONS: readonly SystemOption[] = [
   {
     name: 'exchangeMs',
-    summary: 'how often a node compares what it has with another one',
+    summary: 'anti-entropy interval',
     default: 100,
     minimum: 1,
     drawn: { minimum: 50, maximum: 300 },
   },
   {
     name: 'pingMs',
-    summary: 'how often a node asks another one whether it is there',
+    summary: 'ping interval',
     default: 200,
     minimum: 1,
     drawn: { minimum: 100, maximum: 400 },
   },
   {
     name: 'suspicionMs',
-    summary: 'how long a suspected node has to say that it is alive',
+    summary: 'time for a suspected node to refute the suspicion',
     default: 1_000,
     minimum: 1,
     drawn: { minimum: 300, maximum: 2_000 },

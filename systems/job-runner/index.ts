@@ -10,19 +10,19 @@ import { JOB_RUNNER_OPTIONS } from './settings.ts';
 
 export const jobRunner: System = {
   name: 'job-runner',
-  summary: 'MapReduce: jobs in tasks, which are done again wherever a worker is lost or slow',
+  summary: 'MapReduce that reruns the tasks of lost or slow workers',
   roles: ['manager', 'worker'],
   moments: [
-    { name: 'sync', summary: 'the manager begins to sync its disk', event: 'syncs' },
-    { name: 'orders', summary: 'a worker is told what to do', event: 'sends orders' },
-    { name: 'read', summary: 'a task asks for what it works on', event: 'sends read' },
+    { name: 'sync', summary: 'the manager starts a disk sync', event: 'syncs' },
+    { name: 'orders', summary: 'a worker is assigned tasks', event: 'sends orders' },
+    { name: 'read', summary: 'a task requests its input', event: 'sends read' },
     { name: 'accepted', summary: 'a job is accepted', event: 'sends submit_ok' },
   ],
   nodes: { default: 5, minimum: 2 },
   implementation: { kind: 'program', create: createJobRunner },
   workloads: ['jobs'],
   progress:
-    'The first node and a worker run, its disk takes writes, and all that it reaches reach each other.',
+    'The first node and a worker are up, the first node’s disk is writable, and all nodes that it reaches are connected.',
   progressCore: (_options, nodes) => (core) => core.length > 1 && core.includes(managerOf(nodes)),
   bugs: JOB_RUNNER_BUGS,
   invariants: JOB_RUNNER_INVARIANTS,

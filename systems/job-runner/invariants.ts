@@ -16,19 +16,19 @@ const TRIES_MAX = 5;
 export const JOB_RUNNER_INVARIANTS: readonly Invariant[] = [
   {
     name: 'one-commit',
-    promise: 'Of all attempts of a task one commits.',
+    promise: 'Only one attempt of a task commits.',
     source: 'Dean and Ghemawat 2004, section 3.3',
     ofStates: ofManager(oneCommit),
   },
   {
     name: 'stragglers-have-backups',
-    promise: 'Who has a place free is given the task that another does not come to an end with.',
+    promise: 'A worker with a free slot is assigned a backup of a straggling task.',
     source: 'Dean and Ghemawat 2004, section 3.6',
     ofStates: ofManager(stragglersHaveBackups),
   },
   {
     name: 'all-jobs-end',
-    promise: 'Every job ends, once all nodes are well.',
+    promise: 'Every job finishes once all nodes are healthy.',
     duty: {
       withinMs: (options) => {
         const { patienceMs, lostMs } = settingsOf(options);

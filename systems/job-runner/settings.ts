@@ -19,34 +19,33 @@ export type Sort = (typeof SORTS)[number];
 export const JOB_RUNNER_OPTIONS: readonly SystemOption[] = [
   {
     name: 'sort',
-    summary: 'how keys are spread over those who reduce them',
+    summary: 'how keys are partitioned among reducers',
     default: 'sampling',
     choices: SORTS,
     drawn: SORTS,
   },
   {
     name: 'recordUs',
-    summary: 'how long a task takes for each of its records, in microseconds',
+    summary: 'task time per record, in microseconds',
     default: 200,
     drawn: { minimum: 10, maximum: 500 },
   },
   {
     name: 'stuckPermille',
-    summary:
-      'of a thousand tasks, how many get stuck for a minute, as on a machine with a bad disk',
+    summary: 'tasks per thousand that stall for a minute',
     default: 5,
     drawn: { minimum: 1, maximum: 20 },
   },
   {
     name: 'patienceMs',
-    summary: 'how long a task may take before another worker is given it, too',
+    summary: 'delay before a backup task starts',
     default: 300,
     minimum: 1,
     drawn: { minimum: 200, maximum: 600 },
   },
   {
     name: 'lostMs',
-    summary: 'how long a worker may be silent before it is taken for lost',
+    summary: 'timeout before a silent worker counts as lost',
     default: 500,
     minimum: 100,
     drawn: { minimum: 300, maximum: 1_000 },

@@ -5,7 +5,7 @@ import type { SystemOption } from '../../src/system/system.ts';
 export const KV_OPTIONS: readonly SystemOption[] = [
   {
     name: 'sessionsMax',
-    summary: 'client sessions that the store remembers',
+    summary: 'maximum client sessions',
     default: 1_000,
     minimum: 1,
     drawn: { minimum: 10, maximum: 1_000 },
@@ -16,7 +16,7 @@ export const KV_OPTIONS: readonly SystemOption[] = [
 export const LOCK_OPTIONS: readonly SystemOption[] = [
   {
     name: 'sessionMs',
-    summary: 'how long the session of who asks for locks lives without a sign of life',
+    summary: 'session timeout of lock clients',
     default: 1_000,
     minimum: 1,
     drawn: { minimum: 500, maximum: 3_000 },

@@ -9,16 +9,16 @@ import { LOAD_BALANCER_OPTIONS } from './settings.ts';
 
 export const loadBalancer: System = {
   name: 'load-balancer',
-  summary: 'Proxies that spread requests: in turn, by weight, by lot, or to whom has least to do',
+  summary: 'Load balancers: round-robin, weighted, random or least-loaded',
   roles: ['balancer'],
   moments: [
-    { name: 'work', summary: 'a request is given to somebody', event: 'sends work' },
+    { name: 'work', summary: 'a request is dispatched', event: 'sends work' },
     { name: 'answer', summary: 'a request is answered', event: 'sends request_ok' },
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createLoadBalancer },
   workloads: ['balancing'],
-  progress: 'A node runs, and reaches one that takes requests.',
+  progress: 'A node is up and reaches one that takes requests.',
   bugs: LOAD_BALANCER_BUGS,
   options: LOAD_BALANCER_OPTIONS,
   openClient: openBalancerClient,

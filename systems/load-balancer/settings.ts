@@ -8,28 +8,28 @@ import { SCHEMES, type Scheme } from './schemes.ts';
 export const LOAD_BALANCER_OPTIONS: readonly SystemOption[] = [
   {
     name: 'scheme',
-    summary: 'who gets the next request',
+    summary: 'balancing algorithm',
     default: 'round-robin',
     choices: SCHEMES,
     drawn: SCHEMES,
   },
   {
     name: 'workMs',
-    summary: 'how long a request takes',
+    summary: 'time per request',
     default: 5,
     minimum: 1,
     drawn: { minimum: 1, maximum: 10 },
   },
   {
     name: 'checkMs',
-    summary: 'how often nodes ask each other whether they are well',
+    summary: 'health check interval',
     default: 100,
     minimum: 10,
     drawn: { minimum: 50, maximum: 300 },
   },
   {
     name: 'patienceMs',
-    summary: 'how long an answer is waited for before somebody else is asked',
+    summary: 'timeout before retrying on another node',
     default: 200,
     minimum: 1,
     drawn: { minimum: 100, maximum: 500 },

@@ -9,8 +9,7 @@ const SETTINGS = { nodes: 4, rate: 100, concurrency: 10, timeLimitMs: 20_000 } a
 export const LOCK_SERVER_BUGS: readonly PlantedBug[] = [
   {
     name: 'no-fencing',
-    breaks:
-      'What is protected never goes back: the protected store takes writes under any token, also under one older than what it has seen.',
+    breaks: 'The protected store rejects stale tokens. Bug: it accepts writes with any token.',
     workload: 'fenced-register',
     nemesis: ['partition', 'pause'],
     seedsMax: 20,
@@ -18,7 +17,7 @@ export const LOCK_SERVER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'wall-clock-lease',
-    breaks: 'A lease lasts as long as it was given for: its end is told by a wall clock.',
+    breaks: 'A lease lasts its full duration. Bug: expiry uses the wall clock.',
     workload: 'lease',
     nemesis: ['clock'],
     seedsMax: 20,
@@ -26,7 +25,7 @@ export const LOCK_SERVER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'release-by-anyone',
-    breaks: 'Only its owner releases a lock: whoever asks to has it released.',
+    breaks: 'Only the owner releases a lock. Bug: any client can.',
     workload: 'lock',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -34,7 +33,7 @@ export const LOCK_SERVER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'forget-on-restart',
-    breaks: 'Who holds what survives a restart: snapshots leave out the locks.',
+    breaks: 'Locks survive a restart. Bug: snapshots omit them.',
     workload: 'lock',
     nemesis: ['kill'],
     seedsMax: 20,
@@ -42,8 +41,7 @@ export const LOCK_SERVER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'token-reuse',
-    breaks:
-      'No token is given out twice: where a node goes on from a snapshot, it counts from the start.',
+    breaks: 'Tokens are unique. Bug: the counter resets when a node restores a snapshot.',
     workload: 'lock',
     nemesis: ['kill'],
     seedsMax: 20,
@@ -52,7 +50,7 @@ export const LOCK_SERVER_BUGS: readonly PlantedBug[] = [
   {
     name: 'expire-without-log',
     breaks:
-      'A lease ends when its end is committed: the leader frees the lock as soon as its timer runs out.',
+      'A lease ends when its expiry is committed. Bug: the leader frees the lock when its timer fires.',
     workload: 'lease',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -60,8 +58,7 @@ export const LOCK_SERVER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'stale-holder-read',
-    breaks:
-      'Who asks for the holder is told the latest: a node answers from what it happens to know.',
+    breaks: 'Holder queries return the current holder. Bug: nodes answer from local state.',
     workload: 'lock',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -69,7 +66,8 @@ export const LOCK_SERVER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'grant-both',
-    breaks: 'One request is granted at a time: the first of the queue and a new one both are.',
+    breaks:
+      'One request is granted at a time. Bug: the head of the queue and a new request both are.',
     workload: 'lock',
     nemesis: ['partition'],
     seedsMax: 20,

@@ -15,19 +15,19 @@ import { LOCK_SERVER_OPTIONS } from './settings.ts';
 
 export const lockServer: System = {
   name: 'lock-server',
-  summary: 'Lock service with sessions, leases and fencing tokens, and a store that they protect',
+  summary: 'Lock service with sessions, leases, fencing tokens and a protected store',
   roles: ['leader', 'follower', 'candidate', 'pre-candidate', 'store'],
   targets: [{ name: 'lock-holder', summary: 'the clients that hold a lock', kind: 'clients' }],
   moments: [
     ...REPLICA_MOMENTS,
-    { name: 'grant', summary: 'a client is told that it has a lock', event: 'sends acquire_ok' },
-    { name: 'lease-end', summary: 'a lease runs out', event: 'logs lease-ran-out' },
+    { name: 'grant', summary: 'a lock is granted', event: 'sends acquire_ok' },
+    { name: 'lease-end', summary: 'a lease expires', event: 'logs lease-ran-out' },
   ],
   nodes: { default: 4, minimum: 2 },
   implementation: { kind: 'program', create: createLockServer, lateRequests: true },
   workloads: ['lock', 'fenced-register', 'lock-queue', 'lease'],
   progress:
-    'A majority of the nodes but the last runs, their disks take writes, and each of them reaches the others within an election timeout; for protected reads and writes the last node runs, the store.',
+    'A majority of the lock nodes (all but the last) are up, with writable disks, and reach each other within an election timeout. Protected reads and writes also need the last node, the store.',
   // As of every replica; the protected store is a single one.
   disks: { damaged: 'minority', forgotten: 'none', onlyCopies: (nodes) => [storeOf(nodes)] },
   alerts: [

@@ -20,7 +20,7 @@ const ORDERINGS: readonly Ordering[] = ['ticket', 'timestamp', 'contention'];
 export const LOCK_SERVER_OPTIONS: readonly SystemOption[] = [
   {
     name: 'ordering',
-    summary: 'who is next, and what tokens are',
+    summary: 'grant order and kind of token',
     default: 'ticket',
     choices: ORDERINGS,
     // `timestamp` cannot bear wrong clocks.
@@ -28,21 +28,21 @@ export const LOCK_SERVER_OPTIONS: readonly SystemOption[] = [
   },
   {
     name: 'leaseMs',
-    summary: 'how long a lock is held without being extended',
+    summary: 'lease duration',
     default: 1_000,
     minimum: 1,
     drawn: { minimum: 200, maximum: 1_000 },
   },
   {
     name: 'sessionMs',
-    summary: 'how long a session lives without a sign of life, at least leaseMs',
+    summary: 'session timeout, at least leaseMs',
     default: 2_000,
     minimum: 1,
     drawn: { minimum: 1_000, maximum: 4_000 },
   },
   {
     name: 'lockDelayMs',
-    summary: "Chubby's lock-delay: how long a lock is kept from everybody after its lease ran out",
+    summary: 'how long a lock is unavailable after its lease expires, as in Chubby',
     default: 0,
     drawn: { minimum: 1, maximum: 200 },
   },

@@ -9,13 +9,14 @@ export const LOG_BROKER_BUGS: readonly PlantedBug[] = [
   {
     ...logs,
     name: 'sent-again',
-    breaks: 'What a producer sends again is there once: nobody looks whether it was there before.',
+    breaks: 'A retried message is stored once. Bug: there is no deduplication.',
     nemesis: ['partition'],
   },
   {
     ...logs,
     name: 'early-retention',
-    breaks: 'Messages go when every group is done with them: they go when there are too many.',
+    breaks:
+      'Messages are kept until every group has consumed them. Bug: they are dropped when there are too many.',
     nemesis: ['partition'],
     settings: { ...settings, options: { retained: 10 } },
   },
@@ -23,14 +24,14 @@ export const LOG_BROKER_BUGS: readonly PlantedBug[] = [
     ...logs,
     name: 'moving-offsets',
     breaks:
-      'An offset is for good: after a crash messages are counted from the first that is still there.',
+      'Offsets never change. Bug: after a crash, they restart from the first retained message.',
     nemesis: ['kill'],
     settings: { ...settings, options: { retained: 10, snapshotEntries: 50 } },
   },
   {
     ...logs,
     name: 'next-but-one',
-    breaks: 'Who gets a log goes on behind what is done with: it goes on behind the next one.',
+    breaks: 'A consumer resumes right after the committed offset. Bug: it skips one message.',
     nemesis: [],
   },
 ];

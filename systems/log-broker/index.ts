@@ -12,18 +12,18 @@ import { LOG_BROKER_OPTIONS } from './settings.ts';
 
 export const logBroker: System = {
   name: 'log-broker',
-  summary: 'Replicated logs of messages, with producers, groups of consumers and retention',
+  summary: 'Replicated message logs with producers, consumer groups and retention',
   roles: ['leader', 'follower', 'candidate', 'pre-candidate'],
   moments: [
     ...REPLICA_MOMENTS,
     { name: 'answer', summary: 'a message is acknowledged', event: 'sends send_ok' },
-    { name: 'fetch', summary: 'a consumer is given messages', event: 'sends fetch_ok' },
+    { name: 'fetch', summary: 'a consumer receives messages', event: 'sends fetch_ok' },
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createLogBroker, lateRequests: true },
   workloads: ['kafka'],
   progress:
-    'A majority of the nodes runs, their disks take writes, and each of them reaches the others within an election timeout.',
+    'A majority of nodes are up, with writable disks, and reach each other within an election timeout.',
   progressCore: 'majority',
   // As of every replica.
   disks: { damaged: 'minority', forgotten: 'none' },

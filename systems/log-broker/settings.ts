@@ -9,14 +9,14 @@ export const LOG_BROKER_OPTIONS: readonly SystemOption[] = [
   ...KV_OPTIONS,
   {
     name: 'retained',
-    summary: 'messages of each log that stay when every group is done with them',
+    summary: 'messages kept per log after every group has consumed them',
     default: 1_000,
     minimum: 1,
     drawn: { minimum: 1, maximum: 50 },
   },
   {
     name: 'memberMs',
-    summary: 'how long the member of a group keeps its logs without a sign of life',
+    summary: 'session timeout of group members',
     default: 1_000,
     minimum: 1,
     drawn: { minimum: 300, maximum: 3_000 },

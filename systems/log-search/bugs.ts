@@ -13,31 +13,31 @@ export const LOG_SEARCH_BUGS: readonly PlantedBug[] = [
     ...searching,
     name: 'sent-once',
     breaks:
-      'Who has taken a line keeps it until the next one has it: it is sent once, and forgotten.',
+      'A node keeps a line until the next node has it. Bug: it sends the line once and forgets it.',
     nemesis: ['partition', 'kill'],
   },
   {
     ...searching,
     name: 'delivered-twice',
-    breaks: 'A line that comes twice is there once: it is taken for another one.',
+    breaks: 'A redelivered line is indexed once. Bug: it is treated as new.',
     nemesis: ['loss'],
   },
   {
     ...searching,
     name: 'unsynced-state',
-    breaks: 'What is acknowledged outlives a crash: agents and shards do not wait for their disks.',
+    breaks: 'Acknowledged lines survive a crash. Bug: agents and shards do not wait for the sync.',
     nemesis: ['kill'],
   },
   {
     ...searching,
     name: 'partial-answer',
-    breaks: 'A search returns what all shards have together: more than half of them will do.',
+    breaks: 'A search covers all shards. Bug: a majority is enough.',
     nemesis: ['partition'],
   },
   {
     ...searching,
     name: 'forgotten-deletion',
-    breaks: 'What is deleted is never found: a shard that crashed has no mark of it.',
+    breaks: 'Deleted lines are never found. Bug: a crash loses a shard’s tombstones.',
     nemesis: ['kill'],
   },
 ];

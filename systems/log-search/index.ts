@@ -9,22 +9,22 @@ import { createLogSearch } from './node.ts';
 
 export const logSearch: System = {
   name: 'log-search',
-  summary: 'Agents, a collector and an index in parts: lines of logs that are found by their words',
+  summary: 'Log search with agents, a collector and a sharded index',
   roles: ['collector', 'shard'],
   moments: [
-    { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
-    { name: 'line', summary: 'a line goes to the next node', event: 'sends line' },
+    { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
+    { name: 'line', summary: 'a line is forwarded', event: 'sends line' },
     { name: 'answer', summary: 'a line is acknowledged', event: 'sends log_ok' },
   ],
   nodes: { default: 5, minimum: 2 },
   implementation: { kind: 'program', create: createLogSearch },
   workloads: ['searching'],
-  progress: 'All nodes run, their disks take writes, and they reach each other.',
+  progress: 'All nodes are up and connected, with writable disks.',
   bugs: LOG_SEARCH_BUGS,
   invariants: [
     {
       name: 'all-arrives',
-      promise: 'A line comes to the index within seconds, once all nodes are well.',
+      promise: 'A line is indexed within seconds once all nodes are healthy.',
       source: 'Flume User Guide, section Data flow, Reliability',
       duty: { withinMs: () => 5_000, undone: comeToNothing(['waiting']) },
     },

@@ -14,33 +14,33 @@ export const LOOKASIDE_CACHE_BUGS: readonly PlantedBug[] = [
     ...caching,
     name: 'stale-set',
     breaks:
-      'What was fetched before a change cannot come after it: nobody looks whether the lease is good.',
+      'A value fetched before a change is not cached after it. Bug: the lease is not checked.',
     nemesis: ['packet'],
   },
   {
     ...caching,
     name: 'thundering-herd',
-    breaks: 'One client fetches what all are waiting for: whoever finds nothing goes to the store.',
+    breaks: 'Only one client fetches a missing value. Bug: every miss goes to the store.',
     nemesis: [],
   },
   {
     ...caching,
     name: 'deaf-cache',
     breaks:
-      'What is in a cache is not too old: it goes on though it has not heard of the store for long.',
+      'Cached values have bounded staleness. Bug: a cache keeps serving after losing contact with the store.',
     nemesis: ['partition'],
   },
   {
     ...caching,
     name: 'same-life',
     breaks:
-      'No change is missed: a cache goes on counting where a store that came back begins anew.',
+      'No invalidation is missed. Bug: a cache keeps its sequence number when the store restarts.',
     nemesis: ['kill', 'loss'],
   },
   {
     ...caching,
     name: 'unsynced-write',
-    breaks: 'What is acknowledged stays: the store does not wait for its disk.',
+    breaks: 'Acknowledged writes are durable. Bug: the store does not wait for the sync.',
     nemesis: ['kill-at-sync'],
   },
 ];

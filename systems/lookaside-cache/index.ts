@@ -10,18 +10,18 @@ import { LOOKASIDE_CACHE_OPTIONS, promisesOf } from './settings.ts';
 
 export const lookasideCache: System = {
   name: 'lookaside-cache',
-  summary: 'Caches before a store, filled by their clients under leases',
+  summary: 'Look-aside caches in front of a store, filled by clients under leases',
   roles: ['store', 'cache'],
   moments: [
-    { name: 'sync', summary: 'the store begins to sync its disk', event: 'syncs' },
-    { name: 'fetch', summary: 'a value is given by the store', event: 'sends fetch_ok' },
-    { name: 'change', summary: 'caches are told of a change', event: 'sends changed' },
+    { name: 'sync', summary: 'the store starts a disk sync', event: 'syncs' },
+    { name: 'fetch', summary: 'the store returns a value', event: 'sends fetch_ok' },
+    { name: 'change', summary: 'caches are notified of a change', event: 'sends changed' },
     { name: 'answer', summary: 'a write is acknowledged', event: 'sends write_ok' },
   ],
   nodes: { default: 5, minimum: 2 },
   implementation: { kind: 'program', create: createLookasideCache },
   workloads: ['caching'],
-  progress: 'The store runs, its disk takes writes, and it is reached.',
+  progress: 'The store is up and reachable, with a writable disk.',
   bugs: LOOKASIDE_CACHE_BUGS,
   invariants: LOOKASIDE_CACHE_INVARIANTS,
   options: LOOKASIDE_CACHE_OPTIONS,

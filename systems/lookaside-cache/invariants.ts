@@ -8,7 +8,7 @@ import type { StoreState } from './store.ts';
 export const LOOKASIDE_CACHE_INVARIANTS: readonly Invariant[] = [
   {
     name: 'no-stale-set',
-    promise: 'What a cache keeps is what the store has, or was changed since the cache last heard.',
+    promise: 'A cached value matches the store, unless it changed after the cache’s last update.',
     source: 'Nishtala et al. 2013, section 3.2.1',
     ofStates: noStaleSet,
   },

@@ -7,20 +7,20 @@ import { numbersOf } from '../option-values.ts';
 export const LOOKASIDE_CACHE_OPTIONS: readonly SystemOption[] = [
   {
     name: 'staleMs',
-    summary: 'how old what a cache gives may be',
+    summary: 'staleness bound',
     default: 500,
     minimum: 20,
   },
   {
     name: 'leaseMs',
-    summary: 'how long others wait for whoever fetches a value from the store',
+    summary: 'how long other clients wait for a fetch in progress',
     default: 200,
     minimum: 1,
     drawn: { minimum: 50, maximum: 1_000 },
   },
   {
     name: 'fetchMs',
-    summary: 'how long the store takes to give a value',
+    summary: 'the store’s read latency',
     default: 5,
     drawn: { minimum: 1, maximum: 20 },
   },

@@ -14,37 +14,35 @@ export const PAXOS_KV_BUGS: readonly PlantedBug[] = [
     ...experiment,
     name: 'ignored-votes',
     breaks:
-      'What may have been chosen is proposed again: a new leader puts its own values there, whatever acceptors report.',
+      'Values that may have been chosen are proposed again. Bug: a new leader ignores reported votes.',
   },
   {
     ...experiment,
     name: 'broken-promise',
-    breaks: 'An acceptor that has promised a ballot follows none below it: it follows any.',
+    breaks: 'An acceptor rejects ballots below its promise. Bug: it accepts any.',
     workload: 'append',
   },
   {
     ...experiment,
     name: 'unsynced-vote',
-    breaks: 'An acceptor that has voted remembers it: it says so before its disk does.',
+    breaks: 'An acceptor’s vote is durable. Bug: it replies before syncing.',
   },
   {
     ...experiment,
     name: 'stale-vote',
     breaks:
-      'A replica takes its own vote for what was chosen only where that is in the ballot of the leader: it takes any.',
+      'A replica treats its vote as chosen only if it is from the leader’s ballot. Bug: any ballot counts.',
     workload: 'append',
   },
   {
     ...experiment,
     name: 'skipped-gap',
-    breaks:
-      'Values are applied in the order of their slots: those behind a gap do not wait for it.',
+    breaks: 'Values are applied in slot order. Bug: gaps are skipped.',
   },
   {
     ...experiment,
     name: 'endless-lease',
-    breaks:
-      'A leader answers alone only while its lease lasts: it does as long as it believes to lead.',
+    breaks: 'A leader serves local reads only during its lease. Bug: it ignores the expiry.',
     nemesis: ['partition'],
     settings: { ...experiment.settings, keys: 1, options: { reads: 'lease', leaseMs: 1_000 } },
   },

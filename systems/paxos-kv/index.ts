@@ -10,13 +10,13 @@ import { PAXOS_KV_OPTIONS } from './settings.ts';
 
 export const paxosKv: System = {
   name: 'paxos-kv',
-  summary: 'Key–value store replicated by Multi-Paxos, whose leader reads by quorum or by lease',
+  summary: 'Key–value store replicated by Multi-Paxos, with quorum or lease reads',
   roles: ['leader', 'follower', 'candidate'],
   moments: [
-    { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
-    { name: 'prepare', summary: 'a candidate asks for promises', event: 'sends paxos_prepare' },
+    { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
+    { name: 'prepare', summary: 'a candidate requests promises', event: 'sends paxos_prepare' },
     { name: 'promise', summary: 'an acceptor promises', event: 'sends paxos_promised' },
-    { name: 'election', summary: 'a node has become leader', event: 'logs became-leader' },
+    { name: 'election', summary: 'a leader is elected', event: 'logs became-leader' },
     { name: 'accept', summary: 'the leader proposes values', event: 'sends paxos_accept' },
     { name: 'vote', summary: 'an acceptor has voted', event: 'sends paxos_accepted' },
     { name: 'snapshot', summary: 'a node sends a snapshot', event: 'sends paxos_snapshot' },
@@ -25,8 +25,7 @@ export const paxosKv: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createPaxosKv, lateRequests: true },
   workloads: ['register', 'append'],
-  progress:
-    'A majority of the nodes runs, their disks take writes, and each reaches the others within a lease.',
+  progress: 'A majority of nodes are up, with writable disks, and reach each other within a lease.',
   progressCore: 'majority',
   // A replica whose ledger is damaged does not start; one that forgot its promises would do harm.
   disks: { damaged: 'minority', forgotten: 'none' },

@@ -17,7 +17,7 @@ const stateOf = ({ state }: InspectedNode): PaxosReplica => state as PaxosReplic
 export const PAXOS_KV_INVARIANTS: readonly Invariant[] = [
   {
     name: 'promises-are-kept',
-    promise: 'An acceptor never goes back to a lower ballot, whether or not it crashes.',
+    promise: 'An acceptor never returns to a lower ballot, even across crashes.',
     source: `${SOURCE}, section 2.2, P1a`,
     ofStates: neverFalls('promised ballot', (node) => {
       const { acceptor } = stateOf(node);
@@ -38,13 +38,13 @@ export const PAXOS_KV_INVARIANTS: readonly Invariant[] = [
   },
   {
     name: 'chosen-on-disks',
-    promise: 'What a replica applies is on the disks of a majority.',
+    promise: 'Every applied value is on a majority of disks.',
     source: `${SOURCE}, sections 2.2 and 2.4`,
     ofStates: chosenOnDisks,
   },
   {
     name: 'replicas-catch-up',
-    promise: 'Every replica comes to apply all that was chosen, once nothing is in its way.',
+    promise: 'Without faults, every replica eventually applies all chosen values.',
     source: `${SOURCE}, section 2.3`,
     duty: {
       // Elections may fail before a leader brings everybody up.

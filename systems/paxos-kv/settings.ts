@@ -8,28 +8,28 @@ import { numbersOf } from '../option-values.ts';
 export const PAXOS_KV_OPTIONS: readonly SystemOption[] = [
   {
     name: 'reads',
-    summary: 'quorum: a leader asks whether it still leads; lease: it knows for a while',
+    summary: 'whether the leader confirms reads with a quorum or relies on its lease',
     default: 'quorum',
     choices: ['quorum', 'lease'],
     drawn: ['quorum', 'lease'],
   },
   {
     name: 'heartbeatMs',
-    summary: 'how often a leader is heard of',
+    summary: 'heartbeat interval',
     default: 50,
     minimum: 1,
     drawn: { minimum: 20, maximum: 50 },
   },
   {
     name: 'leaseMs',
-    summary: 'how long nobody follows another after hearing its leader',
+    summary: 'leader lease duration',
     default: 300,
     minimum: 1,
     drawn: { minimum: 300, maximum: 900 },
   },
   {
     name: 'snapshotSlots',
-    summary: 'slots after which a node takes a snapshot',
+    summary: 'slots between snapshots',
     default: 500,
     minimum: 1,
     drawn: { minimum: 5, maximum: 500 },

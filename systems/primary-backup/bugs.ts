@@ -11,28 +11,28 @@ export const PRIMARY_BACKUP_BUGS: readonly PlantedBug[] = [
   {
     name: 'answer-first',
     breaks:
-      'An operation is answered once every backup has it on disk: the primary answers without them.',
+      'An operation is acknowledged once every backup has synced it. Bug: the primary does not wait.',
     nemesis: ['partition', 'kill'],
     ...found,
   },
   {
     name: 'unconfirmed-read',
     breaks:
-      'A primary that was replaced answers nobody: it serves reads without asking its backups.',
+      'A replaced primary serves no requests. Bug: it serves reads without contacting its backups.',
     nemesis: ['partition'],
     ...found,
   },
   {
     name: 'any-view',
     breaks:
-      'A primary counts on backups that are in its own view: it does not compare, so that one that was replaced goes on.',
+      'A primary counts only backups in its own view. Bug: views are not compared, so a replaced primary continues.',
     nemesis: ['partition'],
     ...found,
   },
   {
     name: 'any-successor',
     breaks:
-      'A primary comes from the last view that was established: whoever is there takes over, whatever it missed.',
+      'A new primary comes from the last established view. Bug: any node can take over, however stale.',
     nemesis: ['partition', 'kill', 'pause'],
     ...found,
     settings: pair,
@@ -40,7 +40,7 @@ export const PRIMARY_BACKUP_BUGS: readonly PlantedBug[] = [
   {
     name: 'deaf-primary',
     breaks:
-      'The store goes on without a node that hears nobody: as long as it is heard itself, it remains the primary.',
+      'A node that receives no messages is replaced. Bug: it stays primary as long as it can send.',
     nemesis: ['partition'],
     ...found,
     settings: { nodes: 8, rate: 50, timeLimitMs: 5_000, liveness: 'core' },
@@ -48,14 +48,13 @@ export const PRIMARY_BACKUP_BUGS: readonly PlantedBug[] = [
   {
     name: 'keep-old-state',
     breaks:
-      'Who joins a view takes over the state of its primary: a node that comes back keeps its own.',
+      'A node that joins a view copies the primary’s state. Bug: a returning node keeps its own.',
     nemesis: ['partition', 'kill'],
     ...found,
   },
   {
     name: 'order-of-arrival',
-    breaks:
-      'Backups carry out the same operations in the same order: they take them as they arrive.',
+    breaks: 'Backups apply operations in the same order. Bug: they use arrival order.',
     nemesis: ['packet', 'kill'],
     ...found,
   },

@@ -15,7 +15,7 @@ import { membersOf, type View, type Views } from './views.ts';
 
 export const primaryBackup: System = {
   name: 'primary-backup',
-  summary: 'Key–value store with a primary, its backups, and a service that says who is who',
+  summary: 'Key–value store with a primary, backups and a view service',
   roles: ['primary', 'backup', 'spare', 'view-leader', 'view-follower'],
   moments: [
     ...REPLICA_MOMENTS,
@@ -27,7 +27,7 @@ export const primaryBackup: System = {
   implementation: { kind: 'program', create: createPrimaryBackup, lateRequests: true },
   workloads: ['register', 'append'],
   progress:
-    'A majority of the first three nodes runs, and so does a member of the last view that was established; their disks take writes, and they reach each other.',
+    'A majority of the first three nodes and a member of the last established view are up and connected, with writable disks.',
   progressCore: (_options, nodes) => (core, statuses) =>
     includeMajority(core, serviceOf(nodes)) &&
     lastMembers(nodes, statuses).some((node) => core.includes(node)),

@@ -18,31 +18,31 @@ export const PRIMARY_BACKUP_INVARIANTS: readonly Invariant[] = [
   {
     name: 'answered-on-disks',
     promise:
-      'What a primary answers is on all disks of its view, but for lagMax where backups are asynchronous.',
+      'Acknowledged operations are on every disk in the view, except up to lagMax with asynchronous backups.',
     source: 'Alsberg and Day 1976',
     ofStates: ofMembers(answeredOnDisks),
   },
   {
     name: 'successor-has-all',
     promise:
-      'Who begins to serve has all that was answered, but for lagMax where backups are asynchronous.',
+      'A new primary has all acknowledged operations, except up to lagMax with asynchronous backups.',
     source: VERTICAL_PAXOS,
     ofStates: ofMembers(successorHasAll),
   },
   {
     name: 'same-copies',
-    promise: 'Copies that have carried out as many operations of a view are the same.',
+    promise: 'Replicas that have applied the same number of a view’s operations are identical.',
     source: VERTICAL_PAXOS,
     ofStates: ofMembers(sameCopies),
   },
   {
     name: 'loss-is-bounded',
-    promise: 'The others never go on without more operations of a node than lagMax.',
+    promise: 'A view change loses at most lagMax of a node’s operations.',
     ofStates: ofMembers(lossIsBounded),
   },
   {
     name: 'nodes-come-back',
-    promise: 'Every data node comes to belong to the view, once nothing is in its way.',
+    promise: 'Without faults, every data node eventually joins the view.',
     duty: {
       withinMs: (options) =>
         replicaPatienceMs(options) + HEARTBEATS_TO_COME_BACK * settingsOf(options).heartbeatMs,

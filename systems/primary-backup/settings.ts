@@ -10,35 +10,34 @@ import { BEATS_UNTIL_SILENT } from './silence.ts';
 export const PRIMARY_BACKUP_OPTIONS: readonly SystemOption[] = [
   {
     name: 'backups',
-    summary: 'asynchronous: the primary answers without them, and a fail-over loses what they lack',
+    summary: 'asynchronous: the primary does not wait for backups, so a failover can lose writes',
     default: 'synchronous',
     choices: ['synchronous', 'asynchronous'],
   },
   {
     name: 'lagMax',
-    summary: 'operations that a primary may be ahead of its backups',
+    summary: 'maximum replication lag, in operations',
     default: 100,
     minimum: 1,
     drawn: { minimum: 10, maximum: 100 },
   },
   {
     name: 'silenceMs',
-    summary: 'how long a node may be silent before the others go on without it',
+    summary: 'timeout before a silent node is dropped',
     default: 400,
     minimum: 1,
     drawn: { minimum: 200, maximum: 1_000 },
   },
   {
     name: 'detector',
-    summary:
-      'how the view service misses a node; accrual: by how regularly it was heard before, and not by silenceMs alone',
+    summary: 'failure detector; accrual also uses the regularity of past heartbeats',
     default: 'heartbeat',
     choices: ['heartbeat', 'accrual'],
     drawn: ['heartbeat', 'accrual'],
   },
   {
     name: 'phiMax',
-    summary: 'accrual: the suspicion φ from which on a node counts as silent',
+    summary: 'suspicion threshold φ of the accrual detector',
     default: 8,
     drawn: { minimum: 4, maximum: 12 },
   },

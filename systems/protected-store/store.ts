@@ -31,7 +31,7 @@ const RECORDS_PER_KEY_MAX = 4;
 export const STORE_OPTIONS: readonly SystemOption[] = [
   {
     name: 'storeRecords',
-    summary: 'records that the journal of the protected store gains before it is compacted',
+    summary: 'records between compactions of the protected store’s journal',
     default: 1_000,
     minimum: 1,
     drawn: { minimum: 1, maximum: 100 },

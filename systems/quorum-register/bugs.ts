@@ -8,7 +8,7 @@ export const QUORUM_REGISTER_BUGS: readonly PlantedBug[] = [
   {
     name: 'no-write-back',
     breaks:
-      'A read leaves what it returns at a quorum, so that no later read returns less: it returns at once.',
+      'A read writes its result back to a quorum, so no later read is older. Bug: it returns at once.',
     workload: 'register',
     nemesis: ['loss'],
     seedsMax: 20,
@@ -16,7 +16,7 @@ export const QUORUM_REGISTER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'half-quorum',
-    breaks: 'Any two quorums share a replica: half of them is taken for enough.',
+    breaks: 'Any two quorums intersect. Bug: half of the replicas count as a quorum.',
     workload: 'register',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -25,7 +25,7 @@ export const QUORUM_REGISTER_BUGS: readonly PlantedBug[] = [
   {
     name: 'own-counter',
     breaks:
-      'A write comes after all that were over before it began: it counts on from what its own node has, without asking a quorum.',
+      'A write is ordered after all completed writes. Bug: it uses the local counter without querying a quorum.',
     workload: 'register',
     nemesis: ['partition', 'pause'],
     seedsMax: 20,
@@ -33,7 +33,7 @@ export const QUORUM_REGISTER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'equal-stamps',
-    breaks: 'Of two writes one is the later: those that took the same counter have no order.',
+    breaks: 'Writes are totally ordered. Bug: ties between equal counters are not broken.',
     workload: 'register',
     nemesis: ['pause'],
     seedsMax: 20,
@@ -41,7 +41,7 @@ export const QUORUM_REGISTER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'no-read-repair',
-    breaks: 'Copies become the same in the end: nobody looks whether they are.',
+    breaks: 'Replicas converge. Bug: there is no read repair.',
     workload: 'eventual',
     nemesis: ['partition', 'kill'],
     seedsMax: 20,
@@ -49,7 +49,7 @@ export const QUORUM_REGISTER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'unsynced-store',
-    breaks: 'A replica that has a version keeps it: it says so before its disk does.',
+    breaks: 'A replica’s versions are durable. Bug: it replies before syncing.',
     workload: 'register',
     nemesis: ['kill'],
     seedsMax: 20,

@@ -10,18 +10,18 @@ import { majorityOf, promisesOf, QUORUM_REGISTER_OPTIONS, settingsOf } from './s
 
 export const quorumRegister: System = {
   name: 'quorum-register',
-  summary: 'Registers that are read and written at quorums of their copies, without a leader',
+  summary: 'Leaderless registers with quorum reads and writes',
   roles: ['replica'],
   moments: [
-    { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
-    { name: 'question', summary: 'a node asks for the latest version', event: 'sends latest' },
-    { name: 'store', summary: 'a node sends a version to the others', event: 'sends store' },
+    { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
+    { name: 'question', summary: 'a node requests the latest version', event: 'sends latest' },
+    { name: 'store', summary: 'a node replicates a version', event: 'sends store' },
     { name: 'answer', summary: 'a write is acknowledged', event: 'sends write_ok' },
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createQuorumRegister },
   workloads: ['register', 'eventual'],
-  progress: 'A majority of the nodes runs, their disks take writes, and they reach each other.',
+  progress: 'A majority of nodes are up and connected, with writable disks.',
   progressCore: (options, { length }) => {
     const { copies, readQuorum, writeQuorum } = settingsOf(options, length);
     const isSpread = copies === length && Math.max(readQuorum, writeQuorum) <= majorityOf(length);

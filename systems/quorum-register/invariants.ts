@@ -11,13 +11,13 @@ const ABD = 'Attiya, Bar-Noy and Dolev 1995, section 3';
 export const QUORUM_REGISTER_INVARIANTS: readonly Invariant[] = [
   {
     name: 'versions-only-grow',
-    promise: 'A replica never goes back to an earlier version of a key, whether or not it crashes.',
+    promise: 'A replica never reverts to an earlier version of a key, even across crashes.',
     source: ABD,
     ofStates: versionsOnlyGrow,
   },
   {
     name: 'told-at-quorum',
-    promise: 'What a client is told of is on the disks of a quorum.',
+    promise: 'Every version reported to a client is on the disks of a quorum.',
     source: ABD,
     ofStates: toldAtQuorum,
   },

@@ -7,35 +7,34 @@ import { numbersOf } from '../option-values.ts';
 export const QUORUM_REGISTER_OPTIONS: readonly SystemOption[] = [
   {
     name: 'promise',
-    summary: 'regular: reads leave nothing at a quorum; eventual: R and W are 1, and reads repair',
+    summary: 'regular: reads do not write back; eventual: R and W are 1, with read repair',
     default: 'linearizable',
     choices: ['linearizable', 'regular', 'eventual'],
   },
   {
     name: 'copies',
-    summary: 'nodes that each register belongs to; 0: all',
+    summary: 'replicas per register; 0: all nodes',
     default: 0,
   },
   {
     name: 'sloppy',
-    summary:
-      'yes: where those of a register do not answer others take its writes, and hand them over later',
+    summary: 'sloppy quorums with hinted handoff',
     default: 'no',
     choices: ['no', 'yes'],
   },
   {
     name: 'R',
-    summary: 'replicas that must answer a question; 0: as many as the promise needs',
+    summary: 'read quorum; 0: as the guarantee requires',
     default: 0,
   },
   {
     name: 'W',
-    summary: 'replicas that must have a version; 0: as many as the promise needs',
+    summary: 'write quorum; 0: as the guarantee requires',
     default: 0,
   },
   {
     name: 'patienceMs',
-    summary: 'how long a node waits for a quorum',
+    summary: 'quorum timeout',
     default: 400,
     minimum: 1,
     drawn: { minimum: 100, maximum: 1_000 },

@@ -11,7 +11,7 @@ export const RAFT_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'stale-read',
     breaks:
-      'A read returns the latest value: the leader answers without confirming that it still leads.',
+      'A read returns the latest value. Bug: the leader replies without confirming its leadership.',
     workload: 'register',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -19,7 +19,7 @@ export const RAFT_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'volatile-vote',
-    breaks: 'A node votes once per term: term and vote are not kept across a restart.',
+    breaks: 'A node votes once per term. Bug: term and vote are lost on restart.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -27,8 +27,7 @@ export const RAFT_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'unsynced-log',
-    breaks:
-      'What was acknowledged survives a crash: answers leave before the disk has what they promise.',
+    breaks: 'Acknowledged writes survive a crash. Bug: replies are sent before the sync.',
     workload: 'register',
     nemesis: ['kill'],
     seedsMax: 20,
@@ -37,7 +36,7 @@ export const RAFT_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'commit-previous-term',
     breaks:
-      'A new leader commits what it inherits only through an entry of its own (figure 8), and before that does not know what is committed: it counts replicas of earlier terms and serves reads at once.',
+      'A new leader commits inherited entries, and serves reads, only after committing its own entry (Raft figure 8). Bug: it counts replicas of earlier terms and serves reads at once.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -45,7 +44,7 @@ export const RAFT_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'small-quorum',
-    breaks: 'Any two quorums share a node: one node less than a majority is taken for enough.',
+    breaks: 'Any two quorums intersect. Bug: a quorum is one node short of a majority.',
     workload: 'register',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -53,7 +52,7 @@ export const RAFT_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'no-dedup',
-    breaks: 'A retried command takes effect once: its session is not consulted.',
+    breaks: 'A retried command takes effect once. Bug: its session is not checked.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -61,7 +60,7 @@ export const RAFT_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'no-election-restriction',
-    breaks: 'A leader has every committed entry: votes go to candidates whose log is behind.',
+    breaks: 'A leader has every committed entry. Bug: candidates with outdated logs get votes.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -70,7 +69,7 @@ export const RAFT_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'skip-log-match',
     breaks:
-      'Logs that agree at an index agree before it: the term of the previous entry is not compared.',
+      'Logs that agree at an index agree before it. Bug: the previous entry’s term is not compared.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,

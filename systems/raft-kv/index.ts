@@ -22,7 +22,7 @@ export const raftKv: System = {
   implementation: { kind: 'program', create: createRaftKv, lateRequests: true },
   workloads: ['register', 'append'],
   progress:
-    'A majority of the nodes runs, their disks take writes, and each of them reaches the others within an election timeout.',
+    'A majority of nodes are up, with writable disks, and reach each other within an election timeout.',
   // A replica whose journal fails its checksums does not start; one that forgot what it had
   // promised would do harm.
   disks: { damaged: 'minority', forgotten: 'none' },

@@ -7,7 +7,7 @@ const settings = { nodes: 6, rate: 100, concurrency: 10, timeLimitMs: 20_000 } a
 export const REDLOCK_BUGS: readonly PlantedBug[] = [
   {
     name: 'half-is-enough',
-    breaks: 'Two holders would share a store: half of the stores are taken for enough.',
+    breaks: 'Any two quorums of stores intersect. Bug: half of the stores count as a quorum.',
     workload: 'lock',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -15,8 +15,7 @@ export const REDLOCK_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'free-anything',
-    breaks:
-      'A lock is taken away by its holder alone: the stores do not look whose value it is that they remove.',
+    breaks: 'Only the holder releases a lock. Bug: stores delete it without comparing its value.',
     workload: 'lock',
     nemesis: ['pause'],
     seedsMax: 20,
@@ -25,7 +24,7 @@ export const REDLOCK_BUGS: readonly PlantedBug[] = [
   {
     name: 'lease-from-answer',
     breaks:
-      'A lease is over before the first store lets go: it is counted from the answers on, not from the question.',
+      'A lease ends before the first store expires it. Bug: it is timed from the replies, not the request.',
     workload: 'lease',
     nemesis: ['pause', 'partition'],
     seedsMax: 20,
@@ -33,8 +32,7 @@ export const REDLOCK_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'no-persistence',
-    breaks:
-      'A store that has a lock keeps it until its time is over: after a crash it begins with none.',
+    breaks: 'A store keeps a lock until it expires. Bug: a crash loses all locks.',
     workload: 'lease',
     nemesis: ['kill'],
     seedsMax: 20,
@@ -42,8 +40,7 @@ export const REDLOCK_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'value-as-token',
-    breaks:
-      'Each holder has a larger token than all before it: the random value of the lock is taken for one.',
+    breaks: 'Fencing tokens increase. Bug: the lock’s random value is used as the token.',
     workload: 'fenced-register',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -52,7 +49,7 @@ export const REDLOCK_BUGS: readonly PlantedBug[] = [
   {
     name: 'no-fencing',
     breaks:
-      'What is protected never goes back: the protected store takes writes under any token, also of a holder who has slept through the end of its lease.',
+      'The protected store rejects stale tokens. Bug: it accepts any token, even from a holder that was paused past its lease.',
     workload: 'fenced-register',
     nemesis: ['pause'],
     seedsMax: 20,

@@ -12,19 +12,19 @@ import { ASSUMPTIONS, REDLOCK_OPTIONS } from './settings.ts';
 
 export const redlock: System = {
   name: 'redlock',
-  summary: 'A lock over stores that know nothing of each other, and a store that it protects',
+  summary: 'Redlock over independent stores, with a protected store',
   roles: ['lock-store', 'store'],
   moments: [
-    { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
-    { name: 'set', summary: 'the stores are asked for a lock', event: 'sends set' },
-    { name: 'raise', summary: 'the stores are told of a new token', event: 'sends raise' },
-    { name: 'grant', summary: 'a client is told that it has a lock', event: 'sends acquire_ok' },
+    { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
+    { name: 'set', summary: 'a lock is requested from the stores', event: 'sends set' },
+    { name: 'raise', summary: 'a new token is sent to the stores', event: 'sends raise' },
+    { name: 'grant', summary: 'a lock is granted', event: 'sends acquire_ok' },
   ],
   nodes: { default: 6, minimum: 2 },
   implementation: { kind: 'program', create: createRedlock },
   workloads: ['lock', 'lease', 'fenced-register'],
   progress:
-    'A majority of the nodes but the last runs, their disks take writes, and they reach each other; for protected reads and writes the last node runs, the store.',
+    'A majority of the lock stores (all nodes but the last) are up and connected, with writable disks. Protected reads and writes also need the last node.',
   disks: { damaged: 'minority', forgotten: 'none', onlyCopies: (nodes) => [storeOf(nodes)] },
   bugs: REDLOCK_BUGS,
   invariants: REDLOCK_INVARIANTS,

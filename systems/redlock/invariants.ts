@@ -10,7 +10,7 @@ import type { RedlockState } from './node.ts';
 export const REDLOCK_INVARIANTS: readonly Invariant[] = [
   {
     name: 'lock-at-majority',
-    promise: 'Who is told that it has a lock has it on the disks of a majority of the stores.',
+    promise: 'A granted lock is on the disks of a majority of the stores.',
     source:
       'Sanfilippo, "Distributed Locks with Redis", sections "Safety Argument" and "Performance, Crash Recovery and fsync"',
     ofStates: lockAtMajority,
@@ -18,7 +18,7 @@ export const REDLOCK_INVARIANTS: readonly Invariant[] = [
   {
     name: 'fenced-writes',
     promise:
-      'The protected store never goes back to an older write than it has taken, or than its disk had.',
+      'The protected store never reverts to a write older than one it accepted or had on disk.',
     source: 'Kleppmann 2016, "How to do distributed locking"',
     ofStates: fencedWrites,
   },

@@ -8,7 +8,7 @@ import { STORE_OPTIONS } from '../protected-store/store.ts';
 export const REDLOCK_OPTIONS: readonly SystemOption[] = [
   {
     name: 'leaseMs',
-    summary: 'how long a lock is held without being extended',
+    summary: 'lease duration',
     default: 1_000,
     minimum: 1,
     drawn: { minimum: 400, maximum: 2_000 },

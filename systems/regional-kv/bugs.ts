@@ -7,7 +7,7 @@ const settings = { nodes: 6, rate: 200, concurrency: 20, timeLimitMs: 20_000 };
 export const REGIONAL_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'unbounded',
-    breaks: 'A read is never older than it may be: a node answers with what it has, however old.',
+    breaks: 'Reads have bounded staleness. Bug: a node returns its local value, however old.',
     workload: 'bounded-staleness',
     nemesis: ['partition', 'pause'],
     seedsMax: 20,
@@ -17,7 +17,7 @@ export const REGIONAL_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'stale-read',
     breaks:
-      'A read returns the latest value: the leader answers without confirming that it still leads.',
+      'A read returns the latest value. Bug: the leader replies without confirming its leadership.',
     workload: 'register',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -25,8 +25,7 @@ export const REGIONAL_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'small-quorum',
-    breaks:
-      'Any two quorums share a node, whatever zone is lost: one node less is taken for enough.',
+    breaks: 'Any two quorums intersect, whichever zone is lost. Bug: a quorum is one node short.',
     workload: 'register',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -34,7 +33,7 @@ export const REGIONAL_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'no-dedup',
-    breaks: 'A retried command takes effect once: its session is not consulted.',
+    breaks: 'A retried command takes effect once. Bug: its session is not checked.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,

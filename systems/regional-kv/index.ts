@@ -14,7 +14,7 @@ import { placesOf } from './zones.ts';
 
 export const regionalKv: System = {
   name: 'regional-kv',
-  summary: 'Key–value store over zones that are far apart: some keys are a zone’s own, some all’s',
+  summary: 'Multi-region key–value store with zone-local and global keys',
   roles: ['leader', 'follower', 'candidate', 'pre-candidate'],
   moments: [
     ...REPLICA_MOMENTS,
@@ -25,7 +25,7 @@ export const regionalKv: System = {
   implementation: { kind: 'program', create: createRegionalKv, lateRequests: true },
   workloads: ['register', 'append', 'bounded-staleness'],
   progress:
-    'A majority of each zone runs, their disks take writes, and each reaches the others in time.',
+    'A majority of each zone is up, with writable disks, and nodes reach each other in time.',
   progressCore: (options, nodes) => (core) =>
     Object.values(placesOf(options, nodes)).every((members) => includeMajority(core, members)),
   disks: { damaged: 'none', forgotten: 'none' },

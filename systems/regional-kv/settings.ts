@@ -10,19 +10,19 @@ export const REGIONAL_KV_OPTIONS: readonly SystemOption[] = [
   {
     name: 'reads',
     summary:
-      'of keys that are everybody’s; bounded: by what the node has, if that is not too old; clock: likewise, by synchronised clocks',
+      'reads of global keys; bounded: local if fresh enough; clock: the same, using synchronised clocks',
     default: 'global',
     choices: ['global', 'bounded', 'clock'],
   },
   {
     name: 'staleMs',
-    summary: 'how old that may be',
+    summary: 'staleness bound',
     default: 500,
     minimum: 1,
   },
   {
     name: 'uncertaintyMs',
-    summary: 'how far clocks may be from real time, for reads by clock',
+    summary: 'maximum clock error for reads=clock',
     default: 10,
   },
   ...REPLICA_OPTIONS,

@@ -10,32 +10,32 @@ export const RING_KV_BUGS: readonly PlantedBug[] = [
     ...moving,
     name: 'new-owners-at-once',
     breaks:
-      'While a range moves those who had it are asked, too: it is read and written at its new owners as soon as a node has joined.',
+      'A moving range also uses its old owners. Bug: only the new owners are used once a node joins.',
     nemesis: [],
   },
   {
     ...moving,
     name: 'no-fence',
     breaks:
-      'Who gives a range away serves nobody who goes by the ring of before: it does, and what it takes is lost.',
+      'A former owner rejects requests that use the old ring. Bug: it accepts them, and the writes are lost.',
     nemesis: ['partition'],
   },
   {
     ...moving,
     name: 'one-donor',
-    breaks: 'What moves is the latest of a quorum of owners: one of them is asked.',
+    breaks: 'A range is copied from a quorum of owners. Bug: one owner is used.',
     nemesis: ['partition'],
   },
   {
     ...moving,
     name: 'unsynced-store',
-    breaks: 'An owner that has a version keeps it: it says so before its disk does.',
+    breaks: 'An owner’s versions are durable. Bug: it replies before syncing.',
     nemesis: ['kill'],
   },
   {
     ...moving,
     name: 'volatile-ring',
-    breaks: 'An owner has a ring on its disk before it answers by it: it has none there.',
+    breaks: 'An owner persists a ring before using it. Bug: the ring is never persisted.',
     nemesis: ['kill'],
     settings: { ...settings, options: { loads: 'bounded' } },
   },
@@ -43,13 +43,13 @@ export const RING_KV_BUGS: readonly PlantedBug[] = [
     ...moving,
     name: 'by-remainder',
     breaks:
-      'Who joins takes its part, and nothing else moves: ranges are counted off among the nodes.',
+      'A join moves only the new node’s share. Bug: ranges are assigned modulo the node count.',
     nemesis: [],
   },
   {
     ...moving,
     name: 'crowded',
-    breaks: 'No node has more than its bound: nobody who has enough is passed over.',
+    breaks: 'No node exceeds its load bound. Bug: full nodes are not skipped.',
     nemesis: [],
     settings: { ...settings, options: { copies: 1, loads: 'bounded', tokens: 16 } },
   },

@@ -12,13 +12,13 @@ import { promisesOf, RING_KV_OPTIONS } from './settings.ts';
 
 export const ringKv: System = {
   name: 'ring-kv',
-  summary: 'Key–value store on a ring of nodes, which join and leave while it is used',
+  summary: 'Key–value store on a consistent-hashing ring, with online joins and leaves',
   roles: ['leader', 'follower', 'candidate', 'pre-candidate'],
   moments: [
     ...REPLICA_MOMENTS,
     {
       name: 'hand-over',
-      summary: 'owners are asked for a range that moves',
+      summary: 'a moving range is requested from its owners',
       event: 'sends hand-over',
     },
     { name: 'store', summary: 'a node sends versions to owners', event: 'sends store' },
@@ -27,7 +27,7 @@ export const ringKv: System = {
   nodes: { default: 5, minimum: 4 },
   implementation: { kind: 'program', create: createRingKv },
   workloads: ['rebalancing'],
-  progress: 'All nodes run, their disks take writes, and they reach each other.',
+  progress: 'All nodes are up and connected, with writable disks.',
   progressCore: 'all',
   bugs: RING_KV_BUGS,
   invariants: RING_KV_INVARIANTS,

@@ -12,7 +12,7 @@ export const RING_KV_INVARIANTS: readonly Invariant[] = [
   ...RAFT_INVARIANTS,
   {
     name: 'told-at-owners',
-    promise: 'What a client is told of is on the disks of most of its owners, whoever these are.',
+    promise: 'Every version reported to a client is on the disks of a majority of its owners.',
     source: 'Lynch and Shvartsman 2002, section 5.2',
     ofStates: toldAtOwners,
   },

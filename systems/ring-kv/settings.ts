@@ -5,25 +5,25 @@ import type { Promises, SystemOption } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
 
 export const RING_KV_OPTIONS: readonly SystemOption[] = [
-  { name: 'copies', summary: 'nodes that keep each key', default: 3, minimum: 1 },
-  { name: 'spares', summary: 'nodes that are not in the ring at first', default: 1 },
+  { name: 'copies', summary: 'replicas per key', default: 3, minimum: 1 },
+  { name: 'spares', summary: 'nodes initially outside the ring', default: 1 },
   {
     name: 'tokens',
-    summary: 'places of each node on the ring',
+    summary: 'ring positions per node',
     default: 32,
     minimum: 16,
     drawn: { minimum: 16, maximum: 64 },
   },
   {
     name: 'loads',
-    summary: 'bounded: a node that has enough is passed over',
+    summary: 'bounded: full nodes are skipped',
     default: 'drawn',
     choices: ['drawn', 'bounded'],
     drawn: ['drawn', 'bounded'],
   },
   {
     name: 'patienceMs',
-    summary: 'how long a node waits for a quorum',
+    summary: 'quorum timeout',
     default: 400,
     minimum: 1,
     drawn: { minimum: 100, maximum: 1_000 },

@@ -13,32 +13,32 @@ export const SAGA_OUTBOX_BUGS: readonly PlantedBug[] = [
     ...common,
     name: 'no-outbox',
     breaks:
-      'A message goes with what it tells of: it is sent once that is on disk, and nobody sends it again.',
+      'A message is persisted with its state change. Bug: it is sent once after the sync and never retried.',
     nemesis: ['partition', 'kill'],
   },
   {
     ...common,
     name: 'delivered-twice',
-    breaks: 'What comes twice counts once: a message that is sent again is taken for another one.',
+    breaks: 'A redelivered message counts once. Bug: it is treated as new.',
     nemesis: ['loss'],
   },
   {
     ...common,
     name: 'no-compensation',
     breaks:
-      'What was done is undone where the rest is refused: the order is only marked cancelled.',
+      'Completed steps are compensated if another is refused. Bug: the order is only marked cancelled.',
     nemesis: ['partition'],
   },
   {
     ...common,
     name: 'no-limit',
-    breaks: 'A place gives no more than it has: it does not look.',
+    breaks: 'Stock never goes negative. Bug: it is not checked.',
     nemesis: ['partition'],
   },
   {
     ...common,
     name: 'unsynced-state',
-    breaks: 'Nobody hears of what a crash takes back: messages leave before the disk knows.',
+    breaks: 'Messages describe only durable state. Bug: they are sent before the sync.',
     nemesis: ['kill'],
   },
 ];

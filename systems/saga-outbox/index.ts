@@ -9,18 +9,18 @@ import { createSagaOutbox } from './node.ts';
 
 export const sagaOutbox: System = {
   name: 'saga-outbox',
-  summary: 'Services that complete orders together, or undo them, by messages alone',
+  summary: 'Sagas with a transactional outbox: services complete or compensate orders',
   roles: ['orders', 'places'],
   moments: [
-    { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
-    { name: 'take', summary: 'a place is asked for something', event: 'sends take' },
-    { name: 'give-back', summary: 'a step is to be undone', event: 'sends give-back' },
+    { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
+    { name: 'take', summary: 'stock is requested', event: 'sends take' },
+    { name: 'give-back', summary: 'a step is compensated', event: 'sends give-back' },
     { name: 'answer', summary: 'an order is accepted', event: 'sends order_ok' },
   ],
   nodes: { default: 5, minimum: 2 },
   implementation: { kind: 'program', create: createSagaOutbox },
   workloads: ['saga'],
-  progress: 'All nodes run, their disks take writes, and they reach each other.',
+  progress: 'All nodes are up and connected, with writable disks.',
   alerts: [
     { name: 'node-down', rule: 'up < 1 for 1s' },
     { name: 'outbox-full', rule: 'messages_waiting > 3 for 1s' },

@@ -11,13 +11,13 @@ const SOURCE = 'Garcia-Molina and Salem 1987, section 2';
 export const SAGA_OUTBOX_INVARIANTS: readonly Invariant[] = [
   {
     name: 'never-overdrawn',
-    promise: 'No place gives more than it has.',
+    promise: 'Stock never goes negative.',
     source: SOURCE,
     ofStates: neverOverdrawn,
   },
   {
     name: 'outcome-stands',
-    promise: 'An order that has ended stays as it is, whether or not a node crashes.',
+    promise: 'An order’s outcome never changes, even across crashes.',
     source: SOURCE,
     ofStates: outcomeStands,
   },

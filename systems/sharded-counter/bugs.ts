@@ -7,7 +7,7 @@ const settings = { nodes: 5, rate: 200, concurrency: 10, timeLimitMs: 20_000 } a
 export const SHARDED_COUNTER_BUGS: readonly PlantedBug[] = [
   {
     name: 'missing-bucket',
-    breaks: 'A read has all buckets: it does without the last one.',
+    breaks: 'A read includes all buckets. Bug: it omits the last one.',
     workload: 'counter',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -15,7 +15,7 @@ export const SHARDED_COUNTER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'count-from-zero',
-    breaks: 'A part only grows: after a crash a node counts from zero again.',
+    breaks: 'A partial count only grows. Bug: it restarts from zero after a crash.',
     workload: 'pn-counter',
     nemesis: ['kill'],
     seedsMax: 20,
@@ -23,8 +23,7 @@ export const SHARDED_COUNTER_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'merge-adds',
-    breaks:
-      'What comes twice counts once: a node adds what it hears to what it knows, instead of taking the larger.',
+    breaks: 'Merging is idempotent. Bug: a node adds counts instead of taking the maximum.',
     workload: 'g-counter',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -33,7 +32,7 @@ export const SHARDED_COUNTER_BUGS: readonly PlantedBug[] = [
   {
     name: 'one-sum',
     breaks:
-      'What is taken away is counted like what is added: one sum goes up and down, and the larger one wins.',
+      'Decrements count like increments. Bug: both share one sum, which is merged by maximum.',
     workload: 'pn-counter',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -42,7 +41,7 @@ export const SHARDED_COUNTER_BUGS: readonly PlantedBug[] = [
   {
     name: 'unsynced-add',
     breaks:
-      'Whoever adds sees it: it is acknowledged before it is on the disk, from which reads come.',
+      'A client reads its own additions. Bug: they are acknowledged before the sync, and reads come from disk.',
     workload: 'counter',
     nemesis: ['kill'],
     seedsMax: 20,

@@ -10,17 +10,17 @@ import { promisesOf, SHARDED_COUNTER_OPTIONS } from './settings.ts';
 
 export const shardedCounter: System = {
   name: 'sharded-counter',
-  summary: 'Counters in parts: shards, buckets, a tree, or copies that are merged',
+  summary: 'Distributed counters: shards, buckets, a tree or CRDTs',
   roles: ['counter'],
   moments: [
-    { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
-    { name: 'news', summary: 'a node tells another one what it knows', event: 'sends news' },
+    { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
+    { name: 'news', summary: 'a node sends its counts to a peer', event: 'sends news' },
     { name: 'answer', summary: 'an addition is acknowledged', event: 'sends add_ok' },
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createShardedCounter },
   workloads: ['counter', 'pn-counter', 'g-counter'],
-  progress: 'All nodes run, their disks take writes, and they reach each other.',
+  progress: 'All nodes are up and connected, with writable disks.',
   bugs: SHARDED_COUNTER_BUGS,
   invariants: SHARDED_COUNTER_INVARIANTS,
   options: SHARDED_COUNTER_OPTIONS,

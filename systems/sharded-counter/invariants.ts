@@ -9,8 +9,7 @@ import { type Counters, merge, NOTHING } from './tallies.ts';
 export const SHARDED_COUNTER_INVARIANTS: readonly Invariant[] = [
   {
     name: 'parts-only-grow',
-    promise:
-      'No part of a count is ever less on a disk than it was, whether or not a node crashes.',
+    promise: 'A partial count on disk never decreases, even across crashes.',
     source: 'Shapiro et al. 2011, "Conflict-free Replicated Data Types", section 2.2',
     ofStates: partsOnlyGrow,
   },

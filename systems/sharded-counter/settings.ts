@@ -8,20 +8,20 @@ import { SCHEMES, type Scheme } from './schemes.ts';
 export const SHARDED_COUNTER_OPTIONS: readonly SystemOption[] = [
   {
     name: 'scheme',
-    summary: 'where the parts of a count are, and how they come together',
+    summary: 'how counts are split and combined',
     default: 'buckets',
     choices: SCHEMES,
   },
   {
     name: 'tellMs',
-    summary: 'how often nodes tell each other what they know, where they do',
+    summary: 'gossip interval, in schemes that gossip',
     default: 100,
     minimum: 1,
     drawn: { minimum: 50, maximum: 300 },
   },
   {
     name: 'patienceMs',
-    summary: 'how long a read waits for all buckets',
+    summary: 'timeout for reading all buckets',
     default: 400,
     minimum: 1,
     drawn: { minimum: 100, maximum: 1_000 },

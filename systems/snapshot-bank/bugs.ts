@@ -12,32 +12,31 @@ export const SNAPSHOT_BANK_BUGS: readonly PlantedBug[] = [
   {
     ...common,
     name: 'links-not-recorded',
-    breaks: 'A snapshot has what was under way: only the accounts are recorded, not the links.',
+    breaks: 'A snapshot includes money in flight. Bug: only accounts are recorded, not channels.',
     nemesis: ['pause'],
   },
   {
     ...common,
     name: 'recorded-late',
-    breaks:
-      'A node records its state before it hears of anything after the cut: it does so when all markers are in.',
+    breaks: 'A node records its state at the first marker. Bug: it waits for all markers.',
     nemesis: ['pause'],
   },
   {
     ...common,
     name: 'marker-late',
-    breaks: 'After a node has recorded its state the marker comes first: money may go before it.',
+    breaks: 'After recording its state, a node sends the marker first. Bug: money can precede it.',
     nemesis: ['pause'],
   },
   {
     ...common,
     name: 'delivered-twice',
-    breaks: 'What was sent arrives once: a message that is sent again is taken for another one.',
+    breaks: 'A message is delivered once. Bug: a retransmission is treated as new.',
     nemesis: ['loss'],
   },
   {
     ...common,
     name: 'unsynced-state',
-    breaks: 'Money that has left is gone from its account: it leaves before the disk knows.',
+    breaks: 'Sent money is durably debited. Bug: it is sent before the sync.',
     nemesis: ['kill'],
   },
 ];

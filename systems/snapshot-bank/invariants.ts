@@ -10,7 +10,7 @@ const SOURCE = 'Chandy and Lamport 1985, section 3';
 export const SNAPSHOT_BANK_INVARIANTS: readonly Invariant[] = [
   {
     name: 'money-is-conserved',
-    promise: 'What accounts hold and what is under way between nodes always add up to the same.',
+    promise: 'Balances plus money in flight always have the same total.',
     source: SOURCE,
     ofStates: moneyIsConserved,
   },

@@ -14,37 +14,38 @@ const byQuorum = {
 export const THREE_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   {
     name: 'unsynced-vote',
-    breaks: 'Who voted yes can commit after a crash: the vote leaves before the disk has it.',
+    breaks:
+      'A node that voted yes can commit after a crash. Bug: the vote is sent before the sync.',
     nemesis: ['kill'],
     ...found,
   },
   {
     name: 'presumed-abort',
-    breaks: 'Who was away asks what was decided: it takes what it does not know for aborted.',
+    breaks: 'A recovering node requests the decision. Bug: it presumes abort.',
     nemesis: ['kill'],
     ...found,
   },
   {
     name: 'two-phases',
-    breaks: 'Nobody commits while others are uncertain: the coordinator does after the votes.',
+    breaks:
+      'No node commits while others are uncertain. Bug: the coordinator commits right after the votes.',
     nemesis: ['kill-at-sync'],
     ...found,
   },
   {
     name: 'count-nobody',
     breaks:
-      'A quorum is committable before anybody commits: the coordinator asks for it, and does not count the answers.',
+      'A quorum is committable before any node commits. Bug: the coordinator does not count the replies.',
     ...byQuorum,
   },
   {
     name: 'half-quorum',
-    breaks:
-      'A quorum that commits and one that aborts have a node in common: one less is taken for enough to abort.',
+    breaks: 'Commit and abort quorums intersect. Bug: the abort quorum is one node short.',
     ...byQuorum,
   },
   {
     name: 'lone-abort',
-    breaks: 'Who misses the coordinator aborts only with a quorum: it does so by itself.',
+    breaks: 'Without a coordinator, aborting needs a quorum. Bug: a node aborts alone.',
     ...byQuorum,
   },
 ];

@@ -10,21 +10,21 @@ import { assumptionsOf, THREE_PHASE_COMMIT_OPTIONS } from './settings.ts';
 
 export const threePhaseCommit: System = {
   name: 'three-phase-commit',
-  summary: 'Transactions that are decided by whoever is up, though their coordinator has crashed',
+  summary: 'Three-phase commit: surviving nodes decide after a coordinator crash',
   roles: ['coordinator', 'participant'],
   moments: [
-    { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
-    { name: 'vote', summary: 'a coordinator asks for votes', event: 'sends ask_vote' },
+    { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
+    { name: 'vote', summary: 'a coordinator requests votes', event: 'sends ask_vote' },
     { name: 'prepare', summary: 'nodes are made committable', event: 'sends prepare_commit' },
-    { name: 'decision', summary: 'a commit is told to the others', event: 'sends commit' },
-    { name: 'question', summary: 'a coordinator is missed', event: 'sends ask_state' },
-    { name: 'answer', summary: 'a client is told of a commit', event: 'sends transact_ok' },
+    { name: 'decision', summary: 'a commit is announced', event: 'sends commit' },
+    { name: 'question', summary: 'a coordinator times out', event: 'sends ask_state' },
+    { name: 'answer', summary: 'a commit is acknowledged', event: 'sends transact_ok' },
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createThreePhaseCommit },
   workloads: ['atomic-commit'],
   progress:
-    'All nodes that a transaction touches run, their disks take writes, and they reach each other. What is in doubt ends without those that have crashed; with termination=quorum, once enough of its nodes reach each other.',
+    'All nodes in a transaction are up and connected, with writable disks. In-doubt transactions finish without crashed nodes; with termination=quorum, once a quorum is connected.',
   // Each node holds the only copy of its participants.
   disks: { damaged: 'none', forgotten: 'none' },
   progressCore: 'all',

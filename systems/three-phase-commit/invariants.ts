@@ -20,7 +20,7 @@ const ROUNDS_MAX = 6;
 export const THREE_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
   {
     name: 'one-outcome',
-    promise: 'No node aborts what another has committed, and none ever changes that.',
+    promise: 'No node aborts a transaction that another committed, and no decision changes.',
     source: 'Bernstein et al. 1987, section 7.3, AC1 and AC2',
     ofStates: ofChanges(() => {
       const note = agreement();
@@ -29,26 +29,26 @@ export const THREE_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
   },
   {
     name: 'voted-before-committable',
-    promise: 'Nobody is committable while another could still abort alone, if only after a crash.',
+    promise: 'No node is committable while another could still abort alone, even after a crash.',
     source: SKEEN,
     ofStates: ofChanges(() => votedBeforeCommittable),
   },
   {
     name: 'committable-before-commit',
     promise:
-      'Nobody commits while a node that is up is uncertain; with quorums, before enough are committable.',
+      'No node commits while a running node is uncertain or, with quorums, before a quorum is committable.',
     source: SKEEN,
     ofStates: ofChanges(() => committableBeforeCommit),
   },
   {
     name: 'nobody-blocks',
-    promise: 'Who has not crashed since its vote comes to a decision, whoever else has.',
+    promise: 'A node that has not crashed since voting eventually decides, even if others crash.',
     source: SKEEN,
     ofStates: nobodyBlocks,
   },
   {
     name: 'all-is-decided',
-    promise: 'Every transaction comes to its end at all nodes, once they are all well.',
+    promise: 'Every transaction finishes on all nodes once they are healthy.',
     source: 'Bernstein et al. 1987, section 7.3, AC5',
     duty: {
       withinMs: (options) => 10 * ROUNDS_MAX * settingsOf(options).boundMs,

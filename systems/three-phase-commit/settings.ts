@@ -7,13 +7,13 @@ import { numbersOf } from '../option-values.ts';
 export const THREE_PHASE_COMMIT_OPTIONS: readonly SystemOption[] = [
   {
     name: 'termination',
-    summary: 'quorum: a transaction ends once enough of its nodes agree, whatever silence means',
+    summary: 'quorum: a transaction ends once a quorum agrees, without treating silence as a crash',
     default: 'timeouts',
     choices: ['timeouts', 'quorum'],
   },
   {
     name: 'boundMs',
-    summary: 'how long a node that is up may take to answer another',
+    summary: 'maximum response time of a running node',
     default: 300,
     minimum: 1,
     drawn: { minimum: 300, maximum: 1_000 },

@@ -8,7 +8,7 @@ const SETTINGS = { nodes: 5, rate: 300, concurrency: 20, timeLimitMs: 20_000 } a
 export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   {
     name: 'forget-decision',
-    breaks: 'A decision is for ever: the coordinator sends it before it is on its own disk.',
+    breaks: 'A decision is final. Bug: the coordinator sends it before syncing.',
     workload: 'atomic-commit',
     nemesis: ['loss', 'kill'],
     seedsMax: 20,
@@ -17,7 +17,7 @@ export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   {
     name: 'unsynced-prepare',
     breaks:
-      'Who voted yes can commit after a crash: the vote leaves before the disk has the record.',
+      'A participant that voted yes can commit after a crash. Bug: the vote is sent before the sync.',
     workload: 'atomic-commit',
     nemesis: ['kill'],
     seedsMax: 20,
@@ -25,7 +25,7 @@ export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'unilateral-abort',
-    breaks: 'Who voted yes waits for the decision: in doubt for long enough, it aborts by itself.',
+    breaks: 'A participant that voted yes waits for the decision. Bug: it aborts after a timeout.',
     workload: 'atomic-commit',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -33,7 +33,7 @@ export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'unilateral-commit',
-    breaks: 'Who voted yes waits for the decision: in doubt for long enough, it commits by itself.',
+    breaks: 'A participant that voted yes waits for the decision. Bug: it commits after a timeout.',
     workload: 'atomic-commit',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -41,7 +41,7 @@ export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'early-lock-release',
-    breaks: 'Nobody sees what is not decided: locks are released with the vote.',
+    breaks: 'Undecided writes are invisible. Bug: locks are released with the vote.',
     workload: 'list-append',
     nemesis: ['loss', 'kill', 'partition'],
     seedsMax: 20,
@@ -49,7 +49,7 @@ export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'no-read-locks',
-    breaks: 'What a transaction read stays until it ends: reads take no locks.',
+    breaks: 'Reads are repeatable. Bug: they take no locks.',
     workload: 'list-append',
     nemesis: ['partition', 'pause'],
     seedsMax: 10,
@@ -57,7 +57,7 @@ export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'read-uncommitted',
-    breaks: 'Reads see what is committed: they take no locks and see what is under way.',
+    breaks: 'Reads see only committed data. Bug: they take no locks and see uncommitted writes.',
     workload: 'list-append',
     nemesis: ['partition', 'pause'],
     seedsMax: 10,
@@ -65,7 +65,7 @@ export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'retry-applies-twice',
-    breaks: 'A retried transaction takes effect once: its outcome is not looked up.',
+    breaks: 'A retried transaction takes effect once. Bug: its outcome is not looked up.',
     workload: 'list-append',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -73,7 +73,7 @@ export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'lost-abort',
-    breaks: 'An aborted transaction leaves nothing: its writes are not undone.',
+    breaks: 'An aborted transaction has no effect. Bug: its writes are not undone.',
     workload: 'list-append',
     nemesis: ['partition', 'kill'],
     seedsMax: 10,
@@ -81,7 +81,8 @@ export const TWO_PHASE_COMMIT_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'recover-as-commit',
-    breaks: 'Who voted yes waits for the decision: after a crash, it takes it for a commit.',
+    breaks:
+      'A participant that voted yes waits for the decision. Bug: it presumes commit after a crash.',
     workload: 'atomic-commit',
     nemesis: ['loss', 'kill'],
     seedsMax: 20,

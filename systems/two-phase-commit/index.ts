@@ -19,7 +19,7 @@ export const twoPhaseCommit: System = {
   implementation: { kind: 'program', create: createTwoPhaseCommit },
   workloads: ['list-append', 'rw-register', 'bank', 'atomic-commit', 'write-skew'],
   progress:
-    'All nodes that a transaction touches run, their disks take writes, and they reach each other; what is in doubt blocks until its coordinator is back.',
+    'All nodes in a transaction are up and connected, with writable disks. In-doubt transactions block until their coordinator returns.',
   // Each node holds the only copy of its shard.
   disks: { damaged: 'none', forgotten: 'none' },
   // Whoever is missing may hold a lock, or the decision that others wait for.

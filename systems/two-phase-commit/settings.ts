@@ -5,7 +5,7 @@ import type { SystemOption } from '../../src/system/system.ts';
 export const TWO_PHASE_COMMIT_OPTIONS: readonly SystemOption[] = [
   {
     name: 'compactCharacters',
-    summary: 'characters of a journal from which on it is compacted, once it has tripled',
+    summary: 'minimum journal size for compaction, which runs when the journal has tripled',
     default: 65_536,
     minimum: 1,
     drawn: { minimum: 500, maximum: 65_536 },

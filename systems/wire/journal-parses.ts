@@ -9,7 +9,7 @@ import { CorruptRecordError, unframe } from './framing.ts';
 export function journalParses(file: string): Invariant {
   return {
     name: 'journal-parses',
-    promise: 'Whatever a crash leaves of a journal, its node can read it when it starts again.',
+    promise: 'A node can read its journal after any crash.',
     ofExits: ({ node, reason }) =>
       /\bCorruptRecordError\b/.test(reason) ? unreadable(node, reason) : null,
     ofFiles: { name: file, look: firstUnreadable },

@@ -15,7 +15,7 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'keep-old-entries',
     breaks:
-      'Who accepts an epoch takes over the history of its leader: a follower keeps what the leader does not have.',
+      'A follower that accepts an epoch adopts the leader’s history. Bug: it keeps entries that the leader lacks.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -23,8 +23,7 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'late-subscription',
-    breaks:
-      'A follower gets all that its leader proposes: it misses what is proposed while it takes over the history.',
+    breaks: 'A follower receives every proposal. Bug: it misses those made while it synchronises.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -33,7 +32,7 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'volatile-epochs',
     breaks:
-      'Epochs only grow, and name one leader each: a crash makes nodes forget which they have promised and accepted.',
+      'Epochs only increase, with one leader each. Bug: a crash loses promised and accepted epochs.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -42,7 +41,7 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'epoch-only-election',
     breaks:
-      'A leader has the latest history of a quorum: the last epoch is compared, and not what there is of it.',
+      'A leader has the latest history of a quorum. Bug: elections compare only the last epoch, not its entries.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -50,7 +49,8 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'sync-by-follower',
-    breaks: 'What is read after a `sync` is the latest: nodes answer it without asking the leader.',
+    breaks:
+      'A read after `sync` is current. Bug: nodes answer `sync` without contacting the leader.',
     workload: 'register',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -59,7 +59,7 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'forget-seen',
     breaks:
-      'A client that turns to another node sees no less than before: the place that it names is not waited for.',
+      'Reads stay monotonic when a client switches nodes. Bug: the node does not wait for the client’s last seen position.',
     workload: 'register',
     nemesis: ['partition', 'kill', 'pause'],
     seedsMax: 20,
@@ -69,7 +69,7 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   {
     name: 'watch-after-read',
     breaks:
-      'Who watches is told of every change: the watch begins when it is set, not where the last answer ended.',
+      'Watchers receive every change. Bug: a watch starts when it is set, not where the last reply ended.',
     workload: 'watch',
     nemesis: [],
     seedsMax: 20,
@@ -77,8 +77,7 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'own-clock-sessions',
-    breaks:
-      'All nodes agree on which sessions live: each ends those that it has not heard of for too long.',
+    breaks: 'All nodes agree on live sessions. Bug: each node expires sessions by its own timer.',
     workload: 'lock',
     nemesis: ['partition'],
     seedsMax: 20,
@@ -86,8 +85,7 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'deaf-to-signs',
-    breaks:
-      'A session lives as long as its client gives signs of life: its time is counted from its beginning.',
+    breaks: 'Heartbeats keep a session alive. Bug: its timeout counts from its creation.',
     workload: 'lock',
     nemesis: [],
     seedsMax: 20,
@@ -95,7 +93,7 @@ export const ZAB_KV_BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'nodes-not-kept',
-    breaks: 'Ephemeral nodes outlive a crash of the servers: snapshots leave them out.',
+    breaks: 'Ephemeral nodes survive server crashes. Bug: snapshots omit them.',
     workload: 'lock',
     nemesis: ['kill'],
     seedsMax: 20,

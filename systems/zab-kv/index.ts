@@ -19,22 +19,22 @@ const CLIENTS: Readonly<Record<string, System['openClient']>> = {
 
 export const zabKv: System = {
   name: 'zab-kv',
-  summary: 'Key–value store after ZooKeeper: any node serves reads; keys can be watched and locked',
+  summary: 'ZooKeeper-style key–value store with reads on any node, watches and locks',
   roles: ['leader', 'follower', 'looking'],
   moments: [
-    { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
+    { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
     { name: 'election', summary: 'a node begins to lead', event: 'logs leading' },
-    { name: 'new-epoch', summary: 'a leader asks for a promise', event: 'sends zab_new_epoch' },
+    { name: 'new-epoch', summary: 'a leader proposes a new epoch', event: 'sends zab_new_epoch' },
     { name: 'new-leader', summary: 'a leader sends its history', event: 'sends zab_new_leader' },
     { name: 'proposal', summary: 'a leader proposes', event: 'sends zab_propose' },
-    { name: 'commit', summary: 'a leader has something delivered', event: 'sends zab_commit' },
+    { name: 'commit', summary: 'a leader commits a proposal', event: 'sends zab_commit' },
     { name: 'answer', summary: 'a write is acknowledged', event: 'sends write_ok' },
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createZabKv, lateRequests: true },
   workloads: ['register', 'watch', 'lock'],
   progress:
-    'A majority of the nodes runs, their disks take writes, and they hear of each other within their patience.',
+    'A majority of nodes are up, with writable disks, and reach each other within patienceMs.',
   progressCore: 'majority',
   // A node whose journal is damaged does not start; one that forgot its promises would do harm.
   disks: { damaged: 'minority', forgotten: 'none' },

@@ -24,7 +24,7 @@ export const ZAB_KV_INVARIANTS: readonly Invariant[] = [
   },
   {
     name: 'primary-order',
-    promise: 'What an earlier leader has proposed is delivered before what a later one has.',
+    promise: 'An earlier leader’s proposals are delivered before a later leader’s.',
     source: `${ZAB}, global primary order`,
     ofStates: primaryOrder,
   },
@@ -51,13 +51,14 @@ export const ZAB_KV_INVARIANTS: readonly Invariant[] = [
   },
   {
     name: 'same-data',
-    promise: 'Nodes that have delivered the same have the same keys, nodes and sessions.',
+    promise:
+      'Nodes that have delivered the same transactions have the same keys, ephemeral nodes and sessions.',
     source: 'Hunt et al. 2010, section 4',
     ofStates: sameData,
   },
   {
     name: 'nodes-live',
-    promise: 'An ephemeral node is there for as long as its session lives, and no longer.',
+    promise: 'An ephemeral node exists exactly as long as its session.',
     source: 'Hunt et al. 2010, section 2.2',
     ofStates: nodesLive,
   },

@@ -8,27 +8,27 @@ import { numbersOf } from '../option-values.ts';
 export const ZAB_KV_OPTIONS: readonly SystemOption[] = [
   {
     name: 'reads',
-    summary: 'synced: each read comes after a sync; local: a node answers with what it has',
+    summary: 'synced: a sync precedes each read; local: a node returns its local state',
     default: 'synced',
     choices: ['synced', 'local'],
   },
   {
     name: 'heartbeatMs',
-    summary: 'how often a leader and its followers hear of each other',
+    summary: 'heartbeat interval',
     default: 50,
     minimum: 1,
     drawn: { minimum: 20, maximum: 50 },
   },
   {
     name: 'patienceMs',
-    summary: 'how long they bear not to',
+    summary: 'heartbeat timeout',
     default: 300,
     minimum: 1,
     drawn: { minimum: 300, maximum: 900 },
   },
   {
     name: 'snapshotEntries',
-    summary: 'transactions after which a node takes a snapshot',
+    summary: 'transactions between snapshots',
     default: 100,
     minimum: 1,
     drawn: { minimum: 5, maximum: 200 },

@@ -33,7 +33,7 @@ describe('the report of a lease that a wall clock ends', () => {
     expect(story).toContain(`key ${lock}: overlapping-leases`);
     expect(story).toMatch(/Faults thenf\d clock n\d (jump|drift|strobe)/);
     expect(story).toContain(
-      'No two clients can both prove, by their own clocks, that they hold a lock.',
+      'No two clients hold a valid lease on a lock at once, by their own clocks.',
     );
     // Each owner proves its hold by an operation of the table.
     for (const owner of [first, second]) {

@@ -9,7 +9,7 @@ export interface Screen {
 }
 
 const linearizable =
-  'Every operation takes effect at one instant between its start and its end, so no read ever goes back in time.';
+  'Every operation takes effect atomically between its start and its end, so no read is stale.';
 
 export const screens: readonly Screen[] = [
   {
@@ -23,7 +23,7 @@ export const screens: readonly Screen[] = [
       '#4415–4416 27 7.903s 7.903s read k11 31',
       'Faults then f2 partition n1 n2 n4 n5 | n3 7.336s to 8.479s',
       `Broken promise ${linearizable}`,
-      'Planted bug stale-read was switched on. A read returns the latest value: the leader answers without confirming that it still leads.',
+      'Planted bug stale-read was switched on. A read returns the latest value. Bug: the leader replies without confirming its leadership.',
       'Repeat npx ordeal run raft-kv --runtime sim --nodes 5 --workload register --nemesis partition',
     ],
   },
@@ -38,7 +38,7 @@ export const screens: readonly Screen[] = [
       'f7 kill n3 6.932s to 8.457s',
       'f8 partition n1 | n2 n3 n4 n5 7.336s to 8.479s',
       `Broken promise ${linearizable}`,
-      'Planted bug no-dedup was switched on. A retried command takes effect once: its session is not consulted.',
+      'Planted bug no-dedup was switched on. A retried command takes effect once. Bug: its session is not checked.',
       'Repeat npx ordeal run raft-kv --runtime sim',
     ],
   },
@@ -52,8 +52,8 @@ export const screens: readonly Screen[] = [
       '#1783–1794 28 8.374s 8.396s read',
       'f7 kill n3 6.632s to 8.157s',
       'f8 partition n1 | n2 n3 n4 n5',
-      'Broken promise A transaction takes effect at all its participants or at none, and what was decided and acknowledged stays so.',
-      'Planted bug unilateral-commit was switched on. Who voted yes waits for the decision: in doubt for long enough, it commits by itself.',
+      'Broken promise A transaction takes effect at all participants or none, and acknowledged decisions are final.',
+      'Planted bug unilateral-commit was switched on. A participant that voted yes waits for the decision. Bug: it commits after a timeout.',
       'Repeat npx ordeal run two-phase-commit --runtime sim',
     ],
   },
@@ -67,8 +67,8 @@ export const screens: readonly Screen[] = [
       '#291–292 9 2.608s 2.608s write lock5 {"token":12,"value":"o8.2"} ok',
       'f2 pause n1 1.854s to 3.622s',
       'f1 partition n1 | n3 n4 1.143s to 4.116s',
-      'Broken promise Fencing tokens grow with every grant, and a write under an older token never follows one under a newer.',
-      'Planted bug no-fencing was switched on. What is protected never goes back: the protected store takes writes under any token, also under one older than what it has seen.',
+      'Broken promise Fencing tokens increase with every grant, and no write with an older token follows one with a newer token.',
+      'Planted bug no-fencing was switched on. The protected store rejects stale tokens. Bug: it accepts writes with any token.',
       'Repeat npx ordeal run lock-server --runtime sim',
     ],
   },
@@ -83,8 +83,8 @@ export const screens: readonly Screen[] = [
       '#1112–1115 90 13.699s 13.720s txn [["r","k14",null],',
       'f8 partition n1 n2 | n3 n4 n5 8.870s to 13.766s',
       'f10 loss 43 % on n1 → n2 n3 n4 n5',
-      'Broken promise Transactions are isolated from each other as the consistency model says.',
-      'Planted bug early-lock-release was switched on. Nobody sees what is not decided: locks are released with the vote.',
+      'Broken promise Transactions are isolated as the consistency model requires.',
+      'Planted bug early-lock-release was switched on. Undecided writes are invisible. Bug: locks are released with the vote.',
       'Repeat npx ordeal run two-phase-commit --runtime sim',
     ],
   },

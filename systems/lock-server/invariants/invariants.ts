@@ -11,29 +11,28 @@ import { followService, ofService } from './service.ts';
 export const LOCK_SERVER_INVARIANTS: readonly Invariant[] = [
   {
     name: 'one-holder',
-    promise:
-      'A lock has one holder, until it releases the lock or its lease or its session has ended.',
+    promise: 'A lock has one holder until it is released or its lease or session ends.',
     source: 'Burrows 2006 (Chubby), sections 2.4 and 2.8',
     ofStates: ofService(oneHolder),
     follow: followService,
   },
   {
     name: 'leases-end-by-log',
-    promise: 'A lease ends on all nodes alike: when its end is committed.',
+    promise: 'A lease ends on every node when its expiry is committed.',
     source: 'docs/systems/lock-server.md, "Locks"',
     ofStates: ofService(leasesEndByLog),
     follow: followLog,
   },
   {
     name: 'leases-last',
-    promise: 'No lock is taken from its holder before its lease is over.',
+    promise: 'No lock is revoked before its lease expires.',
     source: 'Gray and Cheriton 1989 (leases), section 2',
     ofStates: ofService(leasesLast),
     follow: followService,
   },
   {
     name: 'tokens-grow',
-    promise: 'Each holder of a lock has a larger fencing token than all before it.',
+    promise: 'Each holder of a lock has a larger fencing token than all earlier holders.',
     source: 'Burrows 2006 (Chubby), section 2.4, lock generation number',
     ofStates: ofService(tokensGrow),
     follow: followService,
@@ -41,33 +40,32 @@ export const LOCK_SERVER_INVARIANTS: readonly Invariant[] = [
   {
     name: 'fenced-writes',
     promise:
-      'The protected store never goes back to an older write than it has taken, or than its disk had.',
+      'The protected store never reverts to a write older than one it accepted or had on disk.',
     source: 'Kleppmann 2016, "How to do distributed locking"',
     ofStates: fencedWrites,
   },
   {
     name: 'lock-delay-is-kept',
-    promise: 'A lock whose lease ran out is kept from everybody for the lock-delay.',
+    promise: 'After a lease expires, the lock is unavailable for the lock-delay.',
     source: 'Burrows 2006 (Chubby), section 2.4',
     ofStates: ofService(lockDelayIsKept),
     follow: followService,
   },
   {
     name: 'holders-live',
-    promise: 'Whoever holds a lock, or waits for it, has a session.',
+    promise: 'Every lock holder and waiter has a session.',
     source: 'Burrows 2006 (Chubby), section 2.8',
     ofStates: ofService(holdersLive),
   },
   {
     name: 'leases-end',
-    promise: 'What has run out is ended by whoever leads: leases, sessions and lock-delays.',
+    promise: 'The leader ends expired leases, sessions and lock-delays.',
     source: 'Gray and Cheriton 1989 (leases), section 2',
     ofStates: ofService(leasesEnd),
   },
   {
     name: 'locks-become-free',
-    promise:
-      'Sessions of clients that are gone end, and with them all that they held or waited for.',
+    promise: 'Sessions of departed clients end, which releases their locks and queue positions.',
     source: 'Burrows 2006 (Chubby), section 2.8',
     duty: locksBecomeFree,
   },

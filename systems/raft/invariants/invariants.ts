@@ -36,7 +36,7 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
   {
     name: 'one-vote-per-term',
     promise:
-      'A node votes for one candidate in a term and never goes back to an earlier term, whether or not it crashes.',
+      'A node votes for one candidate per term and never returns to an earlier term, even across crashes.',
     source: `${RAFT}, figure 2 and section 5.2`,
     ofStates: ofReplicas(oneVotePerTerm),
     follow: followElections,
@@ -50,7 +50,7 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
   },
   {
     name: 'leaders-stay',
-    promise: 'Nobody votes for another while it hears its leader.',
+    promise: 'A node grants no vote while it is in contact with its leader.',
     source: 'Ongaro 2014 (dissertation), section 4.2.3',
     ofStates: ofReplicas(leadersStay),
     follow: followElections,
@@ -58,14 +58,14 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
   {
     name: 'reads-are-confirmed',
     promise:
-      'A leader serves a read once it knows what is committed, and that it still led when the read came in.',
+      'A leader serves a read only once it knows the commit index and has confirmed that it led when the read arrived.',
     source: 'Ongaro 2014 (dissertation), section 6.4',
     ofStates: ofReplicas(readsAreConfirmed),
     follow: followLeading,
   },
   {
     name: 'log-matching',
-    promise: 'Two logs that have an entry of the same index and term agree on all before it.',
+    promise: 'Two logs with an entry of the same index and term agree on all earlier entries.',
     source: `${RAFT}, section 5.3, Log Matching`,
     ofStates: ofReplicas(logMatching),
     ofFiles: journalsMatch,
@@ -73,21 +73,21 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
   },
   {
     name: 'leader-completeness',
-    promise: 'Whoever leads has every entry that was committed in an earlier term.',
+    promise: 'A leader has every entry committed in an earlier term.',
     source: `${RAFT}, section 5.4, Leader Completeness`,
     ofStates: ofReplicas(leaderCompleteness),
     follow: followLog,
   },
   {
     name: 'commits-of-own-term',
-    promise: 'A leader counts replicas only of entries of its own term.',
+    promise: 'A leader counts replicas only for entries of its own term.',
     source: `${RAFT}, section 5.4.2 and figure 8`,
     ofStates: ofReplicas(commitsOfOwnTerm),
     follow: followLog,
   },
   {
     name: 'committed-on-disks',
-    promise: 'What counts as committed is on the disks of a majority.',
+    promise: 'Committed entries are on a majority of disks.',
     source: `${RAFT}, figure 2 and section 5.3`,
     ofStates: ofReplicas(committedOnDisks),
     ofFiles: commitsInJournals,
@@ -95,7 +95,7 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
   },
   {
     name: 'commit-never-falls',
-    promise: 'As long as a node lives, what it has committed and applied only grows.',
+    promise: 'A node’s commit and applied indexes never decrease while it runs.',
     source: `${RAFT}, figure 2`,
     ofStates: ofReplicas(commitNeverFalls),
     follow: followLog,
@@ -116,22 +116,21 @@ export const RAFT_INVARIANTS: readonly Invariant[] = [
   },
   {
     name: 'log-is-compacted',
-    promise:
-      'A log is never much longer than the state that it leads to: snapshots take its place.',
+    promise: 'Snapshots keep a log from growing much larger than its state.',
     source: `${RAFT}, section 7`,
     ofStates: ofReplicas(logIsCompacted),
     follow: followLog,
   },
   {
     name: 'followers-keep-up',
-    promise: 'Whoever answers its leader is sent all entries, also while others are in trouble.',
+    promise: 'A responsive follower is sent all entries, even while other followers fail.',
     source: `${RAFT}, section 5.3`,
     ofStates: ofReplicas(followersKeepUp),
     follow: followLeading,
   },
   {
     name: 'followers-catch-up',
-    promise: 'Every replica comes to apply all that is committed, once nothing is in its way.',
+    promise: 'Without faults, every replica eventually applies all committed entries.',
     source: `${RAFT}, section 5.3`,
     duty: followersCatchUp,
   },

@@ -3,18 +3,18 @@
 import type { Moment } from '../../../src/system/system.ts';
 
 export const REPLICA_MOMENTS: readonly Moment[] = [
-  { name: 'sync', summary: 'a node begins to sync its disk', event: 'syncs' },
-  { name: 'candidacy', summary: 'a node asks for votes', event: 'sends raft_vote' },
+  { name: 'sync', summary: 'a disk sync starts', event: 'syncs' },
+  { name: 'candidacy', summary: 'a node requests votes', event: 'sends raft_vote' },
   {
     name: 'vote',
-    summary: 'a node answers who asked for its vote',
+    summary: 'a node answers a vote request',
     event: 'sends raft_vote_reply',
   },
-  { name: 'election', summary: 'a node has become leader', event: 'logs became-leader' },
+  { name: 'election', summary: 'a leader is elected', event: 'logs became-leader' },
   { name: 'append', summary: 'the leader sends entries', event: 'sends raft_append' },
   {
     name: 'append-taken',
-    summary: 'a follower says that it has entries',
+    summary: 'a follower acknowledges entries',
     event: 'sends raft_append_reply',
   },
   { name: 'snapshot', summary: 'the leader sends a snapshot', event: 'sends raft_snapshot' },

@@ -18,35 +18,35 @@ import { followNode, ofNodes } from './nodes.ts';
 export const TWO_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
   {
     name: 'one-outcome',
-    promise: 'All nodes that decide a transaction decide the same, and none ever changes that.',
+    promise: 'All nodes reach the same decision on a transaction, and never change it.',
     source: 'Bernstein et al. 1987, section 7.3, AC1 and AC2',
     ofStates: ofNodes(oneOutcome),
     follow: followNode,
   },
   {
     name: 'promises-before-commit',
-    promise: 'A transaction is committed only once every participant has its promise on disk.',
+    promise: 'A transaction commits only after every participant has its yes vote on disk.',
     source: 'Bernstein et al. 1987, section 7.3, AC3, and 7.4',
     ofStates: ofNodes(promisesBeforeCommit),
     follow: followNode,
   },
   {
     name: 'commit-on-disk-first',
-    promise: 'Nobody is told of a commit that is not on the disk of its coordinator.',
+    promise: 'A commit is announced only after it is on the coordinator’s disk.',
     source: 'Mohan, Lindsay and Obermarck 1986, presumed abort',
     ofStates: ofNodes(commitOnDiskFirst),
     follow: followNode,
   },
   {
     name: 'in-doubt-waits',
-    promise: 'Whoever has voted yes decides nothing by itself.',
+    promise: 'A participant that voted yes never decides alone.',
     source: 'Bernstein et al. 1987, section 7.4, uncertainty period',
     ofStates: ofNodes(inDoubtWaits),
     follow: followNode,
   },
   {
     name: 'committed-once',
-    promise: 'A transaction that its client sends again is committed once.',
+    promise: 'A retried transaction commits once.',
     source: 'docs/systems/two-phase-commit.md, "Once, however often it is sent"',
     ofStates: ofNodes(committedOnce),
     follow: followNode,
@@ -54,20 +54,20 @@ export const TWO_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
   {
     name: 'locked-until-decided',
     promise:
-      'What a transaction has read or written is locked by it until it is decided, against all whom that conflicts with.',
+      'A transaction holds its read and write locks against conflicting transactions until it is decided.',
     source: 'Bernstein et al. 1987, chapter 3, strict two-phase locking',
     ofStates: ofNodes(lockedUntilDecided),
     follow: followNode,
   },
   {
     name: 'older-waits',
-    promise: 'Nobody waits for an older transaction, so no waits close a circle.',
+    promise: 'No transaction waits for an older one, so there are no deadlocks.',
     source: 'Rosenkrantz, Stearns and Lewis 1978, wait-die',
     ofStates: ofNodes(olderWaits),
   },
   {
     name: 'aborts-leave-nothing',
-    promise: 'What an aborted transaction wrote is as it was before.',
+    promise: 'An aborted transaction’s writes are undone.',
     source: 'Bernstein et al. 1987, section 1.2',
     ofStates: ofNodes(abortsLeaveNothing),
     follow: followNode,
@@ -75,13 +75,13 @@ export const TWO_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
   {
     name: 'all-is-decided',
     promise:
-      'Every transaction comes to its end at all nodes, and leaves no lock, once they are all well.',
+      'Once all nodes are healthy, every transaction finishes everywhere and leaves no lock.',
     source: 'Bernstein et al. 1987, section 7.3, AC5',
     duty: allIsDecided,
   },
   {
     name: 'journal-is-compacted',
-    promise: 'A journal is never much longer than what it leads to: a snapshot takes its place.',
+    promise: 'Snapshots keep a journal from growing much larger than its state.',
     source: 'docs/systems/two-phase-commit.md, "On disk"',
     ofStates: ofNodes(journalIsCompacted),
   },

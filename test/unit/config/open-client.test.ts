@@ -80,7 +80,7 @@ describe('a client that is broken by itself ends the run', () => {
   it('where it gives what is no result', async () => {
     const { why } = await reading(() => undefined);
     expect(why).toEqual([
-      'the line of read: the client of store is broken: counter.read: undefined is no answer: it gives its value; a counter begins with 0',
+      'the line of read: the client of store is broken: counter.read: undefined is no answer: it gives its value, initially 0',
     ]);
   });
 

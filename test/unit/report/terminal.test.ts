@@ -111,8 +111,8 @@ describe('the report of a run', () => {
         '    #2  1.700s to 1.800s  process 1  read k1 → 1\n' +
         '  faults active then:\n' +
         '    f1  1.000s to 3.000s  partition n1 → n2\n' +
-        '  broken promise (linearizable): every operation takes effect at one instant between ' +
-        'its start and its end, so no read ever goes back in time\n' +
+        '  broken promise (linearizable): every operation takes effect atomically between ' +
+        'its start and its end, so no read is stale\n' +
         '  planted bug stale-read is on; it breaks this: A read returns the latest value.\n' +
         '\nFiles   runs/raft-kv/1\n' +
         'Repeat  npx ordeal run raft-kv --seed 7',
