@@ -1,5 +1,5 @@
 // Which way to order requests survives which fault? Runs every ordering of lock-server under every
-// kind of fault in the simulator, and prints the table of docs/systems/lock-server.md: `npx tsx
+// kind of fault in the simulator, and prints a table (see docs/systems/lock-server.md): `npx tsx
 // bench/locks/orderings.ts [seeds]`.
 //
 // unsafe a checker objected: a lock held twice, tokens that do not grow, an older write accepted,

@@ -1,4 +1,4 @@
-// The exercises name systems, bugs and options that there are.
+// The exercises name only bugs and options that exist.
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

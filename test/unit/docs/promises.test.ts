@@ -1,4 +1,4 @@
-// The tables of promises name what there is, and leave out no operation and no option.
+// Each system's table of guarantees covers every operation and option, and names only real checks.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -7,14 +7,14 @@ import { bundled } from '../../../src/registry/registry.ts';
 
 const rows = (system: string): readonly (readonly string[])[] => {
   const page = readFileSync(`docs/systems/${system}.md`, 'utf8');
-  const lines = page.slice(page.indexOf('| what | promise | checked by |')).split('\n');
+  const lines = page.slice(page.indexOf('| subject | guarantee | checked by |')).split('\n');
   const table = lines.slice(2, lines.indexOf(''));
   return table.map((line) => line.split('|').slice(1, -1));
 };
 const named = (cell = ''): readonly string[] =>
   [...cell.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name);
 
-describe.each([...bundled.systems.values()])('the promises of $name', (system) => {
+describe.each([...bundled.systems.values()])('the guarantees of $name', (system) => {
   const { name, workloads, options = [], invariants = [] } = system;
   const table = rows(name);
   const operations = workloads.flatMap((workload) =>
@@ -28,7 +28,7 @@ describe.each([...bundled.systems.values()])('the promises of $name', (system) =
     }
   });
 
-  it('are checked by what there is', () => {
+  it('name only workloads, checkers and invariants that exist', () => {
     const own = invariants.map((invariant) => invariant.name);
     const known = [...workloads, ...own, ...checkers.map((checker) => checker.name)];
     const told = table.flatMap(([, , by]) => named(by));
@@ -36,7 +36,7 @@ describe.each([...bundled.systems.values()])('the promises of $name', (system) =
     expect(table.filter(([, , by = '']) => by.trim() === '')).toEqual([]);
   });
 
-  it('mark the duties as such', () => {
+  it('mark only liveness invariants with †', () => {
     const marked = table.flatMap(([, , by = '']) => [...by.matchAll(/`([^`]+)` †/g)]);
     for (const [, duty] of marked) {
       expect(invariants.find((invariant) => invariant.name === duty)?.duty, duty).toBeDefined();
