@@ -47,7 +47,7 @@ export const TWO_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
   {
     name: 'committed-once',
     promise: 'A retried transaction commits once.',
-    source: 'docs/systems/two-phase-commit.md, "Once, however often it is sent"',
+    source: 'docs/systems/two-phase-commit.md, "Idempotent retries"',
     ofStates: ofNodes(committedOnce),
     follow: followNode,
   },
