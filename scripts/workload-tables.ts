@@ -18,14 +18,14 @@ export function workloadTables(): Texts {
 function sectionOf(workload: Workload): string {
   const { name, summary, operations } = workload;
   const checks = checkersOf(workload).flatMap(({ name: checker, promise }) =>
-    promise === null ? [] : [`* \`${checker}\` checks that ${promise}.`],
+    promise === null ? [] : [[`\`${checker}\``, promise]],
   );
   return [
     `### ${name}`,
     '',
     summary.replace(/^./, (letter) => letter.toUpperCase()).replace(/[^?]$/, '$&.'),
     '',
-    checks.join('\n'),
+    table(['checker', 'guarantee'], checks),
     '',
     table(
       ['operation', 'key', 'value', 'result', '`fail` if'],
