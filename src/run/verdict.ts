@@ -1,5 +1,5 @@
-// From what the checkers say and what the run was like to one verdict (docs/architecture.md, "When
-// a run shows nothing"). A violation stands whatever else went wrong; without one, every doubt
+// Combines the checkers' results and the run's doubts into one verdict (docs/architecture.md,
+// "Inconclusive runs"). A violation stands whatever else went wrong; without one, every doubt
 // makes the run `unknown`, never `valid`.
 
 import type { CheckResult, Verdict } from '../../checkers/checker.ts';
