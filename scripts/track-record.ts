@@ -26,24 +26,24 @@ interface Table {
 export function findingRecord(databases: readonly System[], areControls: boolean): Table {
   const { findings: measured = [] } = readRecord();
   const rowOf = (system: string, finding: Finding): readonly string[] => {
-    const { name, workload, nemesis, violation, source } = finding;
+    const { name, workload, nemesis, violation } = finding;
     const row = measured.find((each) => isOfSame(each, { system, finding: name, violation }));
     const median = medianOf(row?.seconds ?? []);
     return [
-      `\`ordeal run ${system} --finding ${name}\``,
+      system,
+      `\`${name}\``,
       workload,
       nemesis.join(', ') || 'none',
       ...(violation === null ? [] : [violation]),
       row === undefined ? 'not measured yet' : shownIn(row),
       median === null ? '' : `${median.toFixed(0)} s`,
       row?.version ?? '',
-      `[source](${source})`,
     ];
   };
   const isWanted = ({ violation }: Finding): boolean => (violation === null) === areControls;
-  const shows = areControls ? ['valid in'] : ['shows', 'in'];
+  const outcome = areControls ? ['valid'] : ['anomaly', 'reproduced'];
   return {
-    heads: ['command', 'workload', 'faults', ...shows, 'median', 'version', 'described'],
+    heads: ['system', 'finding', 'workload', 'faults', ...outcome, 'median', 'version'],
     rows: databases.flatMap(({ name, findings = [] }) =>
       findings.filter(isWanted).map((finding) => rowOf(name, finding)),
     ),
@@ -51,7 +51,7 @@ export function findingRecord(databases: readonly System[], areControls: boolean
 }
 
 function shownIn({ confirmed, runs, unknown }: FindingRow): string {
-  return `${confirmed} of ${runs}${unknown === 0 ? '' : `, ${unknown} unknown`}`;
+  return `${confirmed}/${runs}${unknown === 0 ? '' : `, ${unknown} unknown`}`;
 }
 
 /** Heads and rows of the table: a row for each planted bug, then one for each correct system. */
@@ -60,21 +60,14 @@ export function trackRecord(): Table {
   const profiles = [
     ...new Set(tables.flatMap(({ rows }) => rows.map(({ profile }) => profile))),
   ].filter((profile) => profile !== 'entry');
-  const heads = [
-    'system',
-    'planted bug',
-    'faults of its entry',
-    'found in',
-    'first seed',
-    'median',
-  ];
+  const heads = ['system', 'planted bug', 'detected', 'first seed', 'median'];
   const rows = [...systems.values()].flatMap((system) => {
     const measured = tables.find((table) => table.system === system.name)?.rows ?? [];
     const bugs = system.bugs.map((bug) => {
       const own = measured.filter((row) => row.bug === bug.name);
       return [system.name, `\`${bug.name}\``, ...bugCells(own, profiles)];
     });
-    return [...bugs, [system.name, 'none: false alarms', ...correctCells(measured, profiles)]];
+    return [...bugs, [system.name, 'false positives', ...correctCells(measured, profiles)]];
   });
   return { heads: [...heads, ...profiles], rows };
 }
@@ -85,13 +78,12 @@ function readRecord(): TrackRecord {
   return JSON.parse(readFileSync(path, 'utf8')) as TrackRecord;
 }
 
-/** The bug's own entry in four cells, then a rate for each profile. */
+/** The bug's own entry in three cells, then a rate for each profile. */
 function bugCells(rows: readonly SelftestRow[], profiles: readonly string[]): readonly string[] {
   const entry = rows.find((row) => row.profile === 'entry');
-  if (entry === undefined) return ['not measured yet', '', '', '', ...profiles.map(() => '')];
-  const { nemesis, firstSeed, medianSeconds } = entry;
+  if (entry === undefined) return ['not measured yet', '', '', ...profiles.map(() => '')];
+  const { firstSeed, medianSeconds } = entry;
   return [
-    nemesis.join(', '),
     rateOf([entry]),
     firstSeed === null ? 'never' : String(firstSeed),
     medianSeconds === null ? '' : `${medianSeconds.toFixed(1)} s`,
@@ -110,11 +102,11 @@ function correctCells(
   const correct = rows.filter((row) => row.bug === null);
   const under = (profile: string): string =>
     rateOf(correct.filter((row) => row.profile === profile));
-  return ['all of them', under('entry'), '', '', ...profiles.map(under)];
+  return [under('entry'), '', '', ...profiles.map(under)];
 }
 
 function rateOf(rows: readonly SelftestRow[]): string {
   const seeds = rows.reduce((sum, row) => sum + row.seeds, 0);
   const found = rows.reduce((sum, row) => sum + row.found, 0);
-  return seeds === 0 ? '' : `${found} of ${seeds}`;
+  return seeds === 0 ? '' : `${found}/${seeds}`;
 }
