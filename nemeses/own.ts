@@ -21,7 +21,9 @@ interface Resolved {
   readonly nodes: readonly NodeId[];
 }
 
-const valueSchema = { description: 'What the fault was drawn with; null where that is nothing.' };
+const valueSchema = {
+  description: 'The generated parameter of the fault, or null if it has none.',
+};
 const params = {
   type: 'object',
   required: ['name', 'value'],

@@ -6,7 +6,7 @@ import type { JsonObject } from '../src/base/json.ts';
 
 const note: JsonObject = {
   type: 'string',
-  description: 'What could not be done as planned, and what was done instead.',
+  description: 'How and why the injected fault differed from the plan.',
 };
 
 /** The published text, made anew. */
@@ -14,7 +14,7 @@ export function faultsSchemaText(published: string): string {
   const schema = JSON.parse(published) as JsonObject & { readonly definitions: JsonObject };
   const kind: JsonObject = { enum: faultKinds.map(({ name }) => name) };
   const resolved: JsonObject = {
-    description: 'What a fault came down to once its targets were known.',
+    description: 'The concrete fault, after its targets were resolved.',
     oneOf: faultKinds.map(({ name, resolvedSchema }) => ({
       type: 'object',
       required: ['kind', ...Object.keys(resolvedSchema)],

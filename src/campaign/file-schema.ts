@@ -8,7 +8,7 @@ const text = (description: string): JsonObject => ({ type: 'string', minLength: 
 const duration = (description: string): JsonObject => ({
   type: 'string',
   pattern: '^\\d{1,9}(\\.\\d{1,6})?(ms|s|m|h)$',
-  description: `${description}, as 500ms, 30s or 2m`,
+  description: `${description}, such as 500ms, 30s or 2m`,
 });
 const whole = (description: string, minimum: number, maximum: number): JsonObject => ({
   type: 'integer',
@@ -32,30 +32,32 @@ const runtimes: readonly string[] = ['sim', 'process', 'docker'];
  */
 const settings: JsonObject = {
   nodes: whole('number of nodes', 1, 99),
-  concurrency: whole('clients at work at one time', 1, 1_000),
+  concurrency: whole('number of concurrent clients', 1, 1_000),
   rate: {
     oneOf: [
       { type: 'number', exclusiveMinimum: 0, maximum: 1_000_000 },
       { type: 'string', const: 'unlimited' },
     ],
-    description: 'operations per second over all clients, or unlimited',
+    description: 'total operations per second, or unlimited',
   },
-  timeLimit: duration('length of the main phase'),
-  opTimeout: duration('an operation that is not decided after this long is unknown'),
-  keys: whole('keys in use at one time', 1, 10_000),
-  opsPerKey: whole('operations on one key before it is retired', 1, 1_000_000),
+  timeLimit: duration('duration of the main phase'),
+  opTimeout: duration('timeout after which an operation is indeterminate'),
+  keys: whole('number of active keys', 1, 10_000),
+  opsPerKey: whole('operations per key before it is retired', 1, 1_000_000),
   world: {
     enum: ['calm', 'swarm'],
-    description: 'of simulations: a good network and disk, or troubles drawn for each seed',
+    description: 'simulation profile: calm (reliable network and disk) or swarm (sampled per seed)',
   },
   expect: {
     enum: ['valid', 'invalid'],
-    description: 'what the gate wants of a cell: invalid for planted bugs',
+    description: 'the verdict that passes the gate; use invalid for planted bugs',
   },
 };
 
-const bugs = oneOrMore('planted bugs to switch on');
-const use = oneOrMore('named settings to start from; later ones win, and what stands beside wins');
+const bugs = oneOrMore('planted bugs to enable');
+const use = oneOrMore(
+  'named settings to apply; later ones override earlier ones, and inline settings override both',
+);
 
 /** One matrix: the product of its lists. */
 const matrix: JsonObject = {
@@ -66,37 +68,38 @@ const matrix: JsonObject = {
     label: {
       type: 'string',
       pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$',
-      description: 'tells cells apart that differ in settings alone; the last part of their ids',
+      description: 'suffix of the cell ids, to distinguish cells that differ only in settings',
     },
     systems: oneOrMore('systems under test'),
-    workloads: oneOrMore('workloads; all of each system where absent'),
+    workloads: oneOrMore('workloads to run; default: all workloads of each system'),
     nemeses: {
-      description: 'kinds of faults, each by itself; kinds joined by commas go together; or none',
+      description:
+        'fault kinds, one cell per entry; join kinds with commas to combine them, or use none',
       oneOf: [
         { type: 'string', minLength: 1 },
         { type: 'array', items: { type: 'string', minLength: 1 }, minItems: 1, uniqueItems: true },
       ],
     },
     runtimes: {
-      description: 'where nodes live',
+      description: 'runtimes to use: sim, process or docker',
       oneOf: [
         { enum: runtimes },
         { type: 'array', items: { enum: runtimes }, minItems: 1, uniqueItems: true },
       ],
     },
     seeds: {
-      description: 'one seed, a list of seeds, or a range as 1..20',
+      description: 'a seed, a list of seeds, or a range such as 1..20',
       oneOf: [
         { type: 'integer', minimum: 0 },
         {
           type: 'string',
           pattern: '^\\d{1,15}\\.\\.\\d{1,15}$',
-          description: 'a range of seeds, as 1..20',
+          description: 'a range of seeds, such as 1..20',
         },
         { type: 'array', items: { type: 'integer', minimum: 0 }, minItems: 1, uniqueItems: true },
       ],
     },
-    hunt: duration('of simulations: hunt for this long with each seed instead of making one run'),
+    hunt: duration('sim only: replaces each run with a hunt of this duration'),
     bugs,
     use,
     ...settings,
@@ -109,7 +112,7 @@ const match: JsonObject = {
   additionalProperties: false,
   minProperties: 1,
   properties: {
-    id: oneOrMore('ids of cells'),
+    id: oneOrMore('cell ids'),
     system: oneOrMore('systems'),
     workload: oneOrMore('workloads'),
     nemesis: oneOrMore('nemeses, written as in the matrix'),
@@ -130,37 +133,41 @@ const match: JsonObject = {
 export const campaignSchema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   $id: 'urn:ordeal:campaign',
-  title: 'An Ordeal campaign: which runs there are to be, and what the gate wants of them',
+  title: 'Ordeal campaign: a matrix of runs and their expected results',
   type: 'object',
   additionalProperties: false,
   required: ['name'],
   anyOf: [{ required: ['matrix'] }, { required: ['include'] }],
   properties: {
-    $schema: text('where this schema lies, for editors'),
+    $schema: text('location of this schema, for editors'),
     name: {
       type: 'string',
       pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$',
-      description: 'letters, digits, dots and hyphens; part of file names',
+      description: 'campaign name, used in file names: letters, digits, dots and hyphens',
     },
     settings: {
       type: 'object',
-      description: 'named settings, to be used in matrices and overrides',
+      description: 'named settings for use in matrices and overrides',
       additionalProperties: {
         type: 'object',
         additionalProperties: false,
         properties: {
-          extends: oneOrMore('named settings to start from; later ones win'),
+          extends: oneOrMore('named settings to inherit; later ones override earlier ones'),
           bugs,
           ...settings,
         },
       },
     },
-    matrix: { ...matrix, description: 'the product of its lists' },
-    exclude: { type: 'array', description: 'cells of the matrix to leave out', items: match },
-    include: { type: 'array', description: 'further matrices', items: matrix, minItems: 1 },
+    matrix: {
+      ...matrix,
+      description: 'defines one cell for each combination of the listed values',
+    },
+    exclude: { type: 'array', description: 'cells to exclude from the matrix', items: match },
+    include: { type: 'array', description: 'additional matrices', items: matrix, minItems: 1 },
     overrides: {
       type: 'array',
-      description: 'settings of single cells, over all others; later ones win',
+      description:
+        'settings for matching cells; they override all other settings, and later entries win',
       items: {
         type: 'object',
         additionalProperties: false,
@@ -178,31 +185,35 @@ export const campaignSchema = {
     },
     budget: {
       type: 'object',
-      description: 'limits of the campaign; what they keep from running is unknown',
+      description: 'limits of the campaign; cells skipped because of a limit count as unknown',
       additionalProperties: false,
       properties: {
-        time: duration('wall time'),
-        runs: whole('runs, retries among them', 1, 1_000_000),
-        failures: whole('cells that fail before no more are started', 1, 1_000_000),
+        time: duration('wall-clock time limit'),
+        runs: whole('maximum number of runs, including retries', 1, 1_000_000),
+        failures: whole('number of failed cells after which no more cells start', 1, 1_000_000),
       },
     },
     known: {
       type: 'array',
-      description: 'failures that are known: reported, and excused until they expire',
+      description: 'known failures, which are reported but pass the gate until they expire',
       items: {
         type: 'object',
         additionalProperties: false,
         required: ['match', 'issue', 'expires'],
         properties: {
           match,
-          signature: text('excuses only this signature, as checker/anomaly'),
-          issue: { type: 'string', pattern: '^https?://\\S+$', description: 'its issue' },
+          signature: text('match only this failure signature, written as checker/anomaly'),
+          issue: {
+            type: 'string',
+            pattern: '^https?://\\S+$',
+            description: 'URL of the tracking issue',
+          },
           expires: {
             type: 'string',
             pattern: '^\\d{4}-\\d{2}-\\d{2}$',
-            description: 'last day on which it is excused, UTC',
+            description: 'last day on which the failure is accepted, as YYYY-MM-DD in UTC',
           },
-          strict: { type: 'boolean', description: 'fail once the failure no longer shows' },
+          strict: { type: 'boolean', description: 'fail the gate if the failure no longer occurs' },
         },
       },
     },

@@ -85,6 +85,12 @@ export interface Command<T extends OptionTable = OptionTable> {
   load(): Promise<{ readonly run: Action<NoInfer<T>> }>;
 }
 
+/** Commands that `ordeal --help` lists under one heading. */
+export interface CommandGroup {
+  readonly heading: string;
+  readonly commands: readonly Command[];
+}
+
 /** What a command does. Rejects with an `OrdealError` where it cannot do what it is asked. */
 export type Action<T extends OptionTable> = (
   context: CommandContext,

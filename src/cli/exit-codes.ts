@@ -22,12 +22,12 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
 /** What each code means, in words; help and README print it. */
 export const exitCodeMeanings: Readonly<Record<keyof typeof exitCodes, string>> = {
-  valid: 'valid: no checker found a violation, and the run shows something',
+  valid: 'valid: no violation was found, and the run was conclusive',
   invalid: 'invalid: a checker found a violation',
-  unknown: 'unknown: the run shows nothing, and the reason is named',
+  unknown: 'unknown: the run was inconclusive; the output gives the reason',
   interrupted: 'interrupted; the partial run is kept',
-  usage: 'bad usage, configuration or input; nothing was started',
-  harness: 'the harness itself failed',
+  usage: 'usage, configuration or input error; nothing was started',
+  harness: 'harness failure: Ordeal could not complete the run',
 };
 
 export function exitCodeOfVerdict(verdict: Verdict): ExitCode {

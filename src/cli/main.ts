@@ -52,7 +52,7 @@ async function programFor(
 ): Promise<Program> {
   const [first = ''] = words;
   if ([listCommand.name, '--version', '-V'].includes(first)) {
-    return createParser([listCommand], context, onDone);
+    return createParser([{ heading: 'Commands', commands: [listCommand] }], context, onDone);
   }
   const { createProgram } = await import('./program.ts');
   return createProgram(context, onDone);

@@ -5,7 +5,7 @@ import { UsageError } from '../base/errors.ts';
 import { sanitize } from '../base/text.ts';
 import { plainText } from '../report/line.ts';
 import { wrapLine } from '../report/wrap.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { Command, CommandContext, CommandGroup } from './command.ts';
 import { flagUsage, readOptions } from './command.ts';
 import { type ExitCode, exitCodeMeanings, exitCodes } from './exit-codes.ts';
 
@@ -13,16 +13,19 @@ type Texts = Readonly<Record<string, string | boolean | undefined>>;
 
 /** Builds the program. `onDone` is told the exit code of the command that ran. */
 export function createParser(
-  commands: readonly Command[],
+  groups: readonly CommandGroup[],
   context: CommandContext,
   onDone: (code: ExitCode) => void,
 ): Program {
   const program = new Program('ordeal')
-    .description('Starts a cluster, breaks it on purpose, and judges whether it kept its promises.')
+    .description('Jepsen-style fault-injection testing with deterministic simulation.')
     .version(context.version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print help')
-    .helpCommand('help [command]', 'print help for a command')
-    .configureHelp({ formatItem: narrowItem, sortSubcommands: false })
+    .configureHelp({
+      formatItem: narrowItem,
+      sortSubcommands: false,
+      subcommandTerm: (command) => command.name(),
+    })
     .configureOutput({
       // Errors are thrown, and printed in one place for all commands (main.ts).
       outputError: () => undefined,
@@ -31,8 +34,12 @@ export function createParser(
     })
     .exitOverride()
     .addHelpText('after', () => `\n${exitCodeHelp()}`);
-  for (const command of commands) addCommand(program, command, context, onDone);
-  return program;
+  for (const { heading, commands } of groups) {
+    program.commandsGroup(`${heading}:`);
+    for (const command of commands) addCommand(program, command, context, onDone);
+  }
+  // Added last, so that it is listed in the last group.
+  return program.helpCommand('help [command]', 'print the options and examples of a command');
 }
 
 const HELP_COLUMNS_MAX = 100;

@@ -25,7 +25,8 @@ export type AskPort = (program: string) => Promise<number>;
 
 const SCHEMA = '# yaml-language-server: $schema=./node_modules/ordeal/schemas/config.schema.json\n';
 const END = 'export default defineConfig({ systems: [system] });\n';
-const NO_CLIENT = `    # How to ask it, for more than whether it comes back after faults: docs/clients.md
+const NO_CLIENT = `    # Without a client, a run checks only that the nodes recover from faults.
+    # Define a client here (docs/clients.md):
     # client:
     #   http:
     #     register:
@@ -63,11 +64,16 @@ function forCompose(folder: string, compose: string, without: readonly string[])
   const lines = [
     `compose: ./${compose}`,
     ...(without.length === 0 ? [] : [`without: ${yamlList(without)}`]),
-    '# The services that get faults.',
+    '# The services to inject faults into.',
     `nodes: ${yamlList(nodes)}`,
     ...(clientServices.length === 0
-      ? ['# Name the service that gets requests in clientServices. It must declare a port.']
-      : ['# The services that get requests.', `clientServices: ${yamlList(clientServices)}`]),
+      ? [
+          '# Set clientServices to the service that receives client requests. It must declare a port.',
+        ]
+      : [
+          '# The services that receive client requests.',
+          `clientServices: ${yamlList(clientServices)}`,
+        ]),
     ...(client === null ? [] : [`client: ${client}`]),
   ];
   const advice = client !== null ? '' : hasApplication ? NO_RULES : NO_CLIENT;
@@ -101,7 +107,7 @@ async function forDockerfile(
         node:
           build: .
           expose: [${port}]
-          # Three of it, which reach each other as node-1, node-2 and node-3.
+          # Three replicas, which reach each other as node-1, node-2 and node-3.
           deploy: { replicas: 3 }
 ${NO_CLIENT}`,
   };
@@ -169,14 +175,15 @@ import { command, defineConfig, defineSystem } from 'ordeal';
 
 const system = defineSystem({
   name: '${system}',
-  // Asked for each node: id is n1, n2 …, and host(node) is the address under which others reach one.
+  // Called once per node. id is n1, n2, …; host(node) returns the address of a node for its peers.
   node: ({ id, nodes, host }) => ({
     run: ${run},
     args: [${words}],
     env: { PORT: '${port}', NODE_ID: id, PEERS: nodes.map((node) => \`\${node}=\${host(node)}:${port}\`).join(',') },
     ports: { main: ${port} },
   }),
-  // How to ask it, for more than whether it comes back after faults: docs/your-system.md
+  // Without a client, a run checks only that the nodes recover from faults.
+  // Define a client here (docs/your-system.md).
 });
 
 ${END}`,

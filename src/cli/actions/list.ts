@@ -1,4 +1,4 @@
-// What `ordeal list [WHAT]` does: what there is, from the registries.
+// What `ordeal list [WHAT] [NAME]` does: what there is, from the registries.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -10,10 +10,18 @@ import { type CatalogueName, catalogueNames } from '../catalogue-names.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 
+interface ListOptions {
+  readonly json: boolean;
+  readonly verbose: boolean;
+  readonly config: string | null;
+}
+
+const DETAILS_HINT: Line = [span('dim', 'For details, run: ordeal list systems NAME')];
+
 export async function run(
   { output }: CommandContext,
-  [what]: readonly string[],
-  options: { readonly json: boolean; readonly config: string | null },
+  [what, entryName]: readonly string[],
+  options: ListOptions,
 ): Promise<ExitCode> {
   const known = catalogueNames.find((name) => name === what);
   if (what !== undefined && known === undefined) {
@@ -23,13 +31,27 @@ export async function run(
     });
   }
   const lists = await readCatalogue(options.config);
-  const chosen = lists.filter(({ name }) => known === undefined || name === known);
+  const chosen = lists
+    .filter(({ name }) => known === undefined || name === known)
+    .map((list) => (entryName === undefined ? list : onlyEntry(list, entryName)));
   if (options.json) {
     output.json(Object.fromEntries(chosen.map(({ name, entries }) => [name, entries])));
   } else {
-    output.result(chosen.flatMap((part, position) => partLines(part, position)));
+    const showsAllDetails = options.verbose || entryName !== undefined;
+    output.result(chosen.flatMap((part, position) => partLines(part, position, showsAllDetails)));
   }
   return exitCodes.valid;
+}
+
+/** Several entries can match: different systems may use the same name for a planted bug. */
+function onlyEntry(list: Catalogue, entryName: string): Catalogue {
+  const entries = list.entries.filter(({ name }) => name === entryName);
+  if (entries.length > 0) return { name: list.name, entries };
+  const names = new Set(list.entries.map(({ name }) => name));
+  throw new UsageError({
+    message: `'${entryName}' is not in the list of ${list.name}`,
+    hint: hintFor(entryName, [...names]),
+  });
 }
 
 /** The build stores the output of `list --json` here, so that `list` need not load every system. */
@@ -46,16 +68,22 @@ async function readCatalogue(config: string | null): Promise<readonly Catalogue[
   return catalogueNames.map((name) => ({ name, entries: stored[name] }));
 }
 
-function partLines({ name, entries }: Catalogue, position: number): Line[] {
+function partLines(
+  { name, entries }: Catalogue,
+  position: number,
+  showsAllDetails: boolean,
+): Line[] {
+  const isBrief = name === 'systems' && !showsAllDetails;
   const width = Math.max(0, ...entries.map((entry) => entry.name.length));
   return [
     ...(position === 0 ? [] : [[]]),
     [span('heading', `${name[0]?.toUpperCase()}${name.slice(1)}`)],
     ...entries.flatMap((entry): Line[] => [
       ['  ', span('strong', entry.name.padEnd(width)), `  ${entry.summary}`],
-      ...Object.entries(entry.details).map(
+      ...Object.entries(isBrief ? {} : entry.details).map(
         ([label, text]): Line => [span('dim', `  ${' '.repeat(width)}  ${label}: ${text}`)],
       ),
     ]),
+    ...(isBrief ? [DETAILS_HINT] : []),
   ];
 }

@@ -8,7 +8,7 @@ import { corpusRow } from '../options/hunt.ts';
 import { configRow, outRow } from '../run/options.ts';
 import { parseReporters, type ReporterChoice, reporterNames } from './reporters.ts';
 
-const WHAT = 'What runs';
+const WHAT = 'Execution';
 const OUTPUT = 'Output';
 
 const keepChoices = ['all', 'failures'] as const;
@@ -30,33 +30,33 @@ export const reportOptions = {
   reporter: valueRow<readonly ReporterChoice[]>({
     group: OUTPUT,
     placeholder: 'a,b=file',
-    summary: `who is told: ${reporterNames.join(', ')}; several, each into a file where one is given`,
+    summary: `reporters: ${reporterNames.join(', ')}; name=file writes to a file`,
     parse: parseReporters,
     initial: [{ name: 'terminal', path: null }],
     shown: 'terminal',
     choices: () => reporterNames,
   }),
   out: { ...outRow, group: OUTPUT },
-  json: flagRow('print the result as one JSON document', OUTPUT),
+  json: flagRow('print the result as JSON', OUTPUT),
 };
 
 export const campaignOptions = {
-  dryRun: flagRow('print the plan and run nothing', WHAT),
+  dryRun: flagRow('print the plan without running it', WHAT),
   resume: flagRow(
-    'continue the newest campaign of this plan, or one that another version started',
+    'resume the newest campaign of this plan, even from another Ordeal version',
     WHAT,
   ),
   shard: valueRow<Shard | null>({
     group: WHAT,
     placeholder: 'k/n|auto',
-    summary: 'only the k-th of n parts of the plan; auto: as the engine numbers this task',
+    summary: "run shard k of n; auto reads it from the scheduler's environment",
     parse: shard,
     initial: null,
   }),
   jobs: valueRow({
     group: WHAT,
     placeholder: 'n',
-    summary: 'simulations at one time',
+    summary: 'parallel simulations',
     parse: wholeNumber(1, 256),
     initial: 1,
     shown: '1',
@@ -64,7 +64,7 @@ export const campaignOptions = {
   clusterJobs: valueRow({
     group: WHAT,
     placeholder: 'n',
-    summary: 'clusters of containers or processes at one time',
+    summary: 'parallel Docker or process clusters',
     parse: wholeNumber(1, 64),
     initial: 1,
     shown: '1',
@@ -72,33 +72,33 @@ export const campaignOptions = {
   retries: valueRow({
     group: WHAT,
     placeholder: 'n',
-    summary: 'further attempts at a cell that does not pass; the worst of all attempts counts',
+    summary: 'retries of a cell that does not pass; the worst attempt counts',
     parse: wholeNumber(0, 100),
     initial: 0,
     shown: '0',
   }),
-  bail: flagRow('start no more cells after the first that does not pass', WHAT),
+  bail: flagRow('start no more cells after one does not pass', WHAT),
   timeBudget: valueRow<number | null>({
     group: WHAT,
     placeholder: 'duration',
-    summary: 'stop after this long; what has not run by then is unknown',
+    summary: 'time limit; remaining cells count as unknown',
     parse: duration,
     initial: null,
-    shown: "the file's own",
+    shown: 'from the campaign file',
   }),
   corpus: {
     ...corpusRow,
     group: WHAT,
-    summary: 'hunts keep here what was like no other run, and go on from what is there',
+    summary: 'directory in which hunts save and resume their corpus',
   },
   exitZero: flagRow(
-    'exit 0 once the results are stored; for engines that retry what fails',
+    'exit 0 once results are stored, for schedulers that retry failed tasks',
     OUTPUT,
   ),
   keep: valueRow<(typeof keepChoices)[number]>({
     group: OUTPUT,
     placeholder: 'what',
-    summary: 'all, or failures: simulations that come out as expected leave nothing',
+    summary: 'runs to store: all, or failures (discards simulations with the expected result)',
     parse: oneOf(keepChoices),
     initial: 'all',
     shown: 'all',

@@ -9,7 +9,7 @@ import { DEFAULT_CHECK_MEMORY_BYTES } from '../../run/run-checkers.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, oneOf, wholeNumber } from '../option-values.ts';
 
-const GROUP = 'Linearizability of histories from anywhere';
+const GROUP = 'Linearizability of history files';
 const MEMORY_BYTES_MIN = 2 ** 20;
 const KEYED = ['yes', 'no', 'auto'] as const;
 
@@ -18,7 +18,7 @@ export const modelOptions = {
   model: valueRow<string | null>({
     short: 'm',
     placeholder: 'name',
-    summary: `object that the histories must linearize to: ${modelNames().join(', ')}`,
+    summary: `model to check linearizability against: ${modelNames().join(', ')}`,
     group: GROUP,
     parse: anyText,
     initial: null,
@@ -26,18 +26,18 @@ export const modelOptions = {
   }),
   format: valueRow<FormatName | null>({
     placeholder: 'name',
-    summary: `format of the files: ${Object.keys(FORMATS).join(', ')}`,
+    summary: `file format: ${Object.keys(FORMATS).join(', ')}`,
     group: GROUP,
     parse: oneOf(Object.keys(FORMATS) as FormatName[]),
     initial: null,
-    shown: 'recognised',
+    shown: 'detected',
     choices: () => Object.keys(FORMATS),
   }),
-  strict: flagRow('a refused operation says that its precondition was false', GROUP),
-  explain: flagRow('explain what is invalid, step by step', GROUP),
+  strict: flagRow("require that a rejected operation's precondition was false", GROUP),
+  explain: flagRow('explain each violation step by step', GROUP),
   keyed: valueRow<(typeof KEYED)[number]>({
     placeholder: KEYED.join('|'),
-    summary: 'whether values are pairs [key, value] of jepsen.independent',
+    summary: 'whether values are jepsen.independent [key, value] pairs',
     group: GROUP,
     parse: oneOf(KEYED),
     initial: 'auto',
@@ -46,7 +46,7 @@ export const modelOptions = {
   }),
   memory: valueRow({
     placeholder: 'size',
-    summary: 'how much memory the search may take before its answer is unknown',
+    summary: 'memory limit of the search; exceeding it gives unknown',
     group: GROUP,
     parse: byteSize,
     initial: DEFAULT_CHECK_MEMORY_BYTES,
@@ -54,14 +54,14 @@ export const modelOptions = {
   }),
   jobs: valueRow({
     placeholder: 'n',
-    summary: 'threads, each with a file of its own; a single file is searched by all of them',
+    summary: 'worker threads, one per file; a single file uses all of them',
     group: GROUP,
     parse: wholeNumber(1, 256),
     initial: 1,
     shown: '1',
   }),
-  allowEmpty: flagRow('a history without operations, or in which none succeeded, is valid', GROUP),
-  allowTruncated: flagRow('leave out a last line that was cut short', GROUP),
+  allowEmpty: flagRow('treat a history with no successful operations as valid', GROUP),
+  allowTruncated: flagRow('ignore a truncated last line', GROUP),
 } as const;
 
 /** What the flags say about judging, once it is known that there is a model. */

@@ -5,7 +5,7 @@ import { flagName, flagRow, type OptionValues, type ValueRow, valueRow } from '.
 import { anyText } from '../option-values.ts';
 import { consistencyModelNames, consistencyModels } from '../run/consistency-models.ts';
 
-const GROUP = 'Flags of elle-cli';
+const GROUP = 'Compatibility with elle-cli';
 
 /** Models of elle-cli that are workloads here. `set` and `counter` are models here too. */
 const WORKLOADS: readonly string[] = [
@@ -30,16 +30,16 @@ export const elleCliOptions = {
   consistencyModels: valueRow<readonly string[] | null>({
     short: 'c',
     placeholder: 'a,b',
-    summary: 'the same as --consistency',
+    summary: 'alias of --consistency',
     group: GROUP,
     parse: consistencyModels,
     initial: null,
     choices: () => consistencyModelNames,
   }),
-  allowNegativeBalances: flagRow('the same as --negative-balances', GROUP),
+  allowNegativeBalances: flagRow('alias of --negative-balances', GROUP),
   anomalies: valueRow<string | null>({
     placeholder: 'a,b',
-    summary: "only elle-cli's default, G0; --consistency selects the anomalies",
+    summary: "accepts only elle-cli's default, G0; use --consistency instead",
     group: GROUP,
     parse: (text) =>
       text === 'G0'

@@ -14,13 +14,13 @@ import { flagName, flagRow, type OptionValues, type Parsed, valueRow } from '../
 import { names, oneOf, wholeNumber } from '../option-values.ts';
 import { consistencyModelNames, consistencyModels } from '../run/consistency-models.ts';
 
-const GROUP = 'Histories of transactions, and of sets and banks';
+const GROUP = 'Transaction, set and bank histories';
 const EDGES = ['any', 'immediate'] as const;
 
 export const historyOptions = {
   consistency: valueRow<readonly string[] | null>({
     placeholder: 'a,b',
-    summary: 'consistency models that must hold',
+    summary: 'consistency models to check',
     group: GROUP,
     parse: consistencyModels,
     initial: null,
@@ -29,7 +29,7 @@ export const historyOptions = {
   }),
   realTimeEdges: valueRow<(typeof EDGES)[number] | null>({
     placeholder: EDGES.join('|'),
-    summary: 'cycles take any two transactions in real time, or immediate neighbours only',
+    summary: 'real-time edges in cycles: between any transactions, or immediate neighbours only',
     group: GROUP,
     parse: oneOf(EDGES),
     initial: null,
@@ -38,23 +38,23 @@ export const historyOptions = {
   }),
   assume: valueRow<readonly RegisterAssumption[] | null>({
     placeholder: 'a,b|none',
-    summary: `what may be assumed of registers: ${registerAssumptions.join(', ')}`,
+    summary: `assumptions about registers: ${registerAssumptions.join(', ')}`,
     group: GROUP,
     parse: assumptions,
     initial: null,
-    shown: 'what the models imply',
+    shown: 'implied by the models',
     choices: () => [...registerAssumptions, 'none'],
   }),
-  negativeBalances: flagRow('accounts may be below zero', GROUP),
+  negativeBalances: flagRow('bank: allow negative balances', GROUP),
   totalAmount: valueRow<number | null>({
     placeholder: 'n',
-    summary: 'the sum of all balances of a bank',
+    summary: 'bank: expected sum of all balances',
     group: GROUP,
     parse: wholeNumber(0, Number.MAX_SAFE_INTEGER),
     initial: null,
-    shown: 'that of the first read',
+    shown: 'from the first read',
   }),
-  linearizable: flagRow('an element of a set must show as soon as it is known', GROUP),
+  linearizable: flagRow('set-full: treat stale reads as violations', GROUP),
 };
 
 export type HistoryOptionValues = OptionValues<typeof historyOptions>;

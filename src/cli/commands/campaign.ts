@@ -5,30 +5,31 @@ import { defineCommand } from '../command.ts';
 
 export const campaignCommand = defineCommand({
   name: 'campaign',
-  summary: 'run a matrix of runs from a file, as a gate',
+  summary: 'run a test matrix from a file, as a CI gate',
   description:
-    'Runs every cell of a campaign file and exits with the worst outcome. What has ended is never run again after ' +
-    'an interruption: --resume goes on where it was. A cell that did not run is unknown, never a pass.',
+    'Runs every cell of a campaign file and exits with the worst result. After an ' +
+    'interruption, --resume skips the cells that finished. A cell that did not run counts as ' +
+    'unknown, never as a pass.',
   operands: [{ name: 'file', summary: 'the campaign file, YAML or JSON', required: true }],
   options: campaignOptions,
   examples: [
     {
       line: 'campaign ordeal.campaign.yaml --dry-run',
-      what: 'the cells, and the hash of the plan',
+      what: 'print the cells and the plan hash',
     },
-    { line: 'campaign ordeal.campaign.yaml --jobs 2', what: 'two simulations at one time' },
-    { line: 'campaign ordeal.campaign.yaml --resume', what: 'after an interruption' },
+    { line: 'campaign ordeal.campaign.yaml --jobs 2', what: 'run two simulations in parallel' },
+    { line: 'campaign ordeal.campaign.yaml --resume', what: 'continue after an interruption' },
     {
       line: 'campaign ordeal.campaign.yaml --jobs 2 --corpus hunted',
-      what: 'hunts that learn from each other, and from those of the last time',
+      what: 'share a corpus between hunts and keep it',
     },
     {
       line: 'campaign ordeal.campaign.yaml --shard 2/8 --reporter terminal,blob=blob-2.json',
-      what: 'one of eight machines, for `ordeal merge`',
+      what: 'run one of eight shards, for `ordeal merge`',
     },
     {
       line: 'campaign ordeal.campaign.yaml --reporter github,junit=junit.xml,html=report/index.html',
-      what: 'several reporters at once',
+      what: 'use several reporters',
     },
   ],
   load: async () => (await import('../actions.ts')).campaignAction,

@@ -5,12 +5,13 @@ import { checkOptions } from '../options/check.ts';
 
 export const checkCommand = defineCommand({
   name: 'check',
-  summary: 'judge a stored run, or histories by themselves, once more',
+  summary: 'check a stored run or a history file',
   operands: [
     {
       name: 'run|file',
       summary:
-        "a run's folder, the end of its name, latest, a history, a Jepsen store/ folder, or an etcd robustness report; - is standard input",
+        'a run (its directory, the end of its name, or latest), a history file, a Jepsen store/ ' +
+        'directory, or an etcd robustness report; - reads standard input',
       required: true,
       variadic: true,
       choices: () => ['latest'],
@@ -18,17 +19,17 @@ export const checkCommand = defineCommand({
   ],
   options: checkOptions,
   examples: [
-    { line: 'check latest', what: 'the run before this' },
-    { line: 'check runs/raft-kv/20260102T030405.678Z-7', what: 'a run by its folder' },
-    { line: 'check history.jsonl --workload register', what: 'a history by itself' },
+    { line: 'check latest', what: 'the most recent run' },
+    { line: 'check runs/raft-kv/20260102T030405.678Z-7', what: 'a run, by directory' },
+    { line: 'check history.jsonl --workload register', what: 'a history file' },
     {
       line: 'check history.edn --workload list-append --consistency snapshot-isolation',
-      what: 'transactions, by a weaker model',
+      what: 'transactions, against a weaker model',
     },
-    { line: 'check *.edn.gz --model cas-register', what: 'histories that Jepsen recorded' },
+    { line: 'check *.edn.gz --model cas-register', what: 'Jepsen histories' },
     {
       line: 'check store',
-      what: "every test in Jepsen's or Maelstrom's store/, beside its results.edn",
+      what: 'every test in a Jepsen or Maelstrom store/, compared with its results.edn',
     },
     { line: 'check - --model kv --explain', what: 'a history from standard input' },
   ],

@@ -4,18 +4,18 @@ import { defineCommand, flagRow } from '../command.ts';
 
 export const cleanCommand = defineCommand({
   name: 'clean',
-  summary: 'remove what killed runs left behind: containers, networks, volumes, processes',
+  summary: 'remove containers and other resources left by killed runs',
   description:
-    'Removes the containers, networks, volumes and node processes of runs whose harness is gone. Stored runs are kept.',
+    'Removes the containers, networks, volumes and node processes of runs whose Ordeal process has exited. Stored runs are kept.',
   operands: [],
   options: {
-    all: flagRow('also what belongs to runs that are still going on'),
-    images: flagRow('also the images; the next run builds them anew'),
-    json: flagRow('print the result as one JSON document'),
+    all: flagRow('also remove the resources of active runs'),
+    images: flagRow("also remove Ordeal's images; the next run rebuilds them"),
+    json: flagRow('print the result as JSON'),
   },
   examples: [
-    { line: 'clean', what: 'after a run was killed' },
-    { line: 'clean --all --images', what: 'everything that Ordeal ever made in the engine' },
+    { line: 'clean', what: 'clean up after a killed run' },
+    { line: 'clean --all --images', what: "remove all of Ordeal's Docker resources" },
   ],
   load: async () => (await import('../actions.ts')).cleanAction,
 });

@@ -5,27 +5,27 @@ import { outRow } from '../run/options.ts';
 
 export const coverageCommand = defineCommand({
   name: 'coverage',
-  summary: 'what runs, campaigns and hunts have tried, and what they never reached',
+  summary: 'show which faults and states the stored runs covered',
   description:
-    'Counts where faults struck and met operations: each kind by how many nodes it hit, in which role, how the ' +
-    "system was at that moment, and under which workload; and which of the system's moments and invariants came " +
-    'about. Ends with the chance that more runs like these show something new.',
+    'Counts the injected faults and their overlap with operations, by fault kind, number and ' +
+    'role of the targets, cluster health and workload. Also lists which triggers (moments) and ' +
+    'invariants were reached, and estimates the chance that more runs add coverage.',
   operands: [
     {
       name: 'runs',
-      summary: 'folders of runs, campaigns and searches, or with these in them; default: all',
+      summary: 'directories of runs, campaigns or searches, or their parents (default: all)',
       required: false,
       variadic: true,
     },
   ],
   options: {
     out: outRow,
-    json: flagRow('print the result as one JSON document'),
+    json: flagRow('print the result as JSON'),
   },
   examples: [
-    { line: 'coverage', what: 'of all that is stored' },
-    { line: 'coverage latest', what: 'of the last run' },
-    { line: 'coverage runs/campaigns runs/searches', what: 'of all campaigns and hunts' },
+    { line: 'coverage', what: 'all stored runs' },
+    { line: 'coverage latest', what: 'the most recent run' },
+    { line: 'coverage runs/campaigns runs/searches', what: 'all campaigns and hunts' },
   ],
   load: async () => (await import('../actions.ts')).coverageAction,
 });

@@ -7,22 +7,22 @@ import { runOptions } from '../run/options.ts';
 
 export const doctorCommand = defineCommand({
   name: 'doctor',
-  summary: 'say what this machine can do, and what to install for the rest',
+  summary: 'check what this machine supports and what to install',
   operands: [],
   options: {
     system: valueRow<string | null>({
       placeholder: 'name',
-      summary: 'which faults are possible for this system, and why the others are not',
+      summary: 'show which faults this system supports here, and why others are unavailable',
       parse: anyText,
       initial: null,
       choices: systemNames,
     }),
     config: runOptions.config,
-    json: flagRow('print the result as one JSON document'),
+    json: flagRow('print the result as JSON'),
   },
   examples: [
-    { line: 'doctor', what: 'everything, with the remedy for what is missing' },
-    { line: 'doctor --system etcd', what: 'what can be done to its nodes here' },
+    { line: 'doctor', what: 'check the machine and suggest fixes' },
+    { line: 'doctor --system etcd', what: 'show the faults available for etcd' },
   ],
   load: async () => (await import('../actions.ts')).doctorAction,
 });

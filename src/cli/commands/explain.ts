@@ -6,14 +6,15 @@ import { runOperand } from './report.ts';
 
 export const explainCommand = defineCommand({
   name: 'explain',
-  summary: 'tell what broke in a stored run, when and why',
+  summary: 'explain what failed in a stored run, when and why',
   description:
-    'Tells what broke in a stored run, when and why: the operations, the faults active then, the broken promise, and ' +
-    'why the operations cannot be put in order. Of a simulated run also where the failure comes from: from which ' +
-    'moment on it could not be helped, and which fault or message made it so. For that, other futures of the run are ' +
-    'simulated, which takes up to a minute, once; Ctrl-C leaves it out. Exits as the run did.',
+    'Explains a failure: the violated guarantee, the operations involved, why they have no ' +
+    'valid order, and the faults active at the time. For a simulated run, it also finds when ' +
+    'the failure became inevitable and which fault or message caused it. That analysis ' +
+    'simulates counterfactual runs, takes up to a minute and is cached; Ctrl-C skips it. Exits ' +
+    'with the exit code of the run.',
   operands: [runOperand],
   options: explainOptions,
-  examples: [{ line: 'explain latest', what: 'the run before this' }],
+  examples: [{ line: 'explain latest', what: 'the most recent run' }],
   load: async () => (await import('../actions.ts')).explainAction,
 });

@@ -7,8 +7,7 @@ import { outRow } from '../run/options.ts';
 
 export const exportCommand = defineCommand({
   name: 'export',
-  summary:
-    'write a campaign as a Kubernetes Indexed Job or a Slurm array job, or a run as OpenTelemetry traces',
+  summary: 'export a campaign to Kubernetes or Slurm, or a run as traces',
   operands: [
     {
       name: 'engine',
@@ -16,33 +15,33 @@ export const exportCommand = defineCommand({
       required: true,
       choices: () => ['kubernetes', 'slurm', 'traces'],
     },
-    { name: 'file', summary: 'the campaign file; for traces, a run', required: true },
+    { name: 'file', summary: 'the campaign file, or a run for traces', required: true },
   ],
   options: {
     shards: valueRow({
       placeholder: 'n',
-      summary: 'parts of the plan, each a task',
+      summary: 'number of shards, one task each',
       parse: wholeNumber(1, 10_000),
       initial: 8,
       shown: '8',
     }),
     image: valueRow({
       placeholder: 'name',
-      summary: "for kubernetes: an image built from Ordeal's Dockerfile",
+      summary: "kubernetes: an image built from Ordeal's Dockerfile",
       parse: anyText,
       initial: 'ordeal:latest',
       shown: 'ordeal:latest',
     }),
     attempts: valueRow({
       placeholder: 'n',
-      summary: 'for kubernetes: pods that are tried for one shard, on average',
+      summary: 'kubernetes: average pod attempts allowed per shard',
       parse: wholeNumber(1, 100),
       initial: 3,
       shown: '3',
     }),
     deadline: valueRow({
       placeholder: 'duration',
-      summary: 'how long the job may take',
+      summary: 'time limit of the job',
       parse: duration,
       initial: 3_600_000,
       shown: '1h',
@@ -52,10 +51,13 @@ export const exportCommand = defineCommand({
   examples: [
     {
       line: 'export kubernetes ordeal.campaign.yaml --shards 8 --image registry.example.org/ordeal:1',
-      what: 'for kubectl apply',
+      what: 'an Indexed Job for kubectl apply',
     },
-    { line: 'export slurm ordeal.campaign.yaml --shards 100', what: 'for sbatch' },
-    { line: 'export traces latest', what: 'for Jaeger, Tempo and whatever else takes OTLP' },
+    { line: 'export slurm ordeal.campaign.yaml --shards 100', what: 'an array job for sbatch' },
+    {
+      line: 'export traces latest',
+      what: 'OpenTelemetry traces for Jaeger, Tempo or another OTLP backend',
+    },
   ],
   load: async () => (await import('../actions.ts')).exportAction,
 });

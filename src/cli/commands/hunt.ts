@@ -6,22 +6,25 @@ import { systemNames } from '../registry.ts';
 
 export const huntCommand = defineCommand({
   name: 'hunt',
-  summary: 'look for unknown bugs in simulation, for as long as there is time',
+  summary: 'search for bugs with coverage-guided simulation',
   description:
-    'Each run draws its workload, load, settings, world and faults. Now and then one ' +
-    'goes on from a run that was like no other before, with another future, other faults or another load. ' +
-    'Failures are grouped by what failed, and three runs of each group are kept.',
-  operands: [{ name: 'system', summary: 'what is tested', required: true, choices: systemNames }],
+    'Runs simulations until the time limit. Each run samples its workload, load, settings, ' +
+    'simulation profile and faults. Some runs instead mutate an earlier run that reached new ' +
+    'coverage, by reseeding it partway or changing its faults or load. Failures are grouped by ' +
+    'signature, and three runs of each group are kept.',
+  operands: [
+    { name: 'system', summary: 'the system to test', required: true, choices: systemNames },
+  ],
   options: huntOptions,
   examples: [
-    { line: 'hunt raft-kv --time 10m --jobs 2', what: 'ten minutes on two cores' },
+    { line: 'hunt raft-kv --time 10m --jobs 2', what: 'search for ten minutes on two cores' },
     {
       line: 'hunt raft-kv --corpus hunted',
-      what: 'go on where the last hunt ended',
+      what: 'resume from a saved corpus',
     },
     {
       line: 'hunt lock-server --workload lease --bail',
-      what: 'one workload, until something fails',
+      what: 'search one workload until a run fails',
     },
   ],
   load: async () => (await import('../actions.ts')).huntAction,

@@ -6,18 +6,18 @@ import { configRow } from '../run/options.ts';
 
 export const imagesCommand = defineCommand({
   name: 'images',
-  summary: 'make the images of databases ahead of time',
+  summary: 'build database images in advance',
   description:
-    'A run finds, pulls or makes the images that it needs by itself; this does it without a run, so that no test ' +
-    'waits for it. `ordeal clean --images` removes what Ordeal made.',
+    'Finds, pulls or builds the images of the named systems, so that the first run does not ' +
+    'have to wait for them. `ordeal clean --images` removes the images that Ordeal built.',
   operands: [
-    { name: 'build', summary: 'makes images', required: true, choices: () => ['build'] },
+    { name: 'build', summary: 'the only action', required: true, choices: () => ['build'] },
     {
-      ...{ name: 'system', summary: 'whose images to make', required: true },
+      ...{ name: 'system', summary: 'the systems whose images to build', required: true },
       ...{ variadic: true, choices: systemNames },
     },
   ],
-  options: { config: configRow, json: flagRow('print the result as one JSON document') },
-  examples: [{ line: 'images build etcd redis', what: 'downloads what they need, once' }],
+  options: { config: configRow, json: flagRow('print the result as JSON') },
+  examples: [{ line: 'images build etcd redis', what: 'build the images for etcd and Redis' }],
   load: async () => (await import('../actions.ts')).imagesAction,
 });

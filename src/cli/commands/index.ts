@@ -1,6 +1,6 @@
 // The registry of commands: the program, its help, the README and completion come from it.
 
-import type { Command } from '../command.ts';
+import type { Command, CommandGroup } from '../command.ts';
 import { bisectCommand } from './bisect.ts';
 import { campaignCommand } from './campaign.ts';
 import { checkCommand } from './check.ts';
@@ -29,32 +29,38 @@ import { shrinkCommand } from './shrink.ts';
 import { submitCommand } from './submit.ts';
 import { validateCommand } from './validate.ts';
 
-export const commands: readonly Command[] = [
-  runCommand,
-  initCommand,
-  validateCommand,
-  huntCommand,
-  checkCommand,
-  explainCommand,
-  reportCommand,
-  openCommand,
-  serveCommand,
-  replayCommand,
-  shrinkCommand,
-  maelstromCommand,
-  selftestCommand,
-  campaignCommand,
-  mergeCommand,
-  submitCommand,
-  exportCommand,
-  runsCommand,
-  compareCommand,
-  coverageCommand,
-  observeCommand,
-  bisectCommand,
-  listCommand,
-  doctorCommand,
-  imagesCommand,
-  cleanCommand,
-  completionCommand(() => commands),
+/** In the order of `ordeal --help`. */
+export const commandGroups: readonly CommandGroup[] = [
+  {
+    heading: 'Getting started',
+    commands: [runCommand, initCommand, validateCommand, explainCommand, openCommand],
+  },
+  {
+    heading: 'Find and reproduce bugs',
+    commands: [huntCommand, replayCommand, shrinkCommand, bisectCommand],
+  },
+  {
+    heading: 'Other tests',
+    commands: [checkCommand, maelstromCommand, observeCommand, selftestCommand],
+  },
+  {
+    heading: 'Stored runs',
+    commands: [runsCommand, serveCommand, reportCommand, compareCommand, coverageCommand],
+  },
+  {
+    heading: 'CI and campaigns',
+    commands: [campaignCommand, mergeCommand, submitCommand, exportCommand],
+  },
+  {
+    heading: 'Setup and reference',
+    commands: [
+      listCommand,
+      doctorCommand,
+      imagesCommand,
+      cleanCommand,
+      completionCommand(() => commands),
+    ],
+  },
 ];
+
+export const commands: readonly Command[] = commandGroups.flatMap((group) => group.commands);

@@ -5,21 +5,22 @@ import { names } from '../option-values.ts';
 
 export const initCommand = defineCommand({
   name: 'init',
-  summary: 'write a config file for what is in this folder',
+  summary: 'create a config file for the project in this directory',
   description:
-    'Looks for a Compose file, a Dockerfile, a project of Node.js or a program, and writes how its nodes are started, ' +
-    'with a client where it knows the database. Then it says what to type next.',
+    'Detects a Compose file, a Dockerfile, a Node.js project or an executable, and writes a ' +
+    'config file that starts it. Adds a client if it recognises the database, and prints the ' +
+    'commands to run next.',
   operands: [],
   options: {
-    yes: flagRow('ask nothing, and take what is usual where something cannot be seen'),
-    force: flagRow('write over a config file that is there already'),
+    yes: flagRow('accept the defaults instead of prompting'),
+    force: flagRow('overwrite an existing config file'),
     without: valueRow<readonly string[]>({
       placeholder: 'a,b',
-      summary: 'Compose services to leave out of the test',
+      summary: 'Compose services to exclude',
       parse: names,
       initial: [],
     }),
   },
-  examples: [{ line: 'init', what: 'in the folder of your Compose file' }],
+  examples: [{ line: 'init', what: 'run it next to your Compose file' }],
   load: async () => (await import('../actions.ts')).initAction,
 });

@@ -1,4 +1,4 @@
-// `ordeal list [WHAT]`: what there is, from the registries.
+// `ordeal list [WHAT] [NAME]`: what there is, from the registries.
 
 import { run } from '../actions/list.ts';
 import { catalogueNames } from '../catalogue-names.ts';
@@ -7,7 +7,7 @@ import { anyText } from '../option-values.ts';
 
 export const listCommand = defineCommand({
   name: 'list',
-  summary: 'list systems, workloads, nemeses, planted bugs, findings, checkers and invariants',
+  summary: 'list systems, workloads, nemeses, planted bugs and more',
   operands: [
     {
       name: 'what',
@@ -15,19 +15,23 @@ export const listCommand = defineCommand({
       required: false,
       choices: () => catalogueNames,
     },
+    { name: 'name', summary: 'show only this entry, with its details', required: false },
   ],
   options: {
     config: valueRow<string | null>({
       placeholder: 'file',
-      summary: 'your own systems too, as this file defines them',
+      summary: 'include the systems in this config file',
       parse: anyText,
       initial: null,
     }),
-    json: flagRow('print the result as one JSON document'),
+    verbose: flagRow('show the details of every system'),
+    json: flagRow('print the result as JSON'),
   },
   examples: [
-    { line: 'list', what: 'everything' },
-    { line: 'list bugs', what: 'the planted bugs, and what finds them' },
+    { line: 'list', what: 'all lists' },
+    { line: 'list systems', what: 'one line per system' },
+    { line: 'list systems raft-kv', what: 'its workloads, roles, triggers and options' },
+    { line: 'list bugs', what: 'the planted bugs and how to find them' },
   ],
   load: async () => ({ run }),
 });

@@ -7,10 +7,11 @@ const NO_SSH = 'leave it out: nodes are local processes, so it has no effect in 
 
 export const maelstromCommand = defineCommand({
   name: 'maelstrom',
-  summary: "test a program that speaks Maelstrom's protocol, as `maelstrom` would",
+  summary: 'test a program that implements the Maelstrom protocol',
   description:
-    'test runs a workload against nodes of your program; demo does so with small programs that come ' +
-    'with Ordeal, some of them wrong on purpose; doc prints the messages of a workload; serve shows stored runs in the browser.',
+    "Accepts Maelstrom's command line. `test` runs a workload against your program. `demo` " +
+    'tests the bundled example programs, some of which have deliberate bugs. `doc` prints the ' +
+    'messages of a workload. `serve` shows stored runs in the browser.',
   operands: [
     {
       name: 'action',
@@ -40,14 +41,14 @@ export const maelstromCommand = defineCommand({
     '-b, --host <address>': 'serve listens on 127.0.0.1 only, because runs may hold private data',
   },
   examples: [
-    { line: 'maelstrom test -w echo --bin ./echo --time-limit 5', what: 'the first challenge' },
+    { line: 'maelstrom test -w echo --bin ./echo --time-limit 5', what: 'test an echo server' },
     {
       line: 'maelstrom test -w broadcast --bin ./node --node-count 25 --rate 100 --latency 100',
-      what: 'messages per operation, and how long they take to reach all',
+      what: 'measure messages per operation and broadcast latency',
     },
     {
       line: 'maelstrom test -w lin-kv --bin ./node --node-count 3 --nemesis partition,kill,pause',
-      what: 'faults that Maelstrom does not have',
+      what: 'add faults that Maelstrom lacks',
     },
   ],
   load: async () => (await import('../actions.ts')).maelstromAction,

@@ -5,24 +5,25 @@ import { defineCommand } from '../command.ts';
 
 export const mergeCommand = defineCommand({
   name: 'merge',
-  summary: 'merge the blobs of shards into one result, as a gate',
+  summary: 'merge the shards of a campaign into one result',
   description:
-    'Gives the result that one machine would have had. Cells that no blob has are unknown. Refuses blobs of ' +
-    'different plans, blobs that contradict each other, and blobs that were cut short.',
+    'Merges the blobs of a sharded campaign into the result that a single machine would ' +
+    'produce, and exits with its code. Cells missing from every blob count as unknown. Rejects ' +
+    'blobs that are truncated, contradict each other or come from different plans.',
   operands: [
     {
       name: 'blob',
-      summary: 'files written by --reporter blob, or logs that hold blobs',
+      summary: 'files written by --reporter blob, or logs that contain blobs',
       required: true,
       variadic: true,
     },
   ],
   options: reportOptions,
   examples: [
-    { line: 'merge blobs/*.json', what: 'all shards' },
+    { line: 'merge blobs/*.json', what: 'merge all shards' },
     {
       line: 'merge blobs/*.json --reporter terminal,junit=junit.xml,html=report/index.html',
-      what: 'with reports for a pipeline',
+      what: 'also write CI reports',
     },
   ],
   load: async () => (await import('../actions.ts')).mergeAction,

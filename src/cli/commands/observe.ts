@@ -6,20 +6,23 @@ import { systemNames } from '../registry.ts';
 
 export const observeCommand = defineCommand({
   name: 'observe',
-  summary: 'which alerts of a system would have told of which faults, and how soon',
+  summary: 'measure which alerts detect which faults, and how quickly',
   description:
-    'Runs the system once without faults and once with each kind of them, at regular intervals, and holds its alert ' +
-    'rules against what its nodes counted and measured meanwhile: who told of a fault, after how long, who told of ' +
-    'none, and which faults no alert can see.',
-  operands: [{ name: 'system', summary: 'what is tested', required: true, choices: systemNames }],
+    'Runs the system once without faults and once per fault kind, injected at regular ' +
+    'intervals, and evaluates its alert rules against the node metrics. Reports which alerts ' +
+    'detected each fault and how quickly, which fired without a fault, and which faults no ' +
+    'alert can detect.',
+  operands: [
+    { name: 'system', summary: 'the system to test', required: true, choices: systemNames },
+  ],
   options: observeOptions,
   examples: [
-    { line: 'observe raft-kv', what: 'its own alerts, in simulation' },
+    { line: 'observe raft-kv', what: "test the system's alerts in simulation" },
     {
       line: "observe raft-kv --rules 'rate(commit) < 1 for 3s'",
-      what: 'an alert that you think of having',
+      what: 'test a custom alert rule',
     },
-    { line: 'observe raft-kv --nemesis kill,pause --runtime docker', what: 'in containers' },
+    { line: 'observe raft-kv --nemesis kill,pause --runtime docker', what: 'run in containers' },
   ],
   load: async () => (await import('../actions.ts')).observeAction,
 });

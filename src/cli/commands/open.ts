@@ -6,9 +6,9 @@ import { runOperand } from './report.ts';
 
 export const openCommand = defineCommand({
   name: 'open',
-  summary: 'show the report of a stored run in the browser',
+  summary: 'open the HTML report of a stored run in the browser',
   operands: [runOperand],
   options: { out: outRow },
-  examples: [{ line: 'open latest', what: 'the run before this' }],
+  examples: [{ line: 'open latest', what: 'the most recent run' }],
   load: async () => (await import('../actions.ts')).openAction,
 });

@@ -8,31 +8,32 @@ import { runOperand } from './report.ts';
 
 export const replayCommand = defineCommand({
   name: 'replay',
-  summary: 'do a stored run again, and compare',
+  summary: 'reproduce a stored run and compare the results',
   description:
-    'A simulated run must come out the same, byte for byte; the first event that differs is named. If ' +
-    'another build of Ordeal made it, a difference exits 1 for an invalid replay and 2 otherwise. A run in ' +
-    'containers or processes is repeated with the same operations, faults and seed, as closely as reality allows; ' +
-    '--times says how often it fails, and how often in the same way.',
+    'Simulation is deterministic, so a replay must match the stored run byte for byte; ' +
+    'otherwise the first differing event is reported. If another build of Ordeal made the run, ' +
+    'a difference exits 1 if the replay is invalid, and 2 otherwise. Docker and process runs ' +
+    'are not deterministic: they are repeated with the same operations, faults and seed, and ' +
+    '--times reports how often they fail, and how often in the same way.',
   operands: [runOperand],
   options: {
     times: valueRow({
       placeholder: 'n',
-      summary: 'docker and process: how often to run it; a simulation is the same every time',
+      summary: 'docker, process: number of replays',
       parse: wholeNumber(1, 1_000),
       initial: 1,
       shown: '1',
     }),
     config: configRow,
     out: outRow,
-    messages: flagRow('sim and process: store every message in messages.jsonl'),
+    messages: flagRow('sim, process: store every message in messages.jsonl'),
     verbose: verboseRow,
-    json: flagRow('print the result as one JSON document'),
+    json: flagRow('print the result as JSON'),
   },
   examples: [
-    { line: 'replay latest', what: 'the run before this, once more' },
-    { line: 'replay latest --times 10', what: 'how often does it fail?' },
-    { line: 'replay latest --messages', what: 'and keep what the nodes said to each other' },
+    { line: 'replay latest', what: 'reproduce the most recent run' },
+    { line: 'replay latest --times 10', what: 'measure the failure rate' },
+    { line: 'replay latest --messages', what: 'also record the messages' },
   ],
   load: async () => (await import('../actions.ts')).replayAction,
 });

@@ -6,28 +6,31 @@ import { runOptions } from '../run/options.ts';
 
 export const runCommand = defineCommand({
   name: 'run',
-  summary: 'start a system, break it, and judge whether it kept its promises',
+  summary: 'start a system, inject faults and check its guarantees',
   operands: [
     {
       name: 'system',
-      summary: 'what is tested (default: the only one of your own)',
+      summary: 'the system to test (default: the system in your config, if there is only one)',
       required: false,
       choices: systemNames,
     },
   ],
   options: runOptions,
   examples: [
-    { line: 'run raft-kv', what: 'the defaults' },
-    { line: 'run raft-kv --bug stale-read', what: 'a planted bug: exits 1' },
+    { line: 'run raft-kv', what: 'run with the defaults' },
+    { line: 'run raft-kv --bug stale-read', what: 'enable a planted bug; exits 1' },
     {
       line: 'run raft-kv --runtime docker --nemesis partition,clock --time-limit 30s --seed 7',
-      what: 'containers, two kinds of faults, a given seed',
+      what: 'use containers, two fault kinds and a fixed seed',
     },
     {
       line: 'run raft-kv --runtime sim --seeds 1000 --jobs 2',
-      what: 'a thousand seeds in virtual time, each in a world of its own',
+      what: 'simulate 1,000 seeds',
     },
-    { line: 'run raft-kv --plan runs/latest/plan.json', what: 'the faults of an earlier run' },
+    {
+      line: 'run raft-kv --plan runs/latest/plan.json',
+      what: 'reuse the faults of an earlier run',
+    },
   ],
   load: async () => (await import('../actions.ts')).runAction,
 });

@@ -9,9 +9,9 @@ export const runsCommand = defineCommand({
   operands: [],
   options: runsOptions,
   examples: [
-    { line: 'runs --verdict invalid', what: 'what failed' },
-    { line: 'runs --system raft-kv --newest 5', what: 'the last five of a system' },
-    { line: 'runs --verdict valid --older-than 30d --prune', what: 'make room, and keep failures' },
+    { line: 'runs --verdict invalid', what: 'list failed runs' },
+    { line: 'runs --system raft-kv --newest 5', what: 'list the last five runs of a system' },
+    { line: 'runs --verdict valid --older-than 30d --prune', what: 'delete old valid runs' },
   ],
   load: async () => (await import('../actions.ts')).runsAction,
 });

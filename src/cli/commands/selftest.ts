@@ -6,25 +6,26 @@ import { systemNames } from '../registry.ts';
 
 export const selftestCommand = defineCommand({
   name: 'selftest',
-  summary: 'prove in simulation that every planted bug is found, and no correct system blamed',
+  summary: 'verify that Ordeal finds planted bugs, without false positives',
   description:
-    'Runs each planted bug with the workload and nemeses of its entry and with other profiles of faults, and the ' +
-    'correct system under the same, which must also serve again once a core of nodes is left in peace. ' +
-    'Exits 1 if a bug is not found within the seeds that its entry promises, or if a correct system is blamed.',
+    'Simulates each planted bug with its declared workload and nemeses, and with other fault ' +
+    'profiles. Runs the correct system under the same faults, and checks that it recovers once ' +
+    'a core set of nodes is healthy. Exits 1 if a bug is not found within its declared number ' +
+    'of seeds, or on a false positive.',
   operands: [
     {
       name: 'system',
-      summary: 'which system (default: all)',
+      summary: 'the system to test (default: all)',
       required: false,
       choices: systemNames,
     },
   ],
   options: selftestOptions,
   examples: [
-    { line: 'selftest --quick --jobs 2', what: 'is every planted bug found at all?' },
-    { line: 'selftest --jobs 2', what: 'every bundled system, with rates' },
-    { line: 'selftest raft-kv --profiles none', what: "only the faults of each bug's entry" },
-    { line: 'selftest raft-kv --jobs 2 --seeds 100', what: 'one system, rates over 100 seeds' },
+    { line: 'selftest --quick --jobs 2', what: 'find each planted bug once' },
+    { line: 'selftest --jobs 2', what: 'measure detection rates for all bundled systems' },
+    { line: 'selftest raft-kv --profiles none', what: "use only each bug's declared faults" },
+    { line: 'selftest raft-kv --jobs 2 --seeds 100', what: 'measure one system over 100 seeds' },
   ],
   load: async () => (await import('../actions.ts')).selftestAction,
 });

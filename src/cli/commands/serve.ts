@@ -8,21 +8,22 @@ const DEFAULT_PORT = 7867;
 
 export const serveCommand = defineCommand({
   name: 'serve',
-  summary: 'list all stored runs in the browser, compare them, follow one that goes on',
+  summary: 'browse, compare and follow runs in a local web UI',
   description:
-    'Serves a list of all stored runs on 127.0.0.1: filtered and sorted, two side by side, trends over time, and a run ' +
-    'that is going on as it goes. Only this machine can reach it. Ends with Ctrl-C.',
+    'Starts a web UI on 127.0.0.1, reachable only from this machine. Use it to filter, sort ' +
+    'and compare stored runs, see trends over time, and follow an active run. Press Ctrl-C to ' +
+    'stop it.',
   operands: [],
   options: {
     out: outRow,
     port: valueRow({
       placeholder: 'n',
-      summary: 'port on 127.0.0.1; 0 for any that is free',
+      summary: 'port on 127.0.0.1; 0 picks a free port',
       parse: wholeNumber(0, 65_535),
       initial: DEFAULT_PORT,
       shown: String(DEFAULT_PORT),
     }),
   },
-  examples: [{ line: 'serve', what: 'all runs below runs/' }],
+  examples: [{ line: 'serve', what: 'browse the runs in runs/' }],
   load: async () => (await import('../actions.ts')).serveAction,
 });

@@ -6,17 +6,17 @@ import { runOperand } from './report.ts';
 
 export const shrinkCommand = defineCommand({
   name: 'shrink',
-  summary: 'cut a failing run down to what matters',
+  summary: 'reduce a failing run to a smaller reproduction',
   description:
-    'Leaves out faults, keys, clients, operations and nodes, shortens what is left, and keeps a smaller run only if ' +
-    'it fails in the same way: same checker, same kind of anomaly. In containers and processes a run fails one time ' +
-    'and not the next: there faults, time, clients and keys are cut, and each candidate is tried several times. ' +
-    'Ctrl-C keeps the smallest run so far.',
+    'Removes faults, keys, clients, operations and nodes, and shortens the rest. Keeps a ' +
+    'smaller run only if the same checker reports the same kind of anomaly. Docker and process ' +
+    'runs are not deterministic, so each candidate is tried several times, and only faults, ' +
+    'duration, clients and keys are reduced. Ctrl-C keeps the smallest run so far.',
   operands: [runOperand],
   options: shrinkOptions,
   examples: [
-    { line: 'shrink latest --jobs 2', what: 'the run before this, if it failed in simulation' },
-    { line: 'shrink latest --budget 10m', what: 'the same of a run in containers or processes' },
+    { line: 'shrink latest --jobs 2', what: 'shrink a simulated run' },
+    { line: 'shrink latest --budget 10m', what: 'shrink a Docker or process run' },
   ],
   load: async () => (await import('../actions.ts')).shrinkAction,
 });

@@ -6,25 +6,28 @@ import { systemNames } from '../registry.ts';
 
 export const validateCommand = defineCommand({
   name: 'validate',
-  summary: 'try out the definition of a system: its start, its client, each fault once',
+  summary: "smoke-test a system's config: startup, client and faults",
   description:
-    'Starts the nodes, asks the client for every operation, carries out each possible fault once for a second, and ' +
-    'says what works, what cannot be done here and why, and what looks wrong: errors that were told as definite and ' +
-    'were none, answers that came too late, nodes that share their data, a leader that nobody names. It judges the ' +
-    'definition, not the system: for that there is ordeal run.',
+    'Starts the nodes, sends every client operation, and injects each available fault for one ' +
+    'second. Reports what works, what is unavailable here and why, and likely mistakes: errors ' +
+    'wrongly classified as definite, late responses, nodes that share data, and a leader that ' +
+    'is never reported. This checks the definition only; use `ordeal run` to test the system.',
   operands: [
     {
       name: 'system',
-      summary: 'what is tried out (default: the only one of your own)',
+      summary: 'the system to validate (default: the system in your config, if there is only one)',
       required: false,
       choices: systemNames,
     },
   ],
   options: validateOptions,
   examples: [
-    { line: 'validate my-store', what: 'a system of ordeal.config.ts or ordeal.yaml' },
+    { line: 'validate my-store', what: 'a system in ordeal.config.ts or ordeal.yaml' },
     { line: 'validate ./docker-compose.yml', what: 'the services of a Compose file' },
-    { line: 'validate my-store --workload lock', what: 'another part of its client' },
+    {
+      line: 'validate my-store --workload lock',
+      what: 'the client operations of another workload',
+    },
   ],
   load: async () => (await import('../actions.ts')).validateAction,
 });

@@ -7,15 +7,15 @@ import { configRow, outRow } from '../run/options.ts';
 export const explainOptions = {
   jobs: valueRow<number | null>({
     placeholder: 'n',
-    summary: 'sim: worker threads; what is found does not depend on it',
+    summary: 'sim: worker threads; does not affect the result',
     parse: wholeNumber(1, 256),
     initial: null,
-    shown: 'one for each core',
+    shown: 'one per core',
   }),
-  quick: flagRow('sim: do not simulate futures; say where it comes from only if that is known'),
+  quick: flagRow('sim: skip counterfactual runs; show the cause only if cached'),
   config: configRow,
   out: outRow,
-  json: flagRow('print the account as one JSON document'),
+  json: flagRow('print the result as JSON'),
 };
 
 export type ExplainOptions = OptionValues<typeof explainOptions>;

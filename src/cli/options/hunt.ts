@@ -9,22 +9,22 @@ const TIME_MS = 10 * 60_000;
 
 const { nodes, workload, rate, concurrency, keys, bug, option, nemesis } = runOptions;
 const { seed, jobs, bail, liveness, config, out, json } = runOptions;
-const shown = 'each run draws it';
+const shown = 'sampled per run';
 
 /** For every command that hunts. */
 export const corpusRow = valueRow<string | null>({
   placeholder: 'dir',
-  summary: 'keep here what was like no other run, and go on from what is there',
+  summary: 'directory in which to save and resume the corpus',
   parse: anyText,
   initial: null,
-  shown: 'it ends with the hunt',
+  shown: 'not saved',
 });
 
 /** Those of `ordeal run` that mean the same here, and how long it goes on. */
 export const huntOptions = {
   time: valueRow({
     placeholder: 'duration',
-    summary: 'how long to go on',
+    summary: 'time limit of the search',
     parse: duration,
     initial: TIME_MS,
     shown: formatDuration(TIME_MS),
@@ -35,9 +35,16 @@ export const huntOptions = {
   rate: { ...rate, shown },
   concurrency: { ...concurrency, shown },
   keys: { ...keys, shown },
-  ...{ bug, option },
-  nemesis: { ...nemesis, shown: 'all that the system bears; each run draws some' },
-  ...{ seed, jobs, bail, liveness, config, out, json },
+  bug,
+  option,
+  nemesis: { ...nemesis, shown: 'sampled from the faults that the system tolerates' },
+  seed,
+  jobs: { ...jobs, summary: 'worker threads' },
+  bail: { ...bail, summary: 'stop at the first run that is not valid' },
+  liveness,
+  config,
+  out,
+  json,
 };
 
 export type HuntOptions = OptionValues<typeof huntOptions>;

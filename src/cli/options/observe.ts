@@ -13,18 +13,18 @@ const { runtime, seed, config, out, json } = runOptions;
 export const observeOptions = {
   rules: valueRow<readonly string[] | null>({
     placeholder: 'rule,…',
-    summary: "alert rules in place of the system's own: 'rate(commit) < 1 for 3s'",
+    summary: "custom alert rules, replacing the system's: 'rate(commit) < 1 for 3s'",
     parse: rules,
     initial: null,
   }),
   interval: valueRow({
     placeholder: 'duration',
-    summary: 'how long each fault lasts, and the peace after it',
+    summary: 'duration of each fault and of the gap after it',
     parse: duration,
     initial: INTERVAL_MS,
     shown: formatDuration(INTERVAL_MS),
   }),
-  nemesis: { ...nemesis, shown: 'all that the system bears and the runtime can do' },
+  nemesis: { ...nemesis, shown: 'all that the system tolerates and the runtime supports' },
   ...{ nodes, workload, rate, concurrency, keys, bug, option },
   runtime: { ...runtime, initial: 'sim' as const, shown: 'sim' },
   ...{ seed, config, out, json },

@@ -27,49 +27,50 @@ function age(text: string): Parsed<number> {
 export const runsOptions = {
   system: valueRow<string | null>({
     placeholder: 'name',
-    summary: 'only those of a system',
+    summary: 'filter by system',
     parse: anyText,
     initial: null,
     choices: systemNames,
   }),
   runtime: valueRow<string | null>({
     placeholder: 'name',
-    summary: 'only those in a runtime',
+    summary: 'filter by runtime',
     parse: oneOf(runtimes),
     initial: null,
     choices: () => runtimes,
   }),
   verdict: valueRow<(typeof storedVerdicts)[number] | null>({
     placeholder: 'name',
-    summary: 'only those with a verdict; partial: those that never came to one; damaged',
+    summary:
+      'filter by verdict: valid, invalid, unknown, partial (unfinished) or damaged (unreadable)',
     parse: oneOf(storedVerdicts),
     initial: null,
     choices: () => storedVerdicts,
   }),
   olderThan: valueRow<number | null>({
     placeholder: 'age',
-    summary: 'only those that began longer ago, as 36h or 30d',
+    summary: 'filter by minimum age, such as 36h or 30d',
     parse: age,
     initial: null,
   }),
   newest: valueRow<number | null>({
     placeholder: 'n',
-    summary: 'only the newest of these',
+    summary: 'select only the newest n matches',
     parse: wholeNumber(1, 1_000_000),
     initial: null,
   }),
   keep: valueRow({
     placeholder: 'n',
-    summary: 'with --prune: leave the newest of these',
+    summary: 'with --prune: keep the newest n matches',
     parse: wholeNumber(0, 1_000_000),
     initial: 0,
     shown: '0',
   }),
   prune: flagRow(
-    'remove what is listed; damaged runs only by --verdict damaged, and none that may go on',
+    'delete the matches, except possibly active runs; damaged runs require --verdict damaged',
   ),
   out: outRow,
-  json: flagRow('print the result as one JSON document'),
+  json: flagRow('print the result as JSON'),
 };
 
 export type RunsOptions = OptionValues<typeof runsOptions>;

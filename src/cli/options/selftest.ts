@@ -19,20 +19,20 @@ export const PROFILES = ['partition', 'kill', 'pause', MIXED.name];
 export const selftestOptions = {
   bug: valueRow<readonly string[]>({
     placeholder: 'a,b',
-    summary: 'only these planted bugs',
+    summary: 'test only these planted bugs',
     parse: names,
     initial: [],
     choices: bugNames,
   }),
   finding: valueRow<readonly string[]>({
     placeholder: 'a,b',
-    summary: 'only these findings',
+    summary: 'test only these findings',
     parse: names,
     initial: [],
   }),
   profiles: valueRow<readonly string[] | null>({
     placeholder: 'a,b',
-    summary: "faults to try each bug with besides its entry's: mixed, or names of nemeses",
+    summary: 'additional fault profiles for each bug: nemesis names, mixed or none',
     parse: names,
     initial: null,
     shown: PROFILES.join(','),
@@ -41,20 +41,18 @@ export const selftestOptions = {
   seeds: valueRow<number | null>({
     placeholder: 'n',
     summary:
-      'seeds per row, and runs per finding; under the faults of its entry a bug gets as many as that promises',
+      "seeds per row, or runs per finding; a bug's declared faults use its declared seed count",
     parse: wholeNumber(1, 10_000_000),
     initial: null,
-    shown: `${SEEDS_MIN}; of a finding as many as it takes`,
+    shown: `${SEEDS_MIN}; findings run until reproduced`,
   }),
   quick: flagRow(
-    `each bug under the faults of its entry until it is found, the correct system for ${QUICK_SEEDS} seeds`,
+    `run each bug with its declared faults until found, and the correct system for ${QUICK_SEEDS} seeds`,
   ),
-  suites: flagRow(
-    'databases in the place of reference systems: is what is known of them still so?',
-  ),
+  suites: flagRow('reproduce the findings of the database suites instead'),
   seed: valueRow({
     placeholder: 'n',
-    summary: 'the first seed',
+    summary: 'first seed',
     parse: wholeNumber(0, Number.MAX_SAFE_INTEGER),
     initial: 1,
     shown: '1',
@@ -62,7 +60,7 @@ export const selftestOptions = {
   world: valueRow<(typeof worldChoices)[number]>({
     placeholder: 'name',
     summary:
-      'calm: a good network and disk; swarm: each seed draws its own troubles and how hard its faults are',
+      'simulation profile: calm (reliable network and disk) or swarm (conditions and fault intensity sampled per seed)',
     parse: oneOf(worldChoices),
     initial: 'calm',
     shown: 'calm',
@@ -70,20 +68,20 @@ export const selftestOptions = {
   }),
   jobs: valueRow({
     placeholder: 'n',
-    summary: 'worker threads; of databases, runs at a time',
+    summary: 'worker threads, or parallel database runs',
     parse: wholeNumber(1, 256),
     initial: 1,
     shown: '1',
   }),
   record: valueRow<string | null>({
     placeholder: 'file',
-    summary: 'keeps what was measured there, and goes on with findings where it ended',
+    summary: 'save results to this file, and resume findings from it',
     parse: anyText,
     initial: null,
-    shown: 'nothing is kept',
+    shown: 'not saved',
   }),
   config: configRow,
-  json: flagRow('print the result as one JSON document'),
+  json: flagRow('print the result as JSON'),
 };
 
 export type SelftestOptions = OptionValues<typeof selftestOptions>;

@@ -11,28 +11,28 @@ export const shrinkDefaults = { budgetMs: 20 * 60_000, attempts: 5_000, jobs: 1 
 export const shrinkOptions = {
   budget: valueRow<number | null>({
     placeholder: 'duration',
-    summary: 'docker and process: how long all of it may take',
+    summary: 'docker, process: total time limit',
     parse: duration,
     initial: null,
     shown: formatDuration(shrinkDefaults.budgetMs),
   }),
   attempts: valueRow<number | null>({
     placeholder: 'n',
-    summary: 'sim: runs to try at the most',
+    summary: 'sim: maximum candidate runs',
     parse: wholeNumber(1, 1_000_000),
     initial: null,
     shown: String(shrinkDefaults.attempts),
   }),
   jobs: valueRow<number | null>({
     placeholder: 'n',
-    summary: 'sim: worker threads; what is found does not depend on it',
+    summary: 'sim: worker threads; does not affect the result',
     parse: wholeNumber(1, 256),
     initial: null,
     shown: String(shrinkDefaults.jobs),
   }),
   config: configRow,
   out: outRow,
-  json: flagRow('print the result as one JSON document'),
+  json: flagRow('print the result as JSON'),
 };
 
 export type ShrinkOptions = OptionValues<typeof shrinkOptions>;

@@ -11,34 +11,35 @@ const oneOrMore = (item: JsonObject, description: string): JsonObject => ({
 });
 const headers: JsonObject = {
   type: 'object',
-  description: 'by name; names in braces are put in',
+  description: 'request headers by name; {placeholders} are substituted',
   additionalProperties: { type: 'string' },
 };
 
 const request: JsonObject = {
   type: 'object',
-  description: 'one operation: a method with its path, and how its answer is read',
+  description: 'one operation: its HTTP method and path, and how to read the response',
   additionalProperties: false,
   properties: {
     ...Object.fromEntries(
       METHODS.map((method) => [
         method,
-        { type: 'string', pattern: '^/', description: `the path of a ${method.toUpperCase()}` },
+        { type: 'string', pattern: '^/', description: `path of a ${method.toUpperCase()} request` },
       ]),
     ),
     headers,
-    body: { description: 'a text is sent as it is, all else as JSON' },
+    body: { description: 'request body; a string is sent unchanged, anything else as JSON' },
     value: {
-      description: 'where the result is in the answer, as $.value or $.items[*].id; absent: all',
+      description:
+        'JSON path of the result, such as $.value or $.items[*].id; default: the whole response',
     },
-    parse: { type: 'boolean', description: 'what is found is a text with JSON in it' },
+    parse: { type: 'boolean', description: 'parse the extracted string as JSON' },
     absent: oneOrMore(
       { oneOf: [status, { type: 'string', const: 'missing' }] },
-      'when there is nothing: statuses, or missing, where value leads nowhere',
+      'statuses that mean the key is absent, or missing if the value path matches nothing',
     ),
     fail: oneOrMore(
       { oneOf: [status, { type: 'object', minProperties: 1 }] },
-      'when it was refused: statuses, or what the answer then holds, as { $.succeeded: false }',
+      'statuses or response fields that mean the operation was rejected, such as { $.succeeded: false }',
     ),
   },
 };
@@ -46,15 +47,15 @@ const request: JsonObject = {
 /** What `httpClient` takes. What it cannot say, the client's `check` does. */
 export const httpClientSchema = {
   type: 'object',
-  description: 'a client by mapping: which HTTP request each operation is, by workload',
+  description: 'an HTTP client that maps the operations of each workload to requests',
   properties: {
-    port: { type: 'string', minLength: 1, description: 'name of a port; absent: the first one' },
+    port: { type: 'string', minLength: 1, description: 'port name; default: the first port' },
     headers,
-    definite: oneOrMore(status, 'statuses with which a request certainly did nothing'),
+    definite: oneOrMore(status, 'statuses that guarantee that the request had no effect'),
   },
   additionalProperties: {
     type: 'object',
-    description: 'a workload: the request of each of its operations',
+    description: 'a workload: one request for each of its operations',
     minProperties: 1,
     additionalProperties: request,
   },

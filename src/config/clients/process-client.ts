@@ -26,7 +26,7 @@ export interface ProcessClientSettings {
 /** What `processClient` takes. */
 export const processClientSchema = {
   type: 'object',
-  description: 'a client in any language: a program that reads and writes lines of JSON',
+  description: 'a client in any language: a program that reads and writes JSON lines',
   additionalProperties: false,
   required: ['command'],
   properties: {
@@ -38,7 +38,7 @@ export const processClientSchema = {
     },
     per: {
       enum: ['client', 'run'],
-      description: 'client: each client has a process of its own; run: all share one',
+      description: 'client: one process per client; run: one process shared by all clients',
     },
   },
 } as const satisfies JsonObject;

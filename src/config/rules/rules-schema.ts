@@ -44,14 +44,18 @@ const request = (methods: readonly string[]): JsonObject => ({
   ...Object.fromEntries(
     methods.map((method) => [
       method,
-      { type: 'string', pattern: '^/', description: `the path of a ${method.toUpperCase()}` },
+      { type: 'string', pattern: '^/', description: `path of a ${method.toUpperCase()} request` },
     ]),
   ),
-  headers: { type: 'object', additionalProperties: { type: 'string' }, description: 'by name' },
-  body: { description: 'a string is sent unchanged, anything else as JSON' },
+  headers: {
+    type: 'object',
+    additionalProperties: { type: 'string' },
+    description: 'request headers by name',
+  },
+  body: { description: 'request body; a string is sent unchanged, anything else as JSON' },
   port: {
     description: "the number or name of a port; default: the service's first",
-    oneOf: [{ type: 'integer', minimum: 1, maximum: 65_535 }, text('a name')],
+    oneOf: [{ type: 'integer', minimum: 1, maximum: 65_535 }, text('a port name')],
   },
 });
 
@@ -63,7 +67,7 @@ const action: JsonObject = {
     id: { enum: ['uuid', 'integer'], description: 'the type of {id}; default: uuid' },
     values: {
       type: 'object',
-      description: 'further placeholders, each sampled from a list or a range of integers',
+      description: 'additional placeholders, each sampled from a list or a range of integers',
       additionalProperties: {
         oneOf: [
           { type: 'array', minItems: 1 },
@@ -84,7 +88,12 @@ const action: JsonObject = {
       maximum: 10,
       description: 'how often the same request is resent after an indeterminate result',
     },
-    weight: { type: 'integer', minimum: 1, maximum: 1_000, description: 'its share; default: 1' },
+    weight: {
+      type: 'integer',
+      minimum: 1,
+      maximum: 1_000,
+      description: 'relative frequency of the action; default: 1',
+    },
   },
 };
 
@@ -105,12 +114,15 @@ const check: JsonObject = {
     command: {
       description:
         'a command in the service, as a shell line or a list; each line of output is a row',
-      oneOf: [text('for sh -c'), { type: 'array', items: { type: 'string' }, minItems: 1 }],
+      oneOf: [
+        text('a command line for sh -c'),
+        { type: 'array', items: { type: 'string' }, minItems: 1 },
+      ],
     },
     ...request(['get', 'post']),
     value: text('where the rows are in the response, such as $.charges[*].orderId; default: $'),
     service: text('the service to observe'),
-    every: text('a duration: the check is made this often, and must hold each time'),
+    every: text('a duration: the check runs at this interval and must hold each time'),
     within: text('a duration: how long after recovery the check may take to hold; default: 15s'),
   },
 };

@@ -12,7 +12,7 @@ const texts = (description: string): JsonObject => ({
   description,
 });
 const port = (description: string): JsonObject => ({
-  description: `${description}: its number, or its name`,
+  description,
   oneOf: [
     { type: 'integer', minimum: 1, maximum: 65_535 },
     { type: 'string', minLength: 1 },
@@ -27,11 +27,14 @@ const option: JsonObject = {
   additionalProperties: false,
   required: ['name', 'default'],
   properties: {
-    name: text('--option NAME=VALUE; clients are given it'),
-    summary: text('a few words, lower case'),
-    default: { type: ['number', 'string'], description: 'decides its type' },
-    choices: texts('what it can be; absent: any number'),
-    minimum: { type: 'number', description: 'of a number; absent: 0' },
+    name: text('option name, as in --option NAME=VALUE; the value is passed to clients'),
+    summary: text('short description, in lower case'),
+    default: {
+      type: ['number', 'string'],
+      description: 'default value, which also sets the type of the option',
+    },
+    choices: texts('allowed values; default: any number'),
+    minimum: { type: 'number', description: 'minimum of a numeric option; default: 0' },
   },
 };
 
@@ -40,37 +43,44 @@ const system: JsonObject = {
   additionalProperties: false,
   required: ['compose'],
   properties: {
-    summary: text('one line for ordeal list and reports'),
+    summary: text('one-line description for ordeal list and reports'),
     compose: {
       description: 'the Compose file, a list of files to merge, or the content of such a file',
-      oneOf: [{ type: 'string', minLength: 1 }, texts('merged in this order'), { type: 'object' }],
+      oneOf: [
+        { type: 'string', minLength: 1 },
+        texts('Compose files, merged in this order'),
+        { type: 'object' },
+      ],
     },
     without: texts('services to leave out, together with every dependency on them'),
-    nodes: texts('the services that are nodes; absent: those of which there are several'),
+    nodes: texts('services to inject faults into; default: the replicated services'),
     clientServices: texts('the services among the nodes that clients use; default: all'),
     peers: {
       ...{ type: 'array', items: { type: 'integer', minimum: 1, maximum: 65_535 }, minItems: 1 },
       description:
-        'ports that other nodes use; clients use one by default only if there is no other',
+        'ports for traffic between nodes; by default, clients use one only if there is no other port',
     },
-    roles: texts('what status can tell of; faults can be aimed at them'),
+    roles: texts('roles that the status request can report; faults can target them'),
     ready: {
       type: 'object',
-      description: 'a request that every node answers well once it serves',
+      description: 'readiness check: a request that succeeds once the node is ready',
       additionalProperties: false,
       required: ['http'],
-      properties: { http: text('a path: /healthz'), port: port('where; absent: the first port') },
+      properties: {
+        http: text('request path, such as /healthz'),
+        port: port('port number or name; default: the first port'),
+      },
     },
     status: {
       type: 'object',
-      description: 'a request that tells how a node is',
+      description: 'a request that returns the status of a node',
       additionalProperties: false,
       required: ['http', 'role'],
       properties: {
-        http: text('a path: /status'),
-        port: port('where; absent: the first port'),
-        role: path('where the role is in the answer: $.role'),
-        leader: path('where the leader is, by the name of its node: $.leader'),
+        http: text('request path, such as /status'),
+        port: port('port number or name; default: the first port'),
+        role: path('JSON path of the role in the response, such as $.role'),
+        leader: path("JSON path of the leader's node name in the response, such as $.leader"),
       },
     },
     statusTimeoutMs: {
@@ -81,17 +91,19 @@ const system: JsonObject = {
     },
     clock: {
       type: 'object',
-      description: 'a request that tells the time by the clock of a node, which can then be skewed',
+      description: 'a request that returns the time on a node; enables clock faults',
       additionalProperties: false,
       required: ['http', 'value'],
       properties: {
-        http: text('a path: /time'),
-        port: port('where; absent: the first port'),
-        value: path('where it is in the answer, as milliseconds since 1970 or by RFC 3339: $.now'),
+        http: text('request path, such as /time'),
+        port: port('port number or name; default: the first port'),
+        value: path(
+          'JSON path of the time (Unix milliseconds or RFC 3339) in the response, such as $.now',
+        ),
       },
     },
     client: {
-      description: 'how to ask it: by a client that comes with Ordeal, by HTTP, or by a program',
+      description: 'the client: the name of a bundled client, an HTTP mapping, or a program',
       oneOf: [
         { type: 'string', minLength: 1 },
         {
@@ -103,28 +115,32 @@ const system: JsonObject = {
     },
     actions: actionsSchema,
     checks: checksSchema,
-    workloads: texts('what is asked of it; the first is the usual one'),
-    options: { type: 'array', items: option, description: 'settings that clients are given' },
-    nemesis: texts('the faults of a run that names none'),
+    workloads: texts('supported workloads; the first is the default'),
+    options: { type: 'array', items: option, description: 'options that are passed to clients' },
+    nemesis: texts('default fault kinds, used without --nemesis'),
     faultSchedule: {
       enum: ['overlapping', 'sequential'],
-      description: 'whether generated faults take turns; default: sequential for an application',
+      description: 'whether generated faults may overlap; default: sequential for an application',
     },
-    progress: { enum: ['majority', 'all'], description: 'how many nodes suffice to serve' },
+    progress: {
+      enum: ['majority', 'all'],
+      description: 'how many nodes the system needs to make progress',
+    },
     metrics: {
       type: 'object',
-      description: 'where each node serves its metrics as Prometheus reads them',
+      description: 'the Prometheus metrics endpoint of each node',
       additionalProperties: false,
       required: ['port'],
       properties: {
-        port: port('where'),
-        path: text('absent: /metrics'),
-        only: texts('what the names begin with of those that are wanted'),
+        port: port('port number or name'),
+        path: text('request path; default: /metrics'),
+        only: texts('name prefixes of the metrics to collect'),
       },
     },
     alerts: {
       type: 'object',
-      description: 'rules by name, for ordeal observe: no-leader: min(has_leader) < 1 for 2s',
+      description:
+        'alert rules for ordeal observe, by name, such as no-leader: min(has_leader) < 1 for 2s',
       additionalProperties: { type: 'string', minLength: 1 },
     },
   },
@@ -133,14 +149,14 @@ const system: JsonObject = {
 export const configSchema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   title: 'ordeal.yaml',
-  description: 'systems to be tested by Ordeal',
+  description: 'the systems that Ordeal tests',
   type: 'object',
   additionalProperties: false,
   required: ['systems'],
   properties: {
     systems: {
       type: 'object',
-      description: 'by name: lower-case letters, digits and hyphens',
+      description: 'systems by name; a name has lower-case letters, digits and hyphens',
       minProperties: 1,
       additionalProperties: system,
     },
