@@ -53,7 +53,7 @@ const system: JsonObject = {
       ],
     },
     without: texts('services to leave out, together with every dependency on them'),
-    nodes: texts('services to inject faults into; default: the replicated services'),
+    nodes: texts('services to inject faults into; default: inferred from the Compose file'),
     clientServices: texts('the services among the nodes that clients use; default: all'),
     peers: {
       ...{ type: 'array', items: { type: 'integer', minimum: 1, maximum: 65_535 }, minItems: 1 },
