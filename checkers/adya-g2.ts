@@ -10,7 +10,10 @@ import type { History, Op } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { opNames } from './op-names.ts';
 
-/** Statistics: how many keys there are, and of how many more than one insert succeeded. */
+/**
+ * Checks for Adya's G2 anomaly. Statistics: the number of keys, and of keys on which more than one
+ * insert succeeded.
+ */
 export const adyaG2Checker: Checker = {
   name: 'adya-g2',
   promise:

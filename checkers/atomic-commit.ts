@@ -23,12 +23,18 @@ import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } fro
 import { type OpNames, opNames } from './op-names.ts';
 
 /**
- * Operations: `transact` of `{id, participants}`; `read` that returns `{participant: [id…]}`, of
- * one moment; `inspect` that returns `{participant, applied: [id…], decisions: {id: 'committed' |
- * 'aborted' | 'in-doubt'}}`. Finds split-decision, lost-commit, revived-abort, partial-effect,
- * in-doubt, applied-twice, unapplied-decision and unrequested-effect. Statistics: how many
- * transactions ended how, how many reads and inspections there were. Details: `{transaction,
- * outcome, participants: [{participant, applied, decision}]}`, as last inspected; null is unknown.
+ * Checks that distributed transactions commit atomically.
+ *
+ * Operations: `transact` takes `{id, participants}`; `read` returns a snapshot
+ * `{participant: [id…]}`; `inspect` returns `{participant, applied: [id…], decisions: {id:
+ * 'committed' | 'aborted' | 'in-doubt'}}`.
+ *
+ * Finds split-decision, lost-commit, revived-abort, partial-effect, in-doubt, applied-twice,
+ * unapplied-decision and unrequested-effect.
+ *
+ * Statistics: the number of transactions by outcome, of reads and of inspections. Details:
+ * `{transaction, outcome, participants: [{participant, applied, decision}]}` as last inspected,
+ * with null for unknown values.
  */
 export const atomicCommitChecker: Checker = {
   name: 'atomic-commit',

@@ -10,21 +10,23 @@ import { wronglyRefused } from './bank-refusals.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
-/** What is known of the accounts beforehand. */
+/** The expected accounts and balances. */
 export interface BankOptions {
-  /** The accounts there are; those of the first read unless given. */
+  /** The account names. Default: those in the first read. */
   readonly accounts?: readonly string[];
-  /** The sum of all balances; that of the first read unless given. */
+  /** The sum of all balances. Default: the sum in the first read. */
   readonly total?: number;
-  /** Whether a balance may be below zero. */
+  /** Whether a balance may be negative. */
   readonly allowNegative?: boolean;
 }
 
 /**
- * Operations: `read` returns all balances of one moment, `{account: balance}`; a `transfer` of
- * `{from, to, amount, opening}` is refused only where the account does not hold the amount.
- * Statistics: how many reads there were and how many were wrong in which way, and the total.
- * Counterpart: jepsen.tests.bank.
+ * Checks that transfers preserve the total balance. Counterpart: jepsen.tests.bank.
+ *
+ * Operations: `read` returns a snapshot `{account: balance}`; `transfer` takes
+ * `{from, to, amount, opening}` and may be refused only for insufficient funds.
+ *
+ * Statistics: the number of reads, the number of wrong reads by kind, and the total.
  */
 export function bankChecker(options: BankOptions = {}): Checker {
   return {

@@ -13,9 +13,10 @@ import { groupBy } from './group-by.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
 /**
- * Operations: `read-init`, `write` of 1, 2 … and `read`, with `position` and `link`, in the order
- * in which they completed; each key by itself. Statistics: `registers`, `operations`. Counterpart:
- * jepsen.tests.causal.
+ * Checks causal consistency, separately for each key. Counterpart: jepsen.tests.causal.
+ *
+ * Operations, in completion order: `read-init`, `write` of 1, 2 … and `read`, each with `position`
+ * and `link`. Statistics: `registers`, `operations`.
  */
 export const causalRegisterChecker: Checker = {
   name: 'causal-register',

@@ -10,9 +10,11 @@ import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } fro
 import { opNames } from './op-names.ts';
 
 /**
- * Operations: `write` of a unique value, `read` that returns all values written so far. Statistics:
- * `errors`, one per bad read, with what it was missing and how many writes it had to show.
- * Counterpart: jepsen.tests.causal-reverse.
+ * Checks that a read never sees a write without the writes that preceded it. Counterpart:
+ * jepsen.tests.causal-reverse.
+ *
+ * Operations: `write` takes a unique value; `read` returns all values written so far. Statistics:
+ * `errors`, one per wrong read, with the missing writes and the number of expected writes.
  */
 export const causalReverseChecker: Checker = {
   name: 'causal-reverse',

@@ -4,26 +4,26 @@
 import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 
-/** `unknown` is never rounded to `valid`. */
+/** The outcome of a check. `unknown` means inconclusive, and is never treated as `valid`. */
 export type Verdict = 'valid' | 'invalid' | 'unknown';
 
-/** One broken promise, small enough to be read by a person. */
+/** One violation, small enough for a person to read. */
 export interface Anomaly {
-  /** Stable name in the field's words: `nonlinearizable`, `G-single`, `lost-update` … */
+  /** A stable, standard name, such as `nonlinearizable`, `G-single` or `lost-update`. */
   readonly kind: string;
-  /** One sentence that is true and says what happened. */
+  /** One sentence that describes what happened. */
   readonly summary: string;
-  /** The independent object it happened to, where there is one. */
+  /** The key of the affected object, if there is one. */
   readonly key?: string;
-  /** `index` of the history events involved, ascending. */
+  /** The `index` of each history event involved, in ascending order. */
   readonly ops: readonly number[];
-  /** Everything else a report may draw; the checker documents the shape. */
+  /** Additional data for reports. Each checker documents its format. */
   readonly details?: Json;
 }
 
 /**
- * In the statistics of a check that a malformed operation made `unknown`: the `index` of that
- * operation, so that who knows the file can name the line.
+ * The name of a statistic that is set when a malformed operation makes a check `unknown`. Its value
+ * is the `index` of that operation, so that callers can report the source line.
  */
 export const MALFORMED_OPERATION = 'malformed-operation';
 
@@ -41,61 +41,58 @@ export interface OverTime {
   readonly lines: Readonly<Record<string, readonly (number | null)[]>>;
 }
 
-/** What a checker says of a history. */
+/** The result of checking a history. */
 export type CheckResult =
   | { readonly verdict: 'valid'; readonly statistics?: Json }
   | {
       readonly verdict: 'invalid';
-      /** At least one, the most telling first. */
+      /** At least one anomaly, the most informative first. */
       readonly anomalies: readonly Anomaly[];
       readonly statistics?: Json;
     }
   | {
       readonly verdict: 'unknown';
-      /** Why it could not be decided, and what was. */
+      /** Why the check was inconclusive, and what it did establish. */
       readonly reason: string;
       readonly statistics?: Json;
     };
 
-/** Limits on one check; past them the result is `unknown`. */
+/** Resource limits for one check. If one is exceeded, the result is `unknown`. */
 export interface CheckBudget {
-  /** Milliseconds of wall time. */
+  /** The wall-clock time limit, in milliseconds. */
   readonly timeMsMax: number;
-  /** Bytes the check may hold. */
+  /** The memory limit, in bytes. */
   readonly memoryBytesMax: number;
-  /** Monotonic milliseconds; passed in, because a checker reads no clock of its own. */
+  /** Returns monotonic time in milliseconds. Checkers read no other clock. */
   readonly now: () => number;
   /** Stops the check early; the result is then `unknown`. */
   readonly signal?: AbortSignal;
 }
 
-/** The first event after which no continuation of the run can be right. */
+/** The first event after which no continuation of the history can be valid. */
 export interface OnlineViolation {
   /** `index` of the event. */
   readonly index: number;
-  /** The independent object it happened to, where there is one. */
+  /** The key of the affected object, if there is one. */
   readonly key?: string;
 }
 
-/** A checker at work while a run goes on. What it reports is certain; what it passes is not. */
+/** An incremental check during a run. It reports only definite violations, but may miss some. */
 export interface OnlineCheck {
-  /** Takes the next event of the run. Null: nothing wrong so far. */
+  /** Processes the next event. Returns null if no violation has been found so far. */
   push(op: Op): OnlineViolation | null;
-  /** The run's time is now this, in nanoseconds; nothing has happened since the last event. */
+  /** Advances the run's time to `time` nanoseconds without a new event. */
   advance(time: number): OnlineViolation | null;
 }
 
-/** A pure function from a history to a result, with a name. */
+/** A named, pure function from a history to a result. */
 export interface Checker {
-  /** Name in results and signatures: `linearizable`, `stats` … */
+  /** The name used in results and signatures, such as `linearizable` or `stats`. */
   readonly name: string;
-  /**
-   * What it holds a system to, in one sentence: what a user may rely on. Null where it measures and
-   * never objects.
-   */
+  /** The guarantee that it checks, in one sentence. Null if it only collects statistics. */
   readonly promise: string | null;
-  /** Must not throw on any history; the runner turns what it throws into `unknown`. */
+  /** Checks a history. Must not throw; if it does, the runner reports `unknown`. */
   check(history: History, budget: CheckBudget): CheckResult | Promise<CheckResult>;
-  /** Absent where the checker needs the whole history. */
+  /** Creates an incremental check. Omit it if the checker needs the whole history. */
   readonly online?: () => OnlineCheck;
 }

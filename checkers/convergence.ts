@@ -12,9 +12,11 @@ import { opNames } from './op-names.ts';
 const NAMED_MAX = 5;
 
 /**
- * Operations: `read` that returns all elements, and any other that adds its value. Finds
- * `not-converged`: an element was known, and a client whose last read began after that does not see
- * it. Statistics: elements that were known, and clients that read in the end.
+ * Checks that all clients eventually see every known element.
+ *
+ * Operations: `read` returns all elements; any other operation adds its value. Finds
+ * `not-converged`: a client's last read began after an element was known, but lacks it. Statistics:
+ * the number of known elements, and of clients with a final read.
  */
 export const convergenceChecker: Checker = {
   name: 'convergence',

@@ -10,9 +10,10 @@ import { failedCalls } from './failed-calls.ts';
 import { opNames } from './op-names.ts';
 
 /**
- * Operations: `add` of a number, `read` of the total. Statistics: `reads`, each `[least,
- * read, most]` in the order of completion, and `errors`, the wrong ones. Counterpart:
- * jepsen.checker/counter.
+ * Checks that each read of a counter is within bounds. Counterpart: jepsen.checker/counter.
+ *
+ * Operations: `add` takes a number; `read` returns the total. Statistics: `reads`, each
+ * `[lower, value, upper]` in completion order, and `errors`, the reads that are out of bounds.
  */
 export const counterChecker: Checker = {
   name: 'counter',

@@ -24,10 +24,12 @@ interface Queue {
 }
 
 /**
- * Operations: `enqueue` of an element that is enqueued once; `dequeue`, which returns one, or null
- * where there is none. Finds `lost-element`, `delivered-twice` and `unexpected-element`. An element
- * is missed only where its queue was found empty in the end. Statistics: how many elements were
- * put in, came out, and may have come out unseen.
+ * Checks that a queue delivers each element exactly once.
+ *
+ * Operations: `enqueue` takes a unique element; `dequeue` returns an element, or null if the queue
+ * is empty. Finds `lost-element`, `delivered-twice` and `unexpected-element`. An element counts as
+ * lost only if its queue was empty at the end. Statistics: the number of elements enqueued,
+ * dequeued, and possibly dequeued without a response.
  */
 export const deliveryChecker: Checker = {
   name: 'delivery',

@@ -13,19 +13,18 @@ import type { History, Op } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { type Grant, ownerOf, readLockHistory } from './lock-grants.ts';
 
-/** What a lock promises of its queue. */
+/** The fairness guarantee of a lock's queue. */
 export interface FairnessOptions {
-  /**
-   * How often one may be overtaken; null where nothing is promised, and the figures are all there
-   * is.
-   */
+  /** How often a waiter may be overtaken. If null, the checker only collects statistics. */
   readonly overtakenMax: number | null;
 }
 
 /**
- * Operations: `enqueue`, `await` and `release` of a lock, each of `{owner}`. Finds `overtaken`.
- * Statistics: how many waited, how many were overtaken, how often at most, and on average; the
- * longest wait that ended well, in milliseconds.
+ * Checks that a lock is granted in queue order.
+ *
+ * Operations: `enqueue`, `await` and `release`, each with `{owner}`. Finds `overtaken`. Statistics:
+ * the number of waiters and of overtaken waiters, the maximum and mean number of overtakes, and the
+ * longest successful wait in milliseconds.
  */
 export function fairnessChecker({ overtakenMax }: FairnessOptions): Checker {
   return {

@@ -23,10 +23,12 @@ import { type Grant, readLockHistory } from './lock-grants.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
 /**
- * Operations: `acquire`, `extend`, `enqueue`, `await` and `release` of a lock by `{owner}`, which
- * return `{token}`; `write` of `{token, value}` and `read` of what the lock protects. Finds
- * `token-reused`, `token-not-grown`, `older-token-accepted`, `lost-write`, `unwritten-value`.
- * Statistics: how many grants, protected writes and reads were looked at.
+ * Checks a lock's fencing tokens.
+ *
+ * Operations: `acquire`, `extend`, `enqueue`, `await` and `release` take `{owner}` and return
+ * `{token}`; `write` of `{token, value}` and `read` access the protected resource. Finds
+ * `token-reused`, `token-not-grown`, `older-token-accepted`, `lost-write` and `unwritten-value`.
+ * Statistics: the number of grants, protected writes and reads checked.
  */
 export const fencingChecker: Checker = {
   name: 'fencing',

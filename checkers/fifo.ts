@@ -19,8 +19,10 @@ import { fifoQueue } from './linearizable/models/queue.ts';
 const judge = linearizable({ model: fifoQueue(), allowEmpty: true });
 
 /**
- * Operations: `enqueue` of an element that is enqueued once; `dequeue`, which returns one, or null
- * where there is none. Finds `nonlinearizable`. Statistics: those of the linearizability checker.
+ * Checks that each key is a linearizable FIFO queue.
+ *
+ * Operations: `enqueue` takes a unique element; `dequeue` returns an element, or null if the queue
+ * is empty. Finds `nonlinearizable`. Statistics: those of the linearizability checker.
  */
 export const fifoChecker: Checker = independentKeys({
   name: judge.name,

@@ -13,9 +13,11 @@ export function possibleCounts(certain: number, open: readonly number[]): Readon
 }
 
 /**
- * Operations: `add` of a number, `read` of the total. Finds `wrong-count`: the last read of a
- * client, begun after all adds were over, is no sum of what was added. Statistics: the certain sum,
- * how many adds are open, and the final reads.
+ * Checks the final value of an eventually consistent counter.
+ *
+ * Operations: `add` takes a number; `read` returns the total. Finds `wrong-count`: a client's last
+ * read began after all adds ended, but is not a possible sum of them. Statistics: the definite sum,
+ * the number of indeterminate adds, and the final reads.
  */
 export const finalCountChecker: Checker = {
   name: 'final-count',

@@ -39,11 +39,14 @@ interface Consumer {
 }
 
 /**
- * Operations: `send` of a message to a key, which returns its offset; `assign` of `{keys, from}`,
- * from where they were committed or from their start, which returns `{[key]: committed offset or
- * null}`; `subscribe` to keys that are shared with all who do; `poll`, which returns `{[key]:
- * [[offset, message] …]}` and commits what the poll before it had returned. Statistics: messages
- * that were sent, and that were polled.
+ * Checks Kafka-style logs. Operations:
+ * - `send` appends a message to a key and returns its offset.
+ * - `assign` takes `{keys, from}`, to read from the committed offsets or from the start. It
+ * returns `{[key]: committed offset or null}`.
+ * - `subscribe` shares keys with all other subscribers.
+ * - `poll` returns `{[key]: [[offset, message] …]}` and commits the previous poll's result.
+ *
+ * Statistics: the number of messages sent and polled.
  */
 export const kafkaChecker: Checker = {
   name: 'kafka',

@@ -10,9 +10,11 @@ import { type Grant, leaseNsOf, readLockHistory, type Span } from './lock-grants
 const SHOWN_MAX = 10;
 
 /**
- * Operations: `acquire`, `await`, `extend` and `release` of a lock by `{owner}`, which return
- * `{leaseMs}`. Finds `overlapping-leases`. Statistics: how many leases could be proven, for how
- * long, how many overlap.
+ * Checks that the leases on a lock do not overlap.
+ *
+ * Operations: `acquire`, `await`, `extend` and `release` take `{owner}` and return `{leaseMs}`.
+ * Finds `overlapping-leases`. Statistics: the number of proven leases, their duration, and the
+ * number of overlaps.
  */
 export const leaseExclusionChecker: Checker = {
   name: 'lease-exclusion',

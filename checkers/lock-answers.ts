@@ -26,9 +26,11 @@ import {
 const SHOWN_MAX = 10;
 
 /**
- * Operations: `acquire`, `enqueue`, `await`, `extend`, `release` of a lock by `{owner}`, which may
- * return `{token, leaseMs}`, and `holder`. Finds `refused-to-holder`, `refused-though-free`,
- * `other-token`. Statistics: how many refusals were looked at.
+ * Checks that a lock's responses are consistent with its state.
+ *
+ * Operations: `holder`; and `acquire`, `enqueue`, `await`, `extend` and `release`, which take
+ * `{owner}` and may return `{token, leaseMs}`. Finds `refused-to-holder`, `refused-though-free` and
+ * `other-token`. Statistics: the number of refusals checked.
  */
 export const lockAnswersChecker: Checker = {
   name: 'lock-answers',

@@ -12,7 +12,7 @@ import { type OpNames, opNames } from './op-names.ts';
 
 /** How the keys are grouped. */
 export interface LongForkOptions {
-  /** Keys per group; as many as the first read has unless given. */
+  /** Keys per group. Default: the number of keys in the first read. */
   readonly groupSize?: number;
 }
 
@@ -23,9 +23,11 @@ interface GroupRead {
 }
 
 /**
- * Operations: `write` of `[['w', key, value]]`, each key once; `read` of all keys of one group,
- * `[['r', key, value | null] …]`. Statistics: how many reads there were, how many saw nothing
- * (early) or everything (late), and the forks. Counterpart: jepsen.tests.long-fork.
+ * Checks for the long fork anomaly. Counterpart: jepsen.tests.long-fork.
+ *
+ * Operations: `write` of `[['w', key, value]]`, once per key; `read` of all keys in one group,
+ * `[['r', key, value | null] …]`. Statistics: the number of reads, of reads that saw nothing
+ * (early) or everything (late), and the forks.
  */
 export function longForkChecker(options: LongForkOptions): Checker {
   return {

@@ -23,10 +23,11 @@ import {
 } from './lock-grants.ts';
 
 /**
- * Operations: `acquire`, `enqueue`, `await`, `extend`, `release` by `{owner}`, which may return
- * `{token, leaseMs}`, and `holder`. Finds `mutual-exclusion`. Statistics: those of the
- * linearizability checker, and how many leases may have run out. Counterpart: the mutexes of
- * jepsen's hazelcast tests.
+ * Checks mutual exclusion. Counterpart: the mutexes in Jepsen's Hazelcast tests.
+ *
+ * Operations: `holder`; and `acquire`, `enqueue`, `await`, `extend` and `release`, which take
+ * `{owner}` and may return `{token, leaseMs}`. Finds `mutual-exclusion`. Statistics: those of the
+ * linearizability checker, and the number of leases that may have expired.
  */
 export const mutexChecker: Checker = {
   name: 'mutex',

@@ -27,9 +27,11 @@ interface Hold {
 }
 
 /**
- * Operations: `acquire` by `{owner, permits}`, where `permits` is how many the semaphore has, and
- * `release` by `{owner}`; `acquire` may return `{leaseMs}`. Finds `too-many-holders`, once for a
- * key. Statistics: how many holds are certain, and how many there were at once at most.
+ * Checks that a semaphore never has more holders than permits.
+ *
+ * Operations: `acquire` takes `{owner, permits}`, where `permits` is the semaphore's capacity, and
+ * may return `{leaseMs}`; `release` takes `{owner}`. Finds `too-many-holders`, once per key.
+ * Statistics: the number of definite holds, and the maximum number of concurrent holds.
  */
 export const permitsChecker: Checker = {
   name: 'permits',

@@ -12,8 +12,9 @@ import { failedCalls } from './failed-calls.ts';
 import { opNames } from './op-names.ts';
 
 /**
- * Operations: `enqueue` of a value, `dequeue` that returns one. Finds values that nobody put in and
- * values that came out twice. Counterpart: jepsen.checker/queue.
+ * Finds values that were dequeued twice or never enqueued. Counterpart: jepsen.checker/queue.
+ *
+ * Operations: `enqueue` takes a value; `dequeue` returns one.
  */
 export const queueChecker: Checker = {
   name: 'queue',

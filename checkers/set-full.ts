@@ -14,9 +14,9 @@ import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } fro
 import { type FailedCalls, failedCalls } from './failed-calls.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
-/** What is promised of when an element shows. */
+/** When an added element must become visible. */
 export interface SetFullOptions {
-  /** A known element must show in every read that begins afterwards, not only in the end. */
+  /** A known element must appear in every later read, not only eventually. */
   readonly linearizable: boolean;
 }
 
@@ -37,8 +37,10 @@ type Fate =
   | { readonly outcome: 'never-read' };
 
 /**
- * Operations: `add` of a value, `read` that returns all values, at any time. Statistics: Jepsen's
- * counts, lists and latencies (milliseconds by quantile). Counterpart: jepsen.checker/set-full.
+ * Checks every read of a set. Counterpart: jepsen.checker/set-full.
+ *
+ * Operations: `add` takes a value; `read` returns all values, at any time. Statistics: Jepsen's
+ * counts, lists and latencies (milliseconds by quantile).
  */
 export function setFullChecker(options: SetFullOptions): Checker {
   return {

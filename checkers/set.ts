@@ -10,9 +10,10 @@ import { failedCalls } from './failed-calls.ts';
 import { opNames } from './op-names.ts';
 
 /**
- * Operations: `add` of a value, `read` that returns all values; the last ok read decides.
- * Counterpart: jepsen.checker/set. Statistics: how many were attempted, acknowledged, ok, lost,
- * recovered and unexpected, as Jepsen counts them.
+ * Checks a set against its last successful read. Counterpart: jepsen.checker/set.
+ *
+ * Operations: `add` takes a value; `read` returns all values. Statistics: the number of attempted,
+ * acknowledged, ok, lost, recovered and unexpected values, as Jepsen counts them.
  */
 export const setChecker: Checker = {
   name: 'set',

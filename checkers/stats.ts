@@ -14,8 +14,9 @@ import { type RecordedFault, recordedFaults } from './fault-windows.ts';
 import { type Ending, Tally } from './tally.ts';
 
 /**
- * Statistics: `{overall, byF: {[f]}, faults: [{id, kind, fromMs, untilMs, …}], outside}`, each with
- * the fields of a `Tally`. `untilMs` is null for a fault that the history does not see healed.
+ * Collects operation statistics: `{overall, byF: {[f]}, faults: [{id, kind, fromMs, untilMs, …}],
+ * outside}`, each with the fields of a `Tally`. `untilMs` is null for a fault that is not healed
+ * within the history.
  */
 export const statsChecker: Checker = {
   name: 'stats',

@@ -12,8 +12,9 @@ import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { failedCalls } from './failed-calls.ts';
 
 /**
- * Operations: `enqueue` of a value, `dequeue` that returns one, `drain` that returns a list. Finds
- * values that were lost and values that nobody put in. Counterpart: jepsen.checker/total-queue.
+ * Finds values that were lost or never enqueued. Counterpart: jepsen.checker/total-queue.
+ *
+ * Operations: `enqueue` takes a value; `dequeue` returns one; `drain` returns a list.
  */
 export const totalQueueChecker: Checker = {
   name: 'total-queue',

@@ -7,8 +7,10 @@ import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { opNames } from './op-names.ts';
 
 /**
- * Operation: `generate`, which returns an id. Statistics: how many were asked for, given out and
- * given out twice; the smallest and largest. Counterpart: jepsen.checker/unique-ids.
+ * Checks that generated ids are unique. Counterpart: jepsen.checker/unique-ids.
+ *
+ * Operation: `generate` returns an id. Statistics: the number of ids requested, issued and
+ * duplicated, and the smallest and largest id.
  */
 export const uniqueIdsChecker: Checker = {
   name: 'unique-ids',

@@ -37,10 +37,12 @@ interface Log {
 }
 
 /**
- * Operations: `write` of a value that is written once; `watch` from a place (null: the start) that
- * returns `{events: [value…], next: place}`. Finds `lost-event`, `repeated-event`,
- * `reordered-event` and `unwritten-event`, the first of each key. Statistics: how many writes there
- * were, and of how many watchers were told.
+ * Checks that watchers receive every write once and in order.
+ *
+ * Operations: `write` takes a unique value; `watch` takes a position (null for the start) and
+ * returns `{events: [value…], next: place}`. Finds the first `lost-event`, `repeated-event`,
+ * `reordered-event` or `unwritten-event` of each key. Statistics: the number of writes, and of
+ * writes delivered to watchers.
  */
 export const watchChecker: Checker = {
   name: 'watch',

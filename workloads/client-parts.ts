@@ -3,47 +3,46 @@
 
 import type { Answer, Call } from '../src/system/outcome.ts';
 
-/** What a lock tells of itself when it is granted or extended: `{}` where it has neither. */
+/** The result of acquiring or extending a lock: `{}` if it has no token and no lease. */
 export interface Grant {
-  /** Grows with every grant of the lock: what makes writes under an older grant known as such. */
+  /** A fencing token that increases with every grant, so that stale writes can be detected. */
   readonly token?: number;
-  /** How long the grant lasts from now on, unless it is extended. */
+  /** The remaining duration of the lease, unless it is extended. */
   readonly leaseMs?: number;
 }
 
-/** A request for a lock. Its name is used for this one request, and never again. */
+/** Identifies a lock request. Each request has a unique owner name. */
 export interface LockOwner {
   readonly owner: string;
 }
 
-/** A request for a lock that may have to wait. */
+/** A lock request that may have to wait. */
 export interface LockRequest extends LockOwner {
-  /** Wait for one's turn, for as long as the call lasts; else be refused where the lock is held. */
+  /** If true, wait for the lock until the call times out. If false, fail if the lock is held. */
   readonly wait: boolean;
 }
 
-/** A request for one permit of a semaphore, or its return. */
+/** A request to acquire or release one permit of a semaphore. */
 export interface PermitOwner extends LockOwner {
   /** How many permits the semaphore has. */
   readonly permits: number;
 }
 
-/** Where a watch may go on: a revision, an offset, a token; whatever the system has. */
+/** The position from which a watch resumes, such as a revision, an offset or a token. */
 export type Place = number | string;
 
-/** A list or a register to be read. */
+/** A read of a list or a register. */
 export type Read = readonly ['r', key: string, null];
-/** A list to be appended to. */
+/** An append to a list. */
 export type Append = readonly ['append', key: string, element: number];
-/** A register to be written. */
+/** A write to a register. */
 export type Write = readonly ['w', key: string, value: number];
 
 /** Transactions that read and write registers. */
 export interface RegisterTransactions {
   /**
-   * Does all of it in one transaction, in this order, and gives it back with what the reads found
-   * in place of their null: the value of the key, null where it has none. `fail` where it was
-   * rolled back.
+   * Executes the operations in order, in one transaction. Returns them with each read's null
+   * replaced by the key's value (null if unset). Returns `fail` if the transaction rolled back.
    */
   txn(
     operations: readonly (Read | Write)[],
@@ -51,21 +50,21 @@ export interface RegisterTransactions {
   ): Answer<readonly (readonly ['r', key: string, value: number | null] | Write)[]>;
 }
 
-/** Registers that are only read and written. */
+/** Registers that support only reads and writes. */
 export interface PlainRegisters {
-  /** The value that the client's node holds, null where the key has none. */
+  /** Returns the value on the client's node, or null if the key is unset. */
   read(key: string, call: Call): Answer<number | null>;
   write(key: string, value: number, call: Call): Answer<void>;
 }
 
-/** Queues; an element is put into one once. */
+/** Queues. Each element is enqueued only once. */
 export interface Queues {
   enqueue(key: string, element: number, call: Call): Answer<void>;
-  /** Takes an element out; null where the queue is empty. */
+  /** Removes and returns an element, or returns null if the queue is empty. */
   dequeue(key: string, call: Call): Answer<number | null>;
 }
 
-/** A counter to which any node adds, and on which all come to agree. */
+/** An eventually consistent counter that any node can add to. */
 export interface SharedCounter {
   add(amount: number, call: Call): Answer<void>;
   read(call: Call): Answer<number>;

@@ -23,15 +23,15 @@ import type { FileOperations } from './file-operations.ts';
 import type { Jobs } from './job-types.ts';
 import type { OperationShape } from './workload.ts';
 
-/** By workload: the functions of its clients. */
+/** The functions that a client implements for each workload. */
 export interface WorkloadClients {
   register: {
-    /** The value of the key; null where it has none. */
+    /** Returns the key's value, or null if it is unset. */
     read(key: string, call: Call): Answer<number | null>;
     write(key: string, value: number, call: Call): Answer<void>;
     /**
-     * Sets the key to `to` if it holds `from` (null: if it has no value), at one stroke. Else
-     * `fail('precondition')`. Without this function it is left out.
+     * Atomically sets the key to `to` if its value is `from` (null means unset). Otherwise returns
+     * `fail('precondition')`. If this function is omitted, the workload skips compare-and-set.
      */
     cas?(key: string, change: readonly [from: number | null, to: number], call: Call): Answer<void>;
   };
@@ -42,8 +42,8 @@ export interface WorkloadClients {
 
   caching: PlainRegisters & {
     /**
-     * Each fetch of the key's value from behind the caches: for whom, and when, in milliseconds on
-     * one clock for each of them. For one there are not two within `leaseMs`.
+     * Lists each fetch of the key from the backing store: who fetched it, and when, in milliseconds
+     * on one clock per fetcher. Fetches by the same fetcher must be at least `leaseMs` apart.
      */
     fetches?(
       key: string,
@@ -55,75 +55,75 @@ export interface WorkloadClients {
   };
 
   searching: {
-    /** Logs a line of the source that has the key among its words. */
+    /** Logs a line from `source` that contains the key as a word. */
     log(
       key: string,
       line: { readonly source: string; readonly id: number },
       call: Call,
     ): Answer<void>;
-    /** Deletes it, whether or not it is there yet. */
+    /** Deletes the line, even if it has not arrived yet. */
     delete(
       key: string,
       line: { readonly source: string; readonly id: number },
       call: Call,
     ): Answer<void>;
-    /** The lines with this word; those of one source in the order in which they were logged. */
+    /** Returns the lines that contain this word, with each source's lines in logging order. */
     search(key: string, call: Call): Answer<readonly (readonly [source: string, id: number])[]>;
   };
 
   rebalancing: PlainRegisters & {
-    /** Has a node join that the number draws, and gives its name; `fail` where none can. */
+    /** Adds a node selected by `draw` and returns its name, or `fail` if none can join. */
     join(draw: number, call: Call): Answer<string>;
-    /** Has a node leave that the number draws, and gives its name; `fail` where none can. */
+    /** Removes a node selected by `draw` and returns its name, or `fail` if none can leave. */
     leave(draw: number, call: Call): Answer<string>;
-    /** Who keeps what, as the client's node knows it; `version` grows with every change. */
+    /** Returns key ownership as the client's node sees it. Every change increases `version`. */
     owners(call: Call): Answer<{
       readonly version: number;
-      /** Ranges of keys are still on their way to these owners. */
+      /** Whether key ranges are still being transferred to these owners. */
       readonly isMoving: boolean;
-      /** By range of keys the nodes that keep it. */
+      /** For each key range, the nodes that store it. */
       readonly owners: readonly (readonly string[])[];
-      /** Ranges that a node may have; absent where nothing is promised. */
+      /** The maximum number of ranges per node. Omit it if there is no such guarantee. */
       readonly most?: number;
     }>;
   };
 
   balancing: {
-    /** Gives the number back, and who has done it; `fail` where nobody did. */
+    /** Returns the number and the node that handled it, or `fail` if no node did. */
     request(number: number, call: Call): Answer<{ readonly value: number; readonly by: string }>;
-    /** Has a node that the number draws take no more requests, and gives its name. */
+    /** Stops sending requests to a node selected by `draw`, and returns its name. */
     drain?(draw: number, call: Call): Answer<string>;
-    /** Has it take requests again. */
+    /** Resumes sending requests to a drained node. */
     restore?(draw: number, call: Call): Answer<string>;
-    /** What a balancer has done since it started; what is absent is not judged. */
+    /** Returns a balancer's counters since it started. Omitted fields are not checked. */
     tally?(call: Call): Answer<{
-      /** Other than that of any balancer that counts from zero. */
+      /** Identifies this incarnation of the balancer. It must change when the counters reset. */
       readonly life: string;
       readonly requests?: number;
       readonly retries?: number;
-      /** Retries that are allowed: so many for 100 requests, and so many more. */
+      /** The retry budget: `percent` retries per 100 requests, plus `reserve`. */
       readonly percent?: number;
       readonly reserve?: number;
-      /** Shares are right to less than one turn, or as right as chance has it. */
+      /** `exact`: each share is off by less than one request. `drawn`: shares are random. */
       readonly fairness?: 'exact' | 'drawn' | null;
-      /** By node how often it was chosen, and how often it should have been. */
+      /** For each node, how often it was chosen and how often it should have been. */
       readonly shares?: Readonly<Record<string, readonly [chosen: number, fair: number]>>;
-      /** The same, since there were other nodes to choose from. */
+      /** Like `shares`, but since the set of eligible nodes last changed. */
       readonly sharesSinceChange?: Readonly<
         Record<string, readonly [chosen: number, fair: number]>
       >;
-      /** By node how many requests it has not answered yet. */
+      /** For each node, the number of outstanding requests. */
       readonly open?: Readonly<Record<string, number>>;
-      /** By node how many it says that it has to do. */
+      /** For each node, the number of waiting requests that the node itself reports. */
       readonly waiting?: Readonly<Record<string, number>>;
     }>;
   };
 
   'list-append': {
     /**
-     * Does all of it in one transaction, in this order, and gives it back with what the reads found
-     * in place of their null: all elements of the list in their order, null where there is none.
-     * `fail` where it was rolled back.
+     * Executes the operations in order, in one transaction. Returns them with each read's null
+     * replaced by the list's elements in order (null if there is no list). Returns `fail` if the
+     * transaction rolled back.
      */
     txn(
       operations: readonly (Read | Append)[],
@@ -137,17 +137,17 @@ export interface WorkloadClients {
 
   bank: {
     /**
-     * The balance of each of these accounts, all of one moment. An account that was never touched
-     * holds `opening`.
+     * Returns the balances of these accounts from one snapshot. An untouched account has the
+     * balance `opening`.
      */
     read(
       request: { readonly accounts: readonly string[]; readonly opening: number },
       call: Call,
     ): Answer<Readonly<Record<string, number>>>;
     /**
-     * Moves the amount in one transaction. With `opening`, which every account held in the
-     * beginning, balances must not fall below zero: `fail` where there is not enough. Without it
-     * they may, and all accounts began with 10.
+     * Transfers the amount in one transaction. If `opening` is set, it is every account's initial
+     * balance, and a transfer with insufficient funds must return `fail`. Otherwise accounts start
+     * at 10 and may become negative.
      */
     transfer(
       request: {
@@ -161,17 +161,17 @@ export interface WorkloadClients {
   };
 
   'atomic-commit': {
-    /** Leaves the id at each of the participants, in one transaction; `fail` where it aborted. */
+    /** Stores the id at each participant in one transaction. Returns `fail` if it aborted. */
     transact(
       request: { readonly id: string; readonly participants: readonly string[] },
       call: Call,
     ): Answer<void>;
-    /** By participant the ids that are there, all of one moment. */
+    /** Returns the ids stored at each participant, from one snapshot. */
     read(
       request: { readonly participants: readonly string[] },
       call: Call,
     ): Answer<Readonly<Record<string, readonly string[]>>>;
-    /** What one participant holds, and what it remembers of transactions, by id. */
+    /** Returns one participant's data and its record of each transaction, by id. */
     inspect(
       request: { readonly participant: string },
       call: Call,
@@ -183,12 +183,12 @@ export interface WorkloadClients {
   };
 
   saga: {
-    /** Accepts an order for amounts at several places, each of which begins with 50. */
+    /** Accepts an order for amounts at several places. Each place starts with 50. */
     order(
       request: { readonly id: string; readonly takes: Readonly<Record<string, number>> },
       call: Call,
     ): Answer<void>;
-    /** What is left at a place, and what was taken for which order, of one moment. */
+    /** Returns, from one snapshot, the amount left at a place and what each order took. */
     look(
       request: { readonly place: string },
       call: Call,
@@ -197,38 +197,38 @@ export interface WorkloadClients {
       readonly left: number;
       readonly taken: Readonly<Record<string, number>>;
     }>;
-    /** How each order has ended. */
+    /** Returns the outcome of each order. */
     outcomes(call: Call): Answer<Readonly<Record<string, 'open' | 'completed' | 'cancelled'>>>;
   };
 
   jobs: Jobs;
 
   lock: {
-    /** `fail('held')` where the lock is held by another one, still or all the time. */
+    /** Acquires the lock. Returns `fail('held')` if another owner holds it, even after any wait. */
     acquire(key: string, request: LockRequest, call: Call): Answer<Grant>;
-    /** Makes the grant last longer; `fail` where it is no longer the owner's. */
+    /** Extends the lease. Returns `fail` if the owner no longer holds the lock. */
     extend?(key: string, request: LockOwner, call: Call): Answer<Grant>;
-    /** Gives the lock back; `fail` where it is not the owner's. */
+    /** Releases the lock. Returns `fail` if the owner does not hold it. */
     release(key: string, request: LockOwner, call: Call): Answer<void>;
-    /** Who holds the lock; null where nobody does. */
+    /** Returns the current holder, or null if the lock is free. */
     holder?(key: string, call: Call): Answer<LockOwner | null>;
   };
 
   'fenced-register': {
-    /** `fail('held')` where the lock is held by another one, still or all the time. */
+    /** Acquires the lock. Returns `fail('held')` if another owner holds it, even after any wait. */
     acquire(
       key: string,
       request: LockRequest,
       call: Call,
     ): Answer<Grant & { readonly token: number }>;
     release(key: string, request: LockOwner, call: Call): Answer<void>;
-    /** Writes to what the lock protects; `fail` where a newer token was seen there. */
+    /** Writes to the protected resource. Returns `fail` if it has seen a newer token. */
     write(
       key: string,
       request: { readonly token: number; readonly value: string },
       call: Call,
     ): Answer<void>;
-    /** What was written last, and under which token; null where nothing was. */
+    /** Returns the last value written and its token, or null if nothing was written. */
     read(
       key: string,
       call: Call,
@@ -236,21 +236,21 @@ export interface WorkloadClients {
   };
 
   'lock-queue': {
-    /** Queues up for the lock, and returns at once. */
+    /** Joins the lock's queue and returns immediately. */
     enqueue(key: string, request: LockOwner, call: Call): Answer<void>;
-    /** Waits until the lock is the owner's; `fail('queued')` where it still is not. */
+    /** Waits until the owner holds the lock. Returns `fail('queued')` if it is still waiting. */
     await(key: string, request: LockOwner, call: Call): Answer<Grant>;
     release(key: string, request: LockOwner, call: Call): Answer<void>;
   };
 
   lease: {
-    /** `fail('held')` where the lock is held by another one, still or all the time. */
+    /** Acquires the lock. Returns `fail('held')` if another owner holds it, even after any wait. */
     acquire(
       key: string,
       request: LockRequest,
       call: Call,
     ): Answer<Grant & { readonly leaseMs: number }>;
-    /** Makes the lease begin anew; `fail` where it has run out. */
+    /** Renews the lease. Returns `fail` if it has expired. */
     extend(
       key: string,
       request: LockOwner,
@@ -266,9 +266,9 @@ export interface WorkloadClients {
   };
 
   counter: {
-    /** Adds 1 to 5. */
+    /** Adds an amount from 1 to 5. */
     add(key: string, amount: number, call: Call): Answer<void>;
-    /** A counter to which nothing was added is 0. */
+    /** Returns the total. A new counter is 0. */
     read(key: string, call: Call): Answer<number>;
   };
 
@@ -279,28 +279,28 @@ export interface WorkloadClients {
   /** First in, first out. */
   queue: Queues;
 
-  /** In any order. */
+  /** Elements may be dequeued in any order. */
   'total-queue': Queues;
 
   append: {
     append(key: string, element: number, call: Call): Answer<void>;
-    /** All elements of the list in their order; empty or null where there is none. */
+    /** Returns the list's elements in order. Returns an empty list or null if there are none. */
     read(key: string, call: Call): Answer<readonly number[] | null>;
   };
 
   semaphore: {
-    /** Takes one permit; `fail('held')` where all are taken, still or all the time. */
+    /** Acquires one permit. Returns `fail('held')` if all are taken, even after any wait. */
     acquire(key: string, request: LockRequest & PermitOwner, call: Call): Answer<Grant>;
-    /** Gives the permit back; `fail` where the owner has none. */
+    /** Releases the permit. Returns `fail` if the owner has none. */
     release(key: string, request: PermitOwner, call: Call): Answer<void>;
   };
 
   watch: {
     write(key: string, value: number, call: Call): Answer<void>;
     /**
-     * The values that were written since `place` (null: since the start), every one of them and in
-     * order, and where to go on: a later call gets that as its place. Waits until there are any;
-     * where none come in time, `events` is empty.
+     * Returns every value written since `place` (null means the start), in order, and the position
+     * that the next call resumes from. Waits for at least one value; if none arrives in time,
+     * `events` is empty.
      */
     watch(
       key: string,
@@ -310,14 +310,14 @@ export interface WorkloadClients {
   };
 
   echo: {
-    /** Gives the same back. */
+    /** Returns the message unchanged. */
     echo(message: { readonly text: string }, call: Call): Answer<{ readonly text: string }>;
   };
 
   broadcast: {
-    /** Tells it to one node; all others have to hear of it. */
+    /** Sends the message to one node, which must propagate it to all others. */
     broadcast(message: number, call: Call): Answer<void>;
-    /** All messages that the node has heard of, in any order. */
+    /** Returns all messages that the node has received, in any order. */
     read(call: Call): Answer<readonly number[]>;
   };
 
@@ -327,31 +327,31 @@ export interface WorkloadClients {
     read(call: Call): Answer<readonly number[]>;
   };
 
-  /** What is added is never below 0. */
+  /** A grow-only counter: amounts are never negative. */
   'g-counter': SharedCounter;
 
   'pn-counter': SharedCounter;
 
-  /** Each client is a producer, and a consumer that is a group of its own. */
+  /** Each client is both a producer and a consumer with its own consumer group. */
   kafka: {
-    /** Gives the offset of the message. */
+    /** Appends the message and returns its offset. */
     send(key: string, message: number, call: Call): Answer<number>;
     /**
-     * What `poll` goes through from now on, and from where: behind what was committed, or from the
-     * start. Gives the offset that was committed last for each key, null where there is none.
+     * Sets the logs that `poll` reads, starting after the committed offsets or at the beginning.
+     * Returns the last committed offset of each key, or null for a key that has none.
      */
     assign(
       request: { readonly keys: readonly string[]; readonly from: 'committed' | 'start' },
       call: Call,
     ): Answer<Readonly<Record<string, number | null>>>;
     /**
-     * Shares these logs with all others who have subscribed: `poll` goes through those that fall to
-     * it, and goes on where the others are done.
+     * Shares these logs with all other subscribers. `poll` then reads the logs assigned to this
+     * client, resuming where the other subscribers stopped.
      */
     subscribe?(keys: readonly string[], call: Call): Answer<void>;
     /**
-     * Commits the last offsets that the poll before it gave, then gives what comes next; nothing
-     * where there is nothing new, or nothing was assigned.
+     * Commits the last offsets returned by the previous poll, then returns the next messages. The
+     * result is empty if there are no new messages or no assigned logs.
      */
     poll(
       call: Call,

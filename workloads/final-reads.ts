@@ -45,18 +45,12 @@ interface Outstanding extends Attempt {
   readonly process: Process;
 }
 
-/**
- * One successful `read` of every key, as many at once as processes are free, each key again until
- * it is read.
- */
+/** Reads every key, in parallel on the free processes, retrying each read until it succeeds. */
 export function finalReads(keys: readonly string[]): Generator {
   return finalOperations(keys.map((key) => ({ f: 'read', key })));
 }
 
-/**
- * Each of `templates` once with success, as many at once as processes are free, each again until it
- * is `ok`.
- */
+/** Performs each template, in parallel on the free processes, retrying each until it is `ok`. */
 export function finalOperations(templates: readonly OpTemplate[]): Generator {
   return finalErrands(templates.map(untilOk));
 }

@@ -2,19 +2,19 @@
 
 import type { Answer, Call } from '../src/system/outcome.ts';
 
-/** Jobs over words or numbers, which are accepted first and done later. */
+/** Asynchronous jobs that count words or sort numbers. */
 export interface Jobs {
-  /** Accepts a job, once, however often it comes; `fail` where it is refused. */
+  /** Accepts a job. Submitting it again has no effect. Returns `fail` if it is rejected. */
   submit(
     job: {
       readonly id: string;
       readonly kind: 'word-count' | 'sort';
-      /** A word among numbers, or a number among words: the job has to fail. */
+      /** The job must fail if its input mixes words and numbers. */
       readonly input: readonly (readonly (string | number)[])[];
     },
     call: Call,
   ): Answer<void>;
-  /** What came of it: `[word, count]` in any order, or all numbers in theirs. */
+  /** Returns the job's state and output: `[word, count]` pairs in any order, or sorted numbers. */
   result(
     job: { readonly id: string },
     call: Call,

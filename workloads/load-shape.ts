@@ -2,17 +2,17 @@
 
 import type { Random } from '../src/base/random.ts';
 
-/** Plain JSON, part of what decides a run; what is absent is as usual. */
+/** The load pattern of a run, as plain JSON. Omitted fields use their defaults. */
 export interface LoadShape {
-  /** Operations come about ten at a time, with silence in between. */
+  /** Operations arrive in bursts of about ten, with pauses in between. */
   readonly bursts?: true;
-  /** Each client waits for its answer and thinks, whatever the others do; no bursts then. */
+  /** Each client independently waits for its response, then pauses. Disables `bursts`. */
   readonly closedLoop?: true;
-  /** 1: all keys alike; 2: of five keys the first is drawn 45 times in a hundred. */
+  /** 1 selects keys uniformly. With 2, the first of five keys is selected 45% of the time. */
   readonly keySkew?: number;
-  /** Of 100 operations, or parts of transactions, so many are reads. */
+  /** The percentage of operations, or of operations within transactions, that are reads. */
   readonly readPercent?: number;
-  /** The most operations in one transaction. */
+  /** The maximum number of operations in one transaction. */
   readonly txnLengthMax?: number;
 }
 

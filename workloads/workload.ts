@@ -7,90 +7,87 @@ import type { Random } from '../src/base/random.ts';
 import type { Generator } from '../src/generator/generator.ts';
 import type { LoadShape } from './load-shape.ts';
 
-/**
- * What a run may ask of its workload beyond the load; a workload names those that mean something to
- * it.
- */
+/** Run settings for workloads, other than load. Each workload lists the ones that it supports. */
 export interface WorkloadSettings {
-  /** Consistency models that must hold, all of them; the workload's own unless given. */
+  /** The consistency models that must all hold. The default depends on the workload. */
   readonly consistency?: readonly string[];
-  /** Accounts may be below zero. */
+  /** Allows negative account balances. */
   readonly negativeBalances?: boolean;
-  /** Elements may come out of a queue more than once. */
+  /** Allows a queue to deliver an element more than once. */
   readonly atLeastOnce?: boolean;
-  /** How long ago a value may have been replaced that is read; milliseconds. */
+  /** How long after a value was overwritten a read may still return it, in milliseconds. */
   readonly maxStaleness?: number;
-  /** How many later versions of it there may be. */
+  /** How many versions a read may lag behind the latest. */
   readonly maxVersionsBehind?: number;
 }
 
-/** What a run wants of its workload. */
+/** The options that a run passes to its workload. */
 export interface WorkloadOptions {
   readonly random: Random;
   readonly concurrency: number;
   /** Operations on one key before it is retired. */
   readonly operationsPerKeyMax: number;
-  /** Keys in use at one time. */
+  /** The number of keys in use at one time. */
   readonly keys: number;
-  /** The system's own settings for this run: what is promised may depend on them. */
+  /** The values of the system's options in this run. Its guarantees may depend on them. */
   readonly systemOptions: JsonObject;
   readonly settings?: WorkloadSettings;
   readonly shape?: LoadShape;
 }
 
-/** One run's worth of a workload. */
+/** An instance of a workload for one run. */
 export interface WorkloadRun {
-  /** The main phase, with no pace and no end: the run adds rate and time limit. */
+  /** The main phase: unpaced and infinite. The run applies the rate and the time limit. */
   readonly generator: Generator;
-  /** Asked after everything is healed; finite. Null where the workload needs no final reads. */
+  /** Creates a finite generator to run after all faults heal. Null if there are no final reads. */
   readonly final: (() => Generator) | null;
-  /** How long the final reads may take, in milliseconds; default: 20,000. */
+  /** The time limit for the final reads, in milliseconds. Default: 20,000. */
   readonly finalTimeoutMs?: number;
   readonly checkers: readonly Checker[];
-  /** Kinds of operation (`f`) of which at least one must succeed, or the run shows nothing. */
+  /** Operation names (`f`) of which at least one must succeed, or the run is inconclusive. */
   readonly required: readonly string[];
 }
 
 /** The code of the `fail` with which an operation is answered that a client does not have. */
 export const NOT_OFFERED = 'not-offered';
 
-/** An operation that a workload asks for: what it gives a client, and what it wants back. */
+/** Describes one operation of a workload: its arguments and its expected result. */
 export interface OperationShape {
-  /** A few words, lower case: `adds an element`. */
+  /** A short lower-case description, such as `adds an element`. */
   readonly summary: string;
-  /** Whether it concerns one key. */
+  /** Whether the operation takes a key. */
   readonly key: boolean;
   /**
-   * What the invocation's value is, in words; null where it has none. One of several parts begins
-   * with their names, `{owner, wait}`, by which clients by mapping know them.
+   * Describes the invocation's value; null if it has none. For a value with several parts, start
+   * with their names, such as `{owner, wait}`. HTTP mappings refer to the parts by these names.
    */
   readonly takes: string | null;
-  /** What an `ok` must carry, in words; null: nothing, the value that was asked for is recorded. */
+  /** Describes the result of an `ok`. Null if it has none: the invocation's value is recorded. */
   readonly gives: string | null;
-  /** Whether an answer can be that at all; a client that gives another ends the run. */
+  /** Whether a result is well-formed. A client that returns a malformed result aborts the run. */
   readonly fits?: (value: Json) => boolean;
-  /** It has no effect: one that failed or got no answer is a `fail`, never an `info`. */
+  /** The operation has no side effects, so an error or timeout is a `fail`, never an `info`. */
   readonly idempotent?: boolean;
-  /** When a `fail` is a regular answer, in words. */
+  /** Describes when `fail` is an expected result. */
   readonly refused?: string;
-  /** A client may lack it: it is answered by a `fail` with the code `not-offered`, and left out. */
+  /** Clients may omit it. It then fails with the code `not-offered` and is skipped. */
   readonly optional?: boolean;
 }
 
-/** What clients ask for, and the checkers that judge the answers. */
+/** Generates the operations that clients perform, and provides the checkers for their results. */
 export interface Workload {
   readonly name: string;
-  /** One line. */
+  /** A one-line description. */
   readonly summary: string;
-  /** What a system promises that it is for; goes on after "it promises that". */
+  /** The guarantee under test, worded to follow "it promises that". */
   readonly promise: string;
-  /** The run performs its operations by itself, so every system can serve it. */
+  /** The run performs the operations itself, so every system supports this workload. */
   readonly needsNoClient?: true;
-  /** Nodes can serve it without a word to each other, so that none need be cut off either. */
+  /** Nodes can serve it without communicating, so faults need not block any of their messages. */
   readonly servedAlone?: true;
-  /** By `f`: every operation that its clients may be asked for, in the end too. */
+  /** Every operation that clients may receive, including in the final phase, keyed by `f`. */
   readonly operations: Readonly<Record<string, OperationShape>>;
-  /** The settings that mean something to it. */
+  /** The settings that this workload supports. */
   readonly settings?: readonly (keyof WorkloadSettings)[];
   create(options: WorkloadOptions): WorkloadRun;
 }

@@ -75,7 +75,7 @@ export function impliedAnomalies(kind: string): ReadonlySet<string> {
   return reached;
 }
 
-/** Every name a caller may ask for. */
+/** Returns every anomaly name that the options accept. */
 export function anomalyNames(): readonly string[] {
   return Object.keys(IMPLIES_DIRECTLY);
 }

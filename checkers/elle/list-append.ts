@@ -34,10 +34,12 @@ import { type Case, NO_VERSION_ORDER, Verdicts } from './verdicts.ts';
 import { judgesOf } from './why/judges.ts';
 
 /**
- * Judges a history of transactions: operations `txn` whose value is a list of `['append', key,
- * value]` and `['r', key, list | null]`. Linear in the number of elements read; but where a value
- * was appended to a key several times, every way to say whose append was read is tried. A malformed
- * history is `unknown`; options that name no model or anomaly throw RangeError.
+ * Checks a history of list-append transactions: `txn` operations whose value is a list of
+ * `['append', key, value]` and `['r', key, list | null]`.
+ *
+ * Time is linear in the number of elements read. If a value was appended to a key more than once,
+ * every assignment of reads to those appends is tried. A malformed history gives `unknown`. An
+ * unknown model or anomaly name throws RangeError.
  */
 export function checkListAppend(
   history: History,
@@ -122,7 +124,7 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
   return judge(findings, demanded, demanded.order, vacuous(table), statistics, verdicts);
 }
 
-/** The check as a checker. */
+/** Wraps `checkListAppend` as a `Checker`. */
 export function listAppendChecker(options: TransactionCheckOptions = {}): Checker {
   demandsOf(options);
   return {

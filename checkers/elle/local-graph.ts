@@ -36,8 +36,8 @@ export interface RealTimeOrder {
 }
 
 /**
- * Which pairs in real time make an edge. `any`: all of them, so that cycles are as short as can be.
- * `immediate`: only those without a transaction between them, as Elle has it.
+ * Which pairs of transactions get a real-time edge. `any`: all ordered pairs, which gives the
+ * shortest cycles. `immediate`: only pairs with no transaction between them, as in Elle.
  */
 export type RealTimeEdges = 'any' | 'immediate';
 

@@ -303,7 +303,7 @@ export const MODELS = {
   },
 } as const satisfies Record<string, ModelRecord>;
 
-/** A consistency model by its usual name. */
+/** The standard name of a consistency model. */
 export type Model = keyof typeof MODELS;
 
 /** Other names, Adya's among them. */

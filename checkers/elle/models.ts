@@ -9,7 +9,7 @@ export type { Model } from './model-table.ts';
 /** Every model, weakest first. */
 export const modelNames: readonly Model[] = Object.keys(MODELS) as Model[];
 
-/** The model of that name or alias, or undefined when there is none. */
+/** Returns the model with this name or alias, or undefined if there is none. */
 export function modelNamed(name: string): Model | undefined {
   if (Object.hasOwn(MODELS, name)) return name as Model;
   return Object.hasOwn(ALIASES, name) ? ALIASES[name] : undefined;

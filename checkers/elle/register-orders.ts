@@ -21,15 +21,13 @@ import { FAIL, OK, recordedMops, type TransactionTable } from './transactions.ts
 
 /** What may be assumed about the order of versions. */
 export interface RegisterAssumptions {
-  /**
-   * A transaction that reads a key and then writes it puts its value right after the one it read.
-   */
+  /** A transaction that reads a key and then writes it creates the next version of that key. */
   readonly writesFollowReads?: boolean;
-  /** Each process sees each key move forward only. */
+  /** Each process sees the versions of each key in order. */
   readonly sequentialKeys?: boolean;
-  /** Each key by itself is linearizable. */
+  /** Each key is linearizable on its own. */
   readonly linearizableKeys?: boolean;
-  /** The position of transactions in the order of all writes, by the index of their completion. */
+  /** Each transaction's position in the total write order, keyed by its completion's index. */
   readonly transactionOrder?: { readonly [index: string]: number };
 }
 

@@ -35,7 +35,7 @@ export function impliedAssumptions(
   };
 }
 
-/** Like checkRwRegister, with the assumptions that the demanded models imply. */
+/** Like `checkRwRegister`, with the assumptions that the required models imply. */
 export function checkRegisterModels(
   history: History,
   options: Omit<RegisterCheckOptions, keyof RegisterAssumptions> = {},
@@ -63,7 +63,7 @@ export function checkRegisterModels(
   };
 }
 
-/** The check as a checker. */
+/** Wraps `checkRegisterModels` as a `Checker`. */
 export function registerModelsChecker(
   options: Omit<RegisterCheckOptions, keyof RegisterAssumptions> = {},
 ): Checker {

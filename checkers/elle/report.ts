@@ -20,7 +20,7 @@ import {
 } from './models.ts';
 import type { Deciding, ModelStanding } from './standing.ts';
 
-/** What must hold, and what the check may cost. */
+/** The required guarantees and the resource limits of a transaction check. */
 export interface TransactionCheckOptions {
   /**
    * Models that must hold, by name or PL alias; strict-serializable unless `anomalies` is given.
@@ -28,41 +28,38 @@ export interface TransactionCheckOptions {
   readonly consistency?: readonly string[];
   /** Anomalies that must not occur, beyond those the models forbid. */
   readonly anomalies?: readonly string[];
-  /**
-   * Which pairs in real time make an edge; `any` unless told otherwise, which gives the shortest
-   * cycles.
-   */
+  /** Which pairs get a real-time edge. Default: `any`, which gives the shortest cycles. */
   readonly realTimeEdges?: RealTimeEdges;
-  /** Whether to say of every model how it stands, not only of those that must hold. */
+  /** Whether to report on every consistency model, not only the required ones. */
   readonly everyModel?: boolean;
-  /** Past its time, or when its signal fires, the verdict is `unknown`. */
+  /** If the time limit is exceeded or the signal aborts, the verdict is `unknown`. */
   readonly budget?: CheckBudget;
 }
 
-/** What was found, whatever the verdict. */
+/** The findings of a transaction check, regardless of the verdict. */
 export interface TransactionFindings {
-  /** Described anomalies that the options forbid; at most 16 of a kind. */
+  /** Anomalies that the options forbid, with descriptions. At most 16 of each kind. */
   readonly anomalies: readonly Anomaly[];
-  /** Described anomalies that were found and are allowed. */
+  /** Anomalies that were found but are allowed, with descriptions. */
   readonly allowed: readonly Anomaly[];
   /** How many of each kind were found, forbidden or not. */
   readonly counts: { readonly [kind: string]: number };
-  /** The weakest models that are ruled out, by all that was found. */
+  /** The weakest models that the findings rule out. */
   readonly not: readonly Model[];
-  /** The stronger models that are ruled out with them. */
+  /** The stronger models that are ruled out as a consequence. */
   readonly alsoNot: readonly Model[];
   /** Models that were examined and may hold. */
   readonly mayHold: readonly Model[];
   /**
-   * Models that were neither ruled out nor examined, because they need an order that was not looked
-   * at.
+   * Models that were neither ruled out nor examined, because they depend on an order that was not
+   * analyzed.
    */
   readonly notExamined: readonly Model[];
-  /** How each model stands, weakest first. */
+  /** The result for each model, weakest first. */
   readonly standings: readonly ModelStanding[];
-  /** The models that hold and that no other model that holds implies. */
+  /** The strongest models that hold: no other model that holds implies them. */
   readonly strongest: readonly Model[];
-  /** The models that do not hold, by what was found or decided, and that imply no other of them. */
+  /** The weakest models that do not hold, as shown by an anomaly or a decision procedure. */
   readonly refuted: readonly Model[];
   readonly statistics: { readonly [name: string]: number };
 }

@@ -52,22 +52,23 @@ import {
 import { type Case, NO_VERSION_ORDER, Verdicts } from './verdicts.ts';
 import { type Judges, judgesOf } from './why/judges.ts';
 
-/** What must hold of registers, and what may be assumed of them. */
+/** The required guarantees and the allowed assumptions for register transactions. */
 export interface RegisterCheckOptions extends TransactionCheckOptions, RegisterAssumptions {
-  /** The value, besides null, that every register has before its first write; it may be written. */
+  /** The value, besides null, of every register before its first write. It may also be written. */
   readonly initialValue?: Json;
   /**
-   * A read of a value that nobody wrote is an anomaly, `garbage-read`, unless this is `allowed`,
-   * because the registers held values before the history began.
+   * By default, reading a value that was never written is the anomaly `garbage-read`. Use `allowed`
+   * if the registers had values before the history began.
    */
   readonly unwrittenReads?: 'anomaly' | 'allowed';
 }
 
 /**
- * Judges a history of transactions: operations `txn` whose value is a list of `['w', key, value]`
- * and `['r', key, value | null]`, where null is the initial state. Where several transactions write
- * a value to a key, a read may have seen any of them. A malformed history is `unknown`; options
- * that name no model or anomaly throw RangeError.
+ * Checks a history of register transactions: `txn` operations whose value is a list of
+ * `['w', key, value]` and `['r', key, value | null]`, where null is the initial state.
+ *
+ * If several transactions write the same value to a key, a read may have seen any of them. A
+ * malformed history gives `unknown`. An unknown model or anomaly name throws RangeError.
  */
 export function checkRwRegister(
   history: History,
@@ -176,7 +177,7 @@ function countReads({ mops, outcome }: TransactionTable): number {
   return count;
 }
 
-/** The check as a checker. */
+/** Wraps `checkRwRegister` as a `Checker`. */
 export function rwRegisterChecker(options: RegisterCheckOptions = {}): Checker {
   demandsOf(options);
   return {

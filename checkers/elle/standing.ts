@@ -6,7 +6,7 @@ import type { TransactionKind } from './micro-ops.ts';
 import type { Model } from './models.ts';
 import type { TransactionTable } from './transactions.ts';
 
-/** What one reading of a history says of one model. */
+/** The result for one consistency model. */
 export type ModelStanding =
   | { readonly model: Model; readonly standing: 'holds' }
   /** `by` is the kind of an anomaly that was found. */

@@ -16,58 +16,56 @@ import type { Model } from './model.ts';
 import { decideHistory, type PortfolioResult } from './portfolio.ts';
 import { decideInThreads } from './workers.ts';
 
-/** Limits and wishes; everything may be left out. */
+/** Limits and options for a linearizability check. All are optional. */
 export interface CheckOptions {
-  /** Milliseconds of wall time; needs `now`. Default: no limit. */
+  /** The wall-clock time limit, in milliseconds. Requires `now`. Default: no limit. */
   readonly timeMsMax?: number;
-  /** Monotonic milliseconds; the checker reads no clock of its own. */
+  /** Returns monotonic time in milliseconds. The checker reads no other clock. */
   readonly now?: () => number;
-  /** Bytes that the search may hold. Default: 2 GiB. */
+  /** The memory limit for the search, in bytes. Default: 2 GiB. */
   readonly memoryBytesMax?: number;
   /**
-   * Configurations that may be looked at. What else takes as long, such as what a model is asked,
-   * counts as one too. Default: no limit.
+   * The maximum number of configurations to explore. Work of similar cost, such as a call to the
+   * model, also counts as one. Default: no limit.
    */
   readonly configurationsMax?: number;
   /** Ends the check; the result is then `unknown`. */
   readonly signal?: AbortSignal;
   /**
-   * An empty history is an error unless it is expected; where recorded histories are judged, one in
-   * which nothing succeeded is `unknown`. Default: false.
+   * Accepts an empty history. Otherwise an empty history is an error, and a recorded history
+   * without a successful operation is `unknown`. Default: false.
    */
   readonly allowEmpty?: boolean;
-  /** Give an order of operations that explains a valid history. Default: false. */
+  /** Returns a linearization for a valid history. Default: false. */
   readonly witness?: boolean;
   /**
-   * Threads for what takes long, when the model has a recipe. Default: 0, the calling thread only.
+   * Worker threads for expensive checks, if the model has a `recipe`. Default: 0, which uses only
+   * the calling thread.
    */
   readonly jobs?: number;
-  /** Procedures to use. Default: all. */
+  /** The decision procedures to use. Default: all. */
   readonly methods?: readonly Method[];
 }
 
-/** What there was to decide, and how it was decided. */
+/** The size of a check, and the procedures that it used. */
 export interface CheckStatistics {
   readonly operations: number;
-  /** Parts that were decided each by itself: usually one for each key. */
+  /** The number of independently checked partitions, usually one per key. */
   readonly partitions: number;
   /** How many partitions each procedure decided. */
   readonly methods: Readonly<Partial<Record<Method, number>>>;
-  /** Configurations that were looked at; 0 where no search was needed. */
+  /** The number of configurations explored; 0 if no search was needed. */
   readonly configurations: number;
 }
 
 /**
- * What is decided of a history. Operations are named by their row: row n is the n-th to be called,
- * from 0, and `operationsAt` tells which that is.
+ * The result of a linearizability check. Operations are identified by row: their position in call
+ * order, from 0. Use `operationsAt` to look them up.
  */
 export type LinearizabilityResult =
   | {
       readonly verdict: 'valid';
-      /**
-       * By partition: rows in an order that explains them; absent where the procedure that decided
-       * has none.
-       */
+      /** A linearization of each partition, as rows. Absent if the procedure produces none. */
       readonly witness?: readonly { readonly key?: Json; readonly rows?: readonly number[] }[];
       readonly statistics: CheckStatistics;
     }
@@ -77,9 +75,9 @@ export type LinearizabilityResult =
       readonly key?: Json;
       /** Rows of the partition. */
       readonly rows: Int32Array;
-      /** Rows that contradict one another, where the procedure that decided names them. */
+      /** Rows that contradict one another, if the decision procedure identifies them. */
       readonly conflict: readonly number[];
-      /** Why they do; empty where there are none. */
+      /** Why the rows in `conflict` contradict one another. Empty if there are none. */
       readonly reason: string;
       /**
        * Row whose return ends the shortest prefix that is not linearizable; -1 where it is not
@@ -91,11 +89,11 @@ export type LinearizabilityResult =
   | {
       readonly verdict: 'unknown';
       readonly reason: StopReason;
-      /** Partitions that are decided (all valid) and all there are. */
+      /** The number of partitions decided (all valid), and the total number. */
       readonly decided: number;
       /**
-       * Undecided partitions that were begun, and the line (or event) of the return up to which
-       * each is valid.
+       * Partitions that were started but not decided, each with the line (or event index) of the
+       * return up to which it is valid.
        */
       readonly undecided: readonly { readonly key?: Json; readonly validUpToLine: number }[];
       readonly statistics: CheckStatistics;

@@ -30,21 +30,21 @@ import { OnlineLinearizability, type OnlineStatus } from './online/online.ts';
  */
 const OPS_MAX = 16;
 
-/** What a history is judged by. */
+/** Options for the `linearizable` checker. */
 export interface LinearizableOptions<State> {
-  /** The object that it is to be a history of. */
+  /** The sequential specification to check the history against. */
   readonly model: Model<State>;
-  /** An empty history is `unknown` unless it is expected. Default: false. */
+  /** Accepts an empty history, which is otherwise `unknown`. Default: false. */
   readonly allowEmpty?: boolean;
-  /** Threads for what takes long, where the model has a recipe. Default: 2. */
+  /** Worker threads for expensive checks, if the model has a `recipe`. Default: 2. */
   readonly jobs?: number;
 }
 
 const JOBS = 2;
 
 /**
- * A checker named `linearizable`. Malformed histories and models that throw give `unknown`, with
- * the reason.
+ * Creates a checker named `linearizable`. A malformed history or a model that throws gives
+ * `unknown`, with the reason.
  */
 export function linearizable<State>(options: LinearizableOptions<State>): Checker {
   return {

@@ -1,8 +1,8 @@
 // What is decided of a partition, by what, and within which limits.
 
 /**
- * Why a check ended before everything was decided. `methods`: none of the procedures that were
- * allowed can. `nothing-completed`: there was nothing to decide.
+ * Why a check stopped early. `methods`: none of the allowed procedures can decide the history.
+ * `nothing-completed`: there was nothing to check.
  */
 export type StopReason =
   | 'time'

@@ -15,33 +15,32 @@ export interface Operation {
   readonly key: Json | undefined;
   /** The argument; `[from, to]` for a compare-and-set. */
   readonly input: Json | undefined;
-  /** What the client was told; `undefined` with `info` and `refused`. */
+  /** The result that the client received; `undefined` for `info` and `refused`. */
   readonly output: Json | undefined;
   readonly outcome: OperationOutcome;
 }
 
 /**
- * An object with sequential behaviour. `State` is any value but `undefined`, is never changed in
- * place, and two states are the same state exactly when `identify` gives the same string.
+ * The sequential specification of an object. `State` may be any value except `undefined`, and must
+ * never be mutated. Two states are equal exactly when `identify` returns the same string.
  */
 export interface Model<State> {
   readonly name: string;
   /** The state before the first operation. */
   initial(): State;
   /**
-   * The state after `operation` takes effect in `state`, or `undefined` when it could not have
-   * ended as it did. With `info` the output is not known: any output will do. That it may never
-   * take effect is not the model's concern.
+   * Returns the state after `operation` takes effect in `state`, or `undefined` if its result is
+   * impossible in that state. For `info`, the output is unknown, so accept any output. The checker
+   * handles the case in which the operation never takes effect.
    */
   step(state: State, operation: Operation): State | undefined;
   /** A string that is equal for equal states only. Default: the JSON text of the state. */
   identify?(state: State): string;
-  /** Operations with different partitions never meet in one state. Default: the operation's key. */
+  /** Operations in different partitions share no state. Default: the operation's key. */
   partition?(operation: Operation): Json | undefined;
   /**
-   * True for an operation that, in every state in which it is possible, leaves the state as it is.
-   * Such an operation is taken as soon as it is possible, which never excludes a linearization.
-   * Default: never.
+   * True if the operation never changes the state. The search applies such an operation as early as
+   * possible, which never excludes a linearization. Default: false.
    */
   observes?(operation: Operation): boolean;
   /**
@@ -49,37 +48,30 @@ export interface Model<State> {
    * Default: equal f, input, output and outcome.
    */
   effect?(operation: Operation): string;
-  /**
-   * True when `refused` operations say something about the state; otherwise they are dropped, as in
-   * Jepsen.
-   */
+  /** True if `refused` operations constrain the state. Otherwise they are dropped, as in Jepsen. */
   readonly strict?: boolean;
   /**
-   * What is wrong with the shape of `operation` (an unknown `f`, a value of the wrong type), or
-   * `undefined`.
+   * Returns an error message if `operation` is malformed (an unknown `f`, or a value of the wrong
+   * type), and `undefined` otherwise.
    */
   complaint?(operation: Operation): string | undefined;
   /**
-   * A model that gives the same verdict for a partition in which these are the operations, but has
-   * fewer states: ones that no operation there can tell apart may be one. Default: the model
-   * itself.
+   * Returns a model with fewer states that gives the same verdict for a partition with these
+   * operations. It may merge states that they cannot distinguish. Default: the model itself.
    */
   specialize?(operations: readonly Operation[]): Model<State>;
   describeOperation?(operation: Operation): string;
   describeState?(state: State): string;
   /**
-   * How another thread makes this model again: a name and options of `modelNamed`. Without it one
-   * thread decides.
+   * The `modelNamed` arguments that recreate this model in a worker thread. Without them, the check
+   * is single-threaded.
    */
   readonly recipe?: { readonly name: string; readonly options: Json };
-  /**
-   * How the model's values may be read by a polynomial decision procedure; the search needs none of
-   * it.
-   */
+  /** Enables a polynomial-time decision procedure for this model. The search does not need it. */
   readonly shape?: ModelShape;
 }
 
-/** Names a family of models for which a decision procedure exists that needs no search. */
+/** A family of models that has a decision procedure without search. */
 export type ModelShape =
   | { readonly kind: 'register'; readonly initial: Json; readonly cas: boolean }
   | { readonly kind: 'kv'; readonly absent: string | null }
@@ -91,10 +83,7 @@ export type ModelShape =
   | { readonly kind: 'log' }
   | { readonly kind: 'counter'; readonly initial: number };
 
-/**
- * A model whose functions threw. `line` is the source line (or event index) of the operation it was
- * given.
- */
+/** Thrown when a model's function throws. `line` is the operation's source line or event index. */
 export class ModelError extends Error {
   readonly code = 'model-threw';
   readonly line: number;

@@ -8,9 +8,9 @@ import type { SessionModel } from './commit-order.ts';
 export type { SessionModel } from './commit-order.ts';
 
 /**
- * Judges register transactions; processes are the sessions. Reads of aborted, intermediate or
- * unwritten values are invalid under every model; that there is no order to commit in is the
- * anomaly `commit-order-cycle`. The same as `checkRwRegister` with `read-committed-biswas-enea`,
+ * Checks register transactions, treating each process as a session. Reads of aborted, intermediate
+ * or unwritten values are invalid under every model. If no valid commit order exists, the anomaly
+ * is `commit-order-cycle`. Equivalent to `checkRwRegister` with `read-committed-biswas-enea`,
  * `read-atomic-biswas-enea` or `causal-biswas-enea`.
  */
 export function checkSessionIsolation(history: History, model: SessionModel): TransactionReport {

@@ -1,4 +1,4 @@
-// Registers of a store with an HTTP interface: a client to begin with.
+// An example client for the register workload, for a store with an HTTP API.
 package main
 
 func main() {

@@ -1,4 +1,4 @@
-// Clients for Ordeal in Go: copy this file beside yours, which is then as short as
+// Ordeal client library for Go. Copy this file next to your client. Example:
 //
 //	package main
 //
@@ -12,9 +12,9 @@
 //		})
 //	}
 //
-// One function for each operation of the workload, which returns its result. Where it certainly did
-// nothing, it returns a Fail; any other error means that nobody knows. What it prints goes to
-// stderr: stdout is for answers.
+// Write one function for each operation of the workload, and return the result. Return a Fail if
+// the operation definitely had no effect. A refused connection also counts as a failure; any other
+// error is indeterminate. Printed output goes to stderr, because stdout carries the protocol.
 //
 // Standard library only, Go 1.18 or newer.
 package main
@@ -34,7 +34,7 @@ import (
 	"time"
 )
 
-// Fail says that an operation certainly did not happen, and never will: Fail("precondition").
+// Fail reports that an operation definitely had no effect, and never will: Fail("precondition").
 type Fail string
 
 func (f Fail) Error() string { return string(f) }
@@ -46,20 +46,20 @@ type statusError struct {
 
 func (e statusError) Error() string { return fmt.Sprintf("status %d: %s", e.status, e.body) }
 
-// Status is that of an answer over HTTP that was an error; 0 for any other error, and for none.
+// Status returns the status code of an HTTP error response, or 0 for nil and any other error.
 func Status(err error) int {
 	var answered statusError
 	errors.As(err, &answered)
 	return answered.status
 }
 
-// Address is where a port of a node is reached.
+// Address is the host and port number of one of a node's ports.
 type Address struct {
 	Host string
 	Port int
 }
 
-// Client is one client of a run. Home is the node that it keeps to.
+// Client is one client of a run. Home is its preferred node.
 type Client struct {
 	Process  int
 	Home     string
@@ -70,18 +70,18 @@ type Client struct {
 	context  context.Context
 }
 
-// Call is an operation: its key, and its value as it comes out of JSON, where it has them.
+// Call is one operation, with its key and its decoded JSON value if it has them.
 type Call struct {
 	Type, F, Key  string
 	ID, TimeoutMs int
 	Value         any
 }
 
-// Operations are the functions of a client, by the names of the operations.
+// Operations maps operation names to the client's functions.
 type Operations map[string]func(Call) (any, error)
 
-// Request asks the client's node over HTTP, and returns the JSON that it answers. A node with more
-// than one port needs the name of one.
+// Request sends an HTTP request to the client's node and returns the decoded JSON response. Pass a
+// port name if the node has more than one port.
 func (c *Client) Request(method, path string, body any, port ...string) (any, error) {
 	var address Address
 	for name, each := range c.Nodes[c.Home] {
@@ -119,7 +119,7 @@ func (c *Client) Request(method, path string, body any, port ...string) (any, er
 var answers = os.Stdout
 var turn sync.Mutex
 
-// Serve performs operations until there are none to come; clients do not wait for each other.
+// Serve performs operations until stdin closes. Clients run concurrently.
 func Serve(open func(*Client) Operations) {
 	os.Stdout = os.Stderr
 	clients := map[int]*Client{}
@@ -197,7 +197,7 @@ func answerOf(value any, err error) answer {
 	if errors.As(err, &fail) {
 		kind, code = "fail", string(fail)
 	} else if errors.Is(err, syscall.ECONNREFUSED) {
-		// Where there was no connection, nothing was sent.
+		// The connection was refused, so the request was never sent.
 		kind, code = "fail", "refused"
 	}
 	return answer{"type": kind, "error": map[string]string{"code": code, "text": err.Error()}}

@@ -1,8 +1,8 @@
-// Registers of a store with an HTTP interface: a client to begin with.
+// An example client for the register workload, for a store with an HTTP API.
 
 import { Fail, serve } from './ordeal-client.mjs';
 
-/** What `other` says of an answer with this status; any other error is thrown on. */
+/** Handles an HTTP error with this status by calling `other`. Rethrows any other error. */
 const unless = (status, other) => (error) => {
   if (error.status !== status) throw error;
   return other();

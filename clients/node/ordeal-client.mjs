@@ -1,5 +1,5 @@
-// Clients for Ordeal in JavaScript, in a process of their own: copy this file beside yours, which is
-// then as short as
+// Ordeal client library for JavaScript clients that run as a separate process. Copy this file next
+// to your client. Example:
 //
 //   import { serve } from './ordeal-client.mjs';
 //
@@ -8,18 +8,20 @@
 //     read: async (key) => (await request('GET', `/kv/${key}`)).value,
 //   }));
 //
-// One function for each operation of the workload: it gets the key, where there is one, the value,
-// where there is one, and `{ signal, timeoutMs }`, and gives the result. Where it certainly did
-// nothing, it throws a `Fail`; any other error means that nobody knows. stdout is for answers.
+// Write one function for each operation of the workload. It receives the key and the value, if the
+// operation has them, then `{ signal, timeoutMs }`, and returns the result. Throw a `Fail` if the
+// operation definitely had no effect. A refused connection also counts as a failure. A TypeError or
+// ReferenceError without a `cause` ends the process; any other error is indeterminate. Do not write
+// to stdout, which carries the protocol.
 //
-// No packages, Node.js 20 or newer.
+// No dependencies, Node.js 20 or newer.
 
 import { createInterface } from 'node:readline';
 
-/** The operation certainly did not happen, and never will: `throw new Fail('precondition')`. */
+/** The operation definitely had no effect, and never will: `throw new Fail('precondition')`. */
 export class Fail extends Error {}
 
-/** An answer over HTTP that is an error; it has its `status`, and what it said as `body`. */
+/** An HTTP error response, with its `status` and its parsed `body`. */
 export class HttpError extends Error {
   constructor(status, body) {
     super(`status ${status}: ${JSON.stringify(body)}`);
@@ -28,8 +30,8 @@ export class HttpError extends Error {
 }
 
 /**
- * Performs operations until there are none to come. `open` makes a client of `{ process, home,
- * nodes, workload, options, address, request }`; its `close` is called at the end.
+ * Performs operations until stdin closes. `open` creates a client from `{ process, home, nodes,
+ * workload, options, address, request }`. The client's optional `close` is called at the end.
  */
 export function serve(open) {
   console.log = console.error;
@@ -50,13 +52,13 @@ export function serve(open) {
   });
 }
 
-/** What is asked before it is there waits for it. */
+/** Creates a client. Operations that arrive before it is ready wait for it. */
 function openOne(open, about) {
   const client = { signal: undefined };
-  /** Of a node, `home` unless named; its first port unless named. */
+  /** Returns a node's address. Defaults: the `home` node and its first port. */
   const address = (port, node = about.home) =>
     port === undefined ? Object.values(about.nodes[node])[0] : about.nodes[node][port];
-  /** The JSON that a node answers over HTTP; throws an `HttpError` for an error. */
+  /** Sends an HTTP request and returns the JSON response. Throws `HttpError` on an error status. */
   const request = async (method, path, body, { port, node } = {}) => {
     const to = address(port, node);
     const response = await fetch(`http://${to.host}:${to.port}${path}`, {
@@ -80,12 +82,12 @@ async function perform(client, operations, { f, timeoutMs, ...message }) {
     const value = await operations[f](...words, { signal: client.signal, timeoutMs });
     return { type: 'ok', value };
   } catch (error) {
-    // A slip in the client itself, which would be one in every operation, ends it.
+    // A bug in the client would affect every operation, so it ends the process.
     const isSlip = error instanceof TypeError || error instanceof ReferenceError;
     if (isSlip && error.cause === undefined) throw error;
     if (error instanceof Fail) return outcome('fail', error.message, error.message);
     const reason = error.cause ?? error;
-    // Where there was no connection, nothing was sent.
+    // The connection was refused, so the request was never sent.
     const kind = reason.code === 'ECONNREFUSED' ? 'fail' : 'info';
     return outcome(kind, String(reason.code ?? reason.name), String(reason.message));
   }

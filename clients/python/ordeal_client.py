@@ -1,4 +1,4 @@
-"""Clients for Ordeal in Python: copy this file beside yours, which is then as short as
+"""Ordeal client library for Python. Copy this file next to your client. Example:
 
     from ordeal_client import Client, Fail, serve
 
@@ -11,9 +11,11 @@
 
     serve(Store)
 
-One method for each operation of the workload: it gets the key, where there is one, and the value,
-where there is one, and returns the result. Where it certainly did nothing, it raises `Fail`; any
-other error means that nobody knows. What it prints goes to stderr: stdout is for answers.
+Write one method for each operation of the workload. It receives the key and the value, if the
+operation has them, and returns the result. Raise `Fail` if the operation definitely had no effect.
+A refused connection also counts as a failure. An AttributeError, ImportError, NameError or
+TypeError ends the process; any other error is indeterminate. Printed output goes to stderr, because
+stdout carries the protocol.
 
 Standard library only, Python 3.8 or newer.
 """
@@ -29,25 +31,25 @@ import urllib.request
 
 
 class Fail(Exception):
-    """The operation certainly did not happen, and never will: `raise Fail("precondition")`."""
+    """The operation definitely had no effect, and never will: `raise Fail("precondition")`."""
 
 
 class Client:
-    """One client of a run. `process` is its number, and `home` the node that it keeps to."""
+    """One client of a run. `process` is its number, and `home` its preferred node."""
 
     def __init__(self, process, home, nodes, workload, options):
         self.process, self.home, self.nodes = process, home, nodes
         self.workload, self.options = workload, options
-        self.timeout = 1.0  # seconds that the operation in progress may take
+        self.timeout = 1.0  # time limit of the current operation, in seconds
 
     def address(self, port=None, node=None):
-        """Host and port of a node, `home` unless named; of its first port unless named."""
+        """Returns a node's host and port. Defaults: the `home` node and its first port."""
         ports = self.nodes[node or self.home]
         found = ports[port] if port else next(iter(ports.values()))
         return found["host"], found["port"]
 
     def request(self, method, path, body=None, port=None, node=None):
-        """The JSON that a node answers over HTTP; raises urllib.error.HTTPError for an error."""
+        """Sends an HTTP request and returns the JSON response. May raise urllib.error.HTTPError."""
         host, number = self.address(port, node)
         data = None if body is None else json.dumps(body).encode()
         headers = {"Content-Type": "application/json"}
@@ -57,17 +59,17 @@ class Client:
             return json.loads(response.read() or b"null")
 
     def close(self):
-        """Called when it is not needed any more."""
+        """Called when the client is no longer needed."""
 
 
-# Nodes are on this machine: no proxy is asked for them.
+# Nodes run on this machine, so bypass any HTTP proxy.
 _opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 _answers, sys.stdout = sys.stdout, sys.stderr
 _lock = threading.Lock()
 
 
 def serve(client_class):
-    """Performs operations until there are none to come; clients do not wait for each other."""
+    """Performs operations until stdin closes. Clients run concurrently."""
     inboxes = {}
     for line in sys.stdin:
         message = json.loads(line)
@@ -97,7 +99,7 @@ def _work(client_class, inbox):
             with _lock:
                 print(json.dumps({"id": message["id"], **outcome}), file=_answers, flush=True)
     except BaseException:
-        # A slip in the client itself, which would be one in every operation.
+        # A bug in the client would affect every operation, so it ends the process.
         traceback.print_exc()
         os._exit(1)
 
@@ -116,7 +118,7 @@ def _perform(client, message):
         raise
     except Exception as error:
         reason = getattr(error, "reason", error)
-        # Where there was no connection, nothing was sent.
+        # The connection was refused, so the request was never sent.
         kind = "fail" if isinstance(reason, ConnectionRefusedError) else "info"
         return _outcome(kind, type(reason).__name__, str(error))
 

@@ -1,6 +1,6 @@
-// Decides whether a history that this program made is linearizable, says why not, and then asks a
-// model of its own.
-//   node examples/library/check-history.mjs      exits 0; in a clone after `npm ci`, or where Ordeal is installed
+// Checks an in-memory history for linearizability, prints the violation, then checks the history
+// against a custom model. Run it in a clone after `npm ci`, or wherever Ordeal is installed:
+//   node examples/library/check-history.mjs      (exits 0)
 
 import { casRegister, checkLinearizable } from 'ordeal/linearizable';
 
@@ -21,13 +21,11 @@ const history = events.map(([process, type, f, value], index) => ({
   type,
   process,
   f,
-  // A read has its value when it returns.
+  // A read has a value only on completion.
   ...(type === 'invoke' && f === 'read' ? {} : { value }),
 }));
 
-/**
- * A register that may give any value that was ever written to it: no more than that is promised.
- */
+/** A weak register: a read may return any value that was ever written. */
 const forgetful = {
   name: 'forgetful register',
   initial: () => [],

@@ -1,4 +1,4 @@
-// What `ordeal run my-raft` tests: the nodes are raft.ts, and clients send them messages.
+// The system for `ordeal run my-raft`. Each node runs raft.ts, and clients send it messages.
 
 import { defineConfig, defineSystem } from 'ordeal';
 import { raft } from './raft.ts';

@@ -1,10 +1,10 @@
-// A key–value store that Raft replicates: Ongaro and Ousterhout, "In Search of an Understandable
+// A key–value store replicated by Raft: Ongaro and Ousterhout, "In Search of an Understandable
 // Consensus Algorithm", without snapshots. Reads go through the log, as writes do.
 
 import { defineProgram, type Json, MaelstromError, type Message, type Timer } from 'ordeal';
 
 type Entry = { term: number; request: Message };
-/** What nodes tell each other. */
+/** The messages between nodes. */
 type Word =
   | { type: 'elect'; term: number; length: number; last: number }
   | { type: 'append'; term: number; at: number; entries: Entry[]; committed: number }
@@ -15,11 +15,11 @@ export const raft = defineProgram(import.meta.url, ({ id, peers, bugs, ...env })
   let [term, vote, role, leader, committed] = [0, '', 'follower', '', 0];
   let [saved, timer]: [Promise<void>, Timer | null] = [Promise.resolve(), null];
   const log: Entry[] = [];
-  const lengths = new Map<string, number>(); // how much of it each one has who follows this node
+  const lengths = new Map<string, number>(); // each follower's replicated log length
   const values = new Map<unknown, Json>();
   const done = new Set<string>();
 
-  /** Nobody hears of anything before it is on the disk. */
+  /** Sends a message only after the current state is durable. */
   const send = (to: string, word: Word) => void saved.then(() => env.send(to, word));
 
   function save(at = log.length, entries: Entry[] = []) {
@@ -58,12 +58,12 @@ export const raft = defineProgram(import.meta.url, ({ id, peers, bugs, ...env })
   }
   function apply({ src, dest, body }: Message) {
     const { type, key, value = null, from, msg_id: in_reply_to = 0 } = body;
-    if (done.has(`${src} ${in_reply_to}`)) return; // the network has doubled it
+    if (done.has(`${src} ${in_reply_to}`)) return; // a duplicate from the network
     done.add(`${src} ${in_reply_to}`);
     const now = values.get(key) ?? null;
     const isRefused = type === 'cas' && now !== from;
     if (type !== 'read' && !isRefused) values.set(key, value);
-    if (dest !== id) return; // who was asked answers
+    if (dest !== id) return; // only the node that received the request replies
     const error = { type: 'error', code: MaelstromError.preconditionFailed, text: `it is ${now}` };
     env.send(src, { ...(isRefused ? error : { type: 'ok', value: now }), in_reply_to });
   }

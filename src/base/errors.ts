@@ -1,7 +1,7 @@
 // The failures that a user can meet: a stable code, one line, a hint. Anything else that is thrown
 // is a bug in Ordeal.
 
-/** What `OrdealError` is made of. */
+/** The constructor argument of `OrdealError`. */
 export interface ErrorParts {
   /** One line: what failed, where (node, cell, file and line), why. */
   readonly message: string;
@@ -12,7 +12,7 @@ export interface ErrorParts {
 
 /** An expected failure. */
 export abstract class OrdealError extends Error {
-  /** Stable and short; part of the machine-readable output. */
+  /** A short, stable identifier that appears in machine-readable output. */
   abstract readonly code: string;
   readonly hint: string | undefined;
 
@@ -28,7 +28,7 @@ export class UsageError extends OrdealError {
   override readonly code = 'usage';
 }
 
-/** A file (history, plan, stored run) is not what it should be: exit 254. */
+/** An invalid input file, such as a history, a plan or a stored run. Exit code 254. */
 export class InputError extends OrdealError {
   override readonly code = 'input';
 }

@@ -1,4 +1,4 @@
-/** A JSON value: what histories, messages, plans and results are made of. */
+/** A JSON value. Histories, messages, plans and results consist of these. */
 export type Json =
   | null
   | boolean

@@ -5,29 +5,29 @@
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import type { RandomGenerator } from 'pure-rand/types/RandomGenerator';
 
-/** A seeded stream of draws. Same seed and same labels give the same draws, always. */
+/** A deterministic random number generator: the same seed and labels give the same values. */
 export interface Random {
-  /** An independent stream for `label`; does not depend on, or disturb, what was drawn here. */
+  /** Returns an independent stream for `label`. Neither stream's use affects the other. */
   fork(label: string): Random;
-  /** A copy that goes on from the same place. */
+  /** Returns a copy that continues from the same state. */
   clone(): Random;
   /** A 32-bit unsigned integer. */
   uint32(): number;
-  /** An integer in `[0, bound)`; `bound` is a whole number from 1 to 2^32. */
+  /** An integer in `[0, bound)`. `bound` must be an integer from 1 to 2^32. */
   int(bound: number): number;
   /** A number in `[0, 1)`, with 53 random bits. */
   float(): number;
   /** True with probability `numerator / denominator`. */
   chance(numerator: number, denominator: number): boolean;
-  /** A draw from the exponential distribution with this mean. */
+  /** A sample from the exponential distribution with this mean. */
   exponential(mean: number): number;
   /** One of `items`, which must not be empty. */
   pick<T>(items: readonly T[]): T;
-  /** `items` in random order; the argument is left as it is. */
+  /** Returns a shuffled copy of `items`. */
   shuffle<T>(items: readonly T[]): T[];
 }
 
-/** The root stream of a run. `seed` is any whole number. */
+/** Creates the root random stream of a run. `seed` may be any integer. */
 export function createRandom(seed: number): Random {
   return new SeededRandom(rootHash(seed), xoroshiro128plus);
 }

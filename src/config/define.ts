@@ -15,29 +15,28 @@ import type {
 } from './definition.ts';
 
 /**
- * An image that the Docker engine has, or can pull. It starts `program`, or what is its own entry
- * point.
+ * A Docker image, either local or pulled. Runs `program`, or the image's entry point by default.
  */
 export function image(name: string, program?: string): Source {
   return { kind: 'image', name, ...(program === undefined ? {} : { program }) };
 }
 
-/** An image that the Docker engine builds of this Dockerfile and its folder. */
+/** A Docker image built from this Dockerfile, with its directory as the build context. */
 export function build(dockerfile: string): Source {
   return { kind: 'build', dockerfile };
 }
 
 /**
- * An image that is made of Debian's packages, and of all that they need, by this machine's `apt`
- * and without a registry. `program`, an absolute path, is its entry point.
+ * An image assembled from Debian packages and their dependencies, using this machine's `apt` and no
+ * image registry. `program` is the absolute path of its entry point.
  */
 export function debian(packages: string | readonly string[], program: string): Source {
   return { kind: 'debian', packages: [packages].flat(), program };
 }
 
 /**
- * The nodes are services of this Compose file: those that are named, or else those of which there
- * are several. A list of files is merged in its order.
+ * Uses services of a Compose file as nodes: the named services, or by default those with several
+ * instances. Multiple files are merged in order.
  */
 export function compose(
   file: string | readonly string[],
@@ -51,7 +50,7 @@ export function command(path: string): Source {
   return { kind: 'command', path };
 }
 
-/** Gives a system its types. */
+/** Defines a system under test, with type checking for its workloads and client. */
 export function defineSystem<const W extends WorkloadName>(
   system: SystemDefinition<W>,
 ): SystemDefinition<W> {
@@ -59,7 +58,7 @@ export function defineSystem<const W extends WorkloadName>(
 }
 
 /**
- * What clients ask for, and the checkers that judge the answers.
+ * Defines a custom workload: the operations that clients perform, and their checkers.
  *
  * @experimental
  */
@@ -68,7 +67,7 @@ export function defineWorkload(workload: Workload): Workload {
 }
 
 /**
- * A pure function from a history to a result; used by workloads.
+ * Defines a custom checker for use in a workload: a pure function from a history to a result.
  *
  * @experimental
  */
@@ -77,7 +76,7 @@ export function defineChecker(checker: Checker): Checker {
 }
 
 /**
- * A fault of your own.
+ * Defines a custom fault.
  *
  * @experimental
  */
@@ -85,12 +84,12 @@ export function defineNemesis(nemesis: NemesisDefinition): NemesisDefinition {
   return nemesis;
 }
 
-/** A node program of your own. */
+/** Defines a custom node program. Pass `import.meta.url` as `module`. */
 export function defineProgram(module: string, create: CreateProgram): ProgramDefinition {
   return { module, create };
 }
 
-/** Gives a config file its types. */
+/** Defines the default export of a config file, with type checking. */
 export function defineConfig(config: Config): Config {
   return config;
 }

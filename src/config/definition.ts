@@ -26,46 +26,49 @@ import type {
 /** The default export of a config file. */
 export interface Config {
   readonly systems: readonly SystemDefinition[];
-  /** Workloads of your own, besides those that come with Ordeal. */
+  /** Custom workloads, in addition to the bundled ones. */
   readonly workloads?: readonly Workload[];
 }
 
-/** The workloads that a system of yours can serve. */
+/** The name of a bundled or custom workload. */
 export type WorkloadName = keyof WorkloadClients | (string & {});
 
-/** A system of yours: how its nodes are started, and how clients talk to it. */
+/** A system under test: how its nodes are started and how clients connect to it. */
 // biome-ignore lint/suspicious/noExplicitAny: `defineSystem` has typed it, for workloads of its own.
 export type SystemDefinition<W extends WorkloadName = any> = ClusterDefinition &
   (ServedDefinition<W> | UnservedDefinition);
 
-/** How its nodes are started, and how they are. */
+/** How a system's nodes are started and monitored. */
 export interface ClusterDefinition {
-  /** Lower-case letters, digits and hyphens; `ordeal run NAME`. */
+  /** The name for `ordeal run NAME`: lower-case letters, digits and hyphens. */
   readonly name: string;
   /** One line for `ordeal list` and reports. */
   readonly summary?: string;
-  /** How many nodes a run starts unless `--nodes` says otherwise; 3 where it is absent. */
+  /** The number of nodes, unless `--nodes` overrides it. Default: 3. */
   readonly nodes?:
     | number
     | {
         readonly default: number;
         readonly minimum?: number;
-        /** What so many are called; `n1`, `n2` … where it is absent. */
+        /** Returns the node names for a cluster of this size. Default: `n1`, `n2` … */
         readonly names?: (count: number) => readonly NodeId[];
       };
-  /** Roles that `status` may tell of; faults can be aimed at them, and at the leader. */
+  /** The roles that `status` may report. Faults can target these roles and the leader. */
   readonly roles?: readonly string[];
-  /** npm packages that its functions load when they are called: `pg`. */
+  /** npm packages that the system's functions load when called, such as `pg`. */
   readonly packages?: readonly string[];
-  /** Describes one node, asked again for each of its lives; or the program that every node runs. */
+  /**
+   * A function that describes a node, called before each of its starts; or the program that every
+   * node runs.
+   */
   readonly node:
     | ((place: NodePlace) => NodeDefinition)
     | ComposeDefinition
     | ProgramDefinition
     | SpeakerDefinition;
   /**
-   * Asks one node how it is; null or a throw: it is not there. Without it a node is there when its
-   * first port takes a connection.
+   * Queries one node's status. Returning null or throwing means that the node is down. By default,
+   * a node is up when its first port accepts a connection.
    */
   readonly status?: (
     node: HookLinks,
@@ -74,93 +77,93 @@ export interface ClusterDefinition {
   /** The time limit of `status`, in milliseconds; 400 by default. A slower node counts as down. */
   readonly statusTimeoutMs?: number;
   /**
-   * Whether clients can be served, from what each node said; null for those that said nothing.
-   * Without it: all nodes are there.
+   * Whether the cluster can serve clients, given each node's status (null for a node that did not
+   * respond). Default: all nodes are up.
    */
   readonly ready?: (statuses: readonly (StatusAnswer | null)[]) => boolean;
   /**
-   * Asks one server for the time by its own wall clock: milliseconds since the epoch, exact to a
-   * few. With it the nemesis `clock` can be used, whose evidence it is.
+   * Returns a server's wall-clock time in milliseconds since the Unix epoch, accurate to a few
+   * milliseconds. Required by the `clock` nemesis, which uses it to confirm the fault.
    */
   readonly clock?: (node: HookLinks, signal: AbortSignal) => Promise<number>;
-  /** Done once for a cluster, when all its nodes are there and before it must be ready. */
+  /** Runs once per cluster, after all nodes are up and before the cluster must be ready. */
   readonly setup?: (cluster: HookLinks, signal: AbortSignal) => Promise<void> | void;
-  /** What must hold for it to be obliged to serve, in a sentence. */
+  /** One sentence that states the conditions under which the system must be available. */
   readonly progress?: string;
-  /** Which nodes suffice for that; `all` where it is absent. */
+  /** The nodes that must be healthy for the system to be available. Default: `all`. */
   readonly progressCore?: 'majority' | 'all';
   /**
-   * What faults of a plan can lie in wait for: `{name: 'election', summary: 'a node leads', event:
-   * 'logs elected leader'}`.
+   * Events that can trigger planned faults, for example `{name: 'election', summary: 'a node
+   * leads', event: 'logs elected leader'}`.
    */
   readonly moments?: readonly Moment[];
-  /** Settings of its own: `--option NAME=VALUE`. */
+  /** System-specific options, set with `--option NAME=VALUE`. */
   readonly options?: readonly SystemOption[];
   /**
-   * Defects that a program puts in where `env.bugs` has their names: `--bug NAME`, and `ordeal
-   * selftest` to see that each is found.
+   * Planted bugs, which a node program enables when `env.bugs` contains their names. Enable one
+   * with `--bug NAME`. `ordeal selftest` verifies that each is found.
    */
   readonly bugs?: readonly PlantedBug[];
   /**
-   * What is known of it, each with the run that shows it: `--finding NAME`, and `ordeal selftest
-   * --findings` to see that it is still so.
+   * Known findings, each with a run that reproduces it. Run one with `--finding NAME`.
+   * `ordeal selftest --findings` verifies that they still reproduce.
    */
   readonly findings?: readonly Finding[];
   /**
-   * What must hold inside of it at every moment, whether or not a client sees it: of what `status`
-   * tells, and in the simulator of what a program's `inspect()` returns.
+   * Internal invariants that must always hold, even if clients cannot observe a violation. They are
+   * checked against the results of `status` and, in the simulator, of a program's `inspect()`.
    */
   readonly invariants?: readonly Invariant[];
   /**
-   * Where each node serves its metrics as Prometheus reads them: a port by its name, `/metrics`
-   * unless said, and what the names of those begin with that are wanted; all where it is absent.
+   * Each node's Prometheus endpoint: a port name, a path (default: `/metrics`), and the name
+   * prefixes of the metrics to collect (default: all metrics).
    */
   readonly metrics?: {
     readonly port: string;
     readonly path?: string;
     readonly only?: readonly string[];
   };
-  /** What its operators are told by, for `ordeal observe`. */
+  /** Alerting rules, for `ordeal observe`. */
   readonly alerts?: readonly Alert[];
-  /** What a run breaks that names no nemesis; partition, kill and pause where it is absent. */
+  /** The nemeses for a run that specifies none. Default: partition, kill and pause. */
   readonly usualNemeses?: readonly string[];
   /**
-   * `sequential`: generated faults mostly take turns, with time to recover between them. This suits
-   * a system that any single fault stops. Default: `overlapping`.
+   * With `sequential`, generated faults rarely overlap and leave time to recover in between. This
+   * suits a system that any single fault stops. Default: `overlapping`.
    */
   readonly faultSchedule?: 'overlapping' | 'sequential';
-  /** Faults that only this system can have: `--nemesis NAME`. */
+  /** Custom faults for this system, selected with `--nemesis NAME`. */
   readonly nemeses?: readonly NemesisDefinition[];
 }
 
-/** What clients can ask of it. */
+/** The workloads and the client of a system. */
 export interface ServedDefinition<W extends WorkloadName> {
-  /** The workloads that it can serve; the first is the default. */
+  /** The supported workloads. The first is the default. */
   readonly workloads: readonly W[];
   /**
-   * Makes one client: for each workload the functions that perform its operations. Asked again
-   * whenever an operation of the client before ended with nobody knowing what came of it.
+   * Creates one client, with the functions that perform each workload's operations. Called again to
+   * replace a client whose operation had an indeterminate result.
    */
   readonly client: (context: ClientLinks) => ClientDefinition<W> | Promise<ClientDefinition<W>>;
 }
 
-/** No client: it is tested for whether it comes back after faults, by the workload `recovery`. */
+/** A system without a client. The `recovery` workload tests whether it recovers from faults. */
 export interface UnservedDefinition {
   readonly workloads?: never;
   readonly client?: never;
 }
 
-/** By workload: the functions that perform its operations. */
+/** A client: for each workload, the functions that perform its operations. */
 export type ClientDefinition<W extends WorkloadName> = {
   readonly [Name in W]: Name extends keyof WorkloadClients
     ? WorkloadClients[Name]
     : Readonly<Record<string, (...words: never[]) => unknown>>;
 } & {
-  /** Ends its connections. */
+  /** Closes the client's connections. */
   readonly close?: () => void;
 };
 
-/** A node program over `NodeEnv`: runs in docker and process, and in virtual time. */
+/** A node program that uses `NodeEnv`. Runs in Docker, as a process, or in the simulator. */
 export interface ProgramDefinition {
   /** The file that exports it: `import.meta.url`. */
   readonly module: string;
@@ -168,173 +171,173 @@ export interface ProgramDefinition {
 }
 
 /**
- * A program that speaks Maelstrom's protocol: a line of JSON for each message, on its stdin and its
- * stdout. Made by `maelstrom`.
+ * A program that uses Maelstrom's protocol: one JSON message per line on stdin and stdout. Created
+ * by `maelstrom`.
  */
 export interface SpeakerDefinition {
   readonly speaks: 'maelstrom';
-  /** A path, or a name that is looked up in PATH; null: each run names it by `--binary`. */
+  /** A path, or a name to look up in PATH. If null, each run must pass `--binary`. */
   readonly program: string | null;
   readonly argsOf: (options: JsonObject) => readonly string[];
-  /** What a node is told after `init`, in each of its lives. */
+  /** Returns the messages to send to a node after `init`, each time it starts. */
   readonly greetings: (place: SpeakerPlace) => readonly Body[];
-  /** How long a message between two nodes takes, milliseconds; drawn for each. */
+  /** Returns the latency between two nodes, in milliseconds. Called for each message. */
   readonly latencyMs: (options: JsonObject, random: Random) => number;
 }
 
-/** Services of a Compose file as nodes. Made by `compose`. */
+/** Services of a Compose file, used as nodes. Created by `compose`. */
 export interface ComposeDefinition {
-  /** A path from the config file's folder, a list of paths to merge, or a project already read. */
+  /** A path relative to the config file, a list of paths to merge, or a parsed project. */
   readonly compose: string | readonly string[] | object;
   /** Services to leave out, together with every dependency on them. */
   readonly without?: readonly string[];
-  /** The services that are nodes; others run beside them, and no fault hits them. */
+  /** The services that are nodes. Other services also run, but faults do not target them. */
   readonly services?: readonly string[];
-  /** The nodes' services that clients use, and that `status` is called for; absent: all. */
+  /** The node services that clients use and that `status` is called for. Default: all. */
   readonly clientServices?: readonly string[];
   /** Ports that other nodes use. Clients use one by default only if there is no other. */
   readonly peers?: readonly number[];
 }
 
-/** What is known of a node before it is started. */
+/** The information available about a node before it starts. */
 export interface NodePlace {
   /** `n1`, `n2` … */
   readonly id: NodeId;
   readonly nodes: readonly NodeId[];
-  /** The address under which the nodes reach a node. */
+  /** Returns the address at which other nodes reach `node`. */
   host(node: NodeId): string;
   /**
-   * The path of a folder that outlives kills and restarts of this node: a name, or an absolute path
-   * inside an image.
+   * Returns the path of a directory that persists across kills and restarts of this node. `name` is
+   * a name, or an absolute path inside an image.
    */
   data(name: string): string;
   readonly options: JsonObject;
   readonly runtime: ServerRuntime;
-  /** 1 for its first life, 2 after it was killed and started again … */
+  /** The node's incarnation: 1 at first, 2 after it is killed and restarted, and so on. */
   readonly life: number;
 }
 
 /** One node: what it runs, and where it listens. */
 export type NodeDefinition = ProcessDefinition & {
   /**
-   * Ports that clients use, by name; the first must take connections once the node is there.
-   * `peers` is optional, and lists ports that only other nodes use.
+   * The ports that clients use, by name. The first must accept connections once the node is up. The
+   * optional `peers` lists ports that only other nodes use.
    */
   readonly ports: Ports;
-  /** Further processes of the same node, in the same network: a sidecar, a sentinel. */
+  /** Additional processes that share the node's network, such as a sidecar or a sentinel. */
   readonly sidecars?: Readonly<Record<string, ProcessDefinition>>;
 };
 
-/** Numbers of ports, by names of your own. */
+/** Port numbers, keyed by names that you choose. */
 export type Ports = { readonly peers?: number | readonly number[] } & {
   readonly [name: string]: number | readonly number[] | undefined;
 };
 
-/** A program and what it is started with. */
+/** A program and its startup settings. */
 export interface ProcessDefinition {
   /**
-   * `image(…)`, `build(…)`, `debian(…)` or `command(…)`; of several, a run takes the first that it
-   * can start.
+   * `image(…)`, `build(…)`, `debian(…)` or `command(…)`. Given a list, a run uses the first source
+   * that it can start.
    */
   readonly run: Source | readonly Source[];
   readonly args?: readonly string[];
-  /** Values are not stored with runs. */
+  /** Environment variables. Their values are not stored with runs. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Files to write before it starts: content by absolute path. Contents are not stored. */
+  /** Files to write before startup, keyed by absolute path. Contents are not stored with runs. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Whom it runs as. Absent: whom its image says; a command never runs as root. */
+  /** The user to run as. Default: the image's user. A `command(…)` never runs as root. */
   readonly user?: string;
-  /** `512MB`; without it there is no limit. */
+  /** The memory limit, such as `512MiB`. Units: B, KiB, MiB, GiB, TiB. Default: no limit. */
   readonly memory?: string;
-  /** How it is asked to end by itself. Absent: SIGTERM, and 10 s to do so. */
+  /** The signal and grace period for a graceful shutdown. Default: SIGTERM and 10 s. */
   readonly stop?: { readonly signal?: string; readonly graceMs?: number };
 }
 
 /**
- * Ways to the nodes from here. Where no node is named, the one at `home` is meant: the node that is
- * asked for its status, or the one that a client prefers; clients are spread over the nodes.
+ * Access to the cluster's nodes. The `node` arguments default to `home`: the node whose status is
+ * being queried, or a client's preferred node. Clients are distributed across the nodes.
  */
 export interface Links {
   readonly home: NodeId;
   readonly nodes: readonly NodeId[];
-  /** Of a port by its name. */
+  /** Returns the address of the named port. */
   address(port: string, node?: NodeId): Address;
-  /** `http://host:port`. */
+  /** Returns `http://host:port` for the named port. */
   url(port: string, node?: NodeId): string;
-  /** All addresses, by node and by port, in the order in which they are defined. */
+  /** All addresses, by node and port name, in definition order. */
   readonly addresses: Readonly<Record<NodeId, Readonly<Record<string, Address>>>>;
   /**
-   * Of nodes that are programs: sends a message and resolves to the reply. Rejects where there is
-   * none, or an error; one that is definite counts as `fail`.
+   * For node programs: sends a message and resolves to the reply. Rejects if there is no reply or
+   * an error reply. A definite error counts as `fail`.
    */
   request(body: Body, node?: NodeId): Promise<Body>;
-  /** The system's own settings, with their defaults. */
+  /** The values of the system's options, with defaults applied. */
   readonly options: JsonObject;
 }
 
-/** For what is done to nodes, rather than asked of them by clients. */
+/** Access to the nodes for hooks such as `setup`, `status` and custom faults. */
 export interface HookLinks extends Links {
   /**
-   * Runs a command where a node runs, `['redis-cli', 'bgsave']`, and resolves to what it printed.
-   * Rejects where it ends with another code than 0. Not for programs.
+   * Runs a command such as `['redis-cli', 'bgsave']` on a node, and resolves to its output. Rejects
+   * if the exit code is not 0. Not available for node programs.
    */
   exec(argv: readonly string[], node?: NodeId): Promise<string>;
 }
 
 /**
- * A fault of your own: something that is done to a node, and that the system has to bear. Compact
- * it, have it take a snapshot, make another node lead.
+ * A custom fault: an action on a node that the system must tolerate, such as a compaction, a
+ * snapshot or a leadership transfer.
  */
 export interface NemesisDefinition {
   /** Lower-case letters, digits and hyphens. */
   readonly name: string;
   /** One line, lower case. */
   readonly summary?: string;
-  /** How long one lasts, milliseconds; 500 to 2,000 where it is absent. */
+  /** The range of the fault's duration, in milliseconds. Default: 500 to 2,000. */
   readonly durationMs?: { readonly minimum: number; readonly maximum: number };
   /**
-   * Whom it hits, one node at random where it is absent; and a value for the functions, where they
-   * need one. Everything random is to be drawn here.
+   * Chooses the targets (default: one random node) and an optional value for the other functions.
+   * Make all random choices here.
    */
   readonly draw?: (random: Random) => { readonly targets?: Target; readonly value?: Json };
   /**
-   * Does it to one node. What it gives back, as JSON, is kept with the run; a throw: it was not
-   * done.
+   * Injects the fault on one node. The return value is stored with the run as JSON. Throwing means
+   * that the fault was not injected.
    */
   readonly inject: (node: HookLinks, call: FaultCall) => unknown;
-  /** Undoes it; not needed for what is over by itself. */
+  /** Undoes the fault. Not needed for a fault that ends by itself. */
   readonly heal?: (node: HookLinks, call: FaultCall) => Promise<void> | void;
-  /** Whether the node shows it; without this, a fault that did not throw took effect. */
+  /** Whether the fault took effect on the node. By default, it did unless `inject` threw. */
   readonly evidence?: (node: HookLinks, call: FaultCall) => Promise<boolean> | boolean;
 }
 
-/** What a function of a fault is called with. */
+/** The argument passed to a custom fault's functions. */
 export interface FaultCall {
-  /** As `draw` gave it; null where it gave none. */
+  /** The value returned by `draw`, or null if there is none. */
   readonly value: Json;
-  /** Aborted once nobody waits for it any more. */
+  /** Aborted when the result is no longer needed. */
   readonly signal: AbortSignal;
 }
 
-/** Of one client. */
+/** The context passed to a client when it is created. */
 export interface ClientLinks extends Links {
   readonly process: number;
-  /** What it will be asked for. */
+  /** The workload that the client will run. */
   readonly workload: Workload;
-  /** Where the config file is. */
+  /** The directory of the config file. */
   readonly folder: string;
   readonly run: ClientRun;
   /** Access to all nodes that bypasses faults on clients' connections, until `signal` aborts. */
   inspect(signal: AbortSignal): Promise<HookLinks>;
 }
 
-/** What a node says of itself. */
+/** The status that a node reports. */
 export interface StatusAnswer {
   /** One of the system's roles. */
   readonly role: string;
-  /** Whom it follows, where it knows; itself, if it leads under another name. */
+  /** The leader, if the node knows it. A leader whose role has another name reports itself. */
   readonly leader?: NodeId | null;
-  /** Anything else that is worth showing. */
+  /** Additional data to display. */
   readonly details?: JsonObject;
   readonly targets?: Readonly<Record<string, NamedTarget>>;
 }

@@ -4,10 +4,7 @@ import type { Op } from '../history/types.ts';
 import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 
-/**
- * All of `generator`, from its start, for ever or `times` times. One that gives nothing at all ends
- * the cycle.
- */
+/** Repeats all of `generator`, forever or `times` times. Stops if a pass emits no operation. */
 export function cycle(generator: Generator, times = Number.POSITIVE_INFINITY): Generator {
   return new Cycle(generator, generator, times);
 }

@@ -4,10 +4,7 @@ import { createRandom } from '../base/random.ts';
 import type { Generator } from './generator.ts';
 import { paced } from './paced.ts';
 
-/**
- * The operations of `generator`, invoked `intervalNs` nanoseconds apart, or later where no process
- * is free.
- */
+/** Spaces operations `intervalNs` nanoseconds apart, or further if no process is free. */
 export function delay(intervalNs: number, generator: Generator): Generator {
   return paced(createRandom(0), () => intervalNs, generator);
 }

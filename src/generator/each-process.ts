@@ -3,7 +3,7 @@
 import { each } from './each.ts';
 import type { Generator } from './generator.ts';
 
-/** Every process goes through `generator` from its start, also one that replaces a crashed one. */
+/** Runs a fresh copy of `generator` on every process, including replacements for crashed ones. */
 export function eachProcess(generator: Generator): Generator {
   return each('process', generator);
 }

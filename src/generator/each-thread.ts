@@ -4,8 +4,7 @@ import { each } from './each.ts';
 import type { Generator } from './generator.ts';
 
 /**
- * Every thread goes through `generator` from its start; a process that replaces a crashed one goes
- * on.
+ * Runs a copy of `generator` on every thread. A replacement process continues its thread's copy.
  */
 export function eachThread(generator: Generator): Generator {
   return each('thread', generator);

@@ -7,40 +7,37 @@ import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 import { fillIn, type OpTemplate } from './template.ts';
 
-/** The next operation, and the state once it is given. */
+/** The next operation, and the state after it is emitted. */
 export interface Drawn<State> {
   readonly op: OpTemplate;
   readonly state: State;
 }
 
-/**
- * Draws the next operation; null where there are no more. Must not change `state`, nor keep
- * `random`.
- */
+/** Returns the next operation, or null at the end. Must not mutate `state` or retain `random`. */
 export type Draw<State> = (
   random: Random,
   state: State,
   context: GeneratorContext,
 ) => Drawn<State> | null;
 
-/** What `evolve` is made of. */
+/** Options for `evolve`. */
 export interface EvolveOptions<State> {
   readonly random: Random;
   /** The state before the first operation. */
   readonly start: State;
   readonly draw: Draw<State>;
   /**
-   * The state after an event of this generator's operations; the same one where it tells nothing.
-   * Default: the same.
+   * Returns the state after an event of this generator's operations, or the same state if the event
+   * is irrelevant. Default: the state is unchanged.
    */
   readonly after?: (state: State, event: Op) => State;
-  /** Told of every operation that is really invoked. */
+  /** Called for every operation that is actually invoked. */
   readonly onInvoke?: (op: Op) => void;
 }
 
 /**
- * An operation from `draw` each time a process is free, until it gives null. Each draws from where
- * the one before it stopped; asking twice draws the same.
+ * A stateful generator that calls `draw` whenever a process is free, until it returns null. Each
+ * call continues the random stream of the previous operation, so `next` is deterministic.
  */
 export function evolve<State>(options: EvolveOptions<State>): Generator {
   return new Evolving(options, options.random.clone(), options.start, 0);

@@ -11,7 +11,7 @@ export type Accept = (op: GeneratedOp) => boolean;
 /** So many refusals in a row mean that nothing will ever pass; Jepsen would hang. */
 const REFUSALS_MAX = 100_000;
 
-/** The operations of `generator` that `accept` says yes to; the others are as if never given. */
+/** Emits only the operations of `generator` for which `accept` returns true. */
 export function filter(accept: Accept, generator: Generator): Generator {
   return new Filter(accept, generator);
 }

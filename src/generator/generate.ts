@@ -5,15 +5,13 @@ import { evolve } from './evolve.ts';
 import type { Generator, GeneratorContext } from './generator.ts';
 import type { OpTemplate } from './template.ts';
 
-/**
- * Makes the next operation; null where there are no more. May draw from `random`, must not keep it.
- */
+/** Returns the next operation, or null at the end. May use `random`, but must not retain it. */
 export type MakeOp = (random: Random, context: GeneratorContext) => OpTemplate | null;
 
 /**
- * An operation from `make` each time a process is free, until it returns null. Each operation draws
- * from where the one before it stopped; asking twice draws the same. For operations that depend on
- * those before them, see `evolve`.
+ * Calls `make` whenever a process is free, until it returns null. Each call continues the random
+ * stream of the previous operation, so `next` is deterministic. For operations that depend on
+ * earlier ones, use `evolve`.
  */
 export function generate(random: Random, make: MakeOp): Generator {
   return evolve({

@@ -5,18 +5,15 @@
 import type { Json } from '../base/json.ts';
 import type { Op } from '../history/types.ts';
 
-/** What a generator may know when it is asked. */
+/** The state of the run that a generator can read. */
 export interface GeneratorContext {
   /** Nanoseconds since the start of the run. */
   readonly time: number;
-  /**
-   * Threads with nothing to do, ascending. A thread is a slot for one process; it outlives the
-   * processes in it.
-   */
+  /** The idle threads, in ascending order. A thread is a slot that runs one process at a time. */
   readonly free: readonly number[];
-  /** The process that each thread stands for now; its length is the concurrency. */
+  /** The current process of each thread. The array's length is the concurrency. */
   readonly processes: readonly number[];
-  /** The threads that this generator may use, ascending; all of them where it is absent. */
+  /** The threads that this generator may use, in ascending order. Default: all. */
   readonly threads?: readonly number[];
 }
 
@@ -30,19 +27,19 @@ export interface GeneratedOp {
   readonly value?: Json;
 }
 
-/** A generator's answer to what comes next. */
+/** The result of `Generator.next`. */
 export type Step =
-  /** Perform `op`; go on with `rest`. */
+  /** Perform `op`, then continue with `rest`. */
   | { readonly kind: 'op'; readonly op: GeneratedOp; readonly rest: Generator }
-  /** Nothing to do until an event happens, or until `wake` (nanoseconds) where it is given. */
+  /** No operation until the next event, or until the time `wake` (nanoseconds) if it is set. */
   | { readonly kind: 'pending'; readonly rest: Generator; readonly wake?: number }
-  /** Nothing more to do, ever. */
+  /** The generator is exhausted. */
   | { readonly kind: 'done' };
 
-/** What clients do next, as a value: it never changes, and asking it twice gives the same. */
+/** An immutable source of client operations. The same context always gives the same step. */
 export interface Generator {
   /** The next operation. Never changes this generator. */
   next(context: GeneratorContext): Step;
-  /** The generator after an event: an operation it gave was invoked or completed. */
+  /** Returns the generator's state after one of its operations was invoked or completed. */
   update(context: GeneratorContext, event: Op): Generator;
 }

@@ -6,14 +6,14 @@ import type { Op } from '../history/types.ts';
 import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 
-/** One part of a mixture; of all operations it gives `weight` in the sum of the weights. */
+/** One part of a mix. Its share of the operations is `weight` divided by the total weight. */
 export interface MixPart {
-  /** A whole number, at least 1. */
+  /** An integer, at least 1. */
   readonly weight: number;
   readonly generator: Generator;
 }
 
-/** Each operation from one of `generators`, all equally likely. */
+/** Takes each operation from one of `generators`, chosen uniformly at random. */
 export function mix(random: Random, generators: readonly Generator[]): Generator {
   return weightedMix(
     random,
@@ -22,10 +22,10 @@ export function mix(random: Random, generators: readonly Generator[]): Generator
 }
 
 /**
- * Each operation from one of `parts`, drawn by weight. A part that is done is dropped; the mixture
- * is done when all are. A drawn part that is pending makes the mixture pending, and the next ask
- * draws again. Unlike in Jepsen, where a mixture is deaf, every part sees every event, so that
- * `until-ok` works inside it.
+ * Takes each operation from one of `parts`, chosen at random by weight. Exhausted parts are
+ * dropped, and the mix ends when none is left. If the chosen part is pending, so is the mix, and
+ * the next call chooses again. Unlike in Jepsen, every part receives every event, so `untilOk`
+ * works inside a mix.
  */
 export function weightedMix(random: Random, parts: readonly MixPart[]): Generator {
   for (const { weight } of parts) {

@@ -3,7 +3,7 @@
 import type { Generator } from './generator.ts';
 import { done } from './step.ts';
 
-/** No operation, ever. */
+/** A generator that emits no operations. */
 export const nothing: Generator = Object.freeze({
   next: () => done,
   update: () => nothing,

@@ -5,7 +5,7 @@ import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 import { holds, restrict, threadOf } from './threads.ts';
 
-/** Only `threads` perform the operations of `generator`, and it sees only their events. */
+/** Restricts `generator` to `threads`. It receives only their events. */
 export function onThreads(threads: readonly number[], generator: Generator): Generator {
   return new OnThreads(
     [...threads].sort((a, b) => a - b),

@@ -5,7 +5,7 @@ import { nothing } from './nothing.ts';
 import { pending, perform } from './step.ts';
 import { fillIn, type OpTemplate } from './template.ts';
 
-/** Gives `template` to a free process, once. Pending while no process is free. */
+/** Emits `template` once, on a free process. Pending while no process is free. */
 export function once(template: OpTemplate): Generator {
   return new Once(template);
 }

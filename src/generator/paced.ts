@@ -13,7 +13,7 @@ import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 import { dueAt } from './template.ts';
 
-/** Draws a gap between two operations, in nanoseconds: a whole number. */
+/** Returns a random gap between two operations, as an integer number of nanoseconds. */
 export type DrawGap = (random: Random) => number;
 
 /**
@@ -22,10 +22,7 @@ export type DrawGap = (random: Random) => number;
  */
 export const LATE_NS_MAX = 20_000_000;
 
-/**
- * The operations of `generator`, the first as soon as can be, the others a drawn gap after the one
- * before.
- */
+/** Emits the first operation as soon as possible, and each later one after a gap from `drawGap`. */
 export function paced(random: Random, drawGap: DrawGap, generator: Generator): Generator {
   return new Paced(random.clone(), drawGap, null, generator);
 }

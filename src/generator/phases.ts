@@ -11,15 +11,14 @@ function synchronize(generator: Generator): Generator {
   return new Synchronize(generator);
 }
 
-/** One generator after another; every operation of one is complete before the next begins. */
+/** Runs the generators in order. All operations of one complete before the next starts. */
 export function phases(...generators: readonly Generator[]): Generator {
   return sequence(generators.map(synchronize));
 }
 
 /**
- * `first`, and `second` once every operation of `first` is complete. Not called `then`, as in
- * Jepsen: a module that exports a function of that name is taken for a promise by whoever imports
- * it dynamically, and hangs.
+ * Runs `first`, then `second` once all operations of `first` have completed. This is Jepsen's
+ * `then`, renamed because a dynamic import treats a module that exports `then` as a promise.
  */
 export function andThen(first: Generator, second: Generator): Generator {
   return sequence([first, synchronize(second)]);

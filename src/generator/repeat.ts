@@ -5,9 +5,8 @@ import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 
 /**
- * Gives the first operation of `generator` for ever, or `times` times: after each it goes back to
- * `generator` as it was, but for the events it has seen. For the whole of a generator again and
- * again, see `cycle`.
+ * Repeats the first operation of `generator`, forever or `times` times. The generator does not
+ * advance, but still receives events. To repeat a whole generator, use `cycle`.
  */
 export function repeat(generator: Generator, times = Number.POSITIVE_INFINITY): Generator {
   return new Repeat(generator, times);

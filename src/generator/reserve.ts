@@ -7,16 +7,15 @@ import { type Candidate, soonest } from './soonest.ts';
 import { done, pending, perform } from './step.ts';
 import { holds, restrict, threadOf, threadsOf } from './threads.ts';
 
-/** A generator and how many threads are its own. */
+/** A generator and the number of threads reserved for it. */
 export interface Reservation {
   readonly threads: number;
   readonly generator: Generator;
 }
 
 /**
- * Gives the first threads to the first reservation, the next to the second and so on, and all that
- * are left to `others`. None can take another's threads, so none can starve another. Each sees only
- * the events of its threads.
+ * Assigns threads to the reservations in order, and the remaining threads to `others`. Threads are
+ * not shared, so no generator can starve another. Each receives only its own threads' events.
  */
 export function reserve(reservations: readonly Reservation[], others: Generator): Generator {
   return new Reserve(

@@ -8,10 +8,7 @@ import { done, pending, perform } from './step.ts';
 
 /** One operation of a script. */
 export interface ScriptedOp {
-  /**
-   * When to invoke it: nanoseconds since the start of the phase. Later, where its thread is still
-   * busy then.
-   */
+  /** When to invoke it, in nanoseconds since the phase began. Delayed if its thread is busy. */
   readonly at: number;
   readonly thread: number;
   readonly f: string;
@@ -22,7 +19,7 @@ export interface ScriptedOp {
 /** Ordered by `at`. */
 export type Script = readonly ScriptedOp[];
 
-/** Performs a script. Operations of threads that the run does not have are left out. */
+/** Performs a script. Skips operations for threads that the run does not have. */
 export function script(operations: Script): Generator {
   return new Scripted({ operations, threads: byThread(operations), next: [], start: null });
 }

@@ -6,9 +6,8 @@ import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 
 /**
- * All of the first of `generators`, then all of the second, and so on. The second begins as soon as
- * the first has nothing more to give, whether or not its operations are complete; `phases` waits
- * for them.
+ * Concatenates `generators`. Each starts as soon as the previous one is exhausted, even if
+ * operations are still outstanding. To wait for them, use `phases`.
  */
 export function sequence(generators: readonly Generator[]): Generator {
   return new Sequence(generators, 0, null);

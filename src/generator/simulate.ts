@@ -7,35 +7,32 @@ import type { Json } from '../base/json.ts';
 import type { Op, OpError } from '../history/types.ts';
 import type { GeneratedOp, Generator, GeneratorContext, Step } from './generator.ts';
 
-/** How a worker answers an operation. */
+/** A simulated response to an operation. */
 export interface Answer {
   readonly type: 'ok' | 'fail' | 'info';
-  /** From the invocation to the answer, nanoseconds. */
+  /** The time from invocation to response, in nanoseconds. */
   readonly latencyNs: number;
-  /** The result; the operation's own value where it is absent. */
+  /** The result. Default: the operation's own value. */
   readonly value?: Json;
-  /** Why it did not succeed, for generators that want to know. */
+  /** Why the operation did not succeed, for generators that inspect errors. */
   readonly error?: OpError;
 }
 
-/** The made-up world that a generator is run in. */
+/** The simulated environment in which `simulate` runs a generator. */
 export interface Simulation {
-  /** Threads. */
+  /** The number of threads. */
   readonly concurrency: number;
-  /** What a worker answers; `turn` counts the operations from 0. */
+  /** Returns the response to an operation. `turn` counts operations from 0. */
   readonly answer: (op: GeneratedOp, turn: number) => Answer;
-  /** Stops after so many operations; for generators without end. Default: 10,000. */
+  /** Stops after this many operations, for infinite generators. Default: 10,000. */
   readonly operationsMax?: number;
-  /**
-   * Asks at least this often, in nanoseconds, though nothing has happened. Default: only when
-   * something has.
-   */
+  /** Polls the generator at least this often, in nanoseconds. Default: only after events. */
   readonly nagNs?: number;
-  /** Sees every step that was asked for, and the generator that gave it. */
+  /** Called with every step and the generator that returned it. */
   readonly onAsk?: (context: GeneratorContext, step: Step, generator: Generator) => void;
 }
 
-/** All events of a simulated run, in order; the first is at time 0. */
+/** Runs a generator in virtual time, and returns all events in order. The first is at time 0. */
 export function simulate(generator: Generator, simulation: Simulation): readonly Op[] {
   return new Simulator(generator, simulation).run();
 }

@@ -7,21 +7,22 @@ import type { Generator } from './generator.ts';
 import { paced } from './paced.ts';
 
 /**
- * `uniform`: gaps from 0 to twice the mean, as in Jepsen. `exponential`: a Poisson process, as of
- * many independent users; it has more bursts and longer silences. `bursts`: nine gaps out of ten
- * are a tenth as long, and the tenth makes up for them.
+ * The distribution of the gaps between operations.
+ * - `uniform`: from 0 to twice the mean, as in Jepsen.
+ * - `exponential`: a Poisson process, like many independent users. More bursts and longer pauses.
+ * - `bursts`: nine gaps in ten are a tenth as long, and the tenth gap makes up the difference.
  */
 export type Gaps = 'uniform' | 'exponential' | 'bursts';
 
-/** How many operations, and how they lie in time. */
+/** The rate and timing of operations. */
 export interface StaggerOptions {
   readonly random: Random;
-  /** Operations per second over all threads together, above 0; null for as fast as they can. */
+  /** Operations per second over all threads, greater than 0. Null for no limit. */
   readonly rate: number | null;
   readonly gaps: Gaps;
 }
 
-/** Spreads the operations of `generator` in time, `rate` a second on average. */
+/** Spreads the operations of `generator` over time, at an average of `rate` per second. */
 export function stagger(options: StaggerOptions, generator: Generator): Generator {
   const { random, rate, gaps } = options;
   if (rate === null) return generator;

@@ -2,15 +2,15 @@
 
 import type { GeneratedOp, Generator, Step } from './generator.ts';
 
-/** Nothing more to do, ever. Shared: it holds nothing. */
+/** The step of an exhausted generator. */
 export const done: Step = Object.freeze({ kind: 'done' });
 
-/** Nothing to do until an event, or until `wake` (nanoseconds). */
+/** A step that waits for the next event, or until the time `wake` (nanoseconds). */
 export function pending(rest: Generator, wake?: number): Step {
   return wake === undefined ? { kind: 'pending', rest } : { kind: 'pending', rest, wake };
 }
 
-/** Perform `op`, go on with `rest`. */
+/** A step that performs `op` and continues with `rest`. */
 export function perform(op: GeneratedOp, rest: Generator): Step {
   return { kind: 'op', op, rest };
 }

@@ -5,7 +5,7 @@ import type { Json } from '../base/json.ts';
 import type { GeneratedOp, GeneratorContext } from './generator.ts';
 import { scatter } from './scatter.ts';
 
-/** What is to be done, by whoever is free, now. */
+/** An operation without a process or a time. It runs immediately on any free process. */
 export interface OpTemplate {
   readonly f: string;
   readonly key?: string;
@@ -13,9 +13,9 @@ export interface OpTemplate {
 }
 
 /**
- * The operation, due now, for one of the free processes; null when none is free. `turn` is how many
- * operations the caller has given so far: with the time it decides the process, so that all threads
- * get their share.
+ * Assigns the template to a free process at the current time, or returns null if none is free.
+ * `turn` is the number of operations that the caller has emitted so far. Together with the time, it
+ * selects the process, so that work is spread over all threads.
  */
 export function fillIn(
   template: OpTemplate,

@@ -4,9 +4,8 @@ import type { Process } from '../history/types.ts';
 import type { GeneratorContext } from './generator.ts';
 
 /**
- * The thread that a process belongs to, or null for the nemesis. A crashed process is replaced by
- * `process + concurrency`, so the remainder is right for every process that a thread ever had, also
- * for an event that arrives when its process has been replaced already.
+ * Returns the thread of a process, or null for the nemesis. A crashed process is replaced by
+ * `process + concurrency`, so this also works for a process that has already been replaced.
  */
 export function threadOf(context: GeneratorContext, process: Process): number | null {
   return process === 'nemesis' ? null : process % context.processes.length;
@@ -17,12 +16,12 @@ export function threadsOf(context: GeneratorContext): readonly number[] {
   return context.threads ?? allThreads(context.processes.length);
 }
 
-/** Whether none of the threads that a generator may use is busy. */
+/** Whether all threads that a generator may use are idle. */
 export function allFree(context: GeneratorContext): boolean {
   return context.free.length === (context.threads ?? context.processes).length;
 }
 
-/** The context as a generator sees it that may only use `threads` (ascending). */
+/** Returns the context restricted to `threads`, which must be in ascending order. */
 export function restrict(context: GeneratorContext, threads: readonly number[]): GeneratorContext {
   return {
     time: context.time,

@@ -4,10 +4,7 @@ import type { Op } from '../history/types.ts';
 import type { Generator, GeneratorContext, Step } from './generator.ts';
 import { done, pending, perform } from './step.ts';
 
-/**
- * The operations of `generator` that are due within `durationNs` nanoseconds of its first being
- * asked.
- */
+/** Emits the operations of `generator` due within `durationNs` nanoseconds of the first `next`. */
 export function timeLimit(durationNs: number, generator: Generator): Generator {
   return new TimeLimit(durationNs, null, generator);
 }

@@ -16,8 +16,8 @@ import type { Op, OpType } from './types.ts';
 import { ABSENT } from './value-pool.ts';
 
 /**
- * The events of `columns`. An indeterminate operation returns with `info` only where its process
- * goes on; else it stays open. Throws nothing that the columns do not already rule out.
+ * Converts columns to events. An indeterminate operation gets an `info` event only if its process
+ * continues; otherwise it stays open. Does not throw for valid columns.
  */
 export function historyOfColumns(columns: OperationColumns): Op[] {
   const history: Op[] = [];

@@ -22,10 +22,9 @@ export const OUTCOME_INFO = 2;
 export const OUTCOME_REFUSED = 3;
 
 /**
- * Operations in order of their calls. `call` and `return` are moments on one monotonic scale:
- * nanoseconds, or positions of events where the order of events is the better witness. Intervals
- * are closed: an operation that is called at the very moment at which another returns is concurrent
- * with it.
+ * A history in columnar form, with operations in call order. `call` and `return` use one monotonic
+ * scale: nanoseconds, or event positions if the event order is more reliable. Intervals are closed:
+ * an operation called at the instant another returns is concurrent with it.
  */
 export interface OperationColumns {
   readonly size: number;

@@ -107,7 +107,7 @@ export class EventColumnsBuilder {
   }
 }
 
-/** A history in either form: its events, or the columns that a reader made of a file. */
+/** A history, either as events or in columnar form. */
 export type EventsOrColumns = History | OperationColumns;
 
 /** Whether a history is in the form of columns. */
@@ -124,9 +124,9 @@ export function columnsOf(history: EventsOrColumns): OperationColumns {
 }
 
 /**
- * The columns of a history in memory: a row for every operation of a client, in order of the calls.
- * What the nemesis did is left out. Lines are the events' indexes. Throws `HistoryError` for events
- * that do not make up operations.
+ * Converts a history to columns, with one row per client operation, in call order. Nemesis events
+ * are omitted, and event indexes serve as line numbers. Throws `HistoryError` if the events do not
+ * form valid operations.
  */
 export function columnsOfHistory(history: History): OperationColumns {
   const steps = columnsInSteps(history);

@@ -2,7 +2,7 @@
 // these rules has no meaning that a checker could judge, so nothing is guessed: the first breach is
 // named, with its place.
 
-/** Stable names of the ways in which a history can be malformed. */
+/** Stable codes for the kinds of malformed history. */
 export type HistoryErrorCode =
   | 'overlapping-operations'
   | 'return-without-call'

@@ -11,14 +11,11 @@ import { opOfJson } from './op-shape.ts';
 import { badInput, type Place, shortened } from './place.ts';
 import type { Op } from './types.ts';
 
-/** What is done about a last line that is cut short. */
+/** How to handle a truncated last line. */
 export interface ReadHistoryOptions {
-  /**
-   * Leaves out a last line that has no end, as a `kill -9` leaves it. Otherwise such a line is an
-   * error.
-   */
+  /** Skips an incomplete last line, such as `kill -9` leaves. Otherwise it is an error. */
   readonly allowTruncated?: boolean;
-  /** Told, in one sentence, of what was left out. */
+  /** Called with a one-sentence warning when a line is skipped. */
   readonly onWarning?: (sentence: string) => void;
 }
 
@@ -26,9 +23,9 @@ const NEWLINE = 0x0a;
 const BLANKS: ReadonlySet<number> = new Set(Buffer.from(' \t\r'));
 
 /**
- * All events of a `history.jsonl`. Throws `InputError` with `file:line` for the first line that is
- * not an operation, whose index is not its position, or whose time lies before that of the line
- * above.
+ * Reads all events of a `history.jsonl`. Throws `InputError` with `file:line` at the first line
+ * that is not an operation, whose index differs from its position, or whose time is earlier than
+ * the previous line's.
  */
 export function readHistoryFile(path: string, options: ReadHistoryOptions = {}): Op[] {
   const bytes = readBytes(path);
@@ -56,8 +53,8 @@ export function parseHistoryLine(text: string, place: Place): Op {
 }
 
 /**
- * The canonical line of an op, without a newline: fields in the order of `Op`, absent ones left
- * out.
+ * Formats an event as its canonical line, without a newline. Fields are in the order of `Op`, and
+ * absent fields are omitted.
  */
 export function formatOp(op: Op): string {
   const { index, time, type, process, f, key, value, error, final } = op;

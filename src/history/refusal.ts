@@ -6,7 +6,7 @@
 
 import type { OpError, OpType } from './types.ts';
 
-/** The code of an error that says: the precondition was false when the system looked. */
+/** The error code for an operation whose precondition was false when the system evaluated it. */
 export const PRECONDITION_FAILED = 'precondition-failed';
 
 /** What clients of Jepsen's and Maelstrom's tests say of a precondition that did not hold. */

@@ -4,18 +4,15 @@
 import type { Json } from '../base/json.ts';
 
 /**
- * `invoke` starts an operation. `ok`: it happened. `fail`: it certainly did not happen.
- * `info`: nobody knows; it may take effect at any later time, or never.
+ * `invoke` starts an operation. `ok` means that it took effect, and `fail` that it definitely did
+ * not. `info` means indeterminate: it may take effect at any later time, or never.
  */
 export type OpType = 'invoke' | 'ok' | 'fail' | 'info';
 
-/**
- * One logical thread of control; it has at most one operation outstanding. Faults are recorded by
- * `nemesis`.
- */
+/** A logical thread with at most one outstanding operation. Faults are recorded as `nemesis`. */
 export type Process = number | 'nemesis';
 
-/** Why an operation failed or is indeterminate; `code` is stable, `text` is for people. */
+/** Why an operation failed or is indeterminate. `code` is stable; `text` is human-readable. */
 export interface OpError {
   readonly code: string;
   readonly text: string;
@@ -29,14 +26,14 @@ export interface Op {
   readonly time: number;
   readonly type: OpType;
   readonly process: Process;
-  /** What is done: `read`, `write`, `cas`, `txn` … */
+  /** The operation's name, such as `read`, `write`, `cas` or `txn`. */
   readonly f: string;
-  /** The independent object it is done to, where the workload has such. */
+  /** The independent object that the operation acts on, if the workload uses keys. */
   readonly key?: string;
   /** Argument on `invoke`, result on `ok`; a compare-and-set carries `[from, to]` on both. */
   readonly value?: Json;
   readonly error?: OpError;
-  /** Where a causal register says that this took place, and which place it goes on from. */
+  /** For causal registers: this operation's `position`, and in `link` the position it follows. */
   readonly position?: Json;
   readonly link?: Json;
   /** Jepsen's `:final? true`: a read made after recovery. Only imported histories have it. */

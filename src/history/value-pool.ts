@@ -43,7 +43,7 @@ export class ValuePool {
     return code;
   }
 
-  /** The value of a code that this pool gave out; `undefined` for `ABSENT`. */
+  /** Returns the value for a code from this pool, or `undefined` for `ABSENT`. */
   value(code: number): Json | undefined {
     if (code >= 0) return code;
     if (code === ABSENT) return undefined;
@@ -53,22 +53,17 @@ export class ValuePool {
     return this.#pooled[FIRST_POOLED - code];
   }
 
-  /** How many values needed a place in the table. */
+  /** The number of values stored in the table. */
   get size(): number {
     return this.#pooled.length;
   }
 
-  /**
-   * The values that have a place in the table, in order: enough to make an equal pool with `of`.
-   */
+  /** Returns the values in the table, in order. Pass them to `of` to recreate the pool. */
   pooled(): readonly Json[] {
     return this.#pooled;
   }
 
-  /**
-   * A pool that gives these values, which are all different, the codes that they had in the pool
-   * they came from.
-   */
+  /** Recreates a pool, with the same codes, from the distinct values that `pooled` returned. */
   static of(pooled: readonly Json[]): ValuePool {
     const pool = new ValuePool();
     for (const value of pooled) pool.intern(value);

@@ -9,17 +9,17 @@ import {
   runCheckers,
 } from '../run/run-checkers.ts';
 
-/** Limits on each check; past them its result is `unknown`. */
+/** Resource limits for each check. If one is exceeded, the result is `unknown`. */
 export interface CheckLimits {
-  /** Milliseconds of wall time. Default: a minute. */
+  /** The wall-clock time limit, in milliseconds. Default: one minute. */
   readonly timeMsMax?: number;
-  /** Bytes that the check may hold. Default: 2 GiB. */
+  /** The memory limit, in bytes. Default: 2 GiB. */
   readonly memoryBytesMax?: number;
   /** Stops the check early; the result is then `unknown`. */
   readonly signal?: AbortSignal;
 }
 
-/** A budget by the host's clock, as checkers take it. */
+/** Creates a `CheckBudget` from `limits` and the host's monotonic clock. */
 export function checkBudget(limits: CheckLimits = {}): CheckBudget {
   return {
     timeMsMax: DEFAULT_CHECK_TIME_MS,
@@ -30,8 +30,8 @@ export function checkBudget(limits: CheckLimits = {}): CheckBudget {
 }
 
 /**
- * The result of every checker, by its name and in the order given, each within `limits`. A checker
- * that throws gives `unknown` with the reason, and takes no other down with it.
+ * Runs each checker within `limits`, and returns the results by checker name, in the given order. A
+ * checker that throws gives `unknown` with the reason, and does not affect the others.
  */
 export function judge(
   history: History,

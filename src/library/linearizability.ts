@@ -19,11 +19,12 @@ import { hostMonotonicMs } from '../base/clock.ts';
 import type { EventsOrColumns } from '../history/event-columns.ts';
 
 /**
- * Decides whether a history is linearizable for `model`, and lets the event loop turn every 10 ms.
- * Throws `HistoryError` where the history is malformed (or empty, unless that is allowed), and
- * `ModelError` where the model's functions throw. Sources: Herlihy and Wing, "Linearizability"
- * (1990); the search after Wing and Gong (1993) and Lowe (2017), before it the procedures that need
- * no search, after Gibbons and Korach (1997) and others.
+ * Checks whether a history is linearizable for `model`, yielding to the event loop every 10 ms.
+ * Throws `HistoryError` if the history is malformed, or empty without `allowEmpty`. Throws
+ * `ModelError` if a function of the model throws.
+ *
+ * Sources: Herlihy and Wing, "Linearizability" (1990). Procedures without search, based on Gibbons
+ * and Korach (1997) and others, run first. The search follows Wing and Gong (1993) and Lowe (2017).
  */
 export async function checkLinearizable<State>(
   history: EventsOrColumns,
@@ -34,7 +35,7 @@ export async function checkLinearizable<State>(
   return unlessNothingCompleted(result, history, model, options);
 }
 
-/** The same without giving other work a turn, in the calling thread alone. */
+/** Like `checkLinearizable`, but synchronous and in the calling thread only. */
 export function checkLinearizableSync<State>(
   history: EventsOrColumns,
   model: Model<State>,
@@ -45,9 +46,9 @@ export function checkLinearizableSync<State>(
 }
 
 /**
- * Why an `invalid` result of the same history and model is so: where it breaks, how far a
- * linearization gets, what contradicts what. `limits` bound each of the checks it makes.
- * `explanationText` makes text of it.
+ * Explains an `invalid` result for the same history and model: the failing operation, a partial
+ * linearization, and the conflicting operations. `limits` applies to each check that it runs.
+ * Format the result with `explanationText`.
  */
 export function explain<State>(
   history: EventsOrColumns,
@@ -59,9 +60,9 @@ export function explain<State>(
 }
 
 /**
- * The row whose return ends the shortest prefix that has no linearization; `operationsAt` tells
- * which operation that is. Where the result does not know it, prefixes are judged until it is
- * found, each within `limits`.
+ * Returns the row whose return ends the shortest non-linearizable prefix; look it up with
+ * `operationsAt`. If the result does not include the row, prefixes are checked to find it, each
+ * within `limits`.
  */
 export function failingRowOf<State>(
   history: EventsOrColumns,

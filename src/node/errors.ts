@@ -2,7 +2,7 @@
 // indefinite ones. After a definite error the operation certainly did not happen; after an
 // indefinite one nobody knows.
 
-/** Maelstrom's codes by name. */
+/** Maelstrom's error codes, by name. */
 export const MaelstromError = {
   timeout: 0,
   nodeNotFound: 1,

@@ -18,7 +18,7 @@ export type Body = JsonObject & {
   readonly in_reply_to?: number;
 };
 
-/** One message on the wire: `{src, dest, body}`. A type, so that it can be part of another one. */
+/** One network message: `{src, dest, body}`. A type alias, so that it can be nested in a body. */
 export type Message = {
   readonly src: string;
   readonly dest: string;
@@ -27,15 +27,15 @@ export type Message = {
 
 /** A pending timer. */
 export interface Timer {
-  /** After this the callback never runs. Cancelling twice, or after it ran, does nothing. */
+  /** Prevents the callback from running. Has no effect if it was cancelled or has already run. */
   cancel(): void;
 }
 
 /** A node's own clocks and timers. */
 export interface NodeClock {
   /**
-   * Milliseconds since the Unix epoch as this node believes. Faults skew it: it may jump, drift and
-   * go backwards.
+   * The node's wall clock, in milliseconds since the Unix epoch. Clock faults can make it jump,
+   * drift or go backwards.
    */
   wall(): number;
   /** Milliseconds since the node started. Never skewed, never goes backwards. */
@@ -48,7 +48,7 @@ export interface NodeClock {
 }
 
 /**
- * Stands for a text until somebody needs it. It is the same text whenever it is asked for.
+ * A string that is computed on demand. It must be the same every time.
  *
  * @experimental
  */
@@ -57,20 +57,20 @@ export interface LazyText {
 }
 
 /**
- * Durable storage: named files of text. Reads see every write made so far. A crash loses what was
- * not synced: appended text may survive as any prefix (a torn write), a replaced file is the old
- * one or the new one whole.
+ * Durable storage of named text files. Reads see all earlier writes. A crash may lose unsynced
+ * writes: any prefix of appended text may survive (a torn write), and a replaced file has either
+ * its complete old content or its complete new content.
  */
 export interface Storage {
-  /** The content of a file, or null where there is none. */
+  /** Returns a file's content, or null if it does not exist. */
   read(name: string): string | null;
-  /** Adds text at the end of a file, which is made where there is none. */
+  /** Appends text to a file, creating the file if necessary. */
   append(name: string, text: string): void;
-  /** Puts `text` in place of the whole file, atomically. */
+  /** Atomically replaces the file's content with `text`. */
   replace(name: string, text: string): void;
   /**
-   * The same two for a text that takes long to make, where the storage can do without it until the
-   * file is read: a simulated one.
+   * Variants of `append` and `replace` for text that is expensive to compute. Available on
+   * simulated storage, which does not need the text until the file is read.
    *
    * @experimental
    */
@@ -78,45 +78,44 @@ export interface Storage {
     append(name: string, part: LazyText): void;
     replace(name: string, part: LazyText): void;
     /**
-     * What a file consists of, as it was handed over. Null where only `read` can tell: a crash has
-     * torn it, it is damaged, or there is no such file.
+     * Returns the file's parts as they were written. Returns null if the file is torn, corrupted or
+     * missing; use `read` in that case.
      */
     parts(name: string): readonly LazyText[] | null;
   };
-  /** Removes a file; does nothing where there is none. */
+  /** Removes a file, if it exists. */
   remove(name: string): void;
   /**
-   * Resolves once all that was written before the call survives a crash. Rejects with a
-   * `StorageError` where the disk refuses (full, failing); then nothing may be assumed of those
-   * writes.
+   * Resolves once all earlier writes are durable. Rejects with a `StorageError` if the disk is full
+   * or failing; the state of those writes is then unknown.
    */
   sync(): Promise<void>;
 }
 
 /**
- * What a node counts and measures, for whoever watches it. Names are as Prometheus has them:
- * `requests_total`, `queue_length`, `request_seconds`.
+ * Records a node's metrics. Use Prometheus naming conventions, such as `requests_total`,
+ * `queue_length` and `request_seconds`.
  */
 export interface Metrics {
-  /** Adds to what only grows; 1 unless given. */
+  /** Increments a counter. `by` defaults to 1. */
   count(name: string, by?: number): void;
-  /** Sets what goes up and down. */
+  /** Sets a gauge. */
   set(name: string, value: number): void;
-  /** One more measurement; kept are how many there were, up to which bounds, and their sum. */
+  /** Records a value in a histogram, which keeps a count, buckets and a sum. */
   observe(name: string, value: number): void;
 }
 
 /** What was counted and measured, by name. */
 export type MetricValues = { readonly [name: string]: number };
 
-/** What a node program is given. */
+/** The environment passed to a node program. */
 export interface NodeEnv {
   readonly id: NodeId;
   /** Every other node. */
   readonly peers: readonly NodeId[];
-  /** The planted bugs that are switched on for this run. */
+  /** The planted bugs that are enabled for this run. */
   readonly bugs: ReadonlySet<string>;
-  /** The system's own settings for this run. */
+  /** The values of the system's options in this run. */
   readonly options: JsonObject;
   readonly clock: NodeClock;
   readonly random: Random;
@@ -124,25 +123,25 @@ export interface NodeEnv {
   readonly metrics: Metrics;
   /** Sends to a node or to a client. The message may be lost, delayed, duplicated and reordered. */
   send(dest: string, body: Body): void;
-  /** One line in the node's log, stamped with the time. */
+  /** Writes a timestamped line to the node's log. */
   log(event: string, fields?: Readonly<Record<string, Json>>): void;
 }
 
 /**
- * A node program. Its host never calls it again before an earlier call has returned (not: its
- * promise settled).
+ * A node program. Calls into it never overlap, but the host does not wait for a returned promise to
+ * settle before it makes the next call.
  */
 export interface NodeProgram {
-  /** Called once, with the storage that the previous life of the node left. */
+  /** Called once, with the storage left by the node's previous incarnation. */
   start(): void | Promise<void>;
-  /** A message from a node or a client. An exception here is a crash of the node. */
+  /** Handles a message from a node or a client. An exception crashes the node. */
   receive(message: Message): void;
   /**
-   * What the program is, for invariants: references to its own state, which they only read. Called
-   * once, in the simulator, after `start()`; without it no invariant can look inside.
+   * Returns references to the program's state, for invariants to read. The simulator calls it once,
+   * after `start()`. Without it, invariants cannot access the state.
    */
   inspect?(): unknown;
 }
 
-/** Makes a node's program. Must do nothing before `start()`. */
+/** Creates a node's program. It must have no side effects before `start()`. */
 export type CreateProgram = (env: NodeEnv) => NodeProgram;

@@ -6,48 +6,43 @@
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
 
-/** Which nodes a fault hits, decided when it is injected. */
+/** The nodes that a fault targets, resolved when it is injected. */
 export type Target =
   | { readonly select: 'one' }
-  /** As many as a quorum can do without. */
+  /** As many nodes as can fail without losing a quorum. */
   | { readonly select: 'minority' }
-  /** As many as make a quorum, whichever. */
+  /** Any set of nodes that forms a quorum. */
   | { readonly select: 'majority' }
-  /** Exactly those that a commit needs: the leader and just enough others. */
+  /** The leader and just enough other nodes to commit. */
   | { readonly select: 'quorum' }
   | { readonly select: 'all' }
   | { readonly select: 'leader' }
   | { readonly select: 'follower' }
-  /** All nodes of one zone, whichever. */
+  /** All nodes in any one zone. */
   | { readonly select: 'zone' }
-  /** Every node that says it is in this role of the system. */
+  /** Every node that reports this role. */
   | { readonly select: 'role'; readonly role: string }
-  /**
-   * What the system itself says that this name stands for (`System.targets`): nodes, or the clients
-   * of a lock.
-   */
+  /** A target that the system defines (`System.targets`): nodes, or the clients of a lock. */
   | { readonly select: 'named'; readonly name: string }
-  /** The node at which the fault's moment came. */
+  /** The node on which the fault's trigger (`moment`) occurred. */
   | { readonly select: 'there' }
   | { readonly select: 'nodes'; readonly nodes: readonly NodeId[] };
 
-/**
- * The fields of a planned fault that are its kind's own; which of them there are, and what is in
- * `params`, too.
- */
+/** The fields of a planned fault that depend on its kind, including the content of `params`. */
 export interface FaultFields {
   readonly targets?: Target;
   readonly params?: object;
 }
 
 /**
- * What a node does, as far as a runtime sees it. `logs became-leader`: a line of the node's log has
- * this event, or holds this text. `sends raft_vote`: a message of this type leaves it. `syncs`: it
- * begins to sync its disk.
+ * An event that a runtime can observe on a node.
+ * - `logs became-leader`: the node logs a line that has this event or contains this text.
+ * - `sends raft_vote`: the node sends a message of this type.
+ * - `syncs`: the node starts to sync its disk.
  */
 export type NodeEvent = `logs ${string}` | `sends ${string}` | 'syncs';
 
-/** One planned disturbance. */
+/** One fault in a plan. */
 export interface PlannedFault extends FaultFields {
   /** `f1`, `f2` … in order of `at`. */
   readonly id: string;
@@ -58,16 +53,13 @@ export interface PlannedFault extends FaultFields {
   /** Milliseconds after the start of the main phase at which it is healed; `at < until`. */
   readonly until: number;
   /**
-   * One of the system's moments. The fault lies in wait for it from `at` on, and strikes when it
-   * comes; where it has not come by `until`, nothing is done.
+   * The name of a trigger from the system's `moments`. The fault is armed at `at` and fires when
+   * that event occurs. If it has not occurred by `until`, the fault is skipped.
    */
   readonly moment?: string;
 }
 
-/**
- * A run's faults, ordered by `at`. Plain JSON: stored as `plan.json`, repeatable in another
- * runtime.
- */
+/** A run's faults, ordered by `at`. Stored as `plan.json`, and replayable in another runtime. */
 export type FaultPlan = readonly PlannedFault[];
 
 /**

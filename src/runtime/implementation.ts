@@ -41,12 +41,12 @@ export interface SpeakerImplementation {
   latencyMs(options: JsonObject, random: Random): number;
 }
 
-/** What such a node may be told of. */
+/** The information available for the startup messages of a Maelstrom node. */
 export interface SpeakerPlace {
   readonly id: NodeId;
   readonly nodes: readonly NodeId[];
   readonly options: JsonObject;
-  /** What clients will ask for. */
+  /** The name of the workload. */
   readonly workload: string;
 }
 
@@ -68,7 +68,7 @@ export interface ServerImplementation {
   readonly tellsTime?: boolean;
 }
 
-/** Where servers can run: they keep real time. */
+/** The runtimes that can run servers. Both use real time. */
 export type ServerRuntime = 'docker' | 'process';
 
 /** What is known of a node before it is started. */
@@ -186,30 +186,30 @@ export interface GracefulStop {
   readonly graceMs: number;
 }
 
-/** Where a program comes from; made by `image`, `build`, `debian` and `command`. */
+/** Where a program comes from. Created by `image`, `build`, `debian` and `command`. */
 export type ServerSource =
-  /** An image that the engine has, or can pull. */
+  /** A Docker image, either local or pulled. */
   | {
       readonly kind: 'image';
       readonly name: string;
-      /** What it starts; absent: its own entry point. */
+      /** The program to run. Default: the image's entry point. */
       readonly program?: string;
     }
-  /** An image that the engine builds of a Dockerfile. */
+  /** A Docker image built from a Dockerfile. */
   | {
       readonly kind: 'build';
       readonly dockerfile: string;
-      /** The folder that it may copy from; absent: its own. */
+      /** The build context. Default: the Dockerfile's directory. */
       readonly context?: string;
       readonly args?: Readonly<Record<string, string>>;
-      /** The stage to stop at; absent: the last. */
+      /** The build stage to stop at. Default: the last. */
       readonly target?: string;
     }
-  /** An image that is made of Debian's packages, with this program as its entry point. */
+  /** An image assembled from Debian packages, with `program` as its entry point. */
   | {
       readonly kind: 'debian';
       readonly packages: readonly string[];
-      /** Absolute. */
+      /** An absolute path. */
       readonly program: string;
     }
   /** A program on this machine. */

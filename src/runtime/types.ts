@@ -21,7 +21,7 @@ import type { RecordMessage } from './message-trace.ts';
 export type { Connection } from './abilities/messages.ts';
 export type { Address } from './abilities/servers.ts';
 
-/** Where nodes live. */
+/** The runtime in which nodes run. */
 export type RuntimeName = 'docker' | 'process' | 'sim';
 
 /** What a runtime may or may not be able to do. */

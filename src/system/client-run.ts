@@ -1,12 +1,12 @@
 // What the clients of a run share with it.
 
-/** What the clients of a run have in common: one object for all of them. */
+/** State shared by all clients of a run. */
 export interface ClientRun {
-  /** Aborted when the run needs no client any more. */
+  /** Aborted when the run no longer needs its clients. */
   readonly signal: AbortSignal;
   /**
-   * To be told of what a client did that no system can bring it to: answer what was never asked.
-   * The run names it, and shows nothing by itself.
+   * Reports a protocol violation that the system under test cannot have caused, such as a reply to
+   * a request that was never sent. The run records it and can no longer be `valid`.
    */
   misspoke(text: string): void;
 }

@@ -9,26 +9,26 @@ import type { NodeId } from '../node/types.ts';
 export const INSIDE = 'inside';
 
 /**
- * One life of a simulated node, as it is: nothing is copied, and nothing may be changed.
+ * A live view of one incarnation of a simulated node. It is not a copy: do not modify it.
  *
  * @experimental
  */
 export interface InspectedNode {
   readonly id: NodeId;
-  /** 1 for its first life. */
+  /** The node's incarnation, starting at 1. */
   readonly life: number;
-  /** What its program's `inspect()` returned; it changes with the program. */
+  /** The value returned by the program's `inspect()`. It changes as the program runs. */
   readonly state: unknown;
-  /** How far its disk has come: changes of files, counted over all lives, and those synced. */
+  /** The number of file changes written and synced, counted over all incarnations. */
   readonly disk: { readonly written: number; readonly synced: number };
 }
 
-/** What is wrong. */
+/** A violation of an invariant. */
 export interface Objection {
   /** One sentence that names the nodes and the values concerned. */
   readonly summary: string;
   readonly nodes: readonly NodeId[];
-  /** What shows it, for whoever looks into it. */
+  /** The values that demonstrate the violation, for debugging. */
   readonly values?: JsonObject;
 }
 
@@ -44,24 +44,24 @@ export type InsideDetails = {
 };
 
 /**
- * Called when a node begins a life, and returns what looks at it after each of its turns. Most
- * turns change nothing that matters, so whether one did comes first. Null: there is nothing to look
- * at.
+ * Called each time a node starts. Returns a check to run after each of the node's steps, or null if
+ * there is nothing to check. Most steps change nothing relevant, so the check should test for that
+ * first.
  *
  * @experimental
  */
 export type WatchLife = (node: InspectedNode) => LookInside | null;
 
 /**
- * Null as long as all is well. `time` is that of the run, in nanoseconds.
+ * Returns a violation, or null if there is none. `time` is the run's time in nanoseconds.
  *
  * @experimental
  */
 export type LookInside = (time: number) => Objection | null;
 
 /**
- * Follows one life of a node for several invariants: called once after each turn, before they look.
- * False: nothing has happened that concerns them, so they need not.
+ * Tracks one incarnation of a node for several invariants. The returned function is called once
+ * after each step, before their checks. It returns false to skip them if nothing relevant changed.
  *
  * @experimental
  */

@@ -4,29 +4,29 @@
 import { messageOf } from '../base/errors.ts';
 import type { OpError } from '../history/types.ts';
 
-/** What every operation is given, after its key and its value. */
+/** The context passed to every operation, after its key and value. */
 export interface Call {
-  /** Aborted when the time for the operation is up. */
+  /** Aborted when the operation times out. */
   readonly signal: AbortSignal;
-  /** How long that is from the call on; what comes later is too late. */
+  /** The operation's time limit, counted from the call. */
   readonly timeoutMs: number;
-  /** Which client this is; no two of a run have the same number. */
+  /** The client's process number, unique within a run. */
   readonly process: number;
 }
 
 /** Tells outcomes from values that look like them; the same in every copy of this module. */
 const OUTCOME: unique symbol = Symbol.for('ordeal.outcome') as never;
 
-/** What came of an operation; made by `ok`, `fail` and `info`. */
+/** The outcome of an operation. Created by `ok`, `fail` and `info`. */
 export type Outcome<T = void> = { readonly [OUTCOME]: true } & (
   | { readonly type: 'ok'; readonly value: T }
   | { readonly type: 'fail' | 'info'; readonly error: OpError }
 );
 
-/** What a client's function returns, or promises. */
+/** The return type of a client function: a value, an outcome, or a promise of either. */
 export type Answer<T> = T | Outcome<T> | Promise<T | Outcome<T>>;
 
-/** It happened, and this is the result. */
+/** Reports that the operation took effect, with an optional result. */
 export function ok(): Outcome<void>;
 export function ok<T>(value: T): Outcome<T>;
 export function ok(value?: unknown): Outcome<unknown> {
@@ -34,14 +34,14 @@ export function ok(value?: unknown): Outcome<unknown> {
 }
 
 /**
- * It certainly did not happen, and never will. `code` is short and stays the same (`precondition`),
- * `text` is for people.
+ * Reports that the operation definitely did not take effect, and never will. `code` is a short,
+ * stable identifier such as `precondition`; `text` is a human-readable message.
  */
 export function fail(code: string, text = code): Outcome<never> {
   return { [OUTCOME]: true, type: 'fail', error: { code, text } };
 }
 
-/** Nobody knows whether it happened; it still may. */
+/** Reports an indeterminate result: the operation may have taken effect, or may do so later. */
 export function info(code: string, text = code): Outcome<never> {
   return { [OUTCOME]: true, type: 'info', error: { code, text } };
 }
@@ -51,16 +51,17 @@ export function isOutcome(value: unknown): value is Outcome<unknown> {
   return typeof value === 'object' && value !== null && OUTCOME in value;
 }
 
-/** Which errors of an action show that it did nothing. */
+/** Tells `attempt` which errors prove that an action had no effect. */
 export interface AttemptOptions {
   readonly definite?: (error: unknown) => boolean;
 }
 
 /**
- * Does something that may fail. An error with which it certainly did nothing becomes a `fail`:
- * those that `definite` knows, and those of a connection that never came to be. Any other is
- * thrown on, and counts as `info`. A library that tries again by itself after such an error must be
- * told not to: then only its last try did nothing.
+ * Runs an action and converts definite errors to `fail`: those that `definite` matches, and
+ * failures to connect. Any other error is rethrown and counts as `info`.
+ *
+ * Disable automatic retries in your client library. After a retry, a definite error proves only
+ * that the last attempt had no effect.
  */
 export async function attempt<T>(
   action: () => T | Outcome<T> | Promise<T | Outcome<T>>,

@@ -82,21 +82,18 @@ export interface Client {
   close(): void;
 }
 
-/** What a node says of itself, for targeting and for the report. */
+/** The status that a node reports, used for fault targeting and in the report. */
 export interface NodeStatus {
-  /** `leader`, `follower`, `candidate` … one of the system's `roles`. */
+  /** One of the system's `roles`, such as `leader`, `follower` or `candidate`. */
   readonly role: string;
   readonly leader: NodeId | null;
-  /** Anything else that is worth showing: term, commit index. */
+  /** Additional data to display, such as the term or the commit index. */
   readonly details: JsonObject;
-  /**
-   * What the system's own targets stand for as this node sees it, by name; those it knows nothing
-   * of are left out.
-   */
+  /** The system's named targets as this node sees them. Unknown targets are omitted. */
   readonly targets?: Readonly<Record<string, NamedTarget>>;
 }
 
-/** Nodes, or clients by the names they connect under (`c3`). */
+/** Nodes, or clients identified by their connection names, such as `c3`. */
 export type NamedTarget =
   | { readonly nodes: readonly NodeId[] }
   | { readonly clients: readonly string[] };
@@ -112,16 +109,16 @@ export interface DeclaredTarget {
   readonly kind: 'nodes' | 'clients';
 }
 
-/** A run that shows something of a system, as `ordeal run` is asked for it. */
+/** The `ordeal run` settings that reproduce a behavior of a system. */
 export interface Experiment {
   readonly workload: string;
   /** Empty for no faults. */
   readonly nemesis: readonly string[];
-  /** The models that transactions are judged by; absent: the workload's own. */
+  /** The consistency models to check transactions against. Default: the workload's. */
   readonly consistency?: readonly string[];
-  /** How stale reads may be, milliseconds; absent: as the workload has it. */
+  /** How stale reads may be, in milliseconds. Default: the workload's limit. */
   readonly maxStaleness?: number;
-  /** Settings that make it likelier to show, over the defaults. */
+  /** Overrides of the default settings that make the behavior more likely. */
   readonly settings?: {
     readonly nodes?: number;
     readonly rate?: number;
@@ -129,69 +126,69 @@ export interface Experiment {
     readonly keys?: number;
     readonly timeLimitMs?: number;
     readonly operationTimeoutMs?: number;
-    /** It shows when a core of nodes is left alone, in the liveness phase. */
+    /** The behavior appears in the liveness phase, while a core set of nodes is kept healthy. */
     readonly liveness?: 'core';
-    /** The system's own settings. */
+    /** Values for the system's options. */
     readonly options?: JsonObject;
   };
 }
 
 /**
- * A named defect that can be switched on, there so that the harness can prove it would be caught.
- * The experiment is what finds it.
+ * A named bug that can be enabled to verify that Ordeal detects it. The inherited `Experiment`
+ * fields describe the run that finds it.
  */
 export interface PlantedBug extends Experiment {
   readonly name: string;
-  /** The promise it breaks, in a sentence. */
+  /** The guarantee that it violates, in one sentence. */
   readonly breaks: string;
-  /** Within how many seeds it is found. */
+  /** The maximum number of seeds needed to find it. */
   readonly seedsMax: number;
 }
 
-/** What is known of a system as it is, with the experiment that shows it. */
+/** A known behavior of the unmodified system, with the experiment that reproduces it. */
 export interface Finding extends Experiment {
-  /** Lower-case letters, digits and hyphens; `ordeal run NAME --finding …`. */
+  /** The name for `--finding NAME`: lower-case letters, digits and hyphens. */
   readonly name: string;
-  /** What is seen, in a sentence. */
+  /** The observed behavior, in one sentence. */
   readonly shows: string;
   /**
-   * The violation as reports name it, `rw-register/G2-item`. Null: there is none, however hard the
-   * system is tried; such a finding is a control of others.
+   * The violation as named in reports, such as `rw-register/G2-item`. Null for a control
+   * experiment, which must find no violation.
    */
   readonly violation: string | null;
-  /** Faults to carry out, where those of the nemeses, drawn at random, would not do. */
+  /** A fixed fault plan, for a finding that random faults do not reproduce. */
   readonly plan?: FaultPlan;
-  /** Where it is described: an address, or a page of the system's documents. */
+  /** Where it is described: a URL, or a page of the system's documentation. */
   readonly source: string;
-  /** Versions that it is known of: `3.4`; what begins so is meant. */
+  /** The affected versions, as prefixes such as `3.4`. */
   readonly versions?: readonly string[];
 }
 
 /**
- * Looks at what all nodes said when they were last asked, null for those that gave no answer. The
- * answers are of about the same moment, not of the same.
+ * Checks the latest status of every node (null for a node that did not respond). The statuses are
+ * collected at about the same time, but are not an atomic snapshot.
  */
 export type LookAtStatuses = (statuses: ReadonlyMap<NodeId, NodeStatus | null>) => Objection | null;
 
-/** Something that nodes do by themselves, sooner or later. */
+/** A liveness invariant: something that nodes must eventually do on their own. */
 export interface Duty {
-  /** How long it may take, by the timeouts that `options` set for this run. */
+  /** Returns the deadline, based on the timeouts set by this run's `options`. */
   withinMs(options: JsonObject): number;
   /**
-   * What is still undone, once nothing is broken and all clients are gone. Nodes that cannot be
-   * held to it are null.
+   * Reports unfinished work once all faults have healed and all clients have stopped. The status of
+   * an exempt node is null.
    */
   readonly undone: LookAtStatuses;
 }
 
 /**
- * Looks at one file of the nodes' storage, once they were killed at the end of a run.
+ * Checks one file in each node's storage, after the nodes are killed at the end of a run.
  *
  * @experimental
  */
 export interface LookAtFiles {
   readonly name: string;
-  /** `files`: of the nodes that have it; `statuses`: what all said last. */
+  /** `files` covers the nodes that have the file. `statuses` holds each node's last status. */
   look(
     files: ReadonlyMap<NodeId, string>,
     statuses: Parameters<LookAtStatuses>[0],
@@ -199,63 +196,63 @@ export interface LookAtFiles {
 }
 
 /**
- * A promise about the inside of a system. Each function begins the watch over one run, with a
- * memory of its own; the first objection ends it. Where a run can look into its nodes, `ofStates`
- * goes before `ofStatuses`.
+ * An internal invariant of a system. Each function creates a checker with its own state for one
+ * run, which stops at the first violation. If a run can inspect node state, `ofStates` takes
+ * precedence over `ofStatuses`.
  */
 export interface Invariant {
   /** Lower-case letters, digits and hyphens. */
   readonly name: string;
-  /** One sentence. */
+  /** The invariant, in one sentence. */
   readonly promise: string;
-  /** Where that is stated: a paper and its section. */
+  /** Where the invariant is stated, such as a paper and section. */
   readonly source?: string;
   readonly ofStates?: () => WatchLife;
-  /** Shared by all invariants that name the same function. Absent: it looks after every turn. */
+  /** Shared by all invariants that use the same function. Default: check after every step. */
   readonly follow?: FollowLife;
   readonly ofStatuses?: () => LookAtStatuses;
   /**
-   * Told of every node that stops by itself, or does not start again, with its last words; but not
-   * where a fault calls for that, or its disk was damaged.
+   * Called with the reason when a node exits unexpectedly or fails to restart. Not called if a
+   * fault accounts for the exit, or if the node's disk was corrupted.
    */
   readonly ofExits?: (exit: { readonly node: NodeId; readonly reason: string }) => Objection | null;
-  /** For programs in containers or processes, whose states a run cannot see. */
+  /** For programs in containers or processes, whose state a run cannot inspect. */
   readonly ofFiles?: LookAtFiles;
-  /** Asked at the end of a run that is held to liveness, over and over until it is done. */
+  /** Polled until it is satisfied, at the end of a run that checks liveness. */
   readonly duty?: Duty;
 }
 
-/** A rule over metrics by which somebody learns that something is wrong. */
+/** An alerting rule over metrics. */
 export interface Alert {
   /** Lower-case letters, digits and hyphens. */
   readonly name: string;
-  /** `rate(commit) < 1 for 2s`; docs/observing.md has the words. */
+  /** For example, `rate(commit) < 1 for 2s`. See docs/observing.md for the syntax. */
   readonly rule: string;
 }
 
-/** One of a system's own settings; `--option name=value`. */
+/** A system-specific option, set with `--option name=value`. */
 export interface SystemOption {
   readonly name: string;
   /** A few words, lower case. */
   readonly summary: string;
-  /** Decides its type: a number, or one of `choices`. */
+  /** The default value. It also determines the type: a number, or one of `choices`. */
   readonly default: number | string;
   readonly choices?: readonly string[];
-  /** Of a number; 0 unless given. */
+  /** The minimum of a numeric option. Default: 0. */
   readonly minimum?: number;
   /**
-   * What is fair to ask of the system: a search draws a whole number between these, or one of the
-   * choices. Absent: it stays as it is.
+   * The values that a search may sample: an integer range or a list of choices. Include only values
+   * that the system supports. If omitted, a search does not vary the option.
    */
   readonly drawn?: { readonly minimum: number; readonly maximum: number } | readonly string[];
 }
 
-/** Something that goes on in a system, and that a fault can lie in wait for. */
+/** An event in a system that can trigger a fault. */
 export interface Moment {
   readonly name: string;
   /** One line: `a node asks for votes`. */
   readonly summary: string;
-  /** What a node does then. */
+  /** The node event that signals it. */
   readonly event: NodeEvent;
 }
 

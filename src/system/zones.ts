@@ -4,11 +4,11 @@ import type { NodeId } from '../node/types.ts';
 
 /** The zone of each node, and the network latency between zones. */
 export type Zones = {
-  /** By name: its nodes. Every node is in one zone. */
+  /** The nodes of each zone, by zone name. Every node is in exactly one zone. */
   readonly nodes: Readonly<Record<string, readonly NodeId[]>>;
   /**
-   * Milliseconds that a message takes from a zone to another one: `{eu: {us: 40}}`. It takes as
-   * long back, unless that is given too. Within a zone it takes no time that counts.
+   * The latency between zones in milliseconds, such as `{eu: {us: 40}}`. It is symmetric unless the
+   * reverse direction is also specified. Latency within a zone is negligible.
    */
   readonly latencyMs: Readonly<Record<string, Readonly<Record<string, number>>>>;
 };

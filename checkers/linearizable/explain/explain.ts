@@ -20,19 +20,19 @@ import { prefixUntil, selectRows } from './prefix.ts';
 import { failedMaker, storyOf } from './reason.ts';
 import { smallestOf } from './smallest.ts';
 
-/** An operation, for people. Of a history in memory, lines are the indexes of its events. */
+/** An operation, for display. For an in-memory history, line numbers are event indexes. */
 export interface OperationNote {
-  /** Its place in the order of the calls, from 0. */
+  /** The operation's position in call order, from 0. */
   readonly row: number;
   readonly process: number;
   /** Source line of the call, from 1, or the index of its event. */
   readonly line: number;
-  /** The same of the return; -1 when it did not return. */
+  /** Source line or event index of the return; -1 if the operation did not return. */
   readonly returnLine: number;
-  /** Moments on one scale; `return` is absent when it did not return. */
+  /** Call and return times, on one scale. `return` is absent if the operation did not return. */
   readonly call: number;
   readonly return?: number;
-  /** What was done and told: `write 3`, `read → 4`. */
+  /** The operation and its result, such as `write 3` or `read → 4`. */
   readonly text: string;
 }
 
@@ -42,9 +42,9 @@ export interface LinearizationStep {
   readonly state: string;
 }
 
-/** The end of a linearization. */
+/** The last steps of a linearization. */
 export interface ShownLinearization {
-  /** Steps before those that are shown. */
+  /** The number of earlier steps that are not shown. */
   readonly omitted: number;
   readonly steps: readonly LinearizationStep[];
   readonly finalState: string;
@@ -56,46 +56,46 @@ export interface PendingNote {
   readonly reason: string;
 }
 
-/** Why a history is not linearizable. `explanationText` makes text of it. */
+/** Why a history is not linearizable. Format it with `explanationText`. */
 export interface Explanation {
   /** The model's name. */
   readonly model: string;
   /** The partition; absent when the history has no keys. */
   readonly key?: Json;
-  /** Its return ends the shortest prefix that has no linearization. */
+  /** The operation whose return ends the shortest non-linearizable prefix. */
   readonly failing: OperationNote;
-  /** Operations called up to then, and in the whole partition. */
+  /** The number of operations called in that prefix, and in the whole partition. */
   readonly prefixOperations: number;
   readonly operations: number;
   /**
-   * A linearization of all that had returned before; only the end of it. Absent where none was
-   * found in time.
+   * The last steps of a linearization of the operations that returned before the failing one.
+   * Absent if none was found in time.
    */
   readonly linearization?: ShownLinearization;
   /**
    * For each operation that is pending at the end of that linearization, why it cannot come next.
    */
   readonly pending: readonly PendingNote[];
-  /** Other linearizations of the same, which end in other states, likewise. */
+  /** Other linearizations of the same operations that end in different states. */
   readonly alternatives: readonly {
     readonly linearization: ShownLinearization;
     readonly pending: readonly PendingNote[];
   }[];
-  /** Operations that cannot be put in order, whatever else happened. */
+  /** Operations that have no valid order, regardless of the rest of the history. */
   readonly core: {
     readonly operations: readonly OperationNote[];
     readonly reason: string;
-    /** True when the operations named are illegal as a history of their own. */
+    /** True if these operations alone form an invalid history. */
     readonly selfContained: boolean;
     /**
-     * True when none of them can be taken out: the others would not contradict one another. False
-     * where that could not be made sure in time.
+     * True if the set is minimal: removing any operation removes the contradiction. False if that
+     * could not be established in time.
      */
     readonly isSmallest: boolean;
   };
 }
 
-/** A result that there is something to explain of. */
+/** A result with the verdict `invalid`, as `explain` accepts it. */
 export type InvalidResult = Extract<LinearizabilityResult, { verdict: 'invalid' }>;
 
 /** Steps of a linearization that are shown. */
@@ -280,8 +280,8 @@ export function failingRowOf<State>(
 }
 
 /**
- * The operations in these rows of a history, in the order given: what a result means by its rows.
- * Throws RangeError for a row that the history does not have.
+ * Returns the operations in these rows of a history, in the given order. Use it to resolve the rows
+ * in a result. Throws RangeError for a row that does not exist.
  */
 export function operationsAt<State>(
   history: EventsOrColumns,

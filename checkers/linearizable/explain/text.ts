@@ -14,7 +14,7 @@ const CORE_LAST = CORE_MAX - CORE_FIRST;
 /** Steps of another linearization that are shown. */
 const ALTERNATIVE_STEPS_MAX = 3;
 
-/** Several lines, without a trailing line break. */
+/** Formats an explanation as multi-line text, without a trailing newline. */
 export function explanationText(explanation: Explanation): string {
   const { key, model, failing, core, linearization, pending, alternatives } = explanation;
   const where = key === undefined ? '' : ` of key ${JSON.stringify(key)}`;

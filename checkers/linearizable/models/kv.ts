@@ -6,7 +6,7 @@ import { type Model, type Operation, outcomeNote } from '../model.ts';
 import { Prefixes } from './prefixes.ts';
 import { unknownFunction } from './same-json.ts';
 
-/** What an absent key reads as. */
+/** Options for the `kv` model. */
 export interface KvOptions {
   /** What a `get` of an absent key returns. Default: `null`; porcupine's histories have `''`. */
   readonly absent?: string | null;
@@ -15,7 +15,7 @@ export interface KvOptions {
 /** Texts to put in order, so that it takes a few milliseconds. */
 const READ_MAX = 10_000;
 
-/** State: the key's string, or what stands for an absent key. */
+/** A key-value store of strings. State: the key's value, or `absent` if it has none. */
 export function kv(options: KvOptions = {}): Model<string | null> {
   const absent = options.absent ?? null;
   return {

@@ -7,11 +7,11 @@ import type { Json } from '../../../src/base/json.ts';
 import type { Model, Operation } from '../model.ts';
 import { sameJson, unknownFunction } from './same-json.ts';
 
-/** What a refusal says. */
+/** Options for the lock models. */
 export interface LockOptions {
   /**
-   * A refused `acquire` found every permit taken; whatever else was refused found the lock not
-   * held. Default: false.
+   * Treats a refused `acquire` as proof that all permits were taken, and any other refusal as proof
+   * that the lock was not held. Default: false.
    */
   readonly strict?: boolean;
 }
@@ -45,17 +45,17 @@ export function semaphore(permits: number, options: LockOptions = {}): Model<num
   };
 }
 
-/** Who holds an owned lock, and the last fencing token that was given out. */
+/** The holder of an owned lock, and the last fencing token issued. */
 export interface OwnedLockState {
   readonly owner: Json;
   readonly token: number;
 }
 
 /**
- * A lock whose `acquire` and `release` name the owner as their value; `acquire` may return a
- * fencing token, a whole number that must be greater than every one before it. An acquisition that
- * is indeterminate took at least the next token. `extend` names the owner too and needs it to hold
- * the lock; `holder` returns the owner, or null.
+ * A lock whose `acquire` and `release` take the owner as their value. `acquire` may return a
+ * fencing token, an integer greater than all earlier tokens. An indeterminate acquisition uses at
+ * least the next token. `extend` also takes the owner, who must hold the lock. `holder` returns the
+ * owner, or null.
  */
 export function ownedLock(options: LockOptions = {}): Model<OwnedLockState> {
   return {

@@ -10,10 +10,7 @@ const READS: ReadonlySet<Json | undefined> = new Set(['read', 'r']);
 const WRITES: ReadonlySet<Json | undefined> = new Set(['write', 'w']);
 type MicroOp = readonly [string, string | number, Json];
 
-/**
- * Registers by name, with `read` (some of them) and `write` (some of them). Unwritten ones are
- * `null`.
- */
+/** Named registers. `read` and `write` each access a subset. Unwritten registers are `null`. */
 export function multiRegister(initial: JsonObject = {}): Model<JsonObject> {
   return {
     name: 'multi-register',

@@ -6,8 +6,8 @@ import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import type { Model, Operation } from '../model.ts';
 
 /**
- * As `Model`, but with any number of initial states and of states after a step; none means
- * impossible.
+ * Like `Model`, but with any number of initial states and of successor states. A step with no
+ * successor is impossible.
  */
 export interface NondeterministicModel<State>
   extends Omit<
@@ -18,7 +18,7 @@ export interface NondeterministicModel<State>
   step(state: State, operation: Operation): readonly State[];
 }
 
-/** The deterministic model over sets of states. */
+/** Converts a nondeterministic model to a deterministic one whose states are sets of states. */
 export function powerset<State>(model: NondeterministicModel<State>): Model<readonly State[]> {
   const { initial, step, identify: name, describeState, ...rest } = model;
   const identify = name ?? ((state: State) => canonicalJson(state as unknown as Json));

@@ -17,8 +17,8 @@ export function stack(): Model<readonly Json[]> {
 }
 
 /**
- * A priority queue with `insert` and `delete-min`. Numbers come before texts, smaller ones first;
- * of equal elements any. State: the elements, the smallest first.
+ * A priority queue with `insert` and `delete-min`. Numbers sort before strings, both ascending;
+ * ties may be returned in any order. State: the elements, smallest first.
  */
 export function priorityQueue(): Model<readonly Json[]> {
   const model = container(

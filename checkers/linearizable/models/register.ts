@@ -7,11 +7,11 @@ import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import { type Model, type Operation, outcomeNote } from '../model.ts';
 import { sameJson, unknownFunction } from './same-json.ts';
 
-/** How a register begins, and what a refusal says. */
+/** Options for the register models. */
 export interface RegisterOptions {
   /** Value before the first write. Default: `null`. */
   readonly initial?: Json;
-  /** A compare-and-set that was refused met another value. Default: false. */
+  /** Treats a refused compare-and-set as proof that the value differed. Default: false. */
   readonly strict?: boolean;
 }
 

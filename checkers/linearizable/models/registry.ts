@@ -48,10 +48,10 @@ export const MODELS: Readonly<Record<string, ModelEntry>> = {
   ),
 };
 
-/** Names that `modelNamed` knows, sorted. */
+/** The names that `modelNamed` accepts, sorted. */
 export const MODEL_NAMES: readonly string[] = Object.keys(MODELS).sort();
 
-/** The bundled model of this name, or `undefined`. `options` are those of its function, as JSON. */
+/** Returns the bundled model with this name, or `undefined`. `options` are its options, as JSON. */
 export function modelNamed(name: string, options: Json = {}): Model<unknown> | undefined {
   const entry = Object.hasOwn(MODELS, name) ? MODELS[name] : undefined;
   return entry?.make(options as JsonObject) as Model<unknown> | undefined;

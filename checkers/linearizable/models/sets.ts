@@ -6,8 +6,8 @@ import type { Model } from '../model.ts';
 import { unknownFunction } from './same-json.ts';
 
 /**
- * A set with `add`, `remove` and `contains` (result true or false) of one element. State: whether
- * it is in.
+ * A set with `add`, `remove` and `contains` (which returns a boolean), each on one element. State:
+ * whether that element is present.
  */
 export function elementSet(): Model<boolean> {
   return {
@@ -32,7 +32,7 @@ export function elementSet(): Model<boolean> {
   };
 }
 
-/** A counter with `add` (a whole number, default 1) and `read`. State: the count. */
+/** A counter with `add` (an integer, default 1) and `read`. State: the count. */
 export function counter(options: { readonly initial?: number } = {}): Model<number> {
   return {
     name: 'counter',

@@ -13,27 +13,30 @@ import type { Op } from '../../../src/history/types.ts';
 import type { Model, Operation } from '../model.ts';
 import { type LaneEvent, type LaneViolation, OnlineLane } from './lane.ts';
 
-/** How long to wait for operations, and what one moment may cost. */
+/** Timeouts and limits for an online check. */
 export interface OnlineOptions {
   /**
-   * How long the events wait for an operation to return before it is assumed, for the time being,
-   * to be indeterminate; nanoseconds of their own time. Default: 0.5 s.
+   * How long to wait for an operation to return before provisionally treating it as indeterminate,
+   * in nanoseconds of history time. Default: 0.5 s.
    */
   readonly patienceNs?: number;
-  /** After this long it is taken as indeterminate for good, in nanoseconds. Default: 10 s. */
+  /** When to treat it as permanently indeterminate, in nanoseconds. Default: 10 s. */
   readonly lossNs?: number;
   /**
-   * Configurations of one partition at one moment; beyond that it is given up. Default: 200,000.
+   * The maximum number of simultaneous configurations per partition. A partition that exceeds it is
+   * abandoned. Default: 200,000.
    */
   readonly configurationsMax?: number;
 }
 
-/** `undecided`: partitions that were given up; nothing is known about them. */
+/**
+ * The state of an online check. `undecided` refers to abandoned partitions, which are unchecked.
+ */
 export type OnlineStatus =
   | { readonly verdict: 'possible'; readonly undecided: number }
   | {
       readonly verdict: 'invalid';
-      /** `index` of the response at which no linearization was left. */
+      /** The `index` of the response after which no linearization remained. */
       readonly index: number;
       readonly partition?: Json;
     };
@@ -65,9 +68,8 @@ interface Ahead<State> {
 const RENEWALS_PER_PATIENCE = 4;
 
 /**
- * Judges a history while it comes in: events are pushed, and the first response that no
- * linearization explains is reported. What it reports is certain; what it passes is for the check
- * of the whole history to decide.
+ * Checks a history incrementally, and reports the first response that no linearization explains. A
+ * reported violation is definite, but only a check of the whole history can establish validity.
  */
 export class OnlineLinearizability<State> {
   readonly #model: Model<State>;
@@ -88,23 +90,19 @@ export class OnlineLinearizability<State> {
     this.#sure = new OnlineLane(model, options.configurationsMax ?? 200_000);
   }
 
-  /** Events that wait to be judged for good. */
+  /** The number of events that await a final check. */
   get backlog(): number {
     return this.#queue.length - this.#head;
   }
 
-  /**
-   * Takes the next event of the run. Events of the nemesis only carry time. Throws `ModelError`.
-   */
+  /** Processes the next event. Nemesis events only advance time. May throw `ModelError`. */
   push(op: Op): OnlineStatus {
     if (this.#invalid !== undefined) return this.#invalid;
     if (op.process !== 'nemesis') this.#note(op);
     return this.advance(op.time);
   }
 
-  /**
-   * Time has passed, in nanoseconds of the run: those who were waited for may be out of patience.
-   */
+  /** Advances the run's time, in nanoseconds. Outstanding operations may exceed `patienceNs`. */
   advance(time: number): OnlineStatus {
     this.#advanceSure(time);
     if (this.#invalid === undefined && this.#head < this.#queue.length) this.#advanceAhead(time);
@@ -112,7 +110,7 @@ export class OnlineLinearizability<State> {
     return this.#invalid ?? { verdict: 'possible', undecided: this.#sure.undecided };
   }
 
-  /** Judges what still waits; operations that have not returned are indeterminate. */
+  /** Checks the remaining events. Operations that have not returned are indeterminate. */
   finish(): OnlineStatus {
     return this.advance(Infinity);
   }

@@ -4,32 +4,31 @@ import type { Workload } from '../../../workloads/workload.ts';
 import type { ClientLinks, HookLinks, StatusAnswer } from '../definition.ts';
 
 /**
- * What makes clients, and what is known of it beforehand: what `httpClient`, `processClient` and
- * `readyClient` give.
+ * A client factory with metadata, as returned by `httpClient`, `processClient` and `readyClient`.
  */
 export interface ClientMaker {
   // biome-ignore lint/suspicious/noExplicitAny: it fits whatever workloads a definition names.
   (links: ClientLinks): any;
-  /** What it can serve; any workload where it is absent. */
+  /** The supported workloads. Default: all. */
   readonly workloads?: readonly string[];
   /** npm packages that it needs. */
   readonly packages?: readonly string[];
-  /** Why it cannot serve a workload; null where it can. */
+  /** Returns the reason why a workload is not supported, or null if it is. */
   readonly check?: (workload: Workload) => ClientProblem | null;
-  /** Done once for a cluster, after the `setup` of the system itself. */
+  /** Runs once per cluster, after the system's own `setup`. */
   readonly setup?: (cluster: HookLinks, signal: AbortSignal) => Promise<void>;
-  /** How nodes are, where it knows that too: for `status` and `roles` of a system. */
+  /** Queries a node's status. Provides the system's `status` and `roles`. */
   readonly status?: (node: HookLinks, signal: AbortSignal) => Promise<StatusAnswer | null>;
   readonly roles?: readonly string[];
-  /** For `clock` of a system that has none of its own. */
+  /** Used as the system's `clock` if the system does not define one. */
   readonly clock?: (node: HookLinks, signal: AbortSignal) => Promise<number>;
 }
 
-/** A mistake in how a client is described. */
+/** An error in a client's definition. */
 export interface ClientProblem {
-  /** A word that is written where the mistake is. */
+  /** Text that appears at the location of the error. */
   readonly field: string;
   readonly message: string;
-  /** What would be right. */
+  /** How to fix the error. */
   readonly hint: string;
 }

@@ -17,7 +17,7 @@ import { fill, fillText, type Scope } from './template.ts';
 /** So much of an answer is shown. */
 const SHOWN_LENGTH = 160;
 
-/** A client whose operations are HTTP requests, as `mapping` says. */
+/** Creates a client that performs each operation as an HTTP request, as defined by `mapping`. */
 export function httpClient(mapping: HttpMapping): ClientMaker {
   const requests = requestsIn(mapping);
   const open = (links: ClientLinks) => {

@@ -5,28 +5,28 @@ import type { WorkloadClients } from '../../../workloads/client-types.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
 
 /**
- * By workload and operation: the request. Names in braces are put in: `{key}`, `{value}`, parts of
- * a value by their names, `{process}`, and `{options.NAME}`.
+ * The HTTP request for each operation of each workload. These placeholders are substituted:
+ * `{key}`, `{value}`, the named parts of a value, `{process}` and `{options.NAME}`.
  */
 export type HttpMapping = HttpSettings & HttpOperations;
 
-/** Requests for the workloads that come with Ordeal; yours go beside them. */
+/** Requests for the bundled workloads. Add those for custom workloads next to them. */
 export type HttpOperations = {
   readonly [Name in keyof WorkloadClients]?: {
     readonly [F in keyof WorkloadClients[Name]]?: HttpRequest;
   };
 };
 
-/** What all requests have in common. */
+/** Settings shared by all requests. */
 export interface HttpSettings {
-  /** The name of a port; the first one where it is absent. */
+  /** The name of the port to use. Default: the first port. */
   readonly port?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Statuses with which a request certainly did nothing. */
+  /** Status codes that mean the request definitely had no effect. */
   readonly definite?: number | readonly number[];
 }
 
-/** One operation: a method with its path, and how its answer is read. */
+/** The HTTP method and path of one operation, and how to interpret the response. */
 export interface HttpRequest {
   readonly get?: string;
   readonly put?: string;
@@ -34,18 +34,18 @@ export interface HttpRequest {
   readonly patch?: string;
   readonly delete?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** A text is sent as it is, all else as JSON. */
+  /** A string is sent unchanged; any other value is sent as JSON. */
   readonly body?: Json;
   /**
-   * Where the result is in the answer: `$.value`, `$.items[*].id`, or an object of such paths; all
-   * of the answer where it is absent.
+   * The location of the result in the response: `$.value`, `$.items[*].id`, or an object of such
+   * paths. Default: the whole response.
    */
   readonly value?: Json;
-  /** What is found is a text with JSON in it: `"5"` is 5. */
+  /** Parses the extracted string as JSON, so that `"5"` becomes 5. */
   readonly parse?: boolean;
-  /** When there is nothing: statuses, or `missing`, where `value` leads nowhere. */
+  /** Status codes that mean "no value", or `missing` for when the `value` path matches nothing. */
   readonly absent?: number | 'missing' | readonly (number | 'missing')[];
-  /** When it was refused: statuses, or what the answer then holds: `{ $.succeeded: false }`. */
+  /** Status codes or response contents that mean "rejected": `{ $.succeeded: false }`. */
   readonly fail?: number | JsonObject | readonly (number | JsonObject)[];
 }
 

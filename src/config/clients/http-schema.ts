@@ -44,7 +44,7 @@ const request: JsonObject = {
   },
 };
 
-/** What `httpClient` takes. What it cannot say, the client's `check` does. */
+/** The JSON Schema for the argument of `httpClient`. The client's `check` validates the rest. */
 export const httpClientSchema = {
   type: 'object',
   description: 'an HTTP client that maps the operations of each workload to requests',

@@ -15,15 +15,15 @@ import { Program } from './program.ts';
 /** So many may end without one answer to anything before the run is given up. */
 const FRUITLESS_MAX = 10;
 
-/** A program that performs operations. */
+/** Settings for a client that runs as a separate program. */
 export interface ProcessClientSettings {
-  /** The program and its arguments; paths are relative to the folder of the config file. */
+  /** The program and its arguments. Paths are relative to the config file's directory. */
   readonly command: readonly string[];
-  /** `client`: each client has a process of its own; `run`: all of a run share one. */
+  /** `client` starts one process per client. `run` shares one process among all clients. */
   readonly per?: 'client' | 'run';
 }
 
-/** What `processClient` takes. */
+/** The JSON Schema for the argument of `processClient`. */
 export const processClientSchema = {
   type: 'object',
   description: 'a client in any language: a program that reads and writes JSON lines',
@@ -43,7 +43,7 @@ export const processClientSchema = {
   },
 } as const satisfies JsonObject;
 
-/** A client that is a program, in whatever language. */
+/** Creates a client that runs as a separate program, written in any language. */
 export function processClient(settings: ProcessClientSettings): ClientMaker {
   const runs = new WeakMap<ClientRun, ProgramsOfRun>();
   const open = async (links: ClientLinks) => {

@@ -10,19 +10,19 @@ import type { HookLinks, Links, SystemDefinition } from '../definition.ts';
 import { settled } from '../own.ts';
 import type { ClientMaker } from './client-maker.ts';
 
-/** What is known of a ready client before it is loaded. */
+/** Metadata of a bundled database client, available without loading the client. */
 export interface ReadyClient {
   readonly workloads: readonly string[];
   readonly packages: readonly string[];
-  /** Where another way of running it asks for another client. */
+  /** Option overrides for a deployment mode in which the client must behave differently. */
   readonly options?: JsonObject;
-  /** What its nodes can be asked for besides; absent where some nodes may run something else. */
+  /** The roles that nodes can report. Absent if some nodes may run a different program. */
   readonly roles?: readonly string[];
-  /** Whether its nodes can be asked for the time. */
+  /** Whether the client can query a node's clock. */
   readonly tellsTime?: boolean;
 }
 
-/** By the word that names it. */
+/** The bundled database clients, by name. */
 export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
   [
     'etcd',
@@ -58,9 +58,9 @@ const SETUP_EVERY_MS = 200;
 const SETUP_MS = 20_000;
 
 /**
- * The client of a database, by its name: `etcd`, `postgresql` or `redis`. It uses the first port of
- * a node unless one has the name that it knows. `options` are those that `ordeal list` shows for
- * this database, and `user`, `password` and `database`.
+ * Returns the bundled client for a database: `etcd`, `postgresql` or `redis`. It uses a node's
+ * first port, unless a port has the name that the client expects. `options` accepts `user`,
+ * `password`, `database`, and the options that `ordeal list` shows for this database.
  */
 export function readyClient(name: string, options: JsonObject = {}): ClientMaker {
   const known = readyClients.get(name);

@@ -10,19 +10,19 @@ import type { SystemDefinition } from '../definition.ts';
 import { maelstromClient, maelstromWorkloads } from './clients.ts';
 import { topologyNames, topologyOf } from './topologies.ts';
 
-/** What `maelstrom` may be told of a program besides its path. */
+/** Optional settings for `maelstrom`. */
 export interface MaelstromSettings {
-  /** `ordeal run NAME`; that of the program where it is absent. */
+  /** The name for `ordeal run NAME`. Default: the program's name. */
   readonly name?: string;
-  /** What the program is started with; it may depend on the settings of the run. */
+  /** The program's arguments, or a function that computes them from the run's options. */
   readonly args?: readonly string[] | ((options: JsonObject) => readonly string[]);
-  /** Settings of its own, besides the topology and the latency: `--option NAME=VALUE`. */
+  /** Options in addition to topology and latency, set with `--option NAME=VALUE`. */
   readonly options?: readonly SystemOption[];
-  /** What is known of it, each with the run that shows it. */
+  /** Known findings, each with a run that reproduces it. */
   readonly findings?: readonly Finding[];
-  /** How many nodes a run starts unless `--nodes` says otherwise; 5 where it is absent. */
+  /** The number of nodes, unless `--nodes` overrides it. Default: 5. */
   readonly nodes?: number;
-  /** Those that it serves, the first of them by default; all where it is absent. */
+  /** The supported workloads; the first is the default. If omitted, all are supported. */
   readonly workloads?: readonly (typeof maelstromWorkloads)[number][];
 }
 
@@ -45,9 +45,9 @@ const networkOptions: readonly SystemOption[] = [
 ];
 
 /**
- * A program that speaks Maelstrom's protocol: a line of JSON for each message, on its stdin and its
- * stdout. `program` is a path, or a name that is looked up in PATH; null: each run names it by
- * `--binary`.
+ * Defines a system from a program that uses Maelstrom's protocol: one JSON message per line on
+ * stdin and stdout. `program` is a path, or a name to look up in PATH. If it is null, each run must
+ * pass `--binary`.
  */
 export function maelstrom(
   program: string | null,

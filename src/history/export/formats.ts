@@ -21,8 +21,8 @@ export const EXPORTS = {
 export type ExportName = keyof typeof EXPORTS;
 
 /**
- * The lines of a file in that format, without their newlines. Throws `InputError` for what the
- * format cannot say.
+ * Returns the lines of a history in this format, without newlines. Throws `InputError` if the
+ * format cannot represent the history.
  */
 export function historyLines(history: History, format: ExportName): Iterable<string> {
   return EXPORTS[format](history);

@@ -1,6 +1,6 @@
 // The formats that Ordeal reads.
 
-/** Each format with what a user is told about it. The order is that of `ordeal check --help`. */
+/** The input formats and their descriptions, in the order of `ordeal check --help`. */
 export const FORMATS = {
   ordeal: "Ordeal's history.jsonl: one event a line",
   operations: 'JSONL, one whole operation a line: client, key, f, arg, ret, call, return',

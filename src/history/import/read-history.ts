@@ -13,9 +13,9 @@ import { recognise } from './recognise.ts';
 import { openSource } from './source.ts';
 import { type HistorySummary, summaryOfColumns, summaryOfOps } from './summary.ts';
 
-/** How a file is to be read. */
+/** Options for `readHistory`. */
 export interface ImportOptions {
-  /** Default: recognised from the first lines. */
+  /** The file's format. Default: detected from the first lines. */
   readonly format?: FormatName | undefined;
   /**
    * `columns` for linearizability, `ops` for every other checker. Default: ops for transactions
@@ -23,42 +23,40 @@ export interface ImportOptions {
    */
   readonly as?: 'columns' | 'ops' | undefined;
   /**
-   * Values are pairs [key, value], as jepsen.independent writes them. Default: found out from the
-   * first reads.
+   * Whether values are `[key, value]` pairs, as jepsen.independent writes them. Default: detected
+   * from the first reads.
    */
   readonly isKeyed?: boolean | undefined;
-  /**
-   * Leaves out a last line of JSON that was cut short, with a warning; otherwise it is an error.
-   */
+  /** Skips a truncated last line of JSON with a warning. Otherwise such a line is an error. */
   readonly allowTruncated?: boolean | undefined;
 }
 
-/** A history as columns, whose `line` is a source line. */
+/** A history in columnar form, in which `line` is the source line. */
 export interface ImportedColumns {
   readonly as: 'columns';
   readonly columns: OperationColumns;
-  /** Names of the processes that have one, by the numbers that stand for them. */
+  /** The names of named processes, by process number. */
   readonly processNames: ProcessNames;
   readonly summary: HistorySummary;
 }
 
-/** A history as ops, whose `index` is the file's own where those ascend. */
+/** A history as events. Each `index` is taken from the file if the file's indexes ascend. */
 export interface ImportedOps {
   readonly as: 'ops';
   readonly history: readonly Op[];
-  /** Per op: the line it comes from; absent for the format `operations`. */
+  /** The source line of each event. Absent for the `operations` format. */
   readonly lines?: readonly number[];
-  /** Names of the processes that have one, by the numbers that stand for them. */
+  /** The names of named processes, by process number. */
   readonly processNames: ProcessNames;
   readonly summary: HistorySummary;
 }
 
-/** What came of reading a history, in one of the two forms. */
+/** The result of `readHistory`, as columns or as events. */
 export type ImportedHistory = ImportedColumns | ImportedOps;
 
 /**
- * Reads a history to its end. Throws `InputError` with `file:line` for the first thing that is
- * wrong. An empty history is no error here: whether it may be is the checker's question.
+ * Reads a whole history. Throws `InputError` with `file:line` at the first error. An empty history
+ * is accepted here; the checker decides whether it is allowed.
  */
 export function readHistory(
   source: HistorySource,

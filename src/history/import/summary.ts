@@ -5,31 +5,31 @@ import { type OperationColumns, OUTCOME_INFO, OUTCOME_OK } from '../columns.ts';
 import type { Op } from '../types.ts';
 import type { FormatName } from './formats.ts';
 
-/** What is known of the file itself. */
+/** Statistics about a history file. */
 export interface FileFacts {
   readonly file: string;
   readonly format: FormatName;
   readonly isCompressed: boolean;
-  /** Lines read; those of a list as well as those of single operations. */
+  /** The number of lines read, whether they hold a list or single operations. */
   readonly lineCount: number;
-  /** Events of the nemesis and log lines about other things. */
+  /** The number of nemesis events and unrelated log lines. */
   readonly ignoredCount: number;
-  /** Whole sentences with their place. */
+  /** Warnings as complete sentences, each with its location. */
   readonly warnings: readonly string[];
 }
 
-/** What is known of the file and of the history in it. */
+/** Statistics about a file and the history in it. */
 export interface HistorySummary extends FileFacts {
   readonly operationCount: number;
   readonly okCount: number;
-  /** Certainly did not happen. */
+  /** The number of operations that definitely had no effect. */
   readonly failCount: number;
-  /** Indeterminate, those that never returned among them. */
+  /** The number of indeterminate operations, including those that never returned. */
   readonly infoCount: number;
   readonly processCount: number;
-  /** Distinct keys; 0 where operations have none. */
+  /** The number of distinct keys; 0 if operations have no keys. */
   readonly keyCount: number;
-  /** Names of what was done, in order of first appearance. */
+  /** The operation names, in order of first appearance. */
   readonly functions: readonly string[];
 }
 

@@ -26,7 +26,7 @@ export interface Servers {
   readonly lastSent?: ReadonlyMap<string, number> | undefined;
 }
 
-/** Where something listens, as seen from this machine. */
+/** A host and port that are reachable from this machine. */
 export interface Address {
   readonly host: string;
   readonly port: number;
