@@ -44,7 +44,7 @@ export interface WorkloadRun {
   /** The time limit for the final reads, in milliseconds. Default: 20,000. */
   readonly finalTimeoutMs?: number;
   readonly checkers: readonly Checker[];
-  /** Operation names (`f`) of which at least one must succeed, or the run is inconclusive. */
+  /** Operation names (`f`) that must each succeed at least once, or the run is inconclusive. */
   readonly required: readonly string[];
 }
 
