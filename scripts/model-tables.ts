@@ -12,7 +12,7 @@ const PROMISES: Readonly<Record<Worded, string>> = {
   'read-committed':
     'no aborted (G1a) or intermediate (G1b) value is read; no cycle of WW and WR (G1c)',
   'cursor-stability':
-    'read-committed; who reads a key and then writes it writes the version after the one it read last',
+    'read-committed; a transaction that reads and then writes a key writes the version after its last read',
   'monotonic-view':
     'read-committed; no read misses what an earlier operation of its transaction depends on',
   'monotonic-snapshot-read':
@@ -21,7 +21,7 @@ const PROMISES: Readonly<Record<Worded, string>> = {
     'read-committed; once a transaction is seen, later reads miss none of its writes',
   'read-atomic': 'a transaction is seen as a whole or not at all, and reads repeat',
   'update-atomic': 'read-atomic; of two transactions that write one key, one sees the other',
-  causal: 'read-atomic; who sees a transaction sees all that it saw',
+  causal: 'read-atomic; a transaction that sees another also sees everything that the other saw',
   'consistent-view': 'read-committed; no cycle with exactly one RW (G-single)',
   'parallel-snapshot-isolation': 'update-atomic and causal-cerone with one visibility',
   prefix: 'each transaction sees the state after some prefix of one commit order',
@@ -39,8 +39,10 @@ type OfSessions = {
 const PROMISES_OF_SESSIONS: Readonly<Record<OfSessions, string>> = {
   'read-your-writes': 'no read misses what its session wrote before',
   'monotonic-reads': 'no read shows an older version than its session has seen',
-  'monotonic-writes': 'who reads a write misses none that its session did before it',
-  'writes-follow-reads': 'who reads a write misses none that its session had read from before it',
+  'monotonic-writes':
+    'a read that sees a write also sees the earlier writes of the writing session',
+  'writes-follow-reads':
+    'a read that sees a write also sees the writes that the writing session had read',
   pram: 'the three other than writes-follow-reads, together',
   'read-committed-biswas-enea':
     'one commit order; what a transaction has read from is not missed by its later reads',

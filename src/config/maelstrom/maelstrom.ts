@@ -31,14 +31,14 @@ export const latencyKinds = ['constant', 'uniform', 'exponential'] as const;
 const networkOptions: readonly SystemOption[] = [
   {
     name: 'topology',
-    summary: 'who is whose neighbour in a broadcast',
+    summary: 'the neighbours of each node in a broadcast',
     default: 'grid',
     choices: topologyNames,
   },
   { name: 'latency', summary: 'how long messages between nodes take, in ms', default: 0 },
   {
     name: 'latency-dist',
-    summary: 'how that is spread around its mean',
+    summary: 'the distribution of the latency',
     default: 'constant',
     choices: latencyKinds,
   },
