@@ -44,6 +44,10 @@ export class Scheduler {
   #isDrained = false;
   #instant = 0;
   #instantEvents = 0;
+  #eventsPerLook = EVENTS_PER_LOOK;
+  #isWaiting = false;
+  /** Continues a `waitFor`, before any other event. */
+  #continuation: (() => void) | null = null;
 
   constructor(onFailure: (error: Error) => void) {
     this.#onFailure = onFailure;
@@ -58,6 +62,33 @@ export class Scheduler {
   after(delayNs: number, event: SimEvent): void {
     this.queue.push(this.queue.now + Math.max(delayNs, this.#delayNsMin), event);
     if (!this.#scheduled) this.#wake();
+  }
+
+  /**
+   * Does real asynchronous work, such as a request to a real database, while virtual time stands
+   * still. `work` starts in an event of its own and must not touch the simulation. `done` runs before
+   * any other event. A rejection fails the run.
+   */
+  waitFor<T>(work: () => Promise<T>, done: (result: T) => void): void {
+    const proceed = (continuation: () => void): void => {
+      this.#continuation = continuation;
+      this.#isWaiting = false;
+      this.#wake();
+    };
+    scheduleForHarness(this, 0, () => {
+      this.#isWaiting = true;
+      void Promise.resolve()
+        .then(work)
+        .then(
+          (result) => proceed(() => done(result)),
+          (error: Error) => proceed(() => this.#onFailure(error)),
+        );
+    });
+  }
+
+  /** Checks the host's clock after every event, because one event may take milliseconds. */
+  expectSlowEvents(): void {
+    this.#eventsPerLook = 1;
   }
 
   /** Begins to let events happen, from the host's next turn on. */
@@ -85,7 +116,7 @@ export class Scheduler {
   }
 
   #wake(): void {
-    if (!this.#running || this.#scheduled) return;
+    if (!this.#running || this.#scheduled || this.#isWaiting) return;
     this.#scheduled = true;
     onNextTurn(() => this.#slice());
   }
@@ -99,13 +130,20 @@ export class Scheduler {
       this.#inside = false;
       this.#scheduled = false;
     }
-    if (this.queue.size > 0) this.#wake();
+    if (this.queue.size > 0 || this.#continuation !== null) this.#wake();
   }
 
   #work(until: number): void {
     const { queue, drain } = this;
-    let look = EVENTS_PER_LOOK;
-    while (this.#running) {
+    let look = this.#eventsPerLook;
+    while (this.#running && !this.#isWaiting) {
+      if (this.#continuation !== null) {
+        const continuation = this.#continuation;
+        this.#continuation = null;
+        continuation();
+        drain();
+        continue;
+      }
       const event = queue.pop();
       if (event === null) return;
       this.events++;
@@ -114,8 +152,8 @@ export class Scheduler {
       event.happen();
       if (!this.#isDrained) drain();
       if (--look > 0) continue;
-      look = EVENTS_PER_LOOK;
-      this.#watchTime(EVENTS_PER_LOOK);
+      look = this.#eventsPerLook;
+      this.#watchTime(look);
       if (hostMonotonicMs() >= until) return;
     }
   }

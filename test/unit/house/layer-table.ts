@@ -284,7 +284,14 @@ export const layers: readonly Layer[] = [
   },
   {
     files: 'src/runtime/sim/',
-    values: [...base, 'src/node/errors.ts', 'src/node/metrics.ts', 'src/runtime/*'],
+    values: [
+      ...base,
+      'src/node/errors.ts',
+      'src/node/line-splitter.ts',
+      'src/node/metrics.ts',
+      'src/runtime/*',
+      'src/runtime/disk/',
+    ],
     types: ['src/node/types.ts', ...runtimeTypes],
     packages: [],
     builtins: 'all',

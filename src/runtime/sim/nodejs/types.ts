@@ -1,0 +1,46 @@
+// An unmodified Node.js program as a simulated process. It runs in a worker thread, in lockstep
+// with the simulator. Each device, such as TCP, has one half in the worker and one in the simulator.
+
+import type { SimProcess } from '../os/types.ts';
+
+export interface NodeCommand {
+  /** The absolute path of the main module. */
+  readonly file: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly cwd: string;
+}
+
+export interface NodeOptions {
+  /** Keeps stdin open for `writeInput`. By default, it is empty. */
+  readonly hasInput?: boolean;
+  /** Gives the program `process.send` and the `message` event, with structured clones. */
+  readonly onMessage?: (message: unknown) => void;
+  /** Lets a debugger attach to the process. */
+  readonly inspector?: InspectorOptions | undefined;
+}
+
+export interface InspectorOptions {
+  /** A port on 127.0.0.1; 0 selects a free one. */
+  readonly port: number;
+  /** Called with the `ws://` URL, before the process waits for a debugger. */
+  listening(url: string): void;
+}
+
+export interface NodeProcess extends SimProcess {
+  writeInput(text: string): void;
+  send(message: unknown): void;
+}
+
+export type DeviceName = 'tcp' | 'files';
+
+/** The simulator's half of a device. All values must be structured-cloneable. */
+export interface Device<Command, Reply = unknown> {
+  /** Passed to the worker's half at its start. */
+  readonly settings: unknown;
+  /** For a `call`, `reply` must be called once: immediately, or in a later event. */
+  handle(command: Command, reply: (result: Reply) => void): void;
+}
+
+/** Sends an event to the worker's half. It is queued while the process is busy or paused. */
+export type Emit<Event> = (event: Event) => void;
