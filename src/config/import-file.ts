@@ -4,6 +4,7 @@
 import * as nodeModule from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { TransformOptions, TransformResult } from 'jiti';
 import { packageRoot } from '../base/package-root.ts';
 import { runsFromSources } from '../base/worker-thread.ts';
 
@@ -35,21 +36,51 @@ const { typescript } = process.features as { readonly typescript?: unknown };
 
 let areHooksSet = false;
 
+/** The output of each compilation in this thread. */
+const compiled = new Map<string, string>();
+
+/** Pass the result to `importFile` in another thread, which then needs no compiler. */
+export function compiledModules(): ReadonlyMap<string, string> {
+  return new Map(compiled);
+}
+
 /** What a module exports. Rejects with whatever it throws, or what is wrong with its text. */
-export async function importFile(path: string): Promise<Readonly<Record<string, unknown>>> {
+export async function importFile(
+  path: string,
+  precompiled?: ReadonlyMap<string, string>,
+): Promise<Readonly<Record<string, unknown>>> {
   if (typescript !== undefined && typescript !== false && registerHooks !== undefined) {
     if (!areHooksSet) registerHooks({ resolve: findOurs });
     areHooksSet = true;
     return import(pathToFileURL(path).href);
   }
-  const { createJiti } = await import('jiti');
-  const loading = [...MODULES].map(async ([name, url]) => [name, await import(url)] as const);
-  const virtualModules = Object.fromEntries(await Promise.all(loading));
+  // With import(), Node.js would first scan all of jiti's CommonJS bundle for its exports.
+  const { createJiti } = nodeModule.createRequire(import.meta.url)('jiti') as typeof import('jiti');
+  const virtualModules = await ourModules(precompiled);
   const alias = Object.fromEntries(
     DATA_PATHS.map((data) => [`${OURS}/${data}`, join(packageRoot(), data)]),
   );
   const options = { interopDefault: false, fsCache: false, virtualModules, alias };
-  return createJiti(import.meta.url, options).import(path);
+  const transform = (input: TransformOptions): TransformResult => {
+    const key = `${input.async ? 'import' : 'require'} ${input.filename}`;
+    const code = precompiled?.get(key) ?? createJiti(import.meta.url, options).transform(input);
+    compiled.set(key, code);
+    return { code };
+  };
+  return createJiti(import.meta.url, { ...options, transform }).import(path);
+}
+
+/** A module that the precompiled code does not name is loaded only if it is imported later. */
+async function ourModules(
+  precompiled: ReadonlyMap<string, string> | undefined,
+): Promise<Record<string, unknown>> {
+  const code = precompiled && [...precompiled.values()].join('\n');
+  const modules: Record<string, unknown> = {};
+  for (const [name, url] of MODULES) {
+    if (code === undefined || code.includes(name)) modules[name] = await import(url);
+    else Object.defineProperty(modules, name, { get: () => import(url) });
+  }
+  return modules;
 }
 
 const findOurs: Resolve = (name, _context, next) => {

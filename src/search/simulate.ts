@@ -12,6 +12,7 @@ import type { RecordMessage } from '../runtime/message-trace.ts';
 import type { ObserveNodes } from '../runtime/node-events.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../runtime/sim/profile.ts';
 import { createSimRuntime } from '../runtime/sim/sim-runtime.ts';
+import { hostClients } from './hosted/host-clients.ts';
 import { drawProfile, intensityOf } from './swarm.ts';
 
 export interface SimulateOptions {
@@ -74,6 +75,7 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     random,
     intensity: intensityOf(spec),
     runtime,
+    ...(parts.system.implementation.kind === 'server' && hostClients(parts, runtime)),
     ...told,
     tally,
     signal: options.signal ?? new AbortController().signal,

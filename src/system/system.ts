@@ -15,6 +15,7 @@ import type { Membership, Versions } from './changes.ts';
 import type { ClientRun } from './client-run.ts';
 import type { FollowLife, Objection, WatchLife } from './invariant.ts';
 import type { NodeAccess } from './node-access.ts';
+import type { SystemOrigin } from './origin.ts';
 import type { OwnFault } from './own-fault.ts';
 import type { Zones } from './zones.ts';
 
@@ -353,6 +354,8 @@ export interface System {
   readonly faults?: readonly OwnFault[];
   /** Absent where it comes with Ordeal. */
   readonly source?: SystemSource;
+  /** Present for servers that are defined in a config file or a suite. */
+  readonly origin?: () => SystemOrigin;
   /** What of its definition is not done, each with its place and why; absent: all is. */
   readonly notes?: readonly string[];
   /** npm packages that it needs, and that are not installed; absent: none. */

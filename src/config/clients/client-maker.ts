@@ -13,6 +13,8 @@ export interface ClientMaker {
   readonly workloads?: readonly string[];
   /** npm packages that it needs. */
   readonly packages?: readonly string[];
+  /** The external program that implements the client, if any. It cannot be simulated. */
+  readonly program?: string | undefined;
   /** Returns the reason why a workload is not supported, or null if it is. */
   readonly check?: (workload: Workload) => ClientProblem | null;
   /** Runs once per cluster, after the system's own `setup`. */

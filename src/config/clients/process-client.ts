@@ -75,6 +75,8 @@ export function processClient(settings: ProcessClientSettings): ClientMaker {
     return { [workload.name]: Object.fromEntries(served), close };
   };
   return Object.assign(open, {
+    // The settings have not been checked yet.
+    program: settings?.command?.[0],
     check() {
       const problem = problemIn(settings, processClientSchema);
       if (problem === null) return null;

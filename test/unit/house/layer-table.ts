@@ -373,6 +373,14 @@ export const layers: readonly Layer[] = [
     builtins: 'all',
   },
   {
+    // The main module of the simulated process that runs a system's client and hooks.
+    files: 'src/search/hosted/client-main.ts',
+    values: [...base, 'src/config/reopen-system.ts', 'src/search/hosted/'],
+    types: [],
+    packages: [],
+    builtins: [],
+  },
+  {
     files: 'src/campaign/',
     // Runs are made by src/run; runtimes other than the simulation are handed in.
     values: [

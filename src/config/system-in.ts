@@ -1,0 +1,127 @@
+// Turns one checked definition of a config file into a system.
+
+import { createRequire } from 'node:module';
+import { dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { NodeId } from '../node/types.ts';
+import type { Registry } from '../registry/registry.ts';
+import type { System, SystemSource } from '../system/system.ts';
+import { withJoiningEnv } from './changes/membership.ts';
+import { withVersions } from './changes/versions.ts';
+import { checkNode } from './check-config.ts';
+import type { ClientMaker } from './clients/client-maker.ts';
+import { composedNodes } from './compose/composed-nodes.ts';
+import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
+import { type NodeShape, nodeCount, type OwnNodes, type OwnSystem, settled } from './own.ts';
+import { describeNode } from './own-node.ts';
+import { systemOf } from './own-system.ts';
+import { type FoundFile, placeIn, placeOfField } from './place-in.ts';
+
+export function systemIn(
+  file: FoundFile,
+  definition: SystemDefinition,
+  workloads: Registry['workloads'],
+  source: SystemSource | null,
+): System {
+  const { path, text } = file;
+  return systemOf({
+    definition,
+    workloads,
+    source,
+    folder: dirname(path),
+    missingPackages: missingPackages(definition, path),
+    ...nodesOf(file, definition, source !== null),
+    placeOf: (error) => placeIn(path, error),
+    placeOfField: (field) => placeOfField(path, text, field),
+  });
+}
+
+/** Ready clients load theirs from here, what the definition names is loaded by the user's files. */
+function missingPackages(
+  { packages = [], client }: SystemDefinition,
+  path: string,
+): readonly string[] {
+  const { packages: ready = [] } = (client ?? {}) as Partial<ClientMaker>;
+  return [
+    ...packages.filter((name) => !isInstalled(name, path)),
+    ...ready.filter((name) => !isInstalled(name, fileURLToPath(import.meta.url))),
+  ];
+}
+
+/** Seen from a file. */
+function isInstalled(name: string, path: string): boolean {
+  try {
+    createRequire(path).resolve(name);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Nodes that are spoken to in messages. */
+const NO_PORTS: NodeShape = { ports: [], sidecars: [] };
+
+function nodesOf(file: FoundFile, definition: SystemDefinition, isChecked: boolean): OwnNodes {
+  const { node } = definition;
+  const counted = { nodes: nodeCount(definition), notes: [] };
+  if (typeof node === 'function') {
+    const checked: typeof node = (place) => checkNode(file, definition.name, () => node(place));
+    const versioned = withVersions(isChecked ? checked : node, definition.versions);
+    return { ...counted, ...describedNodes(file, definition, versioned) };
+  }
+  if ('compose' in node) return composedNodes(file, node, definition);
+  if ('speaks' in node) {
+    const { speaks: _, ...speaker } = node;
+    const implementation = { kind: 'speaker', ...speaker } as const;
+    return { ...counted, implementation, shapeOf: () => NO_PORTS };
+  }
+  const packed = async (): Promise<string> => (await import('./pack-program.ts')).packProgram(node);
+  return {
+    ...counted,
+    implementation: { kind: 'program', create: node.create, packed },
+    shapeOf: () => NO_PORTS,
+  };
+}
+
+function describedNodes(
+  file: FoundFile,
+  definition: SystemDefinition,
+  node: (place: NodePlace) => NodeDefinition,
+): Pick<OwnSystem, 'implementation' | 'shapeOf'> {
+  const options = settled(definition, {});
+  const described = (id: NodeId, nodes: readonly NodeId[]): NodeDefinition =>
+    node(examplePlace({ id, nodes, options }));
+  /** Every poll and every client asks for them. */
+  const shapes = new Map<string, NodeShape>();
+  return {
+    implementation: {
+      kind: 'server',
+      place: placeOfField(file.path, file.text, 'run'),
+      node(given) {
+        const place = { ...given, options: settled(definition, given.options) };
+        return withJoiningEnv(describeNode(node(place)), place, definition);
+      },
+    },
+    shapeOf(id, nodes) {
+      const key = `${id} of ${nodes.length}`;
+      const known = shapes.get(key);
+      if (known !== undefined) return known;
+      const { ports, sidecars = {} } = described(id, nodes);
+      const names = Object.keys(ports).filter((name) => name !== 'peers');
+      const shape = { ports: names, sidecars: Object.keys(sidecars) };
+      shapes.set(key, shape);
+      return shape;
+    },
+  };
+}
+
+/** A place as a run would give it, to describe a node before there is a run. */
+function examplePlace(place: Pick<NodePlace, 'id' | 'nodes' | 'options'>): NodePlace {
+  return {
+    ...place,
+    host: (node) => `198.18.0.${node.slice(1)}`,
+    data: (name) => `/data/${name}`,
+    runtime: 'docker',
+    life: 1,
+  };
+}

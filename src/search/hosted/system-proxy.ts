@@ -1,0 +1,94 @@
+// The harness's view of a system whose client and hooks run in the simulated client process.
+// Synchronous functions, such as `isReady` and the invariants, stay in the harness.
+
+import { assert, type OrdealError } from '../../base/errors.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { NodeAccess } from '../../system/node-access.ts';
+import type { Client, ClientContext, FailedStart, System } from '../../system/system.ts';
+import { Channel } from './channel.ts';
+import type { ClientProcedures, HarnessProcedures, HookPath, SentAccess } from './protocol.ts';
+import { decodeError } from './sent-error.ts';
+
+export class SystemProxy {
+  readonly channel: Channel<HarnessProcedures, ClientProcedures>;
+  /** Includes closed clients, which may still report a late answer. */
+  readonly #contexts: ClientContext[] = [];
+  readonly #accesses = new Map<NodeId, NodeAccess>();
+
+  constructor(post: (message: unknown) => void, onCrash: (error: Error) => void) {
+    const context = (client: number): ClientContext => this.#contexts[client] as ClientContext;
+    const access = (home: NodeId): NodeAccess => this.#accesses.get(home) as NodeAccess;
+    const procedures: HarnessProcedures = {
+      clientEndpoint: (client, node, port) => context(client).endpoint(node, port),
+      asks: (client, node) => context(client).asks(node),
+      answeredLate: (client, f) => context(client).answeredLate(f),
+      misspoke: (client, text) => context(client).run.misspoke(text),
+      giveUp: (client, error) => context(client).giveUp(decodeError(error) as OrdealError),
+      hookEndpoint: (home, node, port) => access(home).endpoint(port, node),
+      isListening: (home, port, timeoutMs) => access(home).isListening(port, timeoutMs),
+      execute: (home, node, argv, signal) => access(home).execute(argv, signal, node),
+      setProcess: (home, name, isUp) => access(home).setProcess(name, isUp),
+      crashed: (error) => onCrash(decodeError(error)),
+    };
+    this.channel = new Channel(procedures, post);
+  }
+
+  /** Without `hasStatus`, status checks run no code of the user's, and stay in the harness. */
+  wrap(system: System, hasStatus: boolean): System {
+    const { membership, faults = [] } = system;
+    const status = hasStatus ? (['status'] as const) : [];
+    return {
+      ...this.#withHooks(system, [], ['setup', 'metrics', 'wallClock', ...status]),
+      openClient: (context) => this.#openClient(context),
+      ...(system.explainStart && { explainStart: (failure) => this.#explainStart(failure) }),
+      ...(membership && {
+        membership: this.#withHooks(
+          membership,
+          ['membership'],
+          ['members', 'add', 'promote', 'remove', 'replace'],
+        ),
+      }),
+      faults: faults.map((fault, index) =>
+        this.#withHooks(fault, ['faults', index], ['inject', 'heal', 'evidence']),
+      ),
+    };
+  }
+
+  #withHooks<T>(owner: T, path: HookPath, names: readonly (keyof T & string)[]): T {
+    const hooks = names
+      .filter((name) => owner[name] !== undefined)
+      .map((name) => [
+        name,
+        (access: NodeAccess, ...args: unknown[]) =>
+          this.channel.call('hook', [...path, name], this.#share(access), ...args),
+      ]);
+    return { ...owner, ...Object.fromEntries(hooks) };
+  }
+
+  async #openClient(context: ClientContext): Promise<Client> {
+    const { process, nodes, home, timeoutMs, workload, options } = context;
+    const client = this.#contexts.push(context) - 1;
+    const seed = context.random.int(2 ** 31);
+    const access = this.#share(context.access());
+    const sent = { client, seed, access, process, nodes, home, timeoutMs, workload, options };
+    await this.channel.call('open', sent, context.run.signal);
+    return {
+      invoke: (invocation) => this.channel.call('invoke', client, invocation),
+      close: () => this.channel.notify('close', client),
+    };
+  }
+
+  async #explainStart({ access, ...failure }: FailedStart): Promise<OrdealError> {
+    const nodes = [...failure.statuses.keys(), ...failure.exits.map(({ node }) => node)];
+    const [sent] = nodes.map((node) => this.#share(access(node)));
+    assert(sent !== undefined, 'a failed start names a node');
+    return decodeError(await this.channel.call('explainStart', failure, sent)) as OrdealError;
+  }
+
+  #share(access: NodeAccess): SentAccess {
+    const { node, nodes, allNodes = nodes, options } = access;
+    this.#accesses.set(node, access);
+    const hosts = Object.fromEntries(allNodes.map((each) => [each, access.host(each)]));
+    return { node, nodes, allNodes, options, hosts };
+  }
+}
