@@ -1,0 +1,41 @@
+// Hides the garbage collector's timing and the contents of uninitialized memory.
+
+import { replace } from '../internals.ts';
+import { wrap } from './patching.ts';
+
+export function installMemory(): void {
+  wrap(Buffer, 'allocUnsafe', (call) => call().fill(0));
+  wrap(Buffer, 'allocUnsafeSlow', (call) => call().fill(0));
+
+  // A target lives as long as its WeakRef. Both are collected together, so the references that
+  // `fetch` creates for a request do not outlive it.
+  const targets = new WeakMap<object, unknown>();
+  const StrongRef = new Proxy(WeakRef, {
+    construct(type, args, subclass): object {
+      const reference = Reflect.construct(type, args, subclass === StrongRef ? type : subclass);
+      targets.set(reference, args[0]);
+      return reference;
+    },
+  }) as WeakRefConstructor;
+  replace(WeakRef.prototype, { constructor: StrongRef });
+  replace(globalThis, { WeakRef: StrongRef });
+
+  // The language allows finalizers never to run. Their held values are dropped, or they would leak.
+  const tokens = new WeakMap<object, WeakSet<object>>();
+  replace(FinalizationRegistry.prototype, {
+    register(_target: object, _heldValue: unknown, token?: object): void {
+      if (token !== undefined) tokens.set(this, (tokens.get(this) ?? new WeakSet()).add(token));
+    },
+    unregister(token: object): boolean {
+      return tokens.get(this)?.delete(token) ?? false;
+    },
+  });
+
+  // Node.js holds a timeout signal weakly unless it has a listener. On some versions, a collection
+  // would then decide whether `AbortSignal.any([AbortSignal.timeout(…)])` fires.
+  wrap(AbortSignal, 'timeout', (call) => {
+    const signal = call();
+    signal.addEventListener('abort', () => undefined, { once: true });
+    return signal;
+  });
+}

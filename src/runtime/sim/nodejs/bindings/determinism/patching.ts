@@ -1,0 +1,76 @@
+// Tools to patch Node's library lazily, so that a program pays only for the modules that it uses.
+
+import { binding, type Internal, load, replace } from '../internals.ts';
+
+/** The global object of the thread or of a `vm` context. */
+export type Realm = Partial<typeof globalThis>;
+
+/** `call` invokes the original method, by default with the original arguments. */
+type Wrapper = (call: (args?: Internal[]) => Internal, args: Internal[], self: Internal) => unknown;
+
+export function wrap(owner: Internal, name: string, wrapper: Wrapper): void {
+  const original = owner[name];
+  replace(owner, {
+    [name](...args: unknown[]): unknown {
+      return wrapper((actual = args) => Reflect.apply(original, this, actual), args, this);
+    },
+  });
+}
+
+/** Patches a binding just before a module of Node's library captures its functions. */
+export function beforeLoad(id: string, patch: () => void): void {
+  if (builtin(id).loaded) throw new Error(`'${id}' was loaded before its bindings were replaced`);
+  interceptLoad(id, (evaluate) => {
+    patch();
+    evaluate();
+  });
+}
+
+export function afterLoad(id: string, patch: (exports: Internal) => void): void {
+  const module = builtin(id);
+  if (module.loaded) patch(module.exports);
+  else {
+    interceptLoad(id, (evaluate) => {
+      evaluate();
+      patch(module.exports);
+    });
+  }
+}
+
+export function hasBuiltin(id: string): boolean {
+  return builtin(id) !== undefined;
+}
+
+/**
+ * Node's library uses frozen copies of the built-in objects, called primordials. This evaluates a
+ * module with some of them overridden, when it is next required.
+ */
+export function overridePrimordials(id: string, overrides: object): void {
+  const module = Object.assign(builtin(id), { loaded: false, exports: {} });
+  interceptLoad(id, () => {
+    const primordials = { __proto__: load('internal/test/binding').primordials, ...overrides };
+    const require = (name: string): unknown => builtin(name).compileForInternalLoader();
+    const evaluate = binding('builtins').compileFunction(id);
+    module.loaded = true;
+    evaluate(module.exports, require, module, process, binding, primordials);
+  });
+}
+
+function interceptLoad(id: string, intercept: (evaluate: () => void) => void): void {
+  const module = builtin(id);
+  const compile = module.compileForInternalLoader;
+  replace(module, {
+    compileForInternalLoader(): unknown {
+      module.compileForInternalLoader = compile;
+      intercept(() => compile.call(module));
+      return module.exports;
+    },
+  });
+}
+
+let builtins: Internal;
+
+function builtin(id: string): Internal {
+  builtins ??= load('internal/modules/helpers').loadBuiltinModule('path').constructor.map;
+  return builtins.get(id);
+}
