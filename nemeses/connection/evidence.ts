@@ -72,7 +72,11 @@ const counted = 'servers only: exchanges counted by the relay, or by the clients
 export const connectionEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'connection',
-    measured: { docker: counted, process: counted, sim: null },
+    measured: {
+      docker: counted,
+      process: counted,
+      sim: 'counters of the simulated network (servers only)',
+    },
     threshold: 'at least one exchange of the system’s own traffic was affected',
     otherwise: '`no exchange took place on app → db`',
   },

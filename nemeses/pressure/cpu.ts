@@ -58,7 +58,7 @@ export const cpu = defineNemesis<
       measured: {
         docker: 'throttling counters of the control group',
         process: 'throttling counters of the control group',
-        sim: null,
+        sim: 'periods in which the simulated node was stopped (servers only)',
       },
       threshold: 'at least one target was throttled',
       otherwise: '`n1 was throttled in 0 of 20 periods`',

@@ -35,7 +35,7 @@ export const memory = defineNemesis<Targeted, { readonly nodes: readonly NodeId[
       measured: {
         docker: 'the control group’s out-of-memory event, from the engine',
         process: 'the control group’s `oom_kill` counter',
-        sim: null,
+        sim: 'the simulated node’s state (servers only)',
       },
       threshold: 'at least one target ended after an out-of-memory kill',
       otherwise: '`n1 was not running`',
@@ -50,6 +50,7 @@ function effectOf(before: readonly Exhaustion[], after: readonly Exhaustion[]): 
   const measured = after[before.length];
   if (measured === undefined) return { isHit: false, text: 'was not running', measured: {} };
   const { usedBytes, limitBytes, isKilled } = measured;
+  if (usedBytes === null) return { isHit: isKilled, text: 'was killed', measured };
   const size = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`;
   const limit = limitBytes === null ? '' : ` at a limit of ${size(limitBytes)}`;
   const text = `used ${size(usedBytes)} and was ${isKilled ? '' : 'not '}killed by the kernel${limit}`;

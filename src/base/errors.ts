@@ -57,6 +57,9 @@ export class HarnessError extends OrdealError {
 /** The engine below the nodes is gone: what it ran may still be there. */
 export class EngineLostError extends HarnessError {}
 
+/** A simulated process cannot continue, for example because it is in an endless loop. */
+export class StuckNodeError extends HarnessError {}
+
 /** A node never became ready, or stopped by itself: exit 255 where no history came of it. */
 export class NodeError extends OrdealError {
   override readonly code = 'node';

@@ -6,6 +6,7 @@ import { noteMoments } from '../coverage/reached.ts';
 import { Encounters } from '../faults/encounters.ts';
 import { Reactions } from '../faults/reactions.ts';
 import { Roster } from '../faults/roster.ts';
+import type { RefusedCall } from '../runtime/abilities/refusals.ts';
 import type { Cluster } from '../runtime/types.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { RunClients } from './clients/run-clients.ts';
@@ -115,9 +116,21 @@ export class LiveRun {
     return this.#violations?.stop ?? null;
   }
 
+  get refusals(): readonly RefusedCall[] {
+    return this.cluster.refusals?.list() ?? [];
+  }
+
   /** What was in doubt on the way; to be asked for once the run has stopped. */
   get allDoubts(): readonly Doubt[] {
-    return [...this.failures.doubts, ...doubtMessages(this.#messages), ...this.clients.doubts];
+    const refused = this.refusals.flatMap(({ text, isOptional }): Doubt[] =>
+      isOptional ? [] : [{ code: 'not-simulated', text }],
+    );
+    return [
+      ...refused,
+      ...this.failures.doubts,
+      ...doubtMessages(this.#messages),
+      ...this.clients.doubts,
+    ];
   }
 
   /** Watches for violations until the clients' work ends. */
@@ -133,6 +146,9 @@ export class LiveRun {
     if (this.services !== null) await this.services.refresh(LAST_OBSERVATION_MS);
     const left = await this.cluster.stop();
     for (const text of warnOfMessages(this.#messages)) this.#dependencies.observer.warning?.(text);
+    for (const { text, isOptional } of this.refusals) {
+      if (isOptional) this.#dependencies.observer.warning?.(text);
+    }
     this.recording.close();
     return left;
   }

@@ -172,6 +172,8 @@ export interface Doubt {
     | 'no-stored-data-hit'
     | 'no-recovery'
     | 'node-exited'
+    | 'node-stuck'
+    | 'not-simulated'
     | 'engine-lost'
     | 'disk-full'
     | 'record-lost'
@@ -211,6 +213,8 @@ export interface RunResults {
   readonly services?: ServiceResults;
   /** Observed changes of leader. Absent if no leader was seen, and in runs of older versions. */
   readonly failovers?: number;
+  /** What the simulator refused to unmodified programs, one sentence each. Absent if nothing. */
+  readonly refusals?: readonly string[];
   /** Last status seen of each node. */
   readonly nodes: Readonly<Record<NodeId, JsonObject | null>>;
   /** Milliseconds, by phase. */

@@ -47,7 +47,7 @@ export function openNodeLog(
 ): NodeLog {
   mkdirSync(dirname(path), { recursive: true });
   const file = openLineFile(path);
-  let recent: readonly string[] = [];
+  const recent = new RecentLines();
   let failure: string | null = null;
   const put = (line: object): void => {
     if (failure !== null) return;
@@ -58,22 +58,41 @@ export function openNodeLog(
     }
   };
   const splitter = createLineSplitter((whole) => {
-    const text = whole.slice(0, TEXT_LENGTH_MAX);
-    recent = [...recent.slice(1 - LAST_LINES), text];
-    const line = parseLogLine(text);
+    const { line, what } = recent.add(whole);
     put({ time: now(), ...line });
-    onLine(line.event === 'output' ? text : line.event);
+    onLine(what);
   });
   return {
     write: splitter,
     note: (event, text) => put({ time: now(), event, text }),
-    lastLine: () => wordsOf(recent.findLast((line) => TELLING.test(line)) ?? recent.at(-1) ?? ''),
-    lastLines: () => recent.slice(-SHOWN_LINES).map(wordsOf),
+    lastLine: () => recent.lastLine(),
+    lastLines: () => recent.lastLines(),
     close() {
       file.close();
       return failure;
     },
   };
+}
+
+/** Parses a node's lines, and keeps the latest to explain an exit. See `NodeLog`. */
+export class RecentLines {
+  #lines: readonly string[] = [];
+
+  /** `what` is the line's event, or its text if it has none. */
+  add(whole: string): { readonly line: { readonly event: string }; readonly what: string } {
+    const text = whole.slice(0, TEXT_LENGTH_MAX);
+    this.#lines = [...this.#lines.slice(1 - LAST_LINES), text];
+    const line = parseLogLine(text);
+    return { line, what: line.event === 'output' ? text : line.event };
+  }
+
+  lastLine(): string {
+    return wordsOf(this.#lines.findLast((line) => TELLING.test(line)) ?? this.#lines.at(-1) ?? '');
+  }
+
+  lastLines(): readonly string[] {
+    return this.#lines.slice(-SHOWN_LINES).map(wordsOf);
+  }
 }
 
 /** Fields that only a log needs: where a program was when it failed is in the node's file. */

@@ -14,6 +14,7 @@ import type { Messages } from './abilities/messages.ts';
 import type { Observation } from './abilities/observation.ts';
 import type { Pressure } from './abilities/pressure.ts';
 import type { Processes } from './abilities/processes.ts';
+import type { Refusals } from './abilities/refusals.ts';
 import type { Servers } from './abilities/servers.ts';
 import type { ServiceTraffic } from './abilities/traffic.ts';
 import type { CrashModel } from './faults.ts';
@@ -192,6 +193,7 @@ export interface ClusterAbilities {
   readonly servers: Servers;
   readonly observation: Observation;
   readonly traffic: ServiceTraffic;
+  readonly refusals: Refusals;
 }
 
 export interface Runtime {

@@ -1,6 +1,12 @@
 // Collects the failures of a live run, and ends the run on those that it cannot survive.
 
-import { HarnessError, messageOf, NodeError, type OrdealError } from '../../base/errors.ts';
+import {
+  HarnessError,
+  messageOf,
+  NodeError,
+  type OrdealError,
+  StuckNodeError,
+} from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
 import { doubtOfFullDisk } from '../run-files.ts';
 import type { Doubt } from '../types.ts';
@@ -25,7 +31,9 @@ export class Failures {
 
   get doubts(): readonly Doubt[] {
     // A call that failed says less than whoever found out why.
-    const isExplained = this.#doubts.some(({ code }) => code === 'engine-lost');
+    const isExplained = this.#doubts.some(
+      ({ code }) => code === 'engine-lost' || code === 'node-stuck',
+    );
     if (this.#failure === null || isExplained) return this.#doubts;
     return [...this.#doubts, this.#failure];
   }
@@ -73,5 +81,5 @@ export class Failures {
 export function lossOf(error: Error): Doubt {
   const hint = error instanceof HarnessError ? error.hint : undefined;
   const text = hint === undefined ? messageOf(error) : `${messageOf(error)}; ${hint}`;
-  return { code: 'engine-lost', text };
+  return { code: error instanceof StuckNodeError ? 'node-stuck' : 'engine-lost', text };
 }

@@ -25,7 +25,15 @@ interface Happened extends Pick<LiveRun, 'faults' | 'stopped' | 'moments'> {
   readonly messages: MessageCounts | null;
   readonly failovers?: number | null;
   readonly services?: ServiceResults | undefined;
+  readonly refusals?: readonly string[];
 }
+
+const RUNTIME_FAILURES: readonly string[] = [
+  'engine-lost',
+  'disk-full',
+  'node-stuck',
+  'not-simulated',
+];
 
 const NOTHING: Happened = { history: [], faults: [], stopped: null, moments: {}, messages: null };
 
@@ -38,7 +46,8 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
   const messages = live.cluster.messages?.counts?.() ?? null;
   const services = servicesOf(run, live);
   const { failovers } = live.reactions.leadership;
-  const happened = { history, failovers, faults, stopped, moments, messages, services };
+  const refusals = live.refusals.map(({ text }) => text);
+  const happened = { history, failovers, faults, stopped, moments, messages, services, refusals };
   if (signal.aborted) {
     run.doubts.push({ code: 'interrupted', text: 'the run was interrupted' });
     storeResults(run, resultsOf(run, happened, {}));
@@ -78,7 +87,7 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
 /** Null if a failed runtime may have caused the exits, or an invariant already reports them. */
 function restartOf({ restart, doubts, invariants, dependencies }: PreparedRun): CheckResult | null {
   if (restart?.verdict !== 'invalid') return restart;
-  if (doubts.some(({ code }) => code === 'engine-lost' || code === 'disk-full')) return null;
+  if (doubts.some(({ code }) => RUNTIME_FAILURES.includes(code))) return null;
   const { result } = invariants;
   const violated = result?.verdict === 'invalid' ? result.anomalies.map(({ kind }) => kind) : [];
   const isReported = dependencies.system.invariants?.some(
@@ -110,7 +119,16 @@ export function concludeLostRun(run: PreparedRun, error: EngineLostError): RunOu
 
 function resultsOf(
   run: PreparedRun,
-  { history, faults, stopped, moments, messages, services, failovers = null }: Happened,
+  {
+    history,
+    faults,
+    stopped,
+    moments,
+    messages,
+    services,
+    failovers = null,
+    refusals = [],
+  }: Happened,
   checkers: RunResults['checkers'],
 ): RunResults {
   const { spec, dependencies, plan, phases, invariants } = run;
@@ -127,6 +145,7 @@ function resultsOf(
     ...brokenAssumptions(faults, dependencies.system, spec.options),
     ...(services === undefined ? {} : { services }),
     ...(failovers === null ? {} : { failovers }),
+    ...(refusals.length === 0 ? {} : { refusals }),
     nodes: run.statuses,
     durationsMs: phases.durationsMs,
     phasesNs: phases.startsNs,

@@ -1,5 +1,6 @@
 // Waits until the cluster serves: after it has started, and again after healing.
 
+import { CapabilityError } from '../../base/errors.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 
@@ -22,6 +23,10 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
     return true;
   }
   if (signals.run.aborted) return false;
+  const refused = live.refusals.filter(({ isOptional }) => !isOptional).map(({ text }) => text);
+  if (refused.length > 0) {
+    throw new CapabilityError({ message: `${system.name} did not start: ${refused.join('. ')}` });
+  }
   if (system.explainStart !== undefined) {
     throw await system.explainStart({
       waitedMs: START_TIMEOUT_MS,

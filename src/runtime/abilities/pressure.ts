@@ -24,8 +24,8 @@ export type Throttling = {
 };
 
 export type Exhaustion = {
-  /** The memory in use before. */
-  readonly usedBytes: number;
+  /** The memory in use before; null in simulation. */
+  readonly usedBytes: number | null;
   /** The lowest limit that the kernel accepted; null if it accepted none. */
   readonly limitBytes: number | null;
   /** Whether the node ended, and its control group reported an out-of-memory kill. */

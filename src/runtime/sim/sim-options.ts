@@ -3,6 +3,7 @@
 import type { Random } from '../../base/random.ts';
 import type { MessageFate } from '../message-trace.ts';
 import type { ObserveNodes } from '../node-events.ts';
+import type { InspectorOptions } from './nodejs/types.ts';
 import type { SimProfile } from './profile.ts';
 
 export interface SimOptions {
@@ -19,6 +20,8 @@ export interface SimOptions {
   /** To be done before anything else that happens at their time. */
   readonly appointments?: readonly Appointment[];
   readonly fates?: readonly MessageFate[];
+  /** Lets a debugger attach to the Node.js program of one node. */
+  readonly inspect?: (InspectorOptions & { readonly node: string }) | undefined;
 }
 
 export interface Appointment {

@@ -1,7 +1,8 @@
 // The runtime `sim`: clusters in virtual time, inside this very process.
 
-import { CapabilityError, InterruptedError } from '../../base/errors.ts';
+import { InterruptedError } from '../../base/errors.ts';
 import { untilAborted } from '../../base/until-aborted.ts';
+import type { NodeKind } from '../implementation.ts';
 import type {
   Ability,
   Capabilities,
@@ -10,12 +11,13 @@ import type {
   ExtraAbility,
   Runtime,
 } from '../types.ts';
+import type { SimServerCluster } from './os/server-cluster.ts';
 import { SimCluster } from './sim-cluster.ts';
 import type { SimOptions } from './sim-options.ts';
 
 export interface SimRuntime extends Runtime {
   readonly name: 'sim';
-  start(spec: ClusterSpec, signal: AbortSignal): Promise<SimCluster>;
+  start(spec: ClusterSpec, signal: AbortSignal): Promise<SimCluster | SimServerCluster>;
 }
 
 const SIMULATED: Capability = { available: true, mechanism: 'simulated' };
@@ -40,17 +42,35 @@ const ABILITIES: readonly (Ability | ExtraAbility)[] = [
   'power-loss',
 ];
 
+const SERVER_ABILITIES: readonly ExtraAbility[] = [
+  'break-exchanges',
+  'limit-resources',
+  'file-faults',
+  'restore-files',
+];
+
+/** A Maelstrom program has no data directory. */
+const STORAGE: readonly (Ability | ExtraAbility)[] = ['kill-at-sync', 'disk-faults', 'power-loss'];
+
+const ABILITIES_BY_KIND: Record<NodeKind['kind'], readonly (Ability | ExtraAbility)[]> = {
+  program: ABILITIES,
+  server: [...ABILITIES, ...SERVER_ABILITIES],
+  speaker: ABILITIES.filter((ability) => !STORAGE.includes(ability)),
+};
+
 export function createSimRuntime(options: SimOptions = {}): SimRuntime {
   return {
     name: 'sim',
-    async capabilities() {
+    async capabilities({ kind }) {
       return Object.fromEntries(
-        ABILITIES.map((ability) => [ability, SIMULATED]),
+        ABILITIES_BY_KIND[kind].map((ability) => [ability, SIMULATED]),
       ) as unknown as Capabilities;
     },
     async start(spec, signal) {
-      if (spec.implementation.kind !== 'program') throw keepsRealTime(spec.system);
-      const cluster = new SimCluster(spec, spec.implementation.create, options);
+      const cluster =
+        spec.implementation.kind === 'program'
+          ? new SimCluster(spec, spec.implementation.create, options)
+          : await openUnmodified(spec, options);
       const interrupted = untilAborted(
         signal,
         () => new InterruptedError({ message: 'interrupted while the simulation was starting' }),
@@ -68,9 +88,22 @@ export function createSimRuntime(options: SimOptions = {}): SimRuntime {
   };
 }
 
-function keepsRealTime(system: string): CapabilityError {
-  return new CapabilityError({
-    message: `${system} cannot be simulated: it is an external server that runs in real time`,
-    hint: 'use --runtime docker or --runtime process',
-  });
+/** The support for unmodified programs is loaded on demand, so that nothing else depends on it. */
+async function openUnmodified(
+  spec: ClusterSpec,
+  options: SimOptions,
+): Promise<SimCluster | SimServerCluster> {
+  if (spec.implementation.kind !== 'server') {
+    const { openSpeakerCluster } = await import('./speaker/cluster.ts');
+    return openSpeakerCluster(spec, options);
+  }
+  const { SimServerCluster } = await import('./os/server-cluster.ts');
+  const cluster = new SimServerCluster(spec, spec.implementation, options);
+  try {
+    await cluster.prepare();
+  } catch (error) {
+    await cluster.stop();
+    throw error;
+  }
+  return cluster;
 }

@@ -1,10 +1,14 @@
 // Skews the wall clocks of simulated nodes. Their offsets are known exactly.
 
+import type { NodeId } from '../../../node/types.ts';
 import type { Clocks } from '../../abilities/clocks.ts';
 import type { Scheduler } from '../scheduler.ts';
-import type { NodeOf } from '../sim-node.ts';
+import type { SimNode } from '../sim-node.ts';
 
-export function createSimClocks(nodeOf: NodeOf, scheduler: Scheduler): Required<Clocks> {
+export function createSimClocks(
+  nodeOf: (id: NodeId) => Pick<SimNode, 'wall' | 'state'>,
+  scheduler: Scheduler,
+): Required<Clocks> {
   return {
     async setClock(id, state) {
       nodeOf(id).wall.set(state, scheduler.now);

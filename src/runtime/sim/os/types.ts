@@ -24,6 +24,8 @@ export interface ProcessContext {
   after(delayNs: number, callback: () => void): ClockTimer;
   /** See `Scheduler.waitFor`. Neither function is called after the end of the process. */
   waitFor<T>(work: () => Promise<T>, done: (result: T) => void): void;
+  /** See `Scheduler.hold`. */
+  hold<T>(work: Promise<T>, done: (result: T) => void): void;
   output(stream: 'stdout' | 'stderr', text: string): void;
   refused(refusal: Refusal): void;
   /** The process ended by itself, for example with `exit code 1`. The caller then calls `kill`. */

@@ -1,0 +1,200 @@
+// A simulated server node. Its address, disk and clock persist, while its processes start and end.
+
+import type { ClockTimer } from '../../../base/clock.ts';
+import type { Random } from '../../../base/random.ts';
+import type { NodeId } from '../../../node/types.ts';
+import type { ServerProcess } from '../../implementation.ts';
+import type { LaunchTable } from '../../launch-table.ts';
+import type { NodeExit, NodeState } from '../../types.ts';
+import type { SimServerDisks } from '../files/disks.ts';
+import { drawLatencyNs } from '../latency.ts';
+import { WallClock } from '../node-clock.ts';
+import { durationNs, scheduleForHarness } from '../scheduler.ts';
+import type { TcpNetwork } from '../tcp/network.ts';
+import type { World } from '../world.ts';
+import { type RefusalLog, stuckError } from './incidents.ts';
+import type { DescribedNode, Installation } from './installation.ts';
+import { ProcessLog } from './process-log.ts';
+import { RunningProcess } from './running-process.ts';
+
+export interface MachineParts {
+  readonly world: World;
+  /** The machines that are not helpers. */
+  readonly nodes: readonly NodeId[];
+  readonly random: Random;
+  readonly network: TcpNetwork;
+  readonly disks: SimServerDisks;
+  readonly launches: LaunchTable;
+  readonly refusals: RefusalLog;
+  exited(exit: NodeExit, isSuccess: boolean): void;
+  fail(error: Error): void;
+}
+
+/** Why a machine's processes do not run. A CPU limit does not count as a pause. */
+type Hold = 'pause' | 'throttle';
+
+export class Machine {
+  readonly id: NodeId;
+  readonly wall: WallClock;
+  readonly installation: Installation;
+  /** The latest start. */
+  described: DescribedNode;
+  readonly #parts: MachineParts;
+  readonly #boots: Random;
+  readonly #running = new Map<string, RunningProcess>();
+  /** Sidecars that a fault keeps down. */
+  readonly #keptDown = new Set<string>();
+  readonly #holds = new Set<Hold>();
+  /** Not null during a graceful stop. */
+  #stopping: { readonly timer: ClockTimer; readonly done: (() => void)[] } | null = null;
+  /** Counts kills, so that a kill cancels a pending boot. */
+  #kills = 0;
+  #incarnations = 0;
+  #spawns = 0;
+  #isUp = false;
+
+  constructor(installation: Installation, parts: MachineParts) {
+    const { profile } = parts.world;
+    this.id = installation.id;
+    this.installation = installation;
+    this.described = installation.first;
+    this.#parts = parts;
+    this.wall = new WallClock(
+      profile.epochMs,
+      profile.clock,
+      parts.random.fork(`clock ${this.id}`),
+    );
+    this.#boots = parts.random.fork(`boot ${this.id}`);
+  }
+
+  state(): NodeState {
+    if (!this.#isUp) return { status: 'down', life: null };
+    const status = this.#holds.has('pause') ? 'paused' : 'running';
+    return { status, life: `${this.id}#${this.#incarnations}` };
+  }
+
+  /** Resolves when the processes exist. They may not listen yet. */
+  async start(): Promise<void> {
+    const { world, disks, launches } = this.#parts;
+    if (this.#incarnations > 0) disks.disarm(this.id);
+    if (this.#isUp) return;
+    const kills = this.#kills;
+    const delayNs = drawLatencyNs(world.profile.boot, this.#boots);
+    await new Promise<void>((resolve) => scheduleForHarness(world.scheduler, delayNs, resolve));
+    if (this.#isUp || kills !== this.#kills) return;
+    const launch = launches.next(this.id);
+    this.described = this.installation.describe(launch, ++this.#incarnations);
+    launches.started(this.id, launch, this.installation.fingerprint(launch));
+    this.#isUp = true;
+    world.events.happened(this.id, 'boots', '');
+    world.writeLog?.(this.id, 'boot', { life: this.state().life });
+    this.#spawnMissing();
+  }
+
+  /** `isSilent`: the power failed, so that the peers receive no FIN or RST. */
+  kill(reason = `${this.id} was killed`, isSilent = false): void {
+    this.#kills++;
+    if (!this.#isUp) return;
+    this.#isUp = false;
+    for (const running of this.#running.values()) running.end(isSilent);
+    this.#running.clear();
+    this.#holds.delete('pause');
+    this.#parts.world.events.happened(this.id, 'stops', '');
+    this.#parts.world.writeLog?.(this.id, 'down', { reason });
+    this.#stopping?.timer.cancel();
+    for (const done of this.#stopping?.done ?? []) done();
+    this.#stopping = null;
+  }
+
+  /** Sends each process its stop signal, and kills the rest after the grace period. */
+  async terminate(): Promise<void> {
+    if (!this.#isUp) return this.kill();
+    const { processes } = this.described;
+    const graceMs = Math.max(...processes.map(({ stop }) => stop.graceMs));
+    this.#stopping ??= {
+      timer: scheduleForHarness(this.#parts.world.scheduler, durationNs(graceMs), () =>
+        this.kill(`${this.id} did not stop within ${graceMs} ms`),
+      ),
+      done: [],
+    };
+    const stopped = new Promise<void>((resolve) => this.#stopping?.done.push(resolve));
+    this.hold('pause', false);
+    for (const { name, stop } of processes) this.#running.get(name)?.process.signal(stop.signal);
+    await stopped;
+  }
+
+  hold(hold: Hold, isOn: boolean): void {
+    if (hold === 'pause' && isOn) {
+      if (!this.#isUp) return;
+      this.#parts.world.events.happened(this.id, 'pauses', '');
+    }
+    if (isOn) this.#holds.add(hold);
+    else this.#holds.delete(hold);
+    for (const { process } of this.#running.values()) {
+      if (this.#holds.size > 0) process.pause();
+      else process.resume();
+    }
+  }
+
+  /** See `Servers.setProcess`. */
+  setProcess(name: string, isUp: boolean): void {
+    if (isUp) {
+      this.#keptDown.delete(name);
+      if (this.#isUp && this.#stopping === null) this.#spawnMissing();
+      return;
+    }
+    this.#keptDown.add(name);
+    this.#running.get(name)?.end();
+    this.#running.delete(name);
+  }
+
+  #spawnMissing(): void {
+    for (const process of this.described.processes) {
+      if (this.#keptDown.has(process.name) || this.#running.has(process.name)) continue;
+      const running = this.#spawn(process);
+      this.#running.set(process.name, running);
+      if (this.#holds.size > 0) running.process.pause();
+    }
+  }
+
+  #spawn(process: ServerProcess): RunningProcess {
+    const { id, installation, described } = this;
+    const { world, random, network, disks, refusals, fail } = this.#parts;
+    const log = new ProcessLog(id, world, this.#parts.nodes.includes(id));
+    const volumes = installation.volumesOf(described, process);
+    return new RunningProcess(
+      {
+        scheduler: world.scheduler,
+        node: id,
+        hostname: described.hostname ?? id,
+        random: random.fork(`node ${id}`).fork(String(++this.#spawns)),
+        tcp: network.stack(id),
+        files: disks.open(id, { volumes, files: process.files }),
+        wallMs: () => this.wall.read(world.scheduler.now),
+        output: log.output,
+        refused: (refusal) => refusals.add(id, refusal),
+        exited: (reason) => this.#exited(process.name, reason, log),
+        stuck: (reason) => {
+          this.kill(reason);
+          fail(stuckError(id, reason));
+        },
+      },
+      (context) => installation.launcherOf(process).start(process, context),
+    );
+  }
+
+  /** An exit outside a graceful stop takes the whole node down. */
+  #exited(name: string, how: string, log: ProcessLog): void {
+    this.#running.delete(name);
+    const isMain = name === this.described.processes[0]?.name;
+    const reason = log.describeExit(isMain ? how : `${name}: ${how}`);
+    if (this.#stopping !== null) {
+      if (this.#running.size === 0) this.kill(`${this.id} was stopped`);
+      return;
+    }
+    this.kill(reason);
+    const isDamaged = this.#parts.disks.isDamaged(this.id);
+    const exit = { node: this.id, reason, lastLines: log.recent.lastLines() };
+    this.#parts.exited({ ...exit, ...(isDamaged && { isDamaged }) }, how === 'exit code 0');
+  }
+}

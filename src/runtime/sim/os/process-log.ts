@@ -1,0 +1,31 @@
+// Turns the output of a node's simulated processes into log lines and `logs` events.
+
+import { createLineSplitter } from '../../../node/line-splitter.ts';
+import type { NodeId } from '../../../node/types.ts';
+import { RecentLines } from '../../node-log.ts';
+import type { World } from '../world.ts';
+
+export class ProcessLog {
+  readonly recent = new RecentLines();
+  readonly #streams: Record<'stdout' | 'stderr', (text: string) => void>;
+
+  /** `isTarget` is false for clients and helpers, whose lines must not trigger faults. */
+  constructor(node: NodeId, { writeLog, events }: World, isTarget = true) {
+    const add = (text: string): void => {
+      const { line, what } = this.recent.add(text);
+      writeLog?.(node, line.event, line);
+      if (isTarget && events.isWatched) events.happened(node, 'logs', what);
+    };
+    this.#streams = { stdout: createLineSplitter(add), stderr: createLineSplitter(add) };
+  }
+
+  readonly output = (stream: 'stdout' | 'stderr', text: string): void =>
+    this.#streams[stream](text);
+
+  /** Ends unfinished lines, and appends the most relevant line to the reason for an exit. */
+  describeExit(reason: string): string {
+    for (const write of Object.values(this.#streams)) write('\n');
+    const last = this.recent.lastLine();
+    return last === '' ? reason : `${reason}: ${last}`;
+  }
+}

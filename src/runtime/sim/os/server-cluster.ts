@@ -1,0 +1,194 @@
+// A cluster of ordinary servers in virtual time: Node.js programs and stepped databases, connected
+// by simulated TCP.
+
+import type { Clock } from '../../../base/clock.ts';
+import { assert, messageOf } from '../../../base/errors.ts';
+import type { JsonObject } from '../../../base/json.ts';
+import { createRandom } from '../../../base/random.ts';
+import type { NodeId } from '../../../node/types.ts';
+import type { ServerImplementation } from '../../implementation.ts';
+import { LaunchTable } from '../../launch-table.ts';
+import type { Cluster, ClusterAbilities, ClusterSpec, NodeExit, NodeState } from '../../types.ts';
+import { createSimClocks } from '../abilities/clocks.ts';
+import { SimServerDisks } from '../files/disks.ts';
+import { checkNodeSupport } from '../nodejs/self-test.ts';
+import { threadsStopped } from '../nodejs/thread.ts';
+import type { NodeCommand, NodeProcess } from '../nodejs/types.ts';
+import { createVirtualClock, Scheduler, scheduleForHarness } from '../scheduler.ts';
+import { createWorld } from '../sim-cluster.ts';
+import { SimLogs } from '../sim-log.ts';
+import type { SimOptions } from '../sim-options.ts';
+import { TcpNetwork } from '../tcp/network.ts';
+import { createMachineProcesses, createMachineServers } from './abilities.ts';
+import { type ClientOptions, startClientProcess } from './client-process.ts';
+import { cannotSimulate, createDrivers } from './drivers.ts';
+import { RefusalLog } from './incidents.ts';
+import { Installation } from './installation.ts';
+import { Machine, type MachineParts } from './machine.ts';
+import { Notices } from './notices.ts';
+import { createSimPressure } from './pressure.ts';
+import type { RunningProcess } from './running-process.ts';
+import { startInOrder } from './startup.ts';
+
+export class SimServerCluster implements Cluster {
+  readonly nodes: readonly NodeId[];
+  readonly clock: Clock;
+  readonly processes: ClusterAbilities['processes'];
+  readonly links: ClusterAbilities['links'];
+  readonly clocks: ClusterAbilities['clocks'];
+  readonly disks: SimServerDisks['ability'];
+  readonly pressure: ClusterAbilities['pressure'];
+  readonly launches: ClusterAbilities['launches'];
+  readonly servers: ClusterAbilities['servers'];
+  readonly observation: ClusterAbilities['observation'];
+  readonly traffic: ClusterAbilities['traffic'];
+  readonly refusals: ClusterAbilities['refusals'];
+  readonly #spec: ClusterSpec;
+  readonly #parts: MachineParts;
+  readonly #machines: readonly Machine[];
+  readonly #logs: SimLogs | null;
+  readonly #exits: Notices<NodeExit>;
+  readonly #failures: Notices<Error>;
+  readonly #completed = new Set<NodeId>();
+  readonly #clients: RunningProcess[] = [];
+  #isStopped = false;
+
+  constructor(spec: ClusterSpec, implementation: ServerImplementation, options: SimOptions) {
+    const random = (options.random ?? createRandom(spec.seed)).fork('sim');
+    const scheduler = new Scheduler((error) => this.#failures.send(error));
+    scheduler.expectSlowEvents();
+    for (const { at, act } of options.appointments ?? []) scheduleForHarness(scheduler, at, act);
+    this.#spec = spec;
+    this.nodes = spec.nodes;
+    this.clock = createVirtualClock(scheduler);
+    this.#exits = new Notices(scheduler);
+    this.#failures = new Notices(scheduler);
+    this.#logs = options.keepLogs === true ? new SimLogs() : null;
+
+    const world = createWorld(scheduler, spec, options, this.#logs);
+    const network = new TcpNetwork(world, random.fork('network'));
+    const ids = [...spec.nodes, ...(implementation.helpers ?? [])];
+    const addresses = new Map(ids.map((id) => [id, network.addHost(id)]));
+    const host = (id: NodeId): string => addresses.get(id) ?? id;
+    const parts: MachineParts = {
+      ...{ world, random, network, nodes: spec.nodes },
+      disks: new SimServerDisks({
+        ...{ world, spec, random: random.fork('disks') },
+        powerOff: (id, reason, isRequested) => this.#powerOff(id, reason, isRequested),
+      }),
+      launches: new LaunchTable(spec, (id) => this.nodeState(id)),
+      refusals: new RefusalLog(),
+      exited: (exit, isSuccess) => this.#exited(exit, isSuccess),
+      fail: (error) => this.#failures.send(error),
+    };
+    this.#parts = parts;
+    const installed = { spec, implementation, host, drivers: createDrivers(options) };
+    this.#machines = ids.map((id) => new Machine(new Installation(id, installed), parts));
+    for (const { id, described } of this.#machines) {
+      const names = [described.hostname ?? id, ...(described.aliases ?? [])];
+      network.addNames(id, names, described.fixedAddresses);
+    }
+
+    const machineOf = (id: NodeId): Machine => this.#machine(id);
+    this.processes = createMachineProcesses(machineOf);
+    this.servers = createMachineServers(machineOf, host, parts);
+    this.clocks = createSimClocks(machineOf, scheduler);
+    this.pressure = createSimPressure(machineOf, this.clock);
+    this.observation = { next: (event, signal) => world.events.next(event, signal) };
+    this.links = network.links;
+    this.traffic = network.traffic;
+    this.disks = parts.disks.ability;
+    this.launches = parts.launches.ability;
+    this.refusals = parts.refusals.ability;
+  }
+
+  get facts(): JsonObject {
+    const identities = this.#machines.map(({ installation }) => installation.identities);
+    const profile = this.#parts.world.profile as unknown as JsonObject;
+    return { node: process.version, profile, programs: Object.assign({}, ...identities) };
+  }
+
+  /** Does the work that takes real time. `stop` must follow, also if this rejects. */
+  async prepare(): Promise<void> {
+    const unsupported = this.#machines.flatMap(({ id, installation }) =>
+      installation.unsupported().map((process) => [id, process] as const),
+    );
+    if (unsupported.length > 0) throw cannotSimulate(this.#spec.system, unsupported);
+    await checkNodeSupport();
+    for (const { installation } of this.#machines) await installation.open();
+  }
+
+  async start(): Promise<void> {
+    const { world, network } = this.#parts;
+    world.scheduler.run();
+    await startInOrder(
+      this.#machines.filter(({ id }) => !this.#spec.spares?.includes(id)),
+      {
+        ...{ network, clock: this.clock, completed: this.#completed },
+        hasFailed: () => this.#exits.hasPending || this.#failures.hasPending,
+      },
+    );
+  }
+
+  /** Starts a process that reaches the nodes at their endpoints. It ends with the cluster. */
+  spawnClient(command: NodeCommand, options: ClientOptions = {}): NodeProcess {
+    const client = startClientProcess(command, options, this.#parts);
+    this.#clients.push(client);
+    return client.process;
+  }
+
+  /** The log of a node so far; empty if logs are not kept. */
+  log(node: NodeId): string {
+    return this.#logs?.text(node) ?? '';
+  }
+
+  async nodeState(id: NodeId): Promise<NodeState> {
+    return this.#machine(id).state();
+  }
+
+  onNodeExit(callback: (exit: NodeExit) => void): void {
+    this.#exits.listen(callback);
+  }
+
+  onFailure(callback: (error: Error) => void): void {
+    this.#failures.listen(callback);
+  }
+
+  async stop(): Promise<readonly string[]> {
+    if (this.#isStopped) return [];
+    this.#isStopped = true;
+    for (const client of this.#clients) client.end(true);
+    for (const machine of this.#machines) machine.kill('the simulation is over', true);
+    this.#parts.world.scheduler.stop();
+    const { directory } = this.#spec;
+    const results = await Promise.allSettled([
+      threadsStopped(),
+      ...this.#machines.map(({ installation }) => installation.close()),
+      directory === '' ? null : this.#logs?.write(directory),
+    ]);
+    return results.flatMap((result) =>
+      result.status === 'rejected'
+        ? `stopping the simulation failed: ${messageOf(result.reason)}`
+        : [],
+    );
+  }
+
+  #machine(id: NodeId): Machine {
+    const machine = this.#machines.find((each) => each.id === id);
+    assert(machine !== undefined, `${id} is a node of this cluster`);
+    return machine;
+  }
+
+  /** A supervisor restarts a node that the simulation profile crashed. */
+  #powerOff(id: NodeId, reason: string, isRequested: boolean): void {
+    const machine = this.#machine(id);
+    machine.kill(reason, true);
+    if (!isRequested) void machine.start().catch(this.#parts.fail);
+  }
+
+  /** A helper may be a job, such as a migration, that is meant to end. */
+  #exited(exit: NodeExit, isSuccess: boolean): void {
+    if (isSuccess && !this.nodes.includes(exit.node)) this.#completed.add(exit.node);
+    else this.#exits.send(exit);
+  }
+}
