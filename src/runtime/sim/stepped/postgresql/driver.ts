@@ -1,0 +1,55 @@
+// Runs the `postgres` image in the simulator, with the PostgreSQL binaries of this machine.
+
+import { createHash } from 'node:crypto';
+import type { ServerProcess } from '../../../implementation.ts';
+import type { Launcher, ProcessDriver } from '../../os/types.ts';
+import { openServerHome } from '../server-home.ts';
+import { createDataDirectory } from './data-directory.ts';
+import { passwordScript, readInitScripts } from './init-scripts.ts';
+import { findInstallation } from './installation.ts';
+import { PRELOAD_SOURCE } from './preload-source.ts';
+import { PostgresProcess } from './process.ts';
+import { dataDirectoryOf, RealServer } from './real-server.ts';
+import { imageOf, readSettings } from './settings.ts';
+import { encodeSession } from './wire.ts';
+
+export const postgresqlDriver: ProcessDriver = {
+  usesFiles: false,
+  matches: (process) => imageOf(process) !== null,
+  open,
+};
+
+async function open(first: ServerProcess): Promise<Launcher> {
+  const image = imageOf(first) ?? 'postgres';
+  const settings = readSettings(first);
+  const scripts = readInitScripts(first);
+  const home = await openServerHome('PostgreSQL', PRELOAD_SOURCE);
+  try {
+    const installation = await findInstallation(image);
+    await createDataDirectory(dataDirectoryOf(home), installation, settings);
+    const sessions = [passwordScript(settings), ...scripts]
+      .filter((script) => script.length > 0)
+      .map((script) => encodeSession(settings, script));
+    let server: RealServer | null = null;
+    return {
+      identify: () => ({
+        postgresql: installation.version,
+        initScripts: createHash('sha256').update(JSON.stringify(scripts)).digest('hex'),
+      }),
+      start(process, context) {
+        // The same binaries would run, so an upgrade would pass without being tested.
+        if (imageOf(process) !== image) context.refused({ what: 'a change of the postgres image' });
+        const current = readSettings(process);
+        server = new RealServer(home, installation, current);
+        return new PostgresProcess(server, context, current.port, sessions.splice(0));
+      },
+      close() {
+        server?.kill();
+        return home.close();
+      },
+    };
+  } catch (error) {
+    await home.close();
+    throw error;
+  }
+}
