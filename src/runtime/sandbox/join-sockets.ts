@@ -2,9 +2,9 @@
 // slow it down, or break it off. Works for any protocol over TCP.
 
 import type { Socket } from 'node:net';
+import { type End, ExchangeTap, type TapParts } from '../exchange-tap.ts';
 import type { Link } from '../faults.ts';
 import type { LinkGate } from '../link-gate.ts';
-import { type End, ExchangeTap, reset, type TapParts } from './exchange-tap.ts';
 
 /** One direction of a joined connection. */
 export interface Way {
@@ -37,7 +37,9 @@ export function joinSockets(
     reset(caller);
     reset(callee);
   };
-  const tap = new ExchangeTap({ clock, exchanges, sockets: { caller, callee }, abort });
+  const sockets = { caller, callee };
+  const sever = (gone: End): void => reset(sockets[gone]);
+  const tap = new ExchangeTap({ clock, exchanges, sockets, sever, abort });
   for (const way of ways) {
     const end = way.source === caller ? 'caller' : 'callee';
     gate.onReset(way.link, abort);
@@ -80,4 +82,11 @@ function piecesOf(chunk: Buffer, bytesPerSecond: number | undefined): readonly B
   const pieces: Buffer[] = [];
   for (let at = 0; at < chunk.length; at += size) pieces.push(chunk.subarray(at, at + size));
   return pieces;
+}
+
+/** Ends a connection with a TCP reset, where its state allows one. */
+export function reset(socket: Socket): void {
+  const isShuttingDown = socket.writableEnded && !socket.writableFinished;
+  if (socket.destroyed || socket.connecting || isShuttingDown) socket.destroy();
+  else socket.resetAndDestroy();
 }

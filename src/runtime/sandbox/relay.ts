@@ -8,10 +8,9 @@ import { createRandom, randomSeed } from '../../base/random.ts';
 import type { ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { LinkState } from '../abilities/links.ts';
 import type { Link } from '../faults.ts';
+import { LinkExchanges } from '../link-exchanges.ts';
 import { LinkGate } from '../link-gate.ts';
-import { reset } from './exchange-tap.ts';
-import { joinSockets } from './join-sockets.ts';
-import { LinkExchanges } from './link-exchanges.ts';
+import { joinSockets, reset } from './join-sockets.ts';
 import { SwitchedListener } from './switched-listener.ts';
 
 /** One way through the relay: what comes in on `port` is for `host:toPort`. */

@@ -1,7 +1,7 @@
 // The exchange faults in force on one link: chooses the exchanges that they hit, and counts them.
 
-import type { Random } from '../../base/random.ts';
-import type { ExchangeCounts, ExchangeEffect, ExchangeFault } from '../abilities/exchanges.ts';
+import type { Random } from '../base/random.ts';
+import type { ExchangeCounts, ExchangeEffect, ExchangeFault } from './abilities/exchanges.ts';
 
 /** One exchange that a fault has hit. */
 export interface ExchangeHit {

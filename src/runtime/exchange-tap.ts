@@ -1,8 +1,7 @@
-// Follows the exchanges of one relayed connection, and applies the effect of a fault that hits one.
+// Follows the exchanges of one TCP connection, and applies the effect of a fault that hits one.
 
-import type { Socket } from 'node:net';
-import type { Clock } from '../../base/clock.ts';
-import { unreachable } from '../../base/errors.ts';
+import type { Clock } from '../base/clock.ts';
+import { unreachable } from '../base/errors.ts';
 import type { ExchangeHit, LinkExchanges } from './link-exchanges.ts';
 
 export type End = 'caller' | 'callee';
@@ -10,7 +9,10 @@ export type End = 'caller' | 'callee';
 export interface TapParts {
   readonly clock: Clock;
   readonly exchanges: LinkExchanges;
-  readonly sockets: Readonly<Record<End, Socket>>;
+  /** The real sockets of a relayed connection. A simulated connection has none. */
+  readonly sockets?: Readonly<Record<End, Record<'pause' | 'resume' | 'destroy', () => unknown>>>;
+  /** Resets one end, without the other noticing. */
+  readonly sever: (gone: End) => void;
   /** Resets both ends. */
   readonly abort: () => void;
 }
@@ -50,7 +52,7 @@ export class ExchangeTap {
       this.#isAbandoned = true;
       this.#hit?.abandon();
     }
-    if (effect?.type === 'half-open') sockets[from].destroy();
+    if (effect?.type === 'half-open') sockets?.[from].destroy();
     this.#carry(from, forward);
   }
 
@@ -65,12 +67,12 @@ export class ExchangeTap {
     if (type === undefined || from === 'caller') forward();
     else if (type === 'late-reply') {
       this.#held.push(forward);
-      this.#parts.sockets.callee.pause();
+      this.#parts.sockets?.callee.pause();
     }
   }
 
   #apply(hit: ExchangeHit): void {
-    const { clock, sockets, abort } = this.#parts;
+    const { clock, sever, abort } = this.#parts;
     const { effect } = hit;
     this.#hit = hit;
     switch (effect.type) {
@@ -91,7 +93,7 @@ export class ExchangeTap {
         break;
       }
       case 'half-open':
-        reset(sockets[effect.gone]);
+        sever(effect.gone);
         break;
       default:
         unreachable(effect);
@@ -101,14 +103,7 @@ export class ExchangeTap {
   #release(): void {
     this.#cancel();
     this.#hit = null;
-    this.#parts.sockets.callee.resume();
+    this.#parts.sockets?.callee.resume();
     for (const forward of this.#held.splice(0)) forward();
   }
-}
-
-/** Ends a connection with a TCP reset, where its state allows one. */
-export function reset(socket: Socket): void {
-  const isShuttingDown = socket.writableEnded && !socket.writableFinished;
-  if (socket.destroyed || socket.connecting || isShuttingDown) socket.destroy();
-  else socket.resetAndDestroy();
 }
