@@ -277,12 +277,12 @@ export class SimLink {
 }
 
 /** Draws only where there is something to decide. Percentages may have fractions. */
-function percent(random: Random, percentage: number): boolean {
+export function percent(random: Random, percentage: number): boolean {
   return percentage > 0 && random.chance(Math.round(percentage * 10_000), MILLION);
 }
 
 /** Draws only where the fault has jitter. */
-function faultDelayNs(fault: LinkState | null, random: Random): number {
+export function faultDelayNs(fault: LinkState | null, random: Random): number {
   if (fault === null) return 0;
   const jitterMs = fault.jitterMs === undefined ? 0 : random.float() * fault.jitterMs;
   return Math.round(((fault.delayMs ?? 0) + jitterMs) * 1e6);

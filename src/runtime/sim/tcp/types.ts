@@ -6,14 +6,19 @@ export interface SocketAddress {
   readonly port: number;
 }
 
+export interface ListenAddress extends SocketAddress {
+  /** By default, a listener on `::` accepts IPv4 connections too. */
+  readonly isIpv6Only?: boolean;
+}
+
 export interface TcpStack {
   readonly ip: string;
   /** The addresses of all host names in the simulation. */
   readonly hosts: Readonly<Record<string, string>>;
   /** Port 0 selects a free port. Returns an error code, such as `EADDRINUSE`, if it fails. */
-  listen(at: SocketAddress, accept: (socket: TcpSocket) => SocketHandler): TcpListener | string;
+  listen(at: ListenAddress, accept: (socket: TcpSocket) => SocketHandler): TcpListener | string;
   /** Null if the address is outside the simulation. */
-  connect(to: SocketAddress, handler: SocketHandler): TcpSocket | null;
+  connect(to: SocketAddress, handler: SocketHandler, localPort?: number): TcpSocket | null;
   /** The process has ended. After a power loss, `isSilent` leaves its peers half-open. */
   close(isSilent: boolean): void;
 }
@@ -32,9 +37,11 @@ export interface TcpSocket {
   consumed(bytes: number): void;
   /** Sends FIN after the buffered bytes. */
   shutdown(): void;
-  /** Like `shutdown`, but further data from the peer causes RST. No handler is called afterwards. */
+  /** Like `shutdown`, but unconsumed or further data causes RST. No handler is called afterwards. */
   close(): void;
   reset(): void;
+  /** Probes the peer after this much silence. Null turns that off. */
+  setKeepAlive(idleMs: number | null): void;
 }
 
 export interface SocketHandler {

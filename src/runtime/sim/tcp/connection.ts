@@ -1,0 +1,45 @@
+// A TCP connection: two sockets, the links between them, and the faults that affect both ends.
+
+import { type End, ExchangeTap } from '../../exchange-tap.ts';
+import type { LinkExchanges } from '../../link-exchanges.ts';
+import { createVirtualClock } from '../scheduler.ts';
+import type { World } from '../world.ts';
+import { type Side, SimSocket, type SocketPair } from './socket.ts';
+
+export class TcpConnection implements SocketPair {
+  readonly caller: SimSocket;
+  readonly callee: SimSocket;
+  readonly tap: ExchangeTap;
+  isSevered = false;
+  readonly #sides: Readonly<Record<End, Side>>;
+
+  constructor(world: World, sides: Readonly<Record<End, Side>>, exchanges: LinkExchanges) {
+    this.#sides = sides;
+    this.caller = new SimSocket(world, this, 'caller', sides.caller);
+    this.callee = new SimSocket(world, this, 'callee', sides.callee);
+    this.tap = new ExchangeTap({
+      clock: createVirtualClock(world.scheduler),
+      exchanges,
+      abort: () => this.abort(),
+      sever: (gone) => {
+        this.isSevered = true;
+        this[gone].fail('ECONNRESET');
+      },
+    });
+  }
+
+  /** Resets both ends at once, as a firewall or a proxy can. */
+  abort(): void {
+    this.caller.fail('ECONNRESET');
+    this.callee.fail('ECONNRESET');
+  }
+
+  stateChanged(): void {
+    const isOpen = this.caller.isOpen || this.callee.isOpen;
+    for (const { link } of Object.values(this.#sides)) {
+      if (isOpen) link.connections.add(this);
+      else link.connections.delete(this);
+    }
+    if (!isOpen) this.tap.close();
+  }
+}

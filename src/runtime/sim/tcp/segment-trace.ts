@@ -1,0 +1,43 @@
+// Reports one transmission of a data segment as a message. A retransmission is a new message.
+
+import type { End } from '../../exchange-tap.ts';
+import type { Link } from '../../faults.ts';
+import type { MessageEvent } from '../../message-trace.ts';
+import { reportMessage, type World } from '../world.ts';
+import { OPAQUE, payloadType } from './payload-type.ts';
+
+export interface Payload {
+  readonly bytes: Uint8Array;
+  /** False for the later segments of a large write. */
+  readonly startsWrite: boolean;
+}
+
+export class SegmentTrace {
+  readonly id: number;
+  readonly #world: World;
+  readonly #link: Link;
+  readonly #payload: Payload;
+  readonly #from: End;
+  #type: string | undefined;
+
+  constructor(world: World, link: Link, payload: Payload, from: End) {
+    this.id = world.messages++;
+    this.#world = world;
+    this.#link = link;
+    this.#payload = payload;
+    this.#from = from;
+  }
+
+  get type(): string {
+    const { bytes, startsWrite } = this.#payload;
+    this.#type ??= startsWrite ? payloadType(bytes, this.#from) : OPAQUE;
+    return this.#type;
+  }
+
+  report(event: MessageEvent['event'], reason?: string): void {
+    if (this.#world.onMessage === null) return;
+    const { from: src, to: dest } = this.#link;
+    const body = { type: this.type, bytes: this.#payload.bytes.length };
+    reportMessage(this.#world, event, this.id, { src, dest, body }, reason);
+  }
+}
