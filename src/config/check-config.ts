@@ -296,7 +296,8 @@ export function checkNode(
 function checkProcess(file: FoundFile, name: string, { run, memory }: ProcessDefinition): void {
   const sources = [run].flat();
   if (sources.length === 0 || sources.some((source) => typeof source?.kind !== 'string')) {
-    const hint = "write it as run: image('…'), build('./Dockerfile') or command('…')";
+    const hint =
+      "write it as run: image('…'), build('./Dockerfile'), nodeProgram('./server.js') or command('…')";
     throw problem(
       file,
       [name, 'run'],

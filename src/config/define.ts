@@ -50,6 +50,14 @@ export function command(path: string): Source {
   return { kind: 'command', path };
 }
 
+/**
+ * An ordinary Node.js program, which runs in Docker, as a process, or in the simulator. `file` is
+ * its main module, relative to the config file. It starts in the directory of its `package.json`.
+ */
+export function nodeProgram(file: string): Source {
+  return { kind: 'node', file };
+}
+
 /** Defines a system under test, with type checking for its workloads and client. */
 export function defineSystem<const W extends WorkloadName>(
   system: SystemDefinition<W>,

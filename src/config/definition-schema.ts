@@ -108,6 +108,7 @@ const source = either(
   object({ kind: { const: 'build' }, dockerfile: name }),
   object({ kind: { const: 'debian' }, packages: someNames, program: name }),
   object({ kind: { const: 'command' }, path: name }),
+  object({ kind: { const: 'node' }, file: name }),
 );
 
 const composeFiles = either(

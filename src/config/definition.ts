@@ -309,8 +309,8 @@ export type Ports = { readonly peers?: number | readonly number[] } & {
 /** A program and its startup settings. */
 export interface ProcessDefinition {
   /**
-   * `image(…)`, `build(…)`, `debian(…)` or `command(…)`. Given a list, a run uses the first source
-   * that it can start.
+   * `image(…)`, `build(…)`, `debian(…)`, `nodeProgram(…)` or `command(…)`. Given a list, a run uses
+   * the first source that it can start.
    */
   readonly run: Source | readonly Source[];
   readonly args?: readonly string[];

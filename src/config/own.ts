@@ -50,7 +50,7 @@ export interface NodeShape {
   readonly place?: string;
 }
 
-const NODES_DEFAULT = 3;
+export const NODES_DEFAULT = 3;
 
 /** How many nodes it has. */
 export function nodeCount({ nodes = NODES_DEFAULT }: SystemDefinition): System['nodes'] {

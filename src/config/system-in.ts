@@ -12,6 +12,7 @@ import { checkNode } from './check-config.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
 import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
+import { withProgramPaths } from './node-programs.ts';
 import { type NodeShape, nodeCount, type OwnNodes, type OwnSystem, settled } from './own.ts';
 import { describeNode } from './own-node.ts';
 import { systemOf } from './own-system.ts';
@@ -99,7 +100,8 @@ function describedNodes(
       place: placeOfField(file.path, file.text, 'run'),
       node(given) {
         const place = { ...given, options: settled(definition, given.options) };
-        return withJoiningEnv(describeNode(node(place)), place, definition);
+        const located = withProgramPaths(file, definition.name, describeNode(node(place)));
+        return withJoiningEnv(located, place, definition);
       },
     },
     shapeOf(id, nodes) {

@@ -67,6 +67,7 @@ export {
   defineSystem,
   defineWorkload,
   image,
+  nodeProgram,
 } from '../config/define.ts';
 export type {
   ClientDefinition,

@@ -96,7 +96,7 @@ async function canRunAsProcesses(kinds: readonly NodeKind[]): Promise<boolean> {
   );
   if (processes.length === 0) return true;
   const haveCommands = processes.every(({ sources }) =>
-    sources.some(({ kind }) => kind === 'command'),
+    sources.some(({ kind }) => kind === 'command' || kind === 'node'),
   );
   return haveCommands && (await findPrivilege()).kind !== 'none';
 }

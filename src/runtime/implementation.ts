@@ -68,8 +68,8 @@ export interface ServerImplementation {
   readonly tellsTime?: boolean;
 }
 
-/** The runtimes that can run servers. Both use real time. */
-export type ServerRuntime = 'docker' | 'process';
+/** The runtimes that can run servers. Only `sim` uses virtual time. */
+export type ServerRuntime = 'docker' | 'process' | 'sim';
 
 /** What is known of a node before it is started. */
 export interface ServerPlace {
@@ -190,7 +190,7 @@ export interface GracefulStop {
   readonly graceMs: number;
 }
 
-/** Where a program comes from. Created by `image`, `build`, `debian` and `command`. */
+/** A program's source. Created by `image`, `build`, `debian`, `nodeProgram` and `command`. */
 export type ServerSource =
   /** A Docker image, either local or pulled. */
   | {
@@ -216,6 +216,8 @@ export type ServerSource =
       /** An absolute path. */
       readonly program: string;
     }
+  /** A Node.js program. Runtimes get the real, absolute path of its main module. */
+  | { readonly kind: 'node'; readonly file: string }
   /** A program on this machine. */
   | { readonly kind: 'command'; readonly path: string };
 

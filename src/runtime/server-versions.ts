@@ -4,6 +4,7 @@ import { InputError } from '../base/errors.ts';
 import type { Launch } from './abilities/launches.ts';
 import type { ServerNode } from './implementation.ts';
 import { shortHash } from './short-hash.ts';
+import { identifyProgram } from './sim/nodejs/program-hash.ts';
 
 /**
  * `digests` are the image ids or binary hashes that were started. `reference` must describe the
@@ -17,6 +18,11 @@ export function fingerprintOf(digests: readonly string[], reference: ServerNode)
     programs: sources.flatMap((source) => (source.kind === 'image' && source.program) || []),
   }));
   return `${programs.join('+')}/${shortHash(JSON.stringify(settings))}`;
+}
+
+/** The digest of a `nodeProgram`. Two versions may differ only in a module that they import. */
+export function programDigest(file: string): string {
+  return String(identifyProgram({ file })['sha256']);
 }
 
 /** Adds the version to the message of an `InputError`. */

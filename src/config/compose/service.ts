@@ -1,6 +1,7 @@
 // One service of a Compose project. A problem in one field is reported, and the others are still read.
 
 import { messageOf } from '../../base/errors.ts';
+import { type SplitCommand, splitCommand } from '../../base/split-command.ts';
 import type { ServerProcess } from '../../runtime/implementation.ts';
 import { durationOf, sizeOf } from './amounts.ts';
 import type { ComposeValue } from './compose-value.ts';
@@ -13,7 +14,6 @@ import { checkIsolation, HOST_DEVICES } from './isolation.ts';
 import { readNetworks } from './networks.ts';
 import { readPorts } from './ports.ts';
 import { readSource } from './source.ts';
-import { type SplitCommand, splitCommand } from './split-command.ts';
 import type { ComposeContext, ComposeService } from './types.ts';
 
 const HEALTH_TIMING = ['interval', 'timeout', 'retries', 'start_period', 'start_interval'];

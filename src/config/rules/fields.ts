@@ -3,7 +3,7 @@
 import { hintFor } from '../../base/suggest.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { portName } from '../compose/known-images.ts';
-import type { ComposeService } from '../compose/types.ts';
+import type { RuleService } from './targets.ts';
 
 export function checkName(at: LocatedValue, reserved: readonly string[]): void {
   if (reserved.includes(at.key)) {
@@ -25,7 +25,7 @@ export function theOneOf<Name extends string>(at: LocatedValue, names: readonly 
 }
 
 /** Each of `services` must have the port that `at` names, or any port if it names none. */
-export function checkPort(at: LocatedValue, services: readonly ComposeService[]): void {
+export function checkPort(at: LocatedValue, services: readonly RuleService[]): void {
   const port = at.field('port');
   for (const { name, ports } of services) {
     if (ports.length === 0) {

@@ -15,14 +15,12 @@ import type { YamlAction, YamlCheck } from './rules-schema.ts';
 /** Rejects with an `InputError` if the observation itself is wrong, so that retrying is useless. */
 export type Observe = (cluster: HookLinks, signal: AbortSignal) => Promise<readonly Json[]>;
 
+type ObservedNodes = readonly NodeId[] | 'all';
+
 const SHOWN_LENGTH = 160;
 const SQL_SYNTAX_ERROR = '42601';
 
-export function byHttp(
-  check: YamlCheck,
-  path: readonly PathStep[],
-  nodes: readonly NodeId[],
-): Observe {
+export function byHttp(check: YamlCheck, path: readonly PathStep[], nodes: ObservedNodes): Observe {
   const next = rotate(nodes);
   return async (cluster, signal) => {
     const scope = { options: cluster.options };
@@ -43,7 +41,7 @@ export function byHttp(
   };
 }
 
-export function byCommand(command: string | readonly string[], nodes: readonly NodeId[]): Observe {
+export function byCommand(command: string | readonly string[], nodes: ObservedNodes): Observe {
   const argv = typeof command === 'string' ? ['sh', '-c', command] : command;
   const next = rotate(nodes);
   return async (cluster) => {
@@ -58,7 +56,7 @@ interface SqlClient {
 }
 
 /** A row of one column is that column's value. */
-export function bySql(sql: string, nodes: readonly NodeId[], credentials: JsonObject): Observe {
+export function bySql(sql: string, nodes: ObservedNodes, credentials: JsonObject): Observe {
   const open = readyClient('postgresql', credentials);
   return async (cluster, signal) => {
     const client: SqlClient = await open({
@@ -94,7 +92,7 @@ export function urlOf(
 }
 
 /** Replicas take turns, so that one that is down does not hide the state. */
-function rotate(nodes: readonly NodeId[]): (cluster: HookLinks) => NodeId {
+function rotate(nodes: ObservedNodes): (cluster: HookLinks) => NodeId {
   let turn = 0;
   return (cluster) => {
     const candidates = present(nodes, cluster);
@@ -103,7 +101,8 @@ function rotate(nodes: readonly NodeId[]): (cluster: HookLinks) => NodeId {
 }
 
 /** Leaves out spares and removed nodes. */
-function present(nodes: readonly NodeId[], cluster: HookLinks): readonly NodeId[] {
+function present(nodes: ObservedNodes, cluster: HookLinks): readonly NodeId[] {
+  if (nodes === 'all') return cluster.nodes;
   const found = nodes.filter((node) => cluster.nodes.includes(node));
   return found.length === 0 ? nodes : found;
 }

@@ -6,9 +6,9 @@ import type { Json } from '../../base/json.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { METHODS, targetOf } from '../clients/http-mapping.ts';
 import { namesIn } from '../clients/template.ts';
-import type { ComposeService } from '../compose/types.ts';
 import { checkName, checkPort, theOneOf } from './fields.ts';
 import type { YamlAction } from './rules-schema.ts';
+import type { RuleService } from './targets.ts';
 
 export interface ReadAction {
   readonly load: ActionLoad;
@@ -17,7 +17,7 @@ export interface ReadAction {
 }
 
 /** `services` are those that get the requests. Throws an `InputError` with the position. */
-export function readAction(at: LocatedValue, services: readonly ComposeService[]): ReadAction {
+export function readAction(at: LocatedValue, services: readonly RuleService[]): ReadAction {
   const settings = at.value as YamlAction;
   const { id = 'uuid', values = {}, weight = 1, ok = [], fail = [] } = settings;
   checkName(at, [OBSERVE, OBSERVE_FINAL, 'close']);

@@ -10,11 +10,11 @@ import { namesIn } from '../clients/template.ts';
 import { instancesOf } from '../compose/composed-nodes.ts';
 import { credentialsOf } from '../compose/credentials.ts';
 import { imageNameOf } from '../compose/known-images.ts';
-import type { ComposeService } from '../compose/types.ts';
 import { checkName, checkPort, theOneOf } from './fields.ts';
 import { byCommand, byHttp, bySql, type Observe } from './observe.ts';
 import type { ReadAction } from './read-actions.ts';
 import type { YamlCheck } from './rules-schema.ts';
+import { isComposed, type RuleService } from './targets.ts';
 
 export interface ReadCheck {
   readonly rule: Rule;
@@ -26,8 +26,8 @@ export interface ReadCheck {
 
 export interface CheckContext {
   readonly actions: ReadonlyMap<string, ReadAction>;
-  readonly nodes: readonly ComposeService[];
-  readonly clientServices: readonly ComposeService[];
+  readonly nodes: readonly RuleService[];
+  readonly clientServices: readonly RuleService[];
 }
 
 const EVERY_MS = 1_000;
@@ -89,15 +89,16 @@ function observationOf(at: LocatedValue, context: CheckContext): Observe {
     if (field !== null) throw field.problem(`${name} cannot be used with ${kind}`, 'remove it');
   }
   const services = servicesOf(at, kind, context);
-  const nodes = services.flatMap(instancesOf);
+  const composed = services.filter(isComposed);
+  const nodes = composed.length === 0 ? 'all' : composed.flatMap(instancesOf);
   if (kind === 'command') return byCommand(check.command ?? [], nodes);
   checkPort(at, services);
   if (kind === 'sql') {
-    return bySql(
-      check.sql ?? '',
-      nodes,
-      credentialsOf('postgresql', services[0] as ComposeService),
-    );
+    const [database] = composed;
+    if (database === undefined) {
+      throw at.problem(`${at.key}: sql needs a database in a Compose file`, 'use get or post');
+    }
+    return bySql(check.sql ?? '', nodes, credentialsOf('postgresql', database));
   }
   const request = [check[kind], check.headers ?? null, check.body ?? null] as Json;
   const unknown = namesIn(request).find((name) => !name.startsWith('options.'));
@@ -117,7 +118,7 @@ function servicesOf(
   at: LocatedValue,
   kind: string,
   { nodes, clientServices }: CheckContext,
-): readonly ComposeService[] {
+): readonly RuleService[] {
   const named = at.field('service');
   const names = nodes.map(({ name }) => name);
   if (named !== null) {
@@ -126,7 +127,7 @@ function servicesOf(
     const message = `service: ${named.text()} is not one of the nodes`;
     throw named.problem(message, hintFor(named.text(), names));
   }
-  if (kind === 'get' || kind === 'post') return clientServices;
+  if (kind === 'get' || kind === 'post' || !nodes.every(isComposed)) return clientServices;
   const databases = nodes.filter((service) => POSTGRESQL.test(imageNameOf(service) ?? ''));
   if (kind === 'sql' && databases.length === 1) return databases;
   const others = kind === 'sql' ? '; for a database other than PostgreSQL, use command' : '';

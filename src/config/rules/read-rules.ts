@@ -2,14 +2,12 @@
 
 import { rulesWorkload } from '../../../workloads/rules/rules.ts';
 import type { Workload } from '../../../workloads/workload.ts';
-import { hintFor } from '../../base/suggest.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { ClientMaker } from '../clients/client-maker.ts';
-import { chooseServices } from '../compose/choose-services.ts';
-import type { ComposeProject, ComposeService } from '../compose/types.ts';
 import { readAction } from './read-actions.ts';
 import { readCheck } from './read-checks.ts';
 import { rulesClient } from './rules-client.ts';
+import type { RuleTargets } from './targets.ts';
 
 export interface Rules {
   readonly workload: Workload;
@@ -20,7 +18,7 @@ export interface Rules {
 }
 
 /** Null if the system has no rules. Throws an `InputError` with the position. */
-export function readRules(system: LocatedValue, project: ComposeProject): Rules | null {
+export function readRules(system: LocatedValue, targets: () => RuleTargets): Rules | null {
   const [actionsAt, checksAt] = [system.field('actions'), system.field('checks')];
   if (actionsAt === null || checksAt === null) {
     const only = actionsAt ?? checksAt;
@@ -37,9 +35,7 @@ export function readRules(system: LocatedValue, project: ComposeProject): Rules 
     const hint = 'remove it, or define a second system for it';
     throw field.problem(`${name} cannot be combined with actions and checks`, hint);
   }
-  const choice = chooseServices(project);
-  const nodes = servicesIn(system.field('nodes'), choice.nodes, project);
-  const clientServices = servicesIn(system.field('clientServices'), choice.clientServices, project);
+  const { nodes, clientServices } = targets();
   if (clientServices.length === 0) {
     throw actionsAt.problem(
       'cannot determine which service receives these requests',
@@ -61,17 +57,4 @@ export function readRules(system: LocatedValue, project: ComposeProject): Rules 
     nodes: nodes.map((service) => service.name),
     clientServices: clientServices.map((service) => service.name),
   };
-}
-
-function servicesIn(
-  list: LocatedValue | null,
-  defaults: readonly string[],
-  { services }: ComposeProject,
-): readonly ComposeService[] {
-  if (list === null) return defaults.flatMap((name) => services.get(name) ?? []);
-  return list.items().map((at) => {
-    const service = services.get(at.text());
-    if (service !== undefined) return service;
-    throw at.problem(`unknown service ${at.text()}`, hintFor(at.text(), [...services.keys()]));
-  });
 }

@@ -94,6 +94,7 @@ const version: JsonObject = {
       additionalProperties: serviceOverride,
       description: 'how this version differs from the Compose file, by service',
     },
+    program: text('replaces node.program in this version'),
     rollback: {
       type: 'boolean',
       description: 'false if a node cannot return from this version to the previous one',
@@ -101,10 +102,47 @@ const version: JsonObject = {
   },
 };
 
+const template: JsonObject = {
+  type: ['string', 'number', 'boolean'],
+  description:
+    'in quotes, it may contain {id}, {host}, {peers}, {nodes}, {hosts.ID}, {data}, {version} and {options.NAME}',
+};
+
+const node: JsonObject = {
+  type: 'object',
+  description: 'a Node.js program that every node runs; an alternative to compose',
+  additionalProperties: false,
+  required: ['program', 'ports'],
+  properties: {
+    program: text('the JavaScript file to start, relative to this file'),
+    count: {
+      type: 'integer',
+      minimum: 1,
+      maximum: 100,
+      description: 'the number of nodes, unless --nodes overrides it; default: 3',
+    },
+    ports: {
+      type: 'array',
+      items: { type: 'integer', minimum: 1, maximum: 65_535 },
+      minItems: 1,
+      uniqueItems: true,
+      description: 'the ports that clients use; the first is the default',
+    },
+    args: { type: 'array', items: template, description: "the program's arguments" },
+    environment: {
+      type: 'object',
+      additionalProperties: template,
+      description: "the program's environment variables",
+    },
+    peerFormat: text(
+      'the form of each entry in the comma-separated {peers} and {nodes}; may contain {id} and {host}; default: {host}',
+    ),
+  },
+};
+
 const system: JsonObject = {
   type: 'object',
   additionalProperties: false,
-  required: ['compose'],
   properties: {
     summary: text('one-line description for ordeal list and reports'),
     compose: {
@@ -115,6 +153,7 @@ const system: JsonObject = {
         { type: 'object' },
       ],
     },
+    node,
     without: texts('services to leave out, together with every dependency on them'),
     nodes: texts('services to inject faults into; default: inferred from the Compose file'),
     clientServices: texts('the services among the nodes that clients use; default: all'),

@@ -2,7 +2,6 @@
 // TypeScript would export.
 
 import { basename, dirname } from 'node:path';
-import type { Workload } from '../../../workloads/workload.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { SystemOption } from '../../system/system.ts';
 import { checkSchema } from '../../yaml/check-schema.ts';
@@ -17,7 +16,7 @@ import { readyClient, readyClients } from '../clients/ready-client.ts';
 import { credentialsOf } from '../compose/credentials.ts';
 import { clientOfService, databaseOf, portName } from '../compose/known-images.ts';
 import { openProject, projectOfSystem } from '../compose/open-project.ts';
-import type { ComposeProject } from '../compose/types.ts';
+import type { ComposeProject, ComposeService } from '../compose/types.ts';
 import type {
   Config,
   DisksDefinition,
@@ -26,7 +25,8 @@ import type {
 } from '../definition.ts';
 import { systemNameOf } from '../find-config.ts';
 import { type FoundFile, shownFile } from '../place-in.ts';
-import { readRules } from '../rules/read-rules.ts';
+import { type Rules, readRules } from '../rules/read-rules.ts';
+import { composeTargets, programTargets } from '../rules/targets.ts';
 import { configSchema } from './config-schema.ts';
 import {
   askClock,
@@ -37,9 +37,12 @@ import {
   type YamlPort,
 } from './http-status.ts';
 import { readMembership } from './read-membership.ts';
+import { readNode, readProgram } from './read-node.ts';
 
 /** The default faults if `clientServices` get requests from a client of the user's. */
 const APPLICATION_NEMESES: readonly string[] = ['partition', 'kill', 'pause', 'connection'];
+
+const COMPOSE_FIELDS = ['compose', 'without', 'nodes', 'clientServices', 'peers'];
 
 /** `overrides` are merged into a Compose file. Throws an `InputError` that names the line. */
 export function readYamlConfig(
@@ -57,33 +60,75 @@ export function readYamlConfig(
   }
   checkSchema(file, value, configSchema);
   const { systems } = value as { readonly systems: Readonly<Record<string, YamlSystem>> };
-  const workloads: Workload[] = [];
+  const read = Object.entries(systems).map(([name, system]) => {
+    const at = new LocatedValue(file, system, ['systems', name]);
+    checkNodeFields(at);
+    const node = at.field('node');
+    const { definition, rules } =
+      node === null ? readComposeSystem(at, file, folder) : readProgramSystem(at, node, folder);
+    return { definition: { ...definition, ...readChanges(at, file, folder) }, rules };
+  });
   return {
-    workloads,
-    systems: Object.entries(systems).map(([name, system]) => {
-      const at = new LocatedValue(file, system, ['systems', name]);
-      const project = projectOfSystem(at, file, folder);
-      for (const field of ['status', 'ready', 'clock']) checkRequest(at.field(field), project);
-      const { client = 'etcd' } = system;
-      if (typeof client === 'string' && !readyClients.has(client)) {
-        const hint = hintFor(client, [...readyClients.keys()]);
-        const message = `unknown bundled client '${client}'`;
-        throw (at.field('client') ?? at).problem(message, hint);
-      }
-      const rules = readRules(at, project);
-      const changes = readChanges(at, file, folder);
-      if (rules === null) {
-        return {
-          ...definitionOf(name, system, project, clientOf(system.client, project)),
-          ...changes,
-        };
-      }
-      workloads.push(rules.workload);
-      const { nodes, clientServices } = rules;
-      const settings = { ...system, nodes, clientServices };
-      return { ...definitionOf(name, settings, project, rules.client), ...changes };
-    }),
+    workloads: read.flatMap(({ rules }) => rules?.workload ?? []),
+    systems: read.map(({ definition }) => definition),
   };
+}
+
+interface ReadSystem {
+  readonly definition: SystemDefinition;
+  readonly rules: Rules | null;
+}
+
+/** A system has either `compose` or `node`, and no field that belongs to the other. */
+function checkNodeFields(system: LocatedValue): void {
+  const versions = system.field('versions')?.items() ?? [];
+  if (system.field('node') === null) {
+    if (system.field('compose') === null) {
+      const hint = 'set compose to your Compose file, or node.program to a Node.js program';
+      throw system.problem(`${system.key}: expected either compose or node`, hint);
+    }
+    const [program] = versions.flatMap((version) => version.field('program') ?? []);
+    if (program === undefined) return;
+    throw program.problem('program cannot be combined with compose', 'use services instead');
+  }
+  const [field] = [
+    ...COMPOSE_FIELDS.flatMap((name) => system.field(name) ?? []),
+    ...versions.flatMap((version) => version.field('services') ?? []),
+  ];
+  if (field === undefined) return;
+  throw field.problem(`${field.key} cannot be combined with node`, 'remove one of the two');
+}
+
+function readComposeSystem(at: LocatedValue, file: LocatedFile, folder: string): ReadSystem {
+  const written = at.value as YamlSystem;
+  const compose = projectOfSystem(at, file, folder);
+  const all = [...compose.services.values()];
+  checkRequests(
+    at,
+    all.flatMap(({ ports }) => ports),
+  );
+  const rules = readRules(at, () => composeTargets(at, compose));
+  const { nodes: services = nodesFor(written.client, compose), clientServices } = rules ?? written;
+  const { peers } = written;
+  const system = { ...written, ...(clientServices && { clientServices }) };
+  const node = {
+    compose,
+    ...(services && { services }),
+    ...(clientServices && { clientServices }),
+    ...(peers && { peers }),
+  };
+  const client = rules?.client ?? clientOf(system.client, all);
+  return { definition: definitionOf(at.key, system, { node }, client), rules };
+}
+
+function readProgramSystem(at: LocatedValue, node: LocatedValue, folder: string): ReadSystem {
+  const written = at.value as YamlSystem;
+  const { definition, ports } = readNode(at, node, folder);
+  checkRequests(at, ports);
+  const rules = readRules(at, () => programTargets(at.key, ports));
+  const system = { ...written, ...(rules && { clientServices: rules.clientServices }) };
+  const client = rules?.client ?? clientOf(system.client, []);
+  return { definition: definitionOf(at.key, system, definition, client), rules };
 }
 
 function readChanges(
@@ -95,10 +140,13 @@ function readChanges(
   const versions = system
     .field('versions')
     ?.items()
-    .map(({ value }, index) => {
-      const { services, ...version } = value as VersionDefinition & { readonly services?: object };
+    .map((at, index) => {
+      const { name, rollback } = at.value as VersionDefinition;
+      const [services, program] = [at.field('services'), at.field('program')];
       return {
-        ...version,
+        name,
+        ...(rollback !== undefined && { rollback }),
+        ...(program && { run: readProgram(program, folder) }),
         ...(services && { compose: projectOfSystem(system, file, folder, index) }),
       };
     });
@@ -108,10 +156,17 @@ function readChanges(
   };
 }
 
+function checkRequests(system: LocatedValue, ports: readonly number[]): void {
+  for (const field of ['status', 'ready', 'clock']) checkRequest(system.field(field), ports);
+  const client = system.field('client');
+  if (typeof client?.value !== 'string' || readyClients.has(client.value)) return;
+  const hint = hintFor(client.value, [...readyClients.keys()]);
+  throw client.problem(`unknown bundled client '${client.value}'`, hint);
+}
+
 /** That there is such a port, and that the places in the answer can be read. */
-function checkRequest(at: LocatedValue | null, { services }: ComposeProject): void {
+function checkRequest(at: LocatedValue | null, ports: readonly number[]): void {
   const port = at?.field('port');
-  const ports = [...services.values()].flatMap((service) => service.ports);
   if (port != null && !ports.some((each) => [String(each), portName(each)].includes(port.text()))) {
     throw port.problem(
       `no service declares port ${port.text()}`,
@@ -136,7 +191,6 @@ function isCompose(value: unknown): boolean {
 /** As `configSchema` has it. */
 interface YamlSystem {
   readonly summary?: string;
-  readonly compose: string | object;
   readonly nodes?: readonly string[];
   readonly clientServices?: readonly string[];
   readonly peers?: readonly number[];
@@ -158,19 +212,8 @@ interface YamlSystem {
 
 function definitionOf(
   name: string,
-  {
-    compose: _,
-    nodes,
-    clientServices,
-    peers,
-    ready,
-    status,
-    progress,
-    options = [],
-    metrics,
-    ...system
-  }: YamlSystem,
-  compose: ComposeProject,
+  { clientServices, ready, status, progress, options = [], metrics, ...system }: YamlSystem,
+  nodes: Pick<SystemDefinition, 'node' | 'nodes'>,
   client: ClientMaker | null,
 ): SystemDefinition {
   const { summary, clock, statusTimeoutMs, disks, alerts = {} } = system;
@@ -178,17 +221,11 @@ function definitionOf(
   const { nemesis = isApplication && client !== null ? APPLICATION_NEMESES : undefined } = system;
   const { faultSchedule = isApplication ? 'sequential' : undefined } = system;
   const ask = status ?? ready;
-  const served = nodes ?? nodesFor(system.client, compose);
   const statusOf = ask === undefined ? client?.status : askStatus(ask);
   const roles = system.roles ?? (ask === undefined ? client?.roles : undefined);
   return {
     name,
-    node: {
-      compose,
-      ...(served === undefined ? {} : { services: served }),
-      ...(clientServices === undefined ? {} : { clientServices }),
-      ...(peers === undefined ? {} : { peers }),
-    },
+    ...nodes,
     ...(summary === undefined ? {} : { summary }),
     ...(roles === undefined ? {} : { roles }),
     ...(statusOf === undefined ? {} : { status: statusOf }),
@@ -212,10 +249,13 @@ function nodesFor(client: unknown, { services }: ComposeProject): readonly strin
   return found.length === 0 ? undefined : found.map(({ name }) => name);
 }
 
-function clientOf(client: YamlSystem['client'], { services }: ComposeProject): ClientMaker | null {
+function clientOf(
+  client: YamlSystem['client'],
+  services: readonly ComposeService[],
+): ClientMaker | null {
   if (client === undefined) return null;
   if (typeof client === 'string') {
-    const asked = [...services.values()].find((service) => clientOfService(service) === client);
+    const asked = services.find((service) => clientOfService(service) === client);
     return readyClient(client, asked === undefined ? {} : credentialsOf(client, asked));
   }
   return 'http' in client ? httpClient(client.http) : processClient(client);

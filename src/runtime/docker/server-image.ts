@@ -2,6 +2,7 @@
 
 import { assert, CapabilityError, InputError, messageOf } from '../../base/errors.ts';
 import type { ServerNode, ServerProcess, ServerSource } from '../implementation.ts';
+import { describeBaseImage, ensureBaseImage } from './base-image.ts';
 import { buildImage } from './build-image.ts';
 import { buildDebianImage, debianImageName } from './debian-image.ts';
 import { call, type Engine } from './engine.ts';
@@ -23,6 +24,8 @@ export interface ServerImage {
   readonly user: string;
   /** What it is to start; absent: its own entry point. */
   readonly program?: string;
+  /** For a `nodeProgram`: the file of this machine that the image's Node.js runs. */
+  readonly mainModule?: string;
   /** A command that ends with code 0 while it is well; empty where the image names none. */
   readonly healthcheck: readonly string[];
 }
@@ -92,6 +95,7 @@ export class ServerImages {
       user: user ?? '',
       healthcheck: commandOf(health?.Test ?? []),
       ...(source.kind === 'image' && source.program ? { program: source.program } : {}),
+      ...(source.kind === 'node' ? { mainModule: source.file } : {}),
     };
   }
 
@@ -100,6 +104,11 @@ export class ServerImages {
       case 'build':
         this.#progress(`building ${source.dockerfile}`);
         return this.#made(await buildImage(this.#engine, source, platform));
+      case 'node': {
+        const base = describeBaseImage(this.#engine);
+        await ensureBaseImage(this.#engine, base, this.#progress);
+        return this.#made(base.tag);
+      }
       case 'debian': {
         const name = debianImageName(source);
         const found = await findImage(this.#engine, name);

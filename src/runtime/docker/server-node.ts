@@ -22,7 +22,7 @@ import {
   possibleLaunches,
 } from '../launch-table.ts';
 import type { NodeLog } from '../node-log.ts';
-import { fingerprintOf } from '../server-versions.ts';
+import { fingerprintOf, programDigest } from '../server-versions.ts';
 import type { ClusterSpec, NodeState } from '../types.ts';
 import type { ControlGroup } from '../with-pressure.ts';
 import { disturbsClocks } from '../wrong-clocks.ts';
@@ -136,7 +136,8 @@ export class ServerNode implements ClusterNode {
   async #noteVersion({ version }: Launch): Promise<void> {
     if (version === undefined) return;
     const { spec, images, launches } = this.#parts;
-    const ids = await Promise.all(this.#processes.map(async (one) => (await images.of(one)).id));
+    const used = await Promise.all(this.#processes.map((one) => images.of(one)));
+    const ids = used.map(({ id, mainModule }) => (mainModule ? programDigest(mainModule) : id));
     const first = { ...firstLaunch(spec, this.id), version };
     const reference = describeServer(this.id, 1, this.#parts, first).node;
     launches.started(this.id, { version }, fingerprintOf(ids, reference));

@@ -8,6 +8,7 @@ import { shortHash } from '../short-hash.ts';
 import { NODE_CPU_SHARES, type NodePlace } from './container-specs.ts';
 import { type Labels, NODE_LABEL, PART_LABEL } from './labels.ts';
 import { isNetworkSysctl } from './network-settings.ts';
+import { inBaseImage } from './node-program.ts';
 import type { ProjectCopy } from './project-copy.ts';
 import type { ServerImage } from './server-image.ts';
 
@@ -37,8 +38,9 @@ export function serverSpec(
   place: NodePlace,
   { name, process, image, folders, copy }: ServerContainer,
 ): Docker.ContainerCreateOptions {
-  const { args, env, user, memoryBytes, stop, container } = process;
-  const { program } = image;
+  const { program, mainModule } = image;
+  const { args, env, user, memoryBytes, stop, container } =
+    mainModule === undefined ? process : inBaseImage(process, mainModule);
   const entrypoint = container?.entrypoint ?? (program === undefined ? null : [program]);
   const labels = { ...place.labels, [NODE_LABEL]: place.id };
   return {

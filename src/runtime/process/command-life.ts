@@ -6,10 +6,11 @@ import { createRealClock, sleep } from '../../base/clock.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import type { GracefulStop, ServerProcess } from '../implementation.ts';
 import type { NodeLog } from '../node-log.ts';
+import { packageRootOf } from '../node-package.ts';
 import { networkOf } from '../sandbox/neighbours.ts';
 import { withDeadline } from '../with-deadline.ts';
 import { type Account, findAccount, startAs } from './account.ts';
-import { findProgram } from './commands.ts';
+import { findProgram, nodeProgramOf } from './commands.ts';
 import type { Marks } from './leftovers.ts';
 import type { LocalAgent } from './namespace.ts';
 
@@ -65,7 +66,11 @@ export class CommandLife {
   async #startProcess(description: ServerProcess): Promise<void> {
     const { marks, local, log, prefix } = this.#parts;
     const account = await findAccount(description.user);
-    const program = [findProgram(description), ...description.args];
+    const file = nodeProgramOf(description);
+    const program = [
+      ...(file === null ? [findProgram(description)] : nodeCommand(file)),
+      ...description.args,
+    ];
     const [first = '', ...words] = [...prefix, ...startAs(account, local.pid), ...program];
     const child = spawn(first, words, {
       env: {
@@ -141,6 +146,11 @@ export class CommandLife {
   letGo(): void {
     this.#isAsked = true;
   }
+}
+
+/** Entering a mount namespace resets the working directory, so it is set last. */
+function nodeCommand(file: string): readonly string[] {
+  return ['sh', '-c', 'cd "$0" && exec "$@"', packageRootOf(file), process.execPath, file];
 }
 
 function describeEnd(code: number | null, signal: NodeJS.Signals | null, { uid }: Account): string {

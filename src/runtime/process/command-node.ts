@@ -13,11 +13,11 @@ import { firstLaunch, initialNodes, type LaunchSpec, type LaunchTable } from '..
 import type { NodeLog } from '../node-log.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
-import { fingerprintOf } from '../server-versions.ts';
+import { fingerprintOf, programDigest } from '../server-versions.ts';
 import type { ClusterSpec, NodeState } from '../types.ts';
 import { findAccount, startAs } from './account.ts';
 import { CommandLife } from './command-life.ts';
-import { findProgram } from './commands.ts';
+import { findProgram, nodeProgramOf } from './commands.ts';
 import { type Marks, makeFolder } from './leftovers.ts';
 import { type LocalAgent, startAgent } from './namespace.ts';
 import { type LocalStorage, NodeFolder } from './node-folder.ts';
@@ -97,7 +97,12 @@ export class CommandNode {
     const { id, spec, launches, hashOf } = this.#parts;
     const { version } = this.#launch;
     if (version === undefined) return;
-    const hashes = await Promise.all(processes.map((process) => hashOf(findProgram(process))));
+    const hashes = await Promise.all(
+      processes.map((process) => {
+        const file = nodeProgramOf(process);
+        return file === null ? hashOf(findProgram(process)) : programDigest(file);
+      }),
+    );
     const reference = this.#describe([], 1, { ...firstLaunch(spec, id), version });
     launches.started(id, { version }, fingerprintOf(hashes, reference));
   }

@@ -9,6 +9,7 @@ import type {
   ServerNode,
   ServerPlace,
   ServerProcess,
+  ServerSource,
 } from '../implementation.ts';
 import { initialNodes, possibleLaunches } from '../launch-table.ts';
 import { inVersion } from '../server-versions.ts';
@@ -104,7 +105,8 @@ function dataFolders({ processes }: ServerNode): readonly string[] {
  * machine's, an `InputError` where there is no such program.
  */
 export function findProgram({ name, sources }: ServerProcess): string {
-  const source = sources.find(({ kind }) => kind === 'command');
+  const source = localSource(sources);
+  if (source?.kind === 'node') return source.file;
   if (source?.kind !== 'command') {
     throw new CapabilityError({
       message: `process ${name} is an image, which requires Docker`,
@@ -118,6 +120,16 @@ export function findProgram({ name, sources }: ServerProcess): string {
     message: `the program ${path} was not found on this machine`,
     hint: hintFor(path, sources),
   });
+}
+
+/** The main module, if the process runs as a `nodeProgram`. */
+export function nodeProgramOf({ sources }: ServerProcess): string | null {
+  const source = localSource(sources);
+  return source?.kind === 'node' ? source.file : null;
+}
+
+function localSource(sources: readonly ServerSource[]): ServerSource | undefined {
+  return sources.find(({ kind }) => kind === 'command' || kind === 'node');
 }
 
 /** A program by its path, or by a name that is looked up in PATH; null where there is none. */

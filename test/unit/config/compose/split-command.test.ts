@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { splitCommand } from '../../../../src/config/compose/split-command.ts';
+import { splitCommand } from '../../../../src/base/split-command.ts';
 import { scaled } from '../../../support/tiers.ts';
 
 const pieces = fc.constantFrom('a', 'bc', ' ', '  ', "'", '"', "'x y'", '"x y"', '-p', '=');

@@ -1,0 +1,46 @@
+// The services that actions and checks address: those of a Compose file, or one Node.js program.
+
+import { hintFor } from '../../base/suggest.ts';
+import type { LocatedValue } from '../../yaml/located-value.ts';
+import { chooseServices } from '../compose/choose-services.ts';
+import type { ComposeProject, ComposeService } from '../compose/types.ts';
+
+/** A program that every node runs. It is named after its system. */
+type ProgramService = Pick<ComposeService, 'name' | 'ports'>;
+
+export type RuleService = ComposeService | ProgramService;
+
+export interface RuleTargets {
+  readonly nodes: readonly RuleService[];
+  readonly clientServices: readonly RuleService[];
+}
+
+export function isComposed(service: RuleService): service is ComposeService {
+  return 'process' in service;
+}
+
+export function programTargets(name: string, ports: readonly number[]): RuleTargets {
+  return { nodes: [{ name, ports }], clientServices: [{ name, ports }] };
+}
+
+/** Throws an `InputError` with the position. */
+export function composeTargets(system: LocatedValue, project: ComposeProject): RuleTargets {
+  const choice = chooseServices(project);
+  return {
+    nodes: servicesIn(system.field('nodes'), choice.nodes, project),
+    clientServices: servicesIn(system.field('clientServices'), choice.clientServices, project),
+  };
+}
+
+function servicesIn(
+  list: LocatedValue | null,
+  defaults: readonly string[],
+  { services }: ComposeProject,
+): readonly ComposeService[] {
+  if (list === null) return defaults.flatMap((name) => services.get(name) ?? []);
+  return list.items().map((at) => {
+    const service = services.get(at.text());
+    if (service !== undefined) return service;
+    throw at.problem(`unknown service ${at.text()}`, hintFor(at.text(), [...services.keys()]));
+  });
+}

@@ -1,0 +1,59 @@
+// Recognises the processes that are Node.js programs, and finds their files on this machine.
+
+import { realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { ServerProcess, ServerSource } from '../../implementation.ts';
+import { isFile, packageRootOf } from '../../node-package.ts';
+import {
+  cannotSimulate,
+  checkNodeOptions,
+  isNode,
+  mainModuleCandidates,
+  splitNodeArguments,
+} from './recognize/command-line.ts';
+import { commandInContainer, type RecognizedCommand } from './recognize/container-command.ts';
+import { plainImage, readDockerfile } from './recognize/dockerfile.ts';
+
+/** From the source that names the program most directly to the one that does so least. */
+const PREFERENCE = ['node', 'command', 'build', 'image'] as const;
+
+/**
+ * Null if the process is not a Node.js program. Throws an `InputError` if it is one, but the
+ * simulator would not run the same code as the other runtimes.
+ */
+export function nodeCommandOf(process: ServerProcess): RecognizedCommand | null {
+  const sources = PREFERENCE.flatMap((kind) => process.sources.filter((one) => one.kind === kind));
+  for (const source of sources) {
+    const command = commandOf(source, process);
+    if (command === null) continue;
+    checkNodeOptions(command.env);
+    return command;
+  }
+  return null;
+}
+
+function commandOf(source: ServerSource, process: ServerProcess): RecognizedCommand | null {
+  const { args, env } = process;
+  switch (source.kind) {
+    case 'node':
+      return { file: source.file, args, env, cwd: packageRootOf(source.file) };
+    case 'command':
+      return isNode(source.path) ? localCommand(process) : null;
+    case 'build':
+      return commandInContainer(readDockerfile(source), process);
+    case 'image': {
+      const entrypoint = source.program === undefined ? [] : [source.program];
+      return commandInContainer({ ...plainImage(source.name), entrypoint }, process);
+    }
+    case 'debian':
+      return null;
+  }
+}
+
+/** As in the process runtime, a command starts in the current directory. */
+function localCommand({ args: words, env }: ServerProcess): RecognizedCommand {
+  const { script, args } = splitNodeArguments(words);
+  const file = mainModuleCandidates(resolve(script)).find(isFile);
+  if (file === undefined) throw cannotSimulate(`there is no file ${script}`, 'correct the path');
+  return { file: realpathSync(file), args, env, cwd: resolve() };
+}

@@ -1,0 +1,144 @@
+// Translates the command of a container into one that runs the project's own files.
+
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { dirname, posix, resolve } from 'node:path';
+import type { ServerMount, ServerProcess } from '../../../implementation.ts';
+import { isFile } from '../../../node-package.ts';
+import type { NodeCommand } from '../types.ts';
+import {
+  cannotSimulate,
+  isNode,
+  mainModuleCandidates,
+  simpleWords,
+  splitNodeArguments,
+  type Variables,
+} from './command-line.ts';
+import {
+  BUILD_REMEDY,
+  checkLayout,
+  contains,
+  findFile,
+  type Placement,
+  placementsOf,
+} from './container-files.ts';
+import type { Image } from './dockerfile.ts';
+
+export type RecognizedCommand = NodeCommand & {
+  /** The directories that belong on the simulated disk. */
+  readonly volumes?: string[];
+};
+
+interface Invocation {
+  readonly words: readonly string[];
+  readonly env: Variables;
+}
+
+interface Manifest {
+  readonly main?: unknown;
+  readonly scripts?: Readonly<Record<string, unknown>>;
+}
+
+const COMMAND_REMEDY = 'set the command to node FILE';
+
+/** Null if neither the image nor the command is Node.js. */
+export function commandInContainer(image: Image, process: ServerProcess): RecognizedCommand | null {
+  const { mounts = [], entrypoint, workingDir = image.workingDir } = process.container ?? {};
+  const command = process.args.length > 0 || entrypoint ? process.args : image.command;
+  const outer = unwrap({
+    words: [...(entrypoint ?? image.entrypoint), ...command],
+    env: { ...image.env, ...process.env },
+  });
+  const [first = ''] = outer.words;
+  if (!image.isNodeImage && !isNode(first) && first !== 'npm') return null;
+  const placements = placementsOf(
+    image.steps,
+    mounts.filter((mount) => !isData(mount)),
+  );
+  const { words, env } =
+    first === 'npm' ? npmScript(outer, readManifest(placements, workingDir)) : outer;
+  const [program = 'node', ...rest] = words;
+  if (!isNode(program)) {
+    throw cannotSimulate(`expected a command that starts node, got ${program}`, COMMAND_REMEDY);
+  }
+  const { script, args } = splitNodeArguments(rest);
+  const { path, file } = findMainModule(placements, posix.resolve(workingDir, script));
+  const toHost = (other: string): string =>
+    resolve(dirname(file), posix.relative(posix.dirname(path), other));
+  checkLayout(
+    placements.filter(({ target }) => target !== path),
+    toHost,
+  );
+  const volumes = [...image.volumes, ...mounts.filter(isData).map(({ target }) => target)]
+    .filter((target) => posix.basename(target) !== 'node_modules')
+    .flatMap((target) => {
+      if (contains(target, path)) {
+        throw cannotSimulate(`${path} is in the volume ${target}`, 'keep only data in volumes');
+      }
+      // A program may address a volume in its working directory by a relative path.
+      return workingDir !== '/' && contains(workingDir, target) ? [target, toHost(target)] : target;
+    });
+  const cwd = toHost(workingDir);
+  return { file: realpathSync(file), args, env, cwd, volumes: [...new Set(volumes)] };
+}
+
+/** A volume, or a writable bind mount of a directory that is empty or does not exist yet. */
+function isData({ path, copyOf }: ServerMount): boolean {
+  if (copyOf === undefined) return path === undefined;
+  return !existsSync(copyOf) || (!isFile(copyOf) && readdirSync(copyOf).length === 0);
+}
+
+/** Removes init processes, and shells that only set variables and start one program. */
+function unwrap({ words, env }: Invocation): Invocation {
+  const [first = '', ...rest] = words;
+  const [, key, value = ''] = /^(\w+)=(.*)$/s.exec(first) ?? [];
+  if (key !== undefined) return unwrap({ words: rest, env: { ...env, [key]: value } });
+  const name = posix.basename(first);
+  if (['exec', 'env', 'tini', 'dumb-init', '--'].includes(name))
+    return unwrap({ words: rest, env });
+  const isShell = ['sh', 'bash', 'ash'].includes(name) && rest[0] === '-c';
+  const inner = isShell ? simpleWords(rest[1] ?? '') : null;
+  return inner === null ? { words, env } : unwrap({ words: inner, env });
+}
+
+/** The command behind `npm start` or `npm run NAME`. */
+function npmScript({ words, env }: Invocation, { scripts }: Manifest): Invocation {
+  const [name = '', separator = '--', ...args] = words.slice(words[1] === 'run' ? 2 : 1);
+  if (!['run', 'start'].includes(words[1] ?? '') || separator !== '--') {
+    throw cannotSimulate('expected npm start or npm run NAME, without flags', COMMAND_REMEDY);
+  }
+  const hook = [`pre${name}`, `post${name}`].find((each) => scripts?.[each] !== undefined);
+  if (hook !== undefined) throw cannotSimulate(`npm would also run ${hook}`, COMMAND_REMEDY);
+  const line = scripts?.[name] ?? (name === 'start' ? 'node server.js' : null);
+  if (typeof line !== 'string') {
+    throw cannotSimulate(`package.json has no script ${name}`, COMMAND_REMEDY);
+  }
+  const inner = simpleWords(line);
+  if (inner === null) throw cannotSimulate(`the npm script ${name} needs a shell`, COMMAND_REMEDY);
+  return unwrap({ words: [...inner, ...args], env });
+}
+
+function readManifest(placements: readonly Placement[], directory: string): Manifest {
+  const file = findFile(placements, posix.join(directory, 'package.json'));
+  try {
+    return file === null ? {} : Object(JSON.parse(readFileSync(file, 'utf8')));
+  } catch {
+    throw cannotSimulate(`${file} is not valid JSON`, 'correct it');
+  }
+}
+
+/** Returns its `path` in the container, and its `file` on this machine. */
+function findMainModule(
+  placements: readonly Placement[],
+  script: string,
+): { readonly path: string; readonly file: string } {
+  const find = (base: string) =>
+    mainModuleCandidates(base).flatMap((path) => {
+      const file = findFile(placements, path);
+      return file === null ? [] : { path, file };
+    })[0];
+  const found =
+    find(script) ??
+    find(posix.join(script, String(readManifest(placements, script).main ?? 'index.js')));
+  if (found !== undefined) return found;
+  throw cannotSimulate(`${script} is neither copied nor mounted from the project`, BUILD_REMEDY);
+}

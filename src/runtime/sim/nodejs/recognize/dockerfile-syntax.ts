@@ -1,0 +1,71 @@
+// Splits a Dockerfile into instructions, and those into words.
+
+import { readFileSync } from 'node:fs';
+import { InputError } from '../../../../base/errors.ts';
+import { isFile } from '../../../node-package.ts';
+import type { Variables } from './command-line.ts';
+
+export interface Instruction {
+  /** In upper case. */
+  readonly name: string;
+  /** The names of its flags, such as `from`. */
+  readonly flags: readonly string[];
+  readonly text: string;
+  readonly place: string;
+}
+
+const WORD = /(?:\\.|'[^']*'|"(?:[^"\\]|\\.)*"|\$\{[^}]*\}|[^\s\\'"])+/g;
+const PIECE = /\\.|'[^']*'|"(?:[^"\\]|\\.)*"|\$\w+|\$\{[^}]*\}/g;
+const QUOTED_PIECE = /\\["$\\]|\$\w+|\$\{[^}]*\}/g;
+const VARIABLE = /^\$\{?(\w+)(?::([-+])([^$'"\\}]*))?\}?$/;
+
+export function instructionsOf(path: string): readonly Instruction[] {
+  if (!isFile(path)) {
+    throw new InputError({ message: `there is no file ${path}`, hint: 'name a Dockerfile' });
+  }
+  const joined: { text: string; readonly place: string }[] = [];
+  let isContinued = false;
+  for (const [index, line] of readFileSync(path, 'utf8').split(/\r?\n/).entries()) {
+    // The `escape` directive changes the syntax, so it is kept as an unknown instruction.
+    if (/^\s*(#(?!\s*escape\s*=)|$)/i.test(line)) continue;
+    const text = line.replace(/\\\s*$/, '');
+    const previous = joined.at(-1);
+    if (isContinued && previous !== undefined) previous.text += text;
+    else joined.push({ text, place: `${path}:${index + 1}` });
+    isContinued = text !== line;
+  }
+  return joined.map(({ text: line, place }) => {
+    const [, name = '', options = '', text = ''] =
+      /^(\S+)\s*((?:--\S+\s+)*)(.*)$/s.exec(line.trim()) ?? [];
+    const flags = options.match(/(?<=(^|\s)--)[\w-]+/g) ?? [];
+    return { name: name.toUpperCase(), flags, text, place };
+  });
+}
+
+/** The words of the form `["node", "app.js"]`; null for the shell form. */
+export function jsonWords(text: string): readonly string[] | null {
+  try {
+    const value: unknown = JSON.parse(text);
+    return Array.isArray(value) ? value.map(String) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Removes quotes, and substitutes `$A`, `${A}`, `${A:-b}` and `${A:+b}`. Null for other forms. */
+export function wordsOf(text: string, variables: Variables): readonly string[] | null {
+  let isUnderstood = text.replace(WORD, '').trim() === '';
+  const expand = (piece: string): string => {
+    if (piece.startsWith('\\')) return piece.slice(1);
+    if (piece.startsWith("'")) return piece.slice(1, -1);
+    if (piece.startsWith('"')) return piece.slice(1, -1).replace(QUOTED_PIECE, expand);
+    const [, name = '', operator, other = ''] = VARIABLE.exec(piece) ?? [];
+    isUnderstood &&= name !== '';
+    const value = variables[name] ?? '';
+    return operator === '+' ? value && other : value || other;
+  };
+  const words = (jsonWords(text) ?? text.match(WORD) ?? []).map((word) =>
+    word.replace(PIECE, expand),
+  );
+  return isUnderstood ? words : null;
+}

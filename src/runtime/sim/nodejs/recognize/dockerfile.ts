@@ -1,0 +1,148 @@
+// Reads from a Dockerfile what its image would start, and where its files come from.
+
+import { dirname, posix } from 'node:path';
+import type { ServerSource } from '../../../implementation.ts';
+import type { Variables } from './command-line.ts';
+import { type Instruction, instructionsOf, jsonWords, wordsOf } from './dockerfile-syntax.ts';
+
+export interface Image {
+  readonly isNodeImage: boolean;
+  env: Variables;
+  workingDir: string;
+  entrypoint: readonly string[];
+  command: readonly string[];
+  readonly volumes: string[];
+  readonly steps: BuildStep[];
+}
+
+export type BuildStep =
+  | CopyStep
+  | { readonly kind: 'run'; readonly place: string; readonly command: string }
+  /** Files from another stage, an archive or a URL. */
+  | { readonly kind: 'import'; readonly place: string; readonly target: string }
+  | { readonly kind: 'unsupported'; readonly place: string };
+
+export interface CopyStep {
+  readonly kind: 'copy';
+  /** Such as `/shop/Dockerfile:5`. */
+  readonly place: string;
+  readonly context: string;
+  readonly patterns: readonly string[];
+  readonly target: string;
+  /** Whether the target is known to be a directory. */
+  readonly isInto: boolean;
+}
+
+type Build = Extract<ServerSource, { readonly kind: 'build' }>;
+
+interface Stage {
+  readonly name: string | undefined;
+  readonly image: Image;
+  readonly args: Record<string, string>;
+  hasCommand: boolean;
+}
+
+const IGNORED = ['EXPOSE', 'USER', 'LABEL', 'MAINTAINER', 'HEALTHCHECK', 'STOPSIGNAL', 'SHELL'];
+
+export function plainImage(name: string): Image {
+  const isNodeImage = /^(.*\/library\/|library\/|docker\.io\/)?node([:@]|$)/.test(name);
+  return {
+    isNodeImage,
+    env: {},
+    workingDir: '/',
+    entrypoint: [],
+    command: [],
+    volumes: [],
+    steps: [],
+  };
+}
+
+/** Never refuses a Dockerfile, which may be for another language: see the `unsupported` step. */
+export function readDockerfile(build: Build): Image {
+  const preamble: Stage = { name: undefined, image: plainImage(''), args: {}, hasCommand: false };
+  const stages: Stage[] = [];
+  const named = (name: string) => stages.find((stage) => stage.name === name.toLowerCase());
+  for (const instruction of instructionsOf(build.dockerfile)) {
+    const stage = stages.at(-1) ?? preamble;
+    if (instruction.name === 'FROM') {
+      const [base = '', , name] = wordsOf(instruction.text, preamble.args) ?? [];
+      const parent = named(base);
+      const image = structuredClone(parent?.image ?? plainImage(base));
+      image.steps.push(...preamble.image.steps);
+      stages.push({
+        name: name?.toLowerCase(),
+        image,
+        args: { ...parent?.args },
+        hasCommand: false,
+      });
+    } else if (!apply(instruction, stage, build, preamble.args)) {
+      stage.image.steps.push({ kind: 'unsupported', place: instruction.place });
+    }
+  }
+  return ((build.target === undefined ? stages.at(-1) : named(build.target)) ?? preamble).image;
+}
+
+/** Returns whether the instruction was understood. */
+function apply(instruction: Instruction, stage: Stage, build: Build, globals: Variables): boolean {
+  const { name, text, place } = instruction;
+  const { image } = stage;
+  if (IGNORED.includes(name)) return true;
+  if (name === 'RUN') {
+    image.steps.push({ kind: 'run', place, command: jsonWords(text)?.join(' ') ?? text });
+    return !text.includes('<<');
+  }
+  if (name === 'CMD' || name === 'ENTRYPOINT') {
+    // An entry point discards the command of the parent stage.
+    if (!stage.hasCommand) image.command = [];
+    stage.hasCommand ||= name === 'CMD';
+    image[name === 'CMD' ? 'command' : 'entrypoint'] = jsonWords(text) ?? ['sh', '-c', text];
+    return true;
+  }
+  const words = wordsOf(text, { ...stage.args, ...image.env });
+  if (words === null) return false;
+  const pairs = words.map((word) => word.split(/=(.*)/s, 2) as [string, string?]);
+  switch (name) {
+    case 'ARG':
+      for (const [key, fallback] of pairs) {
+        const value = build.args?.[key] ?? fallback ?? globals[key];
+        if (value !== undefined) stage.args[key] = value;
+      }
+      return true;
+    case 'ENV': {
+      const [first = '', ...rest] = words;
+      const added = first.includes('=') ? pairs : [[first, rest.join(' ')]];
+      image.env = { ...image.env, ...Object.fromEntries(added) };
+      return added.every((pair) => pair.length === 2);
+    }
+    case 'WORKDIR':
+      image.workingDir = posix.resolve(image.workingDir, words.join(' '));
+      return true;
+    case 'VOLUME':
+      image.volumes.push(...words.map((word) => posix.resolve('/', word)));
+      return true;
+    case 'COPY':
+    case 'ADD':
+      image.steps.push(copyStep(instruction, words, image.workingDir, build));
+      return words.length >= 2 && !text.includes('<<');
+    default:
+      return false;
+  }
+}
+
+function copyStep(
+  { name, flags, place }: Instruction,
+  words: readonly string[],
+  workingDir: string,
+  { dockerfile, context = dirname(dockerfile) }: Build,
+): BuildStep {
+  const patterns = words.slice(0, -1);
+  const written = words.at(-1) ?? '';
+  const target = posix.resolve(workingDir, written);
+  const isFetched = name === 'ADD' && patterns.some((each) => /:|\.(tar(\.\w+)?|tgz)$/.test(each));
+  if (isFetched || flags.includes('from')) return { kind: 'import', place, target };
+  if (flags.some((flag) => !['chown', 'chmod', 'link'].includes(flag))) {
+    return { kind: 'unsupported', place };
+  }
+  const isInto = /(^\.|\/\.?)$/.test(written) || target === workingDir || patterns.length > 1;
+  return { kind: 'copy', place, context, patterns, target, isInto };
+}
