@@ -239,7 +239,7 @@ export const layers: readonly Layer[] = [
   },
   {
     files: 'src/runtime/',
-    values: [...base, 'src/node/'],
+    values: [...base, 'src/node/', 'src/runtime/sim/nodejs/program-hash.ts'],
     types: [],
     packages: [],
     builtins: 'all',
