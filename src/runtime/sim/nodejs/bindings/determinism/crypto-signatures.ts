@@ -17,9 +17,10 @@ interface Signing {
 /** The result of `crypto.sign`, `crypto.verify` and their Web Crypto counterparts. */
 export function signJob(entropy: Entropy, args: Internal[], nativeResult: unknown): unknown {
   if (args[0] !== binding('crypto').kSignJobModeSign) return nativeResult;
-  const [data, algorithm, , padding, encoding] = args.slice(5);
+  const dataAt = args.findIndex((arg, index) => index >= 5 && arg?.byteLength !== undefined);
+  const [data, algorithm, , padding, encoding] = args.slice(dataAt);
   const signature = seededSignature(entropy, {
-    key: args.slice(1, 5),
+    key: args.slice(1, dataAt),
     padding,
     encoding,
     digest: () =>
@@ -44,20 +45,22 @@ export function installSignStreams(entropy: Entropy): void {
   });
   wrap(prototype, 'sign', (call, args, handle) => {
     const nativeResult = call();
-    const [padding, , encoding] = args.slice(4);
+    const [padding, , encoding] = args.slice(-3);
     const digest = (): Buffer => hashes.get(handle).digest();
     return (
-      seededSignature(entropy, { key: args.slice(0, 4), padding, encoding, digest }) ?? nativeResult
+      seededSignature(entropy, { key: args.slice(0, -3), padding, encoding, digest }) ??
+      nativeResult
     );
   });
 }
 
 /** Returns null if the algorithm is deterministic already. */
 function seededSignature(entropy: Entropy, signing: Signing): Buffer | null {
-  const { KeyObjectHandle, kKeyObjectPrivate, kSigEncP1363, RSA_PKCS1_PSS_PADDING } =
+  const { KeyObjectHandle, kKeyTypePrivate, kSigEncP1363, RSA_PKCS1_PSS_PADDING } =
     binding('crypto');
-  const key = new KeyObjectHandle();
-  key.init(kKeyObjectPrivate, ...signing.key);
+  const [source] = signing.key;
+  const key = source instanceof KeyObjectHandle ? source : new KeyObjectHandle();
+  if (key !== source) key.init(kKeyTypePrivate, ...signing.key);
   const type = signing.padding === RSA_PKCS1_PSS_PADDING ? 'rsa-pss' : key.getAsymmetricKeyType();
   if (['rsa', 'ed25519', 'ed448'].includes(type)) return null;
   if (type !== 'ec') throw entropy.refuse(`signing with ${type.toUpperCase()}`);
