@@ -3,6 +3,7 @@
 // - `command`, `threads`, `library` and `suites` are built together, so that what they share is in chunks of
 //   its own and a class is the same class for all of them.
 // - `alone` are one file each: the node host and the sandbox's agent, which run in containers.
+// - `commonjs` is like `alone`: a simulated program's worker must start before the ES module loader.
 // - the schemas in precompile-schemas.ts become validators, one file each.
 // - `pages` are the scripts that reports and `ordeal serve` hand to a browser, with their styles.
 //
@@ -107,6 +108,14 @@ const alone = () =>
     entryPoints: entries.alone,
     outExtension: { '.js': '.mjs' },
     sourcemap: 'inline',
+  });
+
+const commonjs = () =>
+  build({
+    ...forNode,
+    format: 'cjs',
+    entryPoints: entries.commonjs,
+    outExtension: { '.js': '.cjs' },
   });
 
 /** One build for each page, so that each has its own list of inputs. */
@@ -226,12 +235,13 @@ const filesOf = ({ outputFiles }) =>
   outputFiles.map(({ path, contents }) => ({ name: basename(path), contents }));
 
 const [flag, target] = process.argv.slice(2);
-if (flag === '--alone') renew(target, filesOf(await alone()));
+if (flag === '--alone') renew(target, (await Promise.all([alone(), commonjs()])).flatMap(filesOf));
 else {
   const [pages, ...others] = await Promise.all([
     Promise.all(Object.entries(entries.pages).map(page)),
     shared(),
     alone(),
+    commonjs(),
     validators(),
   ]);
   const programs = others.flat();

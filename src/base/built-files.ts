@@ -15,7 +15,9 @@ const FROM_SOURCES = 'node_modules/.cache/ordeal/from-sources';
 let built: string | null = null;
 
 /** The path of a built file. Throws a `HarnessError` where it is missing, or cannot be built. */
-export function builtFile(name: 'node-host.mjs' | 'agent.mjs' | 'disk.mjs'): string {
+export function builtFile(
+  name: 'node-host.mjs' | 'agent.mjs' | 'disk.mjs' | 'node-worker.cjs',
+): string {
   if (runsFromSources) built ??= buildFromSources();
   const path = join(built ?? join(packageRoot(), 'dist'), name);
   if (existsSync(path)) return path;

@@ -70,20 +70,24 @@ export class Scheduler {
    * any other event. A rejection fails the run.
    */
   waitFor<T>(work: () => Promise<T>, done: (result: T) => void): void {
+    scheduleForHarness(this, 0, () => this.hold(Promise.resolve().then(work), done));
+  }
+
+  /**
+   * Extends the current event until `work` has settled, and then calls `done`. Unlike `waitFor`, it
+   * adds no event, so its use may depend on the host's timing.
+   */
+  hold<T>(work: Promise<T>, done: (result: T) => void): void {
     const proceed = (continuation: () => void): void => {
       this.#continuation = continuation;
       this.#isWaiting = false;
       this.#wake();
     };
-    scheduleForHarness(this, 0, () => {
-      this.#isWaiting = true;
-      void Promise.resolve()
-        .then(work)
-        .then(
-          (result) => proceed(() => done(result)),
-          (error: Error) => proceed(() => this.#onFailure(error)),
-        );
-    });
+    this.#isWaiting = true;
+    work.then(
+      (result) => proceed(() => done(result)),
+      (error: Error) => proceed(() => this.#onFailure(error)),
+    );
   }
 
   /** Checks the host's clock after every event, because one event may take milliseconds. */

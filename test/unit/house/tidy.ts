@@ -5,6 +5,9 @@ import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 import { parse, parsed, productFolders, readSource, sourcesIn } from '../../support/imports.ts';
 
+/** Runs inside a simulated program, whose clocks, randomness and streams it replaces. */
+const isBinding = (path: string): boolean => path.startsWith('src/runtime/sim/nodejs/bindings/');
+
 const product = productFolders.flatMap(sourcesIn);
 const everything = [...product, ...['test', 'scripts', 'bench'].flatMap(sourcesIn)];
 
@@ -118,7 +121,7 @@ describe('callbacks', () => {
 
   it('of a simulated run are set by `hook`, which says why', () => {
     const offenders = product
-      .filter((path) => simulated.test(path))
+      .filter((path) => simulated.test(path) && !isBinding(path))
       .flatMap((path) => assignedFunctions(parsed(path)).map((member) => `${path}: ${member}`));
     expect(offenders).toEqual([]);
   });
@@ -142,7 +145,7 @@ describe('time and randomness', () => {
   it('come from src/base/clock.ts and src/base/random.ts alone', () => {
     const offenders = product
       // Databases keep real time, and so do their clients.
-      .filter((path) => !mayTouch.includes(path) && !path.startsWith('suites/'))
+      .filter((path) => !mayTouch.includes(path) && !path.startsWith('suites/') && !isBinding(path))
       .flatMap((path) =>
         hostUses(parsed(path)).map(({ line, what }) => `${path}:${line} uses ${what}`),
       );
@@ -186,6 +189,13 @@ describe('files', () => {
   it('open by saying what they are', () => {
     const opens = (path: string): boolean => /^(#!.*\n)?(\/\/|\/\*\*?) ?\S/.test(readSource(path));
     expect(product.filter((path) => !opens(path))).toEqual([]);
+  });
+
+  it('use the native bindings of Node.js in one folder only', () => {
+    const isPrivate = /internalBinding|process\.binding\(|bindings\/internals\.ts/;
+    const users = product.filter((path) => isPrivate.test(readSource(path)));
+    expect(users).not.toEqual([]);
+    expect(users.filter((path) => !isBinding(path))).toEqual([]);
   });
 
   it('have no default exports, but for config files, which are that', () => {

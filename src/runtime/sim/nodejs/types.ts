@@ -18,6 +18,8 @@ export interface NodeOptions {
   readonly onMessage?: (message: unknown) => void;
   /** Lets a debugger attach to the process. */
   readonly inspector?: InspectorOptions | undefined;
+  /** Overrides the CPU time of one turn and the heap size, beyond which the process is stuck. */
+  readonly limits?: { readonly turnMs?: number; readonly heapMb?: number };
 }
 
 export interface InspectorOptions {

@@ -11,8 +11,20 @@ export type Internal = any;
  */
 export const load: (name: string) => Internal = createRequire(process.execPath);
 
+let internalBinding: ((name: string) => Internal) | undefined;
+
 export function binding(name: string): Internal {
-  return load('internal/test/binding').internalBinding(name);
+  internalBinding ??= loadInternalBinding();
+  return internalBinding(name);
+}
+
+/** Suppresses the module's warning, which would appear in the program's output. */
+function loadInternalBinding(): (name: string) => Internal {
+  const { emitWarning } = process;
+  replace(process, { emitWarning: () => undefined });
+  const exports = load('internal/test/binding');
+  replace(process, { emitWarning });
+  return exports.internalBinding;
 }
 
 /** Replaces existing properties. Throws if one is missing, because Node.js then has changed. */

@@ -1,0 +1,64 @@
+// Implements `Kernel` with the channel and the event loop.
+
+import type { Boot } from '../protocol.ts';
+import type { DeviceName } from '../types.ts';
+import { type BusyTime, COST } from './busy-time.ts';
+import type { Channel } from './channel.ts';
+import type { EventLoop } from './event-loop.ts';
+import { load } from './internals.ts';
+import type { Kernel } from './kernel.ts';
+import { createRandomStream } from './random-stream.ts';
+
+export interface KernelParts {
+  readonly boot: Boot;
+  readonly channel: Channel;
+  readonly loop: EventLoop;
+  readonly busy: BusyTime;
+  readonly directory: { current: string };
+}
+
+export function createKernel({ boot, channel, loop, busy, directory }: KernelParts): Kernel {
+  const { StringDecoder } = load('string_decoder');
+  const decoders = { stdout: new StringDecoder(), stderr: new StringDecoder() };
+  const streams = new Map<string, () => number>();
+  const refused = new Set<string>();
+  return {
+    hostname: boot.hostname,
+    ip: boot.ip,
+    cwd: () => directory.current,
+    monotonicMs() {
+      busy.spin(COST.clockRead);
+      return channel.nowNs / 1e6;
+    },
+    wallMs() {
+      busy.spin(COST.clockRead);
+      return channel.wallMs;
+    },
+    random(purpose) {
+      const stream = streams.get(purpose) ?? createRandomStream(boot.seed, purpose, channel);
+      streams.set(purpose, stream);
+      return stream;
+    },
+    later: (delayNs, callback) => loop.later(delayNs, callback),
+    keepAlive: (handle, isOn) => loop.keepAlive(handle, isOn),
+    refuse(what, isOptional = false) {
+      if (!refused.has(what))
+        channel.send(['refused', isOptional ? { what, isOptional } : { what }]);
+      refused.add(what);
+      const error = new Error(`${what} cannot be simulated: use --runtime process or docker`);
+      return Object.assign(error, { code: 'ERR_ORDEAL_REFUSED' });
+    },
+    output: (stream, bytes) => channel.send([stream, decoders[stream].write(bytes)]),
+    device<Settings, Command, Event>(name: DeviceName, onEvent: (event: Event) => void) {
+      loop.on(name, onEvent);
+      return {
+        settings: boot.settings[name] as Settings,
+        send: (command: Command) => channel.send([name, command]),
+        call<Reply>(command: Command) {
+          busy.spin(COST.call);
+          return channel.yield(['call', name, command]) as Reply;
+        },
+      };
+    },
+  };
+}

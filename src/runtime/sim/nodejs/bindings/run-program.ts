@@ -1,0 +1,67 @@
+// Runs the main module and the event loop, and ends the process with the exit code of Node.js.
+
+import type { KernelParts } from './create-kernel.ts';
+import { binding, type Internal, load, replace } from './internals.ts';
+import type { Kernel } from './kernel.ts';
+
+const EXIT = { uncaught: 1, handlerThrew: 7, unsettledAwait: 13 } as const;
+/** The options in NODE_OPTIONS that change which code runs, or when it fails. */
+const BEHAVIOUR_OPTIONS =
+  /(?<=^|\s)(-r|-C|--(require|import|loader|experimental-loader|conditions|unhandled-rejections))\b/;
+
+export interface Program {
+  /** The kernel that the bindings must use. */
+  readonly kernel: Kernel;
+  main(): void;
+}
+
+export function createMainModule(kernel: Kernel): Program {
+  const main = (): void => {
+    const option = BEHAVIOUR_OPTIONS.exec(process.env['NODE_OPTIONS'] ?? '');
+    if (option !== null) throw kernel.refuse(`${option[0]} in NODE_OPTIONS`);
+    load('module').runMain(process.argv[1]);
+  };
+  return { kernel, main };
+}
+
+export function runProgram(main: () => void, { channel, loop }: KernelParts): never {
+  const self: Internal = process;
+  const exit = (code: unknown): never => channel.end('exited', `exit code ${Number(code) & 0xff}`);
+  const crash = (error: unknown, code: unknown): never => {
+    channel.send([
+      'stderr',
+      `${typeof error === 'string' ? error : load('util').inspect(error)}\n`,
+    ]);
+    return exit(code);
+  };
+  const { onGlobalUncaughtException } = load('internal/process/execution');
+  replace(process, {
+    reallyExit: exit,
+    _fatalException(error: unknown, isFromPromise: boolean) {
+      try {
+        return (
+          onGlobalUncaughtException(error, isFromPromise) ||
+          crash(error, self.exitCode ?? EXIT.uncaught)
+        );
+      } catch (second) {
+        return crash(second, EXIT.handlerThrew);
+      }
+    },
+  });
+  load('internal/async_hooks').clearAsyncIdStack();
+  loop.enter(main);
+  do {
+    loop.run();
+    loop.enter(() => self.emit('beforeExit', Number(self.exitCode ?? 0)));
+  } while (loop.isAlive());
+  self._exiting = true;
+  loop.enter(() => self.emit('exit', Number(self.exitCode ?? 0)));
+  return exit(self.exitCode || (isMainUnsettled() ? EXIT.unsettledAwait : 0));
+}
+
+/** Node.js 20 has no such promise, and sets the exit code in an `exit` listener instead. */
+function isMainUnsettled(): boolean {
+  const { privateSymbols, getPromiseDetails, constants } = binding('util');
+  const promise = (globalThis as Internal)[privateSymbols.entry_point_promise_private_symbol];
+  return promise !== undefined && getPromiseDetails(promise)[0] === constants.kPending;
+}

@@ -1,0 +1,47 @@
+// The entry point of the worker that runs one incarnation of a program. It never returns to its
+// real event loop, so nothing that depends on the host's timing can call the program.
+
+import type { Boot, Link } from '../protocol.ts';
+import { installBlockingWaits } from './blocking-waits.ts';
+import { BusyTime } from './busy-time.ts';
+import { Channel } from './channel.ts';
+import { createKernel } from './create-kernel.ts';
+import { waitForDebugger } from './debugger.ts';
+import { installDeterminism } from './determinism.ts';
+import { EventLoop } from './event-loop.ts';
+import { installFence } from './fence.ts';
+import { installFiles } from './files.ts';
+import { load } from './internals.ts';
+import { createProbe } from './probe.ts';
+import { installIdentity } from './process-identity.ts';
+import { installSignals } from './process-signals.ts';
+import { installStreams } from './process-streams.ts';
+import { createMainModule, runProgram } from './run-program.ts';
+import { installTcp } from './tcp.ts';
+
+const { parentPort } = load('worker_threads');
+
+// In a callback, the module loader has finished with this file, and microtasks can be drained.
+parentPort.once('message', ([boot, link]: [Boot, Link]) => {
+  const channel = new Channel(link);
+  try {
+    if (boot.inspectorPort !== null) waitForDebugger(boot.inspectorPort, channel, parentPort);
+    const busy = new BusyTime(channel);
+    const loop = new EventLoop(channel, busy);
+    const parts = { boot, channel, busy, loop, directory: { current: boot.command.cwd } };
+    const { kernel, main } = (boot.isSelfTest ? createProbe : createMainModule)(
+      createKernel(parts),
+    );
+    installFence(kernel);
+    installIdentity(kernel, parts);
+    installStreams(kernel, parts);
+    installSignals(kernel, parts);
+    installBlockingWaits(channel);
+    installDeterminism(kernel);
+    installTcp(kernel);
+    installFiles(kernel);
+    runProgram(main, parts);
+  } catch (error) {
+    channel.end('broken', String(error));
+  }
+});

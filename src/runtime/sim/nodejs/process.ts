@@ -1,0 +1,223 @@
+// One incarnation of a Node.js program, as the simulator sees it: decides when its worker gets a
+// turn, and carries out the worker's commands.
+
+import type { ClockTimer } from '../../../base/clock.ts';
+import { HarnessError, unreachable } from '../../../base/errors.ts';
+import type { Random } from '../../../base/random.ts';
+import type { ProcessContext } from '../os/types.ts';
+import { createFileDevice } from './file-device.ts';
+import type { Boot, Command, Report, Stop, WorkerEvent } from './protocol.ts';
+import { isFatalSignal } from './signals.ts';
+import { createTcpDevice } from './tcp-device.ts';
+import { ProgramThread } from './thread.ts';
+import type { Device, DeviceName, NodeCommand, NodeOptions, NodeProcess } from './types.ts';
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** Starts a program. Its first turn is a later event. */
+export function startNodeProcess(
+  command: NodeCommand,
+  context: ProcessContext,
+  options: NodeOptions = {},
+): NodeProcess {
+  return new LockstepProcess(command, context, options);
+}
+
+class LockstepProcess implements NodeProcess {
+  readonly #context: ProcessContext;
+  readonly #options: NodeOptions;
+  readonly #random: Random;
+  readonly #devices: Readonly<Record<DeviceName, Device<unknown>>>;
+  readonly #thread: ProgramThread;
+  readonly #startNs: number;
+  /** A `ready` worker can continue. Events wake an `idle` one, but not a `blocked` one. */
+  #state: 'ready' | 'idle' | 'blocked' = 'ready';
+  #isEnded = false;
+  #isPaused = false;
+  #isScheduled = false;
+  #events: WorkerEvent[] = [];
+  #reply: unknown;
+  #alarm: ClockTimer | null = null;
+  #alarmNs = NEVER;
+  #handledSignals: readonly string[] = [];
+  #fatalSignal: string | null = null;
+
+  constructor(
+    { file, args, env, cwd }: NodeCommand,
+    context: ProcessContext,
+    options: NodeOptions,
+  ) {
+    this.#context = context;
+    this.#options = options;
+    this.#random = context.random.fork('program');
+    this.#startNs = context.now();
+    this.#devices = {
+      tcp: createTcpDevice(context, (event) => this.#emit(['tcp', event])),
+      files: createFileDevice(context, (event) => this.#emit(['files', event])),
+    };
+    const boot: Omit<Boot, 'inspectorPort'> = {
+      command: { file, args, env, cwd },
+      hostname: context.hostname,
+      ip: context.tcp.ip,
+      seed: [this.#random.uint32(), this.#random.uint32(), this.#random.uint32()],
+      settings: { tcp: this.#devices.tcp.settings, files: this.#devices.files.settings },
+      hasInput: options.hasInput === true,
+      hasMessages: options.onMessage !== undefined,
+    };
+    this.#thread = new ProgramThread(boot, options);
+    this.#schedule();
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    this.#schedule();
+  }
+
+  signal(name: string): void {
+    if (isFatalSignal(name, this.#handledSignals.includes(name))) this.#fatalSignal ??= name;
+    if (name === 'SIGKILL') this.#isPaused = false;
+    this.#emit(['signal', name]);
+  }
+
+  kill(): void {
+    if (this.#isEnded) return;
+    this.#isEnded = true;
+    this.#events = [];
+    this.#alarm?.cancel();
+    this.#thread.stop();
+  }
+
+  writeInput(text: string): void {
+    this.#emit(['stdin', text]);
+  }
+
+  send(message: unknown): void {
+    this.#emit(['message', structuredClone(message)]);
+  }
+
+  #emit(event: WorkerEvent): void {
+    if (this.#isEnded) return;
+    this.#events.push(event);
+    this.#schedule();
+  }
+
+  #canRun(): boolean {
+    if (this.#isEnded || this.#isPaused) return false;
+    if (this.#state === 'ready' || this.#fatalSignal !== null) return true;
+    return this.#state === 'idle' && this.#events.length > 0;
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled || !this.#canRun()) return;
+    this.#isScheduled = true;
+    this.#context.after(0, () => {
+      this.#isScheduled = false;
+      this.#runTurn();
+    });
+  }
+
+  /** Always the only action of its event, so that `hold` cannot change the order of anything. */
+  #runTurn(): void {
+    if (!this.#canRun()) return;
+    if (this.#fatalSignal !== null) {
+      this.#stop(['exited', `signal ${this.#fatalSignal}`]);
+      return;
+    }
+    const context = this.#context;
+    this.#state = 'blocked';
+    const report = this.#thread.runTurn([
+      context.now() - this.#startNs,
+      context.wallMs(),
+      this.#random.uint32(),
+      this.#events.splice(0),
+      this.#reply,
+    ]);
+    this.#reply = undefined;
+    if (report === null) context.hold(this.#thread.finishTurn(), (late) => this.#apply(late));
+    else this.#apply(report);
+  }
+
+  #apply([commands, stop]: Report): void {
+    // A command can end the process, for example by triggering a fault.
+    for (const command of commands) if (!this.#isEnded) this.#execute(command);
+    if (!this.#isEnded) this.#stop(stop);
+    this.#schedule();
+  }
+
+  #execute(command: Command): void {
+    switch (command[0]) {
+      case 'tcp':
+      case 'files':
+        this.#devices[command[0]].handle(command[1], () => undefined);
+        break;
+      case 'stdout':
+      case 'stderr':
+        this.#context.output(command[0], command[1]);
+        break;
+      case 'message':
+        this.#options.onMessage?.(command[1]);
+        break;
+      case 'refused':
+        this.#context.refused(command[1]);
+        break;
+      case 'signals':
+        this.#handledSignals = command[1];
+        break;
+      default:
+        unreachable(command);
+    }
+  }
+
+  #stop(stop: Stop): void {
+    switch (stop[0]) {
+      case 'idle':
+      case 'sleep':
+        if (stop[0] === 'idle') this.#state = 'idle';
+        this.#setAlarm(this.#startNs + stop[1]);
+        break;
+      case 'call':
+        this.#setAlarm(NEVER);
+        this.#devices[stop[1]].handle(stop[2], (reply) => {
+          this.#reply = reply;
+          this.#state = 'ready';
+          this.#schedule();
+        });
+        break;
+      case 'exited':
+      case 'stuck':
+        this.kill();
+        this.#context[stop[0]](stop[1]);
+        break;
+      case 'broken':
+        this.kill();
+        this.#failRun(stop[1]);
+        break;
+      default:
+        unreachable(stop);
+    }
+  }
+
+  #failRun(reason: string): void {
+    const error = new HarnessError({
+      message: `${this.#context.node} cannot be simulated on Node.js ${process.version}: ${reason}`,
+      hint: 'use --runtime process or docker',
+    });
+    this.#context.hold(Promise.reject(error), () => undefined);
+  }
+
+  #setAlarm(atNs: number): void {
+    if (atNs === this.#alarmNs) return;
+    this.#alarm?.cancel();
+    this.#alarmNs = atNs;
+    if (atNs === NEVER) return;
+    this.#alarm = this.#context.after(Math.max(0, atNs - this.#context.now()), () => {
+      this.#alarmNs = NEVER;
+      this.#state = 'ready';
+      this.#runTurn();
+    });
+  }
+}

@@ -1,0 +1,126 @@
+// The simulator's end of the lockstep with one worker thread.
+
+import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { builtFile } from '../../../base/built-files.ts';
+import { createRealClock } from '../../../base/clock.ts';
+import { messageOf } from '../../../base/errors.ts';
+import {
+  type Boot,
+  type Link,
+  type Notice,
+  OWNER,
+  type Report,
+  SLOT,
+  type Stop,
+  type Turn,
+} from './protocol.ts';
+import type { InspectorOptions, NodeOptions } from './types.ts';
+import { turnLimitMs, WATCH_INTERVAL_MS, watchTurn } from './watchdog.ts';
+
+/** After this time, the simulator's thread returns to its event loop while it waits. */
+const BLOCKING_MS_MAX = 250;
+const CLOSE_INSPECTOR_MS_MAX = 10_000;
+const HEAP_MB = 1_024;
+/**
+ * The variables that Node.js must see at its start. The others are set behind the fence, because
+ * some of them load code or write files.
+ */
+const STARTUP_VARIABLES = /^NODE_(PATH|DEBUG|NO_WARNINGS|PENDING_DEPRECATION|PRESERVE_SYMLINKS)$/;
+
+/** Later incarnations use the port of the first, so that a debugger can reconnect. */
+const inspectorPorts = new WeakMap<InspectorOptions, number>();
+const stopping = new Set<Promise<unknown>>();
+
+/** Resolves when the threads of all ended processes are gone. */
+export async function threadsStopped(): Promise<void> {
+  await Promise.all(stopping);
+}
+
+export class ProgramThread {
+  readonly #worker: Worker;
+  readonly #link: Link;
+  /** Null with a debugger, which may stop the thread for any time. */
+  readonly #limitMs: number | null;
+  #failure: Stop | null = null;
+
+  constructor(boot: Omit<Boot, 'inspectorPort'>, { inspector, limits }: NodeOptions) {
+    this.#limitMs = inspector === undefined ? (limits?.turnMs ?? turnLimitMs()) : null;
+    const heapMb = limits?.heapMb ?? HEAP_MB;
+    const variables = Object.entries(boot.command.env);
+    this.#worker = new Worker(builtFile('node-worker.cjs'), {
+      execArgv: ['--expose-internals'],
+      env: Object.fromEntries(variables.filter(([name]) => STARTUP_VARIABLES.test(name))),
+      resourceLimits: { maxOldGenerationSizeMb: heapMb },
+      stdout: true,
+      stderr: true,
+    });
+    const { port1, port2 } = new MessageChannel();
+    const shared = new Int32Array(new SharedArrayBuffer(8));
+    this.#link = { shared, port: port1 };
+    const inspectorPort = inspector ? (inspectorPorts.get(inspector) ?? inspector.port) : null;
+    this.#worker.postMessage(
+      [
+        { ...boot, inspectorPort },
+        { shared, port: port2 },
+      ],
+      [port2],
+    );
+    this.#worker.on('message', ({ inspectorUrl }: Notice) => {
+      if (inspector === undefined) return;
+      inspectorPorts.set(inspector, Number(new URL(inspectorUrl).port));
+      inspector.listening(inspectorUrl);
+    });
+    this.#worker.on('error', (error: NodeJS.ErrnoException) => {
+      this.#failure ??=
+        error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+          ? ['stuck', `it ran out of memory: its heap is limited to ${heapMb} MB`]
+          : ['broken', messageOf(error)];
+    });
+    this.#worker.on('exit', (code) => {
+      this.#failure ??= ['broken', `its thread ended with code ${code}`];
+    });
+    this.#worker.unref();
+  }
+
+  /** Lets the worker run. Returns null if the turn takes long; `finishTurn` then waits for it. */
+  runTurn(turn: Turn | null, blockingMs = BLOCKING_MS_MAX): Report | null {
+    const { shared, port } = this.#link;
+    port.postMessage(turn);
+    Atomics.store(shared, SLOT.owner, OWNER.worker);
+    Atomics.notify(shared, SLOT.owner);
+    // The notification of the previous turn may arrive late.
+    while (Atomics.wait(shared, SLOT.owner, OWNER.worker, blockingMs) === 'ok');
+    return this.#takeReport();
+  }
+
+  /** Waits without blocking, so that Ctrl-C works and the worker's errors arrive. */
+  async finishTurn(): Promise<Report> {
+    const { shared } = this.#link;
+    const threadId = (): number => Atomics.load(shared, SLOT.hostThreadId);
+    const findProblem = this.#limitMs === null ? null : watchTurn(this.#limitMs, threadId);
+    const clock = createRealClock();
+    for (;;) {
+      await new Promise<void>((resolve) => clock.setTimer(0, resolve));
+      if (this.#failure !== null) return [[], this.#failure];
+      Atomics.wait(shared, SLOT.owner, OWNER.worker, WATCH_INTERVAL_MS);
+      const report = this.#takeReport();
+      if (report !== null) return report;
+      const problem = findProblem?.() ?? null;
+      if (problem !== null) return [[], ['stuck', problem]];
+    }
+  }
+
+  stop(): void {
+    const isBetweenTurns = Atomics.load(this.#link.shared, SLOT.owner) === OWNER.simulator;
+    if (this.#limitMs === null && isBetweenTurns) this.runTurn(null, CLOSE_INSPECTOR_MS_MAX);
+    this.#failure ??= ['exited', 'signal SIGKILL'];
+    const stopped = this.#worker.terminate().then(() => stopping.delete(stopped));
+    stopping.add(stopped);
+    this.#link.port.close();
+  }
+
+  #takeReport(): Report | null {
+    if (Atomics.load(this.#link.shared, SLOT.owner) === OWNER.worker) return null;
+    return receiveMessageOnPort(this.#link.port)?.message;
+  }
+}
