@@ -4,7 +4,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { assert } from '../base/errors.ts';
 import { openRegistry } from '../registry/open.ts';
 import type { RegistrySource } from '../registry/registry.ts';
-import { simulate } from '../search/simulate.ts';
+import { simulateAndConfirm } from '../search/confirm.ts';
 import { endOfError, endOfResults } from './run-end.ts';
 import type { CellAnswer, CellJob } from './sim-pool.ts';
 
@@ -15,10 +15,18 @@ port.on('message', (job: CellJob) => {
   void perform(job).then((answer) => port.postMessage(answer));
 });
 
-async function perform({ spec, directory }: CellJob): Promise<CellAnswer> {
+async function perform({ spec, directory, found }: CellJob): Promise<CellAnswer> {
   try {
-    const { results } = await simulate(spec, { directory, registry: await opening });
-    return endOfResults(results);
+    const { results } = await simulateAndConfirm(spec, {
+      directory,
+      found,
+      registry: await opening,
+    });
+    const end = endOfResults(results);
+    const signature = found?.signature ?? null;
+    if (end.kind !== 'judged' || end.verdict === 'invalid' || signature === null) return end;
+    // The hunt's violation stands, even though it did not occur again.
+    return { ...end, verdict: 'invalid', signature };
   } catch (error) {
     return endOfError(error);
   }

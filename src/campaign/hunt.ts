@@ -7,7 +7,7 @@ import { findSystem, type Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { Corpus } from '../search/guided/corpus.ts';
 import { openCorpus } from '../search/guided/corpus-folder.ts';
-import { failureNameOf } from '../search/seed-job.ts';
+import { failureNameOf, type SeedResult } from '../search/seed-job.ts';
 import { HUNT_SEEDS_MAX, searchSeeds } from '../search/seeds.ts';
 import { endOfError } from './run-end.ts';
 import type { Hunt, Hunted, RunEnd } from './types.ts';
@@ -18,7 +18,7 @@ export interface HuntContext {
   /** The folder of the corpus; null: it ends with the hunt. */
   readonly corpus: string | null;
   /** Told of the first run of each way to fail, or to show nothing, at once. */
-  readonly found: (spec: RunSpec) => void;
+  readonly found: (spec: RunSpec, result: SeedResult) => void;
   readonly signal: AbortSignal;
 }
 
@@ -53,7 +53,7 @@ export async function hunt(
         if (result.verdict === 'valid') return;
         failed++;
         const name = failureNameOf(result);
-        if (result.spec !== undefined && !names.has(name)) found(result.spec);
+        if (result.spec !== undefined && !names.has(name)) found(result.spec, result);
         names.add(name);
       },
     });

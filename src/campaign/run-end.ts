@@ -8,6 +8,7 @@ import { clip } from '../base/text.ts';
 import { sightingsOf } from '../coverage/sightings.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
+import { nondeterminismOf } from '../search/confirm.ts';
 import type { RunEnd } from './types.ts';
 
 /**
@@ -22,12 +23,14 @@ export function endOfResults(results: RunResults): RunEnd {
     signature,
     summary: clip(summary, TEXT_MAX),
   }));
+  const text = clip(first?.summary ?? results.doubts[0]?.text ?? '', TEXT_MAX);
+  const nondeterminism = nondeterminismOf(results);
   return {
     kind: 'judged',
     verdict: results.verdict,
     signature: first?.signature ?? null,
     ...(others.length === 0 ? {} : { others }),
-    text: clip(first?.summary ?? results.doubts[0]?.text ?? '', TEXT_MAX),
+    text: first === null || nondeterminism === undefined ? text : `${text} (${nondeterminism})`,
     doubts: [...new Set(results.doubts.map(({ code }) => code))],
     operations: results.operations.invoked,
     latencyMs: latencyOf(results),

@@ -4,6 +4,7 @@ import { InterruptedError } from '../base/errors.ts';
 import { WorkerPool } from '../base/worker-pool.ts';
 import { type Registry, sourceOf } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
+import type { Found } from '../search/confirm.ts';
 import { endOfError } from './run-end.ts';
 import type { RunEnd } from './types.ts';
 
@@ -12,6 +13,8 @@ export interface CellJob {
   readonly spec: RunSpec;
   /** An existing folder for the run. */
   readonly directory: string;
+  /** Present if a hunt has found this run. */
+  readonly found?: Found | undefined;
 }
 
 export type CellAnswer = RunEnd;

@@ -8,7 +8,7 @@ import { bundled, type Registry } from '../registry/registry.ts';
 import { loadSuite } from '../registry/suites.ts';
 import type { SystemOrigin } from '../system/origin.ts';
 import type { System } from '../system/system.ts';
-import { checkConfig, workloadsIn } from './check-config.ts';
+import { checkConfig, checkNode, workloadsIn } from './check-config.ts';
 import { checkReferences } from './check-references.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
 import type { SystemDefinition } from './definition.ts';
@@ -83,7 +83,7 @@ export function registryOf(
   const source = { file: basename(file.path), sha256 };
   const own = checkConfig(file, config, workloads).map((definition) => {
     const guarded = guardSystem(definition, new Guard(file, [definition.name]));
-    const system = systemIn(file, guarded, workloads, source);
+    const system = systemIn(file, guarded, workloads, source, checkNode);
     checkReferences(file, system, definition.disks?.onlyCopies);
     return withOrigin(system, definition, module);
   });

@@ -8,7 +8,6 @@ import type { Registry } from '../registry/registry.ts';
 import type { System, SystemSource } from '../system/system.ts';
 import { withJoiningEnv } from './changes/membership.ts';
 import { withVersions } from './changes/versions.ts';
-import { checkNode } from './check-config.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
 import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
@@ -18,11 +17,15 @@ import { describeNode } from './own-node.ts';
 import { systemOf } from './own-system.ts';
 import { type FoundFile, placeIn, placeOfField } from './place-in.ts';
 
+/** Calls a definition's `node` function, and checks its result. */
+type CheckNode = (file: FoundFile, name: string, describe: () => NodeDefinition) => NodeDefinition;
+
 export function systemIn(
   file: FoundFile,
   definition: SystemDefinition,
   workloads: Registry['workloads'],
   source: SystemSource | null,
+  checkNode: CheckNode = (_file, _name, describe) => describe(),
 ): System {
   const { path, text } = file;
   return systemOf({
@@ -31,7 +34,7 @@ export function systemIn(
     source,
     folder: dirname(path),
     missingPackages: missingPackages(definition, path),
-    ...nodesOf(file, definition, source !== null),
+    ...nodesOf(file, definition, checkNode),
     placeOf: (error) => placeIn(path, error),
     placeOfField: (field) => placeOfField(path, text, field),
   });
@@ -62,12 +65,12 @@ function isInstalled(name: string, path: string): boolean {
 /** Nodes that are spoken to in messages. */
 const NO_PORTS: NodeShape = { ports: [], sidecars: [] };
 
-function nodesOf(file: FoundFile, definition: SystemDefinition, isChecked: boolean): OwnNodes {
+function nodesOf(file: FoundFile, definition: SystemDefinition, checkNode: CheckNode): OwnNodes {
   const { node } = definition;
   const counted = { nodes: nodeCount(definition), notes: [] };
   if (typeof node === 'function') {
     const checked: typeof node = (place) => checkNode(file, definition.name, () => node(place));
-    const versioned = withVersions(isChecked ? checked : node, definition.versions);
+    const versioned = withVersions(checked, definition.versions);
     return { ...counted, ...describedNodes(file, definition, versioned) };
   }
   if ('compose' in node) return composedNodes(file, node, definition);

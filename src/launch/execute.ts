@@ -11,7 +11,7 @@ import { hasBegun } from '../run/stored-run.ts';
 import type { RunObserver, RunOutcome } from '../run/types.ts';
 import type { RecordMessage } from '../runtime/message-trace.ts';
 import type { Runtime } from '../runtime/types.ts';
-import { simulate } from '../search/simulate.ts';
+import { simulateAndConfirm } from '../search/confirm.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
 
@@ -47,7 +47,7 @@ export async function executeRun(
     if (request.metricsPort !== undefined) {
       closeEndpoint = await serveMetrics(request.metricsPort, () => latest.values());
     }
-    if (spec.runtime === 'sim') return await simulate(spec, { ...common, registry });
+    if (spec.runtime === 'sim') return await simulateAndConfirm(spec, { ...common, registry });
     return await runTest(spec, {
       ...common,
       runtime,

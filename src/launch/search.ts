@@ -5,11 +5,11 @@ import { InterruptedError } from '../base/errors.ts';
 import { runDefaults } from '../run/defaults.ts';
 import { createRunDirectory } from '../run/stored-run.ts';
 import type { RunOutcome, RunSpec } from '../run/types.ts';
+import { simulateAndConfirm } from '../search/confirm.ts';
 import { Corpus } from '../search/guided/corpus.ts';
 import type { CorpusFolder } from '../search/guided/corpus-folder.ts';
 import type { SeedJob, SeedResult } from '../search/seed-job.ts';
 import { type SearchOptions, searchSeeds } from '../search/seeds.ts';
-import { simulate } from '../search/simulate.ts';
 import { specOfSeed } from '../search/simulate-seed.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 
@@ -49,11 +49,12 @@ export function storeSeed(chosen: Chosen, first: SeedJob, result: SeedResult): P
   const { request, registry } = chosen;
   const spec = specOfResult(chosen, first, result);
   const out = request.out ?? runDefaults.out;
-  return simulate(spec, {
+  return simulateAndConfirm(spec, {
     registry,
     directory: createRunDirectory(out, spec.system, hostTimestamp(), result.seed),
     keepMessages: request.messages ?? false,
     readMetrics: request.metrics ?? true,
+    found: result,
   });
 }
 

@@ -26,7 +26,13 @@ export async function runRequest(request: RunRequest, signal: AbortSignal): Prom
   const prepared = await reserveRun(chosen, runtime);
   if (chosen.request.seeds !== undefined) {
     const { results, worst } = await searchForWorst(chosen, prepared.planned, signal);
-    return { ...reportOf(worst), seeds: results.map(({ seed, verdict }) => ({ seed, verdict })) };
+    // A nondeterministic program may not fail again in the run that is stored.
+    const isInvalid = results.some(({ verdict }) => verdict === 'invalid');
+    return {
+      ...reportOf(worst),
+      ...(isInvalid && { verdict: 'invalid' }),
+      seeds: results.map(({ seed, verdict }) => ({ seed, verdict })),
+    };
   }
   const outcome = await attemptSeeds(chosen, prepared, {
     execute: (planned, directory) => executeRun({ chosen, planned, runtime, directory, signal }),

@@ -1,6 +1,7 @@
 // What a run is handed: everything that its spec only names, and where its results go.
 
 import type { Workload } from '../../workloads/workload.ts';
+import type { JsonObject } from '../base/json.ts';
 import type { Random } from '../base/random.ts';
 import type { FaultIntensity } from '../faults/plan/intensity.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
@@ -40,6 +41,8 @@ export interface RunDependencies {
   readonly watchClients?: boolean;
   /** Told of every message, in order. */
   readonly onMessage?: RecordMessage;
+  /** Called with the cluster's facts, once it has started. */
+  readonly onFacts?: ((facts: JsonObject) => void) | undefined;
 }
 
 /** Whether anybody is told what nodes count and measure. */

@@ -1,6 +1,7 @@
 // A cluster that is up, and everything that is open because of it. This class connects the parts,
 // and closes them in the right order.
 
+import { InputError } from '../base/errors.ts';
 import { hook } from '../base/hook.ts';
 import { noteMoments } from '../coverage/reached.ts';
 import { Encounters } from '../faults/encounters.ts';
@@ -107,7 +108,10 @@ export class LiveRun {
     cluster.onNodeExit((exit) =>
       this.exits.handle(exit, clock.now(), this.roster.members.includes(exit.node)),
     );
-    cluster.onFailure((error) => this.failures.give(lossOf(error)));
+    cluster.onFailure((error) => {
+      if (error instanceof InputError) this.failures.giveUp(error);
+      else this.failures.give(lossOf(error));
+    });
     hook(this.exits, 'onExit', (exit) => invariants.exited(exit, clock.now()));
   }
 

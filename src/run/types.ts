@@ -161,6 +161,7 @@ export interface Doubt {
     | 'checker-undecided'
     | 'checker-crashed'
     | 'checkers-disagree'
+    | 'nondeterminism'
     | 'final-reads-failed'
     | 'client-answered-late'
     | 'client-misspoke'

@@ -8,38 +8,16 @@ import { InputError, InterruptedError, messageOf } from '../base/errors.ts';
 import { formatOp } from '../history/jsonl.ts';
 import { RunFile, type StoredRun } from '../run/stored-run.ts';
 import type { RunOutcome } from '../run/types.ts';
+import { type Comparison, compareHistories } from './compare-histories.ts';
 import { type SimulateOptions, simulate } from './simulate.ts';
-
-/** How a replayed history compares with the stored one. */
-export type Comparison =
-  | { readonly same: true; readonly events: number }
-  /** `stored` or `replayed` is null where that history is over already. */
-  | {
-      readonly same: false;
-      readonly index: number;
-      readonly stored: string | null;
-      readonly replayed: string | null;
-    };
-
-/** Compares two histories line by line. */
-function compareHistories(stored: readonly string[], replayed: readonly string[]): Comparison {
-  const length = Math.max(stored.length, replayed.length);
-  for (let index = 0; index < length; index++) {
-    if (stored[index] === replayed[index]) continue;
-    return {
-      same: false,
-      index,
-      stored: stored[index] ?? null,
-      replayed: replayed[index] ?? null,
-    };
-  }
-  return { same: true, events: length };
-}
+import { softwareChanges } from './software-changes.ts';
 
 export interface Replayed {
   /** Null where the replay was ended because it had left the stored run behind. */
   readonly outcome: RunOutcome | null;
   readonly comparison: Comparison;
+  /** How Node.js, the programs and the databases differ from those of the stored run. */
+  readonly changes: readonly string[];
 }
 
 /**
@@ -66,9 +44,14 @@ export async function replaySimulated(run: StoredRun, options: SimulateOptions):
   };
   let timer = clock.setTimer(LOOK_MS, look);
   const { observer, onMessage, signal } = options;
+  let changes: readonly string[] = [];
   const outcome = await simulate(run.test.spec, {
     ...options,
     signal: AbortSignal.any([leftBehind.signal, ...(signal === undefined ? [] : [signal])]),
+    onFacts(facts) {
+      changes = softwareChanges(run.test.facts, facts);
+      options.onFacts?.(facts);
+    },
     onMessage(message) {
       now = message.time;
       onMessage?.(message);
@@ -76,6 +59,7 @@ export async function replaySimulated(run: StoredRun, options: SimulateOptions):
     observer: {
       ...observer,
       op(op) {
+        now = op.time;
         lines.push(formatOp(op));
         observer?.op?.(op);
       },
@@ -86,7 +70,7 @@ export async function replaySimulated(run: StoredRun, options: SimulateOptions):
       throw error;
     })
     .finally(() => timer.cancel());
-  return { outcome, comparison: compareHistories(stored, lines) };
+  return { outcome, comparison: compareHistories(stored, lines), changes };
 }
 
 /** The time of the last event that is whole; nanoseconds. */

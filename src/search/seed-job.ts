@@ -15,6 +15,8 @@ export interface SeedJob {
   readonly open?: readonly DrawnSetting[];
   /** Asks for the facts of the run, for a guided search. */
   readonly isGuided?: boolean;
+  /** Replays a violation once; see `simulateAndConfirm`. */
+  readonly confirms?: boolean;
 }
 
 /** What came of one seed. */
@@ -25,6 +27,8 @@ export interface SeedResult {
   readonly signature: string | null;
   /** The first anomaly, or the first doubt, in a sentence; empty for a valid run. */
   readonly text: string;
+  /** How a replay of the violation differed, if it did. */
+  readonly nondeterminism?: string;
   /** What its system takes for granted and its faults broke, as in `RunResults`. */
   readonly outsidePromise?: readonly string[];
   /** Simulated seconds of the whole run. */

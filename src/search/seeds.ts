@@ -54,7 +54,7 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
       if (next > 0 && hostMonotonicMs() - began >= budgetMs) return;
       const seed = seeds[next++] as number;
       const job = { spec: { ...spec, seed }, roughness, open, isGuided: corpus !== null };
-      const told = await pool.run(corpus?.next(job) ?? job);
+      const told = await pool.run({ ...(corpus?.next(job) ?? job), confirms: true });
       if (told === null) return;
       const { facts = [], sightings = {}, spec: run, ...rest } = told;
       options.coverage?.add(sightings);

@@ -7,6 +7,7 @@ import { firstBrokenInside } from '../run/invariants/watch.ts';
 import { partsOf } from '../run/parts.ts';
 import { signatureOf } from '../run/signature.ts';
 import type { RunResults, RunSpec } from '../run/types.ts';
+import { nondeterminismOf, simulateAndConfirm } from './confirm.ts';
 import { FactCollector } from './guided/facts.ts';
 import { drawLoad } from './load.ts';
 import { OpEnds } from './op-ends.ts';
@@ -25,7 +26,8 @@ export async function simulateSeed(job: SeedJob, registry: Registry): Promise<Se
   const spec = specOfSeed(job, registry);
   const history: Op[] = [];
   const collector = job.isGuided === true ? new FactCollector() : null;
-  const { results } = await simulate(spec, {
+  const run = job.confirms === true ? simulateAndConfirm : simulate;
+  const { results } = await run(spec, {
     registry,
     tally: false,
     observer: {
@@ -40,11 +42,13 @@ export async function simulateSeed(job: SeedJob, registry: Registry): Promise<Se
   const last = history.at(-1)?.time ?? 0;
   const failedAt = results.verdict === 'valid' ? null : failedAtNs(results, endsOf(history));
   const insideAt = firstBrokenInside(results);
+  const nondeterminism = nondeterminismOf(results);
   return {
     seed: spec.seed,
     verdict: results.verdict,
     signature: signatureOf(results),
     text: textOf(results),
+    ...(nondeterminism !== undefined && { nondeterminism }),
     ...(results.outsidePromise !== undefined && { outsidePromise: results.outsidePromise }),
     simulatedSeconds: last / 1e9,
     failedAtSeconds: failedAt === null ? null : failedAt / 1e9,

@@ -1,6 +1,7 @@
 // One simulated run, from its spec alone: what a search, a replay, a shrinking and a self-test have
 // in common.
 
+import type { JsonObject } from '../base/json.ts';
 import { packageVersion } from '../base/package-root.ts';
 import { createBranchingRandom, createRandom } from '../base/random.ts';
 import type { Registry } from '../registry/registry.ts';
@@ -11,6 +12,7 @@ import type { Branch, RunObserver, RunOutcome, RunSpec } from '../run/types.ts';
 import type { RecordMessage } from '../runtime/message-trace.ts';
 import type { ObserveNodes } from '../runtime/node-events.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../runtime/sim/profile.ts';
+import type { SimOptions } from '../runtime/sim/sim-options.ts';
 import { createSimRuntime } from '../runtime/sim/sim-runtime.ts';
 import { hostClients } from './hosted/host-clients.ts';
 import { drawProfile, intensityOf } from './swarm.ts';
@@ -31,6 +33,10 @@ export interface SimulateOptions {
   readonly onMessage?: RecordMessage;
   /** Told of everything that nodes do. */
   readonly observeNodes?: ObserveNodes;
+  /** Called with the cluster's facts, once it has started. */
+  readonly onFacts?: (facts: JsonObject) => void;
+  /** Lets a debugger attach to one Node.js process. */
+  readonly inspect?: SimOptions['inspect'];
 }
 
 /** The world of a run, with nothing left to draw. */
@@ -67,6 +73,7 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     measures: readsMetrics(told),
     random,
     appointments,
+    ...(options.inspect && { inspect: options.inspect }),
     ...(options.observeNodes === undefined ? {} : { observeNodes: options.observeNodes }),
     ...(spec.fates === undefined ? {} : { fates: spec.fates }),
   });
@@ -75,9 +82,11 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     random,
     intensity: intensityOf(spec),
     runtime,
-    ...(parts.system.implementation.kind === 'server' && hostClients(parts, runtime)),
+    ...(parts.system.implementation.kind === 'server' &&
+      hostClients(parts, runtime, options.inspect)),
     ...told,
     tally,
+    onFacts: options.onFacts,
     signal: options.signal ?? new AbortController().signal,
     version: packageVersion(),
     ...(options.keepMessages === undefined ? {} : { keepMessages: options.keepMessages }),

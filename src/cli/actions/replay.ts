@@ -3,20 +3,25 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Build, buildText, otherBuildOf } from '../../base/build.ts';
+import { buildText, otherBuildOf } from '../../base/build.ts';
 import { hostTimestamp } from '../../base/clock.ts';
+import type { JsonObject } from '../../base/json.ts';
 import { count } from '../../base/text.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
-import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
 import { createRunDirectory, hasBegun, RunFile, type StoredRun } from '../../run/stored-run.ts';
 import type { RunOutcome } from '../../run/types.ts';
-import { type Comparison, type Replayed, replaySimulated } from '../../search/replay.ts';
+import type { Comparison } from '../../search/compare-histories.ts';
+import { runsOrdinaryPrograms } from '../../search/confirm.ts';
+import { type Replayed, replaySimulated } from '../../search/replay.ts';
+import type { SimulateOptions } from '../../search/simulate.ts';
+import { softwareChanges } from '../../search/software-changes.ts';
 import { refuseUnseenMessages } from '../../spec/make-spec.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { type Again, prepareAgain } from '../run/again.ts';
+import { type InspectFlags, inspectionOf } from '../run/inspection.ts';
 import {
   noteChangedSource,
   noteOtherBuild,
@@ -29,7 +34,7 @@ import { startRunView } from '../run/view.ts';
 import { shownPath } from '../shown-path.ts';
 import { interruptible } from '../signals.ts';
 
-interface ReplayOptions {
+interface ReplayOptions extends InspectFlags {
   readonly times: number;
   readonly config: string | null;
   readonly out: string;
@@ -49,7 +54,8 @@ export async function run(
   noteChangedSource(context.output, run, registry);
   const { runtime } = run.test.spec;
   if (options.messages) refuseUnseenMessages(runtime);
-  if (runtime === 'sim') return replaySimulation(context, run, registry, options);
+  const inspect = inspectionOf(context.output, run, registry, options);
+  if (runtime === 'sim') return replaySimulation(context, run, { registry, inspect }, options);
   const again = await prepareAgain(context, run, { registry, out: options.out });
   context.output.progress([
     span('dim', 'note  '),
@@ -62,7 +68,7 @@ export async function run(
 async function replaySimulation(
   { output }: CommandContext,
   run: StoredRun,
-  registry: Registry,
+  { registry, inspect }: Pick<SimulateOptions, 'registry' | 'inspect'>,
   { times, out, messages, verbose, json }: ReplayOptions,
 ): Promise<ExitCode> {
   const { spec } = run.test;
@@ -71,10 +77,23 @@ async function replaySimulation(
     output.progress([span('dim', 'note  '), text]);
   }
   const directory = createRunDirectory(out, spec.system, hostTimestamp(), spec.seed);
-  const { outcome, comparison } = await interruptible(output, (signal) => {
+  const onFacts = (facts: JsonObject): void => {
+    for (const change of softwareChanges(run.test.facts, facts)) {
+      output.progress([span('unknown', 'note  '), ` ${change}`]);
+    }
+  };
+  const { outcome, comparison, changes } = await interruptible(output, (signal) => {
     const view = startRunView(output, spec);
     const { observer } = view;
-    const options = { registry, directory, signal, observer, keepMessages: messages };
+    const options = {
+      registry,
+      inspect,
+      onFacts,
+      directory,
+      signal,
+      observer,
+      keepMessages: messages,
+    };
     return replaySimulated(run, options).finally(view.close);
   }).finally(() => {
     // Refused before anything was started: there is nothing to keep.
@@ -82,10 +101,19 @@ async function replaySimulation(
   });
   storeReport(output, directory);
   const otherBuild = otherBuildOf(run.test);
+  const isOrdinary = runsOrdinaryPrograms(spec, registry);
+  const mayDiffer = otherBuild !== null || isOrdinary;
   if (json) {
-    const exitCode = comparison.same ? exitCodes.valid : exitCodeOfDifference(outcome, otherBuild);
+    const exitCode = comparison.same ? exitCodes.valid : exitCodeOfDifference(outcome, mayDiffer);
     const results = outcome?.results ?? null;
-    output.json({ exitCode, comparison, otherBuild, directory: shownPath(directory), results });
+    output.json({
+      exitCode,
+      comparison,
+      otherBuild,
+      changes,
+      directory: shownPath(directory),
+      results,
+    });
     return exitCode;
   }
   const exitCode = outcome === null ? exitCodes.unknown : printOutcome(output, outcome, verbose);
@@ -98,16 +126,20 @@ async function replaySimulation(
   if (otherBuild !== null) {
     const text = `  the stored run is from Ordeal ${buildText(otherBuild)}: only that build reproduces it exactly`;
     output.result([[text]]);
+  } else if (isOrdinary && changes.length === 0) {
+    const text = 'unless the config or its environment variables changed, this is nondeterminism';
+    output.result([[`  Node.js and the programs are unchanged: ${text}`]]);
   }
-  return exitCodeOfDifference(outcome, otherBuild);
+  if (changes.length > 0) output.result(changes.map((change) => [`  ${change}`]));
+  return exitCodeOfDifference(outcome, mayDiffer);
 }
 
 /**
- * A build that cannot reproduce its own simulation has a bug. Another build's run may differ, but
- * then a replay without a violation says nothing about the stored run.
+ * A build that cannot reproduce its own simulation has a bug. Another build's run may differ, and
+ * so may an ordinary program's. Then a replay without a violation says nothing about the stored run.
  */
-function exitCodeOfDifference(outcome: Replayed['outcome'], otherBuild: Build | null): ExitCode {
-  if (otherBuild === null) return exitCodes.harness;
+function exitCodeOfDifference(outcome: Replayed['outcome'], mayDiffer: boolean): ExitCode {
+  if (!mayDiffer) return exitCodes.harness;
   return outcome?.results.verdict === 'invalid' ? exitCodes.invalid : exitCodes.unknown;
 }
 

@@ -16,13 +16,13 @@ import { storyLines } from '../../report/terminal-story.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { createRunDirectory, RunFile, type StoredRun, writeRunFile } from '../../run/stored-run.ts';
 import type { RunOutcome, RunSpec } from '../../run/types.ts';
+import { simulateAndConfirm } from '../../search/confirm.ts';
 import { SeedPool } from '../../search/seed-pool.ts';
 import type { ShrinkProgress } from '../../search/shrink/attempts.ts';
 import { observe } from '../../search/shrink/observe.ts';
 import { type Shrunk, shrink } from '../../search/shrink/shrink.ts';
 import { type RunSize, sizeOf } from '../../search/shrink/size.ts';
 import { writtenOut } from '../../search/shrink/written-out.ts';
-import { simulate } from '../../search/simulate.ts';
 import { readPlanFile } from '../../spec/plan-file.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import type { CommandContext } from '../command.ts';
@@ -91,7 +91,9 @@ async function shrinkSimulated(
 ): Promise<ExitCode> {
   const { registry } = options;
   const jobs = options.jobs ?? shrinkDefaults.jobs;
-  const attempts = options.attempts ?? shrinkDefaults.attempts;
+  const isExpensive = systemNamed(run.test.spec.system, registry).implementation.kind !== 'program';
+  const attempts =
+    options.attempts ?? (isExpensive ? shrinkDefaults.expensiveAttempts : shrinkDefaults.attempts);
   const failure = { spec: specOf(run, registry), signature };
   await refuseChanged(run, registry);
   const began = hostMonotonicMs();
@@ -110,7 +112,7 @@ async function shrinkSimulated(
       const onProgress = (now: ShrinkProgress): void => {
         progress = now;
       };
-      const limits = { registry, jobs, attempts, signal, onProgress };
+      const limits = { registry, jobs, attempts, isExpensive, signal, onProgress };
       const shrunk = await shrinkIn(pool, failure, limits).finally(() => {
         work.close();
         return pool.close();
@@ -138,6 +140,7 @@ interface Limits {
   readonly registry: Registry;
   readonly jobs: number;
   readonly attempts: number;
+  readonly isExpensive: boolean;
   readonly signal: AbortSignal;
   readonly onProgress: (progress: ShrinkProgress) => void;
 }
@@ -149,6 +152,7 @@ function shrinkIn(pool: SeedPool, failure: Failure, limits: Limits): Promise<Shr
   const system = systemNamed(failure.spec.system, registry);
   return shrink({
     ...failure,
+    isExpensive: limits.isExpensive,
     nodesMin: system.nodes.minimum,
     isPossible: (spec) => fitsCluster(spec.plan ?? [], { system, nodes: nodeNames(spec) }),
     jobs,
@@ -190,7 +194,11 @@ async function store(
 ): Promise<ShrinkReport> {
   const { registry, out, wallMs } = about;
   const directory = createRunDirectory(out, spec.system, hostTimestamp(), shrunk.spec.seed);
-  const outcome = await simulate(shrunk.spec, { registry, directory, keepMessages: true });
+  const outcome = await simulateAndConfirm(shrunk.spec, {
+    registry,
+    directory,
+    keepMessages: true,
+  });
   const { attempts } = shrunk;
   const report = { signature, before: sizeOf(spec), after: sizeOf(shrunk.spec), attempts, wallMs };
   writeRunFile(directory, RunFile.shrunk, { shrunkFrom: from.directory, ...report });

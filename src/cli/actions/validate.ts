@@ -57,7 +57,7 @@ export async function run(
     progress: (text) => output.progress([span('dim', 'note  '), ` ${text}`]),
     continueInside,
   });
-  if (runtime.name === 'sim') {
+  if (runtime.name === 'sim' && system.implementation.kind !== 'server') {
     const hint = 'use ordeal run to check its guarantees';
     throw new UsageError({
       message: `${system.name} runs in simulation: there is no setup to validate`,

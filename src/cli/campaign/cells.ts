@@ -10,8 +10,10 @@ import type { PlannedCell } from '../../campaign/types.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { partsOf } from '../../run/parts.ts';
 import { runTest } from '../../run/run.ts';
+import type { RunSpec } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import type { Runtime, RuntimeName } from '../../runtime/types.ts';
+import type { Found } from '../../search/confirm.ts';
 import { continueInside } from '../continue-inside.ts';
 
 export interface CellMaker {
@@ -46,13 +48,20 @@ export async function createCellMaker(
     runtimes.set(name, runtime);
   }
   const pool = new SimPool(registry);
+  /** The runner stores a failure of a hunt by performing its spec as a cell. */
+  const hunted = new WeakMap<RunSpec, Found>();
   return {
-    async perform({ spec, hunt: planned }, directory, signal, found) {
+    async perform({ spec, hunt: planned }, directory, signal, keep) {
       if (planned !== undefined) {
+        const found = (failed: RunSpec, result: Found): void => {
+          hunted.set(failed, result);
+          keep(failed);
+        };
         return hunt({ ...planned, spec }, { registry, version, corpus, found, signal });
       }
       const runtime = runtimes.get(spec.runtime);
-      if (runtime === undefined) return pool.simulate({ spec, directory }, signal);
+      if (runtime === undefined)
+        return pool.simulate({ spec, directory, found: hunted.get(spec) }, signal);
       try {
         const parts = {
           ...partsOf(spec, registry),

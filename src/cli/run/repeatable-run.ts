@@ -10,6 +10,7 @@ import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { findRun, RunFile, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
+import { runsOrdinaryPrograms } from '../../search/confirm.ts';
 import { replaySimulated } from '../../search/replay.ts';
 import { checkPlan } from '../../spec/plan-file.ts';
 import type { Output } from '../output.ts';
@@ -59,14 +60,17 @@ export function noteOtherBuild(output: Output, { test }: StoredRun): void {
  * Throws an `InputError` if it does not.
  */
 export async function refuseChanged(run: StoredRun, registry: Registry): Promise<void> {
-  const { comparison, outcome } = await replaySimulated(run, { registry });
+  const { comparison, outcome, changes } = await replaySimulated(run, { registry });
   const other = otherBuildOf(run.test);
   const path = shownPath(run.directory);
   if (other === null) {
     if (comparison.same) return;
+    const cause = runsOrdinaryPrograms(run.test.spec, registry)
+      ? 'its config or environment variables changed, or a program is nondeterministic'
+      : 'its files were damaged or changed';
     throw new InputError({
       message: `${path} does not reproduce: event ${comparison.index} differs`,
-      hint: 'its files were damaged or changed; ordeal replay shows the difference',
+      hint: `${changes.join('; ') || cause}; ordeal replay shows the difference`,
     });
   }
   // Another build may also check the same history differently.

@@ -11,6 +11,7 @@ import { type Line, span } from '../../report/line.ts';
 import { repeatCommand, shellQuote } from '../../report/repeat-command.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import { RunFile } from '../../run/stored-run.ts';
+import { nondeterminismOf } from '../../search/confirm.ts';
 import type { CorpusFolder } from '../../search/guided/corpus-folder.ts';
 import { failureNameOf, type SeedJob, type SeedResult } from '../../search/seed-job.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
@@ -122,6 +123,8 @@ function groupResults(results: readonly SeedResult[]): readonly Group[] {
 interface StoredSeed {
   readonly seed: number;
   readonly directory: string;
+  /** How the stored run differed from the search's, or from its own replay. */
+  readonly nondeterminism?: string | undefined;
 }
 
 /**
@@ -137,9 +140,13 @@ async function storeFirsts(
   const stored: StoredSeed[] = [];
   const firsts = groups.flatMap((group) => group.results.slice(0, RUNS_STORED));
   for (const result of firsts.reverse()) {
-    const { directory } = await storeSeed(chosen, first, result);
+    const { directory, results } = await storeSeed(chosen, first, result);
     storeReport(output, directory);
-    stored.unshift({ seed: result.seed, directory: shownPath(directory) });
+    stored.unshift({
+      seed: result.seed,
+      directory: shownPath(directory),
+      nondeterminism: nondeterminismOf(results),
+    });
   }
   return stored;
 }
@@ -197,6 +204,7 @@ function groupLines(group: Group, stored: readonly StoredSeed[], about: Searched
       `  ${count(group.results.length, 'seed')}: ${shown.map(({ seed }) => seed).join(', ')}${more}`,
     ],
     [`  ${first.text}`],
+    ...nondeterminismLines(group, kept),
     ...outsideLines(group, about.first.spec.system),
     ...shown.flatMap(({ seed, drew }): Line[] =>
       drew === null ? [] : [[span('dim', `  seed ${seed}: ${drawnText(drew)}`)]],
@@ -206,6 +214,12 @@ function groupLines(group: Group, stored: readonly StoredSeed[], about: Searched
     }),
     [span('heading', '  Repeat'), '  ', span('command', commandFor(first, kept[0], about))],
   ];
+}
+
+function nondeterminismLines({ results }: Group, kept: readonly StoredSeed[]): Line[] {
+  const first = [...results, ...kept].find(({ nondeterminism }) => nondeterminism !== undefined);
+  if (first === undefined) return [];
+  return [[span('unknown', '  nondeterminism: '), `seed ${first.seed}: ${first.nondeterminism}`]];
 }
 
 /** Where all of them broke what the system takes for granted, nothing is wrong with it. */

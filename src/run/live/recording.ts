@@ -57,17 +57,21 @@ export class Recording {
     const { wallClock } = dependencies.system;
     const askTime = wallClock && ((node: NodeId) => wallClock(monitor.accessTo(node)));
     this.clocks = new ClockLog(cluster, this.#files.openJson(RunFile.clocks), askTime);
-    this.#metrics = readsMetrics(dependencies) ? this.#openMetrics(gathering) : null;
+    this.#metrics =
+      readsMetrics(dependencies) || alwaysProbes(parts) ? this.#openMetrics(gathering) : null;
   }
 
   #openMetrics(options: LineFileOptions): MetricLog {
     const { dependencies, cluster, monitor } = this.#parts;
     const { observer, system } = dependencies;
-    const store = this.#files.openJson(RunFile.metrics, options);
+    const store = readsMetrics(dependencies)
+      ? this.#files.openJson(RunFile.metrics, options)
+      : null;
     return new MetricLog(
       cluster,
       async (node) => (await system.metrics?.(monitor.accessTo(node), METRICS_TIMEOUT_MS)) ?? null,
       (line) => {
+        if (store === null) return;
         store(line);
         observer.measured?.(line);
       },
@@ -83,8 +87,8 @@ export class Recording {
   async watch(intervalMs: number, signal: AbortSignal): Promise<void> {
     const { dependencies, cluster, roster } = this.#parts;
     const { clock } = cluster;
-    const isKept = dependencies.directory !== null;
-    const clocks = isKept ? this.clocks.watch(intervalMs, signal, roster) : null;
+    const readsClocks = dependencies.directory !== null || alwaysProbes(this.#parts);
+    const clocks = readsClocks ? this.clocks.watch(intervalMs, signal, roster) : null;
     const onChange = (node: NodeId, status: NodeStatus | null, standing: Standing): void => {
       this.#storeStatus({ time: clock.now(), node, ...describeStatus(status), ...standing });
       if (standing.membership !== 'spare') dependencies.observer.nodeStatus?.(node, status);
@@ -98,6 +102,14 @@ export class Recording {
     this.#metrics?.close();
     this.#files.close();
   }
+}
+
+/**
+ * A request for the metrics or the time of a simulated server affects the run. It is sent even if
+ * the answer is not stored, so that a seed has one history in a search and in a replay.
+ */
+function alwaysProbes({ spec, dependencies }: RecordingParts): boolean {
+  return spec.runtime === 'sim' && dependencies.system.implementation.kind === 'server';
 }
 
 function describeStatus(status: NodeStatus | null): JsonObject {

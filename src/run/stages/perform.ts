@@ -33,6 +33,7 @@ export async function performRun(run: PreparedRun): Promise<LiveRun> {
     const live = new LiveRun(run, cluster);
     try {
       storeTest(run, factsOf(run, cluster), startedAt);
+      run.dependencies.onFacts?.(cluster.facts);
       if (directory !== null) pointLatest(directory);
       await drive(run, live);
     } catch (error) {

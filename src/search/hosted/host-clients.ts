@@ -1,11 +1,12 @@
 // The client and hooks of a server are ordinary Node.js code, with sockets and timers. In a
 // simulation they run in a simulated process too, a new one for each run.
 
-import { assert, CapabilityError, InputError, messageOf } from '../../base/errors.ts';
+import { assert, CapabilityError, HarnessError, InputError, messageOf } from '../../base/errors.ts';
 import { placeInUserCode } from '../../base/stack.ts';
 import type { RunParts } from '../../run/parts.ts';
 import type { NodeProcess } from '../../runtime/sim/nodejs/types.ts';
 import type { SimServerCluster } from '../../runtime/sim/os/server-cluster.ts';
+import type { SimOptions } from '../../runtime/sim/sim-options.ts';
 import type { Runtime } from '../../runtime/types.ts';
 import { wrapCluster } from '../../runtime/wrap-cluster.ts';
 import type { SystemOrigin } from '../../system/origin.ts';
@@ -20,7 +21,11 @@ export interface Hosted {
 }
 
 /** For one run on the `sim` runtime. Throws like `simulatedOrigin`. */
-export function hostClients(parts: RunParts, runtime: Runtime): Hosted {
+export function hostClients(
+  parts: RunParts,
+  runtime: Runtime,
+  inspect?: SimOptions['inspect'],
+): Hosted {
   const { system, workload } = parts;
   const origin = simulatedOrigin(parts);
   const command = { file: clientMainFile(), args: [], env: {}, cwd: origin.cwd };
@@ -47,6 +52,7 @@ export function hostClients(parts: RunParts, runtime: Runtime): Hosted {
     cluster.onFailure(fail);
     clients = cluster.spawnClient(command, {
       onMessage: (message) => proxy.channel.receive(message),
+      inspector: inspect?.node === 'clients' ? inspect : undefined,
     });
     proxy.channel
       .call('load', origin, workload.name)
@@ -62,7 +68,7 @@ export function hostClients(parts: RunParts, runtime: Runtime): Hosted {
 }
 
 /** Throws a `CapabilityError` if the client or the hooks of a server cannot be simulated. */
-export function simulatedOrigin({
+function simulatedOrigin({
   system,
   workload,
 }: Pick<RunParts, 'system' | 'workload'>): SystemOrigin {
@@ -91,8 +97,9 @@ function loadError({ name }: System, cause: Error): InputError {
   });
 }
 
-function uncaughtError({ name }: System, cause: Error): InputError {
-  return new InputError({
+/** Not an `InputError`, because the history so far must still be checked. */
+function uncaughtError({ name }: System, cause: Error): HarnessError {
+  return new HarnessError({
     message: `${prefixOf(cause)}uncaught error in a client or hook of ${name}: ${messageOf(cause)}`,
     hint: "await every promise, and listen for the 'error' events of connections",
     cause,
