@@ -12,6 +12,7 @@ import type { CrashModel, PowerFate } from '../faults.ts';
 import type { ClusterSpec } from '../types.ts';
 import type { Paths, VolumePlace } from './api.ts';
 import type { DiskClient } from './client.ts';
+import { toDataLoss, toStatistics } from './statistics.ts';
 
 export type DataDirectory = Omit<VolumePlace, 'seed'>;
 
@@ -144,11 +145,7 @@ export class ServerDisks {
       const paths = this.#unshared(id, (other) => this.#member(other).isUp());
       const now = this.#clock.now();
       const loss = await this.#client.call('cutPower', paths, fate);
-      const files = loss.files.map(({ syncedAgoMs, ...file }) => ({
-        ...file,
-        syncedAt: syncedAgoMs === null ? null : Math.round(now - syncedAgoMs * 1e6),
-      }));
-      member.losses.push({ ...loss, time, files });
+      member.losses.push(toDataLoss(loss, time, now));
     });
     return member.crash;
   }
@@ -168,22 +165,13 @@ export class ServerDisks {
     const { volumes, losses, damages, outside, shared } = member;
     await member.crash;
     await this.#findOutside(member);
-    const { syncs, slowed, failed, lied, ...io } = await this.#client.call('counts', [
-      ...volumes.keys(),
-    ]);
-    return {
-      ...{ syncs, slowed, failed, lied },
-      lostChanges: losses.reduce((sum, loss) => sum + loss.fileCount + loss.lostOperations, 0),
-      damages: [...damages],
-      files: {
-        ...io,
-        model: this.#model,
-        volumes: volumes.size,
-        losses: [...losses],
-        outside: [...outside],
-        shared: [...shared],
-      },
-    };
+    return toStatistics(await this.#client.call('counts', [...volumes.keys()]), damages, {
+      model: this.#model,
+      volumes: volumes.size,
+      losses: [...losses],
+      outside: [...outside],
+      shared: [...shared],
+    });
   }
 
   async #findOutside({ agentPid, outside, isUp }: Member): Promise<void> {

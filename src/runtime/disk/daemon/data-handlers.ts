@@ -15,7 +15,7 @@ import {
   readUInt64,
   WRITE_BYTES_MAX,
 } from '../fuse/protocol.ts';
-import { type File, wallNs } from '../model/inodes.ts';
+import type { File } from '../model/inodes.ts';
 import type { Volume } from './volume.ts';
 
 const { EFBIG, EOPNOTSUPP } = constants.errno;
@@ -78,7 +78,7 @@ function setAttributes(volume: Volume, { inodeId, body }: Request): Reply {
   if (valid & SET.mode) inode.mode = (inode.mode & flags.S_IFMT) | (body.readUInt32LE(68) & 0o7777);
   if (valid & SET.uid) inode.uid = body.readUInt32LE(76);
   if (valid & SET.gid) inode.gid = body.readUInt32LE(80);
-  inode.changedNs = wallNs();
+  inode.changedNs = volume.tree.medium.wallNs();
   return encodeAttributes(inode);
 }
 

@@ -3,11 +3,9 @@
 import { constants, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { neighboursIn, networkOf } from '../../sandbox/neighbours.ts';
 import { FILE_SYSTEM_TYPE, listMounts } from '../fuse/mounts.ts';
+import { NOT_DATA } from '../statistics.ts';
 
 const SIGKILL_BIT = 1n << 8n;
-/** Text logs and runtime files. Numbered `.log` files are not among them: they are usually data. */
-const NOT_DATA =
-  /^\/(dev|proc|sys|run|var\/run|var\/log)\/|\/hsperfdata_|\/logs?\/[^/\d][^/]*\.(log|txt)[.\d-]*$|\/[^/\d]+\.log$|\.(pid|lock|out|err)$/;
 
 /** Whether a thread has a pending SIGKILL, which it gets when any fatal signal ends its process. */
 export function isKilled(threadId: number): boolean {

@@ -10,7 +10,6 @@ import { runTool } from '../../sandbox/run-tool.ts';
 import {
   type DiskApi,
   type IoCounts,
-  noIo,
   type Paths,
   type SyncNotice,
   VOLUMES_MAX,
@@ -19,15 +18,14 @@ import {
 } from '../api.ts';
 import { mount, unmountAll } from '../fuse/mounts.ts';
 import { serve } from '../fuse/session.ts';
-import { damageFile } from '../model/damage.ts';
 import { importTree } from '../model/import-tree.ts';
 import type { File, Inode } from '../model/inodes.ts';
+import { damageOneFile, LISTED_FILES_MAX, sumCounts, sumLosses } from '../model/volume-group.ts';
 import { dataHandlers } from './data-handlers.ts';
 import { nameHandlers } from './name-handlers.ts';
 import { findOutsideFiles } from './processes.ts';
 import { Volume } from './volume.ts';
 
-const LISTED_FILES_MAX = 10;
 /** Opens and closes the files that are named on stdin. Some may be gone by then. */
 const REOPEN = `for (const path of JSON.parse(fs.readFileSync(0)))
   fs.open(path, fs.constants.O_NOFOLLOW | fs.constants.O_NONBLOCK, (error, fd) => error || fs.closeSync(fd))`;
@@ -108,46 +106,18 @@ export class DiskService implements DiskApi {
     const losses = await Promise.all(
       this.#select(paths).map(async (volume) => ({ volume, ...(await volume.cutPower(fate)) })),
     );
-    const files = losses.flatMap(({ volume, files: lost }) =>
-      lost.map(({ file: { syncedAtMs }, path, bytes }) => ({
-        path: volume.shown({ path }),
-        bytes,
-        syncedAgoMs: syncedAtMs === null ? null : nowMs - syncedAtMs,
-      })),
-    );
-    return {
-      unsyncedBytes: losses.reduce((sum, loss) => sum + loss.unsyncedBytes, 0),
-      lostOperations: losses.reduce((sum, loss) => sum + loss.lostOperations, 0),
-      lostBytes: files.reduce((sum, file) => sum + file.bytes, 0),
-      fileCount: files.length,
-      files: files.sort((a, b) => b.bytes - a.bytes).slice(0, LISTED_FILES_MAX),
-    };
+    return sumLosses(losses, nowMs);
   }
 
-  async damage(paths: Paths, { type, files }: DiskDamage, seed: number): Promise<string | null> {
-    const random = createRandom(seed);
-    const candidates = this.#select(paths).flatMap((volume) =>
-      volume.tree
-        .files()
-        .filter(({ links, isActive }) => links > 0 && (isActive || files !== undefined))
-        .filter(volume.matcher(files))
-        .map((file) => ({ volume, file })),
-    );
-    for (const { volume, file } of random.shuffle(candidates)) {
-      const damage = damageFile(volume.tree, file, type, random);
-      if (damage === null) continue;
-      await dropCaches(volume, [file]);
-      return `${damage} of ${volume.shown(file)}`;
-    }
-    return null;
+  async damage(paths: Paths, damage: DiskDamage, seed: number): Promise<string | null> {
+    const done = damageOneFile(this.#select(paths), damage, createRandom(seed));
+    if (done === null) return null;
+    await dropCaches(done.volume, [done.file]);
+    return done.description;
   }
 
   async counts(paths: Paths): Promise<IoCounts> {
-    const total = noIo();
-    for (const { counts } of this.#select(paths)) {
-      for (const name of Object.keys(total) as (keyof IoCounts)[]) total[name] += counts[name];
-    }
-    return total;
+    return sumCounts(this.#select(paths));
   }
 
   async outsideFiles(agentPid: number): Promise<readonly string[]> {

@@ -1,12 +1,12 @@
 // The bytes of one file, in two layers: durable data, which survives a power loss, and a cache of
-// later writes. Both layers are on the real disk, so unsynced data takes no memory.
+// later writes. Each layer is a backing file.
 //
 //   durable  AAAAAA
 //   cache      BB   CC     a read returns AABBAA.CC, where the dot is a zero byte
 //
 // A sync copies the cache down. A power loss discards it, or copies only some of it.
 
-import { BackingFile } from './backing-file.ts';
+import type { BackingFile, Medium } from './backing-file.ts';
 import { type Range, Ranges } from './ranges.ts';
 
 export const PAGE_BYTES = 4096;
@@ -28,11 +28,11 @@ export class Content {
   #cacheBytes = 0;
   #hasDropped = false;
 
-  /** `path` is the prefix of the backing files. */
-  constructor(path: string, durable = new BackingFile(path)) {
+  /** `name` is the prefix of the backing files. */
+  constructor(medium: Medium, name: string, durable = medium.createFile(name)) {
     this.durable = durable;
-    this.older = new BackingFile(`${path}.older`);
-    this.#cache = new BackingFile(`${path}.cache`);
+    this.older = medium.createFile(`${name}.older`);
+    this.#cache = medium.createFile(`${name}.cache`);
     this.#size = durable.size;
   }
 

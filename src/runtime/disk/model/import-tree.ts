@@ -2,14 +2,14 @@
 
 import { lstatSync, mkdtempSync, readdirSync, readlinkSync, statSync } from 'node:fs';
 import type { CrashModel } from '../../faults.ts';
-import { BackingFile } from './backing-file.ts';
+import { HostFile, hostMedium } from './host-file.ts';
 import { Directory, type Inode } from './inodes.ts';
 import { Tree } from './tree.ts';
 
 /** `nested` are the paths within `base` (such as `/data`) whose content is another volume. */
 export function importTree(base: string, model: CrashModel, nested: readonly string[] = []): Tree {
   const store = mkdtempSync(`${base}/.ordeal-`);
-  const tree = new Tree(store, model, statSync(base));
+  const tree = new Tree(hostMedium(store), model, statSync(base));
   const imported = new Map<bigint, Inode>();
   const visit = (directory: Directory, path: Buffer): void => {
     for (const name of readdirSync(path, 'latin1').sort()) {
@@ -20,7 +20,7 @@ export function importTree(base: string, model: CrashModel, nested: readonly str
         imported.get(stats.ino) ??
         tree.create(
           { mode: Number(stats.mode), uid: Number(stats.uid), gid: Number(stats.gid) },
-          new BackingFile(child, Number(stats.size)),
+          new HostFile(child, Number(stats.size)),
         );
       imported.set(stats.ino, inode);
       tree.setNames({ directory, name, inode });

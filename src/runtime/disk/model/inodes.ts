@@ -1,6 +1,5 @@
 // The inodes of a volume. Names are raw bytes, held in Latin-1 strings.
 
-import { hostWallMs } from '../../../base/clock.ts';
 import type { Content } from './content.ts';
 
 export interface Attributes {
@@ -15,19 +14,15 @@ export interface Place {
   readonly name: string;
 }
 
-export function wallNs(): bigint {
-  return BigInt(hostWallMs()) * 1_000_000n;
-}
-
 /** By itself a symbolic link, a socket or a pipe. Changes of attributes are durable at once. */
 export class Inode {
   readonly id: number;
   mode: number;
   uid: number;
   gid: number;
-  accessedNs = wallNs();
-  modifiedNs = this.accessedNs;
-  changedNs = this.accessedNs;
+  accessedNs: bigint;
+  modifiedNs: bigint;
+  changedNs: bigint;
   /** The target of a symbolic link. */
   target = '';
   /** The number of its current names. */
@@ -39,11 +34,14 @@ export class Inode {
   /** Its current names, oldest first; after its removal, the last one that it had. */
   places: Place[] = [];
 
-  constructor(id: number, { mode, uid, gid }: Attributes) {
+  constructor(id: number, { mode, uid, gid }: Attributes, nowNs: bigint) {
     this.id = id;
     this.mode = mode;
     this.uid = uid;
     this.gid = gid;
+    this.accessedNs = nowNs;
+    this.modifiedNs = nowNs;
+    this.changedNs = nowNs;
   }
 
   /** Its oldest name, because later hard links are usually backups. */
@@ -57,8 +55,8 @@ export class Inode {
     return `${this.place.directory.path}/${Buffer.from(this.place.name, 'latin1').toString()}`;
   }
 
-  touch(): void {
-    this.modifiedNs = wallNs();
+  touch(nowNs: bigint): void {
+    this.modifiedNs = nowNs;
     this.changedNs = this.modifiedNs;
   }
 }
@@ -81,11 +79,11 @@ export class File extends Inode {
   isActive = false;
   /** The journal's position at its last change. */
   position = 0;
-  /** The host's monotonic time of the program's last sync. */
+  /** The medium's monotonic time of the program's last sync. */
   syncedAtMs: number | null = null;
 
-  constructor(id: number, attributes: Attributes, content: Content) {
-    super(id, attributes);
+  constructor(id: number, attributes: Attributes, nowNs: bigint, content: Content) {
+    super(id, attributes, nowNs);
     this.content = content;
   }
 }

@@ -5,27 +5,26 @@
 
 import { constants } from 'node:fs';
 import type { CrashModel } from '../../faults.ts';
-import type { BackingFile } from './backing-file.ts';
+import type { BackingFile, Medium } from './backing-file.ts';
 import { Content, PAGE_BYTES } from './content.ts';
-import { type Attributes, Directory, File, Inode, type Place, wallNs } from './inodes.ts';
+import { type Attributes, Directory, File, Inode, type Place } from './inodes.ts';
 import { Journal, type NameChange } from './journal.ts';
 
 /** A file with more separate dirty ranges is written back, which bounds their memory. */
 const DIRTY_RANGES_MAX = 65_536;
 
 export class Tree {
+  readonly medium: Medium;
   readonly model: CrashModel;
   readonly root: Directory;
   readonly journal = new Journal();
   readonly inodes = new Map<number, Inode>();
   /** Whether a file's durable data is saved before it first changes. */
   savesOlder = false;
-  readonly #store: string;
   #lastId = 0;
 
-  /** `store` is the real directory for the backing files. */
-  constructor(store: string, model: CrashModel, root: Attributes) {
-    this.#store = store;
+  constructor(medium: Medium, model: CrashModel, root: Attributes) {
+    this.medium = medium;
     this.model = model;
     this.root = this.create(root) as Directory;
     this.root.links = 1;
@@ -41,10 +40,11 @@ export class Tree {
   create(attributes: Attributes, durable?: BackingFile): Inode {
     const id = ++this.#lastId;
     const type = attributes.mode & constants.S_IFMT;
+    const nowNs = this.medium.wallNs();
     const inode =
       type === constants.S_IFREG
-        ? new File(id, attributes, new Content(`${this.#store}/${id}`, durable))
-        : new (type === constants.S_IFDIR ? Directory : Inode)(id, attributes);
+        ? new File(id, attributes, nowNs, new Content(this.medium, String(id), durable))
+        : new (type === constants.S_IFDIR ? Directory : Inode)(id, attributes, nowNs);
     this.inodes.set(id, inode);
     return inode;
   }
@@ -54,8 +54,8 @@ export class Tree {
     for (const change of names) {
       const { directory, inode } = change;
       const replaced = replace(directory.entries, change);
-      directory.touch();
-      if (replaced !== undefined) removeName(replaced, change);
+      directory.touch(this.medium.wallNs());
+      if (replaced !== undefined) removeName(replaced, change, this.medium.wallNs());
       if (inode === null) continue;
       addName(inode, change);
       // ext4 writes a file's data before a rename that replaces another file.
@@ -131,7 +131,7 @@ export class Tree {
   }
 
   #changed(file: File): void {
-    file.touch();
+    file.touch(this.medium.wallNs());
     file.isActive = true;
     file.position = this.journal.position;
   }
@@ -159,9 +159,9 @@ function addName(inode: Inode, place: Place): void {
   inode.places.push(place);
 }
 
-function removeName(inode: Inode, { directory, name }: Place): void {
+function removeName(inode: Inode, { directory, name }: Place, nowNs: bigint): void {
   inode.links--;
-  inode.changedNs = wallNs();
+  inode.changedNs = nowNs;
   if (inode.links === 0) return;
   inode.places = inode.places.filter((one) => one.directory !== directory || one.name !== name);
 }

@@ -2,6 +2,7 @@
 
 import { constants } from 'node:fs';
 import { createRandom } from '../../../../../src/base/random.ts';
+import { hostMedium } from '../../../../../src/runtime/disk/model/host-file.ts';
 import type { Directory, File } from '../../../../../src/runtime/disk/model/inodes.ts';
 import { losePower } from '../../../../../src/runtime/disk/model/power-loss.ts';
 import { Tree } from '../../../../../src/runtime/disk/model/tree.ts';
@@ -16,7 +17,7 @@ export function textOf({ content }: File): string {
 
 export function createModel(model: CrashModel = 'ext4') {
   const store = temporaryFolder('tree');
-  const tree = new Tree(store, model, { mode: constants.S_IFDIR, uid: 0, gid: 0 });
+  const tree = new Tree(hostMedium(store), model, { mode: constants.S_IFDIR, uid: 0, gid: 0 });
   const { root } = tree;
   const add = (mode: number, name: string, directory = root) => {
     const inode = tree.create({ mode, uid: 0, gid: 0 });

@@ -1,0 +1,61 @@
+// Treats the volumes of one node as one disk.
+
+import type { Random } from '../../../base/random.ts';
+import type { DiskDamage } from '../../abilities/disks.ts';
+import { type IoCounts, noIo, type VolumeLoss } from '../api.ts';
+import { damageFile } from './damage.ts';
+import type { FaultyVolume } from './faulty-volume.ts';
+import type { File } from './inodes.ts';
+import type { TreeLoss } from './power-loss.ts';
+
+export const LISTED_FILES_MAX = 10;
+
+/** `nowMs` is the medium's monotonic time of the power loss. */
+export function sumLosses(
+  losses: readonly (TreeLoss & { readonly volume: FaultyVolume })[],
+  nowMs: number,
+): VolumeLoss {
+  const files = losses.flatMap(({ volume, files: lost }) =>
+    lost.map(({ file: { syncedAtMs }, path, bytes }) => ({
+      path: volume.shown({ path }),
+      bytes,
+      syncedAgoMs: syncedAtMs === null ? null : nowMs - syncedAtMs,
+    })),
+  );
+  return {
+    unsyncedBytes: losses.reduce((sum, loss) => sum + loss.unsyncedBytes, 0),
+    lostOperations: losses.reduce((sum, loss) => sum + loss.lostOperations, 0),
+    lostBytes: files.reduce((sum, file) => sum + file.bytes, 0),
+    fileCount: files.length,
+    files: files.sort((a, b) => b.bytes - a.bytes).slice(0, LISTED_FILES_MAX),
+  };
+}
+
+/** Returns null if no file was suitable. */
+export function damageOneFile<V extends FaultyVolume>(
+  volumes: readonly V[],
+  { type, files }: DiskDamage,
+  random: Random,
+): { volume: V; file: File; description: string } | null {
+  const candidates = volumes.flatMap((volume) =>
+    volume.tree
+      .files()
+      .filter(({ links, isActive }) => links > 0 && (isActive || files !== undefined))
+      .filter(volume.matcher(files))
+      .map((file) => ({ volume, file })),
+  );
+  for (const { volume, file } of random.shuffle(candidates)) {
+    const damage = damageFile(volume.tree, file, type, random);
+    if (damage === null) continue;
+    return { volume, file, description: `${damage} of ${volume.shown(file)}` };
+  }
+  return null;
+}
+
+export function sumCounts(volumes: readonly FaultyVolume[]): IoCounts {
+  const total = noIo();
+  for (const { counts } of volumes) {
+    for (const name of Object.keys(total) as (keyof IoCounts)[]) total[name] += counts[name];
+  }
+  return total;
+}

@@ -1,0 +1,242 @@
+// The system calls of one process on the simulated disk, with the checks and errors of Linux.
+
+import { constants } from 'node:fs';
+import { constants as system } from 'node:os';
+import { Directory, File, type Inode } from '../../disk/model/inodes.ts';
+import {
+  type AttributeChange,
+  type Entry,
+  type FileCalls,
+  type FileStatus,
+  fail,
+  fromRaw,
+  isWithin,
+  OWNER,
+  type Target,
+} from './calls.ts';
+import { type Found, isSymbolicLink, type Location, type Namespace } from './namespace.ts';
+
+export interface OpenFile extends Found {
+  readonly flags: number;
+  position: number;
+}
+
+const { O_APPEND, O_CREAT, O_DIRECT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDWR, O_TRUNC, O_WRONLY } =
+  constants;
+const { S_IFDIR, S_IFLNK, S_IFMT, S_IFREG } = constants;
+const PERMISSIONS = 0o7777;
+const FILE_BYTES_MAX = 2 ** 32;
+const DIRECTORY_BYTES = 4096;
+const ENTRY_TYPES = { file: 1, directory: 2, link: 3 };
+
+export function isWritable(flags: number): boolean {
+  return (flags & (O_WRONLY | O_RDWR)) !== 0;
+}
+
+export class FileSystem implements FileCalls {
+  readonly descriptors = new Map<number, OpenFile>();
+  readonly #names: Namespace;
+
+  constructor(names: Namespace) {
+    this.#names = names;
+  }
+
+  open(path: string, flags: number, mode: number, fd: number): void {
+    const creates = (flags & O_CREAT) !== 0;
+    const isExclusive = creates && (flags & O_EXCL) !== 0;
+    const follows = !isExclusive && (flags & O_NOFOLLOW) === 0;
+    const location = creates ? this.#names.locate(path, follows) : this.#names.find(path, follows);
+    if (creates && path.endsWith('/')) fail('EISDIR');
+    const { volume, inode: existing } = location;
+    if (existing !== undefined && isExclusive) fail('EEXIST');
+    const inode = existing ?? create(location, S_IFREG | (mode & PERMISSIONS));
+    if (isSymbolicLink(inode)) fail('ELOOP');
+    if (inode instanceof Directory && (creates || isWritable(flags))) fail('EISDIR');
+    if (inode instanceof File && flags & O_DIRECTORY) fail('ENOTDIR');
+    if (existing instanceof File && flags & O_TRUNC) {
+      check(volume.admit('metadata', existing));
+      volume.tree.resize(existing, 0);
+    }
+    inode.lookups++;
+    this.descriptors.set(fd, { volume, inode, flags, position: 0 });
+  }
+
+  close(fd: number): void {
+    const { volume, inode } = this.#opened(fd);
+    this.descriptors.delete(fd);
+    if (inode instanceof File) volume.tree.close(inode);
+    inode.lookups--;
+    volume.tree.collect(inode);
+  }
+
+  read(fd: number, length: number, position: number): Uint8Array {
+    const open = this.#opened(fd);
+    const { volume, inode, flags } = open;
+    if (flags & O_WRONLY) fail('EBADF');
+    if (!(inode instanceof File)) fail('EISDIR');
+    const bytes = inode.content.read(position < 0 ? open.position : position, length);
+    if (bytes.length > 0) check(volume.admitRead(inode));
+    if (position < 0) open.position += bytes.length;
+    return bytes;
+  }
+
+  write(fd: number, bytes: Uint8Array, position: number): void {
+    const open = this.#opened(fd);
+    const { volume, inode, flags } = open;
+    if (!(inode instanceof File && isWritable(flags))) fail('EBADF');
+    if (bytes.length === 0) return;
+    const requested = position < 0 ? open.position : position;
+    const offset = flags & O_APPEND ? inode.content.size : requested;
+    if (offset + bytes.length > FILE_BYTES_MAX) fail('EFBIG');
+    check(volume.admit('data', inode));
+    volume.tree.write(inode, Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length), offset);
+    if (flags & O_DIRECT) volume.tree.writeBack(inode);
+    if (position < 0) open.position = offset + bytes.length;
+  }
+
+  truncate(fd: number, size: number): void {
+    const { volume, inode, flags } = this.#opened(fd);
+    if (!(inode instanceof File && isWritable(flags))) fail('EINVAL');
+    if (size > FILE_BYTES_MAX) fail('EFBIG');
+    check(volume.admit('metadata', inode));
+    volume.tree.resize(inode, size);
+  }
+
+  /** Only checks the descriptor. The sync itself takes time: see `NodeDisk.beginSync`. */
+  sync(fd: number): void {
+    this.#opened(fd);
+  }
+
+  stat(target: Target, follows: boolean): FileStatus {
+    const { volume, inode } = this.#find(target, follows);
+    const { id, mode, links, uid, gid, accessedNs, modifiedNs, changedNs } = inode;
+    const device = this.#names.deviceOf(volume);
+    const size = sizeOf(inode);
+    return { device, inode: id, mode, links, uid, gid, size, accessedNs, modifiedNs, changedNs };
+  }
+
+  setAttributes(target: Target, follows: boolean, { mode, ...rest }: AttributeChange): void {
+    const { volume, inode } = this.#find(target, follows);
+    Object.assign(inode, rest);
+    if (mode !== undefined) inode.mode = (inode.mode & S_IFMT) | (mode & PERMISSIONS);
+    inode.changedNs = volume.tree.medium.wallNs();
+  }
+
+  isFull(path: string): boolean {
+    return this.#names.find(path, true).volume.isFull;
+  }
+
+  list(path: string): Entry[] {
+    const { inode } = this.#names.find(path, true);
+    if (!(inode instanceof Directory)) fail('ENOTDIR');
+    return [...inode.entries]
+      .map(([name, child]): Entry => [name, typeOf(child)])
+      .sort(([a], [b]) => (a < b ? -1 : 1));
+  }
+
+  realpath(path: string): string {
+    return this.#names.find(path, true).path || '/';
+  }
+
+  readlink(path: string): string {
+    const { inode } = this.#find(path, false);
+    return isSymbolicLink(inode) ? inode.target : fail('EINVAL');
+  }
+
+  mkdir(path: string, mode: number): void {
+    const location = this.#names.locate(path, false);
+    if (location.inode !== undefined) fail('EEXIST');
+    create(location, S_IFDIR | (mode & PERMISSIONS));
+  }
+
+  symlink(path: string, target: string): void {
+    if (target === '') fail('ENOENT');
+    create(this.#vacant(path), S_IFLNK | 0o777).target = target;
+  }
+
+  link(from: string, to: string): void {
+    const { volume, inode } = this.#find(from, false);
+    const { directory, name, volume: other } = this.#vacant(to);
+    if (other !== volume) fail('EXDEV');
+    if (inode instanceof Directory) fail('EPERM');
+    check(volume.admit('metadata', inode));
+    volume.tree.setNames({ directory, name, inode });
+  }
+
+  rename(from: string, to: string): void {
+    const [source, target] = [this.#names.locate(from, false), this.#names.locate(to, false)];
+    if (source.volume !== target.volume) fail('EXDEV');
+    const { volume, inode = fail('ENOENT') } = source;
+    const isDirectory = inode instanceof Directory;
+    if (!isDirectory && (from.endsWith('/') || to.endsWith('/'))) fail('ENOTDIR');
+    if (inode === target.inode) return;
+    if (this.#names.holdsMount(source) || this.#names.holdsMount(target)) fail('EBUSY');
+    if (isWithin(target.path, source.path)) fail('EINVAL');
+    if (isWithin(source.path, target.path)) fail('ENOTEMPTY');
+    if (target.inode !== undefined) checkRemovable(target.inode, isDirectory);
+    check(volume.admit('metadata', inode));
+    volume.tree.setNames(
+      { directory: source.directory, name: source.name, inode: null },
+      { directory: target.directory, name: target.name, inode },
+    );
+  }
+
+  unlink(path: string): void {
+    this.#remove(path, false);
+  }
+
+  rmdir(path: string): void {
+    this.#remove(path, true);
+  }
+
+  #remove(path: string, isDirectory: boolean): void {
+    const location = this.#names.find(path, false);
+    const { volume, inode, directory, name } = location;
+    checkRemovable(inode, isDirectory);
+    if (this.#names.holdsMount(location)) fail('EBUSY');
+    check(volume.admit('metadata', inode));
+    volume.tree.setNames({ directory, name, inode: null });
+  }
+
+  #vacant(path: string): Location {
+    const location = this.#names.locate(path, false);
+    if (location.inode !== undefined) fail('EEXIST');
+    return path.endsWith('/') ? fail('ENOENT') : location;
+  }
+
+  #find(target: Target, follows: boolean): Found {
+    if (typeof target === 'number') return this.#opened(target);
+    return this.#names.find(target, follows || target.endsWith('/'));
+  }
+
+  #opened(fd: number): OpenFile {
+    return this.descriptors.get(fd) ?? fail('EBADF');
+  }
+}
+
+function create({ volume, directory, name }: Location, mode: number): Inode {
+  check(volume.admit('allocation', { path: `${directory.path}/${fromRaw(name)}` }));
+  const inode = volume.tree.create({ mode, ...OWNER });
+  volume.tree.setNames({ directory, name, inode });
+  return inode;
+}
+
+function checkRemovable(inode: Inode, asDirectory: boolean): void {
+  if (inode instanceof Directory !== asDirectory) fail(asDirectory ? 'ENOTDIR' : 'EISDIR');
+  if (inode instanceof Directory && inode.entries.size > 0) fail('ENOTEMPTY');
+}
+
+/** Throws the error that a fault has injected. */
+function check(errorNumber: number): void {
+  if (errorNumber !== 0) fail(errorNumber === system.errno.ENOSPC ? 'ENOSPC' : 'EIO');
+}
+
+function sizeOf(inode: Inode): number {
+  if (inode instanceof File) return inode.content.size;
+  return inode instanceof Directory ? DIRECTORY_BYTES : inode.target.length;
+}
+
+function typeOf(inode: Inode): number {
+  if (inode instanceof File) return ENTRY_TYPES.file;
+  return inode instanceof Directory ? ENTRY_TYPES.directory : ENTRY_TYPES.link;
+}

@@ -1,0 +1,48 @@
+// A sparse file in memory.
+
+import { BackingFile } from '../../disk/model/backing-file.ts';
+import { PAGE_BYTES } from '../../disk/model/content.ts';
+
+export class MemoryFile extends BackingFile {
+  /** By the offset of their first byte. */
+  readonly #pages = new Map<number, Buffer>();
+  #size = 0;
+
+  get size(): number {
+    return this.#size;
+  }
+
+  read(buffer: Buffer, offset: number): void {
+    buffer.fill(0);
+    for (let start = pageStart(offset); start < offset + buffer.length; start += PAGE_BYTES) {
+      this.#pages
+        .get(start)
+        ?.copy(buffer, Math.max(0, start - offset), Math.max(0, offset - start));
+    }
+  }
+
+  write(data: Buffer, offset: number): void {
+    for (let start = pageStart(offset); start < offset + data.length; start += PAGE_BYTES) {
+      const page = this.#pages.get(start) ?? Buffer.alloc(PAGE_BYTES);
+      this.#pages.set(start, page);
+      data.copy(page, Math.max(0, offset - start), Math.max(0, start - offset));
+    }
+    this.#size = Math.max(this.#size, offset + data.length);
+  }
+
+  resize(size: number): void {
+    if (size < this.#size) {
+      for (const start of this.#pages.keys()) if (start >= size) this.#pages.delete(start);
+      this.#pages.get(pageStart(size))?.fill(0, size % PAGE_BYTES);
+    }
+    this.#size = size;
+  }
+
+  remove(): void {
+    this.resize(0);
+  }
+}
+
+function pageStart(offset: number): number {
+  return offset - (offset % PAGE_BYTES);
+}

@@ -1,0 +1,148 @@
+// A function of the `fs` binding is written once, as a generator of system calls. It then runs
+// blocking, with a callback or with a promise.
+
+import {
+  type FileCall,
+  type FileCalls,
+  FileFailure,
+  type FileResult,
+  fromRaw,
+} from '../../../files/calls.ts';
+import type { FileCommand, FileEvent, FileSettings } from '../../file-device.ts';
+import { binding, type Internal, load } from '../internals.ts';
+import type { DevicePort, Kernel } from '../kernel.ts';
+
+/** Yields the calls that go to the simulator. */
+export type Steps<T = void> = Generator<FileCall, T, FileResult>;
+export type Operation = (...args: Internal[]) => Steps<unknown>;
+export type Path = string | Uint8Array;
+
+/** Makes one system call. */
+export type Call = <Name extends keyof FileCalls>(
+  name: Name,
+  ...args: Parameters<FileCalls[Name]>
+) => Steps<ReturnType<FileCalls[Name]>>;
+
+export class StepRunner {
+  readonly #kernel: Kernel;
+  readonly #port: DevicePort<FileSettings, FileCommand>;
+  readonly #waiting = new Map<number, (result: FileResult) => void>();
+  readonly #fs = binding('fs');
+  readonly #hooks = load('async_hooks');
+  #lastId = 0;
+
+  constructor(kernel: Kernel) {
+    this.#kernel = kernel;
+    this.#port = kernel.device('files', ({ id, result }: FileEvent) => {
+      const resume = this.#waiting.get(id);
+      this.#waiting.delete(id);
+      kernel.keepAlive(this, this.#waiting.size > 0);
+      resume?.(result);
+    });
+  }
+
+  get roots(): readonly string[] {
+    return this.#port.settings.roots;
+  }
+
+  /** Returns a function with the three calling conventions of the binding. */
+  expose(operation: Operation): (...args: Internal[]) => unknown {
+    const { FSReqCallback, kUsePromises } = this.#fs;
+    return (...args) => {
+      const steps = operation(...args);
+      const request = args.find((one) => one === kUsePromises || one instanceof FSReqCallback);
+      if (request === undefined) return this.block(steps);
+      if (request === kUsePromises) return this.promise(steps);
+      return this.#start(
+        steps,
+        (value) =>
+          value === undefined ? request.oncomplete(null) : request.oncomplete(null, value),
+        (error) => request.oncomplete(error),
+      );
+    };
+  }
+
+  block<T>(steps: Steps<T>): T {
+    let step = steps.next();
+    while (!step.done) step = steps.next(this.#port.call({ call: step.value }));
+    return step.value;
+  }
+
+  promise<T>(steps: Steps<T>): Promise<T> {
+    return new Promise((resolve, reject) => this.#start(steps, resolve, reject));
+  }
+
+  #start<T>(steps: Steps<T>, resolve: (value: T) => void, reject: (error: unknown) => void): void {
+    const advance = (result?: FileResult): void => {
+      let settle: () => void;
+      try {
+        const step = steps.next(result as FileResult);
+        if (!step.done) {
+          this.#send(step.value, advance);
+          return;
+        }
+        settle = () => resolve(step.value);
+      } catch (error) {
+        // Node.js reports invalid arguments synchronously.
+        if (result === undefined && (error instanceof TypeError || error instanceof RangeError))
+          throw error;
+        settle = () => reject(error);
+      }
+      if (result === undefined) this.#kernel.later(0, settle);
+      else settle();
+    };
+    advance();
+  }
+
+  #send(call: FileCall, resume: (result: FileResult) => void): void {
+    const id = ++this.#lastId;
+    const resource = new this.#hooks.AsyncResource('FSREQCALLBACK', { requireManualDestroy: true });
+    this.#waiting.set(id, (result) => {
+      resource.runInAsyncScope(resume, undefined, result);
+      resource.emitDestroy();
+    });
+    this.#kernel.keepAlive(this, true);
+    this.#port.send({ call, id });
+  }
+}
+
+/** Gives a failure the message and the properties of Node's error. */
+export function* reported<T>(syscall: string, steps: Steps<T>, path?: Path, dest?: Path): Steps<T> {
+  try {
+    return yield* steps;
+  } catch (error) {
+    if (!(error instanceof FileFailure)) throw error;
+    const { code } = error;
+    const errno = binding('uv')[`UV_${code}`];
+    const [, description] = load('internal/errors').uvErrmapGet(errno);
+    const paths = Object.entries({ path, dest }).flatMap(([key, one]) =>
+      one === undefined ? [] : [[key, Buffer.from(one).toString()]],
+    );
+    const shown = paths.map(([, one]) => ` '${one}'`).join(' ->');
+    const message = `${code}: ${description}, ${syscall}${shown}`;
+    throw Object.assign(new Error(message), { errno, code, syscall }, Object.fromEntries(paths));
+  }
+}
+
+/** Returns a failure instead of throwing it. */
+export function* attempt<T>(steps: Steps<T>): Steps<T | FileFailure> {
+  try {
+    return yield* steps;
+  } catch (error) {
+    if (error instanceof FileFailure) return error;
+    throw error;
+  }
+}
+
+/** An operation that needs no system call. */
+// biome-ignore lint/correctness/useYield: it has no steps.
+export function* immediately<T>(value: T): Steps<T> {
+  return value;
+}
+
+export function encodeName(
+  raw: string,
+  encoding?: BufferEncoding | 'buffer' | null,
+): string | Buffer {
+  return encoding === 'buffer' ? fromRaw(raw) : fromRaw(raw).toString(encoding || 'utf8');
+}
