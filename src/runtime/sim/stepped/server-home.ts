@@ -18,6 +18,8 @@ export interface SpawnOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Default: the home's `path`. */
   readonly cwd?: string;
+  /** Gives the process a socket to the simulator as descriptor 3. */
+  readonly hasChannel?: boolean;
 }
 
 /** Waits for the end of stdin. A dying server may still create a file during the first attempt. */
@@ -99,9 +101,10 @@ export class ServerHome {
       LD_PRELOAD: this.#library,
     };
     const cwd = options.cwd ?? this.path;
+    const stdio = new Array<'pipe'>(options.hasChannel === true ? 4 : 3).fill('pipe');
     // Detached, so that Ctrl-C reaches only Ordeal.
     const child = new ServerChild(
-      spawn(program, args, { env, cwd, detached: true, ...this.#account }),
+      spawn(program, args, { env, cwd, stdio, detached: true, ...this.#account }),
     );
     this.#children.add(child);
     void child.ended.then(() => this.#children.delete(child));

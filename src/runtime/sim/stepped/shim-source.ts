@@ -3,7 +3,7 @@
 // is part of every bundle.
 
 /** A driver may append code, which can use `REAL`, `shared` and `monotonic_ns`. */
-export const SHIM_SOURCE: string = String.raw`
+export const SHIM_SOURCE: string = `
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
