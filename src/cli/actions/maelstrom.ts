@@ -67,6 +67,7 @@ async function test(
       hint,
     });
   }
+  if (options.seeds !== null) refuseSingleRunFlags(options);
   const request = requestOfTest(options, args);
   const registry = await registryFor([request.system], null);
   let exitCode: ExitCode = exitCodes.valid;
@@ -83,6 +84,20 @@ async function test(
     exitCode = result.exitCode;
   }
   return exitCode;
+}
+
+function refuseSingleRunFlags(options: MaelstromOptions): void {
+  const flags = Object.entries({
+    '--test-count': options.testCount > 1,
+    '--log-stderr': options.logStderr,
+    '--log-net-send': options.logNetSend,
+    '--log-net-recv': options.logNetRecv,
+  }).flatMap(([flag, isGiven]) => (isGiven ? flag : []));
+  if (flags.length === 0) return;
+  throw new UsageError({
+    message: `--seeds cannot be combined with ${flags.join(', ')}`,
+    hint: 'find a failing seed with --seeds, then run it with --seed',
+  });
 }
 
 /** A store that cannot be written is reported, and changes no verdict. */

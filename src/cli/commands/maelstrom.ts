@@ -50,6 +50,10 @@ export const maelstromCommand = defineCommand({
       line: 'maelstrom test -w lin-kv --bin ./node --node-count 3 --nemesis partition,kill,pause',
       what: 'add faults that Maelstrom lacks',
     },
+    {
+      line: 'maelstrom test -w broadcast --bin ./node.mjs --runtime sim --seeds 20',
+      what: 'simulate a JavaScript program with 20 seeds',
+    },
   ],
   load: async () => (await import('../actions.ts')).maelstromAction,
 });

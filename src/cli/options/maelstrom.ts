@@ -34,6 +34,7 @@ function concurrency(text: string): Parsed<Concurrency> {
 }
 
 const { availability, seed, json, out, messages, consistency } = runOptions;
+const runtimeChoices = ['process', 'sim'] as const;
 const workloadChoices = Object.keys(workloadsByName) as (keyof typeof workloadsByName)[];
 
 export const maelstromOptions = {
@@ -53,6 +54,15 @@ export const maelstromOptions = {
     summary: 'executable that each node runs',
     parse: anyText,
     initial: null,
+  }),
+  runtime: valueRow<(typeof runtimeChoices)[number]>({
+    group: 'Cluster',
+    placeholder: 'name',
+    summary: 'process, or sim (deterministic simulation of a JavaScript program)',
+    parse: oneOf(runtimeChoices),
+    initial: 'process',
+    shown: 'process',
+    choices: () => runtimeChoices,
   }),
   nodeCount: valueRow<number | null>({
     group: 'Cluster',
@@ -161,6 +171,10 @@ export const maelstromOptions = {
     shown: '8080',
   }),
   seed: seed,
+  seeds: runOptions.seeds,
+  jobs: runOptions.jobs,
+  bail: runOptions.bail,
+  world: { ...runOptions.world, shown: 'calm' },
   messages: messages,
   out: out,
   json: json,

@@ -25,7 +25,7 @@ export function requestOfTest(options: MaelstromOptions, args: readonly string[]
   const isLinKv = workload === 'lin-kv';
   return {
     system: 'maelstrom',
-    runtime: 'process',
+    runtime: options.runtime,
     binary: pathOf(bin),
     nodes,
     nodeNames: options.nodes ?? undefined,
@@ -51,6 +51,11 @@ export function requestOfTest(options: MaelstromOptions, args: readonly string[]
     operationsPerKeyMax: isLinKv ? undefined : options.maxWritesPerKey,
     txnLengthMax: options.maxTxnLength ?? undefined,
     seed: options.seed ?? undefined,
+    seeds: options.seeds ?? undefined,
+    jobs: options.jobs,
+    bail: options.bail,
+    // Maelstrom's network neither loses nor duplicates messages unless a fault is injected.
+    world: options.world ?? (options.runtime === 'sim' ? 'calm' : undefined),
     messages: options.messages,
     out: options.out,
   };

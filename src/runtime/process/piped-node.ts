@@ -15,8 +15,6 @@ export class PipedNode {
   child: Child | null = null;
   /** The harness's own connection, which no fault disturbs; null before the first start. */
   control: ProcessConnection | null = null;
-  /** Lines that were no messages, so far. */
-  strayLines = 0;
 
   constructor(id: NodeId, log: NodeLog) {
     this.id = id;

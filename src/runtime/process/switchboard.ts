@@ -2,7 +2,6 @@
 // each line that a node writes, and traces each message.
 
 import type { Clock } from '../../base/clock.ts';
-import { isMessage } from '../../node/transport.ts';
 import type { Message, NodeId } from '../../node/types.ts';
 import type { Misspoken } from '../abilities/messages.ts';
 import { ClientLinks } from '../client-links.ts';
@@ -11,14 +10,12 @@ import type { NodeEvents } from '../node-events.ts';
 import { type MessageIds, PendingRequests } from '../pending-requests.ts';
 import type { Child } from './child.ts';
 import { ProcessConnection } from './connection.ts';
+import { LineChecker } from './line-checker.ts';
 import { HARNESS } from './message-counter.ts';
 import type { NodeHost } from './node-host.ts';
 import type { PipedNode } from './piped-node.ts';
 import { NOBODY_THERE, type Router } from './router.ts';
 import { StartHold } from './start-hold.ts';
-
-/** So many lines of a node that are no messages are kept. */
-const STRAY_LINES_MAX = 1_000;
 
 export interface SwitchboardParts {
   readonly nodes: ReadonlyMap<NodeId, PipedNode>;
@@ -35,16 +32,16 @@ export interface SwitchboardParts {
 export class Switchboard {
   readonly #parts: SwitchboardParts;
   readonly #messageIds: MessageIds = { next: 1 };
-  /** By node: the first thing that it said against the protocol. */
-  readonly #misspoken = new Map<NodeId, Misspoken>();
+  readonly #lines: LineChecker;
   readonly #startHolds = new Map<NodeId, StartHold>();
 
   constructor(parts: SwitchboardParts) {
     this.#parts = parts;
+    this.#lines = new LineChecker(parts.host);
   }
 
   get misspoken(): readonly Misspoken[] {
-    return [...this.#misspoken.values()];
+    return this.#lines.violations;
   }
 
   /** Opens a client's connection to a node, and closes its previous one. */
@@ -101,17 +98,8 @@ export class Switchboard {
   /** Handles one line of a node's stdout. */
   receive(node: PipedNode, line: string): void {
     const { router, host, events } = this.#parts;
-    const message = messageIn(line);
-    // What is harmless must not hide what is not.
-    if (this.#misspoken.get(node.id)?.isHarmless !== false) {
-      const problem = host.problemWith(node.id, line, message);
-      if (problem !== null) this.#misspoken.set(node.id, problem);
-    }
-    if (message === null || !host.maySend(node.id, message.src)) {
-      // One that floods its stdout must not fill the disk too.
-      if (node.strayLines++ < STRAY_LINES_MAX) node.log.note('not-a-message', line.slice(0, 1000));
-      return;
-    }
+    const message = this.#lines.check(node.id, line, node.log);
+    if (message === null) return;
     this.#startHolds.get(node.id)?.release();
     if (events.isWatched) events.happened(node.id, 'sends', message.body.type);
     const traced = this.#traceOf(message);
@@ -124,17 +112,5 @@ export class Switchboard {
     if (trace === null || src === HARNESS || dest === HARNESS) return undefined;
     if (clients !== null && ClientLinks.isClient(dest)) return undefined;
     return trace.sent({ src, dest, ...rest });
-  }
-}
-
-/** Null where a line is none. */
-function messageIn(line: string): Message | null {
-  // To find that out by trying takes long, and a node may write nothing else.
-  if (!/^\s*\{/.test(line)) return null;
-  try {
-    const parsed: unknown = JSON.parse(line);
-    return isMessage(parsed) ? parsed : null;
-  } catch {
-    return null;
   }
 }

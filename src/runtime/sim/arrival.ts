@@ -2,7 +2,7 @@
 
 import type { Message } from '../../node/types.ts';
 import type { SimEvent } from './event-queue.ts';
-import type { SimLife } from './sim-life.ts';
+import type { Life } from './life.ts';
 import type { SimNode } from './sim-node.ts';
 import { reportMessage, type World } from './world.ts';
 
@@ -27,7 +27,7 @@ export class Arrival implements SimEvent {
    * The only life that may get it, where it came over a connection: a new life knows nothing of old
    * connections.
    */
-  readonly #life: SimLife | null;
+  readonly #life: Life | null;
 
   constructor(
     world: World,
@@ -35,7 +35,7 @@ export class Arrival implements SimEvent {
     message: Message,
     target: SimNode,
     link: Way | null,
-    life: SimLife | null,
+    life: Life | null,
   ) {
     this.#world = world;
     this.#id = id;

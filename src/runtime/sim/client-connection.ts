@@ -9,8 +9,8 @@ import type { Connection, Reply } from '../abilities/messages.ts';
 import { Arrival } from './arrival.ts';
 import { copyJson } from './copy-json.ts';
 import { drawLatencyNs } from './latency.ts';
+import type { Life } from './life.ts';
 import { scheduleForHarness } from './scheduler.ts';
-import type { SimLife } from './sim-life.ts';
 import type { SimNode } from './sim-node.ts';
 import { fateOf, reportMessage, type World } from './world.ts';
 
@@ -72,7 +72,8 @@ export class ClientPort {
   #accept(id: number, message: Message): void {
     const messageId = message.body.in_reply_to;
     const pending = this.pending.find((each) => each.messageId === messageId);
-    if (pending === undefined || pending.connection.node !== message.src) {
+    const isExpected = this.world.forwardsRequests || pending?.connection.node === message.src;
+    if (pending === undefined || !isExpected) {
       reportMessage(this.world, 'lost', id, message, 'unknown destination');
       return;
     }
@@ -115,12 +116,12 @@ export class SimConnection implements Connection {
   readonly node: NodeId;
   readonly #port: ClientPort;
   readonly #target: SimNode;
-  readonly #life: SimLife;
+  readonly #life: Life;
   readonly #clock: Clock;
   readonly #onDown = (reason: string): void => this.#lose(reason);
   #lost: string | null = null;
 
-  constructor(port: ClientPort, target: SimNode, life: SimLife, clock: Clock) {
+  constructor(port: ClientPort, target: SimNode, life: Life, clock: Clock) {
     this.node = target.id;
     this.#port = port;
     this.#target = target;

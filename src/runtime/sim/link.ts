@@ -156,11 +156,12 @@ export class SimLink {
     return sinceLast < RECONNECT_MS * 1e6 || takesNs >= everyMs * 1e6 - sinceLast;
   }
 
-  send(message: Message): void {
+  /** `addedNs` is added to the profile's latency. */
+  send(message: Message, addedNs = 0): void {
     const id = this.#world.messages++;
     reportMessage(this.#world, 'sent', id, message);
     const { network } = this.#world.profile;
-    const latencyNs = drawLatencyNs(network.latency, this.#weather);
+    const latencyNs = drawLatencyNs(network.latency, this.#weather) + addedNs;
     const lost = network.lossPpm > 0 && this.#weather.chance(network.lossPpm, MILLION);
     const twice = network.duplicatePpm > 0 && this.#weather.chance(network.duplicatePpm, MILLION);
     const behind = this.#lastArrival;
@@ -171,7 +172,7 @@ export class SimLink {
     if (fate === 'lost') this.#lose(id, message, 'loss');
     else if (fate === 'delivered') {
       const direct = new Arrival(this.#world, id, message, this.#target, null, null);
-      this.#world.scheduler.after(meanLatencyNs(network.latency), direct);
+      this.#world.scheduler.after(meanLatencyNs(network.latency) + addedNs, direct);
     } else if (this.#faultDrops())
       this.#lose(id, message, this.#fault?.cut === true ? 'cut' : 'loss');
     else if (this.#meetsReset(delayNs)) {

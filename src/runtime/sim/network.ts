@@ -46,13 +46,13 @@ export class SimNetwork {
   }
 
   /** What carries the messages that a node sends, once the links are laid. */
-  routeFrom(node: NodeId): (message: Message) => void {
+  routeFrom(node: NodeId): (message: Message, latencyNs?: number) => void {
     const links = this.#links.get(node);
     assert(links !== undefined, `${node} is a node of this cluster`);
-    return (message) => {
+    return (message, latencyNs) => {
       const link = links.get(message.dest);
       if (link === undefined) this.#toClient(message);
-      else link.send(message);
+      else link.send(message, latencyNs);
     };
   }
 

@@ -6,7 +6,7 @@ import type { Clock } from '../../base/clock.ts';
 import { assert, messageOf, NodeError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { createRandom } from '../../base/random.ts';
-import type { CreateProgram, NodeId } from '../../node/types.ts';
+import type { NodeId } from '../../node/types.ts';
 import type { Clocks } from '../abilities/clocks.ts';
 import type { Launches } from '../abilities/launches.ts';
 import type { Links } from '../abilities/links.ts';
@@ -29,6 +29,7 @@ import { holdHostGuard } from './host-guard.ts';
 import { SimNetwork } from './network.ts';
 import { DEFAULT_SIM_PROFILE } from './profile.ts';
 import { createVirtualClock, Scheduler, scheduleForHarness } from './scheduler.ts';
+import type { CreateLife } from './sim-life.ts';
 import { SimLogs } from './sim-log.ts';
 import { SimNode } from './sim-node.ts';
 import type { SimOptions } from './sim-options.ts';
@@ -69,14 +70,14 @@ export class SimCluster implements Cluster {
   readonly messages: Messages;
   readonly observation: Observation;
   readonly #spec: ClusterSpec;
-  readonly #world: World;
+  protected readonly world: World;
   readonly #nodes: ReadonlyMap<NodeId, SimNode>;
   readonly #logs: SimLogs | null;
   readonly #exitCallbacks: ((exit: NodeExit) => void)[] = [];
   readonly #failureCallbacks: ((error: Error) => void)[] = [];
   #releaseGuard: (() => void) | null = null;
 
-  constructor(spec: ClusterSpec, create: CreateProgram, options: SimOptions) {
+  constructor(spec: ClusterSpec, createLife: CreateLife, options: SimOptions) {
     const profile = options.profile ?? DEFAULT_SIM_PROFILE;
     const random = (options.random ?? createRandom(spec.seed)).fork('sim');
     const scheduler = new Scheduler((error) => this.#fail(error));
@@ -86,8 +87,8 @@ export class SimCluster implements Cluster {
     this.clock = createVirtualClock(scheduler);
     this.facts = { node: process.version, profile: profile as unknown as JsonObject };
     this.#logs = options.keepLogs === true ? new SimLogs() : null;
-    this.#world = createWorld(scheduler, spec, options, this.#logs);
-    const network = new SimNetwork(this.#world, random.fork('network'));
+    this.world = createWorld(scheduler, spec, options, this.#logs);
+    const network = new SimNetwork(this.world, random.fork('network'));
     const disturbed = spec.needs?.includes('disturb-clients') === true;
     const clients = disturbed ? new ClientLinks(this.clock, random.fork('clients')) : null;
     const { replicas, minority } = damageLimit(spec);
@@ -99,9 +100,9 @@ export class SimCluster implements Cluster {
     this.launches = launches.ability;
     const parts = {
       launches,
-      world: this.#world,
+      world: this.world,
       spec,
-      create,
+      createLife,
       random,
       atlas,
       routeFrom: (node: NodeId) => network.routeFrom(node),
@@ -111,20 +112,20 @@ export class SimCluster implements Cluster {
     this.#nodes = new Map(nodes.map((node) => [node.id, node]));
     network.attach(nodes);
 
-    const nodeOf = (id: NodeId): SimNode => this.#node(id);
+    const nodeOf = (id: NodeId): SimNode => this.node(id);
     const wiring = { nodeOf, scheduler, network, clients };
     this.processes = createSimProcesses(nodeOf);
     this.links = createSimLinks(wiring);
     this.clocks = createSimClocks(nodeOf, scheduler);
     this.disks = createSimDisks(nodeOf, spareDisks);
     this.messages = createSimMessages(wiring, this.clock);
-    this.observation = createSimObservation(nodeOf, this.#world.events);
+    this.observation = createSimObservation(nodeOf, this.world.events);
   }
 
   /** Boots the initial nodes; resolves once their programs have started. */
   async start(): Promise<void> {
     this.#releaseGuard = holdHostGuard();
-    const { scheduler } = this.#world;
+    const { scheduler } = this.world;
     scheduler.run();
     let cancelTimeout = (): void => undefined;
     const timeout = new Promise<never>((_, reject) => {
@@ -139,7 +140,7 @@ export class SimCluster implements Cluster {
   }
 
   get statistics(): SimStatistics {
-    const { scheduler, messages } = this.#world;
+    const { scheduler, messages } = this.world;
     return {
       virtualNs: scheduler.now,
       events: scheduler.events,
@@ -154,15 +155,15 @@ export class SimCluster implements Cluster {
     return this.#logs?.text(node) ?? '';
   }
 
-  #node(id: NodeId): SimNode {
-    this.#world.scheduler.noteCall();
+  protected node(id: NodeId): SimNode {
+    this.world.scheduler.noteCall();
     const node = this.#nodes.get(id);
     assert(node !== undefined, `${id} is a node of this cluster`);
     return node;
   }
 
   async nodeState(id: NodeId): Promise<NodeState> {
-    return this.#node(id).state();
+    return this.node(id).state();
   }
 
   onNodeExit(callback: (exit: NodeExit) => void): void {
@@ -174,7 +175,7 @@ export class SimCluster implements Cluster {
   }
 
   #exited(exit: NodeExit): void {
-    scheduleForHarness(this.#world.scheduler, 0, () => {
+    scheduleForHarness(this.world.scheduler, 0, () => {
       for (const callback of this.#exitCallbacks) callback(exit);
     });
   }
@@ -186,7 +187,7 @@ export class SimCluster implements Cluster {
   async stop(): Promise<readonly string[]> {
     if (this.#releaseGuard === null) return [];
     for (const node of this.#nodes.values()) node.kill('the simulation is over');
-    this.#world.scheduler.stop();
+    this.world.scheduler.stop();
     this.#releaseGuard();
     this.#releaseGuard = null;
     // A run that keeps nothing has no folder.
@@ -200,7 +201,7 @@ export class SimCluster implements Cluster {
   }
 }
 
-function createWorld(
+export function createWorld(
   scheduler: Scheduler,
   { onMessage, inspect, implementation }: ClusterSpec,
   { profile = DEFAULT_SIM_PROFILE, observeNodes, fates = [], measures = true }: SimOptions,
@@ -216,6 +217,7 @@ function createWorld(
     writeLog:
       logs === null ? null : (node, event, fields) => logs.add(scheduler.now, node, event, fields),
     measures,
+    forwardsRequests: implementation.kind === 'speaker',
     events: new NodeEvents(
       (callback) => scheduleForHarness(scheduler, 0, callback),
       observeNodes === undefined

@@ -22,6 +22,7 @@ import { copyJson } from './copy-json.ts';
 import { HostAccessError } from './errors.ts';
 import type { EventQueue, SimEvent } from './event-queue.ts';
 import { asHarness, enterHarness, enterNode, type GuardedNode, runningNode } from './host-guard.ts';
+import type { Life } from './life.ts';
 import { durationNs, scheduleForHarness } from './scheduler.ts';
 import type { World } from './world.ts';
 
@@ -36,13 +37,16 @@ export interface LifeParts {
   wall(): number;
   /** The node's disk, for this life. */
   storage(life: SimLife): NodeEnv['storage'];
-  send(message: Message): void;
+  /** `latencyNs` is added to the latency of a link between nodes. */
+  send(message: Message, latencyNs?: number): void;
   readonly disk: InspectedNode['disk'];
   /** The program failed; the node crashes. */
-  failed(life: SimLife, cause: unknown): void;
+  failed(life: Life, cause: unknown): void;
 }
 
-export class SimLife implements GuardedNode {
+export type CreateLife = (id: NodeId, number: number, parts: LifeParts) => Life;
+
+export class SimLife implements GuardedNode, Life {
   readonly id: NodeId;
   /** `n1#2`: the second life of n1. */
   readonly name: string;
@@ -50,6 +54,7 @@ export class SimLife implements GuardedNode {
   ended = false;
   paused = false;
   readonly #parts: LifeParts;
+  readonly #create: CreateProgram;
   readonly #number: number;
   readonly #bornNs: number;
   readonly metrics = new MetricRegistry();
@@ -64,8 +69,9 @@ export class SimLife implements GuardedNode {
   /** What would have happened while the node was paused. */
   #held: SimEvent[] = [];
 
-  constructor(id: NodeId, number: number, parts: LifeParts) {
+  constructor(id: NodeId, number: number, parts: LifeParts, create: CreateProgram) {
     this.id = id;
+    this.#create = create;
     this.name = `${id}#${number}`;
     this.#number = number;
     this.#parts = parts;
@@ -77,9 +83,9 @@ export class SimLife implements GuardedNode {
   /**
    * Makes and starts the program; `started` is called once its `start()` is done, unless it fails.
    */
-  start(create: CreateProgram, started: () => void): void {
+  start(started: () => void): void {
     this.call(() => {
-      const program = create(this.#createEnv());
+      const program = this.#create(this.#createEnv());
       this.#program = program;
       const starting = program.start();
       if (starting === undefined) this.#begin(started);
@@ -113,6 +119,10 @@ export class SimLife implements GuardedNode {
     if (!this.paused) return false;
     this.#held.push(event);
     return true;
+  }
+
+  pause(): void {
+    this.paused = true;
   }
 
   /** Everything that was held happens now, in its order. */

@@ -3,16 +3,17 @@
 
 import { NodeError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
-import type { CreateProgram, Message, NodeId } from '../../node/types.ts';
+import type { NodeId } from '../../node/types.ts';
 import type { PowerFate, UnsyncedFate } from '../faults.ts';
 import { initialNodes, type LaunchTable } from '../launch-table.ts';
 import type { ClusterSpec, NodeExit, NodeState } from '../types.ts';
 import type { DamageAtlas } from './atlas.ts';
 import { SimDisk } from './disk.ts';
 import { drawLatencyNs } from './latency.ts';
+import type { Life } from './life.ts';
 import { WallClock } from './node-clock.ts';
 import { scheduleForHarness } from './scheduler.ts';
-import { describeFailure, SimLife } from './sim-life.ts';
+import { type CreateLife, describeFailure, type LifeParts } from './sim-life.ts';
 import { createSimStorage } from './sim-storage.ts';
 import type { World } from './world.ts';
 
@@ -20,13 +21,13 @@ import type { World } from './world.ts';
 export interface NodeParts {
   readonly world: World;
   readonly spec: ClusterSpec;
-  readonly create: CreateProgram;
+  readonly createLife: CreateLife;
   readonly atlas: DamageAtlas;
   readonly launches: LaunchTable;
   /** The node's own streams are forked from this. */
   readonly random: Random;
   /** What carries the messages that a node sends. */
-  routeFrom(node: NodeId): (message: Message) => void;
+  routeFrom(node: NodeId): LifeParts['send'];
   /** The node stopped though nobody asked it to. */
   exited(exit: NodeExit): void;
 }
@@ -50,7 +51,7 @@ export class SimNode {
    */
   readonly refusal: NodeError;
   /** Null while it is down. */
-  life: SimLife | null = null;
+  life: Life | null = null;
   /** Called when a life ends, with the reason; then they are forgotten. */
   readonly onDown = new Set<(reason: string) => void>();
   readonly #parts: NodeParts;
@@ -83,11 +84,11 @@ export class SimNode {
   }
 
   #live(): void {
-    const { world, spec, create, random, launches } = this.#parts;
+    const { world, spec, createLife, random, launches } = this.#parts;
     const launch = launches.next(this.id);
     launches.started(this.id, launch);
     const number = ++this.#lives;
-    const life: SimLife = new SimLife(this.id, number, {
+    const life = createLife(this.id, number, {
       world,
       launch,
       peers: initialNodes(spec).filter((node) => node !== this.id),
@@ -106,7 +107,7 @@ export class SimNode {
     this.life = life;
     world.events.happened(this.id, 'boots', '');
     world.writeLog?.(this.id, 'boot', { life: life.name });
-    life.start(create, () => {
+    life.start(() => {
       // In an event of its own: whoever waits for it is harness code.
       scheduleForHarness(world.scheduler, 0, () => {
         if (life.ended) return;
@@ -134,7 +135,8 @@ export class SimNode {
     const listeners = [...this.onDown];
     this.onDown.clear();
     for (const listener of listeners) listener(reason);
-    const hint = 'a node program must start without throwing, using only its NodeEnv';
+    const hint =
+      life?.startHint ?? 'a node program must start without throwing, using only its NodeEnv';
     boot?.reject(new NodeError({ message: `${this.id} did not start: ${reason}`, hint }));
   }
 
@@ -148,7 +150,7 @@ export class SimNode {
 
   pause(): void {
     if (this.life === null) return;
-    this.life.paused = true;
+    this.life.pause();
     this.#parts.world.events.happened(this.id, 'pauses', '');
   }
 
@@ -161,7 +163,7 @@ export class SimNode {
     return { status: this.life.paused ? 'paused' : 'running', life: this.life.name };
   }
 
-  #fail(life: SimLife, cause: unknown): void {
+  #fail(life: Life, cause: unknown): void {
     if (life !== this.life) return;
     const { reason, stack } = describeFailure(cause);
     this.#parts.world.writeLog?.(this.id, 'crash', { error: reason, stack });
@@ -170,7 +172,7 @@ export class SimNode {
     this.#parts.exited({ node: this.id, reason, ...(isDamaged && { isDamaged }) });
   }
 
-  #crashAtSync(life: SimLife, fate: UnsyncedFate): void {
+  #crashAtSync(life: Life, fate: UnsyncedFate): void {
     if (life !== this.life) return;
     const asked = this.#askedToCrash;
     this.kill(`${this.id} crashed during a sync`, fate);

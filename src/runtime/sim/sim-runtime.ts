@@ -13,6 +13,7 @@ import type {
 } from '../types.ts';
 import type { SimServerCluster } from './os/server-cluster.ts';
 import { SimCluster } from './sim-cluster.ts';
+import { SimLife } from './sim-life.ts';
 import type { SimOptions } from './sim-options.ts';
 
 export interface SimRuntime extends Runtime {
@@ -61,15 +62,18 @@ const ABILITIES_BY_KIND: Record<NodeKind['kind'], readonly (Ability | ExtraAbili
 export function createSimRuntime(options: SimOptions = {}): SimRuntime {
   return {
     name: 'sim',
-    async capabilities({ kind }) {
+    async capabilities(nodes) {
+      // Refuses a program in another language before a run is created.
+      if (nodes.kind === 'speaker') (await import('./speaker/command.ts')).nodeWordsOf(nodes);
       return Object.fromEntries(
-        ABILITIES_BY_KIND[kind].map((ability) => [ability, SIMULATED]),
+        ABILITIES_BY_KIND[nodes.kind].map((ability) => [ability, SIMULATED]),
       ) as unknown as Capabilities;
     },
     async start(spec, signal) {
+      const { implementation } = spec;
       const cluster =
-        spec.implementation.kind === 'program'
-          ? new SimCluster(spec, spec.implementation.create, options)
+        implementation.kind === 'program'
+          ? new SimCluster(spec, (...life) => new SimLife(...life, implementation.create), options)
           : await openUnmodified(spec, options);
       const interrupted = untilAborted(
         signal,

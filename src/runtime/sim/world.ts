@@ -22,6 +22,8 @@ export interface World {
     | null;
   /** Whether hosts time answers and syncs. */
   readonly measures: boolean;
+  /** Whether a node may pass a client's request on to another node, which then replies. */
+  readonly forwardsRequests?: boolean;
   readonly events: NodeEvents;
   /** By number of the message. */
   readonly fates: ReadonlyMap<number, MessageFate>;

@@ -7,6 +7,6 @@ import type { NodeOf } from '../sim-node.ts';
 export function createSimObservation(nodeOf: NodeOf, events: NodeEvents): Observation {
   return {
     next: (event, signal) => events.next(event, signal),
-    metrics: async (id) => nodeOf(id).life?.metrics.values() ?? null,
+    metrics: async (id) => nodeOf(id).life?.metrics?.values() ?? null,
   };
 }
