@@ -122,6 +122,15 @@ describe('faults on simulated TCP', () => {
     },
   );
 
+  it('does not mistake a retransmission for a client that is still sending', () => {
+    const { connect, advance, inject, network } = simulatedTcp();
+    const [caller] = connect(network.clientStack(), network.endpoint('c1', 'n2', 80).host);
+    inject({ from: 'c1', cut: true });
+    caller.write('request');
+    advance(5_000);
+    expect(network.lastSent.get('c1')).toBe(50e6);
+  });
+
   it('resets one client repeatedly, and spares other clients and hooks', () => {
     const { connect, advance, inject, network } = simulatedTcp();
     const open = (name: string) =>

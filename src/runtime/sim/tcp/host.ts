@@ -30,6 +30,8 @@ export class Host {
   readonly sockets = new Map<HostSocket, TcpStack>();
   /** The other hosts from which connections were accepted, once for each port. */
   readonly callers = new Map<string, UsedLink>();
+  /** When a process last wrote, by the sending end of the link. Retransmissions do not count. */
+  readonly lastWrites = new Map<string, number>();
   /** A host without power does not even answer with RST. */
   isPowered = true;
   #portsIssued = 0;

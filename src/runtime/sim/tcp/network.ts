@@ -44,6 +44,11 @@ export class TcpNetwork {
     this.links = this.#table;
   }
 
+  /** See `Servers.lastSent`. */
+  get lastSent(): ReadonlyMap<string, number> {
+    return this.#clients.lastWrites;
+  }
+
   /** Returns the host's address. Its id is also a host name. */
   addHost(id: NodeId): string {
     const host = this.#hosts.get(id) ?? new Host(id, addressIn(SUBNETS.hosts, this.#hosts.size));

@@ -99,6 +99,7 @@ export class SimSocket implements HostSocket {
   }
 
   write(bytes: Uint8Array): boolean {
+    this.#host.lastWrites.set(this.#link.from, this.#world.scheduler.now);
     if (this.#isOver || this.#fin !== 'none' || this.#pair.isSevered) return true;
     const send = (): void => {
       if (!this.#isOver) this.#sender.write(bytes);
