@@ -22,6 +22,7 @@ export const ordealNames: Names = {
     'image',
     'info',
     'maelstrom',
+    'nodeProgram',
     'ok',
     'processClient',
     'processClientSchema',
