@@ -51,6 +51,6 @@ export function createSimPressure(machineOf: MachineOf, clock: Clock): Pressure 
       if (wasUp)
         limitsOf(id).exhaustions.push({ usedBytes: null, limitBytes: null, isKilled: true });
     },
-    exhaustions: (id) => limitsOf(id).exhaustions,
+    exhaustions: (id) => [...limitsOf(id).exhaustions],
   };
 }
