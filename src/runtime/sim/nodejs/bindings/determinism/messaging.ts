@@ -6,9 +6,8 @@ import type { Kernel } from '../kernel.ts';
 import { afterLoad, hasBuiltin, wrap } from './patching.ts';
 
 export function installMessaging(kernel: Kernel): void {
-  const Receiver = defineReceiver(kernel);
   const classes = {
-    ...defineMessageChannel(kernel, Receiver),
+    ...defineMessageChannel(kernel),
     BroadcastChannel: defineBroadcastChannel(kernel),
   };
   replace(globalThis, classes);
@@ -37,17 +36,36 @@ export function installMessaging(kernel: Kernel): void {
 }
 
 const inbox = Symbol('inbox');
-const deliver = Symbol('deliver');
-const isClosed = Symbol('isClosed');
 
-/** The receiving side of a port. Messages are queued until it has a listener. */
-function defineReceiver(kernel: Kernel): Internal {
+/** A port queues its messages until it has a listener. */
+function defineMessageChannel(kernel: Kernel): object {
   const events = load('internal/event_target');
-  class Receiver extends events.NodeEventTarget {
+  class MessagePort extends events.NodeEventTarget {
     readonly [inbox]: { message: unknown }[] = [];
-    [isClosed] = false;
+    #isClosed = false;
     #isStarted = false;
     #hasRef = false;
+    readonly #peer: () => MessagePort;
+
+    constructor(peer: () => MessagePort) {
+      super();
+      this.#peer = peer;
+    }
+
+    postMessage(message: unknown, transfer?: Internal): void {
+      const options = Array.isArray(transfer) ? { transfer } : transfer;
+      this.#peer().#deliver(structuredClone(message, options));
+    }
+
+    close(callback?: () => void): void {
+      if (typeof callback === 'function') this.once('close', callback);
+      if (this.#isClosed) return;
+      this[inbox].length = 0;
+      for (const port of [this, this.#peer()] as MessagePort[]) {
+        port.#isClosed = true;
+        kernel.later(0, () => port.unref().emit('close'));
+      }
+    }
 
     start(): void {
       this.#isStarted = true;
@@ -55,7 +73,7 @@ function defineReceiver(kernel: Kernel): Internal {
     }
 
     ref(): this {
-      this.#hasRef = !this[isClosed];
+      this.#hasRef = !this.#isClosed;
       kernel.keepAlive(this, this.#hasRef);
       return this;
     }
@@ -70,8 +88,8 @@ function defineReceiver(kernel: Kernel): Internal {
       return this.#hasRef;
     }
 
-    [deliver](message: unknown): void {
-      if (this[isClosed]) return;
+    #deliver(message: unknown): void {
+      if (this.#isClosed) return;
       this[inbox].push({ message });
       if (this.#isStarted) this.#emitLater();
     }
@@ -96,35 +114,8 @@ function defineReceiver(kernel: Kernel): Internal {
       return type === 'message' ? new MessageEvent(type, { data }) : new Event(type);
     }
   }
-  events.defineEventHandler(Receiver.prototype, 'message');
-  events.defineEventHandler(Receiver.prototype, 'messageerror');
-  return Receiver;
-}
-
-function defineMessageChannel(kernel: Kernel, Receiver: Internal): object {
-  class MessagePort extends Receiver {
-    readonly #peer: () => MessagePort;
-
-    constructor(peer: () => MessagePort) {
-      super();
-      this.#peer = peer;
-    }
-
-    postMessage(message: unknown, transfer?: Internal): void {
-      const options = Array.isArray(transfer) ? { transfer } : transfer;
-      this.#peer()[deliver](structuredClone(message, options));
-    }
-
-    close(callback?: () => void): void {
-      if (typeof callback === 'function') this.once('close', callback);
-      if (this[isClosed]) return;
-      this[inbox].length = 0;
-      for (const port of [this, this.#peer()] as MessagePort[]) {
-        port[isClosed] = true;
-        kernel.later(0, () => port.unref().emit('close'));
-      }
-    }
-  }
+  events.defineEventHandler(MessagePort.prototype, 'message');
+  events.defineEventHandler(MessagePort.prototype, 'messageerror');
   class MessageChannel {
     readonly port1: MessagePort = new MessagePort(() => this.port2);
     readonly port2: MessagePort = new MessagePort(() => this.port1);
