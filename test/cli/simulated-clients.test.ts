@@ -1,0 +1,190 @@
+// Clients and hooks in the simulator, the replay of failures, and `replay --inspect`.
+
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { WebSocket } from 'ws';
+import { nodeProgram, run } from '../../src/library/ordeal.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyTest } from '../support/tiers.ts';
+import { ordeal, startOrdeal } from './support/ordeal.ts';
+
+const SHORT = [
+  '--runtime',
+  'sim',
+  '--seed',
+  '1',
+  '--time-limit',
+  '2s',
+  '--rate',
+  '10',
+  '--keys',
+  '1',
+  '--concurrency',
+  '2',
+];
+const ENV = { SET_GREETING: 'hello' };
+
+function project() {
+  const folder = temporaryFolder('simulated-set');
+  cpSync(new URL('./simulated-set', import.meta.url), folder, { recursive: true });
+  writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
+  const [config, out] = [join(folder, 'ordeal.config.ts'), join(folder, 'out')];
+  const flags = ['--config', config, '--out', out];
+  return {
+    folder,
+    config,
+    out,
+    flags,
+    run: (system: string, nemesis = 'none', ...more: string[]) =>
+      ordeal(['run', system, ...SHORT, '--nemesis', nemesis, ...more, ...flags], ENV),
+    replay: (...more: string[]) => ordeal(['replay', 'latest', ...more, ...flags], ENV),
+    stored: (name: string) => readFileSync(join(out, 'latest', name), 'utf8'),
+  };
+}
+
+describe('a simulated server with a client and hooks', () => {
+  it('runs all hooks, repeats its failure, and reports changed software in a replay', async () => {
+    const { folder, out, run, replay, stored } = project();
+    writeFileSync(join(folder, 'phantom'), '777777');
+    const first = await run('hooked', 'flag', '--nemesis-interval', '500ms');
+    expect(first.exitCode, first.stderr).toBe(1);
+    expect(first.stderr).toContain('replaying the failure');
+    const results = JSON.parse(stored('results.json'));
+    // The replay stores no metrics and clocks, and must have the same history all the same.
+    expect(results.doubts).toEqual([]);
+    expect(results.operations.ok).toBeGreaterThan(10);
+    expect(results.faults[0].evidence.effective).toBe(true);
+    expect(results.nodes.n1.details).toEqual({
+      flags: ['hello'],
+      host: expect.stringMatching(/^10\./),
+    });
+    expect(stored('metrics.jsonl')).toContain('flags');
+    expect(stored('test.json')).not.toContain('hello');
+
+    const unknown = await replay('--inspect', 'database');
+    expect(unknown.exitCode).toBe(254);
+    expect(unknown.stderr).toContain('valid values: n1, clients');
+
+    const test = JSON.parse(stored('test.json'));
+    test.facts.node = 'v18.0.0';
+    writeFileSync(join(out, 'latest/test.json'), JSON.stringify(test));
+    appendFileSync(join(folder, 'server.mjs'), 'phantoms.length = 0;\n');
+    const fixed = await replay();
+    expect(fixed.exitCode).toBe(2);
+    expect(fixed.stdout).toContain('the Node.js version changed from v18.0.0');
+    expect(fixed.stdout).toMatch(/the hash of the program of n1 changed from \w{12} to \w{12}/);
+  });
+
+  it('refuses a client program by name', async () => {
+    const { exitCode, stderr } = await project().run('external');
+    expect(exitCode).toBe(254);
+    expect(stderr).toContain('its client is the external program python3');
+  });
+
+  nightlyTest('refuses a definition that is not in a file', async () => {
+    const { folder, out } = project();
+    const node = () => ({ run: nodeProgram(join(folder, 'server.mjs')), ports: { http: 8080 } });
+    await expect(run({ system: { name: 'inline', node }, runtime: 'sim', out })).rejects.toThrow(
+      'inline cannot be simulated from a definition object',
+    );
+  });
+
+  nightlyTest.each([
+    ['bad-setup', 254, /ordeal.config.ts:\d+.*the setup of bad-setup failed: no schema/],
+    ['uncaught', 2, /uncaught error in a client or hook of uncaught: not awaited/],
+    ['exits', 2, /the client process ended: exit code 3/],
+    ['wrong-port', 255, /nothing is listening on port http/],
+  ])('reports the mistake of %s', async (system, code, message) => {
+    const { exitCode, stdout, stderr } = await project().run(system);
+    expect(stdout + stderr).toMatch(message);
+    expect(exitCode).toBe(code);
+  });
+
+  nightlyTest('reports a config that cannot load in the simulator', async () => {
+    const { config, run } = project();
+    appendFileSync(config, "(await import('node:child_process')).execFileSync('true');\n");
+    const { exitCode, stderr } = await run('plain');
+    expect(stderr).toMatch(/failed to load in the simulator: .*child_process/);
+    expect(exitCode).toBe(254);
+  });
+
+  nightlyTest.each(['n1', 'clients'])('stops in %s without changing the run', async (node) => {
+    const { flags, run } = project();
+    expect((await run('plain')).exitCode).toBe(0);
+    const replay = startOrdeal([
+      'replay',
+      'latest',
+      '--inspect',
+      node,
+      '--inspect-port',
+      '0',
+      ...flags,
+    ]);
+    let pauses = 0;
+    replay.stderr.on('data', (chunk) => {
+      const [url] = /ws:\/\/127\.0\.0\.1\S+/.exec(String(chunk)) ?? [];
+      if (url !== undefined) debug(url, () => pauses++);
+    });
+    const { stdout, stderr, exitCode } = await replay;
+    expect(stdout, stderr).toContain('byte for byte');
+    expect(exitCode).toBe(0);
+    expect(pauses).toBeGreaterThan(10);
+  });
+});
+
+describe('a program that reads a changing host file', () => {
+  const difference = /not deterministic: event \d+ was .*777777.*, but in a replay it was /;
+
+  it('keeps its violation, and is reported as nondeterministic', async () => {
+    const { run, stored } = project();
+    const { exitCode, stdout } = await run('fails-once');
+    expect(exitCode).toBe(1);
+    for (const text of [stdout, stored('results.json'), stored('report.html')]) {
+      expect(text).toMatch(difference);
+    }
+  });
+
+  it('keeps a violation of a search that the stored run does not repeat', async () => {
+    const { run, stored } = project();
+    const { exitCode, stdout } = await run('fails-once', 'none', '--seeds', '1');
+    expect(exitCode).toBe(1);
+    expect(stdout).toMatch(difference);
+    expect(JSON.parse(stored('results.json'))).toMatchObject({
+      verdict: 'unknown',
+      doubts: [
+        {
+          code: 'nondeterminism',
+          text: expect.stringMatching(/the search found [\w-]+\/.*found no violation/),
+        },
+      ],
+    });
+  });
+
+  nightlyTest('keeps it in the library too', async () => {
+    const { config, out } = project();
+    const settings = { config, out, seed: 1, seeds: 1, nemesis: [], timeLimitMs: 2_000, rate: 10 };
+    const report = await run({ system: 'fails-once', runtime: 'sim', ...settings });
+    expect(report.verdict).toBe('invalid');
+    expect(JSON.stringify(report.results)).toMatch(difference);
+  });
+});
+
+/** Sets breakpoints in the server's `answer` and the config's `get`, and resumes after each pause. */
+function debug(url: string, onPause: () => void): void {
+  const socket = new WebSocket(url);
+  let id = 0;
+  const send = (method: string, params = {}): void =>
+    socket.send(JSON.stringify({ id: ++id, method, params }));
+  socket.on('open', () => {
+    send('Debugger.enable');
+    send('Debugger.setBreakpointByUrl', { urlRegex: 'server\\.mjs$', lineNumber: 10 });
+    send('Debugger.setBreakpointByUrl', { urlRegex: 'ordeal\\.config\\.ts$', lineNumber: 5 });
+    send('Runtime.runIfWaitingForDebugger');
+  });
+  socket.on('message', (data) => {
+    if (JSON.parse(String(data)).method !== 'Debugger.paused') return;
+    onPause();
+    send('Debugger.resume');
+  });
+}
