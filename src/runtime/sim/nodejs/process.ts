@@ -13,6 +13,10 @@ import { ProgramThread } from './thread.ts';
 import type { Device, DeviceName, NodeCommand, NodeOptions, NodeProcess } from './types.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
+const WASM_MODULES_MAX = 16;
+
+/** By size. They are only kept alive, and never read: see bindings/wasm-sharing.ts. */
+const wasmModules = new Map<number, object>();
 
 /** Starts a program. Its first turn is a later event. */
 export function startNodeProcess(
@@ -56,7 +60,7 @@ class LockstepProcess implements NodeProcess {
       files: createFileDevice(context, (event) => this.#emit(['files', event])),
     };
     const boot: Omit<Boot, 'inspectorPort'> = {
-      command: { file, args, env, cwd },
+      command: { file, args, env: { TMPDIR: context.files.temporary, ...env }, cwd },
       hostname: context.hostname,
       ip: context.tcp.ip,
       seed: [this.#random.uint32(), this.#random.uint32(), this.#random.uint32()],
@@ -163,6 +167,9 @@ class LockstepProcess implements NodeProcess {
         break;
       case 'refused':
         this.#context.refused(command[1]);
+        break;
+      case 'wasm':
+        if (wasmModules.size < WASM_MODULES_MAX) wasmModules.set(command[1], command[2]);
         break;
       case 'signals':
         this.#handledSignals = command[1];

@@ -45,6 +45,7 @@ export type Command =
   | readonly ['stdout' | 'stderr', text: string]
   | readonly ['message', message: unknown]
   | readonly ['refused', Refusal]
+  | readonly ['wasm', byteLength: number, module: object]
   | readonly ['signals', handled: readonly string[]];
 
 /** Why the worker ends its turn. An event interrupts `idle`, but not `sleep` or `call`. */

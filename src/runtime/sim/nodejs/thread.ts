@@ -2,7 +2,7 @@
 
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { builtFile } from '../../../base/built-files.ts';
-import { createRealClock } from '../../../base/clock.ts';
+import { createRealClock, sleep } from '../../../base/clock.ts';
 import { messageOf } from '../../../base/errors.ts';
 import {
   type Boot,
@@ -58,13 +58,17 @@ export class ProgramThread {
     const shared = new Int32Array(new SharedArrayBuffer(8));
     this.#link = { shared, port: port1 };
     const inspectorPort = inspector ? (inspectorPorts.get(inspector) ?? inspector.port) : null;
-    this.#worker.postMessage(
-      [
-        { ...boot, inspectorPort },
-        { shared, port: port2 },
-      ],
-      [port2],
-    );
+    const start = (): void =>
+      this.#worker.postMessage(
+        [
+          { ...boot, inspectorPort },
+          { shared, port: port2 },
+        ],
+        [port2],
+      );
+    // The previous incarnation must release the inspector's port first.
+    if (inspector === undefined) start();
+    else void threadsStopped().then(start);
     this.#worker.on('message', ({ inspectorUrl }: Notice) => {
       if (inspector === undefined) return;
       inspectorPorts.set(inspector, Number(new URL(inspectorUrl).port));
@@ -83,13 +87,13 @@ export class ProgramThread {
   }
 
   /** Lets the worker run. Returns null if the turn takes long; `finishTurn` then waits for it. */
-  runTurn(turn: Turn | null, blockingMs = BLOCKING_MS_MAX): Report | null {
+  runTurn(turn: Turn | null): Report | null {
     const { shared, port } = this.#link;
     port.postMessage(turn);
     Atomics.store(shared, SLOT.owner, OWNER.worker);
     Atomics.notify(shared, SLOT.owner);
     // The notification of the previous turn may arrive late.
-    while (Atomics.wait(shared, SLOT.owner, OWNER.worker, blockingMs) === 'ok');
+    while (Atomics.wait(shared, SLOT.owner, OWNER.worker, BLOCKING_MS_MAX) === 'ok');
     return this.#takeReport();
   }
 
@@ -100,7 +104,7 @@ export class ProgramThread {
     const findProblem = this.#limitMs === null ? null : watchTurn(this.#limitMs, threadId);
     const clock = createRealClock();
     for (;;) {
-      await new Promise<void>((resolve) => clock.setTimer(0, resolve));
+      await sleep(clock, 0);
       if (this.#failure !== null) return [[], this.#failure];
       Atomics.wait(shared, SLOT.owner, OWNER.worker, WATCH_INTERVAL_MS);
       const report = this.#takeReport();
@@ -111,12 +115,25 @@ export class ProgramThread {
   }
 
   stop(): void {
-    const isBetweenTurns = Atomics.load(this.#link.shared, SLOT.owner) === OWNER.simulator;
-    if (this.#limitMs === null && isBetweenTurns) this.runTurn(null, CLOSE_INSPECTOR_MS_MAX);
     this.#failure ??= ['exited', 'signal SIGKILL'];
-    const stopped = this.#worker.terminate().then(() => stopping.delete(stopped));
+    const stopped = this.#terminate().then(() => stopping.delete(stopped));
     stopping.add(stopped);
+  }
+
+  async #terminate(): Promise<void> {
+    const isBetweenTurns = Atomics.load(this.#link.shared, SLOT.owner) === OWNER.simulator;
+    if (this.#limitMs === null && isBetweenTurns) await this.#closeInspector();
+    await this.#worker.terminate();
     this.#link.port.close();
+  }
+
+  async #closeInspector(): Promise<void> {
+    const clock = createRealClock();
+    let report = this.runTurn(null);
+    while (report === null && clock.now() < CLOSE_INSPECTOR_MS_MAX * 1e6) {
+      await sleep(clock, WATCH_INTERVAL_MS);
+      report = this.#takeReport();
+    }
   }
 
   #takeReport(): Report | null {

@@ -4,6 +4,9 @@ import type { KernelParts } from './create-kernel.ts';
 import { load, replace } from './internals.ts';
 import type { Kernel } from './kernel.ts';
 
+/** Also the owner of all simulated files. */
+const USER_ID = 1_000;
+
 export function installIdentity(kernel: Kernel, { boot, directory }: KernelParts): void {
   const { file, args, env } = boot.command;
   const { parseFileMode, validateString } = load('internal/validators');
@@ -15,6 +18,11 @@ export function installIdentity(kernel: Kernel, { boot, directory }: KernelParts
     title: 'node',
     pid: 10_000 + (kernel.random('pid')() % 90_000),
     ppid: 1,
+    getuid: () => USER_ID,
+    geteuid: () => USER_ID,
+    getgid: () => USER_ID,
+    getegid: () => USER_ID,
+    getgroups: () => [USER_ID],
     cwd: () => directory.current,
     chdir(path: string) {
       validateString(path, 'directory');

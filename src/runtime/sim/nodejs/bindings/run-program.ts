@@ -5,23 +5,11 @@ import { binding, type Internal, load, replace } from './internals.ts';
 import type { Kernel } from './kernel.ts';
 
 const EXIT = { uncaught: 1, handlerThrew: 7, unsettledAwait: 13 } as const;
-/** The options in NODE_OPTIONS that change which code runs, or when it fails. */
-const BEHAVIOUR_OPTIONS =
-  /(?<=^|\s)(-r|-C|--(require|import|loader|experimental-loader|conditions|unhandled-rejections))\b/;
 
 export interface Program {
   /** The kernel that the bindings must use. */
   readonly kernel: Kernel;
   main(): void;
-}
-
-export function createMainModule(kernel: Kernel): Program {
-  const main = (): void => {
-    const option = BEHAVIOUR_OPTIONS.exec(process.env['NODE_OPTIONS'] ?? '');
-    if (option !== null) throw kernel.refuse(`${option[0]} in NODE_OPTIONS`);
-    load('module').runMain(process.argv[1]);
-  };
-  return { kernel, main };
 }
 
 export function runProgram(main: () => void, { channel, loop }: KernelParts): never {

@@ -12,12 +12,14 @@ import { EventLoop } from './event-loop.ts';
 import { installFence } from './fence.ts';
 import { installFiles } from './files.ts';
 import { load } from './internals.ts';
+import { createMainModule } from './main-module.ts';
 import { createProbe } from './probe.ts';
 import { installIdentity } from './process-identity.ts';
 import { installSignals } from './process-signals.ts';
 import { installStreams } from './process-streams.ts';
-import { createMainModule, runProgram } from './run-program.ts';
+import { runProgram } from './run-program.ts';
 import { installTcp } from './tcp.ts';
+import { installWasmSharing } from './wasm-sharing.ts';
 
 const { parentPort } = load('worker_threads');
 
@@ -37,6 +39,7 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
     installStreams(kernel, parts);
     installSignals(kernel, parts);
     installBlockingWaits(channel);
+    installWasmSharing(channel);
     installDeterminism(kernel);
     installTcp(kernel);
     installFiles(kernel);

@@ -1,0 +1,73 @@
+// A simulated program cannot reach the real machine.
+
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { checkNodeVersion } from '../../../src/runtime/sim/nodejs/self-test.ts';
+import { programNode, simulateServers } from '../../support/simulated-servers.ts';
+import { slowTest } from '../../support/tiers.ts';
+import { program } from './kernel/programs.ts';
+
+describe('the fence', () => {
+  slowTest('refuses each feature by name, and records caught refusals', () => {
+    const files = ['simulate.ts', 'fenced.mjs'].map((name) =>
+      join(import.meta.dirname, 'kernel', name),
+    );
+    const user = process.getuid?.() === 0 ? [] : ['--map-root-user'];
+    const isolated = [
+      ...user,
+      '--net',
+      '--pid',
+      '--fork',
+      'sh',
+      '-c',
+      'ip link set lo up && exec "$@"',
+      'sh',
+    ];
+    const output = execFileSync('unshare', [
+      ...isolated,
+      process.execPath,
+      '--import',
+      'tsx',
+      ...files,
+    ]);
+    const { lines, refusals } = JSON.parse(String(output));
+    expect(lines.filter((line: string) => !line.startsWith('refused: '))).toEqual(['done']);
+    expect(refusals).toContainEqual({
+      text: expect.stringContaining('child_process.spawn'),
+      isOptional: false,
+    });
+    expect(refusals).toContainEqual({
+      text: expect.stringContaining('none.node'),
+      isOptional: true,
+    });
+  });
+
+  it('hides a real server on the loopback interface', async () => {
+    const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const { port } = server.address() as AddressInfo;
+    const n1 = program(
+      `fetch('http://127.0.0.1:${port}').catch((error) => console.log(error.cause.code))`,
+    );
+    expect((await simulateServers({ n1 })).lines('n1')).toEqual(['ECONNREFUSED']);
+  });
+
+  slowTest('preloads a module from NODE_OPTIONS behind the fence', async () => {
+    const preloaded = program(
+      `try { require('dgram').createSocket('udp4') } catch (error) { console.log(error.code) }`,
+    );
+    const NODE_OPTIONS = `--max-old-space-size=64 --require "${preloaded}"`;
+    const { lines } = await simulateServers({
+      n1: programNode(program(`console.log('main')`), { NODE_OPTIONS }),
+    });
+    expect(lines('n1')).toEqual(['ERR_ORDEAL_REFUSED', 'main']);
+  });
+
+  it.each(['18.20.0', '23.1.0', '26.0.0'])('refuses the untested Node.js %s', (version) => {
+    expect(() => checkNodeVersion(version)).toThrow(`cannot be simulated on Node.js ${version}`);
+  });
+});
