@@ -173,7 +173,7 @@ export class RedisProcess implements SimProcess {
   #log(text: string): void {
     for (const line of text.split('\n')) {
       if (line === '' || HOST_LINE.test(line)) continue;
-      const stable = line.replace(/^\d+:| (?:by pid|child:) \d+/g, '');
+      const stable = line.replace(/^\d+:| (?:by pid|child:) \d+|-bg-\d+/g, '');
       this.#context.output('stdout', `${stable}\n`);
       if (/monotonic clock: (?!POSIX)/.test(line)) {
         this.#context.refused({ what: "a build of Redis that reads the processor's clock" });
