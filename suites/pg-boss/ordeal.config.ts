@@ -12,7 +12,7 @@ import {
 } from 'ordeal';
 import type { Client } from 'pg';
 import { DELIVERED, WORK_MS } from '../bullmq/jobs.ts';
-import { server } from '../postgresql/server.ts';
+import { server, simulatedServer } from '../postgresql/server.ts';
 import { connect } from '../postgresql/session.ts';
 import { type Boss, startBoss } from './boss.ts';
 
@@ -74,7 +74,10 @@ const pgBoss = defineSystem({
   packages: ['pg', 'pg-boss'],
   nodes: 1,
   roles: ['running'],
-  node: ({ data }) => ({ ...server(data('postgresql')), ports: { sql: 5432 } }),
+  node: ({ data, runtime }) => ({
+    ...(runtime === 'sim' ? simulatedServer() : server(data('postgresql'))),
+    ports: { sql: 5432 },
+  }),
   async status(node) {
     await (await connect(node)).end();
     const { default: library } = await import('pg-boss/package.json', { with: { type: 'json' } });

@@ -3,7 +3,7 @@
 
 import { type Append, defineConfig, defineNemesis, defineSystem, type Write } from 'ordeal';
 import { findings } from './findings.ts';
-import { server } from './server.ts';
+import { server, simulatedServer } from './server.ts';
 import { connect, readFrom, roleOf, Session } from './session.ts';
 
 const LEVELS = ['serializable', 'repeatable-read', 'read-committed'] as const;
@@ -31,7 +31,7 @@ const postgresql = defineSystem({
   packages: ['pg'],
   nodes: 1,
   roles: ['primary', 'standby'],
-  node({ id, nodes, host, data, options }) {
+  node({ id, nodes, host, data, options, runtime }) {
     const others = nodes.filter((node) => node !== id).map(host);
     const isFirst = id === nodes[0];
     // Who takes over goes on alone.
@@ -40,7 +40,9 @@ const postgresql = defineSystem({
     const waitsFor = isFirst && isReplicated ? 'standby' : '';
     const words = [others.join(' '), isFirst ? 'first' : '', waitsFor];
     return {
-      ...server(data('postgresql'), words, `-c synchronous_commit=${commit}`),
+      ...(runtime === 'sim' && others.length === 0
+        ? simulatedServer(`synchronous_commit=${commit}`)
+        : server(data('postgresql'), words, `-c synchronous_commit=${commit}`)),
       ports: { sql: 5432, peers: 5432 },
     };
   },

@@ -1,6 +1,6 @@
 // One PostgreSQL server, which begins as a primary or as a copy of one.
 
-import { command, debian, type ProcessDefinition } from 'ordeal';
+import { command, debian, image, type ProcessDefinition } from 'ordeal';
 
 /**
  * Words: a folder, the other nodes, whether it is the first, and the names of standbys to wait for.
@@ -47,5 +47,13 @@ export const server = (
     PATH: '/usr/lib/postgresql/15/bin:/usr/local/bin:/usr/bin:/bin',
     PGCONNECT_TIMEOUT: '2',
   },
+  stop: { signal: 'SIGINT' },
+});
+
+/** A single server for the simulator, which runs the `postgres` image but no shell script. */
+export const simulatedServer = (...settings: readonly string[]): ProcessDefinition => ({
+  run: image('postgres:15'),
+  args: ['deadlock_timeout=20ms', ...settings].flatMap((setting) => ['-c', setting]),
+  env: { POSTGRES_USER: 'ordeal', POSTGRES_DB: 'postgres', POSTGRES_HOST_AUTH_METHOD: 'trust' },
   stop: { signal: 'SIGINT' },
 });
