@@ -6,9 +6,9 @@ import type { ClockTimer } from '../../../base/clock.ts';
 import { durationNs, type Scheduler, scheduleForHarness } from '../scheduler.ts';
 import type { Payload } from './segment-trace.ts';
 
-export const SEGMENT_BYTES = 16 * 1024;
+const SEGMENT_BYTES = 16 * 1024;
 export const WINDOW_BYTES = 256 * 1024;
-export const SEND_BUFFER_BYTES = 256 * 1024;
+const SEND_BUFFER_BYTES = 256 * 1024;
 
 const SYN_RETRIES = { firstMs: 1_000, count: 6 };
 const DATA_RETRIES = { firstMs: 200, count: 15 };
