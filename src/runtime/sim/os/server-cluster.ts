@@ -92,7 +92,10 @@ export class SimServerCluster implements Cluster {
     const machineOf = (id: NodeId): Machine => this.#machine(id);
     this.processes = createMachineProcesses(machineOf);
     this.servers = createMachineServers(machineOf, host, parts);
-    this.clocks = createSimClocks(machineOf, scheduler);
+    this.clocks = {
+      ...createSimClocks(machineOf, scheduler),
+      referenceMs: () => world.profile.epochMs + scheduler.now / 1e6,
+    };
     this.pressure = createSimPressure(machineOf, this.clock);
     this.observation = { next: (event, signal) => world.events.next(event, signal) };
     this.links = network.links;
