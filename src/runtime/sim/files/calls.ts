@@ -67,7 +67,7 @@ export class FileFailure {
 }
 
 /** The owner of new files. Permissions are stored, but not enforced. */
-export const OWNER = { uid: 0, gid: 0 };
+export const OWNER = { uid: 1000, gid: 1000 };
 
 export function fail(code: string): never {
   throw new FileFailure(code);

@@ -16,6 +16,8 @@ const BLOCK_BYTES = 4096;
 const DISK_BLOCKS = 2 ** 24;
 const EXT4_MAGIC = 0xef53;
 const SECOND_NS = 1_000_000_000n;
+/** Whether `throwIfNoEntry` also applies to a path that leads through a file. */
+const SKIPS_NOT_DIRECTORY = !process.versions.node.startsWith('20.');
 
 export function isDirectory({ mode }: FileStatus): boolean {
   return (mode & constants.S_IFMT) === constants.S_IFDIR;
@@ -27,7 +29,8 @@ export function statusOperations(router: Router, native: Internal): Record<strin
   function* stat(target: Target, follows: boolean, isBig: boolean, throws = true): Steps<unknown> {
     const status = yield* attempt(call('stat', target, follows));
     if (!(status instanceof FileFailure)) return encodeStatus(status, isBig);
-    const isMissing = status.code === 'ENOENT' || (follows && status.code === 'ENOTDIR');
+    const isMissing =
+      status.code === 'ENOENT' || (follows && SKIPS_NOT_DIRECTORY && status.code === 'ENOTDIR');
     if (throws || !isMissing) throw status;
     return undefined;
   }
