@@ -54,7 +54,8 @@ export class Recording {
     this.recorder = createRecorder(cluster.clock, history, onOp);
     this.storeFault = this.#files.openJson(RunFile.faults);
     this.#storeStatus = this.#files.openJson(RunFile.status);
-    const { wallClock } = dependencies.system;
+    // The hook's answer is compared with the host's clock. The simulator knows the exact offsets.
+    const wallClock = spec.runtime === 'sim' ? undefined : dependencies.system.wallClock;
     const askTime = wallClock && ((node: NodeId) => wallClock(monitor.accessTo(node)));
     this.clocks = new ClockLog(cluster, this.#files.openJson(RunFile.clocks), askTime);
     this.#metrics =
