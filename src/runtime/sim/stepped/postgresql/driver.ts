@@ -9,7 +9,7 @@ import { passwordScript, readInitScripts } from './init-scripts.ts';
 import { findInstallation } from './installation.ts';
 import { PRELOAD_SOURCE } from './preload-source.ts';
 import { PostgresProcess } from './process.ts';
-import { dataDirectoryOf, RealServer } from './real-server.ts';
+import { controlPathOf, dataDirectoryOf, RealServer } from './real-server.ts';
 import { imageOf, readSettings } from './settings.ts';
 import { encodeSession } from './wire.ts';
 
@@ -25,6 +25,8 @@ async function open(first: ServerProcess): Promise<Launcher> {
   const scripts = readInitScripts(first);
   const home = await openServerHome('PostgreSQL', PRELOAD_SOURCE);
   try {
+    // Rejects an unusable path before the run starts.
+    controlPathOf(home);
     const installation = await findInstallation(image);
     await createDataDirectory(dataDirectoryOf(home), installation, settings);
     const sessions = [passwordScript(settings), ...scripts]

@@ -3,6 +3,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createRealClock } from '../../../../base/clock.ts';
+import { CapabilityError } from '../../../../base/errors.ts';
 import type { ServerChild } from '../server-child.ts';
 import type { ServerHome } from '../server-home.ts';
 import { ControlSocket } from './control-socket.ts';
@@ -13,6 +14,7 @@ import type { Settings } from './settings.ts';
 
 /** Real time. Exceeding it ends the run as `unknown`, and never changes a history. */
 const STEP_MS_MAX = 60_000;
+const SOCKET_PATH_BYTES_MAX = 107;
 
 /** These save CPU. A service may override them. */
 const DEFAULTS = {
@@ -36,6 +38,15 @@ const FIXED = {
 
 export const dataDirectoryOf = (home: ServerHome): string => join(home.path, 'data');
 
+export function controlPathOf(home: ServerHome): string {
+  const path = join(home.path, 'control');
+  if (Buffer.byteLength(path) <= SOCKET_PATH_BYTES_MAX) return path;
+  throw new CapabilityError({
+    message: `cannot simulate PostgreSQL: ${path} is too long for a Unix socket`,
+    hint: 'set TMPDIR to a shorter path',
+  });
+}
+
 export class RealServer {
   readonly lockstep = new Lockstep();
   readonly #clock = createRealClock();
@@ -45,7 +56,7 @@ export class RealServer {
   /** The server does nothing before its first step. */
   constructor(home: ServerHome, { directory }: Installation, { parameters, port }: Settings) {
     const data = dataDirectoryOf(home);
-    const socket = join(home.path, 'control');
+    const socket = controlPathOf(home);
     // A killed server never gets another turn, so its lock is stale even before it has gone.
     rmSync(join(data, 'postmaster.pid'), { force: true });
     this.#control = new ControlSocket(socket);
