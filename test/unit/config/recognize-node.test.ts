@@ -47,6 +47,12 @@ it('finds the programs of the shop, and leaves its database alone', () => {
 it.each([
   ['CMD', COPIED, {}, { file: '~/server.js', cwd: '~', args: [] }],
   ['shell form', `${COPIED}cmd exec node server \\\r\n # why\r\n "a b"`, {}, { args: ['a b'] }],
+  [
+    'preloaded modules',
+    `${COPIED}ENV NODE_OPTIONS="-r a"`,
+    { command: 'node -r "./b c" server.js' },
+    { env: { NODE_OPTIONS: '-r a --require="./b c"' } },
+  ],
   ['node .', COPIED, { command: 'node .' }, { file: '~/src/main.js' }],
   [
     'npm start',
@@ -109,7 +115,7 @@ it.each([
   ['/app/dist/a.js is neither copied nor mounted', COPIED, { command: 'node dist/a.js' }],
   ['is in the volume /app', COPIED, { volumes: ['data:/app'] }],
   ['Dockerfile:5: this form of instruction', `${COPIED}ENV A=\${B%x}`, {}],
-  ['the flag -r in the command', COPIED, { command: 'node -r dotenv/config server.js' }],
+  ['the flag --watch in the command', COPIED, { command: 'node --watch server.js' }],
   ['the flag --import in NODE_OPTIONS', `${COPIED}ENV NODE_OPTIONS=--import=tsx`, {}],
   ['got nodemon', COPIED, { command: 'nodemon server.js' }],
   ['got sh', `${COPIED}CMD node migrate.js && node server.js`, {}],
@@ -117,6 +123,17 @@ it.each([
   ['npm would also run prea', COPIED, { command: 'npm run a' }],
 ])('refuses: %s', (message, dockerfile, service) => {
   expect(() => recognize(dockerfile, service)).toThrow(message);
+});
+
+it('refuses a .env file that only the simulated program would load', () => {
+  const folder = projectWith({
+    Dockerfile: `${BASE}COPY *.js* .\nCMD node a.js`,
+    'compose.yaml': 'services: { app: { build: . } }',
+    'package.json': '{ "dependencies": { "dotenv": "16" } }',
+    '.env': 'MODE=development',
+    'a.js': '',
+  });
+  expect(() => commandOf(folder)).toThrow('dotenv would load');
 });
 
 it('ignores a build whose last stage is not Node.js', () => {

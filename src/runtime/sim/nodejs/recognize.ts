@@ -51,8 +51,8 @@ function commandOf(source: ServerSource, process: ServerProcess): RecognizedComm
 }
 
 /** As in the process runtime, a command starts in the current directory. */
-function localCommand({ args: words, env }: ServerProcess): RecognizedCommand {
-  const { script, args } = splitNodeArguments(words);
+function localCommand(process: ServerProcess): RecognizedCommand {
+  const { script, args, env } = splitNodeArguments(process.args, process.env);
   const file = mainModuleCandidates(resolve(script)).find(isFile);
   if (file === undefined) throw cannotSimulate(`there is no file ${script}`, 'correct the path');
   return { file: realpathSync(file), args, env, cwd: resolve() };

@@ -6,8 +6,17 @@ import { splitCommand } from '../../../../base/split-command.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** These change only how warnings and stack traces are printed. */
-const DIAGNOSTIC_FLAG = /^--(enable-source-maps|(no|trace)-(warnings|deprecation)|trace-uncaught)$/;
+/** The worker reads these from NODE_OPTIONS. */
+const SUPPORTED_FLAG = /^--(require=.+|enable-source-maps)$/;
+/** These change only how warnings are printed, or the heap limit, which the simulator sets. */
+const IGNORED_FLAG =
+  /^--((no|trace)-(warnings|deprecation)|trace-uncaught|max[-_](old|semi)[-_]space[-_]size=\d+)$/;
+
+interface NodeArguments {
+  readonly script: string;
+  readonly args: readonly string[];
+  readonly env: Variables;
+}
 
 export function cannotSimulate(reason: string, remedy: string): InputError {
   return new InputError({
@@ -20,24 +29,25 @@ export function isNode(program: string): boolean {
   return /^node(js|\.exe)?$/.test(basename(program));
 }
 
-/** Splits the words after `node`. Throws if they contain a flag that changes behaviour. */
-export function splitNodeArguments(words: readonly string[]): {
-  readonly script: string;
-  readonly args: readonly string[];
-} {
-  const [script, ...args] = words;
-  if (script === undefined) throw cannotSimulate('node has no file to run', 'write node FILE');
-  if (!script.startsWith('-')) return { script, args };
-  if (script !== '--') checkFlag(script, 'the command');
-  return splitNodeArguments(args);
+/** Splits the words after `node`, and moves its flags into NODE_OPTIONS, or throws. */
+export function splitNodeArguments(words: readonly string[], env: Variables): NodeArguments {
+  const [first, ...args] = words;
+  if (first === undefined) throw cannotSimulate('node has no file to run', 'write node FILE');
+  if (!first.startsWith('-')) return { script: first, args, env };
+  if (first === '--') return splitNodeArguments(args, env);
+  const flag = ['-r', '--require'].includes(first) ? `--require=${args.shift()}` : first;
+  checkFlag(flag, 'the command');
+  const options = `${env['NODE_OPTIONS'] ?? ''} ${flag.replace(/=(.*\s.*)/, '="$1"')}`;
+  return splitNodeArguments(args, { ...env, NODE_OPTIONS: options.trim() });
 }
 
 export function checkNodeOptions(env: Variables): void {
-  for (const flag of env['NODE_OPTIONS']?.match(/\S+/g) ?? []) checkFlag(flag, 'NODE_OPTIONS');
+  const options = env['NODE_OPTIONS']?.replace(/(?<=^|\s)(-r|--require)\s+/g, '--require=');
+  for (const flag of options?.match(/("[^"]*"|\S)+/g) ?? []) checkFlag(flag, 'NODE_OPTIONS');
 }
 
 function checkFlag(flag: string, where: string): void {
-  if (DIAGNOSTIC_FLAG.test(flag)) return;
+  if (SUPPORTED_FLAG.test(flag) || IGNORED_FLAG.test(flag)) return;
   const [name] = flag.split('=');
   throw cannotSimulate(`the flag ${name} in ${where} is not supported`, 'remove the flag');
 }

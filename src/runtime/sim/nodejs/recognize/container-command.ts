@@ -35,6 +35,7 @@ interface Invocation {
 
 interface Manifest {
   readonly main?: unknown;
+  readonly dependencies?: Readonly<Record<string, unknown>>;
   readonly scripts?: Readonly<Record<string, unknown>>;
 }
 
@@ -54,13 +55,12 @@ export function commandInContainer(image: Image, process: ServerProcess): Recogn
     image.steps,
     mounts.filter((mount) => !isData(mount)),
   );
-  const { words, env } =
-    first === 'npm' ? npmScript(outer, readManifest(placements, workingDir)) : outer;
-  const [program = 'node', ...rest] = words;
+  const inner = first === 'npm' ? npmScript(outer, readManifest(placements, workingDir)) : outer;
+  const [program = 'node', ...rest] = inner.words;
   if (!isNode(program)) {
     throw cannotSimulate(`expected a command that starts node, got ${program}`, COMMAND_REMEDY);
   }
-  const { script, args } = splitNodeArguments(rest);
+  const { script, args, env } = splitNodeArguments(rest, inner.env);
   const { path, file } = findMainModule(placements, posix.resolve(workingDir, script));
   const toHost = (other: string): string =>
     resolve(dirname(file), posix.relative(posix.dirname(path), other));
@@ -78,7 +78,16 @@ export function commandInContainer(image: Image, process: ServerProcess): Recogn
       return workingDir !== '/' && contains(workingDir, target) ? [target, toHost(target)] : target;
     });
   const cwd = toHost(workingDir);
+  checkEnvFile(placements, workingDir, cwd);
   return { file: realpathSync(file), args, env, cwd, volumes: [...new Set(volumes)] };
+}
+
+/** In place, `dotenv` would load a developer's settings that the container does not have. */
+function checkEnvFile(placements: readonly Placement[], workingDir: string, cwd: string): void {
+  const file = resolve(cwd, '.env');
+  if (!isFile(file) || findFile(placements, posix.join(workingDir, '.env')) !== null) return;
+  if (readManifest(placements, workingDir).dependencies?.['dotenv'] === undefined) return;
+  throw cannotSimulate(`dotenv would load ${file}, which is not in the container`, 'move the file');
 }
 
 /** A volume, or a writable bind mount of a directory that is empty or does not exist yet. */
