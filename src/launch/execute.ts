@@ -40,6 +40,7 @@ export async function executeRun(
     observer: { ...observer, measured: (line: MetricLine) => void latest.set(line.node, line) },
     keepMessages: request.messages ?? false,
     readMetrics: request.metrics ?? true,
+    watchClients: request.watchClients ?? false,
     ...(onMessage === undefined ? {} : { onMessage }),
   };
   let closeEndpoint: (() => void) | undefined;
@@ -55,7 +56,6 @@ export async function executeRun(
       workload,
       nemeses,
       version: packageVersion(),
-      watchClients: request.watchClients ?? false,
     });
   } catch (error) {
     if (!hasBegun(directory)) rmSync(directory, { recursive: true, force: true });

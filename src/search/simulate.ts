@@ -29,6 +29,8 @@ export interface SimulateOptions {
   readonly readMetrics?: boolean;
   /** Whether operations are tallied, which no verdict depends on; absent: they are. */
   readonly tally?: boolean;
+  /** Servers only: detects requests that a client sends after an indeterminate result. */
+  readonly watchClients?: boolean;
   /** Told of every message, in order. */
   readonly onMessage?: RecordMessage;
   /** Told of everything that nodes do. */
@@ -85,6 +87,7 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     ...(parts.system.implementation.kind === 'server' &&
       hostClients(parts, runtime, options.inspect)),
     ...told,
+    watchClients: options.watchClients === true && parts.system.implementation.kind === 'server',
     tally,
     onFacts: options.onFacts,
     signal: options.signal ?? new AbortController().signal,

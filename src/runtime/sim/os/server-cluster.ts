@@ -91,7 +91,10 @@ export class SimServerCluster implements Cluster {
 
     const machineOf = (id: NodeId): Machine => this.#machine(id);
     this.processes = createMachineProcesses(machineOf);
-    this.servers = createMachineServers(machineOf, host, parts);
+    this.servers = {
+      ...createMachineServers(machineOf, host, parts),
+      lastSent: spec.needs?.includes('disturb-clients') ? network.lastSent : undefined,
+    };
     this.clocks = {
       ...createSimClocks(machineOf, scheduler),
       referenceMs: () => world.profile.epochMs + scheduler.now / 1e6,
