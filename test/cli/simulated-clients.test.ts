@@ -47,14 +47,15 @@ describe('a simulated server with a client and hooks', () => {
   it('runs all hooks, repeats its failure, and reports changed software in a replay', async () => {
     const { folder, out, run, replay, stored } = project();
     writeFileSync(join(folder, 'phantom'), '777777');
-    const first = await run('hooked', 'flag', '--nemesis-interval', '500ms');
+    const first = await run('hooked', 'flag,clock', '--nemesis-interval', '300ms');
     expect(first.exitCode, first.stderr).toBe(1);
     expect(first.stderr).toContain('replaying the failure');
     const results = JSON.parse(stored('results.json'));
     // The replay stores no metrics and clocks, and must have the same history all the same.
     expect(results.doubts).toEqual([]);
     expect(results.operations.ok).toBeGreaterThan(10);
-    expect(results.faults[0].evidence.effective).toBe(true);
+    const kinds = results.faults.map(({ kind }: { kind: string }) => kind);
+    expect(new Set(kinds)).toEqual(new Set(['own', 'clock']));
     expect(results.nodes.n1.details).toEqual({
       flags: ['hello'],
       host: expect.stringMatching(/^10\./),
@@ -74,6 +75,16 @@ describe('a simulated server with a client and hooks', () => {
     expect(fixed.exitCode).toBe(2);
     expect(fixed.stdout).toContain('the Node.js version changed from v18.0.0');
     expect(fixed.stdout).toMatch(/the hash of the program of n1 changed from \w{12} to \w{12}/);
+  });
+
+  nightlyTest('runs membership hooks', async () => {
+    const { run, stored } = project();
+    const { stdout, stderr } = await run('growing', 'membership', '--nemesis-interval', '300ms');
+    const [fault] = JSON.parse(stored('results.json')).faults;
+    expect(fault, stdout + stderr).toMatchObject({
+      kind: 'membership',
+      evidence: { effective: true },
+    });
   });
 
   it('refuses a client program by name', async () => {
@@ -159,6 +170,16 @@ describe('a program that reads a changing host file', () => {
         },
       ],
     });
+  });
+
+  nightlyTest.each(['', ', hunt: 1ms'])('keeps it in a campaign%s', async (hunt) => {
+    const { folder, flags } = project();
+    const file = join(folder, 'campaign.yaml');
+    const matrix = `systems: fails-once, runtimes: sim, nemeses: pause, seeds: 1, timeLimit: 1s, rate: 10${hunt}`;
+    writeFileSync(file, `name: once\nmatrix: { ${matrix} }\n`);
+    const { exitCode, stdout, stderr } = await ordeal(['campaign', file, '--json', ...flags]);
+    expect(exitCode, stdout + stderr).toBe(1);
+    expect(stdout).toMatch(difference);
   });
 
   nightlyTest('keeps it in the library too', async () => {

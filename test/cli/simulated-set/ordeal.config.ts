@@ -45,6 +45,19 @@ const hooked = defineSystem({
   ],
 });
 
+const members = new Set(['n1']);
+
+const growing = defineSystem({
+  name: 'growing',
+  nodes: 1,
+  node: plain.node,
+  membership: {
+    members: () => [...members],
+    promote: (_, node) => members.add(node),
+    remove: (_, node) => members.delete(node),
+  },
+});
+
 /** The harness calls this once for each run. Only the first run gets a phantom element. */
 function changeHostFile(): () => null {
   const file = new URL('./phantom', import.meta.url);
@@ -56,6 +69,7 @@ export default defineConfig({
   systems: [
     plain,
     hooked,
+    growing,
     {
       ...plain,
       name: 'fails-once',
