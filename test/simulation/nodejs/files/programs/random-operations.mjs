@@ -55,6 +55,8 @@ const OPERATIONS = Object.entries({ ...BY_PATH, ...BY_DESCRIPTOR });
 
 function show(value) {
   if (value?.isDirectory?.()) return `directory ${value.mode}`;
+  // The size of a link depends on the length of $DATA.
+  if (value?.isSymbolicLink?.()) return `link ${value.mode} ${value.nlink}`;
   if (value?.isFile) return `${value.mode} ${value.size} ${value.nlink}`;
   const text = String(JSON.stringify(value)).replaceAll(DATA, '');
   return text.length < 300 ? text : createHash('sha1').update(text).digest('hex');
