@@ -11,6 +11,7 @@ import { signatureOf } from '../run/signature.ts';
 import { RunFile, writeRunFile } from '../run/stored-run.ts';
 import type { RunOutcome, RunResults, RunSpec } from '../run/types.ts';
 import { judgeRun } from '../run/verdict.ts';
+import { hasOrdinaryPrograms } from '../system/node-kind.ts';
 import { compareHistories } from './compare-histories.ts';
 import type { SeedResult } from './seed-job.ts';
 import { type SimulateOptions, simulate } from './simulate.ts';
@@ -30,9 +31,8 @@ interface Recorded {
 const EVENT_CHARACTERS_MAX = 240;
 const PREFIX = 'the simulation is not deterministic: ';
 
-/** Whether the nodes are servers or Maelstrom programs, as opposed to programs for `NodeEnv`. */
 export function runsOrdinaryPrograms(spec: RunSpec, registry: Registry): boolean {
-  return partsOf(spec, registry).system.implementation.kind !== 'program';
+  return hasOrdinaryPrograms(partsOf(spec, registry).system);
 }
 
 /** Like `simulate`, but adds the doubt `nondeterminism` if a violation does not repeat exactly. */

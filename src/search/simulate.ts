@@ -14,6 +14,7 @@ import type { ObserveNodes } from '../runtime/node-events.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../runtime/sim/profile.ts';
 import type { SimOptions } from '../runtime/sim/sim-options.ts';
 import { createSimRuntime } from '../runtime/sim/sim-runtime.ts';
+import { hasServers } from '../system/node-kind.ts';
 import { hostClients } from './hosted/host-clients.ts';
 import { drawProfile, intensityOf } from './swarm.ts';
 
@@ -84,10 +85,9 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     random,
     intensity: intensityOf(spec),
     runtime,
-    ...(parts.system.implementation.kind === 'server' &&
-      hostClients(parts, runtime, options.inspect)),
+    ...(hasServers(parts.system) && hostClients(parts, runtime, options.inspect)),
     ...told,
-    watchClients: options.watchClients === true && parts.system.implementation.kind === 'server',
+    watchClients: options.watchClients === true && hasServers(parts.system),
     tally,
     onFacts: options.onFacts,
     signal: options.signal ?? new AbortController().signal,

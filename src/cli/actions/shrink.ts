@@ -24,6 +24,7 @@ import { type Shrunk, shrink } from '../../search/shrink/shrink.ts';
 import { type RunSize, sizeOf } from '../../search/shrink/size.ts';
 import { writtenOut } from '../../search/shrink/written-out.ts';
 import { readPlanFile } from '../../spec/plan-file.ts';
+import { hasOrdinaryPrograms } from '../../system/node-kind.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes } from '../exit-codes.ts';
@@ -91,7 +92,7 @@ async function shrinkSimulated(
 ): Promise<ExitCode> {
   const { registry } = options;
   const jobs = options.jobs ?? shrinkDefaults.jobs;
-  const isExpensive = systemNamed(run.test.spec.system, registry).implementation.kind !== 'program';
+  const isExpensive = hasOrdinaryPrograms(systemNamed(run.test.spec.system, registry));
   const attempts =
     options.attempts ?? (isExpensive ? shrinkDefaults.expensiveAttempts : shrinkDefaults.attempts);
   const failure = { spec: specOf(run, registry), signature };

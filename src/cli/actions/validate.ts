@@ -24,6 +24,7 @@ import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
 import { sharedVolumes } from '../../runtime/server-capabilities.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';
+import { hasServers } from '../../system/node-kind.ts';
 import { usualNodes } from '../../system/node-names.ts';
 import type { System } from '../../system/system.ts';
 import type { CommandContext } from '../command.ts';
@@ -57,7 +58,7 @@ export async function run(
     progress: (text) => output.progress([span('dim', 'note  '), ` ${text}`]),
     continueInside,
   });
-  if (runtime.name === 'sim' && system.implementation.kind !== 'server') {
+  if (runtime.name === 'sim' && !hasServers(system)) {
     const hint = 'use ordeal run to check its guarantees';
     throw new UsageError({
       message: `${system.name} runs in simulation: there is no setup to validate`,

@@ -8,6 +8,7 @@ import { partsOf } from '../../run/parts.ts';
 import type { StoredRun } from '../../run/stored-run.ts';
 import type { SimOptions } from '../../runtime/sim/sim-options.ts';
 import { programsOf } from '../../search/software-changes.ts';
+import { hasOrdinaryPrograms, hasServers } from '../../system/node-kind.ts';
 import type { Output } from '../output.ts';
 
 export interface InspectFlags {
@@ -53,8 +54,8 @@ function inspectableNames(
       hint: 'reproduce the failure with --runtime sim first',
     });
   }
-  const { kind } = partsOf(spec, registry).system.implementation;
-  if (kind === 'program') {
+  const { system } = partsOf(spec, registry);
+  if (!hasOrdinaryPrograms(system)) {
     throw new UsageError({
       message: `--inspect: the nodes of ${spec.system} run in Ordeal's own thread`,
       hint: 'debug the whole command: node --inspect-brk node_modules/.bin/ordeal replay RUN',
@@ -63,5 +64,5 @@ function inspectableNames(
   const programs = [...programsOf(facts)]
     .filter(([name, identity]) => 'sha256' in identity && !name.includes('@'))
     .map(([name]) => name.replace(/\/.*/, ''));
-  return kind === 'server' ? [...new Set(programs), 'clients'] : programs;
+  return hasServers(system) ? [...new Set(programs), 'clients'] : programs;
 }

@@ -8,6 +8,7 @@ import { createRecorder, type Recorder } from '../../history/recorder.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Cluster } from '../../runtime/types.ts';
+import { hasServers } from '../../system/node-kind.ts';
 import type { NodeStatus } from '../../system/system.ts';
 import { type RunDependencies, readsMetrics } from '../dependencies.ts';
 import { MetricLog } from '../metrics/metric-log.ts';
@@ -110,7 +111,7 @@ export class Recording {
  * the answer is not stored, so that a seed has one history in a search and in a replay.
  */
 function alwaysProbes({ spec, dependencies }: RecordingParts): boolean {
-  return spec.runtime === 'sim' && dependencies.system.implementation.kind === 'server';
+  return spec.runtime === 'sim' && hasServers(dependencies.system);
 }
 
 function describeStatus(status: NodeStatus | null): JsonObject {

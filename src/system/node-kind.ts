@@ -1,0 +1,13 @@
+// What the harness may know about the kind of a system's nodes.
+
+import type { System } from './system.ts';
+
+/** Whether the nodes are servers, which clients and hooks reach over sockets. */
+export function hasServers({ implementation }: System): boolean {
+  return implementation.kind === 'server';
+}
+
+/** Whether the nodes are servers or Maelstrom programs, as opposed to programs for `NodeEnv`. */
+export function hasOrdinaryPrograms({ implementation }: System): boolean {
+  return implementation.kind !== 'program';
+}
