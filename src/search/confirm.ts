@@ -5,13 +5,13 @@
 import { InterruptedError, messageOf } from '../base/errors.ts';
 import { clip } from '../base/text.ts';
 import { formatOp } from '../history/jsonl.ts';
+import { hasOrdinaryPrograms } from '../registry/node-kind.ts';
 import type { Registry } from '../registry/registry.ts';
 import { partsOf } from '../run/parts.ts';
 import { signatureOf } from '../run/signature.ts';
 import { RunFile, writeRunFile } from '../run/stored-run.ts';
 import type { RunOutcome, RunResults, RunSpec } from '../run/types.ts';
 import { judgeRun } from '../run/verdict.ts';
-import { hasOrdinaryPrograms } from '../system/node-kind.ts';
 import { compareHistories } from './compare-histories.ts';
 import type { SeedResult } from './seed-job.ts';
 import { type SimulateOptions, simulate } from './simulate.ts';

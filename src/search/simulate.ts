@@ -4,6 +4,7 @@
 import type { JsonObject } from '../base/json.ts';
 import { packageVersion } from '../base/package-root.ts';
 import { createBranchingRandom, createRandom } from '../base/random.ts';
+import { hasServers } from '../registry/node-kind.ts';
 import type { Registry } from '../registry/registry.ts';
 import { readsMetrics } from '../run/dependencies.ts';
 import { partsOf } from '../run/parts.ts';
@@ -14,7 +15,6 @@ import type { ObserveNodes } from '../runtime/node-events.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../runtime/sim/profile.ts';
 import type { SimOptions } from '../runtime/sim/sim-options.ts';
 import { createSimRuntime } from '../runtime/sim/sim-runtime.ts';
-import { hasServers } from '../system/node-kind.ts';
 import { hostClients } from './hosted/host-clients.ts';
 import { drawProfile, intensityOf } from './swarm.ts';
 

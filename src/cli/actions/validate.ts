@@ -13,6 +13,7 @@ import { chancesOf, mountsFiles, type NemesisChance } from '../../faults/possibl
 import { falseRefusals } from '../../history/false-refusals.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import type { History } from '../../history/types.ts';
+import { hasServers } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
 import { span } from '../../report/line.ts';
@@ -24,7 +25,6 @@ import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
 import { sharedVolumes } from '../../runtime/server-capabilities.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';
-import { hasServers } from '../../system/node-kind.ts';
 import { usualNodes } from '../../system/node-names.ts';
 import type { System } from '../../system/system.ts';
 import type { CommandContext } from '../command.ts';

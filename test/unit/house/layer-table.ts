@@ -24,6 +24,7 @@ const registries = [
   'src/registry/registry.ts',
   'src/registry/open.ts',
   'src/registry/given-program.ts',
+  'src/registry/node-kind.ts',
   'nemeses/index.ts',
 ];
 const runtimeTypes = [

@@ -1,6 +1,6 @@
 // What the harness may know about the kind of a system's nodes.
 
-import type { System } from './system.ts';
+import type { System } from '../system/system.ts';
 
 /** Whether the nodes are servers, which clients and hooks reach over sockets. */
 export function hasServers({ implementation }: System): boolean {
