@@ -34,7 +34,7 @@ function startsRedis([program = '']: readonly string[]): boolean {
 function wordsOf(source: ServerSource, { args, container }: ServerProcess): readonly string[] {
   if (source.kind === 'command') return [source.path, ...args];
   if (source.kind === 'debian') return [basename(source.program), ...args];
-  if (source.kind === 'build' || !OFFICIAL_IMAGE.test(source.name)) return [];
+  if (source.kind !== 'image' || !OFFICIAL_IMAGE.test(source.name)) return [];
   const entrypoint = source.program === undefined ? container?.entrypoint : [source.program];
   const words = [...(entrypoint ?? []), ...args];
   if (words[0]?.endsWith('docker-entrypoint.sh')) words.shift();
