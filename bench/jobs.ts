@@ -8,6 +8,7 @@
 import { expectedOf, type JobKind, wrongOutput } from '../checkers/jobs-output.ts';
 import type { Json, JsonObject } from '../src/base/json.ts';
 import { createRandom, type Random } from '../src/base/random.ts';
+import { connectTo } from '../src/run/reach-node.ts';
 import { DEFAULT_SIM_PROFILE } from '../src/runtime/sim/profile.ts';
 import { createSimRuntime } from '../src/runtime/sim/sim-runtime.ts';
 import { openJobClient } from '../systems/job-runner/client.ts';
@@ -51,7 +52,7 @@ async function run(kind: JobKind, sort: string): Promise<number> {
   const client = await openJobClient({
     ...{ process: 0, nodes, home: 'n1', clock, random: random.fork('client'), timeoutMs: 60_000 },
     asks: () => undefined,
-    connect: (node) => cluster.messages.connect('c0', node),
+    connect: (node) => connectTo(cluster, 'c0', node),
   });
   const input = inputOf(kind, random.fork('input'));
   const start = clock.now();

@@ -4,6 +4,7 @@
 // [SECONDS] [OPERATIONS PER SECOND]`
 
 import { createRandom } from '../../src/base/random.ts';
+import { connectTo } from '../../src/run/reach-node.ts';
 import { createSimRuntime } from '../../src/runtime/sim/sim-runtime.ts';
 import type { Client } from '../../src/system/system.ts';
 import { openKvClient } from '../../systems/kv/client.ts';
@@ -47,7 +48,7 @@ const open = (process: number): Promise<Client> =>
     clock,
     random: random.fork(`c${process}`),
     timeoutMs: 2_000,
-    connect: (node) => cluster.messages.connect(`c${process}`, node),
+    connect: (node) => connectTo(cluster, `c${process}`, node),
   });
 
 await wait(2_000);

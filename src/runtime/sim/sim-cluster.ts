@@ -64,7 +64,7 @@ export class SimCluster implements Cluster {
   readonly facts: JsonObject;
   readonly processes: Processes;
   readonly links: Links;
-  readonly clocks: Required<Clocks>;
+  readonly clocks: Required<Omit<Clocks, 'referenceMs'>>;
   readonly disks: SimDisks;
   readonly launches: Launches;
   readonly messages: Messages;

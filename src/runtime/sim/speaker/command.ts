@@ -18,10 +18,10 @@ const SHEBANG_BYTES_MAX = 256;
 
 /** As in the process runtime, the program starts in the current directory. */
 export function speakerCommand(speaker: SpeakerImplementation, options: JsonObject): NodeCommand {
-  const { script, args } = splitNodeArguments([
-    ...nodeWordsOf(speaker),
-    ...speaker.argsOf(options),
-  ]);
+  const { script, args, env } = splitNodeArguments(
+    [...nodeWordsOf(speaker), ...speaker.argsOf(options)],
+    {},
+  );
   const file = mainModuleCandidates(resolve(script)).find(isFile);
   if (file === undefined) {
     throw new InputError({
@@ -29,7 +29,7 @@ export function speakerCommand(speaker: SpeakerImplementation, options: JsonObje
       hint: 'check the path',
     });
   }
-  return { file: realpathSync(file), args, env: {}, cwd: resolve() };
+  return { file: realpathSync(file), args, env, cwd: resolve() };
 }
 
 /** The arguments of `node` that start the program. Throws if it is not a Node.js program. */

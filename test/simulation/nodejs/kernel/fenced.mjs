@@ -48,6 +48,10 @@ const attempts = [
   ...(sqlite ? [['sqlite.DatabaseSync', () => new sqlite.DatabaseSync(':memory:')]] : []),
 ];
 
+// These fail with ordinary network errors, and are recorded.
+for (const host of ['192.0.2.1', 'outside.invalid'])
+  await fetch(`http://${host}`).catch(() => null);
+
 process.removeAllListeners('warning');
 for (const [name, attempt] of attempts) {
   try {
