@@ -3,8 +3,8 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { InputError } from '../base/errors.ts';
+import { isFile } from '../base/node-package.ts';
 import type { ServerNode, ServerSource } from '../runtime/implementation.ts';
-import { isFile } from '../runtime/node-package.ts';
 import { type FoundFile, placeOfPath } from './place-in.ts';
 
 export const PROGRAM_HINT = 'name the JavaScript file to start, relative to the config file';

@@ -1,9 +1,9 @@
 // Reads `node` of `ordeal.yaml`: a Node.js program that every node runs, without a Compose file.
 
 import { resolve } from 'node:path';
+import { isFile } from '../../base/node-package.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { ServerSource } from '../../runtime/implementation.ts';
-import { isFile } from '../../runtime/node-package.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { fillText, namesIn } from '../clients/template.ts';

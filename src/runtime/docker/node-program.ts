@@ -3,8 +3,8 @@
 
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { ancestorsOf, packageRootOf } from '../../base/node-package.ts';
 import type { ServerMount, ServerProcess } from '../implementation.ts';
-import { ancestorsOf, packageRootOf } from '../node-package.ts';
 
 export function inBaseImage(process: ServerProcess, file: string): ServerProcess {
   const root = packageRootOf(file);

@@ -3,10 +3,10 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createRealClock, sleep } from '../../base/clock.ts';
+import { packageRootOf } from '../../base/node-package.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import type { GracefulStop, ServerProcess } from '../implementation.ts';
 import type { NodeLog } from '../node-log.ts';
-import { packageRootOf } from '../node-package.ts';
 import { networkOf } from '../sandbox/neighbours.ts';
 import { withDeadline } from '../with-deadline.ts';
 import { type Account, findAccount, startAs } from './account.ts';

@@ -7,7 +7,7 @@ import type { Message } from '../../node/types.ts';
 import type { MessageCounts } from '../abilities/messages.ts';
 import { LinkGate, type LossReason } from '../link-gate.ts';
 import type { TracedMessage } from '../message-trace.ts';
-import { MessageCounter } from './message-counter.ts';
+import { MessageCounter } from '../stdio/message-counter.ts';
 
 /** Takes what is delivered to one endpoint; returns why it is lost after all, or null. */
 export type Deliver = (line: string, message: Message) => string | null;

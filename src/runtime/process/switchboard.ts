@@ -8,14 +8,14 @@ import { ClientLinks } from '../client-links.ts';
 import type { MessageTrace, TracedMessage } from '../message-trace.ts';
 import type { NodeEvents } from '../node-events.ts';
 import { type MessageIds, PendingRequests } from '../pending-requests.ts';
+import { HARNESS } from '../stdio/message-counter.ts';
+import { StartHold } from '../stdio/start-hold.ts';
 import type { Child } from './child.ts';
 import { ProcessConnection } from './connection.ts';
 import { LineChecker } from './line-checker.ts';
-import { HARNESS } from './message-counter.ts';
 import type { NodeHost } from './node-host.ts';
 import type { PipedNode } from './piped-node.ts';
 import { NOBODY_THERE, type Router } from './router.ts';
-import { StartHold } from './start-hold.ts';
 
 export interface SwitchboardParts {
   readonly nodes: ReadonlyMap<NodeId, PipedNode>;

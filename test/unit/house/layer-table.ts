@@ -278,7 +278,14 @@ export const layers: readonly Layer[] = [
   },
   {
     files: 'src/runtime/process/',
-    values: [...base, 'src/node/', 'src/runtime/*', 'src/runtime/disk/', 'src/runtime/sandbox/'],
+    values: [
+      ...base,
+      'src/runtime/stdio/',
+      'src/node/',
+      'src/runtime/*',
+      'src/runtime/disk/',
+      'src/runtime/sandbox/',
+    ],
     types: runtimeTypes,
     packages: [],
     builtins: 'all',
@@ -292,6 +299,12 @@ export const layers: readonly Layer[] = [
       'src/node/metrics.ts',
       'src/runtime/*',
       'src/runtime/disk/',
+      'src/runtime/stdio/',
+      // Maelstrom programs and stepped databases are programs of this machine.
+      'src/runtime/process/account.ts',
+      'src/runtime/process/leftovers.ts',
+      'src/runtime/process/line-checker.ts',
+      'src/runtime/process/speaker-host.ts',
     ],
     types: ['src/node/types.ts', ...runtimeTypes],
     packages: [],

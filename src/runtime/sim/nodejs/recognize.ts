@@ -2,8 +2,8 @@
 
 import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { isFile, packageRootOf } from '../../../base/node-package.ts';
 import type { ServerProcess, ServerSource } from '../../implementation.ts';
-import { isFile, packageRootOf } from '../../node-package.ts';
 import {
   cannotSimulate,
   checkNodeOptions,

@@ -4,8 +4,8 @@ import { closeSync, openSync, readSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { CapabilityError, InputError } from '../../../base/errors.ts';
 import type { JsonObject } from '../../../base/json.ts';
+import { isFile } from '../../../base/node-package.ts';
 import type { SpeakerImplementation } from '../../implementation.ts';
-import { isFile } from '../../node-package.ts';
 import { findSpeaker } from '../../process/speaker-host.ts';
 import {
   isNode,

@@ -1,7 +1,7 @@
 // Carries the messages between simulated nodes and Maelstrom's services, which no fault reaches.
 
 import type { Message } from '../../../node/types.ts';
-import type { SpeakerProtocol, WrittenMessage } from '../../process/speaker-protocol.ts';
+import type { SpeakerProtocol, WrittenMessage } from '../../stdio/speaker-protocol.ts';
 import { Arrival } from '../arrival.ts';
 import { meanLatencyNs } from '../latency.ts';
 import { durationNs, scheduleForHarness } from '../scheduler.ts';

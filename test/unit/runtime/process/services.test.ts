@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { createRandom } from '../../../../src/base/random.ts';
 import type { Body } from '../../../../src/node/types.ts';
-import { createServices, type Service } from '../../../../src/runtime/process/services.ts';
+import { createServices, type Service } from '../../../../src/runtime/stdio/services.ts';
 
 const ask = (name: string) => createServices(createRandom(1)).get(name) as Service;
 const write = (value: Json): Body => ({ type: 'write', key: 'k', value });

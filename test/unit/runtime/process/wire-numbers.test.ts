@@ -2,13 +2,13 @@
 
 import { expect, it } from 'vitest';
 import { createRandom } from '../../../../src/base/random.ts';
-import { createServices } from '../../../../src/runtime/process/services.ts';
+import { createServices } from '../../../../src/runtime/stdio/services.ts';
 import {
   mayLoseNumbers,
   parseVerbatim,
   parseWithoutRounding,
   stringifyVerbatim,
-} from '../../../../src/runtime/process/wire-numbers.ts';
+} from '../../../../src/runtime/stdio/wire-numbers.ts';
 
 it.each([
   '9007199254740993',

@@ -2,8 +2,8 @@
 
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, posix, resolve } from 'node:path';
+import { isFile } from '../../../../base/node-package.ts';
 import type { ServerMount, ServerProcess } from '../../../implementation.ts';
-import { isFile } from '../../../node-package.ts';
 import type { NodeCommand } from '../types.ts';
 import {
   cannotSimulate,

@@ -3,8 +3,8 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
+import { isFile } from '../../../../base/node-package.ts';
 import type { ServerMount } from '../../../implementation.ts';
-import { isFile } from '../../../node-package.ts';
 import { cannotSimulate } from './command-line.ts';
 import type { BuildStep, CopyStep } from './dockerfile.ts';
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { InputError } from '../../../../base/errors.ts';
-import { isFile } from '../../../node-package.ts';
+import { isFile } from '../../../../base/node-package.ts';
 import type { Variables } from './command-line.ts';
 
 export interface Instruction {
