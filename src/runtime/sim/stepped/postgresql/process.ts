@@ -25,7 +25,7 @@ export class PostgresProcess implements SimProcess {
     this.#server = server;
     this.#context = context;
     this.#port = port;
-    this.#afterStep = () => this.#initialize(sessions);
+    this.#afterStep = this.#initialize.bind(this, sessions);
     this.#requestStep();
   }
 

@@ -54,12 +54,13 @@ export class RedisChannel {
   settled(): Promise<Step> {
     return new Promise((resolve) => {
       const timer = this.#clock.setTimer(STEP_MS_MAX, () => this.#finish?.({ kind: 'stuck' }));
-      this.#finish = (end) => {
+      const finish = (end: StepEnd): void => {
         timer.cancel();
         this.#finish = null;
         resolve({ frames: this.#frames.splice(0), end });
       };
-      if (this.#exit !== null) this.#finish(this.#exit);
+      this.#finish = finish;
+      if (this.#exit !== null) finish(this.#exit);
     });
   }
 
