@@ -5,7 +5,12 @@ import { flagRow, type OptionValues, valueRow } from '../command.ts';
 import { duration, wholeNumber } from '../option-values.ts';
 import { configRow, outRow } from '../run/options.ts';
 
-export const shrinkDefaults = { budgetMs: 20 * 60_000, attempts: 5_000, jobs: 1 } as const;
+export const shrinkDefaults = {
+  budgetMs: 20 * 60_000,
+  attempts: 5_000,
+  expensiveAttempts: 200,
+  jobs: 1,
+} as const;
 
 /** Null stands for "not given": each limit means something to one kind of run. */
 export const shrinkOptions = {
@@ -21,7 +26,7 @@ export const shrinkOptions = {
     summary: 'sim: maximum candidate runs',
     parse: wholeNumber(1, 1_000_000),
     initial: null,
-    shown: String(shrinkDefaults.attempts),
+    shown: `${shrinkDefaults.attempts}; ${shrinkDefaults.expensiveAttempts} for Node.js programs`,
   }),
   jobs: valueRow<number | null>({
     placeholder: 'n',

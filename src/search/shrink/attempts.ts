@@ -45,6 +45,8 @@ export class Attempts {
   count = 0;
   /** See `ShrinkProgress`; who makes the passes knows it. */
   share = 0;
+  /** Limits the further seeds of a candidate in every pass. */
+  extraSeedsMax = EXTRA_SEEDS_MAX;
   /** Whether a candidate is a fair test of the system; others are not even tried. */
   admits: (candidate: RunSpec) => boolean = () => true;
   /** The same for what only its run can tell; asked of those that fail in the same way. */
@@ -76,7 +78,8 @@ export class Attempts {
     const isAdmitted = candidates.map(
       (candidate) => this.admits(candidate) && this.#options.isPossible?.(candidate) !== false,
     );
-    const queue = withSeeds(candidates, extraSeedsMax).filter((one) => isAdmitted[one.candidate]);
+    const extraSeeds = Math.min(extraSeedsMax, this.extraSeedsMax);
+    const queue = withSeeds(candidates, extraSeeds).filter((one) => isAdmitted[one.candidate]);
     let next = 0;
     let first = queue.length;
     const work = async (): Promise<void> => {

@@ -26,23 +26,34 @@ export async function keepAccused(
   observe: (spec: RunSpec) => Promise<Observed | null>,
 ): Promise<void> {
   const { best } = attempts;
-  const observed = await observe(best);
-  if (observed === null) return;
-  const { history, results } = observed;
-  const anomaly = Object.values(results.checkers).find((result) => result.verdict === 'invalid')
-    ?.anomalies[0];
-  if (anomaly === undefined) return;
+  const accusation = accusationIn(best, await observe(best));
+  if (accusation === null) return;
+  const { key, isAccused } = accusation;
   const steps = stepsOf(best);
-  const accused = accusedTimes(history, anomaly.ops, results.phasesNs, best.concurrency);
-  const isAccused = (step: ScriptStep): boolean => accused.has(placeOf(step));
-  const sameKey = (step: ScriptStep): boolean => step.key === anomaly.key;
+  const sameKey = (step: ScriptStep): boolean => step.key === key;
   const kept = [steps.filter(isAccused)];
-  if (anomaly.key !== undefined) {
+  if (key !== undefined) {
     kept.push(steps.filter((step) => sameKey(step) && !step.final));
     kept.push(steps.filter(sameKey));
   }
   const smaller = kept.filter(({ length }) => length < steps.length);
   await attempts.take(smaller.map((some) => withSteps(best, some)));
+}
+
+/** The key and the operations that a run's first anomaly names. */
+interface Accusation {
+  readonly key: string | undefined;
+  readonly isAccused: (step: ScriptStep) => boolean;
+}
+
+export function accusationIn(spec: RunSpec, observed: Observed | null): Accusation | null {
+  if (observed === null) return null;
+  const { history, results } = observed;
+  const anomaly = Object.values(results.checkers).find((result) => result.verdict === 'invalid')
+    ?.anomalies[0];
+  if (anomaly === undefined) return null;
+  const accused = accusedTimes(history, anomaly.ops, results.phasesNs, spec.concurrency);
+  return { key: anomaly.key, isAccused: (step) => accused.has(placeOf(step)) };
 }
 
 /** Thread, phase and moment: no two operations share them. */

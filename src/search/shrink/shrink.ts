@@ -6,6 +6,7 @@
 import type { RunSpec } from '../../run/types.ts';
 import { type AttemptOptions, Attempts } from './attempts.ts';
 import { cutFaults, cutNodes, simplifyFaults } from './fault-passes.ts';
+import { keepLeadUp } from './lead-up.ts';
 import {
   cutGroups,
   cutOperations,
@@ -15,13 +16,16 @@ import {
   roundOperations,
 } from './operation-passes.ts';
 import { keepErrors } from './same-errors.ts';
-import { closeGaps, cutEnd, cutStart } from './time-passes.ts';
+import { sizeOf } from './size.ts';
+import { closeGaps, cutEnd, cutStart, trimIdleTime } from './time-passes.ts';
 import { keepWaiting } from './waiting.ts';
 import { simplifyWorld } from './world-pass.ts';
 
 export interface ShrinkOptions extends AttemptOptions {
   /** With fewer nodes the system promises nothing; 1 unless given. */
   readonly nodesMin?: number;
+  /** Whether the nodes are real programs, so that a run takes seconds and not milliseconds. */
+  readonly isExpensive?: boolean;
   /** Runs a spec and keeps what came of it; null where it could not be run. */
   readonly observe: (spec: RunSpec) => Promise<Observed | null>;
 }
@@ -43,6 +47,13 @@ type Pass = (attempts: Attempts) => Promise<void>;
  */
 export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
   const attempts = new Attempts(options);
+  await keepWaiting(attempts);
+  await keepErrors(attempts, options.observe);
+  await (options.isExpensive ? shrinkSparingly : shrinkThoroughly)(attempts, options);
+  return { spec: attempts.best, attempts: attempts.count };
+}
+
+async function shrinkThoroughly(attempts: Attempts, options: ShrinkOptions): Promise<void> {
   const passes: readonly Pass[] = [
     cutEnd,
     cutStart,
@@ -59,8 +70,6 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
     simplifyWorld,
     roundOperations,
   ];
-  await keepWaiting(attempts);
-  await keepErrors(attempts, options.observe);
   for (let round = 0; round < ROUNDS_MAX && !attempts.ended; round++) {
     const before = JSON.stringify(attempts.best);
     for (const [place, pass] of passes.entries()) {
@@ -69,7 +78,36 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
     }
     if (JSON.stringify(attempts.best) === before) break;
   }
-  return { spec: attempts.best, attempts: attempts.count };
+}
+
+/** A run of this size is easy to read. Further seeds are not worth their time. */
+const READABLE = { operations: 8, faults: 2 };
+const EXTRA_SEEDS_BY_ROUND = [0, 1, 3];
+
+/**
+ * Real programs spend their time on operations and starts, and hardly any on idle seconds. So
+ * operations and faults go first, and the passes that only make numbers rounder are left out.
+ */
+async function shrinkSparingly(attempts: Attempts, options: ShrinkOptions): Promise<void> {
+  const passes: readonly Pass[] = [
+    (each) => keepLeadUp(each, options.observe),
+    cutFaults,
+    (each) => cutGroups(each, (step) => step.key ?? ''),
+    cutOperations,
+  ];
+  for (const [round, extraSeeds] of EXTRA_SEEDS_BY_ROUND.entries()) {
+    attempts.extraSeedsMax = extraSeeds;
+    for (const [place, pass] of passes.entries()) {
+      attempts.share = shareBefore(round, place, passes.length);
+      if (!attempts.ended) await pass(attempts);
+    }
+    const { operations, faults } = sizeOf(attempts.best);
+    if (operations <= READABLE.operations && faults <= READABLE.faults) break;
+  }
+  attempts.extraSeedsMax = 0;
+  await cutFaults(attempts);
+  await cutNodes(attempts, options.nodesMin ?? 1);
+  await trimIdleTime(attempts);
 }
 
 /** Of all the time that shrinking takes, the first round takes so much. */

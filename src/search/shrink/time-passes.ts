@@ -31,6 +31,19 @@ export async function cutStart(attempts: Attempts): Promise<void> {
   }
 }
 
+/** Removes the time after the last event and before the first, with one candidate for each. */
+export async function trimIdleTime(attempts: Attempts): Promise<void> {
+  const { plan, script, timeLimitMs } = attempts.best;
+  const moments = [
+    ...(plan ?? []).flatMap(({ at, until }) => [at, until]),
+    ...(script?.main ?? []).map(({ at }) => at / 1e6),
+  ].sort((a, b) => a - b);
+  const endMs = Math.ceil(moments.at(-1) ?? 0) + GAP_MS_MIN;
+  if (endMs < timeLimitMs) await attempts.take([endingAt(attempts.best, endMs)]);
+  const startMs = Math.floor(Math.min(moments[0] ?? 0, timeLimitMs)) - GAP_MS_MIN;
+  if (startMs > 0) await attempts.take([startingAt(attempts.best, startMs)]);
+}
+
 function shorter(limits: readonly number[], { timeLimitMs }: RunSpec): readonly number[] {
   return limits.filter((ms) => ms >= TIME_LIMIT_MS_MIN && ms < timeLimitMs);
 }

@@ -36,7 +36,13 @@ interface Tried {
 
 async function shrunk(
   fails: (spec: RunSpec) => boolean,
-  { jobs = 1, attemptsMax = 5_000, stopAfter = Number.POSITIVE_INFINITY, nodesMin = 1 } = {},
+  {
+    jobs = 1,
+    attemptsMax = 5_000,
+    stopAfter = Number.POSITIVE_INFINITY,
+    nodesMin = 1,
+    isExpensive = false,
+  } = {},
 ): Promise<Tried> {
   const controller = new AbortController();
   let tried = 0;
@@ -44,6 +50,7 @@ async function shrunk(
     spec: failing,
     signature: 'linearizable/nonlinearizable',
     nodesMin,
+    isExpensive,
     jobs,
     attemptsMax,
     signal: controller.signal,
@@ -146,5 +153,24 @@ describe('shrinking', () => {
     expect(inside.length + 120).toBe(cut.script?.main.length);
     // Of any other failure, what comes after the end has no part in it.
     expect(await end('linearizable/nonlinearizable')).toEqual(spec);
+  });
+});
+
+describe('shrinking runs of real programs', () => {
+  const fails = (spec: RunSpec): boolean =>
+    hasKill(spec) && does(spec, 'write', 'k2') && does(spec, 'read', 'k2');
+
+  it('leaves as few operations and faults, in less than half the runs', async () => {
+    const sparing = await shrunk(fails, { isExpensive: true, nodesMin: 5 });
+    const thorough = await shrunk(fails, { nodesMin: 5 });
+    expect(fails(sparing.spec)).toBe(true);
+    expect(sizeOf(sparing.spec)).toMatchObject({ operations: 2, faults: 1 });
+    expect(sparing.tried).toBeLessThan(thorough.tried / 2);
+  });
+
+  it('tries other seeds while the run is still large', async () => {
+    const isLucky = (spec: RunSpec): boolean => spec.seed !== failing.seed && fails(spec);
+    const { spec } = await shrunk(isLucky, { isExpensive: true });
+    expect(sizeOf(spec)).toMatchObject({ operations: 2, faults: 1 });
   });
 });
