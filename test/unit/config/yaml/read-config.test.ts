@@ -53,7 +53,7 @@ it('has the nodes, roles, client and faults that it names', async () => {
 });
 
 it.each([
-  ['    node: [kv1]', 'ordeal.yaml:4:5: systems.store: unknown field "node"'],
+  ['    nods: [kv1]', 'ordeal.yaml:4:5: systems.store: unknown field "nods"'],
   ['    client: mongodb', "ordeal.yaml:4:13: unknown bundled client 'mongodb'"],
   ['    nodes: [kv3]', 'ordeal.yaml:4: unknown service kv3'],
   ['    client: { command: [] }', 'ordeal.yaml:4:24: systems.store.client.command'],

@@ -1,0 +1,72 @@
+// examples/express-kv in the simulator: determinism, both bugs, and no false positive.
+
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { expect, it, onTestFinished } from 'vitest';
+import { root } from '../support/imports.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyTest, scaled } from '../support/tiers.ts';
+import { startOrdeal } from './support/ordeal.ts';
+
+const EXAMPLE = join(root, 'examples/express-kv');
+const LONG_MS = 1_800_000;
+const out = temporaryFolder('express-kv');
+
+const PLAN = JSON.stringify([
+  { id: 'f1', kind: 'kill', at: 300, until: 600, targets: { select: 'nodes', nodes: ['n1'] } },
+  { id: 'f2', kind: 'pause', at: 900, until: 1_400, targets: { select: 'nodes', nodes: ['n2'] } },
+]);
+
+async function ordeal(line: string, expectedCode: number) {
+  const words = [...line.split(' '), '--out', out, '--json'];
+  const { exitCode, stdout, stderr } = await startOrdeal(words, {}, EXAMPLE);
+  expect(exitCode, stdout + stderr).toBe(expectedCode);
+  return JSON.parse(stdout);
+}
+
+it('gives one hash for one seed, with and without CPU load', { timeout: LONG_MS }, async () => {
+  const runs = 2 * scaled(10);
+  const hashes = new Set<string>();
+  for (let run = 0; run < runs; run++) {
+    if (run === runs / 2) {
+      const load = new Worker('for (;;);', { eval: true });
+      onTestFinished(async () => void (await load.terminate()));
+    }
+    const { results, directory } = await ordeal(
+      `run --runtime sim --seed 1 --time-limit 1500ms --rate 15 --liveness none --plan ${PLAN}`,
+      0,
+    );
+    expect(results.operations.ok).toBeGreaterThan(10);
+    const hash = createHash('sha256');
+    for (const file of ['history.jsonl', 'faults.jsonl', 'nodes/n1.log']) {
+      hash.update(readFileSync(resolve(EXAMPLE, directory, file)));
+    }
+    hashes.add(hash.digest('hex'));
+  }
+  expect(hashes.size).toBe(1);
+});
+
+nightlyTest.each([
+  ['no-fsync', 'power', 1],
+  ['sloppy-quorum', 'partition', 3],
+])('finds, replays and shrinks %s', { timeout: LONG_MS }, async (bug, nemesis, seed) => {
+  const run = `run --runtime sim --time-limit 6s --rate 20 --nemesis ${nemesis} --seed ${seed}`;
+  await ordeal(run, 0);
+  await ordeal(`${run} --option bug=${bug}`, 1);
+  expect((await ordeal('replay latest', 0)).comparison.same).toBe(true);
+  const { signature, after } = await ordeal('shrink latest', 1);
+  expect(signature).toBe('linearizable/nonlinearizable');
+  expect(after.faults).toBeLessThanOrEqual(3);
+  expect(after.operations).toBeLessThanOrEqual(12);
+});
+
+nightlyTest('passes 50 seeds without a bug', { timeout: LONG_MS }, async () => {
+  // Runs this short are inconclusive with seed 2, and often with disk errors: the faults hit nothing.
+  const faults = '--nodes 3 --nemesis power,partition,kill,pause';
+  await ordeal(
+    `run --runtime sim --seed 3 --seeds 50 --jobs 2 --time-limit 5s --rate 8 ${faults}`,
+    0,
+  );
+});
