@@ -6,7 +6,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { checkNodeVersion } from '../../../src/runtime/sim/nodejs/self-test.ts';
-import { programNode, simulateServers } from '../../support/simulated-servers.ts';
+import { simulateServers } from '../../support/simulated-servers.ts';
 import { slowTest } from '../../support/tiers.ts';
 import { program } from './kernel/programs.ts';
 
@@ -35,10 +35,9 @@ describe('the fence', () => {
     ]);
     const { lines, refusals } = JSON.parse(String(output));
     expect(lines.filter((line: string) => !line.startsWith('refused: '))).toEqual(['done']);
-    expect(refusals).toContainEqual({
-      text: expect.stringContaining('child_process.spawn'),
-      isOptional: false,
-    });
+    for (const name of ['child_process.spawn', '192.0.2.1:80', 'outside.invalid']) {
+      expect(refusals).toContainEqual({ text: expect.stringContaining(name), isOptional: false });
+    }
     expect(refusals).toContainEqual({
       text: expect.stringContaining('none.node'),
       isOptional: true,
@@ -61,10 +60,12 @@ describe('the fence', () => {
       `try { require('dgram').createSocket('udp4') } catch (error) { console.log(error.code) }`,
     );
     const NODE_OPTIONS = `--max-old-space-size=64 --require "${preloaded}"`;
-    const { lines } = await simulateServers({
-      n1: programNode(program(`console.log('main')`), { NODE_OPTIONS }),
+    const file = program(`console.log('main')`);
+    const { lines } = await simulateServers({}, ({ cluster, sleep }) => {
+      cluster.spawnClient({ file, args: [], env: { NODE_OPTIONS }, cwd: '/' });
+      return sleep(1);
     });
-    expect(lines('n1')).toEqual(['ERR_ORDEAL_REFUSED', 'main']);
+    expect(lines('clients')).toEqual(['ERR_ORDEAL_REFUSED', 'main']);
   });
 
   it.each(['18.20.0', '23.1.0', '26.0.0'])('refuses the untested Node.js %s', (version) => {

@@ -123,6 +123,17 @@ describe('a simulated process', () => {
     expect(end).toContain('SIGTERM');
   });
 
+  slowTest('sees a jump of the wall clock, which does not move its timers', async () => {
+    const n1 = program(`const start = Date.now();
+      setTimeout(() => console.log(Date.now() - start, Math.round(performance.now())), 3000)`);
+    const { lines } = await simulateServers({ n1 }, async ({ cluster, sleep }) => {
+      await sleep(1_000);
+      await cluster.clocks?.setClock('n1', { offsetMs: -60_000, ratePpm: 0 });
+      await sleep(3_000);
+    });
+    expect(lines('n1')).toEqual(['-57000 3000']);
+  });
+
   slowTest('draws other random numbers after a branch, and only then', async () => {
     const n1 = program(
       'for (const ms of [1e3, 3e3]) setTimeout(() => console.log(Math.random()), ms)',
@@ -139,7 +150,7 @@ describe('a simulated process', () => {
 
   slowTest.each([
     ['for (;;);', { turnMs: 200 }, 'endless loop'],
-    ['for (const all = []; ; ) all.push(new Array(1000).fill(0))', { heapMb: 32 }, 'out of memory'],
+    ['for (const all = []; ; ) all.push(JSON.parse("[1,{}]"))', { heapMb: 32 }, 'out of memory'],
     ...scaledRows([
       ['(async () => { for (;;) await 0; })()', { turnMs: 200 }, 'endless loop'],
       ['for (;;) Date.now()', {}, 'endless loop'],

@@ -1,5 +1,6 @@
 // The simulator's end of the lockstep with one worker thread.
 
+import { constants } from 'node:os';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { builtFile } from '../../../base/built-files.ts';
 import { createRealClock, sleep } from '../../../base/clock.ts';
@@ -21,6 +22,8 @@ import { turnLimitMs, WATCH_INTERVAL_MS, watchTurn } from './watchdog.ts';
 const BLOCKING_MS_MAX = 250;
 const CLOSE_INSPECTOR_MS_MAX = 10_000;
 const HEAP_MB = 1_024;
+/** If one collection overshoots the heap limit by 16 MB, V8 aborts all threads. */
+const YOUNG_MB = 24;
 /**
  * The variables that Node.js must see at its start. The others are set behind the fence, because
  * some of them load code or write files.
@@ -50,7 +53,7 @@ export class ProgramThread {
     this.#worker = new Worker(builtFile('node-worker.cjs'), {
       execArgv: ['--expose-internals'],
       env: Object.fromEntries(variables.filter(([name]) => STARTUP_VARIABLES.test(name))),
-      resourceLimits: { maxOldGenerationSizeMb: heapMb },
+      resourceLimits: { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: YOUNG_MB },
       stdout: true,
       stderr: true,
     });
@@ -84,6 +87,7 @@ export class ProgramThread {
       this.#failure ??= ['broken', `its thread ended with code ${code}`];
     });
     this.#worker.unref();
+    if (inspector !== undefined) allowForcedQuit(this.#worker);
   }
 
   /** Lets the worker run. Returns null if the turn takes long; `finishTurn` then waits for it. */
@@ -116,7 +120,7 @@ export class ProgramThread {
 
   stop(): void {
     this.#failure ??= ['exited', 'signal SIGKILL'];
-    const stopped = this.#terminate().then(() => stopping.delete(stopped));
+    const stopped: Promise<unknown> = this.#terminate().then(() => stopping.delete(stopped));
     stopping.add(stopped);
   }
 
@@ -140,4 +144,14 @@ export class ProgramThread {
     if (Atomics.load(this.#link.shared, SLOT.owner) === OWNER.worker) return null;
     return receiveMessageOnPort(this.#link.port)?.message;
   }
+}
+
+/** `process.exit` waits for all threads, and a thread waits for its debugger to disconnect. */
+function allowForcedQuit(worker: Worker): void {
+  const quit = (code: number): void => {
+    if (code !== 128 + constants.signals.SIGINT) return;
+    process.removeAllListeners('SIGINT').kill(process.pid, 'SIGINT');
+  };
+  process.on('exit', quit);
+  worker.once('exit', () => process.off('exit', quit));
 }

@@ -4,6 +4,7 @@
 import type { EventSource } from '../protocol.ts';
 import { type BusyTime, COST } from './busy-time.ts';
 import type { Channel } from './channel.ts';
+import { wrap } from './determinism/patching.ts';
 import { binding, type Internal, load, replace } from './internals.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -36,6 +37,10 @@ export class EventLoop {
       toggleTimerRef: () => undefined,
       toggleImmediateRef: () => undefined,
     });
+    // Node.js 22 and 24 would report the exception of a microtask twice in this loop.
+    wrap(globalThis, 'queueMicrotask', (call, [callback]) =>
+      typeof callback === 'function' ? call([() => attempt(callback)]) : call(),
+    );
   }
 
   on<Event>(source: EventSource, handler: (event: Event) => void): void {
@@ -81,6 +86,8 @@ export class EventLoop {
     if (!isImmediate && events.length === 0 && nextNs > nowNs) {
       this.#busy.rest();
       this.#channel.yield(['idle', nextNs]);
+      // A device may answer within the same instant, again and again.
+      if (this.#channel.nowNs === nowNs) this.#busy.spin(COST.job);
       return;
     }
     const delayNs = this.#busy.iterate(isImmediate ? COST.immediate : COST.job);

@@ -42,9 +42,10 @@ export function runProgram(main: () => void, { channel, loop }: KernelParts): ne
     loop.run();
     loop.enter(() => self.emit('beforeExit', Number(self.exitCode ?? 0)));
   } while (loop.isAlive());
+  if (isMainUnsettled()) self.exitCode ??= EXIT.unsettledAwait;
   self._exiting = true;
   loop.enter(() => self.emit('exit', Number(self.exitCode ?? 0)));
-  return exit(self.exitCode || (isMainUnsettled() ? EXIT.unsettledAwait : 0));
+  return exit(self.exitCode ?? 0);
 }
 
 /** Node.js 20 has no such promise, and sets the exit code in an `exit` listener instead. */
