@@ -128,7 +128,7 @@ describe('a simulated process', () => {
       setTimeout(() => console.log(Date.now() - start, Math.round(performance.now())), 3000)`);
     const { lines } = await simulateServers({ n1 }, async ({ cluster, sleep }) => {
       await sleep(1_000);
-      await cluster.clocks?.setClock('n1', { offsetMs: -60_000, ratePpm: 0 });
+      await cluster.clocks?.setClock('n1', { offsetMs: -60_000, ratePpm: 1e6 });
       await sleep(3_000);
     });
     expect(lines('n1')).toEqual(['-57000 3000']);
