@@ -42,6 +42,7 @@ interface ResolvedConnectionFault extends ExchangeFault {
 
 export const connection = defineNemesis<ConnectionFault, ResolvedConnectionFault>({
   name: 'connection',
+  huntWeight: 4,
   summary: 'loses or delays replies, resets connections after a request, leaves them half-open',
   needsServers: true,
   mustHitOnce: true,

@@ -18,6 +18,7 @@ const changeSchema = { enum: CHANGES.map(([, change]) => change) };
 
 export const membership = defineProcedure<MembershipFault, ResolvedChange>({
   name: 'membership',
+  huntWeight: 1,
   summary: 'adds, removes and replaces nodes, including the leader',
   durationMs: { minimum: 500, maximum: 1_500 },
   draw: (random) => ({ params: { change: pickWeighted(random, CHANGES) } }),

@@ -39,6 +39,7 @@ const fateSchema = { enum: FATES.map(([, fate]) => fate) };
 
 export const power = defineNemesis<PowerLoss, ResolvedPowerLoss>({
   name: 'power',
+  huntWeight: 1,
   summary: 'cuts the power of nodes; unsynced data is lost, partly kept or torn',
   onRequestOnly: true,
   includes: 'kill',

@@ -20,6 +20,7 @@ const MEASURED = 'each node’s version and fingerprint before and after its res
 
 export const upgrade = defineProcedure<UpgradeFault, ResolvedUpgrade>({
   name: 'upgrade',
+  huntWeight: 1,
   summary: 'restarts the nodes one by one in the next version, and may roll back half way',
   includes: 'restart',
   durationMs: { minimum: 1_500, maximum: 5_000 },

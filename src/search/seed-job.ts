@@ -15,6 +15,8 @@ export interface SeedJob {
   readonly open?: readonly DrawnSetting[];
   /** Asks for the facts of the run, for a guided search. */
   readonly isGuided?: boolean;
+  /** Also samples what only hunts use; see `drawHunt`. */
+  readonly isHunt?: boolean;
   /** Replays a violation once; see `simulateAndConfirm`. */
   readonly confirms?: boolean;
 }

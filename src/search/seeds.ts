@@ -42,6 +42,7 @@ export interface SearchOptions {
 export async function searchSeeds(options: SearchOptions): Promise<readonly SeedResult[]> {
   const { spec, roughness, open = [], seeds, signal, corpus = null } = options;
   const { budgetMs = Number.POSITIVE_INFINITY } = options;
+  const isHunt = Number.isFinite(budgetMs);
   const began = hostMonotonicMs();
   const pool = new SeedPool(Math.min(options.jobs, seeds.length), options.registry);
   const stop = (): void => void pool.close();
@@ -53,7 +54,7 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
     while (!ended && !signal.aborted && next < seeds.length) {
       if (next > 0 && hostMonotonicMs() - began >= budgetMs) return;
       const seed = seeds[next++] as number;
-      const job = { spec: { ...spec, seed }, roughness, open, isGuided: corpus !== null };
+      const job = { spec: { ...spec, seed }, roughness, open, isHunt, isGuided: corpus !== null };
       const told = await pool.run({ ...(corpus?.next(job) ?? job), confirms: true });
       if (told === null) return;
       const { facts = [], sightings = {}, spec: run, ...rest } = told;

@@ -9,6 +9,7 @@ import { signatureOf } from '../run/signature.ts';
 import type { RunResults, RunSpec } from '../run/types.ts';
 import { nondeterminismOf, simulateAndConfirm } from './confirm.ts';
 import { FactCollector } from './guided/facts.ts';
+import { drawHunt } from './hunt-sampling.ts';
 import { drawLoad } from './load.ts';
 import { OpEnds } from './op-ends.ts';
 import type { SeedJob, SeedResult } from './seed-job.ts';
@@ -16,10 +17,14 @@ import { simulate } from './simulate.ts';
 import { drawnBy } from './swarm.ts';
 
 /** The spec of one seed in its own world, under its own load. */
-export function specOfSeed({ spec, roughness, open = [] }: SeedJob, registry: Registry): RunSpec {
+export function specOfSeed(
+  { spec, roughness, open = [], isHunt }: SeedJob,
+  registry: Registry,
+): RunSpec {
   if (spec.profile !== null || roughness === 'calm') return spec;
   const { system } = partsOf(spec, registry);
-  return drawLoad({ ...spec, profile: roughness }, open, system);
+  const loaded = drawLoad({ ...spec, profile: roughness }, open, system);
+  return isHunt === true ? drawHunt(loaded, open, system) : loaded;
 }
 
 export async function simulateSeed(job: SeedJob, registry: Registry): Promise<SeedResult> {

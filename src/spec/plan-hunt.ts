@@ -1,9 +1,9 @@
 // The request of a hunt: a guided search with every fault that the system tolerates. `ordeal hunt`
 // and the hunts of a campaign are both planned here, so that they can share a corpus.
 
-import { nemesesFor } from '../faults/possible.ts';
 import { systemNamed } from '../registry/named.ts';
 import type { Registry } from '../registry/registry.ts';
+import { huntNemeses } from '../search/hunt-sampling.ts';
 import type { SeedJob } from '../search/seed-job.ts';
 import { HUNT_SEEDS_MAX } from '../search/seeds.ts';
 import { type Chosen, chooseParts } from './choose-parts.ts';
@@ -20,7 +20,7 @@ export interface PlannedHunt {
 export function planHunt(given: TestRequest, registry: Registry, seed: number): PlannedHunt {
   const request: TestRequest = {
     ...given,
-    nemesis: given.nemesis ?? nemesesFor(systemNamed(given.system, registry)),
+    nemesis: given.nemesis ?? huntNemeses(systemNamed(given.system, registry), given.nodes),
     runtime: 'sim',
     seeds: HUNT_SEEDS_MAX,
     search: 'guided',
@@ -29,5 +29,5 @@ export function planHunt(given: TestRequest, registry: Registry, seed: number): 
   const { spec, open } = makeSpec(chosen, { runtime: 'sim', capabilities: null, seed });
   // Each run then leaves out the nemeses that the system need not tolerate with its options.
   const drawn = given.nemesis === undefined ? ([...open, 'nemesis'] as const) : open;
-  return { chosen, first: { spec, roughness: 'swarm', open: drawn } };
+  return { chosen, first: { spec, roughness: 'swarm', open: drawn, isHunt: true } };
 }

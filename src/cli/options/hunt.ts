@@ -8,7 +8,7 @@ import { runOptions } from '../run/options.ts';
 const TIME_MS = 10 * 60_000;
 
 const { nodes, workload, rate, concurrency, keys, bug, option, nemesis } = runOptions;
-const { seed, jobs, bail, liveness, config, out, json } = runOptions;
+const { seed, jobs, bail, liveness, invariants, timeLimit, config, out, json } = runOptions;
 const shown = 'sampled per run';
 
 /** For every command that hunts. */
@@ -32,6 +32,7 @@ export const huntOptions = {
   corpus: corpusRow,
   nodes: { ...nodes, shown },
   workload: { ...workload, shown },
+  timeLimit: { ...timeLimit, summary: 'simulated duration of the main phase of each run' },
   rate: { ...rate, shown },
   concurrency: { ...concurrency, shown },
   keys: { ...keys, shown },
@@ -42,6 +43,7 @@ export const huntOptions = {
   jobs: { ...jobs, summary: 'worker threads' },
   bail: { ...bail, summary: 'stop at the first run that is not valid' },
   liveness,
+  invariants,
   config,
   out,
   json,

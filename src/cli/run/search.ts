@@ -169,6 +169,9 @@ function searchReport(
   const { wallMs, isInterrupted, folder } = about;
   const { spec, roughness, open = [] } = about.first;
   const workload = open.includes('workload') ? 'all workloads' : spec.workload;
+  const isSampled = about.first.isHunt === true && open.includes('nemesis');
+  const planned = spec.plan === null ? 'no faults' : 'custom fault plan';
+  const faults = isSampled ? 'all tolerated faults' : spec.nemesis.join(', ') || planned;
   const simulated = results.reduce((sum, result) => sum + result.simulatedSeconds, 0);
   const valid = results.filter(({ verdict }) => verdict === 'valid').length;
   const worst = groups[0]?.verdict ?? (results.length === 0 ? 'unknown' : 'valid');
@@ -176,7 +179,7 @@ function searchReport(
     [
       span(worst, worst),
       `  ${formatNumber(valid)} of ${count(results.length, 'seed')} of ${spec.system} valid`,
-      span('dim', ` (${workload}, ${spec.nemesis.join(', ') || 'no faults'}, ${roughness})`),
+      span('dim', ` (${workload}, ${faults}, ${roughness})`),
     ],
     [
       `  ${formatNumber(Math.round(simulated))} simulated seconds in ${formatDuration(Math.round(wallMs))}${isInterrupted ? ', interrupted' : ''}`,

@@ -55,6 +55,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   readonly needsServers?: true;
   /** It is never a default of searches, so that existing seeds keep their plans. */
   readonly onRequestOnly?: true;
+  /** For a nemesis that is no default: its weight in a hunt (src/search/hunt-sampling.ts). */
+  readonly huntWeight?: number;
   /** A milder nemesis that it includes. A system that excludes that one excludes this one too. */
   readonly includes?: string;
   /** Generated faults of this kind may miss (`Evidence.missed`), but not all of those in a run. */

@@ -59,15 +59,19 @@ const ABILITIES_BY_KIND: Record<NodeKind['kind'], readonly (Ability | ExtraAbili
   speaker: ABILITIES.filter((ability) => !STORAGE.includes(ability)),
 };
 
+export function simCapabilities({ kind }: NodeKind): Capabilities {
+  return Object.fromEntries(
+    ABILITIES_BY_KIND[kind].map((ability) => [ability, SIMULATED]),
+  ) as unknown as Capabilities;
+}
+
 export function createSimRuntime(options: SimOptions = {}): SimRuntime {
   return {
     name: 'sim',
     async capabilities(nodes) {
       // Refuses a program in another language before a run is created.
       if (nodes.kind === 'speaker') (await import('./speaker/command.ts')).nodeWordsOf(nodes);
-      return Object.fromEntries(
-        ABILITIES_BY_KIND[nodes.kind].map((ability) => [ability, SIMULATED]),
-      ) as unknown as Capabilities;
+      return simCapabilities(nodes);
     },
     async start(spec, signal) {
       const { implementation } = spec;
