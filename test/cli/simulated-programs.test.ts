@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { scaledRows } from '../support/tiers.ts';
 import { ordeal } from './support/ordeal.ts';
 
 const folder = temporaryFolder('simulated-programs');
@@ -94,7 +95,7 @@ it('reports an endless loop as unknown, and not as a liveness violation', async 
   expect(exitCode).toBe(2);
 });
 
-it.each(['kill,pause,restart', 'clock,cpu,poke', 'memory', 'upgrade,membership'])(
+it.each(scaledRows(['clock,cpu,poke', 'kill,pause,restart', 'memory', 'upgrade,membership']))(
   'injects %s with evidence',
   async (nemeses) => {
     const { stdout } = await run(`--time-limit 15s --nemesis ${nemeses}`);
