@@ -32,6 +32,5 @@ export function brokenAssumptions(
 }
 
 function withIncluded(name: string): readonly string[] {
-  const included = kindNamed(name)?.includes;
-  return included === undefined ? [name] : [name, included];
+  return [name].concat(kindNamed(name)?.includes ?? []);
 }

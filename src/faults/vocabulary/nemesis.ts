@@ -57,8 +57,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   readonly onRequestOnly?: true;
   /** For a nemesis that is no default: its weight in a hunt (src/search/hunt-sampling.ts). */
   readonly huntWeight?: number;
-  /** A milder nemesis that it includes. A system that excludes that one excludes this one too. */
-  readonly includes?: string;
+  /** Milder nemeses that it includes. A system that excludes one of them excludes this one too. */
+  readonly includes?: string | readonly string[];
   /** Generated faults of this kind may miss (`Evidence.missed`), but not all of those in a run. */
   readonly mustHitOnce?: true;
   /** How long one of its faults lasts: drawn between these, milliseconds. */
