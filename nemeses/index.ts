@@ -9,6 +9,7 @@ import type { System } from '../src/system/system.ts';
 import { clock } from './clock/clock.ts';
 import { connection } from './connection/connection.ts';
 import { disk } from './disk/disk.ts';
+import { hold } from './hold/hold.ts';
 import { kill } from './kill.ts';
 import { killAtSync } from './kill-at-sync/kill-at-sync.ts';
 import { loss } from './loss.ts';
@@ -45,6 +46,7 @@ export const nemeses: readonly Nemesis[] = [
   memory,
   membership,
   upgrade,
+  hold,
 ];
 
 /**

@@ -64,6 +64,11 @@ const NO_FILES: Capability = {
 /** Why a runtime lacks a capability that it does not mention. */
 const UNDECLARED: Partial<Record<Need, Capability>> = {
   'break-exchanges': NO_TCP,
+  'hold-messages': {
+    available: false,
+    reason: 'only a simulation can hold individual messages',
+    remedy: 'use --runtime sim, or the packet nemesis, which delays messages',
+  },
   'limit-resources': {
     available: false,
     reason: 'simulated nodes have no CPU or memory of their own',

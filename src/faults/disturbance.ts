@@ -143,6 +143,7 @@ export class Disturbance {
     const { nodes } = this.#cluster;
     const hit = nodes.filter((node) => places?.has(`node ${node}`) !== false);
     const skewed = nodes.filter((node) => places?.has(`clock ${node}`) !== false);
+    this.#cluster.holds?.setHolds(asks.flatMap(({ holds = [] }) => holds));
     if (places?.has('links') !== false) await this.#applyLinks(linksOf(asks));
     await Promise.all(skewed.map((node) => this.#applyClock(node, asks)));
     for (const node of hit) await this.#applyDisk(node, asks);

@@ -104,6 +104,9 @@ export class LiveRun {
       invariants.polled(polled, clock.now());
       this.recording.polled(polled);
       this.reactions.polled(polled);
+      for (const [node, status] of polled) {
+        if (status !== null) cluster.holds?.noteRole(node, status.role, status.leader);
+      }
     });
     cluster.onNodeExit((exit) =>
       this.exits.handle(exit, clock.now(), this.roster.members.includes(exit.node)),

@@ -19,6 +19,17 @@ export interface MessageEvent {
   readonly body: Body;
   /** Why it was lost: `cut`, `loss`, `reset`, `full`, `down`, `unknown destination`. */
   readonly reason?: string;
+  /** Present if a `hold` fault made this delivery late. */
+  readonly held?: Held;
+}
+
+export type ReceiverChange = 'restart' | 'role-change' | 'later-request';
+
+export interface Held {
+  /** What the receiver did meanwhile. `timeout`: nothing, but the wait or the fault ended. */
+  readonly after: ReceiverChange | 'timeout';
+  /** How long the message was held. */
+  readonly ms: number;
 }
 
 /** Takes note of messages, in order. It must not throw. */

@@ -8,6 +8,7 @@ import type { NodeId } from '../node/types.ts';
 import type { InspectedNode } from '../system/invariant.ts';
 import type { Clocks } from './abilities/clocks.ts';
 import type { Disks } from './abilities/disks.ts';
+import type { Holds } from './abilities/holds.ts';
 import type { Launches } from './abilities/launches.ts';
 import type { Links } from './abilities/links.ts';
 import type { Messages } from './abilities/messages.ts';
@@ -17,6 +18,7 @@ import type { Processes } from './abilities/processes.ts';
 import type { Refusals } from './abilities/refusals.ts';
 import type { Servers } from './abilities/servers.ts';
 import type { ServiceTraffic } from './abilities/traffic.ts';
+import type { RecordAssertion } from './assertion-output.ts';
 import type { CrashModel } from './faults.ts';
 import type { Implementation, NodeKind } from './implementation.ts';
 import type { RecordMessage } from './message-trace.ts';
@@ -47,6 +49,7 @@ export type ExtraAbility =
   | 'delay-messages'
   | 'duplicate-messages'
   | 'reorder-messages'
+  | 'hold-messages'
   | 'limit-bandwidth'
   | 'clog-links'
   | 'reset-connections'
@@ -100,6 +103,8 @@ export interface ClusterSpec {
    * throw, and must not settle a promise.
    */
   readonly onMessage?: RecordMessage;
+  /** Receives the assertion output of nodes and helpers, whether or not logs are kept. */
+  readonly onAssertion?: RecordAssertion;
   /**
    * Told in `sim` of each life of a node whose program can be inspected. What it returns is called
    * after each turn of the node, with the time in nanoseconds: it may look and take note, and must
@@ -185,6 +190,7 @@ export interface Cluster extends Partial<ClusterAbilities> {
 export interface ClusterAbilities {
   readonly processes: Processes;
   readonly links: Links;
+  readonly holds: Holds;
   readonly clocks: Clocks;
   readonly disks: Disks;
   readonly pressure: Pressure;

@@ -6,6 +6,7 @@ import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { ClockState } from '../../runtime/abilities/clocks.ts';
 import type { DiskDamage, DiskState } from '../../runtime/abilities/disks.ts';
+import type { HoldRule } from '../../runtime/abilities/holds.ts';
 import type { LinkState } from '../../runtime/abilities/links.ts';
 import type { PowerFate, UnsyncedFate } from '../../runtime/faults.ts';
 
@@ -13,6 +14,7 @@ import type { PowerFate, UnsyncedFate } from '../../runtime/faults.ts';
 export interface Asks {
   readonly nodes?: readonly NodeAsk[];
   readonly links?: readonly LinkAsk[];
+  readonly holds?: readonly HoldRule[];
   readonly clocks?: readonly ClockAsk[];
   readonly disks?: readonly DiskAsk[];
   /** CPU limits, in percent of one core. */

@@ -1,7 +1,9 @@
 // A message comes to the end of its way: to a node, or (a reply) to a client.
 
 import type { Message } from '../../node/types.ts';
+import type { Held } from '../message-trace.ts';
 import type { SimEvent } from './event-queue.ts';
+import type { Datagram } from './hold/types.ts';
 import type { Life } from './life.ts';
 import type { SimNode } from './sim-node.ts';
 import { reportMessage, type World } from './world.ts';
@@ -17,11 +19,13 @@ export class Arrival implements SimEvent {
   cancelled = false;
   /** Whether a node has got it. */
   hasArrived = false;
+  /** Set if a fault has held the message. */
+  held: Held | undefined;
   readonly #world: World;
   readonly #id: number;
   readonly #message: Message;
   readonly #target: SimNode;
-  /** Null for messages of clients, and once the message has left the link. */
+  /** Null if nothing can stop the message any more. */
   #link: Way | null;
   /**
    * The only life that may get it, where it came over a connection: a new life knows nothing of old
@@ -61,6 +65,19 @@ export class Arrival implements SimEvent {
   }
 
   #report(event: 'received' | 'lost', reason?: string): void {
-    reportMessage(this.#world, event, this.#id, this.#message, reason);
+    const held = event === 'received' ? this.held : undefined;
+    reportMessage(this.#world, event, this.#id, this.#message, reason, held);
   }
+}
+
+/** A message that a `hold` fault can deliver to any incarnation of its target. */
+export function datagramOf(world: World, id: number, message: Message, target: SimNode): Datagram {
+  const { src, dest } = message;
+  const deliver: Datagram['deliver'] = (body, held) => {
+    const arrival = new Arrival(world, id, { src, dest, body }, target, null, null);
+    arrival.held = held;
+    world.scheduler.after(0, arrival);
+    return target.life !== null;
+  };
+  return { id, src, dest, body: message.body, deliver };
 }

@@ -6,8 +6,11 @@ import type { Random } from '../../base/random.ts';
 import { isDefinite } from '../../node/errors.ts';
 import type { Body, Message, NodeId } from '../../node/types.ts';
 import type { Connection, Reply } from '../abilities/messages.ts';
-import { Arrival } from './arrival.ts';
+import { ClientLinks } from '../client-links.ts';
+import { Arrival, datagramOf } from './arrival.ts';
 import { copyJson } from './copy-json.ts';
+import { RequestQueue } from './hold/request-queue.ts';
+import type { Datagram } from './hold/types.ts';
 import { drawLatencyNs } from './latency.ts';
 import type { Life } from './life.ts';
 import { scheduleForHarness } from './scheduler.ts';
@@ -21,11 +24,15 @@ interface Pending {
   readonly connection: SimConnection;
   readonly resolve: (reply: Reply) => void;
   readonly timer: ClockTimer;
+  /** A copy of the request for a `hold` fault. */
+  copy: Datagram | null;
 }
 
 /** One client: the end at which replies to all its connections come in. */
 export class ClientPort {
   readonly client: string;
+  /** False for the harness's own requests. */
+  readonly isUnderTest: boolean;
   readonly world: World;
   /** Oldest first, and seldom more than one. */
   readonly pending: Pending[] = [];
@@ -37,6 +44,7 @@ export class ClientPort {
 
   constructor(client: string, world: World, random: Random) {
     this.client = client;
+    this.isUnderTest = ClientLinks.isClient(client);
     this.world = world;
     this.random = random;
   }
@@ -46,6 +54,7 @@ export class ClientPort {
     this.#callOff(message.body);
     const id = this.world.messages++;
     reportMessage(this.world, 'sent', id, message);
+    if (this.isUnderTest) this.world.holds?.sent({ id, ...message });
     if (this.loses(id)) {
       reportMessage(this.world, 'lost', id, message, 'loss');
       return;
@@ -65,8 +74,8 @@ export class ClientPort {
   }
 
   /** The second copy of the request to which this is a definite error, where there are both. */
-  #copyRefusedBy({ type, code, in_reply_to: request }: Body): Arrival | undefined {
-    return type === 'error' && isDefinite(Number(code)) ? this.copies.get(request ?? 0) : undefined;
+  #copyRefusedBy(reply: Body): Arrival | undefined {
+    return isRefusal(reply) ? this.copies.get(reply.in_reply_to ?? 0) : undefined;
   }
 
   #accept(id: number, message: Message): void {
@@ -91,6 +100,10 @@ export class ClientPort {
     if (this.pending.at(-1) === pending) this.pending.pop();
     else this.pending.splice(this.pending.indexOf(pending), 1);
     pending.timer.cancel();
+    // Only now is it certain that a copy cannot contradict a definite error.
+    if (pending.copy !== null && !(reply.kind === 'reply' && isRefusal(reply.body))) {
+      this.world.holds?.offerCopy(pending.copy);
+    }
     pending.resolve(reply);
   }
 
@@ -112,6 +125,10 @@ export class ClientPort {
   }
 }
 
+function isRefusal({ type, code }: Body): boolean {
+  return type === 'error' && isDefinite(Number(code));
+}
+
 export class SimConnection implements Connection {
   readonly node: NodeId;
   readonly #port: ClientPort;
@@ -119,6 +136,7 @@ export class SimConnection implements Connection {
   readonly #life: Life;
   readonly #clock: Clock;
   readonly #onDown = (reason: string): void => this.#lose(reason);
+  readonly #queue: RequestQueue;
   #lost: string | null = null;
 
   constructor(port: ClientPort, target: SimNode, life: Life, clock: Clock) {
@@ -127,6 +145,11 @@ export class SimConnection implements Connection {
     this.#target = target;
     this.#life = life;
     this.#clock = clock;
+    this.#queue = new RequestQueue(port.world, (id, message, held) => {
+      const arrival = new Arrival(port.world, id, message, target, null, life);
+      arrival.held = held;
+      arrival.happen();
+    });
     target.onDown.add(this.#onDown);
   }
 
@@ -140,20 +163,25 @@ export class SimConnection implements Connection {
       const timer = this.#clock.setTimer(timeoutMs, () => {
         port.settle(pending, { kind: 'no-reply', reason: `no reply within ${timeoutMs} ms` });
       });
-      const pending: Pending = { messageId, connection: this, resolve, timer };
+      const pending: Pending = { messageId, connection: this, resolve, timer, copy: null };
       port.pending.push(pending);
-      this.#send({ src: port.client, dest: this.node, body: copy });
+      this.#send({ src: port.client, dest: this.node, body: copy }, pending);
     });
   }
 
-  #send(message: Message): void {
+  #send(message: Message, pending: Pending): void {
     const port = this.#port;
     const { world } = port;
     const id = world.messages++;
     reportMessage(world, 'sent', id, message);
     if (port.loses(id)) reportMessage(world, 'lost', id, message, 'loss');
     else {
-      const arrival = new Arrival(world, id, message, this.#target, null, this.#life);
+      const queue = port.isUnderTest ? this.#queue : null;
+      const arrival = new Arrival(world, id, message, this.#target, queue, this.#life);
+      if (world.holds !== undefined && world.lateRequests === true && port.isUnderTest) {
+        const copy = { ...message, body: copyJson(message.body) };
+        pending.copy = datagramOf(world, id, copy, this.#target);
+      }
       const latencyNs = port.latencyNs();
       world.scheduler.after(latencyNs, arrival);
       if (port.repeats()) this.#sendAgain(id, message, latencyNs);
@@ -178,6 +206,7 @@ export class SimConnection implements Connection {
   #lose(reason: string): void {
     if (this.#lost !== null) return;
     this.#lost = reason;
+    this.#queue.close();
     this.#target.onDown.delete(this.#onDown);
     for (const pending of this.#port.pending.filter(({ connection }) => connection === this)) {
       this.#port.settle(pending, { kind: 'no-reply', reason });

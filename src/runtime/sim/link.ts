@@ -7,7 +7,7 @@ import type { Random } from '../../base/random.ts';
 import type { Message, NodeId } from '../../node/types.ts';
 import type { LinkState, ProbeOptions, Transit } from '../abilities/links.ts';
 import { RECONNECT_MS } from '../link-gate.ts';
-import { Arrival } from './arrival.ts';
+import { Arrival, datagramOf } from './arrival.ts';
 import { copyJson } from './copy-json.ts';
 import { drawLatencyNs, meanLatencyNs } from './latency.ts';
 import type { NetworkProfile } from './profile.ts';
@@ -160,6 +160,7 @@ export class SimLink {
   send(message: Message, addedNs = 0): void {
     const id = this.#world.messages++;
     reportMessage(this.#world, 'sent', id, message);
+    if (this.from !== this.to) this.#world.holds?.sent({ id, ...message });
     const { network } = this.#world.profile;
     const latencyNs = drawLatencyNs(network.latency, this.#weather) + addedNs;
     const lost = network.lossPpm > 0 && this.#weather.chance(network.lossPpm, MILLION);
@@ -189,12 +190,12 @@ export class SimLink {
     this.#line.push({ id, message, arrival, latencyNs, leavesAt: this.#busyUntil, behind });
   }
 
-  /** A message has come to the end of the link; false where a cut stops it there. */
+  /** A message has come to the end of the link; false where a fault stops it there. */
   arrive(id: number, message: Message): boolean {
     this.#inFlight--;
     const cut = this.#fault?.cut === true;
     const reset = this.#fault?.resetEveryMs !== undefined && id < this.#resetBelow;
-    if (!cut && !reset) return true;
+    if (!cut && !reset) return !this.#isWithheld(id, message);
     this.dropped++;
     this.#lose(id, message, cut ? 'cut' : 'reset');
     return false;
@@ -231,6 +232,12 @@ export class SimLink {
     const bytes = JSON.stringify(message.body).length + ENVELOPE_BYTES;
     this.#busyUntil = Math.max(now, this.#busyUntil) + Math.round((bytes * 1e9) / bytesPerSecond);
     return this.#busyUntil;
+  }
+
+  #isWithheld(id: number, message: Message): boolean {
+    const { holds } = this.#world;
+    if (holds === undefined || this.from === this.to) return false;
+    return holds.holdsDatagram(datagramOf(this.#world, id, message, this.#target));
   }
 
   #faultDrops(): boolean {

@@ -8,6 +8,7 @@ import type { JsonObject } from '../../base/json.ts';
 import { createRandom } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Clocks } from '../abilities/clocks.ts';
+import type { Holds } from '../abilities/holds.ts';
 import type { Launches } from '../abilities/launches.ts';
 import type { Links } from '../abilities/links.ts';
 import type { Messages } from '../abilities/messages.ts';
@@ -25,6 +26,7 @@ import { createSimMessages } from './abilities/messages.ts';
 import { createSimObservation } from './abilities/observation.ts';
 import { createSimProcesses } from './abilities/processes.ts';
 import { DamageAtlas } from './atlas.ts';
+import { SimHolds } from './hold/holds.ts';
 import { holdHostGuard } from './host-guard.ts';
 import { SimNetwork } from './network.ts';
 import { DEFAULT_SIM_PROFILE } from './profile.ts';
@@ -64,6 +66,7 @@ export class SimCluster implements Cluster {
   readonly facts: JsonObject;
   readonly processes: Processes;
   readonly links: Links;
+  readonly holds: Holds;
   readonly clocks: Required<Omit<Clocks, 'referenceMs'>>;
   readonly disks: SimDisks;
   readonly launches: Launches;
@@ -116,6 +119,7 @@ export class SimCluster implements Cluster {
     const wiring = { nodeOf, scheduler, network, clients };
     this.processes = createSimProcesses(nodeOf);
     this.links = createSimLinks(wiring);
+    this.holds = new SimHolds(this.world, spec.nodes, random).ability;
     this.clocks = createSimClocks(nodeOf, scheduler);
     this.disks = createSimDisks(nodeOf, spareDisks);
     this.messages = createSimMessages(wiring, this.clock);
@@ -203,7 +207,7 @@ export class SimCluster implements Cluster {
 
 export function createWorld(
   scheduler: Scheduler,
-  { onMessage, inspect, implementation }: ClusterSpec,
+  { onMessage, onAssertion, inspect, implementation }: ClusterSpec,
   { profile = DEFAULT_SIM_PROFILE, observeNodes, fates = [], measures = true }: SimOptions,
   logs: SimLogs | null,
 ): World {
@@ -214,9 +218,11 @@ export function createWorld(
     fates: new Map(fates.map((fate) => [fate.id, fate])),
     onMessage: onMessage ?? null,
     inspect: inspect ?? null,
+    onAssertion,
     writeLog:
       logs === null ? null : (node, event, fields) => logs.add(scheduler.now, node, event, fields),
     measures,
+    lateRequests: repeats,
     forwardsRequests: implementation.kind === 'speaker',
     events: new NodeEvents(
       (callback) => scheduleForHarness(scheduler, 0, callback),
@@ -225,6 +231,7 @@ export function createWorld(
         : (node, verb, what) => observeNodes(scheduler.now, node, verb, what, world.messages),
     ),
     messages: 0,
+    holds: undefined,
   };
   return world;
 }

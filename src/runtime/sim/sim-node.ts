@@ -106,6 +106,7 @@ export class SimNode {
     });
     this.life = life;
     world.events.happened(this.id, 'boots', '');
+    world.holds?.restarted(this.id);
     world.writeLog?.(this.id, 'boot', { life: life.name });
     life.start(() => {
       // In an event of its own: whoever waits for it is harness code.

@@ -33,6 +33,7 @@ const ABILITIES: readonly (Ability | ExtraAbility)[] = [
   'delay-messages',
   'duplicate-messages',
   'reorder-messages',
+  'hold-messages',
   'limit-bandwidth',
   'clog-links',
   'reset-connections',

@@ -3,8 +3,10 @@
 import type { Json } from '../../base/json.ts';
 import type { Message, NodeId } from '../../node/types.ts';
 import type { InspectedNode } from '../../system/invariant.ts';
-import type { MessageFate, RecordMessage } from '../message-trace.ts';
+import type { RecordAssertion } from '../assertion-output.ts';
+import type { Held, MessageFate, RecordMessage } from '../message-trace.ts';
 import type { NodeEvents } from '../node-events.ts';
+import type { MessageHolder } from './hold/types.ts';
 import { asHarness } from './host-guard.ts';
 import type { SimProfile } from './profile.ts';
 import type { Scheduler } from './scheduler.ts';
@@ -20,15 +22,20 @@ export interface World {
   readonly writeLog:
     | ((node: NodeId, event: string, fields: Readonly<Record<string, Json>>) => void)
     | null;
+  readonly onAssertion?: RecordAssertion | undefined;
   /** Whether hosts time answers and syncs. */
   readonly measures: boolean;
   /** Whether a node may pass a client's request on to another node, which then replies. */
   readonly forwardsRequests?: boolean;
+  /** See `ProgramImplementation.lateRequests`. */
+  readonly lateRequests?: boolean;
   readonly events: NodeEvents;
   /** By number of the message. */
   readonly fates: ReadonlyMap<number, MessageFate>;
   /** Messages sent so far. */
   messages: number;
+  /** Set while a `hold` fault is active. */
+  holds?: MessageHolder | undefined;
 }
 
 /** Tells whoever listens what has become of a message just now. */
@@ -38,12 +45,14 @@ export function reportMessage(
   id: number,
   message: Message,
   reason?: string,
+  held?: Held,
 ): void {
   if (onMessage === null) return;
   const { src, dest, body } = message;
   const time = scheduler.now;
   // Nodes send in their own name, but whoever records that is harness code.
-  if (reason === undefined) asHarness(onMessage, { time, event, id, src, dest, body });
+  if (held !== undefined) asHarness(onMessage, { time, event, id, src, dest, body, held });
+  else if (reason === undefined) asHarness(onMessage, { time, event, id, src, dest, body });
   else asHarness(onMessage, { time, event, id, src, dest, body, reason });
 }
 

@@ -11,6 +11,7 @@ import { LaunchTable } from '../../launch-table.ts';
 import type { Cluster, ClusterAbilities, ClusterSpec, NodeExit, NodeState } from '../../types.ts';
 import { createSimClocks } from '../abilities/clocks.ts';
 import { SimServerDisks } from '../files/disks.ts';
+import { SimHolds } from '../hold/holds.ts';
 import { checkNodeSupport } from '../nodejs/self-test.ts';
 import { threadsStopped } from '../nodejs/thread.ts';
 import type { NodeCommand, NodeProcess } from '../nodejs/types.ts';
@@ -35,6 +36,7 @@ export class SimServerCluster implements Cluster {
   readonly clock: Clock;
   readonly processes: ClusterAbilities['processes'];
   readonly links: ClusterAbilities['links'];
+  readonly holds: ClusterAbilities['holds'];
   readonly clocks: ClusterAbilities['clocks'];
   readonly disks: SimServerDisks['ability'];
   readonly pressure: ClusterAbilities['pressure'];
@@ -102,6 +104,7 @@ export class SimServerCluster implements Cluster {
     this.pressure = createSimPressure(machineOf, this.clock);
     this.observation = { next: (event, signal) => world.events.next(event, signal) };
     this.links = network.links;
+    this.holds = new SimHolds(world, spec.nodes, random).ability;
     this.traffic = network.traffic;
     this.disks = parts.disks.ability;
     this.launches = parts.launches.ability;

@@ -2,7 +2,8 @@
 
 import type { End } from '../../exchange-tap.ts';
 import type { Link } from '../../faults.ts';
-import type { MessageEvent } from '../../message-trace.ts';
+import type { Held, MessageEvent } from '../../message-trace.ts';
+import type { Envelope } from '../hold/types.ts';
 import { reportMessage, type World } from '../world.ts';
 import { OPAQUE, payloadType } from './payload-type.ts';
 
@@ -14,6 +15,8 @@ export interface Payload {
 
 export class SegmentTrace {
   readonly id: number;
+  /** Set once a fault has released the segment. */
+  held: Held | undefined;
   readonly #world: World;
   readonly #link: Link;
   readonly #payload: Payload;
@@ -34,10 +37,14 @@ export class SegmentTrace {
     return this.#type;
   }
 
+  get envelope(): Envelope {
+    const { from: src, to: dest } = this.#link;
+    return { id: this.id, src, dest, body: { type: this.type, bytes: this.#payload.bytes.length } };
+  }
+
   report(event: MessageEvent['event'], reason?: string): void {
     if (this.#world.onMessage === null) return;
-    const { from: src, to: dest } = this.#link;
-    const body = { type: this.type, bytes: this.#payload.bytes.length };
-    reportMessage(this.#world, event, this.id, { src, dest, body }, reason);
+    const held = event === 'received' ? this.held : undefined;
+    reportMessage(this.#world, event, this.id, this.envelope, reason, held);
   }
 }

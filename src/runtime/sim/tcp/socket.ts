@@ -51,6 +51,8 @@ export class SimSocket implements HostSocket {
   #listener: Listener | undefined;
   /** The process has closed the socket, or has ended. */
   #isDetached = false;
+  /** A fault holds the next segment. It is acknowledged, but the process cannot read it yet. */
+  #isHeld = false;
   #expected = 0;
   #unreadBytes = 0;
   #freedBytes = 0;
@@ -131,7 +133,8 @@ export class SimSocket implements HostSocket {
   }
 
   close(): void {
-    if (!this.isOpen || this.#unreadBytes > 0 || this.#pair.isSevered) this.reset();
+    const hasUnread = this.#unreadBytes > 0 || this.#isHeld;
+    if (!this.isOpen || hasUnread || this.#pair.isSevered) this.reset();
     else {
       this.#detach();
       this.shutdown();
@@ -194,6 +197,7 @@ export class SimSocket implements HostSocket {
     const isMessage = content.kind === 'data' && isUnderTest(this.#link) && !peer.#has(sequence);
     const trace = isMessage ? new SegmentTrace(this.#world, this.#link, content, this.#end) : null;
     trace?.report('sent');
+    if (trace !== null && !isRetransmission) this.#world.holds?.sent(trace.envelope);
     if (!isRetransmission && this.#world.events.isWatched) this.#announce('sends', trace);
     const lost = (): void => this.#sender.lost(segment);
     const arrive = (): void => peer.#receive(segment, trace, lost);
@@ -271,12 +275,25 @@ export class SimSocket implements HostSocket {
   }
 
   #reassemble(): void {
-    while (!this.#pair.isSevered) {
+    while (!this.#pair.isSevered && !this.#isHeld) {
       const next = this.#early.get(this.#expected);
-      if (next === undefined) return;
+      if (next === undefined || this.#hold(next.trace)) return;
       this.#early.delete(this.#expected++);
       this.#take(next.content, next.trace);
     }
+  }
+
+  /** Offers the next segment to the `hold` faults, and returns whether one holds it. */
+  #hold(trace: SegmentTrace | null): boolean {
+    const { holds } = this.#world;
+    if (holds === undefined || trace === null || trace.held !== undefined) return false;
+    this.#isHeld = holds.holdsConnection(trace.envelope, (held) => {
+      this.#isHeld = false;
+      trace.held = held;
+      this.#reassemble();
+      return this.isOpen && !this.#pair.isSevered;
+    });
+    return this.#isHeld;
   }
 
   #take(content: Content, trace: SegmentTrace | null): void {
