@@ -39,6 +39,8 @@ export interface Overview {
   /** At how many times a fault struck there that had lain in wait. */
   readonly ambushes: Runs;
   readonly invariants: Runs;
+  /** Assertions in the programs, by `type: message`. */
+  readonly assertions: Runs;
   /** Ways to fail. */
   readonly failures: Runs;
   /** The chance that `RUNS_AHEAD` more runs show something new, and that one fails in a new way. */
@@ -79,6 +81,7 @@ export function overviewOf(coverage: Coverage): Overview {
     moments: runsOf('moment'),
     ambushes: runsOf('ambush'),
     invariants: runsOf('invariant'),
+    assertions: runsOf('assertion'),
     failures: runsOf('failure'),
     news: chanceOf(NEWS, coverage, RUNS_AHEAD),
     newFailure: chanceOf(NEW_FAILURE, coverage, RUNS_AHEAD),

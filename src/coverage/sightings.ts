@@ -34,6 +34,8 @@ export type Counted =
   | 'ambush'
   /** An invariant of the system, whether it had anything to look at. */
   | 'invariant'
+  /** An assertion in a program: see `Reached.assertions`. */
+  | 'assertion'
   /** A role that the system has, and a workload that it can serve. */
   | 'role'
   | 'workload'
@@ -83,6 +85,7 @@ export function sightingsOf(
   };
   whether('moment', reached.moments);
   whether('invariant', reached.invariants);
+  whether('assertion', reached.assertions ?? {});
   whether('workload', reached.workloads);
   for (const role of reached.roles) see('role', role, 0);
   const [workload = ''] = Object.entries(reached.workloads).flatMap(([name, was]) =>

@@ -10,7 +10,7 @@ export const LINE_LENGTH_MAX = 16 * 1024 * 1024;
  */
 export function createLineSplitter(
   onLine: (line: string) => void,
-  onOverflow?: () => void,
+  onOverflow?: (start: string) => void,
 ): (chunk: string) => void {
   let rest = '';
   let overflowing = false;
@@ -26,9 +26,10 @@ export function createLineSplitter(
     if (overflowing) return;
     rest += chunk.slice(start);
     if (rest.length > LINE_LENGTH_MAX) {
+      const dropped = rest;
       rest = '';
       overflowing = true;
-      onOverflow?.();
+      onOverflow?.(dropped);
     }
   };
 }

@@ -8,6 +8,7 @@ import { wrapLine } from './wrap.ts';
 
 /** More situations, moments or invariants than this are counted only. */
 const NAMES_SHOWN = 12;
+const ASSERTIONS_SHOWN = 100;
 /** With fewer runs nearly every run is new, and the estimate is 100 % for any system. */
 const ESTIMATE_RUNS_MIN = 30;
 const COLUMNS = 80;
@@ -41,6 +42,7 @@ export function neverReached({
   moments,
   ambushes,
   invariants,
+  assertions,
   kinds,
 }: Overview): readonly { readonly what: string; readonly names: string }[] {
   const tried = kinds.filter(({ struck }) => struck > 0);
@@ -51,12 +53,20 @@ export function neverReached({
       names: namesText(Object.keys(moments).filter((name) => ambushes[name] === undefined)),
     },
     { what: 'invariants', names: missing(invariants, 'the system declares none') },
+    ...missedAssertions(assertions).map((names) => ({ what: 'assertion', names })),
     {
       what: 'faults',
       names: namesText(kinds.flatMap(({ kind, struck }) => (struck === 0 ? [kind] : []))),
     },
     ...tried.map((each) => ({ what: each.kind, names: blanksOf(each) })),
   ].filter(({ names }) => names !== '');
+}
+
+/** One row each, because their messages are sentences. */
+function missedAssertions(runs: Overview['assertions']): readonly string[] {
+  const missed = Object.keys(runs).filter((name) => runs[name] === 0);
+  const more = missed.splice(ASSERTIONS_SHOWN).length;
+  return more === 0 ? missed : [...missed, `and ${formatNumber(more)} more`];
 }
 
 function missing(runs: Readonly<Record<string, number>>, none: string): string {

@@ -52,6 +52,8 @@ export interface RunSpec {
   readonly availability?: number;
   /** How the operations are spread; absent: as usual. */
   readonly shape?: LoadShape;
+  /** A run that checks liveness also checks that each node serves reads at its end. */
+  readonly nodeReads?: true;
   /** The run uses Maelstrom's operation mix, pacing and final reads. */
   readonly likeMaelstrom?: true;
   /** Idle time between healing and the final reads; absent: none. */
@@ -167,6 +169,7 @@ export interface Doubt {
     | 'client-misspoke'
     | 'client-went-on'
     | 'node-misspoke'
+    | 'assertions-dropped'
     | 'no-message-cut'
     | 'no-used-link-hit'
     | 'data-outside-volumes'
@@ -276,6 +279,8 @@ export interface Reached {
   readonly moments: Readonly<Record<string, boolean>>;
   /** Whether each of the system's invariants had anything to look at. */
   readonly invariants: Readonly<Record<string, boolean>>;
+  /** By `type: message`, whether a `sometimes` held, or an `always` or `reachable` was reached. */
+  readonly assertions?: Readonly<Record<string, boolean>>;
   /** What nodes may be. */
   readonly roles: readonly string[];
   /** What the system can serve: whether it was what clients asked for. */

@@ -7,9 +7,13 @@ import { dirname } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import { openLineFile } from '../base/line-file.ts';
 import { createLineSplitter } from '../node/line-splitter.ts';
+import { type ReportAssertion, scanLogLine } from './assertion-output.ts';
 
 /** Longest line that is kept; the rest of it is cut off. UTF-16 units. */
 const TEXT_LENGTH_MAX = 64 * 1024;
+
+/** Assertion lines beyond this total length are checked, but not stored. */
+const ASSERTIONS_LENGTH_MAX = 4 * 1024 * 1024;
 
 /** How many lines may hold last words. */
 const LAST_LINES = 40;
@@ -20,6 +24,8 @@ const TELLING =
 export interface NodeLog {
   /** Adds raw output of the node, in chunks as they come. */
   write(chunk: string): void;
+  /** Passes on assertion output that does not come through the log. */
+  readonly reportAssertion: ReportAssertion;
   /** Adds a line of the harness's own. */
   note(event: string, text: string): void;
   /**
@@ -44,6 +50,7 @@ export function openNodeLog(
   path: string,
   now: () => number,
   onLine: (what: string) => void = () => undefined,
+  reportAssertion: ReportAssertion = () => undefined,
 ): NodeLog {
   mkdirSync(dirname(path), { recursive: true });
   const file = openLineFile(path);
@@ -57,17 +64,23 @@ export function openNodeLog(
       failure = messageOf(error);
     }
   };
-  const splitter = createLineSplitter((whole) => {
+  let assertionsLength = 0;
+  const add = (whole: string): void => {
     const { line, what } = recent.add(whole);
-    put({ time: now(), ...line });
+    const isAssertion = scanLogLine(whole, reportAssertion);
+    if (!isAssertion || assertionsLength < ASSERTIONS_LENGTH_MAX) put({ time: now(), ...line });
+    if (isAssertion) assertionsLength += whole.length;
     onLine(what);
-  });
+  };
+  const splitter = createLineSplitter(add, (start) => scanLogLine(start, reportAssertion));
   return {
     write: splitter,
+    reportAssertion,
     note: (event, text) => put({ time: now(), event, text }),
     lastLine: () => recent.lastLine(),
     lastLines: () => recent.lastLines(),
     close() {
+      splitter('\n');
       file.close();
       return failure;
     },

@@ -66,8 +66,9 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
     isGenerated: hasGeneratedPlan(spec),
     faults,
     liveness: run.liveness,
-    inside: run.invariants.result,
+    inside: run.assertions.addTo(run.invariants.result),
     restart: restartOf(run),
+    nodeReads: run.nodeReads ?? null,
     stopped,
     runtime: spec.runtime,
     rate: spec.rate,
@@ -151,7 +152,10 @@ function resultsOf(
     phasesNs: phases.startsNs,
     stopped,
     liveness: run.liveness,
-    reached: reachedBy(dependencies, plan, moments, invariants.reached),
+    reached: {
+      ...reachedBy(dependencies, plan, moments, invariants.reached),
+      ...run.assertions.reached,
+    },
   };
 }
 

@@ -81,6 +81,7 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     onlyCopies: system.disks?.onlyCopies?.(nodes) ?? [],
     fileSystem: system.disks?.fileSystem,
     ...invariants.listener,
+    onAssertion: run.assertions.record,
   };
 }
 
@@ -94,4 +95,8 @@ async function stop(run: PreparedRun, live: LiveRun): Promise<void> {
   const left = await live.stop();
   for (const text of left) run.dependencies.observer.warning?.(text);
   run.doubts.push(...live.allDoubts);
+  const { doubts, warning } = run.assertions;
+  // A lost engine already explains why the last assertions could not be read.
+  if (!run.doubts.some(({ code }) => code === 'engine-lost')) run.doubts.push(...doubts);
+  if (warning !== null) run.dependencies.observer.warning?.(warning);
 }

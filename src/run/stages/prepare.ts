@@ -14,6 +14,7 @@ import type { NodeId } from '../../node/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { Capabilities } from '../../runtime/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
+import { AssertionWatch } from '../assertions/watch.ts';
 import type { RunDependencies } from '../dependencies.ts';
 import { type InvariantWatch, watchInvariants } from '../invariants/watch.ts';
 import { ServiceUse } from '../live/service-use.ts';
@@ -34,6 +35,7 @@ export interface PreparedRun {
   readonly versions: readonly string[];
   readonly work: WorkloadRun;
   readonly invariants: InvariantWatch;
+  readonly assertions: AssertionWatch;
   readonly phases: PhaseLog;
   /** Null unless the run has faults and `likeMaelstrom`. */
   readonly serviceUse: ServiceUse | null;
@@ -43,6 +45,8 @@ export interface PreparedRun {
   liveness: LivenessAttempt | null;
   /** Set after healing, if nodes had to restart after a storage fault. */
   restart: CheckResult | null;
+  /** Set after the final phase, if the spec has `nodeReads`. */
+  nodeReads?: CheckResult | null;
   /** The last status of each node; set after the final phase. */
   statuses: RunResults['nodes'];
 }
@@ -81,6 +85,7 @@ export async function prepareRun(
     versions: versionsFor(plan, system),
     work,
     invariants,
+    assertions: new AssertionWatch(spec.invariants !== false),
     phases: new PhaseLog(observer),
     serviceUse: spec.likeMaelstrom && plan.length > 0 ? new ServiceUse(nodeNames(spec)) : null,
     doubts: [],

@@ -1,6 +1,6 @@
 // A cluster in containers.
 
-import { assert, HarnessError } from '../../base/errors.ts';
+import { assert, HarnessError, messageOf } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { createRandom } from '../../base/random.ts';
 import { sanitize } from '../../base/text.ts';
@@ -21,6 +21,7 @@ import { nodeAddress } from '../sandbox/subnet.ts';
 import { TrafficObserver } from '../sandbox/traffic-observer.ts';
 import { serverOf } from '../server-capabilities.ts';
 import type { Cluster, ClusterSpec } from '../types.ts';
+import { withDeadline } from '../with-deadline.ts';
 import type { ControlGroup } from '../with-pressure.ts';
 import { createProgramAbilities } from './abilities/programs.ts';
 import { createServerAbilities } from './abilities/servers.ts';
@@ -44,6 +45,9 @@ import {
   ServerNode,
   type ServerNodeParts,
 } from './server-node.ts';
+
+/** How long an unresponsive sandbox may delay the end of a run. */
+const LAST_ASSERTIONS_MS = 10_000;
 
 /** Before it is known what a node needs. */
 type NewPlace = Omit<NodePlace, 'volumeName' | 'ports'>;
@@ -332,13 +336,23 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
 
   protected async remove(): Promise<readonly string[]> {
     if (this.#clients instanceof ClientForwards) await this.#clients.close();
-    for (const node of [...this.members.values(), ...this.#helpers]) node.close();
+    const nodes = [...this.members.values(), ...this.#helpers];
+    await Promise.all(nodes.map((node) => this.#readLastAssertions(node)));
+    for (const node of nodes) node.close();
     await this.#volumes?.disks.killAll();
     const mounts = (await this.#diskContainer?.stop()) ?? [];
     const left = [...mounts, ...(await this.#resources.remove())];
     // What is left in an engine that is there could not be removed; else the run has lost it.
     if (left.length > 0 && !(await pingEngine(this.#engine))) this.fail(engineLost(this.#engine));
     return left;
+  }
+
+  async #readLastAssertions({ sandbox, log }: ClusterNode): Promise<void> {
+    try {
+      await withDeadline(sandbox.agent.closeAssertions(), LAST_ASSERTIONS_MS, 'reading assertions');
+    } catch (error) {
+      log.reportAssertion({ kind: 'dropped', text: messageOf(error) });
+    }
   }
 
   /** A sandbox never ends by itself: either the engine is gone, or somebody removed it. */

@@ -5,6 +5,7 @@
 import type Docker from 'dockerode';
 import type { HostConfig } from '../../node/host.ts';
 import type { NodeId } from '../../node/types.ts';
+import { ASSERTION_DIRECTORY } from '../assertion-output.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { FAKETIME_PATH } from './host-files.ts';
 import { type Labels, NODE_LABEL, PART_LABEL } from './labels.ts';
@@ -77,7 +78,7 @@ export function sandboxSpec(place: NodePlace): Docker.ContainerCreateOptions {
       ),
       // Only iptables-legacy has a lock file.
       ...(image.facilities.firewall === 'legacy' ? { Tmpfs: { '/run': 'size=64k' } } : {}),
-      Mounts: volumes(place, true),
+      Mounts: place.volumeName === null ? [assertionMount(place)] : volumes(place, true),
     },
     NetworkingConfig: {
       EndpointsConfig: {
@@ -163,18 +164,30 @@ function common(memoryBytes: number): Docker.HostConfig {
  * Both containers share the volume; only the first to be made copies the image's folders into it.
  */
 function volumes(place: NodePlace, copy: boolean): Docker.MountSettings[] {
-  if (place.volumeName === null) return [];
-  const volume: Docker.MountSettings = {
+  return place.volumeName === null ? [] : [sharedVolume(place, place.volumeName, DATA_PATH, copy)];
+}
+
+/** The volume in which a server writes its assertions, and its sandbox reads them. */
+export function assertionMount(place: NodePlace): Docker.MountSettings {
+  return sharedVolume(place, `${place.sandboxName}-assertions`, ASSERTION_DIRECTORY, false);
+}
+
+function sharedVolume(
+  place: NodePlace,
+  name: string,
+  target: string,
+  copy: boolean,
+): Docker.MountSettings {
+  return {
     Type: 'volume',
-    Source: place.volumeName,
-    Target: DATA_PATH,
+    Source: name,
+    Target: target,
     VolumeOptions: {
       NoCopy: !copy,
       Labels: { ...place.labels, [NODE_LABEL]: place.id },
       DriverConfig: { Name: 'local', Options: {} },
     },
   };
-  return [volume];
 }
 
 /** Host names allow letters, digits and hyphens. */

@@ -3,6 +3,7 @@
 import type Docker from 'dockerode';
 import pLimit from 'p-limit';
 import type { NodeId } from '../../node/types.ts';
+import { ASSERTION_DIRECTORY } from '../assertion-output.ts';
 import type { ServerDisks } from '../disk/server-disks.ts';
 import { call } from './engine.ts';
 import type { ProjectCopy } from './project-copy.ts';
@@ -32,6 +33,7 @@ export class ContainerVolumes {
       const container = await create();
       const { Mounts: mounts } = await call(`inspecting ${id}`, container.inspect());
       for (const { Name, Source, Destination: label, RW } of mounts) {
+        if (label === ASSERTION_DIRECTORY) continue;
         const copyOf = process.container?.mounts.find(({ target }) => target === label)?.copyOf;
         const path = copy.directories.get(copyOf ?? '')?.path ?? Source;
         if (Name && Name !== copy.volume) await this.disks.mount(id, [{ path, label }]);

@@ -8,7 +8,7 @@ import { acceptsConnection } from '../sandbox/accepts-connection.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
 import { attachAgent } from './attach-agent.ts';
-import { type NodePlace, sandboxSpec } from './container-specs.ts';
+import { assertionMount, type NodePlace, sandboxSpec } from './container-specs.ts';
 import { createContainer } from './create-container.ts';
 import { call, type Engine } from './engine.ts';
 import type { Resources } from './resources.ts';
@@ -79,7 +79,7 @@ export async function createSandbox(
   place: NodePlace,
 ): Promise<Sandbox> {
   const what = `creating the sandbox of ${place.id}`;
-  if (place.volumeName !== null) resources.note('volume', place.volumeName);
+  resources.note('volume', place.volumeName ?? assertionMount(place).Source);
   const container = await call(
     what,
     resources.make('container', place.sandboxName, () =>

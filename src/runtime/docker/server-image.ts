@@ -20,6 +20,8 @@ export interface ServerImage {
   readonly bytes: number;
   /** Where the image says that it keeps data. */
   readonly volumes: readonly string[];
+  /** Its environment variables, as `NAME=value`. */
+  readonly env?: readonly string[];
   /** Whom it runs as: a number or a name; empty for root. */
   readonly user: string;
   /** What it is to start; absent: its own entry point. */
@@ -92,6 +94,7 @@ export class ServerImages {
       name,
       bytes: found.Size,
       volumes: Object.keys(volumes ?? {}),
+      env: found.Config.Env ?? [],
       user: user ?? '',
       healthcheck: commandOf(health?.Test ?? []),
       ...(source.kind === 'image' && source.program ? { program: source.program } : {}),

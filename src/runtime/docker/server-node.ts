@@ -9,6 +9,7 @@ import type { MetricValues, NodeId } from '../../node/types.ts';
 import type { ClockState } from '../abilities/clocks.ts';
 import type { Launch } from '../abilities/launches.ts';
 import type { Address } from '../abilities/servers.ts';
+import { reportRedirection } from '../assertion-output.ts';
 import type {
   Dependency,
   ServerNode as ServerDescription,
@@ -40,6 +41,8 @@ import { createSandbox, type Sandbox } from './sandbox.ts';
 import { ServerClock } from './server-clock.ts';
 import type { ServerImages } from './server-image.ts';
 import {
+  assertionPath,
+  customAssertionPath,
   dataPath,
   folderVolume,
   type ServerContainer,
@@ -145,6 +148,9 @@ export class ServerNode implements ClusterNode {
 
   async #begin(container: NodeContainer): Promise<void> {
     if (container.isUp) return;
+    const process = this.#processes[this.#containers.indexOf(container)];
+    assert(process !== undefined, 'a container has a process');
+    await this.sandbox.agent.openAssertions(assertionPath(process), this.log.reportAssertion);
     await container.start(this.#parts.resources);
     await this.#clock?.follow(container);
   }
@@ -177,6 +183,7 @@ export class ServerNode implements ClusterNode {
       processes.map(async (process, index) => {
         const image = await images.of(process);
         this.#images.add(image.id);
+        reportRedirection(customAssertionPath(process, image), this.log.reportAssertion);
         const name = index === 0 ? place.containerName : `${place.containerName}-${process.name}`;
         const mounts = process.container?.mounts ?? [];
         const taken = new Set(mounts.map(({ target }) => target));

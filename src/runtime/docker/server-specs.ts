@@ -3,9 +3,10 @@
 // it could get past a partition.
 
 import type Docker from 'dockerode';
+import { ASSERTION_DIRECTORY, ASSERTION_VARIABLE } from '../assertion-output.ts';
 import type { ContainerSettings, ServerMount, ServerProcess } from '../implementation.ts';
 import { shortHash } from '../short-hash.ts';
-import { NODE_CPU_SHARES, type NodePlace } from './container-specs.ts';
+import { assertionMount, NODE_CPU_SHARES, type NodePlace } from './container-specs.ts';
 import { type Labels, NODE_LABEL, PART_LABEL } from './labels.ts';
 import { isNetworkSysctl } from './network-settings.ts';
 import { inBaseImage } from './node-program.ts';
@@ -34,6 +35,23 @@ export function folderVolume(place: NodePlace, folder: string): string {
   return `${place.containerName}-${shortHash(folder)}`;
 }
 
+/** The file that Ordeal provides for the assertions of a process. */
+export function assertionPath({ name }: ServerProcess): string {
+  return `${ASSERTION_DIRECTORY}/${shortHash(name)}.jsonl`;
+}
+
+/** The file that the definition or the image names instead. */
+export function customAssertionPath(
+  { env }: ServerProcess,
+  image: ServerImage,
+): string | undefined {
+  const prefix = `${ASSERTION_VARIABLE}=`;
+  return (
+    env[ASSERTION_VARIABLE] ??
+    image.env?.find((one) => one.startsWith(prefix))?.slice(prefix.length)
+  );
+}
+
 export function serverSpec(
   place: NodePlace,
   { name, process, image, folders, copy }: ServerContainer,
@@ -42,6 +60,7 @@ export function serverSpec(
   const { args, env, user, memoryBytes, stop, container } =
     mainModule === undefined ? process : inBaseImage(process, mainModule);
   const entrypoint = container?.entrypoint ?? (program === undefined ? null : [program]);
+  const assertions = customAssertionPath(process, image) ?? assertionPath(process);
   const labels = { ...place.labels, [NODE_LABEL]: place.id };
   return {
     name,
@@ -53,7 +72,9 @@ export function serverSpec(
       : { Entrypoint: entrypoint.length === 0 ? [''] : [...entrypoint] }),
     ...(container?.workingDir === undefined ? {} : { WorkingDir: container.workingDir }),
     ...(args.length === 0 ? {} : { Cmd: [...args] }),
-    Env: Object.entries(env).map(([key, value]) => `${key}=${value}`),
+    Env: Object.entries({ ...env, [ASSERTION_VARIABLE]: assertions }).map(
+      ([key, value]) => `${key}=${value}`,
+    ),
     ...(user === undefined ? {} : { User: user }),
     Labels: { ...labels, [PART_LABEL]: 'node' },
     StopSignal: stop.signal,
@@ -78,6 +99,7 @@ export function serverSpec(
         ...(container?.mounts ?? []).map(
           (mount) => copy.mountOf(mount) ?? givenMount(place, mount, labels),
         ),
+        assertionMount(place),
       ],
     },
   };

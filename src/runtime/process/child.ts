@@ -29,18 +29,20 @@ export interface ChildCommand {
   /** Whose process it is. */
   readonly run: string;
   readonly words: readonly string[];
+  /** Added to the environment of the harness. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** Starts the process; rejects when it cannot be started. */
 export async function startChild(
-  { node, run, words }: ChildCommand,
+  { node, run, words, env }: ChildCommand,
   log: NodeLog,
   events: ChildEvents,
 ): Promise<Child> {
   const [program = '', ...args] = words;
   const child = spawn(program, args, {
     stdio: ['pipe', 'pipe', 'pipe'],
-    env: { ...process.env, ...markOf(run) },
+    env: { ...process.env, ...env, ...markOf(run) },
     // A process group of its own: Ctrl-C is for the harness, which then decides when nodes end.
     detached: true,
   });

@@ -24,6 +24,7 @@ import { createRoutedLinks } from './abilities/links.ts';
 import { createPipedMessages } from './abilities/messages.ts';
 import { createPipedObservation } from './abilities/observation.ts';
 import { createPipedProcesses } from './abilities/processes.ts';
+import { LocalAssertions } from './local-assertions.ts';
 import type { HostParts, NodeHost } from './node-host.ts';
 import { OwnHost } from './own-host.ts';
 import { PipedNode } from './piped-node.ts';
@@ -102,8 +103,10 @@ export class ProcessCluster implements Cluster {
       join(this.#spec.directory, 'nodes', `${id}.log`),
       () => this.clock.now(),
       (what) => this.#events.happened(id, 'logs', what),
+      (output) => this.#spec.onAssertion?.(id, this.clock.now(), output),
     );
-    return new PipedNode(id, log);
+    const storage = join(this.#spec.directory, 'storage');
+    return new PipedNode(id, log, new LocalAssertions(storage, log.reportAssertion));
   }
 
   async start(): Promise<void> {
@@ -146,6 +149,7 @@ export class ProcessCluster implements Cluster {
     };
     await Promise.all(this.nodes.map((id) => attempt(id, () => this.processes.kill(id))));
     for (const node of this.#nodes.values()) {
+      node.assertions.close();
       const failure = node.log.close();
       if (failure !== null) left.push(`log of ${node.id} is incomplete: ${failure}`);
     }

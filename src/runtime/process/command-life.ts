@@ -5,6 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createRealClock, sleep } from '../../base/clock.ts';
 import { packageRootOf } from '../../base/node-package.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
+import { scanLogLine } from '../assertion-output.ts';
 import type { GracefulStop, ServerProcess } from '../implementation.ts';
 import type { NodeLog } from '../node-log.ts';
 import { networkOf } from '../sandbox/neighbours.ts';
@@ -12,12 +13,14 @@ import { withDeadline } from '../with-deadline.ts';
 import { type Account, findAccount, startAs } from './account.ts';
 import { findProgram, nodeProgramOf } from './commands.ts';
 import type { Marks } from './leftovers.ts';
+import type { LocalAssertions } from './local-assertions.ts';
 import type { LocalAgent } from './namespace.ts';
 
 export interface LifeParts {
   /** Whose its processes are. */
   readonly marks: Marks;
   readonly log: NodeLog;
+  readonly assertions: LocalAssertions;
   readonly onExit: (reason: string) => void;
   readonly local: LocalAgent;
   /** Words that start a command in the node's control group and mount namespace, if it has them. */
@@ -64,7 +67,7 @@ export class CommandLife {
   }
 
   async #startProcess(description: ServerProcess): Promise<void> {
-    const { marks, local, log, prefix } = this.#parts;
+    const { marks, local, log, prefix, assertions } = this.#parts;
     const account = await findAccount(description.user);
     const file = nodeProgramOf(description);
     const program = [
@@ -77,6 +80,7 @@ export class CommandLife {
         ...process.env,
         HOME: account.home ?? marks.ORDEAL_FOLDER,
         ...description.env,
+        ...assertions.open(description.name, description.env),
         ...marks,
       },
       // A process group of its own: Ctrl-C is for the harness.
@@ -84,8 +88,12 @@ export class CommandLife {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     for (const stream of [child.stdout, child.stderr]) {
-      const splitter = createLineSplitter((line) => log.write(`${line}\n`));
+      const splitter = createLineSplitter(
+        (line) => log.write(`${line}\n`),
+        (start) => scanLogLine(start, log.reportAssertion),
+      );
       stream.setEncoding('utf8').on('data', splitter);
+      stream.on('end', () => splitter('\n'));
     }
     const isMain = this.#children.length === 0;
     let hasEnded = false;

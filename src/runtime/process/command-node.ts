@@ -19,6 +19,7 @@ import { findAccount, startAs } from './account.ts';
 import { CommandLife } from './command-life.ts';
 import { findProgram, nodeProgramOf } from './commands.ts';
 import { type Marks, makeFolder } from './leftovers.ts';
+import { LocalAssertions } from './local-assertions.ts';
 import { type LocalAgent, startAgent } from './namespace.ts';
 import { type LocalStorage, NodeFolder } from './node-folder.ts';
 
@@ -50,6 +51,7 @@ export class CommandNode {
   readonly local: LocalAgent;
   readonly end: NetworkEnd;
   readonly #folder: NodeFolder;
+  readonly #assertions: LocalAssertions;
   #life: CommandLife | null = null;
   #lives = 0;
   /** Of the latest start. */
@@ -66,6 +68,7 @@ export class CommandNode {
     this.local = parts.local;
     this.end = new NetworkEnd(parts.local.agent, parts.facilities);
     this.#folder = new NodeFolder(parts.id, parts.marks.ORDEAL_FOLDER, parts.storage);
+    this.#assertions = new LocalAssertions(parts.marks.ORDEAL_FOLDER, parts.log.reportAssertion);
     parts.storage?.disks.add(parts.id, {
       agentPid: parts.local.pid,
       isUp: () => this.#life?.isOver === false,
@@ -88,7 +91,7 @@ export class CommandNode {
     await this.#folder.prepare(folders, described.processes);
     const { id, spec, storage } = this.#parts;
     const prefix = [...(spec.commandPrefix?.(id) ?? []), ...(storage?.disk.enter ?? [])];
-    this.#life = new CommandLife({ ...this.#parts, prefix });
+    this.#life = new CommandLife({ ...this.#parts, prefix, assertions: this.#assertions });
     this.#processes = described.processes;
     await this.#life.start(described.processes.filter(({ name }) => !this.#kept.has(name)));
   }
@@ -193,6 +196,7 @@ export class CommandNode {
   /** Ends all that runs in it, and removes its folder. */
   async release(): Promise<void> {
     this.#life?.letGo();
+    this.#assertions.close();
     await this.local.release();
   }
 }

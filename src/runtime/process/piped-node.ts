@@ -5,10 +5,12 @@ import type { NodeLog } from '../node-log.ts';
 import type { NodeState } from '../types.ts';
 import type { Child } from './child.ts';
 import type { ProcessConnection } from './connection.ts';
+import type { LocalAssertions } from './local-assertions.ts';
 
 export class PipedNode {
   readonly id: NodeId;
   readonly log: NodeLog;
+  readonly assertions: LocalAssertions;
   /** By client. */
   readonly connections = new Map<string, ProcessConnection>();
   /** Null before the first start. */
@@ -16,9 +18,10 @@ export class PipedNode {
   /** The harness's own connection, which no fault disturbs; null before the first start. */
   control: ProcessConnection | null = null;
 
-  constructor(id: NodeId, log: NodeLog) {
+  constructor(id: NodeId, log: NodeLog, assertions: LocalAssertions) {
     this.id = id;
     this.log = log;
+    this.assertions = assertions;
   }
 
   async state(): Promise<NodeState> {

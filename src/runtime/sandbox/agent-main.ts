@@ -16,6 +16,8 @@ import { assert } from '../../base/errors.ts';
 import type { ClockSetting } from '../abilities/clocks.ts';
 import type { ExchangeFault } from '../abilities/exchanges.ts';
 import type { Address } from '../abilities/servers.ts';
+import { AssertionFiles } from '../assertion-files.ts';
+import type { AssertionOutput } from '../assertion-output.ts';
 import { acceptsConnection } from './accepts-connection.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';
@@ -72,6 +74,9 @@ export type AgentRequest =
     }
   | { readonly id: number; readonly op: 'follow-listeners'; readonly inbound: InboundAddresses }
   | { readonly id: number; readonly op: 'set-clock'; readonly setting: ClockSetting }
+  /** Lines are reported as `AssertionNotice`s. See `AssertionFiles`. */
+  | { readonly id: number; readonly op: 'open-assertions'; readonly path: string }
+  | { readonly id: number; readonly op: 'close-assertions' }
   /** Only where the node's processes are the agent's neighbours. */
   | { readonly id: number; readonly op: 'signal'; readonly signal: GroupSignal }
   | { readonly id: number; readonly op: 'neighbours' };
@@ -88,6 +93,14 @@ export interface PortsNotice {
   readonly listening: readonly number[];
 }
 
+/** Sent without a request. */
+export interface AssertionNotice {
+  readonly assertion: AssertionOutput;
+}
+
+const assertions = new AssertionFiles(createRealClock(), (assertion) => {
+  process.stdout.write(Buffer.from(`${JSON.stringify({ assertion } satisfies AssertionNotice)}\n`));
+});
 let checkPorts: (() => void) | null = null;
 const relay = new Relay();
 const probes = new ProbeListener();
@@ -184,6 +197,12 @@ async function perform(request: AgentRequest): Promise<string> {
       return '';
     case 'set-clock':
       clocks.set(request.setting);
+      return '';
+    case 'open-assertions':
+      assertions.open(request.path);
+      return '';
+    case 'close-assertions':
+      assertions.close();
       return '';
     case 'signal':
       await household?.signal(request.signal);

@@ -4,7 +4,8 @@ import type { ClockSetting } from '../abilities/clocks.ts';
 import type { ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { Transit } from '../abilities/links.ts';
 import type { Address } from '../abilities/servers.ts';
-import type { AgentRequest, PortsNotice } from './agent-main.ts';
+import type { ReportAssertion } from '../assertion-output.ts';
+import type { AgentRequest, AssertionNotice, PortsNotice } from './agent-main.ts';
 import { type AgentLine, Channel } from './channel.ts';
 import type { InboundAddresses } from './inbound-addresses.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';
@@ -43,6 +44,10 @@ export interface Agent {
   followListeners(inbound: InboundAddresses): Promise<void>;
   /** Of all processes of the node that the agent sees, and of those that are yet to come. */
   setClock(setting: ClockSetting): Promise<void>;
+  /** See `AssertionFiles`. All files report to the latest `report`. */
+  openAssertions(path: string, report: ReportAssertion): Promise<void>;
+  /** Resolves when all lines have been reported. */
+  closeAssertions(): Promise<void>;
   /** Signals all processes of the node, where they are the agent's neighbours. */
   signal(signal: GroupSignal): Promise<void>;
   neighbours(): Promise<readonly Neighbour[]>;
@@ -56,7 +61,18 @@ export function talkTo(line: AgentLine, where: string): Agent {
   return new DistantAgent(line, where);
 }
 
-class DistantAgent extends Channel<PortsNotice> implements Agent {
+class DistantAgent extends Channel<PortsNotice | AssertionNotice> implements Agent {
+  #reportPorts: ((ports: readonly number[]) => void) | null = null;
+  #reportAssertion: ReportAssertion | null = null;
+
+  constructor(line: AgentLine, where: string) {
+    super(line, where);
+    this.onNotice((notice) => {
+      if ('assertion' in notice) this.#reportAssertion?.(notice.assertion);
+      else this.#reportPorts?.(notice.listening);
+    });
+  }
+
   run(argv: readonly string[], stdin = ''): Promise<string> {
     return this.#ask({ op: 'run', argv, stdin }, argv[0] ?? '');
   }
@@ -87,7 +103,7 @@ class DistantAgent extends Channel<PortsNotice> implements Agent {
   }
 
   async watchPorts(report: (ports: readonly number[]) => void): Promise<void> {
-    this.onNotice(({ listening }) => report(listening));
+    this.#reportPorts = report;
     await this.#ask({ op: 'check-ports' }, 'listing the listening ports');
   }
 
@@ -118,6 +134,16 @@ class DistantAgent extends Channel<PortsNotice> implements Agent {
 
   async setClock(setting: ClockSetting): Promise<void> {
     await this.#ask({ op: 'set-clock', setting }, 'setting the clock');
+  }
+
+  async openAssertions(path: string, report: ReportAssertion): Promise<void> {
+    this.#reportAssertion = report;
+    await this.#ask({ op: 'open-assertions', path }, 'creating the assertion file');
+  }
+
+  async closeAssertions(): Promise<void> {
+    if (this.#reportAssertion === null) return;
+    await this.#ask({ op: 'close-assertions' }, 'reading assertions');
   }
 
   async signal(signal: GroupSignal): Promise<void> {

@@ -29,6 +29,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   /** Null before there is a network. */
   protected nodeLinks: NodeLinks | null = null;
   readonly #directory: string;
+  readonly #onAssertion: ClusterSpec['onAssertion'];
   readonly #logs = new Map<NodeId, NodeLog>();
   /**
    * Exits that nobody has listened to yet: a node may stop before its cluster has been handed over.
@@ -39,9 +40,10 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   #failure: Error | null = null;
   #stopped: Promise<readonly string[]> | null = null;
 
-  constructor(spec: LaunchSpec & Pick<ClusterSpec, 'directory'>) {
+  constructor(spec: LaunchSpec & Pick<ClusterSpec, 'directory' | 'onAssertion'>) {
     this.nodes = spec.nodes;
     this.#directory = spec.directory;
+    this.#onAssertion = spec.onAssertion;
     this.launchTable = new LaunchTable(spec, (id) => this.nodeState(id));
     this.launches = this.launchTable.ability;
   }
@@ -61,6 +63,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
       path,
       () => this.clock.now(),
       (what) => this.events.happened(id, 'logs', what),
+      (output) => this.#onAssertion?.(id, this.clock.now(), output),
     );
     this.#logs.set(id, log);
     return log;

@@ -18,6 +18,7 @@ import type {
 } from '../../node/types.ts';
 import type { InspectedNode } from '../../system/invariant.ts';
 import type { Launch } from '../abilities/launches.ts';
+import { assertionLine } from '../assertion-output.ts';
 import { copyJson } from './copy-json.ts';
 import { HostAccessError } from './errors.ts';
 import type { EventQueue, SimEvent } from './event-queue.ts';
@@ -39,7 +40,7 @@ export interface LifeParts {
   storage(life: SimLife): NodeEnv['storage'];
   /** `latencyNs` is added to the latency of a link between nodes. */
   send(message: Message, latencyNs?: number): void;
-  readonly disk: InspectedNode['disk'];
+  readonly disk: InspectedNode['disk'] & Pick<InspectedNode, 'followSynced'>;
   /** The program failed; the node crashes. */
   failed(life: Life, cause: unknown): void;
 }
@@ -64,6 +65,8 @@ export class SimLife implements GuardedNode, Life {
   #program: NodeProgram | null = null;
   /** Looks inside after each turn; null where nobody wants to, or can. */
   #look: ((time: number) => void) | null = null;
+  /** The messages of the current step, if the node is inspected. */
+  readonly #messages: Message[] = [];
   /** Messages that came before `start()` was done; null from then on. */
   #early: Message[] | null = [];
   /** What would have happened while the node was paused. */
@@ -102,7 +105,10 @@ export class SimLife implements GuardedNode, Life {
     const early = this.#early ?? [];
     this.#early = null;
     this.#look = this.#inspect();
-    for (const message of early) this.#program?.receive(message);
+    for (const message of early) {
+      if (this.#look !== null) this.#messages.push(message);
+      this.#program?.receive(message);
+    }
     asHarness(started);
   }
 
@@ -110,7 +116,14 @@ export class SimLife implements GuardedNode, Life {
     const { world, disk } = this.#parts;
     const program = this.#program;
     if (world.inspect === null || program?.inspect === undefined) return null;
-    const node = { id: this.id, life: this.#number, state: program.inspect(), disk };
+    const node: InspectedNode = {
+      id: this.id,
+      life: this.#number,
+      state: program.inspect(),
+      disk,
+      messages: this.#messages,
+      followSynced: (file) => disk.followSynced(file),
+    };
     return asHarness(() => world.inspect?.(node) ?? null);
   }
 
@@ -151,6 +164,7 @@ export class SimLife implements GuardedNode, Life {
     const { events } = this.#parts.world;
     if (events.isObserved) events.happened(this.id, 'gets', message.body.type);
     this.#received.value++;
+    if (this.#look !== null) this.#messages.push(message);
     this.#answers?.received(message);
     enterNode(this);
     try {
@@ -182,6 +196,8 @@ export class SimLife implements GuardedNode, Life {
     const failure = this.failure;
     if (failure === null) {
       this.#look?.(scheduler.now);
+      // Unlike setting the length, this keeps the array's storage.
+      while (this.#messages.length > 0) this.#messages.pop();
       scheduler.noteDrained();
       return;
     }
@@ -247,15 +263,24 @@ export class SimLife implements GuardedNode, Life {
         this.#sent.value++;
         this.#answers?.sent(dest, body);
         if (world.events.isWatched) world.events.happened(this.id, 'sends', body.type);
-        parts.send({ src: this.id, dest, body: copyJson<Body>(body) });
+        const message = { src: this.id, dest, body: copyJson<Body>(body) };
+        if (this.#look !== null) this.#messages.push(message);
+        parts.send(message);
       },
       log: (event, fields) => {
         this.metrics.countEvent(event);
+        if (fields?.['antithesis_assert'] !== undefined && !this.ended) this.#assert(fields);
         if (!this.ended && world.events.isWatched) world.events.happened(this.id, 'logs', event);
         if (world.writeLog === null || !this.#acts('log')) return;
         this.#log(event, fields ?? {});
       },
     };
+  }
+
+  #assert(fields: Readonly<Record<string, Json>>): void {
+    const { onAssertion, scheduler } = this.#parts.world;
+    const line = assertionLine(JSON.stringify(fields));
+    asHarness(() => onAssertion?.(this.id, scheduler.now, line));
   }
 
   #log(event: string, fields: Readonly<Record<string, Json>>): void {

@@ -342,6 +342,7 @@ export const layers: readonly Layer[] = [
       'src/faults/',
       'src/generator/',
       'src/history/',
+      'src/runtime/assertion-output.ts',
       'workloads/maelstrom/index.ts',
     ],
     types: [

@@ -73,6 +73,7 @@ async function start(node: PipedNode, parts: PipedProcessesParts): Promise<void>
   const command = {
     node: id,
     run: spec.runId,
+    env: spec.implementation.kind === 'speaker' ? node.assertions.open(id) : {},
     words: [...(spec.commandPrefix?.(id) ?? []), ...host.commandOf(id, launch)],
   };
   node.child = await startChild(command, node.log, {

@@ -4,6 +4,7 @@
 import type { ClockTimer } from '../../../base/clock.ts';
 import { HarnessError, unreachable } from '../../../base/errors.ts';
 import type { Random } from '../../../base/random.ts';
+import { ASSERTION_VARIABLE, SIMULATED_ASSERTION_FILE } from '../../assertion-output.ts';
 import type { ProcessContext } from '../os/types.ts';
 import { createFileDevice } from './file-device.ts';
 import type { Boot, Command, Report, Stop, WorkerEvent } from './protocol.ts';
@@ -60,7 +61,16 @@ class LockstepProcess implements NodeProcess {
       files: createFileDevice(context, (event) => this.#emit(['files', event])),
     };
     const boot: Omit<Boot, 'inspectorPort'> = {
-      command: { file, args, env: { TMPDIR: context.files.temporary, ...env }, cwd },
+      command: {
+        file,
+        args,
+        env: {
+          TMPDIR: context.files.temporary,
+          [ASSERTION_VARIABLE]: SIMULATED_ASSERTION_FILE,
+          ...env,
+        },
+        cwd,
+      },
       hostname: context.hostname,
       ip: context.tcp.ip,
       seed: [this.#random.uint32(), this.#random.uint32(), this.#random.uint32()],
@@ -160,6 +170,7 @@ class LockstepProcess implements NodeProcess {
         break;
       case 'stdout':
       case 'stderr':
+      case 'assertions':
         this.#context.output(command[0], command[1]);
         break;
       case 'message':

@@ -2,7 +2,7 @@
 // `Turn`, and nothing else runs until the worker has answered with a `Report`.
 
 import type { MessagePort } from 'node:worker_threads';
-import type { Refusal } from '../os/types.ts';
+import type { OutputStream, Refusal } from '../os/types.ts';
 import type { DeviceName, NodeCommand } from './types.ts';
 
 /** The indexes of `Link.shared`. */
@@ -42,7 +42,7 @@ export type Turn = readonly [
 
 export type Command =
   | readonly [DeviceName, command: unknown]
-  | readonly ['stdout' | 'stderr', text: string]
+  | readonly [OutputStream, text: string]
   | readonly ['message', message: unknown]
   | readonly ['refused', Refusal]
   | readonly ['wasm', byteLength: number, module: object]

@@ -3,6 +3,7 @@
 import type { ClockTimer } from '../../../base/clock.ts';
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
+import { ASSERTION_VARIABLE, reportRedirection } from '../../assertion-output.ts';
 import type { ServerProcess } from '../../implementation.ts';
 import type { LaunchTable } from '../../launch-table.ts';
 import type { NodeExit, NodeState } from '../../types.ts';
@@ -161,6 +162,7 @@ export class Machine {
     const { id, installation, described } = this;
     const { world, random, network, disks, refusals, fail } = this.#parts;
     const log = new ProcessLog(id, world, this.#parts.nodes.includes(id));
+    reportRedirection(process.env[ASSERTION_VARIABLE], log.reportAssertion);
     const volumes = installation.volumesOf(described, process);
     return new RunningProcess(
       {

@@ -2,25 +2,38 @@
 
 import { createLineSplitter } from '../../../node/line-splitter.ts';
 import type { NodeId } from '../../../node/types.ts';
+import {
+  createAssertionSplitter,
+  type ReportAssertion,
+  scanLogLine,
+} from '../../assertion-output.ts';
 import { RecentLines } from '../../node-log.ts';
 import type { World } from '../world.ts';
+import type { OutputStream } from './types.ts';
 
 export class ProcessLog {
   readonly recent = new RecentLines();
-  readonly #streams: Record<'stdout' | 'stderr', (text: string) => void>;
+  readonly reportAssertion: ReportAssertion;
+  readonly #streams: Record<OutputStream, (text: string) => void>;
 
   /** `isTarget` is false for clients and helpers, whose lines must not trigger faults. */
-  constructor(node: NodeId, { writeLog, events }: World, isTarget = true) {
+  constructor(node: NodeId, { writeLog, events, onAssertion, scheduler }: World, isTarget = true) {
+    this.reportAssertion = (output) => onAssertion?.(node, scheduler.now, output);
+    const scan = (text: string): boolean => scanLogLine(text, this.reportAssertion);
     const add = (text: string): void => {
+      scan(text);
       const { line, what } = this.recent.add(text);
       writeLog?.(node, line.event, line);
       if (isTarget && events.isWatched) events.happened(node, 'logs', what);
     };
-    this.#streams = { stdout: createLineSplitter(add), stderr: createLineSplitter(add) };
+    this.#streams = {
+      stdout: createLineSplitter(add, scan),
+      stderr: createLineSplitter(add, scan),
+      assertions: createAssertionSplitter(this.reportAssertion),
+    };
   }
 
-  readonly output = (stream: 'stdout' | 'stderr', text: string): void =>
-    this.#streams[stream](text);
+  readonly output = (stream: OutputStream, text: string): void => this.#streams[stream](text);
 
   /** Ends unfinished lines, and appends the most relevant line to the reason for an exit. */
   describeExit(reason: string): string {

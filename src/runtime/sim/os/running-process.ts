@@ -61,6 +61,8 @@ export class RunningProcess<Process extends SimProcess = SimProcess> {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     this.process.kill();
+    // The last assertion may lack its newline.
+    this.#parts.output('assertions', '\n');
     this.#parts.tcp.close(isSilent);
     this.#parts.files.close();
   }

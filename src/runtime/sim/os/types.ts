@@ -26,7 +26,7 @@ export interface ProcessContext {
   waitFor<T>(work: () => Promise<T>, done: (result: T) => void): void;
   /** See `Scheduler.hold`. */
   hold<T>(work: Promise<T>, done: (result: T) => void): void;
-  output(stream: 'stdout' | 'stderr', text: string): void;
+  output(stream: OutputStream, text: string): void;
   refused(refusal: Refusal): void;
   /** The process ended by itself, for example with `exit code 1`. The caller then calls `kill`. */
   exited(reason: string): void;
@@ -73,3 +73,6 @@ export interface Launcher {
   /** Removes everything that it created on this machine. */
   close(): Promise<void>;
 }
+
+/** `assertions` is the file of the Antithesis SDK, which is not on the simulated disk. */
+export type OutputStream = 'stdout' | 'stderr' | 'assertions';

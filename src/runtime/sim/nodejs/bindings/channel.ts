@@ -13,6 +13,7 @@ import { load } from './internals.ts';
 
 /** Keeps an endless loop that writes from exhausting the machine's memory. */
 const COMMANDS_PER_TURN_MAX = 1_000_000;
+const OUTPUT_PER_TURN_MAX = 128 * 1024 * 1024;
 
 // The program sees replacements of these functions.
 const { receiveMessageOnPort } = load('worker_threads');
@@ -31,6 +32,7 @@ export class Channel {
   readonly #link: Link;
   readonly #post: (message: unknown) => void;
   #commands: Command[] = [];
+  #outputLength = 0;
 
   /** Blocks until the first turn. */
   constructor(link: Link) {
@@ -41,18 +43,19 @@ export class Channel {
   }
 
   send(command: Command): void {
-    if (this.#commands.push(command) < COMMANDS_PER_TURN_MAX) return;
+    const times = this.#commands.push(command);
+    if (typeof command[1] === 'string') this.#outputLength += command[1].length;
+    if (times < COMMANDS_PER_TURN_MAX && this.#outputLength < OUTPUT_PER_TURN_MAX) return;
+    this.#outputLength = 0;
     this.#commands = [];
-    this.end(
-      'stuck',
-      `it is probably in an endless loop: it wrote ${COMMANDS_PER_TURN_MAX} times without waiting`,
-    );
+    this.end('stuck', `it is probably in an endless loop: it wrote ${times} times without waiting`);
   }
 
   /** Ends the turn, and blocks until the next one. Returns the reply to a `call`. */
   yield(stop: Stop): unknown {
     this.#post([this.#commands, stop]);
     this.#commands = [];
+    this.#outputLength = 0;
     store(this.#link.shared, SLOT.owner, OWNER.simulator);
     notify(this.#link.shared, SLOT.owner);
     return this.#receive();

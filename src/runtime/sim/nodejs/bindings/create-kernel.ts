@@ -19,7 +19,11 @@ export interface KernelParts {
 
 export function createKernel({ boot, channel, loop, busy, directory }: KernelParts): Kernel {
   const { StringDecoder } = load('string_decoder');
-  const decoders = { stdout: new StringDecoder(), stderr: new StringDecoder() };
+  const decoders = {
+    stdout: new StringDecoder(),
+    stderr: new StringDecoder(),
+    assertions: new StringDecoder(),
+  };
   const streams = new Map<string, () => number>();
   const refused = new Set<string>();
   return {

@@ -1,5 +1,6 @@
 // The services that the replaced bindings use inside a worker, in place of libuv.
 
+import type { OutputStream } from '../../os/types.ts';
 import type { DeviceName } from '../types.ts';
 
 export interface Kernel {
@@ -22,7 +23,7 @@ export interface Kernel {
   keepAlive(handle: object, isOn: boolean): void;
   /** Records a `Refusal`, and returns the error to give to the program. */
   refuse(what: string, isOptional?: boolean): Error;
-  output(stream: 'stdout' | 'stderr', bytes: Uint8Array): void;
+  output(stream: OutputStream, bytes: Uint8Array): void;
   /** Connects to the simulator's half of a device. `onEvent` is called from the event loop. */
   device<Settings, Command, Event>(
     name: DeviceName,

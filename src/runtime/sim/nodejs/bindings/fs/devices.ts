@@ -1,5 +1,6 @@
 // The files in /dev.
 
+import { SIMULATED_ASSERTION_FILE } from '../../../../assertion-output.ts';
 import type { Kernel } from '../kernel.ts';
 
 export interface CharacterDevice {
@@ -17,6 +18,7 @@ export function createDevices(kernel: Kernel): Map<string, CharacterDevice> {
     ['/dev/zero', { read: (length) => new Uint8Array(length) }],
     ['/dev/random', random],
     ['/dev/urandom', random],
+    [SIMULATED_ASSERTION_FILE, { ...empty, write: (bytes) => kernel.output('assertions', bytes) }],
   ]);
   for (const [fd, name] of (['stdin', 'stdout', 'stderr'] as const).entries()) {
     const device: CharacterDevice =

@@ -1,0 +1,159 @@
+// Follows the files to which the Antithesis SDKs of one node write.
+//
+// A pipe does not work, because the Go SDK disables its output if it cannot truncate the file. Most
+// SDKs truncate on opening, so a second process, such as a health check, would erase the lines of
+// the first. Once a file has been opened, a new one therefore takes its path, and the old one is
+// followed by its descriptor.
+
+import {
+  closeSync,
+  fchmodSync,
+  fstatSync,
+  ftruncateSync,
+  futimesSync,
+  openSync,
+  readSync,
+  renameSync,
+} from 'node:fs';
+import { StringDecoder } from 'node:string_decoder';
+import type { Clock } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
+import { createAssertionSplitter, type ReportAssertion } from './assertion-output.ts';
+
+const POLL_MS = 25;
+/** For each start of a process. Later output is discarded. */
+const BYTES_MAX = 16 * 1024 * 1024;
+const LINES_MAX = 50_000;
+/** The Java SDK opens the file again for every line. The last file stays at the path. */
+const FILES_MAX = 128;
+const CHUNK_BYTES = 64 * 1024;
+
+export class AssertionFiles {
+  readonly #clock: Clock;
+  readonly #report: ReportAssertion;
+  readonly #paths = new Map<string, FollowedPath>();
+
+  constructor(clock: Clock, report: ReportAssertion) {
+    this.#clock = clock;
+    this.#report = report;
+  }
+
+  /** Call before each start of a process. Reads what its previous incarnation has left. */
+  open(path: string): void {
+    this.#paths.get(path)?.close();
+    this.#paths.set(path, new FollowedPath(path, this.#clock, this.#report));
+  }
+
+  /** Reads the remaining lines. */
+  close(): void {
+    for (const followed of this.#paths.values()) followed.close();
+    this.#paths.clear();
+  }
+}
+
+interface OpenFile {
+  readonly fd: number;
+  readonly decoder: StringDecoder;
+  readonly split: (chunk: string) => void;
+  offset: number;
+  /** 0 until a program opens the file. */
+  modifiedMs: number;
+  /** The bytes before `offset`, by which a rewritten file is recognised. */
+  lastChunk: Buffer;
+}
+
+class FollowedPath {
+  readonly #path: string;
+  readonly #report: ReportAssertion;
+  readonly #files: OpenFile[] = [];
+  #timer: ReturnType<Clock['setTimer']>;
+  #bytes = 0;
+  #lines = 0;
+
+  constructor(path: string, clock: Clock, report: ReportAssertion) {
+    this.#path = path;
+    this.#report = report;
+    this.#guard(() => this.#replace());
+    const poll = (): void => {
+      this.#readAll();
+      const isOpened = (this.#files.at(-1)?.modifiedMs ?? 0) !== 0;
+      if (isOpened && this.#files.length < FILES_MAX) this.#guard(() => this.#replace());
+      this.#timer = clock.setTimer(POLL_MS, poll);
+    };
+    this.#timer = clock.setTimer(POLL_MS, poll);
+  }
+
+  close(): void {
+    this.#timer.cancel();
+    this.#readAll();
+    for (const { fd, split } of this.#files.splice(0)) {
+      split('\n');
+      closeSync(fd);
+    }
+  }
+
+  get #isFull(): boolean {
+    return this.#bytes > BYTES_MAX || this.#lines > LINES_MAX;
+  }
+
+  #guard(action: () => void): void {
+    try {
+      action();
+    } catch (error) {
+      this.#report({ kind: 'dropped', text: messageOf(error) });
+    }
+  }
+
+  #replace(): void {
+    const fd = openSync(`${this.#path}.new`, 'wx+');
+    this.#files.push({
+      fd,
+      decoder: new StringDecoder(),
+      split: createAssertionSplitter((output) => {
+        this.#lines += 1;
+        if (this.#lines <= LINES_MAX + 1) this.#report(output);
+      }),
+      offset: 0,
+      modifiedMs: 0,
+      lastChunk: Buffer.alloc(0),
+    });
+    // The program may run as any user, and may change its user.
+    fchmodSync(fd, 0o666);
+    futimesSync(fd, 0, 0);
+    renameSync(`${this.#path}.new`, this.#path);
+  }
+
+  #readAll(): void {
+    for (const file of this.#files) this.#guard(() => this.#read(file));
+  }
+
+  #read(file: OpenFile): void {
+    const { fd, lastChunk } = file;
+    const { size, mtimeMs } = fstatSync(fd);
+    if (this.#isFull) {
+      if (size > 0) ftruncateSync(fd);
+      return;
+    }
+    if (size === file.offset && mtimeMs === file.modifiedMs) return;
+    file.modifiedMs = mtimeMs;
+    if (!readAt(fd, file.offset - lastChunk.length, lastChunk.length).equals(lastChunk)) {
+      file.split('\n');
+      file.offset = 0;
+      file.lastChunk = Buffer.alloc(0);
+    }
+    while (!this.#isFull) {
+      const chunk = readAt(fd, file.offset, CHUNK_BYTES);
+      if (chunk.length === 0) return;
+      file.offset += chunk.length;
+      file.lastChunk = chunk;
+      this.#bytes += chunk.length;
+      file.split(file.decoder.write(chunk));
+    }
+    this.#report({ kind: 'dropped', text: 'a process wrote more than 16 MiB or 50,000 lines' });
+  }
+}
+
+function readAt(fd: number, offset: number, length: number): Buffer {
+  const buffer = Buffer.allocUnsafe(length);
+  return buffer.subarray(0, readSync(fd, buffer, 0, length, offset));
+}
