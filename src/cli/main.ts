@@ -54,6 +54,10 @@ async function programFor(
   if ([listCommand.name, '--version', '-V'].includes(first)) {
     return createParser([{ heading: 'Commands', commands: [listCommand] }], context, onDone);
   }
+  if (words.includes('--code-coverage')) {
+    // V8 must count before the systems are loaded, and parsing the options loads them.
+    await (await import('../base/block-counter.ts')).threadBlockCounter();
+  }
   const { createProgram } = await import('./program.ts');
   return createProgram(context, onDone);
 }

@@ -14,7 +14,7 @@ import { specOfSeed } from '../search/simulate-seed.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 
 export interface SearchRun
-  extends Pick<SearchOptions, 'signal' | 'budgetMs' | 'coverage' | 'onResult'> {
+  extends Pick<SearchOptions, 'signal' | 'budgetMs' | 'coverage' | 'code' | 'onResult'> {
   /** Where a guided search saves its corpus. */
   readonly folder?: CorpusFolder | null;
 }

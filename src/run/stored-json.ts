@@ -19,6 +19,7 @@ export type StoredSchema =
   | 'metrics'
   | 'messages'
   | 'origin'
+  | 'code-coverage'
   | 'coverage';
 
 /** Those that others refer to. */

@@ -1,11 +1,13 @@
 // One seed of a search: what a worker is told, and what it tells.
 
 import type { Verdict } from '../../checkers/checker.ts';
+import type { FileCounts } from '../coverage/code/line-counts.ts';
 import type { Sightings } from '../coverage/sightings.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { Fact } from './guided/facts.ts';
 import type { DrawnSetting } from './load.ts';
 import type { Drawn, Roughness } from './swarm.ts';
+import type { TimedViolation } from './timed-violations.ts';
 
 /** What a worker is told to do. */
 export interface SeedJob {
@@ -19,6 +21,10 @@ export interface SeedJob {
   readonly isHunt?: boolean;
   /** Replays a violation once; see `simulateAndConfirm`. */
   readonly confirms?: boolean;
+  /** Records code coverage. The pool must have been created for that. */
+  readonly coversCode?: boolean;
+  /** Requests `SeedResult.violations`. */
+  readonly listsViolations?: boolean;
 }
 
 /** What came of one seed. */
@@ -29,6 +35,7 @@ export interface SeedResult {
   readonly signature: string | null;
   /** The first anomaly, or the first doubt, in a sentence; empty for a valid run. */
   readonly text: string;
+  readonly violations?: readonly TimedViolation[];
   /** How a replay of the violation differed, if it did. */
   readonly nondeterminism?: string;
   /** What its system takes for granted and its faults broke, as in `RunResults`. */
@@ -43,6 +50,8 @@ export interface SeedResult {
   readonly drew: Drawn | null;
   /** What it reached; a search sums that up, and keeps it of no single run. */
   readonly sightings?: Sightings;
+  /** The source lines that ran, if the job requested them. */
+  readonly code?: readonly FileCounts[];
   /** What was run; only of a guided search, whose runs do not follow from their seeds alone. */
   readonly spec?: RunSpec;
   /** What it was like; only of a guided search. */

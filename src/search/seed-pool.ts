@@ -18,11 +18,14 @@ export class SeedPool {
   readonly size: number;
   readonly #pool: WorkerPool<SeedJob, SeedResult>;
 
-  constructor(size: number, registry: Registry) {
+  constructor(size: number, registry: Registry, coversCode = false) {
     this.size = size;
     // Before there are threads that read the flags.
     tuneEngine();
-    this.#pool = new WorkerPool(new URL('./seed-worker.ts', import.meta.url), size, {
+    const entry = coversCode
+      ? new URL('./covered-seed-worker.ts', import.meta.url)
+      : new URL('./seed-worker.ts', import.meta.url);
+    this.#pool = new WorkerPool(entry, size, {
       workerData: sourceOf(registry),
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     });

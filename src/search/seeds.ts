@@ -3,6 +3,7 @@
 // guided search learns from what is over, so with several threads no two are alike.
 
 import { hostMonotonicMs } from '../base/clock.ts';
+import type { LineCounts } from '../coverage/code/line-counts.ts';
 import type { Coverage } from '../coverage/coverage.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
@@ -33,6 +34,8 @@ export interface SearchOptions {
   readonly signal: AbortSignal;
   /** Takes in what every run reached. */
   readonly coverage?: Coverage;
+  /** Turns on code coverage, and receives that of every run. */
+  readonly code?: LineCounts | undefined;
   onResult?(result: SeedResult): void;
 }
 
@@ -44,7 +47,8 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
   const { budgetMs = Number.POSITIVE_INFINITY } = options;
   const isHunt = Number.isFinite(budgetMs);
   const began = hostMonotonicMs();
-  const pool = new SeedPool(Math.min(options.jobs, seeds.length), options.registry);
+  const coversCode = options.code !== undefined;
+  const pool = new SeedPool(Math.min(options.jobs, seeds.length), options.registry, coversCode);
   const stop = (): void => void pool.close();
   signal.addEventListener('abort', stop, { once: true });
   const results = new Map<number, SeedResult>();
@@ -55,10 +59,11 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
       if (next > 0 && hostMonotonicMs() - began >= budgetMs) return;
       const seed = seeds[next++] as number;
       const job = { spec: { ...spec, seed }, roughness, open, isHunt, isGuided: corpus !== null };
-      const told = await pool.run({ ...(corpus?.next(job) ?? job), confirms: true });
+      const told = await pool.run({ ...(corpus?.next(job) ?? job), confirms: true, coversCode });
       if (told === null) return;
-      const { facts = [], sightings = {}, spec: run, ...rest } = told;
+      const { facts = [], sightings = {}, code = [], spec: run, ...rest } = told;
       options.coverage?.add(sightings);
+      options.code?.add(code);
       corpus?.reached(sightings);
       if (run !== undefined) {
         if (rest.verdict === 'invalid') corpus?.addFailure(run, failureNameOf(rest));

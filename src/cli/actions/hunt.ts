@@ -23,7 +23,7 @@ export async function run(
   for (const text of lacksOf(system)) output.progress([span('dim', 'note  '), ` ${text}`]);
   const source = system.source?.sha256;
   const folder = corpus === null ? null : openCorpus(corpus, first, version, source);
-  return search(output, chosen, first, given.json, { budgetMs, folder });
+  return search(output, chosen, first, given, { budgetMs, folder });
 }
 
 /** What a system does not tell, and what the search then cannot do. */

@@ -1,6 +1,7 @@
 // What `ordeal run SYSTEM` does: one test, from start to verdict.
 
 import { join } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
 import { isYaml } from '../../config/find-config.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import { attemptSeeds } from '../../launch/attempts.ts';
@@ -20,7 +21,7 @@ import type { ExitCode } from '../exit-codes.ts';
 import { holdAgainst } from '../finding.ts';
 import type { Output } from '../output.ts';
 import type { RunOptions } from '../run/options.ts';
-import { performRun } from '../run/perform.ts';
+import { performCoveredRun, performRun } from '../run/perform.ts';
 import { printRun } from '../run/report.ts';
 import { requestOf } from '../run/request.ts';
 import { search } from '../run/search.ts';
@@ -31,20 +32,32 @@ export async function run(
   [named]: readonly string[],
   options: RunOptions,
 ): Promise<ExitCode> {
+  const runtime = runtimeOf(options);
   const { systemName, registry } = await registryOfSystem(named, options.config);
   const config = isYaml(systemName) ? systemName : options.config;
-  const chosen = chooseParts(requestOf(systemName, { ...options, config }), registry);
+  const chosen = chooseParts(requestOf(systemName, { ...options, config, runtime }), registry);
   return (await runChosen(output, chosen, options)).exitCode;
+}
+
+function runtimeOf({ runtime, codeCoverage }: RunOptions): RunOptions['runtime'] {
+  if (!codeCoverage) return runtime;
+  if (runtime === 'auto' || runtime === 'sim') return 'sim';
+  throw new UsageError({
+    message: `--code-coverage: expected --runtime sim, got ${runtime}`,
+    hint: 'code coverage is recorded only in simulation',
+  });
 }
 
 /** Runs a request and prints the result. `outcome` is null after a search over many seeds. */
 export async function runChosen(
   output: Output,
   chosen: Chosen,
-  { json, verbose }: Pick<RunOptions, 'json' | 'verbose'>,
+  options: Pick<RunOptions, 'json' | 'verbose'> & { readonly codeCoverage?: boolean },
   onMessage?: RecordMessage,
 ): Promise<{ readonly exitCode: ExitCode; readonly outcome: RunOutcome | null }> {
   const { request, system, finding } = chosen;
+  const { json, verbose } = options;
+  const perform = options.codeCoverage ? performCoveredRun : performRun;
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   const choice = await chooseRuntime(request.runtime ?? 'auto', [system.implementation], {
     progress: note,
@@ -54,12 +67,12 @@ export async function runChosen(
   const prepared = await reserveRun(chosen, runtime);
   for (const text of announcements(chosen, choice)) note(text);
   if (request.seeds !== undefined) {
-    return { exitCode: await search(output, chosen, prepared.planned, json), outcome: null };
+    return { exitCode: await search(output, chosen, prepared.planned, options), outcome: null };
   }
   const outcome = await interruptible(output, (signal) =>
     attemptSeeds(chosen, prepared, {
       execute: (planned, directory) =>
-        performRun(output, { chosen, planned, runtime, directory, signal, onMessage }),
+        perform(output, { chosen, planned, runtime, directory, signal, onMessage }),
       onRetry: ({ spec, results: { verdict } }, next, total) =>
         output.progress([
           span('dim', 'note  '),

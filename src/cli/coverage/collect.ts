@@ -6,6 +6,7 @@ import { basename, join, resolve } from 'node:path';
 import { InputError } from '../../base/errors.ts';
 import { readJournal } from '../../campaign/journal.ts';
 import type { Attempt } from '../../campaign/types.ts';
+import { readCode, type StoredCode } from '../../coverage/code/stored-code.ts';
 import { Coverage } from '../../coverage/coverage.ts';
 import { type Sightings, sightingsOf } from '../../coverage/sightings.ts';
 import { findRun, isRun, readStoredRun } from '../../run/stored-run.ts';
@@ -14,6 +15,8 @@ import { COVERAGE_FILE, readSearch } from '../../search/stored-search.ts';
 export interface Collected {
   /** By system. */
   readonly systems: ReadonlyMap<string, Coverage>;
+  /** Of the runs and searches that recorded code coverage. */
+  readonly code: readonly StoredCode[];
   /** Runs that say nothing of what they reached: of older versions, or ended before they could. */
   readonly silent: number;
   /** What is wrong with those that cannot be read. */
@@ -72,6 +75,7 @@ function placesBelow(folder: string, depth: number): readonly string[] {
 class Collector implements Collected {
   readonly systems = new Map<string, Coverage>();
   readonly problems: string[] = [];
+  readonly code: StoredCode[] = [];
   silent = 0;
   /** Names of folders of runs that are counted already. */
   readonly #counted = new Set<string>();
@@ -84,6 +88,8 @@ class Collector implements Collected {
       if (existsSync(join(place, JOURNAL))) this.#campaign(join(place, JOURNAL));
       else if (existsSync(join(place, COVERAGE_FILE))) this.#search(place);
       else if (!this.#counted.has(basename(place))) this.#run(place);
+      const code = readCode(place);
+      if (code !== null) this.code.push(code);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       this.problems.push(error.message);

@@ -44,6 +44,7 @@ export const huntOptions = {
   bail: { ...bail, summary: 'stop at the first run that is not valid' },
   liveness,
   invariants,
+  codeCoverage: runOptions.codeCoverage,
   config,
   out,
   json,

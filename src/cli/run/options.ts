@@ -302,6 +302,7 @@ export const runOptions = {
     shown: '1',
   }),
   bail: flagRow('with --seeds: stop at the first seed that is not valid', SIMULATION),
+  codeCoverage: flagRow('record which source lines run, for `ordeal coverage`', SIMULATION),
   world: valueRow<(typeof worldChoices)[number] | null>({
     group: SIMULATION,
     placeholder: 'name',

@@ -2,9 +2,19 @@
 
 import { type Execution, executeRun } from '../../launch/execute.ts';
 import type { RunOutcome } from '../../run/types.ts';
+import { saveCode } from '../coverage/code.ts';
 import type { Output } from '../output.ts';
 import { storeReport } from './report.ts';
 import { startRunView } from './view.ts';
+
+/** Like `performRun`, and stores the code coverage with the run. */
+export async function performCoveredRun(output: Output, execution: Execution): Promise<RunOutcome> {
+  const { recordCode } = await import('../../search/record-code.ts');
+  const { system } = execution.chosen;
+  const [outcome, files] = await recordCode(system, () => performRun(output, execution));
+  saveCode(output, outcome.directory, outcome.spec.system, files);
+  return outcome;
+}
 
 /** Rejects like `executeRun`. */
 export async function performRun(output: Output, execution: Execution): Promise<RunOutcome> {

@@ -25,6 +25,7 @@ export function requestOf(system: string, options: Partial<RunOptions>): TestReq
     rate,
     verbose: _verbose,
     json: _json,
+    codeCoverage: _codeCoverage,
     ...sameName
   } = options;
   const settings = withoutNulls({

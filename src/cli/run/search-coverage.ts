@@ -21,6 +21,8 @@ export interface Searched {
 
 export interface ToldCoverage {
   readonly overview: Overview;
+  /** The directory of the search, unless it could not be written. */
+  readonly folder?: string;
   readonly lines: readonly Line[];
 }
 
@@ -33,7 +35,7 @@ export function storeCoverage(out: string, searched: Searched): ToldCoverage {
   try {
     const folder = storeSearch(out, { ...about, version: packageVersion(), kept, coverage });
     const command = span('command', `npx ordeal coverage ${shownPath(folder)}`);
-    return { overview, lines: [...lines, [span('heading', '  Coverage'), '  ', command]] };
+    return { overview, folder, lines: [...lines, [span('heading', '  Coverage'), '  ', command]] };
   } catch (error) {
     if (!(error instanceof HarnessError)) throw error;
     return {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
+import { LineCounts } from '../../coverage/code/line-counts.ts';
 import { Coverage } from '../../coverage/coverage.ts';
 import { runSearch, specOfResult, storeSeed } from '../../launch/search.ts';
 import { corpusText } from '../../report/corpus.ts';
@@ -15,6 +16,7 @@ import { nondeterminismOf } from '../../search/confirm.ts';
 import type { CorpusFolder } from '../../search/guided/corpus-folder.ts';
 import { failureNameOf, type SeedJob, type SeedResult } from '../../search/seed-job.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
+import { saveCode } from '../coverage/code.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
 import { showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
@@ -52,7 +54,7 @@ export async function search(
   output: Output,
   chosen: Chosen,
   first: SeedJob,
-  json: boolean,
+  { json, codeCoverage }: { readonly json: boolean; readonly codeCoverage?: boolean },
   { budgetMs, folder }: Hunt = { budgetMs: Number.POSITIVE_INFINITY, folder: null },
 ): Promise<ExitCode> {
   const { spec, roughness } = first;
@@ -60,6 +62,7 @@ export async function search(
   const began = hostMonotonicMs();
   const startedAt = hostTimestamp();
   const coverage = new Coverage();
+  const code = codeCoverage ? new LineCounts() : undefined;
   let [done, failed] = [0, 0];
   const work = showWork(output, 'seeds', () => ({
     done: `${formatNumber(done)}${budgetMs === Number.POSITIVE_INFINITY ? ` of ${formatNumber(seeds)}` : ''}`,
@@ -73,6 +76,7 @@ export async function search(
         folder,
         budgetMs,
         coverage,
+        code,
         signal,
         onResult({ verdict }) {
           done++;
@@ -87,6 +91,7 @@ export async function search(
   );
   const { system } = spec;
   const reached = storeCoverage(out, { system, startedAt, stored, coverage });
+  if (code && reached.folder && done > 0) saveCode(output, reached.folder, system, code.files);
   const codes = results.map(({ verdict }) => exitCodeOfVerdict(verdict));
   const exitCode = worstExitCode(isInterrupted ? [...codes, exitCodes.interrupted] : codes);
   const wallMs = hostMonotonicMs() - began;

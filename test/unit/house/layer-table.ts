@@ -365,6 +365,14 @@ export const layers: readonly Layer[] = [
     builtins: [],
   },
   {
+    // Which source lines ran. It reads the sources and their maps.
+    files: 'src/coverage/code/',
+    values: [...base, 'src/run/stored-json.ts', 'src/run/stored-run.ts'],
+    types: [],
+    packages: ['@jridgewell/trace-mapping'],
+    builtins: 'all',
+  },
+  {
     files: 'src/search/',
     // Only simulations are made here.
     values: [

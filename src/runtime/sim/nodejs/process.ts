@@ -179,6 +179,9 @@ class LockstepProcess implements NodeProcess {
       case 'refused':
         this.#context.refused(command[1]);
         break;
+      case 'blocks':
+        // Sent only after the process has ended, and read by its thread.
+        break;
       case 'wasm':
         if (wasmModules.size < WASM_MODULES_MAX) wasmModules.set(command[1], command[2]);
         break;

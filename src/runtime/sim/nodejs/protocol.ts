@@ -2,6 +2,7 @@
 // `Turn`, and nothing else runs until the worker has answered with a `Report`.
 
 import type { MessagePort } from 'node:worker_threads';
+import type { CountedScript } from '../../../base/block-counter.ts';
 import type { OutputStream, Refusal } from '../os/types.ts';
 import type { DeviceName, NodeCommand } from './types.ts';
 
@@ -26,6 +27,8 @@ export interface Boot {
   /** Runs the self-test's probe instead of the command. */
   readonly isSelfTest?: boolean;
   readonly inspectorPort: number | null;
+  /** Records block coverage, and sends it in the reply to the closing turn. */
+  readonly countsBlocks?: boolean;
 }
 
 export type EventSource = DeviceName | 'stdin' | 'message' | 'signal';
@@ -45,6 +48,7 @@ export type Command =
   | readonly [OutputStream, text: string]
   | readonly ['message', message: unknown]
   | readonly ['refused', Refusal]
+  | readonly ['blocks', scripts: readonly CountedScript[]]
   | readonly ['wasm', byteLength: number, module: object]
   | readonly ['signals', handled: readonly string[]];
 

@@ -2,6 +2,7 @@
 
 import { constants } from 'node:os';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import type { CountedScript } from '../../../base/block-counter.ts';
 import { builtFile } from '../../../base/built-files.ts';
 import { createRealClock, sleep } from '../../../base/clock.ts';
 import { messageOf } from '../../../base/errors.ts';
@@ -39,14 +40,33 @@ export async function threadsStopped(): Promise<void> {
   await Promise.all(stopping);
 }
 
+type OnBlocks = (script: CountedScript) => void;
+let onBlocks: OnBlocks | null = null;
+
+/** Reports the block counts of each process that `simulate` starts, when it exits or is killed. */
+export async function withBlockCounts<Result>(
+  listener: OnBlocks,
+  simulate: () => Promise<Result>,
+): Promise<Result> {
+  onBlocks = listener;
+  try {
+    return await simulate();
+  } finally {
+    onBlocks = null;
+    await threadsStopped();
+  }
+}
+
 export class ProgramThread {
   readonly #worker: Worker;
   readonly #link: Link;
   /** Null with a debugger, which may stop the thread for any time. */
   readonly #limitMs: number | null;
+  readonly #onBlocks: OnBlocks | null;
   #failure: Stop | null = null;
 
-  constructor(boot: Omit<Boot, 'inspectorPort'>, { inspector, limits }: NodeOptions) {
+  constructor(boot: Omit<Boot, 'inspectorPort'>, { inspector, limits, isClient }: NodeOptions) {
+    this.#onBlocks = isClient || boot.isSelfTest ? null : onBlocks;
     this.#limitMs = inspector === undefined ? (limits?.turnMs ?? turnLimitMs()) : null;
     const heapMb = limits?.heapMb ?? HEAP_MB;
     const variables = Object.entries(boot.command.env);
@@ -64,7 +84,7 @@ export class ProgramThread {
     const start = (): void =>
       this.#worker.postMessage(
         [
-          { ...boot, inspectorPort },
+          { ...boot, inspectorPort, countsBlocks: this.#onBlocks !== null },
           { shared, port: port2 },
         ],
         [port2],
@@ -126,7 +146,8 @@ export class ProgramThread {
 
   async #terminate(): Promise<void> {
     const isBetweenTurns = Atomics.load(this.#link.shared, SLOT.owner) === OWNER.simulator;
-    if (this.#limitMs === null && isBetweenTurns) await this.#closeInspector();
+    const hasInspector = this.#limitMs === null || this.#onBlocks !== null;
+    if (hasInspector && isBetweenTurns) await this.#closeInspector();
     await this.#worker.terminate();
     this.#link.port.close();
   }
@@ -137,6 +158,9 @@ export class ProgramThread {
     while (report === null && clock.now() < CLOSE_INSPECTOR_MS_MAX * 1e6) {
       await sleep(clock, WATCH_INTERVAL_MS);
       report = this.#takeReport();
+    }
+    for (const command of report?.[0] ?? []) {
+      if (command[0] === 'blocks') for (const script of command[1]) this.#onBlocks?.(script);
     }
   }
 

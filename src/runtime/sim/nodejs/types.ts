@@ -16,6 +16,8 @@ export interface NodeOptions {
   readonly hasInput?: boolean;
   /** Gives the program `process.send` and the `message` event, with structured clones. */
   readonly onMessage?: (message: unknown) => void;
+  /** The process runs the test's clients, so code coverage leaves it out. */
+  readonly isClient?: boolean;
   /** Lets a debugger attach to the process. */
   readonly inspector?: InspectorOptions | undefined;
   /** Overrides the CPU time of one turn and the heap size, beyond which the process is stuck. */

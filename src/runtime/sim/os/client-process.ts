@@ -41,6 +41,6 @@ export function startClientProcess(
         end(new HarnessError({ message: `the client process ended: ${log.describeExit(reason)}` })),
       stuck: (reason) => end(stuckError('the client process', reason)),
     },
-    (context) => startNodeProcess(command, context, options),
+    (context) => startNodeProcess(command, context, { ...options, isClient: true }),
   );
 }

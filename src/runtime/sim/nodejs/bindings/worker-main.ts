@@ -2,6 +2,7 @@
 // real event loop, so nothing that depends on the host's timing can call the program.
 
 import type { Boot, Link } from '../protocol.ts';
+import { countBlocks } from './block-coverage.ts';
 import { installBlockingWaits } from './blocking-waits.ts';
 import { BusyTime } from './busy-time.ts';
 import { Channel } from './channel.ts';
@@ -28,6 +29,7 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
   const channel = new Channel(link);
   try {
     if (boot.inspectorPort !== null) waitForDebugger(boot.inspectorPort, channel, parentPort);
+    else if (boot.countsBlocks) countBlocks(channel);
     const busy = new BusyTime(channel);
     const loop = new EventLoop(channel, busy);
     const parts = { boot, channel, busy, loop, directory: { current: boot.command.cwd } };
