@@ -19,9 +19,11 @@ import { packet } from './packet/packet.ts';
 import { partition } from './partition/partition.ts';
 import { pause } from './pause.ts';
 import { power } from './power/power.ts';
+import { powerAfterSend } from './power-after-send/power-after-send.ts';
 import { cpu } from './pressure/cpu.ts';
 import { memory } from './pressure/memory.ts';
 import { restart } from './restart.ts';
+import { rounds } from './rounds/rounds.ts';
 import { swizzle } from './swizzle/swizzle.ts';
 import { upgrade } from './upgrade/upgrade.ts';
 import { zoneOutage, zonePartition, zoneSlow } from './zones.ts';
@@ -47,6 +49,8 @@ export const nemeses: readonly Nemesis[] = [
   membership,
   upgrade,
   hold,
+  powerAfterSend,
+  rounds,
 ];
 
 /**

@@ -69,6 +69,11 @@ const UNDECLARED: Partial<Record<Need, Capability>> = {
     reason: 'only a simulation can hold individual messages',
     remedy: 'use --runtime sim, or the packet nemesis, which delays messages',
   },
+  'watch-sends': {
+    available: false,
+    reason: 'only a simulation can react at the instant of a message',
+    remedy: 'use --runtime sim, or the partition and power nemeses',
+  },
   'limit-resources': {
     available: false,
     reason: 'simulated nodes have no CPU or memory of their own',

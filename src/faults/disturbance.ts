@@ -207,7 +207,7 @@ export class Disturbance {
     // A node program buffers unsynced writes in its process, so a kill loses them.
     const isProgram = this.#cluster.disks === undefined && !this.#hasServers;
     if (isProgram) await this.#processes.kill(node);
-    else await abilityOf(this.#cluster, 'disks').cutPower?.(node, power);
+    else await abilityOf(this.#cluster, 'disks').cutPower?.(node, power, ask.isSilent);
   }
 
   async #applyStatus(node: NodeId, asks: readonly Asks[]): Promise<void> {

@@ -5,6 +5,7 @@
 
 import type { NodeId } from '../node/types.ts';
 import type { Statuses } from '../run/monitor.ts';
+import type { NodeStatus } from '../system/system.ts';
 
 export class Leadership {
   /** The term of each node whose last answer was that it leads; empty if it reports no term. */
@@ -34,11 +35,11 @@ export class Leadership {
     const elected: NodeId[] = [];
     for (const [node, status] of statuses) {
       if (status === null) continue;
-      if (status.role !== 'leader' && status.leader !== node) {
+      const term = claimIn(status, node);
+      if (term === null) {
         this.#claims.delete(node);
         continue;
       }
-      const term = String(status.details['term'] ?? '');
       if (this.#claims.get(node) !== term) elected.push(node);
       this.#claims.set(node, term);
       leaders.push(node);
@@ -51,4 +52,9 @@ export class Leadership {
     }
     return elected;
   }
+}
+
+/** The term in which a node claims to lead (empty if it reports none), or null. */
+export function claimIn({ role, leader, details }: NodeStatus, node: NodeId): string | null {
+  return role === 'leader' || leader === node ? String(details['term'] ?? '') : null;
 }

@@ -36,6 +36,7 @@ interface Waiting {
 export class Reactions {
   readonly #writes: ReadonlySet<string>;
   readonly #waiting = new Set<Waiting>();
+  readonly #listeners = new Set<(op: Op) => void>();
   #leadership = new Leadership();
 
   constructor(operations: Readonly<Record<string, { readonly idempotent?: boolean }>>) {
@@ -93,7 +94,21 @@ export class Reactions {
     }
   }
 
+  /** Reports each write that begins from now on and succeeds, with the time of its invocation. */
+  watchWrites(onWrite: (invokedAt: number) => void, signal: AbortSignal): void {
+    const invoked = new Map<Op['process'], number>();
+    const listener = ({ type, process, time, f }: Op): void => {
+      const invokedAt = invoked.get(process);
+      invoked.delete(process);
+      if (type === 'invoke' && this.#writes.has(f)) invoked.set(process, time);
+      else if (type === 'ok' && invokedAt !== undefined) onWrite(invokedAt);
+    };
+    this.#listeners.add(listener);
+    signal.addEventListener('abort', () => this.#listeners.delete(listener), { once: true });
+  }
+
   op(op: Op): void {
+    for (const listener of this.#listeners) listener(op);
     if (this.#waiting.size === 0 || !this.#writes.has(op.f)) return;
     for (const waiting of this.#waiting) {
       const { isReported, witnesses, leader, onHeld } = waiting;

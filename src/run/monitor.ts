@@ -17,7 +17,7 @@ import { connectTo, endpointOf } from './reach-node.ts';
 /** The time limit of a status request, unless the system sets one. */
 const STATUS_TIMEOUT_MS = 400;
 /** The name that it connects under: no client's, so that no fault disturbs it. */
-const MONITOR = 'monitor';
+export const MONITOR = 'monitor';
 
 export type Statuses = ReadonlyMap<NodeId, NodeStatus | null>;
 
@@ -72,7 +72,7 @@ export class Monitor {
   async #ask(): Promise<Statuses> {
     const answers = await Promise.all(
       this.#roster.active.map(async (node) => {
-        const status = await this.#status(node);
+        const status = await this.status(node);
         this.#newest.set(node, status);
         return [node, status] as const;
       }),
@@ -108,7 +108,8 @@ export class Monitor {
     );
   }
 
-  async #status(node: NodeId): Promise<NodeStatus | null> {
+  /** Requests the status of one node. The answer is not part of any poll. */
+  async status(node: NodeId): Promise<NodeStatus | null> {
     const { status } = await this.#cluster.nodeState(node);
     if (status !== 'running') {
       this.#errors.delete(node);

@@ -85,6 +85,7 @@ function reachOf({ id, kind, resolved }: FaultRecord): Reach {
   const nemesis = nemesisOf(kind);
   const beats = nemesis.rhythm?.(resolved)?.beats ?? [];
   const asks = [nemesis.asks(resolved), ...beats.map((beat) => beat.asks)];
+  if (nemesis.script !== undefined) asks.push(nemesis.script.scope(resolved));
   const damaged = (nemesis.once?.(resolved) ?? []).map(({ node }) => node);
   const changed = nemesis.procedure === undefined ? [] : (nemesis.actors?.(resolved) ?? []);
   return {

@@ -60,6 +60,7 @@ export type ExtraAbility =
   | 'disk-faults'
   | 'limit-resources'
   | 'power-loss'
+  | 'watch-sends'
   | 'file-faults'
   | 'restore-files';
 

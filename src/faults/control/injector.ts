@@ -10,10 +10,12 @@ import { noteAt } from '../moments.ts';
 import { keepRhythm } from '../rhythm.ts';
 import { overlap, type Places, placesOf, placesOfInjection, type Turn } from '../turns.ts';
 import type { Asks } from '../vocabulary/asks.ts';
+import type { ScriptStep } from '../vocabulary/script.ts';
 import type { Carried } from './active-faults.ts';
 import { contextOf } from './evidence-context.ts';
 import type { Healer } from './healer.ts';
 import type { ControllerParts } from './parts.ts';
+import { ScriptRunner } from './script-runner.ts';
 import { viewOf } from './view.ts';
 
 /** A fault whose targets are resolved. */
@@ -37,6 +39,7 @@ export class Injector {
     const resolved = { kind: fault.kind, ...fields, ...noteAt(fault, there, fields.note) };
     const beats = nemesis.rhythm?.(resolved)?.beats ?? [];
     const asks = [nemesis.asks(resolved), ...beats.map((beat) => beat.asks)];
+    if (nemesis.script !== undefined) asks.push(nemesis.script.scope(resolved));
     const deeds = nemesis.once?.(resolved) ?? [];
     const places = placesOf(asks, deeds);
     const hit = hitOf({
@@ -58,7 +61,8 @@ export class Injector {
     // that is down.
     const hidden = active.all().filter(({ places }) => overlap(here, places));
     await Promise.all(hidden.map(({ measurement }) => measurement.look()));
-    const collector = nemesis.evidence(resolved, contextOf(fault.id, this.#parts));
+    const steps: ScriptStep[] = [];
+    const collector = nemesis.evidence(resolved, { ...contextOf(fault.id, this.#parts), steps });
     await collector.before();
     const injectedAt = cluster.clock.now();
     log.injected(fault, resolved, injectedAt);
@@ -85,12 +89,33 @@ export class Injector {
     }
     this.#parts.endings.afterInjection(fault);
     this.#startRhythm(carried);
+    this.#startScript(carried, steps);
   }
 
   async #doOnce({ nemesis, resolved }: Carried): Promise<void> {
     for (const { node, damage } of nemesis.once?.(resolved) ?? []) {
       await this.#parts.disturbance.damage(node, damage);
     }
+  }
+
+  #startScript(carried: Carried, steps: ScriptStep[]): void {
+    const { fault, nemesis, resolved } = carried;
+    const { active, log, turns } = this.#parts;
+    const { script } = nemesis;
+    if (script === undefined || !active.has(fault.id)) return;
+    carried.rhythm = new AbortController();
+    const { signal } = carried.rhythm;
+    const apply = (asks: Asks): Promise<void> =>
+      turns.begin(async (turn) => {
+        if (signal.aborted) return;
+        carried.asks = asks;
+        await turn.step(null, (here) => active.apply(here));
+        // The script may have kept another fault from showing its effect.
+        for (const id of [...this.#healer.overdue]) await this.#healer.heal(id, true, turn);
+      });
+    new ScriptRunner(this.#parts, { id: fault.id, signal, steps, apply })
+      .run((context) => script.run(resolved, context))
+      .catch((error) => log.doubt(fault, `could not be injected: ${messageOf(error)}`));
   }
 
   #startRhythm(carried: Carried): void {

@@ -1,10 +1,11 @@
 // The inputs of a fault controller, and the state that its parts share.
 
 import type { Random } from '../../base/random.ts';
+import type { NodeId } from '../../node/types.ts';
 import type { Survey } from '../../run/monitor.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { Capabilities, Cluster } from '../../runtime/types.ts';
-import type { Moment } from '../../system/system.ts';
+import type { Moment, NodeStatus } from '../../system/system.ts';
 import type { ClockLog } from '../clock-log.ts';
 import type { Disturbance } from '../disturbance.ts';
 import type { Encounters } from '../encounters.ts';
@@ -30,6 +31,10 @@ export interface FaultControllerOptions extends FaultLogOptions {
   readonly random: Random;
   /** What the nodes are: asked now, or as they said last. */
   readonly survey: (isAsked: boolean) => Promise<Survey & Pick<ClusterView, 'traffic'>>;
+  /** For scripts: requests the status of one node. */
+  readonly statusOf?: (node: NodeId) => Promise<NodeStatus | null>;
+  /** See `ScriptContext.tolerates`. */
+  readonly tolerates?: (nemesis: string) => boolean;
   /** What faults may lie in wait for. */
   readonly moments: readonly Moment[];
   /** The record of a kind of fault. */

@@ -26,7 +26,13 @@ export type NodeAsk =
   /** `stopped`: it was asked to end by itself. */
   | { readonly node: NodeId; readonly status: 'down' | 'stopped' | 'paused' }
   /** It is down, and loses its unsynced data once for each such object, even if it was down. */
-  | { readonly node: NodeId; readonly status: 'down'; readonly power: PowerFate }
+  | {
+      readonly node: NodeId;
+      readonly status: 'down';
+      readonly power: PowerFate;
+      /** See `Disks.cutPower`. */
+      readonly isSilent?: true;
+    }
   /** It is down. If it was running, the kernel kills it for lack of memory. */
   | { readonly node: NodeId; readonly status: 'down'; readonly outOfMemory: true }
   /** It runs up to its next sync, and is down from then on. */

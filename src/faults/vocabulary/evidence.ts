@@ -7,6 +7,7 @@ import type { DataLoss, FileStatistics } from '../../runtime/abilities/disks.ts'
 import type { Evidence, Link } from '../../runtime/faults.ts';
 import type { Ability, Cluster, ExtraAbility, RuntimeName } from '../../runtime/types.ts';
 import type { OwnAsk } from './asks.ts';
+import type { ScriptStep } from './script.ts';
 
 /** Measures one fault. The methods are called in this order. */
 export interface EvidenceCollector {
@@ -56,6 +57,8 @@ export interface EvidenceContext {
   /** How the runtime does what an ability names. */
   mechanism(ability: Ability | ExtraAbility): string;
   readonly knowledge: Knowledge;
+  /** What the fault's script has done. The list grows while the fault is active. */
+  readonly steps?: readonly ScriptStep[];
 }
 
 /** What is known besides what is measured for a fault. */

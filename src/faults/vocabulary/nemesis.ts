@@ -12,6 +12,7 @@ import type { Asks, Deed, Rhythm } from './asks.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { EvidenceCollector, EvidenceContext, EvidenceRule, FileEvidence } from './evidence.ts';
 import type { Procedure } from './procedure.ts';
+import type { Script } from './script.ts';
 
 /** When one fault of a family is on. Milliseconds after the start of the main phase. */
 export interface FaultWindow {
@@ -112,6 +113,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   asks(resolved: Resolved): Asks;
   /** What it then changes by itself. Default: nothing. */
   rhythm?(resolved: Resolved): Rhythm | null;
+  /** Changes the desired state in reaction to the system, in place of a `rhythm`. */
+  readonly script?: Script<Resolved>;
   /** What is done once, after the injection. Default: nothing. */
   once?(resolved: Resolved): readonly Deed[];
   /**

@@ -2,6 +2,7 @@
 
 import { nemesisOf } from '../../../nemeses/index.ts';
 import { createRandom } from '../../base/random.ts';
+import { borne } from '../../faults/assumptions.ts';
 import { FaultController } from '../../faults/controller.ts';
 import { OwnFaults } from '../../faults/own-faults.ts';
 import type { ClusterView } from '../../faults/vocabulary/cluster-view.ts';
@@ -47,6 +48,8 @@ export function createController(run: PreparedRun, live: LiveRun): FaultControll
       ]);
       return surveyWith(statuses);
     },
+    statusOf: (node) => monitor.status(node),
+    tolerates: (nemesis) => borne([nemesis], system, run.spec.options).length > 0,
     moments: system.moments ?? [],
     nemesisOf,
     clocks: recording.clocks,

@@ -28,9 +28,10 @@ export interface Disks {
   killAtSync?(node: NodeId, unsynced: UnsyncedFate): Promise<void>;
   /**
    * Kills a node, unless it is down already, and discards what it had not synced (`power-loss`).
-   * The node stays down until `restart`.
+   * The node stays down until `restart`. With `isSilent`, replies in flight still reach their
+   * clients, as they always do over TCP.
    */
-  cutPower?(node: NodeId, unsynced: PowerFate): Promise<void>;
+  cutPower?(node: NodeId, unsynced: PowerFate, isSilent?: boolean): Promise<void>;
   /**
    * Makes all writes so far durable, and starts counting. Called once, before the first fault:
    * installation and setup happened long before a real power loss.

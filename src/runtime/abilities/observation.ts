@@ -3,7 +3,18 @@
 import type { MetricValues, NodeId } from '../../node/types.ts';
 import type { NodeEvent } from '../faults.ts';
 
+/** A node sends a message to another node, a service or a client. */
+export interface Send {
+  readonly from: NodeId;
+  readonly to: string;
+  readonly type: string;
+}
+
 export interface Observation {
+  /** Calls the listener inside each sender's turn, until the signal aborts (`watch-sends`). */
+  watchSends?(listener: (send: Send) => void, signal: AbortSignal): void;
+  /** Whether a power loss at this instant would discard any of the node's writes. */
+  hasUnsynced?(node: NodeId): boolean;
   /**
    * The node that does this next, or null where the signal comes first. Null in place of a promise:
    * this runtime sees no such events.

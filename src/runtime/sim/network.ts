@@ -50,6 +50,7 @@ export class SimNetwork {
     const links = this.#links.get(node);
     assert(links !== undefined, `${node} is a node of this cluster`);
     return (message, latencyNs) => {
+      this.#world.sends?.sent(node, message.dest, message.body.type);
       const link = links.get(message.dest);
       if (link === undefined) this.#toClient(message);
       else link.send(message, latencyNs);

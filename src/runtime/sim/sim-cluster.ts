@@ -123,7 +123,7 @@ export class SimCluster implements Cluster {
     this.clocks = createSimClocks(nodeOf, scheduler);
     this.disks = createSimDisks(nodeOf, spareDisks);
     this.messages = createSimMessages(wiring, this.clock);
-    this.observation = createSimObservation(nodeOf, this.world.events);
+    this.observation = createSimObservation(nodeOf, this.world);
   }
 
   /** Boots the initial nodes; resolves once their programs have started. */

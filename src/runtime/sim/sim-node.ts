@@ -17,6 +17,9 @@ import { type CreateLife, describeFailure, type LifeParts } from './sim-life.ts'
 import { createSimStorage } from './sim-storage.ts';
 import type { World } from './world.ts';
 
+/** How long clients take to notice a silent power loss. */
+const SILENCE_NS = 50e6;
+
 /** What a node is made of. */
 export interface NodeParts {
   readonly world: World;
@@ -139,6 +142,15 @@ export class SimNode {
     const hint =
       life?.startHint ?? 'a node program must start without throwing, using only its NodeEnv';
     boot?.reject(new NodeError({ message: `${this.id} did not start: ${reason}`, hint }));
+  }
+
+  /** Call before `kill`, so that the replies in flight arrive before the connections end. */
+  resetConnectionsLater(reason: string): void {
+    const listeners = [...this.onDown];
+    this.onDown.clear();
+    scheduleForHarness(this.#parts.world.scheduler, SILENCE_NS, () => {
+      for (const listener of listeners) listener(reason);
+    });
   }
 
   /** Ends the node once it has written down what it had, as far as its disk takes it. */

@@ -42,6 +42,7 @@ const ABILITIES: readonly (Ability | ExtraAbility)[] = [
   'kill-at-sync',
   'disk-faults',
   'power-loss',
+  'watch-sends',
 ];
 
 const SERVER_ABILITIES: readonly ExtraAbility[] = [

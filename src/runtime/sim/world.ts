@@ -10,6 +10,7 @@ import type { MessageHolder } from './hold/types.ts';
 import { asHarness } from './host-guard.ts';
 import type { SimProfile } from './profile.ts';
 import type { Scheduler } from './scheduler.ts';
+import type { SendWatch } from './send-watch.ts';
 
 export interface World {
   readonly scheduler: Scheduler;
@@ -34,6 +35,8 @@ export interface World {
   readonly fates: ReadonlyMap<number, MessageFate>;
   /** Messages sent so far. */
   messages: number;
+  /** Set once a fault reacts to sent messages. */
+  sends?: SendWatch;
   /** Set while a `hold` fault is active. */
   holds?: MessageHolder | undefined;
 }

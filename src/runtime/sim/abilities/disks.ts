@@ -20,7 +20,8 @@ export function createSimDisks(nodeOf: NodeOf, spareDisks: readonly NodeId[]): S
       if (probe && node.state().status === 'running') node.disk.probe();
       return node.disk.statistics;
     },
-    async cutPower(id, unsynced) {
+    async cutPower(id, unsynced, isSilent) {
+      if (isSilent === true) nodeOf(id).resetConnectionsLater(`${id} lost power`);
       nodeOf(id).kill(`${id} lost power`, unsynced);
     },
     async killAtSync(id, unsynced) {

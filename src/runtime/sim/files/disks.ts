@@ -50,6 +50,14 @@ export class SimServerDisks {
     return new SimProcessFiles(this.#disk(node), this.#options.world.scheduler, layout);
   }
 
+  hasUnsynced(node: NodeId): boolean {
+    return (this.#disks.get(node)?.volumes ?? []).some(
+      ({ tree }) =>
+        tree.journal.pending.length > 0 ||
+        tree.files().some(({ links, content }) => links > 0 && content.unsyncedBytes > 0),
+    );
+  }
+
   isDamaged(node: NodeId): boolean {
     return this.#disk(node).isDamaged;
   }

@@ -16,6 +16,7 @@ import { checkNodeSupport } from '../nodejs/self-test.ts';
 import { threadsStopped } from '../nodejs/thread.ts';
 import type { NodeCommand, NodeProcess } from '../nodejs/types.ts';
 import { createVirtualClock, Scheduler, scheduleForHarness } from '../scheduler.ts';
+import { watchSends } from '../send-watch.ts';
 import { createWorld } from '../sim-cluster.ts';
 import { SimLogs } from '../sim-log.ts';
 import type { SimOptions } from '../sim-options.ts';
@@ -102,7 +103,11 @@ export class SimServerCluster implements Cluster {
       referenceMs: () => world.profile.epochMs + scheduler.now / 1e6,
     };
     this.pressure = createSimPressure(machineOf, this.clock);
-    this.observation = { next: (event, signal) => world.events.next(event, signal) };
+    this.observation = {
+      next: (event, signal) => world.events.next(event, signal),
+      watchSends: (listener, signal) => watchSends(world, listener, signal),
+      hasUnsynced: (id) => parts.disks.hasUnsynced(id),
+    };
     this.links = network.links;
     this.holds = new SimHolds(world, spec.nodes, random).ability;
     this.traffic = network.traffic;

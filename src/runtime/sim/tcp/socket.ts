@@ -197,6 +197,8 @@ export class SimSocket implements HostSocket {
     const isMessage = content.kind === 'data' && isUnderTest(this.#link) && !peer.#has(sequence);
     const trace = isMessage ? new SegmentTrace(this.#world, this.#link, content, this.#end) : null;
     trace?.report('sent');
+    if (trace !== null && !isRetransmission)
+      this.#world.sends?.sent(this.#link.from, this.#link.to, trace.type);
     if (trace !== null && !isRetransmission) this.#world.holds?.sent(trace.envelope);
     if (!isRetransmission && this.#world.events.isWatched) this.#announce('sends', trace);
     const lost = (): void => this.#sender.lost(segment);
