@@ -3,7 +3,7 @@
 // see it.
 
 import type { JsonObject } from '../base/json.ts';
-import type { NodeId } from '../node/types.ts';
+import type { Message, NodeId } from '../node/types.ts';
 
 /** Under which name what invariants found stands among the results of checkers. */
 export const INSIDE = 'inside';
@@ -21,6 +21,15 @@ export interface InspectedNode {
   readonly state: unknown;
   /** The number of file changes written and synced, counted over all incarnations. */
   readonly disk: { readonly written: number; readonly synced: number };
+  /** The messages that the node received and sent in its latest step, in order. */
+  readonly messages: readonly Message[];
+  /**
+   * Follows a file on the simulated disk. Each call of the returned function lists the writes that
+   * have been synced since the previous call, starting with the content that is synced now.
+   */
+  readonly followSynced: (
+    file: string,
+  ) => () => readonly { readonly text: string; readonly replaces: boolean }[];
 }
 
 /** A violation of an invariant. */

@@ -7,7 +7,9 @@ import type { Invariant } from '../../src/system/system.ts';
 import { sameJson } from '../kv/same-json.ts';
 import { numbersOf } from '../option-values.ts';
 import { agreement, lagging, type News, neverFalls } from '../replicated/invariants.ts';
+import { foldSynced } from '../wire/synced-records.ts';
 import { count } from '../wire/wording.ts';
+import type { LedgerRecord } from './ledger.ts';
 import type { PaxosReplica } from './replica.ts';
 import { PAXOS_KV_OPTIONS } from './settings.ts';
 
@@ -84,26 +86,24 @@ function chosenOnDisks(): WatchLife {
   const holds = new Map<NodeId, (slot: number, value: Json) => boolean>();
   let applied = 0;
   return (node) => {
-    const { acceptor, learner, ledger, members } = stateOf(node);
-    const { disk, id } = node;
-    let { latest } = acceptor;
-    let { written } = disk;
-    /** By slot: what it has voted for, and the change of the disk that this came with first. */
-    const cast = new Map(
-      [...acceptor.votes].map(([slot, { value }]) => [slot, { value, change: 0 }]),
+    const { acceptor, learner, members } = stateOf(node);
+    const { id } = node;
+    const synced = foldSynced(
+      node,
+      'paxos.ledger',
+      () => ({ snapshotSlot: 0, votes: new Map<number, Json>() }),
+      (ledger, record: LedgerRecord) => {
+        if ('vote' in record) ledger.votes.set(record.vote.slot, record.vote.value);
+        if ('snapshot' in record) ledger.snapshotSlot = record.snapshot.slot;
+        return ledger;
+      },
     );
     holds.set(id, (slot, value) => {
-      const vote = cast.get(slot) ?? { value: null, change: Number.POSITIVE_INFINITY };
-      const isOnDisk = vote.change <= disk.synced && sameJson(vote.value, value);
-      return isOnDisk || slot <= ledger.snapshot.slot;
+      const { snapshotSlot, votes } = synced();
+      const vote = votes.get(slot);
+      return slot <= snapshotSlot || (vote !== undefined && sameJson(vote, value));
     });
     return () => {
-      for (const { slot, value } of acceptor.latest === latest ? [] : acceptor.latest) {
-        if (cast.has(slot) && sameJson(cast.get(slot)?.value ?? null, value)) continue;
-        cast.set(slot, { value, change: written + 1 });
-      }
-      ({ latest } = acceptor);
-      ({ written } = disk);
       const vote = acceptor.votes.get(learner.applied);
       if (learner.applied <= applied || vote === undefined) return null;
       applied = learner.applied;

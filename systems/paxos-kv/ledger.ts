@@ -6,7 +6,7 @@ import { Journal } from '../wire/journal.ts';
 import type { Acceptor } from './acceptor.ts';
 import type { Snapshot, Vote } from './messages.ts';
 
-type LedgerRecord =
+export type LedgerRecord =
   | { readonly promised: number }
   | { readonly vote: Vote }
   | { readonly snapshot: Snapshot };

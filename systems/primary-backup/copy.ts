@@ -6,6 +6,7 @@ import type { NodeEnv } from '../../src/node/types.ts';
 import type { StateMachine } from '../replicated/machine.ts';
 import { Disk } from '../wire/disk.ts';
 import { Journal } from '../wire/journal.ts';
+import { compactCharactersOf } from '../wire/journal-options.ts';
 
 /** How far a copy is: `index` operations, and the latest view that it has joined. */
 export type Extent = { readonly view: number; readonly index: number };
@@ -17,7 +18,7 @@ export type Contents = Extent & {
   readonly state: Json;
 };
 
-type CopyRecord = { readonly contents: Contents } | { readonly operation: Json };
+export type CopyRecord = { readonly contents: Contents } | { readonly operation: Json };
 
 const STARTS_MAX = 1_000;
 
@@ -38,6 +39,7 @@ export class Copy {
     this.#disk = new Disk(env);
     this.machine = machine;
     this.#journal = new Journal(env.storage, 'copy.journal');
+    this.#journal.compactCharacters = compactCharactersOf(env.options);
   }
 
   /** Operations written. */

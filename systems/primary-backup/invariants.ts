@@ -1,13 +1,14 @@
 // What must hold inside, of the data nodes; the view service keeps what every replica of Raft does.
 
 import type { NodeId } from '../../src/node/types.ts';
-import type { LookInside, WatchLife } from '../../src/system/invariant.ts';
+import type { InspectedNode, LookInside, WatchLife } from '../../src/system/invariant.ts';
 import type { Invariant } from '../../src/system/system.ts';
 import { replicaPatienceMs } from '../raft/invariants/duties.ts';
 import { RAFT_INVARIANTS } from '../raft/invariants/invariants.ts';
 import { sameStates } from '../replicated/same-states.ts';
+import { foldSynced } from '../wire/synced-records.ts';
 import { count, sentenceList } from '../wire/wording.ts';
-import { isBehind } from './copy.ts';
+import { type CopyRecord, type Extent, isBehind } from './copy.ts';
 import type { Member } from './member.ts';
 import { settingsOf } from './settings.ts';
 
@@ -57,18 +58,14 @@ export const PRIMARY_BACKUP_INVARIANTS: readonly Invariant[] = [
   ...RAFT_INVARIANTS,
 ];
 
-/** `members` are the last lives of all: what they had on disk is there while they are down. */
-type WatchMember = (id: NodeId, member: Member, members: ReadonlyMap<NodeId, Member>) => LookInside;
+type WatchMember = (id: NodeId, member: Member, node: InspectedNode) => LookInside;
 
 function ofMembers(begin: () => WatchMember): () => WatchLife {
   return () => {
     const watch = begin();
-    const members = new Map<NodeId, Member>();
-    return ({ id, state }) => {
-      const member = state as Member;
-      if (member.copy === undefined) return null;
-      members.set(id, member);
-      return watch(id, member, members);
+    return (node) => {
+      const member = node.state as Member;
+      return member.copy === undefined ? null : watch(node.id, member, node);
     };
   };
 }
@@ -78,7 +75,9 @@ const owed = ({ copy, settings }: Member): number =>
   copy.applied - (settings.isSynchronous ? 0 : settings.lagMax);
 
 function answeredOnDisks(): WatchMember {
-  return (id, member, members) => {
+  const disks = new Map<NodeId, () => Extent>();
+  return (id, member, inspected) => {
+    disks.set(id, syncedExtent(inspected));
     let seen = 0;
     return () => {
       const { primary, copy } = member;
@@ -86,14 +85,24 @@ function answeredOnDisks(): WatchMember {
       seen = copy.name;
       const answered = { view: primary.view, index: owed(member) };
       const nodes = [id, ...primary.backups.keys()].filter((node) => {
-        const other = members.get(node);
-        return other === undefined || isBehind(other.copy.durable, answered);
+        const synced = disks.get(node);
+        return synced === undefined || isBehind(synced(), answered);
       });
       if (nodes.length === 0) return null;
       const summary = `${id} acknowledged operation ${answered.index}, but it is not durable on ${sentenceList(nodes)}`;
       return { summary, nodes, values: answered };
     };
   };
+}
+
+function syncedExtent(node: InspectedNode): () => Extent {
+  return foldSynced<CopyRecord, Extent>(
+    node,
+    'copy.journal',
+    () => ({ view: 0, index: 0 }),
+    ({ view, index }, record) =>
+      'contents' in record ? record.contents : { view, index: index + 1 },
+  );
 }
 
 function successorHasAll(): WatchMember {

@@ -4,6 +4,7 @@ import type { NodeId } from '../../src/node/types.ts';
 import type { InspectedNode, LookInside, WatchLife } from '../../src/system/invariant.ts';
 import type { Invariant } from '../../src/system/system.ts';
 import { isLater, type Stamp, UNWRITTEN } from '../registers/stamps.ts';
+import { type SyncedStamps, syncedStamps } from '../registers/synced-stamps.ts';
 import { count } from '../wire/wording.ts';
 import type { QuorumState } from './node.ts';
 
@@ -52,21 +53,19 @@ function versionsOnlyGrow(): WatchLife {
 
 function toldAtQuorum(): WatchLife {
   /** The last life of each: what it had on disk is there while it is down. */
-  const replicas = new Map<NodeId, QuorumState['replica']>();
+  const replicas = new Map<NodeId, SyncedStamps>();
   return (node): LookInside | null => {
     const state = stateOf(node);
-    const { settings, replica } = state;
-    replicas.set(node.id, replica);
+    const { settings } = state;
     // The others have not promised it.
     if (settings.promise !== 'linearizable') return null;
+    replicas.set(node.id, syncedStamps(node));
     let { told } = state;
     return () => {
       if (state.told === told || state.told === null) return null;
       told = state.told;
       const { key, stamp } = told;
-      const holders = [...replicas].filter(
-        ([, { synced }]) => !isLater(stamp, (synced.get(key) ?? UNWRITTEN).stamp),
-      );
+      const holders = [...replicas].filter(([, stampOf]) => !isLater(stamp, stampOf(key)));
       if (holders.length >= settings.writeQuorum) return null;
       const ids = holders.map(([id]) => id);
       return {

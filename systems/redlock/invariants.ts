@@ -5,7 +5,9 @@ import type { NodeId } from '../../src/node/types.ts';
 import type { WatchLife } from '../../src/system/invariant.ts';
 import type { Invariant } from '../../src/system/system.ts';
 import { fencedWrites } from '../protected-store/invariants.ts';
+import { syncedStableState } from '../wire/synced-records.ts';
 import { count } from '../wire/wording.ts';
+import type { LockStoreState } from './lock-store.ts';
 import type { RedlockState } from './node.ts';
 
 export const REDLOCK_INVARIANTS: readonly Invariant[] = [
@@ -27,19 +29,20 @@ export const REDLOCK_INVARIANTS: readonly Invariant[] = [
 
 function lockAtMajority(): WatchLife {
   /** The last life of each: what it had on disk is there while it is down. */
-  const stores = new Map<NodeId, RedlockState['store']>();
-  return ({ id, state }) => {
+  const stores = new Map<NodeId, () => LockStoreState | null>();
+  return (node) => {
+    const { id, state } = node;
     const redlock = state as RedlockState;
     const { store, majority } = redlock;
     // The protected store is no store of locks.
     if (store === undefined) return null;
-    stores.set(id, store);
+    stores.set(id, syncedStableState(node));
     let { told } = redlock;
     return () => {
       if (redlock.told === told || redlock.told === null) return null;
       told = redlock.told;
       const { lock, value } = told;
-      const holders = [...stores].filter(([, { synced }]) => synced?.locks[lock]?.value === value);
+      const holders = [...stores].filter(([, synced]) => synced()?.locks[lock]?.value === value);
       if (holders.length >= majority) return null;
       const ids = holders.map(([holder]) => holder);
       return {

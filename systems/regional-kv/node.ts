@@ -38,7 +38,8 @@ class RegionalKv implements NodeProgram {
 
   /** Invariants look at what all nodes have in common. */
   inspect(): ReplicaState | undefined {
-    return this.#groups.get(GLOBAL)?.replica.inspect();
+    const state = this.#groups.get(GLOBAL)?.replica.inspect();
+    return state && { ...state, group: GLOBAL };
   }
 }
 

@@ -4,6 +4,7 @@
 import type { NodeEnv } from '../../src/node/types.ts';
 import { Disk } from '../wire/disk.ts';
 import { Journal } from '../wire/journal.ts';
+import { compactCharactersOf } from '../wire/journal-options.ts';
 import { type isLater, type Stamp, UNWRITTEN, type Version } from './stamps.ts';
 
 /** A version, and what it is a version of. */
@@ -11,7 +12,7 @@ export interface KeyVersion extends Version {
   readonly key: string;
 }
 
-const FILE = 'registers.journal';
+export const FILE = 'registers.journal';
 
 export class Replica {
   readonly #disk: Disk;
@@ -26,6 +27,7 @@ export class Replica {
   constructor(env: NodeEnv, order: typeof isLater) {
     this.#disk = new Disk(env);
     this.#journal = new Journal(env.storage, FILE);
+    this.#journal.compactCharacters = compactCharactersOf(env.options);
     this.#order = order;
   }
 

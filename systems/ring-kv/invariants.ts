@@ -4,7 +4,8 @@ import type { NodeId } from '../../src/node/types.ts';
 import type { InspectedNode, LookInside, WatchLife } from '../../src/system/invariant.ts';
 import type { Invariant } from '../../src/system/system.ts';
 import { RAFT_INVARIANTS } from '../raft/invariants/invariants.ts';
-import { isLater, UNWRITTEN } from '../registers/stamps.ts';
+import { isLater } from '../registers/stamps.ts';
+import { type SyncedStamps, syncedStamps } from '../registers/synced-stamps.ts';
 import { includeMajority } from '../replicated/group.ts';
 import type { RingView } from './node.ts';
 
@@ -21,16 +22,18 @@ export const RING_KV_INVARIANTS: readonly Invariant[] = [
 function toldAtOwners(): WatchLife {
   /** The last life of each: what it had on disk is there while it is down. */
   const views = new Map<NodeId, RingView>();
+  const disks = new Map<NodeId, SyncedStamps>();
   return (node): LookInside => {
     const view = viewOf(node);
     views.set(node.id, view);
+    disks.set(node.id, syncedStamps(node));
     let { told } = view;
     return () => {
       if (view.told === told || view.told === null) return null;
       told = view.told;
       const { key, stamp } = told;
-      const holders = [...views].flatMap(([id, { registers }]) =>
-        isLater(stamp, (registers.synced.get(key) ?? UNWRITTEN).stamp) ? [] : [id],
+      const holders = [...disks].flatMap(([id, stampOf]) =>
+        isLater(stamp, stampOf(key)) ? [] : [id],
       );
       const latest = [...views.values()].reduce((one, other) =>
         other.ring.version > one.ring.version ? other : one,

@@ -10,6 +10,8 @@ const GROWTH_FACTOR = 3;
 export class Journal<JournalRecord extends object> {
   readonly #storage: Storage;
   readonly #file: string;
+  /** The default of `hasGrown`. */
+  compactCharacters = 65_536;
   #size = 0;
   #rewrittenSize = 0;
 
@@ -60,7 +62,7 @@ export class Journal<JournalRecord extends object> {
    * Whether it is time to rewrite it: it has so many characters, and several times as many as when
    * it was rewritten last.
    */
-  hasGrown(charactersMin = 65_536): boolean {
+  hasGrown(charactersMin = this.compactCharacters): boolean {
     return this.#size > Math.max(charactersMin, GROWTH_FACTOR * this.#rewrittenSize);
   }
 }

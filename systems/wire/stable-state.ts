@@ -6,7 +6,7 @@ import type { Json } from '../../src/base/json.ts';
 import type { NodeEnv } from '../../src/node/types.ts';
 import { frame, unframe } from './framing.ts';
 
-const FILE = 'state';
+export const FILE = 'state';
 /**
  * After the disk refused. The whole state is written anew, so nothing depends on what it kept. A
  * node that has other files must not retry: see `stoppingOnDiskFailure`.

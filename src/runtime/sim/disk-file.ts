@@ -21,6 +21,15 @@ export class DiskFile {
    * `synced` leads.
    */
   #diverged = false;
+  /** For each follower, the synced changes that it has not fetched. */
+  #followers: FileChange[][] = [];
+
+  /** Until the next crash, the returned function fetches the changes that have been synced. */
+  followSynced(): () => readonly FileChange[] {
+    const changes: FileChange[] = [{ type: 'replace', text: this.synced?.read() ?? '' }];
+    this.#followers.push(changes);
+    return () => changes.splice(0);
+  }
 
   change(change: FileChange): void {
     this.live = apply(this.live, change);
@@ -31,6 +40,7 @@ export class DiskFile {
 
   /** The oldest `count` changes are safe from now on. */
   commit(count: number): void {
+    for (const changes of this.#followers) changes.push(...this.pending.slice(0, count));
     if (this.pending.length <= count && !this.#diverged) {
       this.pending = [];
       this.synced = this.live;
@@ -65,6 +75,7 @@ export class DiskFile {
    * has a hole in it.
    */
   crash(random: Random | null, tears = true): void {
+    this.#followers = [];
     if (this.#diverged) this.#dropBehindLoss();
     if (random !== null && this.pending.length > 0) {
       const survivors = random.int(this.pending.length + 1);

@@ -5,11 +5,13 @@
 import { StorageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import type { LazyText, NodeId } from '../../node/types.ts';
+import type { InspectedNode } from '../../system/invariant.ts';
 import type { DiskDamage, DiskState, DiskStatistics } from '../abilities/disks.ts';
 import type { PowerFate, UnsyncedFate } from '../faults.ts';
 import type { DamageAtlas } from './atlas.ts';
 import { damageText } from './damage.ts';
 import { DiskFile, type FileChange } from './disk-file.ts';
+import { textOf } from './file-text.ts';
 import { drawLatencyNs } from './latency.ts';
 import type { DiskProfile } from './profile.ts';
 
@@ -42,6 +44,8 @@ export class SimDisk {
   readonly #damages: Random;
   readonly #probes: Random;
   readonly #files = new Map<string, DiskFile>();
+  /** Files that were followed before their first write. The order of `#files` affects faults. */
+  readonly #unwritten = new Map<string, DiskFile>();
   /** The files of the changes that are not synced, oldest first; the first has number `#first`. */
   #journal: DiskFile[] = [];
   #first = 0;
@@ -73,10 +77,21 @@ export class SimDisk {
     return this.#files.get(name)?.live?.parts() ?? null;
   }
 
+  followSynced(name: string): ReturnType<InspectedNode['followSynced']> {
+    const file = this.#files.get(name) ?? this.#unwritten.get(name) ?? new DiskFile();
+    if (!this.#files.has(name)) this.#unwritten.set(name, file);
+    const next = file.followSynced();
+    return () =>
+      next().map((change) => ({
+        text: change.type === 'remove' ? '' : textOf(change.text),
+        replaces: change.type !== 'append',
+      }));
+  }
+
   change(name: string, change: FileChange): void {
     let file = this.#files.get(name);
     if (file === undefined) {
-      file = new DiskFile();
+      file = this.#unwritten.get(name) ?? new DiskFile();
       this.#files.set(name, file);
     }
     file.change(change);

@@ -1,60 +1,81 @@
 // What must hold of reads (ReadIndex, dissertation 6.4).
 
+import type { NodeId } from '../../../src/node/types.ts';
 import { includeMajority } from '../../replicated/group.ts';
 import { voterSets } from '../core/configuration.ts';
 import type { ConfirmingRead, RaftState } from '../core/state.ts';
-import type { WatchReplica } from './replicas.ts';
+import type { WatchedReplica, WatchReplica } from './replicas.ts';
 
 /**
  * A leader knows what is committed once an entry of its own term is, and that it still led when a
  * read came in once a majority has answered a later heartbeat.
  */
 export function readsAreConfirmed(): WatchReplica {
-  return ({ id, raft }) => {
-    let waiting: readonly ConfirmingRead[] = [];
-    let ledIn = 0;
+  return (replica) => {
+    const { id, raft } = replica;
+    /** For each waiting read, the first round that had not been sent before it began to wait. */
+    const waiting = new Map<ConfirmingRead, number>();
+    let heartbeats = new Heartbeats(0);
     return () => {
-      const { confirmingReads: now } = raft;
-      if (waiting.length + now.length === 0) return null;
-      if (raft.term === ledIn && areSame(now, waiting)) return null;
-      const before = waiting;
-      waiting = now.slice();
-      const hasLed = raft.role === 'leader' && raft.term === ledIn;
-      ledIn = raft.term;
-      for (const read of waiting) {
-        if (raft.log.termAt(read.index) === ledIn || before.includes(read)) continue;
-        const summary = `${id}, the leader in term ${ledIn}, would serve a read at entry ${read.index} before committing an entry of its own term`;
-        return { summary, nodes: [id], values: { index: read.index, term: ledIn } };
+      const { term, confirmingReads } = raft;
+      // A leader that steps down drops its reads without serving them.
+      if (raft.role !== 'leader' || term !== heartbeats.term) {
+        waiting.clear();
+        heartbeats = new Heartbeats(term);
       }
-      // Who leads no more answers none of them.
-      if (!hasLed) return null;
-      for (const read of before) {
-        if (waiting.includes(read) || isConfirmed(raft, read)) continue;
-        const summary = `${id} served a read before a majority acknowledged heartbeat ${read.round}, the first after the read arrived`;
-        return { summary, nodes: [id], values: { round: read.round, term: ledIn } };
+      const nextRound = heartbeats.sent + 1;
+      heartbeats.follow(replica);
+      for (const read of confirmingReads) {
+        if (waiting.has(read)) continue;
+        waiting.set(read, nextRound);
+        if (raft.log.termAt(read.index) === term) continue;
+        const summary = `${id}, the leader in term ${term}, would serve a read at entry ${read.index} before committing an entry of its own term`;
+        return { summary, nodes: [id], values: { index: read.index, term } };
+      }
+      if (waiting.size === confirmingReads.length) return null;
+      for (const [read, round] of waiting) {
+        if (confirmingReads.includes(read)) continue;
+        waiting.delete(read);
+        if (isQuorum(raft, [id, ...heartbeats.acknowledgers(round)])) continue;
+        const summary = `${id} served a read before a majority acknowledged heartbeat ${round}, the first after the read arrived`;
+        return { summary, nodes: [id], values: { round, term } };
       }
       return null;
     };
   };
 }
 
-function areSame(some: readonly ConfirmingRead[], others: readonly ConfirmingRead[]): boolean {
-  if (some.length !== others.length) return false;
-  for (let at = 0; at < some.length; at++) if (some[at] !== others[at]) return false;
-  return true;
+/** The heartbeats of one term as the network carried them, whatever the leader has recorded. */
+class Heartbeats {
+  readonly term: number;
+  /** The highest round that was sent. */
+  sent = 0;
+  readonly #acknowledged = new Map<NodeId, number>();
+
+  constructor(term: number) {
+    this.term = term;
+  }
+
+  follow({ id, messages, group }: WatchedReplica): void {
+    for (const { src, body } of messages) {
+      if (body.type !== (src === id ? 'raft_heartbeat' : 'raft_heartbeat_reply')) continue;
+      if (body['term'] !== this.term || body['group'] !== group) continue;
+      const round = Number(body['round']);
+      if (src === id) this.sent = Math.max(this.sent, round);
+      else if (round <= this.sent && round > (this.#acknowledged.get(src) ?? 0))
+        this.#acknowledged.set(src, round);
+    }
+  }
+
+  /** The nodes that have acknowledged this round or a later one. */
+  acknowledgers(round: number): readonly NodeId[] {
+    const nodes: NodeId[] = [];
+    for (const [node, latest] of this.#acknowledged) if (latest >= round) nodes.push(node);
+    return nodes;
+  }
 }
 
-function isConfirmed(raft: Readonly<RaftState>, read: ConfirmingRead): boolean {
-  const { configuration } = raft.log;
-  if (configuration === null) return 2 * confirmations(raft, read) > raft.progress.size + 1;
-  const nodes = [raft.config.id];
-  for (const [node, { round }] of raft.progress) if (round >= read.round) nodes.push(node);
-  return voterSets(configuration).every((voters) => includeMajority(nodes, voters));
-}
-
-/** How many replicas, the leader among them, knew after the read came in that it led. */
-function confirmations({ progress }: Readonly<RaftState>, { round }: ConfirmingRead): number {
-  let count = 1;
-  for (const follower of progress.values()) if (follower.round >= round) count++;
-  return count;
+function isQuorum({ log, config }: Readonly<RaftState>, nodes: readonly NodeId[]): boolean {
+  if (log.configuration === null) return 2 * nodes.length > config.peers.length + 1;
+  return voterSets(log.configuration).every((voters) => includeMajority(nodes, voters));
 }

@@ -36,6 +36,8 @@ export interface ReplicaState {
   readonly raft: Readonly<RaftState>;
   readonly machine: StateMachine;
   readonly settings: ReplicaSettings;
+  /** The `group` field of its messages, if the node has several replicas. */
+  readonly group?: string;
 }
 
 /** A replica that is not used until `start()` has returned. */

@@ -42,7 +42,9 @@ export function promisesBeforeCommit(): WatchNode {
     return () => {
       for (const { record } of node.happened.decided) {
         const { attempt, participants } = record;
-        const missing = participants.filter((id) => nodes.get(id)?.hasPromised(attempt) === false);
+        const missing = participants.filter(
+          (id) => nodes.get(id)?.hasOnDisk('prepare', attempt) === false,
+        );
         if (missing.length === 0) continue;
         const summary = `${node.id} committed transaction ${attempt}, but no yes vote for it is on disk on ${sentenceList(missing)}`;
         return {
@@ -59,11 +61,21 @@ export function promisesBeforeCommit(): WatchNode {
 /** The record of a commit is forced to the disk before anybody hears of it. */
 export function commitOnDiskFirst(): WatchNode {
   return (node) => () => {
-    for (const { record, change } of node.happened.told) {
-      if (change <= node.disk.synced) continue;
-      const { attempt, participants } = record;
-      const summary = `${node.id} sent the commit of transaction ${attempt} to ${sentenceList(participants)} before the decision was on its disk`;
-      return { summary, nodes: [node.id], values: { attempt } };
+    const { id, messages, happened } = node;
+    const check = (attempt: AttemptId, receivers: readonly NodeId[]): Objection | null => {
+      if (coordinatorOf(attempt) !== id || node.hasOnDisk('decision', attempt)) return null;
+      const summary = `${id} sent the commit of transaction ${attempt} to ${sentenceList(receivers)} before the decision was on its disk`;
+      return { summary, nodes: [id], values: { attempt } };
+    };
+    // A node's messages to itself do not pass through the network.
+    for (const { record } of happened.told) {
+      const objection = check(record.attempt, record.participants);
+      if (objection !== null) return objection;
+    }
+    for (const { src, dest, body } of messages) {
+      if (src !== id || (body['outcome'] ?? body['answer']) !== 'committed') continue;
+      const objection = check(body['attempt'] as AttemptId, [dest]);
+      if (objection !== null) return objection;
     }
     return null;
   };

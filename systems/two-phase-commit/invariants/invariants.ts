@@ -35,7 +35,6 @@ export const TWO_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
     promise: 'A commit is announced only after it is on the coordinator’s disk.',
     source: 'Mohan, Lindsay and Obermarck 1986, presumed abort',
     ofStates: ofNodes(commitOnDiskFirst),
-    follow: followNode,
   },
   {
     name: 'in-doubt-waits',

@@ -8,15 +8,16 @@ import type {
   LookInside,
   WatchLife,
 } from '../../../src/system/invariant.ts';
+import { foldSynced } from '../../wire/synced-records.ts';
 import type { AttemptId } from '../attempts.ts';
+import { FILE } from '../journal.ts';
 import type { TwoPhaseCommitState } from '../node.ts';
 import type { Branch } from '../participant.ts';
-import type { DecisionRecord, Outcome, PrepareRecord } from '../records.ts';
+import type { DecisionRecord, JournalRecord, Outcome, PrepareRecord } from '../records.ts';
 
-/** A record, and the first change of the disk in the turn that wrote it. */
-export interface Written<JournalRecord> {
-  readonly record: JournalRecord;
-  readonly change: number;
+/** A record that the node has in memory, and possibly on disk. */
+export interface Written<Stored> {
+  readonly record: Stored;
 }
 
 /** A branch that is over for its participant. */
@@ -51,34 +52,38 @@ interface FollowedBranch {
 export class FollowedNode {
   readonly id: string;
   readonly state: TwoPhaseCommitState;
-  readonly disk: InspectedNode['disk'];
+  readonly messages: InspectedNode['messages'];
   readonly #branches = new Map<AttemptId, FollowedBranch>();
   readonly #commits = new Map<AttemptId, Written<DecisionRecord> & { isTold: boolean }>();
-  #written: number;
+  /** The kind and attempt of each record on the simulated disk. */
+  readonly #synced: () => ReadonlySet<string>;
   /** What happened in the last turn. */
   happened = NOTHING;
 
   /** Made when a life begins: what is there was read from the disk. */
-  constructor({ id, state, disk }: InspectedNode) {
+  constructor(node: InspectedNode) {
+    const { id, state, messages } = node;
     this.id = id;
     this.state = state as TwoPhaseCommitState;
-    this.disk = disk;
-    this.#written = disk.written;
-    this.#follow(0);
+    this.messages = messages;
+    this.#synced = foldSynced(
+      node,
+      FILE,
+      () => new Set<string>(),
+      (records, record: JournalRecord) =>
+        'attempt' in record ? records.add(`${record.kind} ${record.attempt}`) : records,
+    );
+    this.#follow();
   }
 
   /** A turn is over; whether anything happened in it. */
   follow(): boolean {
-    this.happened = this.#follow(this.#written + 1);
-    this.#written = this.disk.written;
+    this.happened = this.#follow();
     return this.happened !== NOTHING;
   }
 
-  /** Whether it has promised, on disk, to commit this. */
-  hasPromised(attempt: AttemptId): boolean {
-    const isThis = (ended: Ended): boolean => ended.attempt === attempt;
-    const promise = (this.#branches.get(attempt) ?? this.happened.ended.find(isThis))?.promise;
-    return promise != null && promise.change <= this.disk.synced;
+  hasOnDisk(kind: 'prepare' | 'decision', attempt: AttemptId): boolean {
+    return this.#synced().has(`${kind} ${attempt}`);
   }
 
   /** What a former life had promised and this one, which has just begun, does not know any more. */
@@ -91,7 +96,7 @@ export class FollowedNode {
     return ended;
   }
 
-  #follow(change: number): Happened {
+  #follow(): Happened {
     const { branches } = this.state.participant;
     const { deliveries } = this.state.coordinator;
     let advanced: Readonly<Branch>[] | null = null;
@@ -102,12 +107,12 @@ export class FollowedNode {
       const followed = this.#branches.get(attempt);
       if (followed !== undefined && (followed.promise !== null || branch.prepared === null))
         continue;
-      this.#advance(branch, followed, change);
+      this.#advance(branch, followed);
       advanced ??= [];
       advanced.push(branch);
     }
     const ended = this.#branches.size === running ? NOTHING.ended : this.#ended();
-    const [decided, told] = deliveries.size === 0 ? [[], []] : this.#decided(change);
+    const [decided, told] = deliveries.size === 0 ? [[], []] : this.#decided();
     if (this.#commits.size > deliveries.size) {
       for (const attempt of this.#commits.keys()) {
         if (!deliveries.has(attempt)) this.#commits.delete(attempt);
@@ -117,13 +122,9 @@ export class FollowedNode {
     return isQuiet ? NOTHING : { advanced: advanced ?? [], ended, decided, told };
   }
 
-  #advance(
-    { attempt, prepared }: Readonly<Branch>,
-    followed: FollowedBranch | undefined,
-    change: number,
-  ): void {
+  #advance({ attempt, prepared }: Readonly<Branch>, followed: FollowedBranch | undefined): void {
     const images = this.state.participant.store.imagesOf(attempt) ?? NO_IMAGES;
-    const promise = prepared === null ? null : { record: prepared, change };
+    const promise = prepared === null ? null : { record: prepared };
     if (followed === undefined) this.#branches.set(attempt, { images, promise });
     else followed.promise = promise;
   }
@@ -143,12 +144,12 @@ export class FollowedNode {
     return { attempt, outcome, promise, images };
   }
 
-  #decided(change: number): [Written<DecisionRecord>[], Written<DecisionRecord>[]] {
+  #decided(): [Written<DecisionRecord>[], Written<DecisionRecord>[]] {
     const [decided, told]: [Written<DecisionRecord>[], Written<DecisionRecord>[]] = [[], []];
     for (const [attempt, { record, sentAt }] of this.state.coordinator.deliveries) {
       let commit = this.#commits.get(attempt);
       if (commit === undefined) {
-        commit = { record, change, isTold: false };
+        commit = { record, isTold: false };
         this.#commits.set(attempt, commit);
         decided.push(commit);
       }

@@ -54,15 +54,33 @@ describe('reads are confirmed', () => {
     return replica;
   };
 
-  it('lets a read be served once a majority has answered the heartbeat after it', () => {
+  /** Serves a read that arrived between heartbeats 4 and 5, but that the leader recorded for 4. */
+  const serveAfter = (reply: object): string | null => {
     const look = watching(readsAreConfirmed);
     const replica = leader();
-    replica.raft.confirmingReads = [{ round: 4, index: 2 }];
-    expect(look(replica)).toBeNull();
-    replica.raft.confirmingReads = [{ round: 5, index: 2 }];
-    expect(look(replica)).toBeNull();
-    replica.raft.confirmingReads = [];
-    expect(look(replica)).toBe(
+    for (const round of [4, 5]) {
+      replica.messages = [
+        { src: 'n1', dest: 'n2', body: { type: 'raft_heartbeat', term: 2, round } },
+      ];
+      expect(look(replica)).toBeNull();
+      replica.raft.confirmingReads = round === 4 ? [{ round, index: 2 }] : [];
+    }
+    replica.messages = [
+      { src: 'n2', dest: 'n1', body: { type: 'raft_heartbeat_reply', ...reply } },
+    ];
+    return look(replica);
+  };
+
+  it('lets a read be served once a majority has answered the heartbeat after it', () => {
+    expect(serveAfter({ term: 2, round: 5 })).toBeNull();
+  });
+
+  it.each([
+    { term: 2, round: 4 },
+    { term: 1, round: 5 },
+    { term: 2, round: 5, group: 'east' },
+  ])('does not count the reply %j, whatever the leader has recorded', (reply) => {
+    expect(serveAfter(reply)).toBe(
       'n1 served a read before a majority acknowledged heartbeat 5, the first after the read arrived',
     );
   });

@@ -1,6 +1,6 @@
 // Replicas made by hand, to be looked at by invariants.
 
-import type { NodeId } from '../../../../../src/node/types.ts';
+import type { Message, NodeId } from '../../../../../src/node/types.ts';
 import type { LookInside } from '../../../../../src/system/invariant.ts';
 import { RaftLog } from '../../../../../systems/raft/core/log.ts';
 import type { Role } from '../../../../../systems/raft/core/types.ts';
@@ -11,6 +11,7 @@ export class FakeReplica {
   readonly id: NodeId;
   readonly life: number;
   readonly disk = { written: 0, synced: 0 };
+  messages: Message[] = [];
   readonly machine = { state: 'empty', size: 1, snapshot: () => this.machine.state };
   /** An election timeout is a second. */
   readonly settings = {
