@@ -30,6 +30,7 @@ import { livenessPromise } from './liveness.ts';
 import { lockAnswersChecker } from './lock-answers.ts';
 import { longForkChecker } from './long-fork.ts';
 import { mutexChecker } from './mutex.ts';
+import { NODE_READS, nodeReadsPromise } from './node-reads.ts';
 import { ownershipChecker } from './ownership.ts';
 import { permitsChecker } from './permits.ts';
 import { queueChecker } from './queue.ts';
@@ -60,6 +61,7 @@ export const checkers: readonly ListedChecker[] = [
   { name: 'liveness', promise: livenessPromise },
   { name: AVAILABILITY, promise: availabilityPromise },
   { name: RESTART, promise: restartPromise },
+  { name: NODE_READS, promise: nodeReadsPromise },
   mutexChecker,
   leaseExclusionChecker,
   lockAnswersChecker,

@@ -21,6 +21,7 @@ import type {
 } from './client-parts.ts';
 import type { FileOperations } from './file-operations.ts';
 import type { Jobs } from './job-types.ts';
+import type { JsonKvOperations } from './json-kv-types.ts';
 import type { OperationShape } from './workload.ts';
 
 /** The functions that a client implements for each workload. */
@@ -359,6 +360,8 @@ export interface WorkloadClients {
   };
 
   files: FileOperations;
+
+  'json-kv': JsonKvOperations;
 }
 
 /**

@@ -13,6 +13,7 @@ import { eventual } from './eventual.ts';
 import { fencedRegister } from './fenced-register.ts';
 import { files } from './files.ts';
 import { jobs } from './jobs.ts';
+import { jsonKv } from './json-kv.ts';
 import { kafka } from './kafka.ts';
 import { lease } from './lease.ts';
 import { listAppend } from './list-append.ts';
@@ -68,6 +69,7 @@ export const workloads: readonly Workload[] = [
   upAndDownCounter,
   kafka,
   files,
+  jsonKv,
   recovery,
 ];
 

@@ -3,6 +3,7 @@
 import { readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CheckBudget, CheckResult } from '../../checkers/checker.ts';
+import { NODE_READS } from '../../checkers/node-reads.ts';
 import { RESTART } from '../../checkers/restart.ts';
 import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
 import { createRandom } from '../base/random.ts';
@@ -68,6 +69,7 @@ export async function rejudgeRun(
     liveness: before?.liveness ?? null,
     inside: before?.checkers[INSIDE] ?? null,
     restart: before?.checkers[RESTART] ?? null,
+    nodeReads: before?.checkers[NODE_READS] ?? null,
     stopped: before?.stopped ?? null,
     ...(before?.reached === undefined ? {} : { reached: before.reached }),
     runtime: spec.runtime,

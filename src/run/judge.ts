@@ -4,6 +4,7 @@
 import { AVAILABILITY, checkAvailability } from '../../checkers/availability.ts';
 import type { CheckBudget, CheckResult } from '../../checkers/checker.ts';
 import { type LivenessAttempt, withLiveness } from '../../checkers/liveness.ts';
+import { NODE_READS } from '../../checkers/node-reads.ts';
 import { RESTART } from '../../checkers/restart.ts';
 import { statsChecker } from '../../checkers/stats.ts';
 import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
@@ -34,6 +35,8 @@ export interface JudgedRun {
   readonly inside: CheckResult | null;
   /** Whether nodes started after storage faults; null or absent if none had to. */
   readonly restart?: CheckResult | null;
+  /** Whether each node served reads at the end; null or absent if that was not checked. */
+  readonly nodeReads?: CheckResult | null;
   /** The violation at which it was cut short, if it was. */
   readonly stopped: EarlyStop | null;
   readonly runtime: RunSpec['runtime'];
@@ -80,6 +83,7 @@ export async function judgeHistory(
     // First, because a node that cannot start is the cause of any lack of progress.
     ...(run.restart ? { [RESTART]: run.restart } : {}),
     ...withLiveness(judged, history, liveness, work.required),
+    ...(run.nodeReads ? { [NODE_READS]: run.nodeReads } : {}),
     ...(inside === null ? {} : { [INSIDE]: inside }),
     ...(availability === undefined
       ? {}

@@ -40,9 +40,13 @@ export function workloadOf({ workload }: RunSpec, registry: Registry): Workload 
 export function coreOf(system: System, spec: RunSpec): ProgressCore {
   const { progressCore = 'all' } = system;
   if (typeof progressCore !== 'function') return progressCore;
+  return progressCore(nodeOptionsOf(system, spec), nodeNames(spec));
+}
+
+/** The options that the nodes get, which include their zones. */
+export function nodeOptionsOf(system: System, spec: RunSpec): RunSpec['options'] {
   const zones = zonesOf(system, spec);
-  const placing = zones === undefined ? {} : { zones: zones.nodes };
-  return progressCore({ ...spec.options, ...placing }, nodeNames(spec));
+  return { ...spec.options, ...(zones !== undefined && { zones: zones.nodes }) };
 }
 
 /** Where the nodes are: as the run has it, or else the system. */

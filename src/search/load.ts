@@ -55,7 +55,12 @@ const OPERATION_TIMEOUT_MS = { minimum: 2_000, maximum: 6_000 };
 export function drawLoad(spec: RunSpec, open: readonly DrawnSetting[], system: System): RunSpec {
   const random = createRandom(spec.seed).fork('load');
   const draws: { readonly [Setting in DrawnSetting]: (random: Random) => RunSpec[Setting] } = {
-    workload: (draws) => draws.pick(keptWorkloads(system, spec)),
+    workload: (draws) =>
+      draws.pick(
+        keptWorkloads(system, spec).filter(
+          (name) => !system.hunts?.variantWorkloads?.includes(name),
+        ),
+      ),
     nemesis: () => spec.nemesis,
     nodes: (draws) => drawNodes(draws, system.nodes),
     concurrency: (draws) => magnitude(draws, CONCURRENCY),

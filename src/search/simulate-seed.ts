@@ -15,6 +15,8 @@ import { OpEnds } from './op-ends.ts';
 import type { SeedJob, SeedResult } from './seed-job.ts';
 import { simulate } from './simulate.ts';
 import { drawnBy } from './swarm.ts';
+import { completedAt, timedViolations } from './timed-violations.ts';
+import { drawHuntLoad } from './variants.ts';
 
 /** The spec of one seed in its own world, under its own load. */
 export function specOfSeed(
@@ -23,8 +25,9 @@ export function specOfSeed(
 ): RunSpec {
   if (spec.profile !== null || roughness === 'calm') return spec;
   const { system } = partsOf(spec, registry);
-  const loaded = drawLoad({ ...spec, profile: roughness }, open, system);
-  return isHunt === true ? drawHunt(loaded, open, system) : loaded;
+  const rough = { ...spec, profile: roughness };
+  if (isHunt !== true) return drawLoad(rough, open, system);
+  return drawHunt(drawHuntLoad(rough, open, registry), open, system);
 }
 
 export async function simulateSeed(job: SeedJob, registry: Registry): Promise<SeedResult> {
@@ -53,6 +56,7 @@ export async function simulateSeed(job: SeedJob, registry: Registry): Promise<Se
     verdict: results.verdict,
     signature: signatureOf(results),
     text: textOf(results),
+    ...(job.listsViolations && { violations: timedViolations(results, endsOf(history)) }),
     ...(nondeterminism !== undefined && { nondeterminism }),
     ...(results.outsidePromise !== undefined && { outsidePromise: results.outsidePromise }),
     simulatedSeconds: last / 1e9,
@@ -85,13 +89,7 @@ function textOf(results: RunResults): string {
  * When the first violation was complete: nanoseconds since the start of the run; null without one.
  * `times`: when each event of the history was over.
  */
-export function failedAtNs(results: RunResults, times: readonly number[]): number | null {
+function failedAtNs(results: RunResults, times: readonly number[]): number | null {
   const anomaly = firstAnomaly(results);
-  if (anomaly === null) return null;
-  // What an invariant saw inside of nodes names no operations.
-  if (anomaly.ops.length === 0) {
-    const { time } = (anomaly.details ?? {}) as { readonly time?: number };
-    return time ?? 0;
-  }
-  return anomaly.ops.reduce((latest, index) => Math.max(latest, times[index] ?? 0), 0);
+  return anomaly === null ? null : completedAt(anomaly, times);
 }

@@ -13,6 +13,7 @@ import type { Implementation } from '../runtime/implementation.ts';
 import type { Address, Connection, DiskTolerance, NodeExit } from '../runtime/types.ts';
 import type { Membership, Versions } from './changes.ts';
 import type { ClientRun } from './client-run.ts';
+import type { HuntScope } from './hunt-scope.ts';
 import type { FollowLife, Objection, WatchLife } from './invariant.ts';
 import type { NodeAccess } from './node-access.ts';
 import type { SystemOrigin } from './origin.ts';
@@ -332,6 +333,8 @@ export interface System {
     | ((options: JsonObject, nodes: readonly NodeId[]) => ProgressCore);
   /** Whose disks may be damaged, and how, without a promise being broken. Absent: nobody's. */
   readonly disks?: DiskTolerance;
+  /** Configurations and requests that only hunts exercise. */
+  readonly hunts?: HuntScope;
   /** Required by the `membership` nemesis. */
   readonly membership?: Membership;
   /** Required by the `upgrade` nemesis. */

@@ -23,6 +23,7 @@ export const fileStore: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createFileStore },
   workloads: ['files'],
+  hunts: { variants: [{ options: { chunksMax: 3, chunkRecords: 2 } }] },
   progress: 'A majority of nodes are up and connected, with writable disks.',
   progressCore: 'majority',
   // Each chunk is on the disks of a majority.

@@ -25,6 +25,7 @@ export const gossip: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createGossip },
   workloads: ['broadcast', 'g-set'],
+  hunts: { reads: () => [{ type: 'read' }] },
   progress: 'A majority of nodes are up and connected, with writable disks.',
   progressCore: 'majority',
   disks: { damaged: 'minority', forgotten: 'minority' },

@@ -26,6 +26,10 @@ export const lockServer: System = {
   nodes: { default: 4, minimum: 2 },
   implementation: { kind: 'program', create: createLockServer, lateRequests: true },
   workloads: ['lock', 'fenced-register', 'lock-queue', 'lease'],
+  hunts: {
+    variants: [{ options: { ordering: 'timestamp' }, needsSteadyClocks: true }],
+    reads: (node, nodes) => (node === storeOf(nodes) ? [] : [{ type: 'holder', lock: 'lock1' }]),
+  },
   progress:
     'A majority of the lock nodes (all but the last) are up, with writable disks, and reach each other within an election timeout. Protected reads and writes also need the last node, the store.',
   // As of every replica; the protected store is a single one.

@@ -22,6 +22,10 @@ export const logBroker: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createLogBroker, lateRequests: true },
   workloads: ['kafka'],
+  hunts: {
+    variants: [{ options: { sessionsMax: 6, retained: 5 } }],
+    reads: () => [{ type: 'committed', group: 'alone', keys: ['k1'] }],
+  },
   progress:
     'A majority of nodes are up, with writable disks, and reach each other within an election timeout.',
   progressCore: 'majority',

@@ -19,6 +19,7 @@ export const logSearch: System = {
   nodes: { default: 5, minimum: 2 },
   implementation: { kind: 'program', create: createLogSearch },
   workloads: ['searching'],
+  hunts: { reads: () => [{ type: 'search', word: 'k1' }] },
   progress: 'All nodes are up and connected, with writable disks.',
   bugs: LOG_SEARCH_BUGS,
   invariants: [

@@ -21,6 +21,7 @@ export const lookasideCache: System = {
   nodes: { default: 5, minimum: 2 },
   implementation: { kind: 'program', create: createLookasideCache },
   workloads: ['caching'],
+  hunts: { variants: [{ options: { compactCharacters: 500 } }] },
   progress: 'The store is up and reachable, with a writable disk.',
   bugs: LOOKASIDE_CACHE_BUGS,
   invariants: LOOKASIDE_CACHE_INVARIANTS,

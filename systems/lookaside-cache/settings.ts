@@ -3,6 +3,7 @@
 import type { JsonObject } from '../../src/base/json.ts';
 import type { Promises, SystemOption } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
+import { JOURNAL_OPTIONS } from '../wire/journal-options.ts';
 
 export const LOOKASIDE_CACHE_OPTIONS: readonly SystemOption[] = [
   {
@@ -24,6 +25,7 @@ export const LOOKASIDE_CACHE_OPTIONS: readonly SystemOption[] = [
     default: 5,
     drawn: { minimum: 1, maximum: 20 },
   },
+  ...JOURNAL_OPTIONS,
 ];
 
 export interface Settings {

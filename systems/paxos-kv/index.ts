@@ -24,7 +24,12 @@ export const paxosKv: System = {
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createPaxosKv, lateRequests: true },
-  workloads: ['register', 'append'],
+  workloads: ['register', 'append', 'json-kv'],
+  hunts: {
+    variantWorkloads: ['json-kv'],
+    variants: [{ options: { sessionsMax: 6 } }, { workload: 'json-kv' }],
+    reads: () => [{ type: 'read', key: 'k1' }],
+  },
   progress: 'A majority of nodes are up, with writable disks, and reach each other within a lease.',
   progressCore: 'majority',
   // A replica whose ledger is damaged does not start; one that forgot its promises would do harm.

@@ -25,7 +25,15 @@ export const primaryBackup: System = {
   ],
   nodes: { default: 6, minimum: 5 },
   implementation: { kind: 'program', create: createPrimaryBackup, lateRequests: true },
-  workloads: ['register', 'append'],
+  workloads: ['register', 'append', 'json-kv'],
+  hunts: {
+    variantWorkloads: ['json-kv'],
+    variants: [
+      { options: { compactCharacters: 500, sessionsMax: 6 } },
+      { workload: 'json-kv' },
+      { options: { backups: 'asynchronous' } },
+    ],
+  },
   progress:
     'A majority of the first three nodes and a member of the last established view are up and connected, with writable disks.',
   progressCore: (_options, nodes) => (core, statuses) =>

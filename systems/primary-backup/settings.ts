@@ -5,6 +5,7 @@ import type { Promises, SystemOption } from '../../src/system/system.ts';
 import { KV_OPTIONS } from '../kv/settings.ts';
 import { numbersOf } from '../option-values.ts';
 import { REPLICA_OPTIONS } from '../raft/replica/settings.ts';
+import { JOURNAL_OPTIONS } from '../wire/journal-options.ts';
 import { BEATS_UNTIL_SILENT } from './silence.ts';
 
 export const PRIMARY_BACKUP_OPTIONS: readonly SystemOption[] = [
@@ -43,6 +44,7 @@ export const PRIMARY_BACKUP_OPTIONS: readonly SystemOption[] = [
   },
   ...KV_OPTIONS,
   ...REPLICA_OPTIONS,
+  ...JOURNAL_OPTIONS,
 ];
 
 export interface Settings {

@@ -21,6 +21,17 @@ export const quorumRegister: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createQuorumRegister },
   workloads: ['register', 'eventual'],
+  hunts: {
+    variants: [
+      { options: { compactCharacters: 500 } },
+      { options: { copies: 3 } },
+      { options: { copies: 3, R: 1, W: 3 } },
+      { options: { promise: 'regular' } },
+      { options: { promise: 'eventual' }, workload: 'eventual' },
+      { options: { promise: 'eventual', copies: 2, sloppy: 'yes' }, workload: 'eventual' },
+    ],
+    reads: () => [{ type: 'read', key: 'k1' }],
+  },
   progress: 'A majority of nodes are up and connected, with writable disks.',
   progressCore: (options, { length }) => {
     const { copies, readQuorum, writeQuorum } = settingsOf(options, length);

@@ -3,6 +3,7 @@
 import type { JsonObject } from '../../src/base/json.ts';
 import type { Promises, SystemOption } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
+import { JOURNAL_OPTIONS } from '../wire/journal-options.ts';
 import { count } from '../wire/wording.ts';
 
 export const QUORUM_REGISTER_OPTIONS: readonly SystemOption[] = [
@@ -40,6 +41,7 @@ export const QUORUM_REGISTER_OPTIONS: readonly SystemOption[] = [
     minimum: 1,
     drawn: { minimum: 100, maximum: 1_000 },
   },
+  ...JOURNAL_OPTIONS,
 ];
 
 export interface Settings {

@@ -21,7 +21,12 @@ export const raftKv: System = {
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createRaftKv, lateRequests: true },
-  workloads: ['register', 'append'],
+  workloads: ['register', 'append', 'json-kv'],
+  hunts: {
+    variantWorkloads: ['json-kv'],
+    variants: [{ options: { sessionsMax: 6 } }, { workload: 'json-kv' }],
+    reads: () => [{ type: 'read', key: 'k1' }],
+  },
   progress:
     'A majority of nodes are up, with writable disks, and reach each other within an election timeout.',
   // A replica whose journal fails its checksums does not start; one that forgot what it had

@@ -23,7 +23,19 @@ export const regionalKv: System = {
   nodes: { default: 6, minimum: 3 },
   zones: usualZones,
   implementation: { kind: 'program', create: createRegionalKv, lateRequests: true },
-  workloads: ['register', 'append', 'bounded-staleness'],
+  workloads: ['register', 'append', 'bounded-staleness', 'json-kv'],
+  hunts: {
+    variantWorkloads: ['json-kv'],
+    variants: [
+      { workload: 'json-kv' },
+      { options: { reads: 'bounded' }, workload: 'bounded-staleness' },
+      { options: { reads: 'clock' } },
+    ],
+    reads: (node, nodes, options) =>
+      Object.entries(placesOf(options, nodes))
+        .filter(([, members]) => members.includes(node))
+        .map(([group]) => ({ type: 'read', key: 'k1', group })),
+  },
   progress:
     'A majority of each zone is up, with writable disks, and nodes reach each other in time.',
   progressCore: (options, nodes) => (core) =>

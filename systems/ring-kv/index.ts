@@ -27,6 +27,13 @@ export const ringKv: System = {
   nodes: { default: 5, minimum: 4 },
   implementation: { kind: 'program', create: createRingKv },
   workloads: ['rebalancing'],
+  hunts: {
+    variants: [
+      { options: { compactCharacters: 500, snapshotEntries: 2, keepEntries: 1 } },
+      { options: { copies: 2, spares: 2 } },
+    ],
+    reads: () => [{ type: 'read', key: 'k1' }],
+  },
   progress: 'All nodes are up and connected, with writable disks.',
   progressCore: 'all',
   bugs: RING_KV_BUGS,

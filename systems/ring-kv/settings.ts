@@ -3,6 +3,7 @@
 import type { JsonObject } from '../../src/base/json.ts';
 import type { Promises, SystemOption } from '../../src/system/system.ts';
 import { numbersOf } from '../option-values.ts';
+import { JOURNAL_OPTIONS } from '../wire/journal-options.ts';
 
 export const RING_KV_OPTIONS: readonly SystemOption[] = [
   { name: 'copies', summary: 'replicas per key', default: 3, minimum: 1 },
@@ -28,6 +29,19 @@ export const RING_KV_OPTIONS: readonly SystemOption[] = [
     minimum: 1,
     drawn: { minimum: 100, maximum: 1_000 },
   },
+  {
+    name: 'snapshotEntries',
+    summary: 'log entries between snapshots of the ring',
+    default: 500,
+    minimum: 1,
+  },
+  {
+    name: 'keepEntries',
+    summary: 'log entries retained before a snapshot',
+    default: 100,
+    minimum: 1,
+  },
+  ...JOURNAL_OPTIONS,
 ];
 
 export interface Settings {

@@ -20,6 +20,16 @@ export const shardedCounter: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createShardedCounter },
   workloads: ['counter', 'pn-counter', 'g-counter'],
+  hunts: {
+    variants: [
+      { options: { scheme: 'shards' } },
+      { options: { scheme: 'tree' } },
+      { options: { scheme: 'g-counter' } },
+      { options: { scheme: 'pn-counter' } },
+    ],
+    reads: (_node, _nodes, { scheme }) =>
+      scheme === 'shards' ? [] : [{ type: 'read', key: 'k1' }],
+  },
   progress: 'All nodes are up and connected, with writable disks.',
   bugs: SHARDED_COUNTER_BUGS,
   invariants: SHARDED_COUNTER_INVARIANTS,

@@ -21,6 +21,7 @@ export const snapshotBank: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createSnapshotBank },
   workloads: ['bank'],
+  hunts: { variants: [{ settings: { negativeBalances: true } }], reads: () => [{ type: 'read' }] },
   progress: 'All nodes are up and connected, with writable disks.',
   bugs: SNAPSHOT_BANK_BUGS,
   invariants: SNAPSHOT_BANK_INVARIANTS,

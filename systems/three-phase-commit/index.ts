@@ -23,6 +23,7 @@ export const threePhaseCommit: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createThreePhaseCommit },
   workloads: ['atomic-commit'],
+  hunts: { variants: [{ options: { termination: 'quorum' } }] },
   progress:
     'All nodes in a transaction are up and connected, with writable disks. In-doubt transactions finish without crashed nodes; with termination=quorum, once a quorum is connected.',
   // Each node holds the only copy of its participants.

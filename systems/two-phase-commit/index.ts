@@ -18,6 +18,12 @@ export const twoPhaseCommit: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createTwoPhaseCommit },
   workloads: ['list-append', 'rw-register', 'bank', 'atomic-commit', 'write-skew'],
+  hunts: {
+    variants: [
+      { options: { clientsMax: 1, compactCharacters: 500 } },
+      { workload: 'bank', settings: { negativeBalances: true } },
+    ],
+  },
   progress:
     'All nodes in a transaction are up and connected, with writable disks. In-doubt transactions block until their coordinator returns.',
   // Each node holds the only copy of its shard.

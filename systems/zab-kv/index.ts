@@ -32,7 +32,16 @@ export const zabKv: System = {
   ],
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createZabKv, lateRequests: true },
-  workloads: ['register', 'watch', 'lock'],
+  workloads: ['register', 'watch', 'lock', 'json-kv'],
+  hunts: {
+    variantWorkloads: ['json-kv'],
+    variants: [
+      { options: { sessionsMax: 6 } },
+      { workload: 'json-kv' },
+      { options: { reads: 'local' }, workload: 'register' },
+    ],
+    reads: () => [{ type: 'read', key: 'k1' }],
+  },
   progress:
     'A majority of nodes are up, with writable disks, and reach each other within patienceMs.',
   progressCore: 'majority',

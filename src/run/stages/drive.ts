@@ -16,6 +16,7 @@ import { mainGenerator } from '../main-generator.ts';
 import { coreOf } from '../parts.ts';
 import { createController } from './create-controller.ts';
 import { finalPhase } from './final-phase.ts';
+import { readFromEachNode } from './node-reads.ts';
 import type { PreparedRun } from './prepare.ts';
 import { awaitRecovery, awaitStart } from './readiness.ts';
 import { needsSupervision, superviseRestarts } from './restarts.ts';
@@ -51,6 +52,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   }
   if (goesOn && (await awaitRecovery(run, live))) {
     await finalPhase(run, live);
+    if (run.spec.nodeReads) run.nodeReads = await readFromEachNode(run, live, faults.undamaged());
     if (asksForLiveness(run.spec)) await awaitRest(live, run.invariants, faults.undamaged());
   }
   run.statuses = describeStatuses(live.monitor.last);

@@ -61,9 +61,15 @@ function anotherFuture(run: KeptRun, { random }: SuccessorParts): RunSpec {
 }
 
 function anotherLoad({ spec }: KeptRun, { registry, random, open }: SuccessorParts): RunSpec {
-  // The plan names nodes.
-  const drawn = open.filter((setting) => setting !== 'nodes');
   const { system } = partsOf(spec, registry);
+  // The plan names nodes. The workload of a variant belongs with its options and settings.
+  const isVariant = system.hunts?.variants?.some(
+    ({ options }) =>
+      options !== undefined &&
+      Object.entries(options).every(([name, value]) => spec.options[name] === value),
+  );
+  const kept = isVariant || spec.settings !== undefined ? ['nodes', 'workload'] : ['nodes'];
+  const drawn = open.filter((setting) => !kept.includes(setting));
   const loaded = drawLoad(reseeded(spec, random, registry), drawn, system);
   return { ...loaded, seed: spec.seed };
 }

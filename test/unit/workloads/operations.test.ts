@@ -28,6 +28,7 @@ const described: { readonly [Name in keyof WorkloadClients]: true } = {
   append: true,
   eventual: true,
   'bounded-staleness': true,
+  'json-kv': true,
   caching: true,
   searching: true,
   rebalancing: true,
