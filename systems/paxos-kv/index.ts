@@ -28,7 +28,6 @@ export const paxosKv: System = {
   hunts: {
     variantWorkloads: ['json-kv'],
     variants: [{ options: { sessionsMax: 6 } }, { workload: 'json-kv' }],
-    reads: () => [{ type: 'read', key: 'k1' }],
   },
   progress: 'A majority of nodes are up, with writable disks, and reach each other within a lease.',
   progressCore: 'majority',
