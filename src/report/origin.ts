@@ -12,32 +12,45 @@ import { faultText } from './faults.ts';
 export const FUTURES_EXPLAINED =
   'A branch replays the run up to a given time, then continues with different random choices for the network, disks, nodes and clients, and with no further faults';
 
-/** One for each cause, or one that says why there is none. */
+/** One for each cause, and one that says so if no fault is among them. */
 export function originSentences(
   { curve, causes }: Origin,
   faults: readonly FaultRecord[],
 ): readonly string[] {
-  if (causes.length > 0) return causes.map((cause) => causeSentence(cause, faults));
+  const sentences = causes.map((cause) => causeSentence(cause, faults));
   const start = curve[0] ?? { hits: 0, of: 0 };
   const fromStart = `${shareText(start)} branches from the start of the run fail without faults`;
-  return start.hits * 2 >= start.of
-    ? [`no fault is needed: ${fromStart}`]
-    : [`no single fault or message stands out; ${fromStart}`];
+  if (causes.some(({ what }) => what.kind !== 'message')) return sentences;
+  if (start.hits * 2 >= start.of) return [...sentences, `no fault is needed: ${fromStart}`];
+  if (causes.length === 0) return [`no single fault or message stands out; ${fromStart}`];
+  return faults.length === 0 ? sentences : [...sentences, 'no single fault was found necessary'];
 }
 
 function causeSentence(cause: Cause, faults: readonly FaultRecord[]): string {
   const { what, time } = cause;
   const [withIt, without] = [shareText(cause.with), shareText(cause.without)];
   switch (what.kind) {
-    case 'fault': {
+    case 'fault':
+    case 'redundant-fault': {
       const fault = faults.find(({ id }) => id === what.id);
       const text = fault === undefined ? '' : ` (${faultText(fault.kind, fault.resolved)})`;
       const began = formatMoment(fault?.injectedAt ?? time);
+      if (what.kind === 'redundant-fault') {
+        return `no single fault was found necessary: ${without} branches fail before fault ${what.id}${text} at ${began} and ${withIt} after it, but the run shows the violation without ${what.id} too`;
+      }
       const since = began === formatMoment(time) ? '' : ` from ${formatMoment(time)}`;
-      return `without fault ${what.id}${text} at ${began}, ${without} branches${since} fail; with it, ${withIt}`;
+      const isIndirect = fault !== undefined && fault.healedAt < time;
+      const caveat = isIndirect
+        ? ' (it had healed by then, and may only have changed the timing)'
+        : '';
+      return `without fault ${what.id}${text} at ${began}, ${without} branches${since} fail; with it, ${withIt}${caveat}`;
     }
     case 'message': {
       const otherwise = what.unless === 'lost' ? 'been lost' : 'been delivered once and on time';
+      if (what.arrival !== undefined) {
+        const how = what.arrival.kind === 'late' ? 'late' : 'a second time';
+        return `${what.type} from ${what.src} to ${what.dest} (sent at ${formatMoment(time)}) arrived ${how}, at ${formatMoment(what.arrival.time)}: if it had ${otherwise}, ${without} branches would fail; as recorded, ${withIt} fail`;
+      }
       return `if ${what.type} from ${what.src} to ${what.dest} (sent at ${formatMoment(time)}) had ${otherwise}, ${without} branches would fail; as recorded, ${withIt} fail`;
     }
     case 'chance': {

@@ -2,8 +2,11 @@
 // read whole.
 
 import { formatMoment } from '../base/duration.ts';
+import { count } from '../base/text.ts';
 import type { History } from '../history/types.ts';
-import type { FaultRecord } from '../run/types.ts';
+import type { FaultRecord, RunResults } from '../run/types.ts';
+import { findingsOf } from './account.ts';
+import { insideDetails } from './anomaly-details.ts';
 import { faultText } from './faults.ts';
 import { type Line, span } from './line.ts';
 import { operationsAt, outcomeText, requestText } from './operations.ts';
@@ -14,9 +17,28 @@ interface Happening {
   readonly line: Line;
 }
 
+/** An invariant names no operations, so only the last few before its violation are shown. */
+const OPERATIONS_BEFORE_INVARIANT = 5;
+
 /** One line for each operation, where it was invoked, and two for each fault. */
-export function storyLines(history: History, faults: readonly FaultRecord[]): Line[] {
-  const happenings = [...operationsOf(history), ...faults.flatMap(faultHappenings)];
+export function storyLines(history: History, results: RunResults): Line[] {
+  const operations = operationsOf(history);
+  const faults = results.faults.flatMap(faultHappenings);
+  const [first] = findingsOf(results);
+  const inside = first === undefined ? null : insideDetails(first);
+  if (first === undefined || inside === null) return inOrder([...operations, ...faults]);
+  const { kind, summary } = first.anomaly;
+  const violation: Happening = { time: inside.time, line: [span('invalid', kind), `: ${summary}`] };
+  const shown = operations
+    .filter(({ time }) => time <= inside.time)
+    .slice(-OPERATIONS_BEFORE_INVARIANT);
+  const lines = inOrder([...shown, ...faults, violation]);
+  const hidden = operations.length - shown.length;
+  if (hidden === 0) return lines;
+  return [...lines, [span('dim', `${count(hidden, 'more operation')} in history.jsonl`)]];
+}
+
+function inOrder(happenings: Happening[]): Line[] {
   happenings.sort((a, b) => a.time - b.time);
   return happenings.map(({ time, line }) => [
     span('dim', `${formatMoment(time).padStart(9)}  `),

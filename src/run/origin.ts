@@ -11,11 +11,11 @@ export interface Origin {
   readonly failedAt: number;
   /** Ascending, from the start of the run to its failure. */
   readonly curve: readonly CurvePoint[];
-  /** What made it inevitable, ascending; empty where most futures of its start fail. */
+  /** What made it inevitable: at most one fault, and then at most one message or interval. */
   readonly causes: readonly Cause[];
 }
 
-/** How many futures of a moment fail, in whatever way. */
+/** How many futures of a moment fail with the same kind of violation. */
 export interface CurvePoint extends Proportion {
   readonly time: number;
 }
@@ -28,23 +28,31 @@ export interface Difference {
 
 export interface Cause extends Difference {
   readonly time: number;
-  readonly what: FaultCause | MessageCause | ChanceCause | Undecided;
+  readonly what: FaultCause | RedundantFault | MessageCause | ChanceCause | Undecided;
 }
 
-/** A planned fault: without it, the run as it was up to then goes on to fail less often. */
+/** A necessary fault: without it, fewer branches fail, and the run does not show the violation. */
 interface FaultCause {
   readonly kind: 'fault';
   readonly id: string;
 }
 
+/** The curve rises at this fault, but the run shows the violation without it too. */
+interface RedundantFault {
+  readonly kind: 'redundant-fault';
+  readonly id: string;
+}
+
 /** A single message that was sent then. */
-interface MessageCause {
+export interface MessageCause {
   readonly kind: 'message';
   readonly type: string;
   readonly src: string;
   readonly dest: string;
   /** What would have averted the failure. */
   readonly unless: 'lost' | 'delivered';
+  /** Set if it arrived late, or a second time. */
+  readonly arrival?: { readonly kind: 'late' | 'duplicated'; readonly time: number };
 }
 
 /** Nothing single: what the network, the disks, the nodes and the clients did since then. */

@@ -43,7 +43,9 @@ export interface MessageFate {
   /** As in its events. */
   readonly id: number;
   /** `delivered`: once, and after the usual time. `late`: as it would be, `delayMs` later. */
-  readonly fate: 'lost' | 'delivered' | 'late';
+  readonly fate: 'lost' | 'delivered' | 'late' | 'discarded';
+  /** For `discarded`: a copy that reaches a node program at or after this time is dropped. */
+  readonly from?: number;
   /** Only messages between nodes are late. */
   readonly delayMs?: number;
 }

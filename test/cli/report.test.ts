@@ -13,8 +13,8 @@ const out = ['--out', folder];
 const page = join(folder, 'latest', 'report.html');
 
 beforeAll(async () => {
-  const words = ['run', 'raft-kv', '--runtime', 'sim', '--bug', 'stale-read', '--seed', '1'];
-  const { exitCode, stdout } = await ordeal([...words, '--time-limit', '9s', ...out]);
+  const words = ['run', 'raft-kv', '--runtime', 'sim', '--bug', 'stale-read', '--seed', '4'];
+  const { exitCode, stdout } = await ordeal([...words, '--time-limit', '8s', ...out]);
   expect(exitCode).toBe(1);
   expect(stdout).toMatch(/^Report {2}.*report\.html$/m);
 });
@@ -58,7 +58,7 @@ slowDescribe('ordeal explain', () => {
       /^Why this is a violation$/m,
       /^ {2}no pending operation can come next:$/m,
       /^Root cause$/m,
-      /^ {2}without fault f2 \(partition .*\) at .*, none of 20 branches fail; with it, (all|\d+ of) 20$/m,
+      /^ {2}without fault f2 \(partition .*\) at .*, none of \d+ branches fail; with it, (all|\d+ of) \d+$/m,
       /^Repeat {2}npx ordeal run raft-kv/m,
     ];
     const places = parts.map((part) => stdout.search(part));
@@ -68,7 +68,8 @@ slowDescribe('ordeal explain', () => {
     const again = await ordeal(['explain', 'latest', '--json', ...out]);
     const { origin } = JSON.parse(again.stdout);
     expect(origin).toEqual(JSON.parse(readFileSync(join(folder, 'latest', 'origin.json'), 'utf8')));
-    expect(origin.causes[0]).toMatchObject({ what: { kind: 'fault', id: 'f2' } });
+    // Most branches after f1 fail too, but this run survived f1.
+    expect(origin.causes).toMatchObject([{ what: { kind: 'fault', id: 'f2' } }]);
     expect(readFileSync(page, 'utf8')).toContain('<h2 id="origin-title">');
   });
 

@@ -232,7 +232,7 @@ function print(output: Output, report: ShrinkReport, asJson: boolean): ExitCode 
     [span('dim', `  ${count(attempts, 'run')} tried in ${formatDuration(wallMs)}`)],
     [],
     [span('heading', 'Timeline')],
-    ...storyLines(history, outcome.results.faults).map((line): Line => ['  ', ...line]),
+    ...storyLines(history, outcome.results).map((line): Line => ['  ', ...line]),
     [],
     [span('heading', 'Files'), `   ${directory}`],
     [span('heading', 'Repeat'), '  ', span('command', `npx ordeal replay ${directory}`)],

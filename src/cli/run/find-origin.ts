@@ -5,6 +5,7 @@ import { availableParallelism } from 'node:os';
 import { InputError } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
 import { count } from '../../base/text.ts';
+import { findingsOf } from '../../report/account.ts';
 import { span } from '../../report/line.ts';
 import type { Origin } from '../../run/origin.ts';
 import {
@@ -25,7 +26,7 @@ import {
 } from './repeatable-run.ts';
 
 /** So many runs it takes mostly, going by planted bugs (bench/hunt). */
-const USUAL_RUNS = 120;
+const USUAL_RUNS = 60;
 /** More threads than this have nothing to do most of the time. */
 const JOBS_MAX = 8;
 
@@ -50,7 +51,8 @@ export async function findOrigin(
 ): Promise<Origin | null> {
   const known = readStoredOrigin(directory);
   if (known !== null) return known;
-  const { runtime } = readStoredRun(directory).test.spec;
+  const { test, results } = readStoredRun(directory);
+  const { runtime } = test.spec;
   if (runtime !== 'sim') {
     throw new InputError({
       message: `the run used the ${runtime} runtime; only simulated runs can be branched`,
@@ -62,13 +64,19 @@ export async function findOrigin(
   await refuseChanged(run, registry);
   noteOtherBuild(output, run);
   const spec = { ...run.test.spec, plan: run.test.spec.plan ?? readStoredPlan(directory) };
+  // Reports lead with the clearest anomaly, which is not always the first.
+  const [shown] = results === null ? [] : findingsOf(results);
+  const violation =
+    shown === undefined
+      ? { signature }
+      : { signature: `${shown.checker}/${shown.anomaly.kind}`, summary: shown.anomaly.summary };
   let runs = 0;
   const work = showWork(output, 'origin', () => ({
     done: count(runs, 'branch', 'branches'),
     share: Math.min(0.95, runs / USUAL_RUNS),
   }));
   const origin = await searchOrigin(
-    { spec, signature },
+    { spec, ...violation },
     {
       registry,
       jobs: jobs ?? Math.min(JOBS_MAX, availableParallelism()),

@@ -6,7 +6,7 @@ import type { SimEvent } from './event-queue.ts';
 import type { Datagram } from './hold/types.ts';
 import type { Life } from './life.ts';
 import type { SimNode } from './sim-node.ts';
-import { reportMessage, type World } from './world.ts';
+import { fateOf, reportMessage, type World } from './world.ts';
 
 /** What a message passes at the end of its way, if it came over one. */
 interface Way {
@@ -59,6 +59,11 @@ export class Arrival implements SimEvent {
       return;
     }
     if (life.hold(this)) return;
+    const given = fateOf(this.#world, this.#id);
+    if (given?.fate === 'discarded' && this.#world.scheduler.now >= (given.from ?? 0)) {
+      this.#report('lost', 'loss');
+      return;
+    }
     if (this.#world.onMessage !== null) this.#report('received');
     this.hasArrived = true;
     life.receive(this.#message);

@@ -184,7 +184,8 @@ export class SimConnection implements Connection {
       }
       const latencyNs = port.latencyNs();
       world.scheduler.after(latencyNs, arrival);
-      if (port.repeats()) this.#sendAgain(id, message, latencyNs);
+      if (port.repeats() && fateOf(world, id)?.fate !== 'delivered')
+        this.#sendAgain(id, message, latencyNs);
     }
   }
 

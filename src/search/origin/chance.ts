@@ -6,7 +6,7 @@
 import type { Cause } from '../../run/origin.ts';
 import type { FailedRun } from './failed-run.ts';
 import { type Futures, isMost, type Moment, type Stretch } from './futures.ts';
-import type { SentMessage } from './sent-messages.ts';
+import { messageCause, type SentMessage } from './sent-messages.ts';
 
 /** Null where a closer look shows no difference. Both moments have the same faults. */
 export async function chanceBetween(
@@ -49,9 +49,8 @@ async function decisiveMessage(
   const [message] = suspects;
   if (message === undefined) return null;
   const difference = await futures.compare(changing([message], moment), moment);
-  const { time, type, src, dest } = message;
-  const what = { kind: 'message', type, src, dest, unless: otherFate(message) } as const;
-  return difference && { time, what, ...difference };
+  const what = messageCause(message, otherFate(message));
+  return difference && { time: message.time, what, ...difference };
 }
 
 async function averts(

@@ -8,6 +8,10 @@ export interface FailedRun {
   readonly failedAt: number;
   /** The faults that had begun by then, in their order. */
   readonly faults: readonly Pick<FaultRecord, 'id' | 'injectedAt'>[];
+  /** Whether its messages are TCP segments. */
+  readonly usesTcp: boolean;
+  /** Whether the complete run, replayed without this fault, no longer shows the violation. */
+  readonly needs: (fault: string) => Promise<boolean>;
   /** The messages that were sent after `from`, up to `to`, in their order. */
   readonly sent: (from: number, to: number) => Promise<readonly SentMessage[]>;
 }

@@ -1,19 +1,20 @@
 // The fault without which a run does not fail.
 
 import type { Cause } from '../../run/origin.ts';
-import type { Futures, Moment } from './futures.ts';
+import type { FailedRun } from './failed-run.ts';
+import { type Futures, isLow, type Moment } from './futures.ts';
 import type { Stage } from './stages.ts';
 
 /** Earlier faults have mostly been survived. */
 const FAULTS_MAX = 8;
 
 /**
- * `stages` end with the moment from which on most futures fail. The last fault that many more
- * futures fail right after than right before; else the last one that has to be left out of the run
- * as it was up to that moment for fewer to fail. Null where there is none.
+ * `stages` end with the last rise of the curve. Returns the last fault at which the curve rises and
+ * then stays up, or else the last necessary fault without which fewer branches from that rise fail.
  */
 export async function decisiveFault(
   stages: readonly Stage[],
+  run: FailedRun,
   futures: Futures,
 ): Promise<Cause | null> {
   const begun = stages.flatMap(({ moment, fault }, place) => {
@@ -22,21 +23,24 @@ export async function decisiveFault(
   });
   const last = begun.slice(-FAULTS_MAX).toReversed();
   for (const { fault, before, after } of last) {
-    if (futures.areSpent) break;
+    if (futures.isReserveSpent || isLow(await futures.look(after))) break;
     const difference = await futures.compare(before, after);
-    if (difference !== null) return causeOf(fault, before, difference);
+    if (difference !== null) {
+      const kind = (await run.needs(fault)) ? 'fault' : 'redundant-fault';
+      return { time: before.at, what: { kind, id: fault }, ...difference };
+    }
+    if (isLow(await futures.look(before))) break;
   }
   const turn = stages.at(-1)?.moment as Moment;
   for (const { fault } of last) {
     // Many faults that did no harm at once use up the futures before this is asked at all.
     if (futures.isReserveSpent) return null;
+    if (!(await run.needs(fault))) continue;
     const without = { ...turn, faults: turn.faults.filter((id) => id !== fault) };
     const difference = await futures.compare(without, turn);
-    if (difference !== null) return causeOf(fault, turn, difference);
+    if (difference !== null) {
+      return { time: turn.at, what: { kind: 'fault', id: fault }, ...difference };
+    }
   }
   return null;
-}
-
-function causeOf(id: string, { at }: Moment, difference: Pick<Cause, 'without' | 'with'>): Cause {
-  return { time: at, what: { kind: 'fault', id }, ...difference };
 }

@@ -16,23 +16,29 @@ export interface Moment {
   readonly faults: readonly string[];
   /** Of messages that are sent right before the moment. */
   readonly fates?: readonly MessageFate[];
+  /** Counts only violations that closely match the original; see `Target.failsIn`. */
+  readonly isNarrow?: boolean;
 }
 
 export interface Failure {
   /** With its plan written out. */
   readonly spec: RunSpec;
   readonly signature: string;
+  /** Selects one of several anomalies with this signature; the default is the first. */
+  readonly summary?: string;
 }
 
-/** Runs a spec; resolves to whether it fails, in whatever way. What cannot be run does not fail. */
-export type Fails = (spec: RunSpec) => Promise<boolean>;
+/** Runs a spec; resolves to whether it fails. What cannot be run does not fail. */
+export type Fails = (spec: RunSpec, isNarrow: boolean) => Promise<boolean>;
 
 /** Futures that are enough for a first impression of a moment where they agree. */
 export const FEW = 4;
-/** Else it takes so many. */
-const MORE = 12;
-/** Futures on each side of a difference that an answer rests on. */
+/** The number of branches if those disagree, and the minimum on each side of a reported cause. */
+export const MORE = 8;
+/** Branches on each side of a difference that is not yet clear. */
 export const SURE = 20;
+/** With `MORE` branches a side, chance gives such a difference in at most 1 of 400 comparisons. */
+const CLEAR = 0.75;
 /** A smaller difference of two shares may be luck. */
 const LEAP = 0.3;
 /** Futures beyond the limit, as a share of it, that are kept for the last search for a fault. */
@@ -88,6 +94,8 @@ export class Futures {
    */
   async compare(without: Moment, withIt: Moment): Promise<Difference | null> {
     if (!isLeap(await this.look(without), await this.look(withIt))) return null;
+    const early = await Promise.all([this.failing(without, MORE), this.failing(withIt, MORE)]);
+    if (isLeap(...early, CLEAR)) return { without: early[0], with: early[1] };
     const shares = await Promise.all([this.failing(without, SURE), this.failing(withIt, SURE)]);
     return isLeap(...shares) ? { without: shares[0], with: shares[1] } : null;
   }
@@ -109,20 +117,31 @@ export class Futures {
     return found;
   }
 
-  #failsAfter({ at, faults, fates = [] }: Moment, salt: number): Promise<boolean> {
+  #failsAfter(
+    { at, faults, fates = [], isNarrow = false }: Moment,
+    salt: number,
+  ): Promise<boolean> {
     this.#count++;
-    return this.#fails({
-      ...branchedAt(this.#spec, { at, salt }),
-      plan: (this.#spec.plan ?? []).filter(({ id }) => faults.includes(id)),
-      fates: [...(this.#spec.fates ?? []), ...fates],
-    });
+    return this.#fails(
+      {
+        ...branchedAt(this.#spec, { at, salt }),
+        plan: (this.#spec.plan ?? []).filter(({ id }) => faults.includes(id)),
+        fates: [...(this.#spec.fates ?? []), ...fates],
+      },
+      isNarrow,
+    );
   }
 }
 
 export type Stretch = readonly [before: Moment, after: Moment];
 
-function isLeap(from: Proportion, to: Proportion): boolean {
-  return to.hits / to.of - from.hits / from.of >= LEAP;
+function isLeap(from: Proportion, to: Proportion, minimum = LEAP): boolean {
+  return to.hits / to.of - from.hits / from.of >= minimum;
+}
+
+/** Whether too few branches fail for an earlier rise to have lasted. */
+export function isLow({ hits, of }: Proportion): boolean {
+  return hits / of < LEAP;
 }
 
 export function isMost({ hits, of }: Proportion): boolean {

@@ -1,34 +1,69 @@
-// The messages of a run that were sent in some stretch of it, and how each of them fared.
+// The messages of nodes and clients in a run, and what happened to each. The harness's own traffic
+// (status polls, probes and hooks) is omitted, because it is not part of the system under test.
 
-import type { Registry } from '../../registry/registry.ts';
-import type { RunSpec } from '../../run/types.ts';
+import { MONITOR } from '../../run/monitor.ts';
+import type { MessageCause } from '../../run/origin.ts';
 import type { MessageEvent } from '../../runtime/message-trace.ts';
-import { simulate } from '../simulate.ts';
+import { HARNESS as TCP_HARNESS } from '../../runtime/sim/tcp/link-table.ts';
+import { HARNESS } from '../../runtime/stdio/message-counter.ts';
 
 export interface SentMessage extends Pick<MessageEvent, 'id' | 'time' | 'src' | 'dest'> {
   /** `append`, for example. */
   readonly type: string;
-  /** Null where it arrived once. */
-  readonly trouble: 'lost' | 'duplicated' | null;
+  /** Null if it arrived once and on time, or is still in flight. */
+  readonly trouble: 'lost' | 'duplicated' | 'late' | null;
+  /** When its last copy arrived, if any did. */
+  readonly arrivedAt?: number;
 }
 
-/** Those sent after `from`, up to `to` (nanoseconds since the start of the run), in their order. */
-export async function sentMessages(
-  spec: RunSpec,
-  { from, to }: { readonly from: number; readonly to: number },
-  options: { readonly registry: Registry; readonly signal: AbortSignal },
-): Promise<readonly SentMessage[]> {
-  const messages = new Map<number, SentMessage>();
-  await simulate(spec, {
-    ...options,
-    onMessage({ event, id, time, src, dest, body }) {
-      if (event === 'sent' && time > from && time <= to) {
-        messages.set(id, { id, time, src, dest, type: body.type, trouble: null });
-      }
-      const sent = messages.get(id);
-      if (sent === undefined || event === 'sent' || event === 'received') return;
-      messages.set(id, { ...sent, trouble: event });
-    },
-  });
-  return [...messages.values()];
+/** A message is late if a fault held it, or it takes this many times as long as the median. */
+const LATE_FACTOR = 10;
+
+interface Entry extends Omit<SentMessage, 'trouble' | 'arrivedAt'> {
+  readonly arrivals: number[];
+  isLost: boolean;
+  isHeld?: boolean;
+}
+
+export class SentMessages {
+  readonly #entries = new Map<number, Entry>();
+  readonly #harness: readonly string[];
+
+  constructor(usesTcp: boolean) {
+    this.#harness = usesTcp ? [TCP_HARNESS] : [MONITOR, HARNESS];
+  }
+
+  record({ event, id, time, src, dest, body, held }: MessageEvent): void {
+    if (this.#harness.includes(src) || this.#harness.includes(dest)) return;
+    if (event === 'sent') {
+      this.#entries.set(id, { id, time, src, dest, type: body.type, arrivals: [], isLost: false });
+    }
+    const entry = this.#entries.get(id);
+    if (entry === undefined) return;
+    if (event === 'received') entry.arrivals.push(time);
+    if (held !== undefined) entry.isHeld = true;
+    if (event === 'lost') entry.isLost = true;
+  }
+
+  /** The messages in the order of sending, ignoring everything after `end`. */
+  until(end: number): readonly SentMessage[] {
+    const entries = [...this.#entries.values()].filter(({ time }) => time <= end);
+    const delays = entries.flatMap(({ time, arrivals }) => arrivals.map((at) => at - time));
+    const lateNs = LATE_FACTOR * (Float64Array.from(delays).sort()[delays.length >> 1] ?? 0);
+    return entries.map(({ arrivals, isLost, isHeld, ...message }): SentMessage => {
+      const arrived = arrivals.filter((at) => at <= end);
+      const arrivedAt = arrived.at(-1);
+      if (arrivedAt === undefined) return { ...message, trouble: isLost ? 'lost' : null };
+      if (arrived.length > 1) return { ...message, arrivedAt, trouble: 'duplicated' };
+      const isLate = (isHeld && arrivals.length === 1) || arrivedAt - message.time > lateNs;
+      return { ...message, arrivedAt, trouble: isLate ? 'late' : null };
+    });
+  }
+}
+
+export function messageCause(message: SentMessage, unless: MessageCause['unless']): MessageCause {
+  const { type, src, dest, trouble, arrivedAt } = message;
+  const cause = { kind: 'message', type, src, dest, unless } as const;
+  if (arrivedAt === undefined || trouble === null || trouble === 'lost') return cause;
+  return { ...cause, arrival: { kind: trouble, time: arrivedAt } };
 }

@@ -13,7 +13,7 @@ export interface Stage {
 export function stagesOf({
   faults,
   failedAt,
-}: Omit<FailedRun, 'sent'>): readonly [Stage, ...Stage[]] {
+}: Pick<FailedRun, 'faults' | 'failedAt'>): readonly [Stage, ...Stage[]] {
   const ids = faults.map(({ id }) => id);
   return [
     { moment: { at: 0, faults: [] }, fault: null },

@@ -3,6 +3,7 @@ import type { CheckResult } from '../../../checkers/checker.ts';
 import type { Op } from '../../../src/history/types.ts';
 import { plainText } from '../../../src/report/line.ts';
 import { type ReportedRun, summaryLine, terminalReport } from '../../../src/report/terminal.ts';
+import { storyLines } from '../../../src/report/terminal-story.ts';
 import type { FaultRecord, RunResults } from '../../../src/run/types.ts';
 import { runSpec } from '../../support/run-spec.ts';
 
@@ -140,6 +141,23 @@ describe('the report of a run', () => {
     expect(terminalReport(run).map(plainText)).toContain(
       '  not injected: kill; raise --time-limit',
     );
+  });
+
+  it('shows an invariant in a timeline, with only the last operations before it', () => {
+    const details = { promise: 'One leads.', source: null, time: 2.5e9, nodes: [], values: {} };
+    const anomalies = [{ kind: 'one-leader', summary: 'n1 and n2 led', ops: [], details }];
+    const reads = Array.from(
+      { length: 40 },
+      (_, index): Op => ({ index, time: index * 1e8, type: 'invoke', process: index, f: 'read' }),
+    );
+    const checkers = { inside: { verdict: 'invalid', anomalies } } as const;
+    const lines = storyLines(reads, results({ checkers, faults: [] })).map(plainText);
+    expect(lines.slice(4)).toEqual([
+      expect.stringContaining('process 25'),
+      '   2.500s  one-leader: n1 and n2 led',
+      '35 more operations in history.jsonl',
+    ]);
+    expect(storyLines(reads, results({ checkers: { violation }, faults: [] }))).toHaveLength(40);
   });
 
   it('says of what broke inside that no client has seen it yet', () => {

@@ -1,7 +1,9 @@
 // Where a failure comes from, in made-up runs whose cause is known.
 
 import { describe, expect, it } from 'vitest';
+import { originSentences } from '../../../../src/report/origin.ts';
 import type { RunSpec } from '../../../../src/run/types.ts';
+import type { FailedRun } from '../../../../src/search/origin/failed-run.ts';
 import { Futures } from '../../../../src/search/origin/futures.ts';
 import { findOrigin } from '../../../../src/search/origin/origin.ts';
 import type { SentMessage } from '../../../../src/search/origin/sent-messages.ts';
@@ -43,6 +45,7 @@ interface Future {
 function originWhere(
   fails: (future: Future) => boolean,
   futuresMax = 1_000,
+  overrides: Partial<FailedRun> = {},
 ): ReturnType<typeof findOrigin> {
   const futures = new Futures(
     spec,
@@ -56,14 +59,16 @@ function originWhere(
   const run = {
     failedAt: 4 * SECOND,
     faults: ['f1', 'f2', 'f3'].map((id, place) => ({ id, injectedAt: (place + 1) * SECOND })),
+    usesTcp: false,
+    needs: async () => true,
     sent: async (from: number, to: number) =>
       messages.filter(({ time }) => time > from && time <= to),
   };
-  return findOrigin(run, futures);
+  return findOrigin({ ...run, ...overrides }, futures);
 }
 
-const NEVER = { hits: 0, of: 20 };
-const ALWAYS = { hits: 20, of: 20 };
+const NEVER = { hits: 0, of: 8 };
+const ALWAYS = { hits: 8, of: 8 };
 
 describe('the origin of a failure', () => {
   it('is the fault without which it does not fail', async () => {
@@ -82,6 +87,49 @@ describe('the origin of a failure', () => {
     expect(causes.map(({ what }) => what)).toEqual([{ kind: 'fault', id: 'f3' }]);
   });
 
+  it.each([1, 2, 3])('is fault f%i, if the curve fell after each earlier fault', async (n) => {
+    const { causes } = await originWhere(
+      ({ at, faults }) => faults.length >= n || at % SECOND === 1,
+    );
+    expect(causes.map(({ what }) => what)).toEqual([{ kind: 'fault', id: `f${n}` }]);
+  });
+
+  it('is not a survived fault, even if no later fault is the cause', async () => {
+    const { causes } = await originWhere(({ at }) => at === SECOND + 1 || at > 3.55 * SECOND);
+    expect(causes.map(({ what }) => what.kind)).toEqual(['chance']);
+  });
+
+  it('is no single fault, if the violation also occurs without it', async () => {
+    const origin = await originWhere(({ faults }) => faults.length > 1, 200, {
+      needs: async () => false,
+    });
+    expect(origin.causes.map(({ what }) => what)).toEqual([{ kind: 'redundant-fault', id: 'f2' }]);
+    expect(originSentences({ ...origin, signature: '' }, [])[0]).toMatch(/^no single fault/);
+  });
+
+  it.each([
+    ['late', false, ['discarded', 'delivered'], 'arrived late'],
+    ['late', true, ['delivered'], 'arrived late'],
+    ['duplicated', false, ['discarded'], 'arrived a second time'],
+    ['late', false, ['discarded'], null],
+  ] as const)(
+    'a %s message (TCP: %s), harmless if %j: %s',
+    async (trouble, usesTcp, averting, text) => {
+      const stale = messages.slice(0, 3).map((each) => ({ ...each, trouble, arrivedAt: 3.5e9 }));
+      const origin = await originWhere(
+        ({ faults, fates }) =>
+          faults.includes('f3') &&
+          !fates.some(({ id, fate }) => id === 1 && averting.some((each) => each === fate)),
+        200,
+        { usesTcp, sent: async () => stale },
+      );
+      const sentences = originSentences({ ...origin, signature: '' }, []).slice(1);
+      expect(sentences.map((each) => each.split(':')[0])).toEqual(
+        text === null ? [] : [`m1 from n1 to n2 (sent at 0.200s) ${text}, at 3.500s`],
+      );
+    },
+  );
+
   it('is a fault whose harm took some bad luck later', async () => {
     const { causes } = await originWhere(
       ({ at, salt, faults }) => faults.includes('f2') && at / SECOND - 2 > (salt % 20) / 20,
@@ -94,7 +142,7 @@ describe('the origin of a failure', () => {
 
   it.each([
     [20, 'fault'],
-    [12, 'undecided'],
+    [4, 'undecided'],
   ])('is, where later faults have used up all %i futures: %s', async (futuresMax, kind) => {
     const fails = ({ at, faults }: Future) => faults.includes('f2') && at > 3.55 * SECOND;
     const { causes } = await originWhere(fails, futuresMax);
@@ -102,7 +150,7 @@ describe('the origin of a failure', () => {
   });
 
   it('is known to lie between two moments, where there are not futures enough', async () => {
-    const { causes } = await originWhere(({ at }) => at > 3.55 * SECOND, 20);
+    const { causes } = await originWhere(({ at }) => at > 3.55 * SECOND, 12);
     const what = { kind: 'undecided', since: 3 * SECOND + 1 };
     expect(causes).toEqual([{ time: 4 * SECOND + 1, what, without: NEVER, with: ALWAYS }]);
   });
