@@ -13,6 +13,7 @@ import { firstOfEach } from './support/workload-pairs.ts';
 const failing: Readonly<Record<string, readonly [bug: string, seed: number, kind: string]>> = {
   'raft-kv register': ['small-quorum', 1, 'nonlinearizable'],
   'raft-kv append': ['small-quorum', 1, 'incompatible-order'],
+  'raft-kv json-kv': ['small-quorum', 1, 'nonlinearizable'],
   'two-phase-commit list-append': ['early-lock-release', 1, 'G1a'],
   'two-phase-commit rw-register': ['no-read-locks', 1, 'G-single-item'],
   'two-phase-commit bank': ['no-read-locks', 1, 'wrong-total'],

@@ -3,7 +3,14 @@ import { InvariantWatch } from '../../../src/run/invariants/watch.ts';
 import type { InspectedNode, Objection } from '../../../src/system/invariant.ts';
 import type { Invariant } from '../../../src/system/system.ts';
 
-const node: InspectedNode = { id: 'n1', life: 1, state: null, disk: { written: 0, synced: 0 } };
+const node: InspectedNode = {
+  id: 'n1',
+  life: 1,
+  state: null,
+  disk: { written: 0, synced: 0 },
+  messages: [],
+  followSynced: () => () => [],
+};
 const wrong: Objection = { summary: 'n1 is wrong', nodes: ['n1'], values: { term: 3 } };
 
 /** Objects to the look with this number, counted from 1, and to all after it. */

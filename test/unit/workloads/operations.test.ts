@@ -28,7 +28,6 @@ const described: { readonly [Name in keyof WorkloadClients]: true } = {
   append: true,
   eventual: true,
   'bounded-staleness': true,
-  'json-kv': true,
   caching: true,
   searching: true,
   rebalancing: true,
@@ -42,6 +41,7 @@ const described: { readonly [Name in keyof WorkloadClients]: true } = {
   'pn-counter': true,
   kafka: true,
   files: true,
+  'json-kv': true,
 };
 
 it('every workload says what its clients provide', () => {

@@ -81,7 +81,15 @@ test('its invariant objects to a step back, and after a crash to one behind its 
       new Map<string, Cell>(),
       { written: 0, synced: 0 },
     ];
-    const begin = () => watch({ id: 'n4', life: 1, state: { cells }, disk }) ?? expect.fail();
+    const begin = () =>
+      watch({
+        id: 'n4',
+        life: 1,
+        state: { cells },
+        disk,
+        messages: [],
+        followSynced: () => () => [],
+      }) ?? expect.fail();
     const look = begin();
     for (const each of [cell(7, 1), cell(8, 2)]) {
       cells.set('l', each);
