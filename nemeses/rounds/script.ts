@@ -73,8 +73,8 @@ export class RoundsScript {
     const elected = await this.#elect(round, cast);
     const hasFailed = elected === null && !this.#watch.isServing;
     if (elected !== null) this.#elected(elected);
-    else if (!(hasFailed && this.#hasLeaders)) this.#promote(cast.candidate);
-    else this.#patienceMs *= 2;
+    else if (!this.#hasLeaders) this.#promote(cast.candidate);
+    else if (hasFailed) this.#patienceMs *= 2;
     if (!hasFailed) await this.#lead(round, elected ?? cast.candidate);
     if (!hasFailed && round.end !== 'heal') return;
     await context.set({});

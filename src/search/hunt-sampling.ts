@@ -1,7 +1,7 @@
 // What a hunt samples in addition to a search over seeds. The default faults of `--seeds` never
 // change, so that a seed keeps its run; a hunt is free to use everything that the system supports.
 
-import { nemeses } from '../../nemeses/index.ts';
+import { findNemesis, nemeses } from '../../nemeses/index.ts';
 import { pickWeighted, type Weighted } from '../../nemeses/parts/weights.ts';
 import { createRandom, type Random } from '../base/random.ts';
 import { borne } from '../faults/assumptions.ts';
@@ -50,13 +50,26 @@ function featuredNemeses(system: System): readonly Nemesis[] {
 export function drawHunt(spec: RunSpec, open: readonly DrawnSetting[], system: System): RunSpec {
   const random = createRandom(spec.seed).fork('hunt');
   const { rate } = spec;
-  return {
+  const drawn: RunSpec = {
     ...spec,
     ...(open.includes('nemesis') && { nemesis: drawNemeses(spec, system, random.fork('nemeses')) }),
     ...(open.includes('rate') &&
       hasServers(system) &&
       rate !== null && { rate: Math.ceil(rate / SERVER_RATE_DIVISOR) }),
   };
+  return open.includes('nodes') ? withBareQuorums(drawn, system) : drawn;
+}
+
+/**
+ * Scripts need quorums that share a single node, so an odd number of voters. Not all nodes vote, but
+ * a system's default size shows which sizes fit.
+ */
+function withBareQuorums(spec: RunSpec, system: System): RunSpec {
+  const nodes = system.nodes.default;
+  const isScripted = spec.nemesis.some((name) => findNemesis(name, system)?.script !== undefined);
+  if (!isScripted || (spec.nodes - nodes) % 2 === 0) return spec;
+  const names = system.nodes.names?.(nodes);
+  return { ...spec, nodes, ...(names !== undefined && { names }) };
 }
 
 /** A featured nemesis runs alone or with one other, because more would disturb its timing. */
