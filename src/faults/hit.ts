@@ -48,6 +48,9 @@ function sizeOf(struck: number, all: number): Size {
 
 function namesOf(asks: readonly Asks[], deeds: readonly Deed[]): readonly string[] {
   const names = new Set(asks.flatMap(nodesIn).concat(deeds.map(({ node }) => node)));
+  for (const node of asks.flatMap(({ holds = [] }) => holds.flatMap(({ isolated }) => isolated))) {
+    names.add(node);
+  }
   return names.size > 0 ? [...names] : mostCutOff(asks);
 }
 

@@ -12,8 +12,8 @@ import type { Envelope } from './types.ts';
 /** The range of delays before a release, from within one round trip to beyond most timeouts. */
 const DELAY_MS = { minimum: 1, maximum: 3_000 };
 /** Each key is sampled in bursts of up to this size, and once per interval on average. */
-const SAMPLE_BURST = 3;
-const SAMPLE_INTERVAL_NS = 100e6;
+const SAMPLE_BURST = 5;
+const SAMPLE_INTERVAL_NS = 150e6;
 
 export class HoldContext {
   readonly world: World;
@@ -57,6 +57,11 @@ export class HoldContext {
     if (until > this.now + SAMPLE_BURST * SAMPLE_INTERVAL_NS) return false;
     this.#sampledUntil.set(key, until);
     return true;
+  }
+
+  /** The first messages after a change matter most, because they reuse ids and log positions. */
+  refillSamples(): void {
+    this.#sampledUntil.clear();
   }
 
   withholds(): boolean {

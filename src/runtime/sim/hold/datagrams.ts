@@ -1,7 +1,8 @@
 // Keeps a sample of the messages of each sender, receiver and type, and delivers them once they are
-// stale. There are three occasions: a random time after the message was held, a random time after
-// the receiver restarted or changed its role, and the instant at which the receiver sends a request
-// that the message appears to answer.
+// stale. A message can be released:
+// - a random time after it was held, or after the receiver restarted or changed its role;
+// - when the receiver sends a request that the message appears to answer;
+// - right after a similar new message, whose effect it may undo.
 
 import type { Body, NodeId } from '../../../node/types.ts';
 import { copyJson } from '../copy-json.ts';
@@ -42,6 +43,7 @@ export class HeldDatagrams {
     const isSampled = context.samples(`keep ${context.senderOf(message)} ${dest} ${body.type}`);
     const isWithheld =
       mayWithhold && (context.isSeparated(message) || (isSampled && context.withholds()));
+    if (isSampled && !isWithheld) this.#follow(message);
     if (!isWithheld && !(isSampled && context.rule.copies)) return false;
     if (!isSampled) {
       reportMessage(context.world, 'lost', id, message, 'cut');
@@ -91,6 +93,18 @@ export class HeldDatagrams {
     for (const kept of all) if (kept.isWithheld) this.#release(kept);
   }
 
+  /** Prefers the messages that the receiver has never seen, such as those of a deposed leader. */
+  #follow({ dest, body }: Envelope): void {
+    const { random } = this.#context;
+    const bySender = this.#kept.get(dest);
+    if (bySender === undefined || random.chance(1, 2)) return;
+    const all = random.pick([...bySender.values()]).get(body.type) ?? [];
+    const stale = all.filter((kept) => this.#mayRelease(kept));
+    const unseen = stale.filter(({ isWithheld }) => isWithheld);
+    const choices = mostSimilar(unseen.length > 0 ? unseen : stale, body);
+    if (choices.length > 0) this.#releaseAfter(0, random.pick(choices));
+  }
+
   #keptFor(node: NodeId): readonly Kept[][] {
     return [...(this.#kept.get(node)?.values() ?? [])].flatMap((byType) => [...byType.values()]);
   }
@@ -109,12 +123,14 @@ export class HeldDatagrams {
     reportMessage(context.world, 'lost', evicted.message.id, evicted.message, 'full');
   }
 
-  /** An isolated node still gets the messages from before its isolation. */
+  /** An isolated node gets only older messages. Its own wait for a restart or a role change. */
   #mayRelease({ message, receiver, stamp, heldAt, isWithheld }: Kept): boolean {
     const context = this.#context;
     if (!isWithheld && !context.rule.copies) return false;
-    if (heldAt >= context.isolatedSince && context.isSeparated(message)) return false;
-    return receiver.changeSince(stamp) !== null;
+    const change = receiver.changeSince(stamp);
+    if (change === null) return false;
+    if (heldAt < context.isolatedSince || !context.isSeparated(message)) return true;
+    return change !== 'later-request' && !context.isolated.includes(message.dest);
   }
 
   #releaseAfter(delayMs: number, kept: Kept): void {
@@ -133,7 +149,7 @@ export class HeldDatagrams {
   }
 }
 
-/** The replies that share most fields with a request, such as an id that is reused after a restart. */
+/** The messages that share most fields with a new one, such as an id reused after a restart. */
 function mostSimilar(replies: readonly Kept[], request: Body): readonly Kept[] {
   const fields = Object.keys(request);
   const scores = replies.map(

@@ -98,6 +98,7 @@ export class SimHolds implements MessageHolder {
       const receiver = context.receivers.get(node);
       if (receiver === undefined) continue;
       receiver[counter]++;
+      if (counter === 'restarts') context.refillSamples();
       datagrams.changed(node);
       connections.changed(receiver);
     }
@@ -114,6 +115,7 @@ export class SimHolds implements MessageHolder {
         const leader = rule.followsLeader ? this.#leader : null;
         context.isolated = leader === null ? rule.isolated : [leader];
         context.isolatedSince = context.now;
+        context.refillSamples();
       }
     }
     this.#world.holds = rules.length === 0 ? undefined : this;
