@@ -7,8 +7,8 @@ import type { SpecSettings } from './request.ts';
 /** Fields that the seed and the other settings decide, so a request does not name them. */
 type Derived = 'steadyClocks' | 'promptNetwork';
 
-/** Fields that only shrinking and guided search set. `ordeal replay` reproduces such runs. */
-type ReplayOnly = 'script' | 'branches' | 'fates';
+/** Fields that only shrinking and hunts set. `ordeal replay` reproduces such runs. */
+type ReplayOnly = 'script' | 'branches' | 'fates' | 'nodeReads';
 
 export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOnly>): SpecSettings {
   const {
