@@ -13,10 +13,11 @@ import { judgeEtcdReport } from '../../check/judge-etcd-report.ts';
 import { rejudgeRun, storeFirstVerdict } from '../../check/rejudge.ts';
 import type { CheckObserver } from '../../check/watched-source.ts';
 import { isLogFolder } from '../../history/import/cobra.ts';
-import { bundled } from '../../registry/registry.ts';
+import { registryFor } from '../../registry/open.ts';
+import { bundled, type Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { workloadOf } from '../../run/parts.ts';
-import { findRun, isRun, RunFile } from '../../run/stored-run.ts';
+import { findRun, isRun, RunFile, readStoredRun } from '../../run/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { workloadSettings } from '../../spec/workload-settings.ts';
 import { checkApart, isLarge } from '../check/apart.ts';
@@ -250,8 +251,13 @@ async function checkRun(
 ): Promise<ExitCode> {
   const warn = (sentence: string): void => note(output, sentence);
   const watch = { warn, observer: options.observer };
-  const { spec, results, history } = await rejudgeRun(path, bundled, budget, watch, (stored) =>
-    judgedBy(stored, options.consistency),
+  const { system, workload } = readStoredRun(path).test.spec;
+  // Business rules and custom workloads are in the config, which is loaded only for them.
+  const registry = bundled.workloads.has(workload)
+    ? bundled
+    : await registryFor([system], null, { areJudged: true });
+  const { spec, results, history } = await rejudgeRun(path, registry, budget, watch, (stored) =>
+    judgedBy(stored, options.consistency, registry),
   );
   // What is asked for now, or was not judged to its end, is not what the run came to.
   const isItsOwn = options.consistency === null && budget.signal?.aborted !== true;
@@ -266,7 +272,7 @@ async function checkRun(
  * The spec, with the models that are asked for now. Throws a `UsageError` where its workload knows
  * none.
  */
-function judgedBy(spec: RunSpec, consistency: readonly string[] | null): RunSpec {
-  const settings = workloadSettings(workloadOf(spec, bundled), { consistency }, workloads);
+function judgedBy(spec: RunSpec, consistency: readonly string[] | null, known: Registry): RunSpec {
+  const settings = workloadSettings(workloadOf(spec, known), { consistency }, workloads);
   return settings === undefined ? spec : { ...spec, settings: { ...spec.settings, ...settings } };
 }
