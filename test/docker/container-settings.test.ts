@@ -159,7 +159,8 @@ describeWithEngine('containers with the settings of a Compose file', () => {
       'made',
     ]);
     const { Mounts } = await engine().docker.getContainer(`ordeal-${runId}-c`).inspect();
-    expect(Mounts).toMatchObject([{ RW: false, Source: expect.stringContaining(`${runId}.copy`) }]);
+    const given = Mounts.filter(({ Destination }) => Destination !== '/dev/ordeal');
+    expect(given).toMatchObject([{ RW: false, Source: expect.stringContaining(`${runId}.copy`) }]);
     expect(readFileSync(join(project, 'shared/note.txt'), 'utf8')).toBe('original');
     expect(existsSync(join(project, 'shared/inner/made.txt'))).toBe(false);
     expect(existsSync(join(project, 'missing'))).toBe(false);

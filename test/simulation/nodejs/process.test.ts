@@ -50,6 +50,7 @@ const LIKE_REAL: readonly (readonly [name: string, source: string, extension?: s
     `
     delete process.env.TMPDIR;
     process.chdir(__dirname); process.title = 'x'; process.umask(0o77);
+    delete process.env.ANTITHESIS_SDK_LOCAL_OUTPUT;
     say(process.argv, process.env, process.execArgv, process.title, process.umask(), process.send);
     say(require('fs').existsSync('main.cjs'), process.cwd(), module.id);
     try { process.chdir('none'); } catch (error) { say(error.code); }

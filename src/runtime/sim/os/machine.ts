@@ -162,7 +162,9 @@ export class Machine {
     const { id, installation, described } = this;
     const { world, random, network, disks, refusals, fail } = this.#parts;
     const log = new ProcessLog(id, world, this.#parts.nodes.includes(id));
-    reportRedirection(process.env[ASSERTION_VARIABLE], log.reportAssertion);
+    reportRedirection(process.env[ASSERTION_VARIABLE], (output) =>
+      world.onAssertion?.(id, world.scheduler.now, output),
+    );
     const volumes = installation.volumesOf(described, process);
     return new RunningProcess(
       {

@@ -13,13 +13,12 @@ import type { OutputStream } from './types.ts';
 
 export class ProcessLog {
   readonly recent = new RecentLines();
-  readonly reportAssertion: ReportAssertion;
   readonly #streams: Record<OutputStream, (text: string) => void>;
 
   /** `isTarget` is false for clients and helpers, whose lines must not trigger faults. */
   constructor(node: NodeId, { writeLog, events, onAssertion, scheduler }: World, isTarget = true) {
-    this.reportAssertion = (output) => onAssertion?.(node, scheduler.now, output);
-    const scan = (text: string): boolean => scanLogLine(text, this.reportAssertion);
+    const report: ReportAssertion = (output) => onAssertion?.(node, scheduler.now, output);
+    const scan = (text: string): boolean => scanLogLine(text, report);
     const add = (text: string): void => {
       scan(text);
       const { line, what } = this.recent.add(text);
@@ -29,7 +28,7 @@ export class ProcessLog {
     this.#streams = {
       stdout: createLineSplitter(add, scan),
       stderr: createLineSplitter(add, scan),
-      assertions: createAssertionSplitter(this.reportAssertion),
+      assertions: createAssertionSplitter(report),
     };
   }
 
