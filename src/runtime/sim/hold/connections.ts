@@ -53,9 +53,10 @@ export class HeldConnections {
   #samples(message: Envelope): boolean {
     const context = this.#context;
     if (this.#held.size >= SAMPLED_AT_ONCE_MAX) return false;
-    return (
-      context.samples(`connection ${message.dest} ${message.body.type}`) && context.withholds()
-    );
+    if (!context.samples(`connection ${message.dest} ${message.body.type}`)) return false;
+    // Under a light load, a small percentage alone would often leave the fault without an effect.
+    const isFirst = this.#held.size === 0 && Object.values(context.late).every((n) => n === 0);
+    return isFirst ? context.rule.withholdPercent > 0 : context.withholds();
   }
 
   #schedule(held: HeldConnection): void {
