@@ -334,6 +334,7 @@ export const layers: readonly Layer[] = [
       ...registries,
       'checkers/availability.ts',
       'checkers/liveness.ts',
+      'checkers/node-reads.ts',
       'checkers/restart.ts',
       'workloads/workload.ts',
       'checkers/stats.ts',
