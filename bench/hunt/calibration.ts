@@ -1,10 +1,8 @@
 // Whether the chance that more runs show something new is the chance that they do: a search of a
 // system with its planted bugs, which can fail in many ways; after a part of the runs the chance is
-// estimated, and held against what the next runs showed. A random search has one bug in each run, a
-// guided one all of them in every run.
-// `npx tsx bench/hunt/calibration.ts [SYSTEM] [RUNS] [random|guided] [JOBS]`
+// estimated, and held against what the next runs showed. Each run has one bug.
+// `npx tsx bench/hunt/calibration.ts [SYSTEM] [RUNS] [JOBS]`
 
-import { nemeses } from '../../nemeses/index.ts';
 import { assert } from '../../src/base/errors.ts';
 import { createRandom } from '../../src/base/random.ts';
 import { chanceOf, NEW_FAILURE, NEWS } from '../../src/coverage/chance.ts';
@@ -12,20 +10,20 @@ import { Coverage } from '../../src/coverage/coverage.ts';
 import type { Counted, Sightings } from '../../src/coverage/sightings.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { usualSpec } from '../../src/run/defaults.ts';
-import { Corpus } from '../../src/search/guided/corpus.ts';
 import { searchSeeds } from '../../src/search/seeds.ts';
+import { planHunt } from '../../src/spec/plan-hunt.ts';
 import type { System } from '../../src/system/system.ts';
 import { machine } from '../support/measure.ts';
 import { wholeNumber, wordsOf } from '../support/words.ts';
 
-const usage = '[SYSTEM] [RUNS] [random|guided] [JOBS]';
-const [name = 'raft-kv', runs = '200', how = 'random', jobs = '1'] = wordsOf(usage);
+const usage = '[SYSTEM] [RUNS] [JOBS]';
+const [name = 'raft-kv', runs = '200', jobs = '1'] = wordsOf(usage);
 /** After so many per cent of the runs the chance is estimated. */
 const PARTS = [10, 25, 50, 75];
 /** For so many more runs. */
 const AHEAD = [1, 10, 50];
-/** A random search might have met its runs in any order; a guided one met them in this. */
-const ORDERS = how === 'guided' ? 1 : 200;
+/** A random search might have met its runs in any order. */
+const ORDERS = 200;
 /** Estimates are put together up to these chances. */
 const CLASSES = [0.1, 0.3, 0.5, 0.7, 0.9, 1];
 
@@ -52,19 +50,16 @@ interface Estimate {
 
 const system = bundled.systems.get(name);
 assert(system !== undefined, `${name} is a bundled system`);
-const nemesis = nemeses.map((each) => each.name);
+const { nemesis } = planHunt({ system: name }, bundled, 1).first.spec;
 const coverage = new Recorded();
 const bugs = system.bugs.map((bug) => bug.name);
 const all = wholeNumber(runs);
-if (how === 'guided') await search(bugs, 1, all);
 // One at a time, so that some failures are rare.
-else {
-  const share = Math.ceil(all / bugs.length);
-  for (const [place, bug] of bugs.entries()) await search([bug], 1 + place * share, share);
-}
+const share = Math.ceil(all / bugs.length);
+for (const [place, bug] of bugs.entries()) await search([bug], 1 + place * share, share);
 const failures = coverage.of('failure').size;
 say(
-  `${how} search of ${name}, ${coverage.runs} runs, ${failures} ways to fail: ${JSON.stringify(machine())}`,
+  `search of ${name}, ${coverage.runs} runs, ${failures} ways to fail: ${JSON.stringify(machine())}`,
 );
 report('something new', estimates(NEWS));
 report('a new failure', estimates(NEW_FAILURE));
@@ -77,7 +72,6 @@ async function search(planted: readonly string[], firstSeed: number, seeds: numb
     roughness: 'swarm',
     seeds: Array.from({ length: seeds }, (_, place) => firstSeed + place),
     jobs: wholeNumber(jobs),
-    corpus: how === 'guided' ? new Corpus(bundled) : null,
     stopAtFirst: false,
     coverage,
     signal: new AbortController().signal,
@@ -87,7 +81,7 @@ async function search(planted: readonly string[], firstSeed: number, seeds: numb
 function estimates(news: readonly Counted[]): readonly Estimate[] {
   const random = createRandom(1);
   return Array.from({ length: ORDERS }, (_, order) => {
-    const runs = ORDERS === 1 ? coverage.each : random.fork(`${order}`).shuffle(coverage.each);
+    const runs = random.fork(`${order}`).shuffle(coverage.each);
     return PARTS.flatMap((part) => estimatesAt(Math.round((runs.length * part) / 100), runs, news));
   }).flat();
 }

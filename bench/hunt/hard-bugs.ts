@@ -3,12 +3,12 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { nemeses } from '../../nemeses/index.ts';
 import { packageRoot } from '../../src/base/package-root.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { runDefaults, usualSpec } from '../../src/run/defaults.ts';
 import type { SeedJob } from '../../src/search/seed-job.ts';
 import { simulateSeed } from '../../src/search/simulate-seed.ts';
+import { planHunt } from '../../src/spec/plan-hunt.ts';
 
 /**
  * From the easiest to the hardest: what `ordeal hunt` does by itself; with `--invariants off`, so
@@ -42,7 +42,8 @@ export function jobOf({ system: name, bug, setting }: Target, seed: number): See
   const system = bundled.systems.get(name);
   if (system === undefined) throw new Error(`there is no system ${name}`);
   const isQuiet = setting === 'quiet' || setting === 'tame';
-  const names = setting === 'tame' ? runDefaults.nemesis : nemeses.map((each) => each.name);
+  const hunted = planHunt({ system: name }, bundled, seed).first.spec;
+  const names = setting === 'tame' ? runDefaults.nemesis : hunted.nemesis;
   return {
     spec: {
       ...usualSpec(system, 'sim', seed),

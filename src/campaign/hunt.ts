@@ -1,12 +1,12 @@
-// A hunt as a cell of a campaign: a guided search in one thread. Hunts of one campaign, on whatever
-// machines, learn from each other through a folder.
+// A hunt as a cell of a campaign: a search in one thread. Hunts of one campaign, on whatever
+// machines, can share a corpus folder.
 
 import { InterruptedError } from '../base/errors.ts';
 import { Coverage } from '../coverage/coverage.ts';
 import { findSystem, type Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
-import { Corpus } from '../search/guided/corpus.ts';
-import { openCorpus } from '../search/guided/corpus-folder.ts';
+import { Corpus } from '../search/corpus.ts';
+import { openCorpus } from '../search/corpus-folder.ts';
 import { failureNameOf, type SeedResult } from '../search/seed-job.ts';
 import { HUNT_SEEDS_MAX, searchSeeds } from '../search/seeds.ts';
 import { endOfError } from './run-end.ts';
@@ -44,7 +44,7 @@ export async function hunt(
       registry,
       seeds: Array.from({ length: HUNT_SEEDS_MAX }, (_, place) => firstSeedOf(spec) + place),
       jobs: 1,
-      corpus: new Corpus(registry, folder),
+      corpus: new Corpus(folder),
       budgetMs: timeMs,
       stopAtFirst: false,
       signal,

@@ -3,7 +3,7 @@
 import { Coverage } from '../coverage/coverage.ts';
 import { overviewsOf, type SystemOverview } from '../coverage/overview.ts';
 import type { RunSpec } from '../run/types.ts';
-import type { FolderCounts } from '../search/guided/corpus-folder.ts';
+import type { FolderCounts } from '../search/corpus-folder.ts';
 import { DRAWN } from './drafts.ts';
 import { type CellStatus, cellStatuses, gateCell, gateOf, type Judged } from './gate.ts';
 import type { CampaignPlan, CellResult, PlannedCell, RunEnd } from './types.ts';

@@ -6,7 +6,7 @@ import type { StoredCoverage } from '../coverage/coverage.ts';
 import type { Sightings } from '../coverage/sightings.ts';
 import type { Violation } from '../run/signature.ts';
 import type { RunSpec } from '../run/types.ts';
-import type { FolderCounts } from '../search/guided/corpus-folder.ts';
+import type { FolderCounts } from '../search/corpus-folder.ts';
 import type { DrawnSetting } from '../search/load.ts';
 
 /** Raised when the meaning of a stored campaign file (journal, blob) changes. */
@@ -24,7 +24,7 @@ export interface KnownFailure {
   readonly strict: boolean;
 }
 
-/** What makes a cell a guided search of its own. */
+/** What makes a cell a hunt. */
 export interface Hunt {
   readonly timeMs: number;
   /** Settings that each run draws. */

@@ -60,14 +60,6 @@ export function situationOf(text: string): Situation {
   return { kind, size: size as Size, phase: phase as Phase, workload, role: role.join(' ') };
 }
 
-/** Where faults of a run met operations. */
-export function situationsMet(sightings: Sightings): readonly Situation[] {
-  const start = nameOf('met', '');
-  return Object.keys(sightings)
-    .filter((name) => name.startsWith(start))
-    .map((name) => situationOf(name.slice(start.length)));
-}
-
 /** Nothing for a run of an older version, which did not write down what it reached. */
 export function sightingsOf(
   results: Pick<RunResults, 'reached' | 'faults' | 'checkers'>,

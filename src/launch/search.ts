@@ -6,8 +6,8 @@ import { runDefaults } from '../run/defaults.ts';
 import { createRunDirectory } from '../run/stored-run.ts';
 import type { RunOutcome, RunSpec } from '../run/types.ts';
 import { simulateAndConfirm } from '../search/confirm.ts';
-import { Corpus } from '../search/guided/corpus.ts';
-import type { CorpusFolder } from '../search/guided/corpus-folder.ts';
+import { Corpus } from '../search/corpus.ts';
+import type { CorpusFolder } from '../search/corpus-folder.ts';
 import type { SeedJob, SeedResult } from '../search/seed-job.ts';
 import { type SearchOptions, searchSeeds } from '../search/seeds.ts';
 import { specOfSeed } from '../search/simulate-seed.ts';
@@ -15,7 +15,7 @@ import type { Chosen } from '../spec/choose-parts.ts';
 
 export interface SearchRun
   extends Pick<SearchOptions, 'signal' | 'budgetMs' | 'coverage' | 'code' | 'onResult'> {
-  /** Where a guided search saves its corpus. */
+  /** Where a hunt saves its corpus. */
   readonly folder?: CorpusFolder | null;
 }
 
@@ -34,7 +34,7 @@ export function runSearch(
     seeds: Array.from({ length: request.seeds ?? 1 }, (_, place) => spec.seed + place),
     jobs: request.jobs ?? 1,
     stopAtFirst: request.bail ?? false,
-    corpus: request.search === 'guided' ? new Corpus(registry, folder) : null,
+    corpus: request.search === 'guided' ? new Corpus(folder) : null,
   });
 }
 

@@ -56,7 +56,7 @@ export function asksForFaults({ plan, nemesis }: RunSpec): boolean {
   return plan === null ? nemesis.length > 0 : plan.length > 0;
 }
 
-/** Whether Ordeal chose the faults. A guided search writes out the plans that it mutates. */
+/** Whether Ordeal chose the faults. Stored runs of a search may have their plans written out. */
 export function hasGeneratedPlan({ plan, profile }: RunSpec): boolean {
   return plan === null || profile !== null;
 }

@@ -4,7 +4,6 @@ import type { Verdict } from '../../checkers/checker.ts';
 import type { FileCounts } from '../coverage/code/line-counts.ts';
 import type { Sightings } from '../coverage/sightings.ts';
 import type { RunSpec } from '../run/types.ts';
-import type { Fact } from './guided/facts.ts';
 import type { DrawnSetting } from './load.ts';
 import type { Drawn, Roughness } from './swarm.ts';
 import type { TimedViolation } from './timed-violations.ts';
@@ -15,8 +14,8 @@ export interface SeedJob {
   readonly roughness: Roughness;
   /** What a swarm draws of the spec besides the world: settings that nobody gave. Absent: none. */
   readonly open?: readonly DrawnSetting[];
-  /** Asks for the facts of the run, for a guided search. */
-  readonly isGuided?: boolean;
+  /** Requests the sampled spec with the result. */
+  readonly returnsSpec?: boolean;
   /** Also samples what only hunts use; see `drawHunt`. */
   readonly isHunt?: boolean;
   /** Replays a violation once; see `simulateAndConfirm`. */
@@ -52,10 +51,8 @@ export interface SeedResult {
   readonly sightings?: Sightings;
   /** The source lines that ran, if the job requested them. */
   readonly code?: readonly FileCounts[];
-  /** What was run; only of a guided search, whose runs do not follow from their seeds alone. */
+  /** The spec that ran, if the job requested it. */
   readonly spec?: RunSpec;
-  /** What it was like; only of a guided search. */
-  readonly facts?: readonly Fact[];
 }
 
 /** What runs that are not valid are grouped by. */

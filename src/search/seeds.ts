@@ -1,15 +1,14 @@
-// Many seeds, in worker threads. What a random search finds does not depend on how many threads
-// there are: every seed is a run of its own, and results come back in the order of the seeds. A
-// guided search learns from what is over, so with several threads no two are alike.
+// Many seeds, in worker threads. What a search finds does not depend on how many threads
+// there are: every seed is a run of its own, and results come back in the order of the seeds.
 
 import { hostMonotonicMs } from '../base/clock.ts';
 import type { LineCounts } from '../coverage/code/line-counts.ts';
 import type { Coverage } from '../coverage/coverage.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
-import type { Corpus } from './guided/corpus.ts';
+import type { Corpus } from './corpus.ts';
 import type { DrawnSetting } from './load.ts';
-import { failureNameOf, type SeedResult } from './seed-job.ts';
+import type { SeedResult } from './seed-job.ts';
 import { SeedPool } from './seed-pool.ts';
 import type { Roughness } from './swarm.ts';
 
@@ -25,7 +24,7 @@ export interface SearchOptions {
   readonly open?: readonly DrawnSetting[];
   readonly seeds: readonly number[];
   readonly jobs: number;
-  /** Goes on from runs that showed something new, and not from the seeds alone. */
+  /** Chooses the runs, from the first of `seeds` on, and saves their outcomes. */
   readonly corpus?: Corpus | null;
   /** Starts no more seeds but the first once so much time has gone by; absent: it tries all. */
   readonly budgetMs?: number;
@@ -52,26 +51,28 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
   const stop = (): void => void pool.close();
   signal.addEventListener('abort', stop, { once: true });
   const results = new Map<number, SeedResult>();
+  const first = { ...spec, seed: seeds[0] ?? spec.seed };
   let next = 0;
   let ended = false;
   const work = async (): Promise<void> => {
     while (!ended && !signal.aborted && next < seeds.length) {
       if (next > 0 && hostMonotonicMs() - began >= budgetMs) return;
       const seed = seeds[next++] as number;
-      const job = { spec: { ...spec, seed }, roughness, open, isHunt, isGuided: corpus !== null };
-      const told = await pool.run({ ...(corpus?.next(job) ?? job), confirms: true, coversCode });
+      const job = { spec: corpus?.next(first) ?? { ...spec, seed }, roughness, open, isHunt };
+      const told = await pool.run({
+        ...job,
+        returnsSpec: corpus !== null,
+        confirms: true,
+        coversCode,
+      });
       if (told === null) return;
-      const { facts = [], sightings = {}, code = [], spec: run, ...rest } = told;
+      const { sightings = {}, code = [], spec: run, ...rest } = told;
       options.coverage?.add(sightings);
       options.code?.add(code);
-      corpus?.reached(sightings);
-      if (run !== undefined) {
-        if (rest.verdict === 'invalid') corpus?.addFailure(run, failureNameOf(rest));
-        else corpus?.add(run, facts);
-      }
+      if (run !== undefined) corpus?.add(run, rest);
       // A valid run is not repeated.
       const isKept = run !== undefined && rest.verdict !== 'valid';
-      const result = { ...rest, seed, ...(isKept ? { spec: run } : {}) };
+      const result = { ...rest, ...(isKept ? { spec: run } : {}) };
       results.set(seed, result);
       options.onResult?.(result);
       if (options.stopAtFirst && result.verdict !== 'valid') ended = true;
@@ -81,6 +82,7 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
     await Promise.all(Array.from({ length: pool.size }, work));
   } finally {
     signal.removeEventListener('abort', stop);
+    corpus?.flush();
     await pool.close();
   }
   return seeds.flatMap((seed) => results.get(seed) ?? []);

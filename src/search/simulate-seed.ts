@@ -8,7 +8,6 @@ import { partsOf } from '../run/parts.ts';
 import { signatureOf } from '../run/signature.ts';
 import type { RunResults, RunSpec } from '../run/types.ts';
 import { nondeterminismOf, simulateAndConfirm } from './confirm.ts';
-import { FactCollector } from './guided/facts.ts';
 import { drawHunt } from './hunt-sampling.ts';
 import { drawLoad } from './load.ts';
 import { OpEnds } from './op-ends.ts';
@@ -33,7 +32,6 @@ export function specOfSeed(
 export async function simulateSeed(job: SeedJob, registry: Registry): Promise<SeedResult> {
   const spec = specOfSeed(job, registry);
   const history: Op[] = [];
-  const collector = job.isGuided === true ? new FactCollector() : null;
   const run = job.confirms === true ? simulateAndConfirm : simulate;
   const { results } = await run(spec, {
     registry,
@@ -41,12 +39,9 @@ export async function simulateSeed(job: SeedJob, registry: Registry): Promise<Se
     observer: {
       op(op) {
         history.push(op);
-        collector?.op(op);
       },
     },
-    ...(collector === null ? {} : { observeNodes: collector.observe }),
   });
-  collector?.struck(results.faults);
   const last = history.at(-1)?.time ?? 0;
   const failedAt = results.verdict === 'valid' ? null : failedAtNs(results, endsOf(history));
   const insideAt = firstBrokenInside(results);
@@ -64,7 +59,7 @@ export async function simulateSeed(job: SeedJob, registry: Registry): Promise<Se
     brokenInsideAtSeconds: insideAt === null ? null : insideAt / 1e9,
     drew: drawnBy(spec),
     sightings: sightingsOf(results),
-    ...(collector === null ? {} : { spec, facts: collector.facts }),
+    ...(job.returnsSpec === true && { spec }),
   };
 }
 

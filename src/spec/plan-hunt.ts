@@ -1,4 +1,4 @@
-// The request of a hunt: a guided search with every fault that the system tolerates. `ordeal hunt`
+// The request of a hunt: a search with every fault that the system tolerates. `ordeal hunt`
 // and the hunts of a campaign are both planned here, so that they can share a corpus.
 
 import { systemNamed } from '../registry/named.ts';

@@ -82,7 +82,7 @@ export interface SpecSettings {
 export interface SearchSettings {
   /** Runs this many seeds, starting at `seed`. */
   readonly seeds?: number | undefined;
-  /** `guided` mutates the runs that reached new coverage. Default: `random`. */
+  /** `guided` runs the same seeds, and adds the spec to each failure. Default: `random`. */
   readonly search?: 'random' | 'guided' | undefined;
   /** Number of worker threads. Default: 1. */
   readonly jobs?: number | undefined;

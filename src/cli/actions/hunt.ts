@@ -1,9 +1,9 @@
-// What `ordeal hunt SYSTEM` does: a guided search with everything that the system bears.
+// What `ordeal hunt SYSTEM` does: a search with everything that the system bears.
 
 import { randomSeed } from '../../base/random.ts';
 import { registryFor } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
-import { openCorpus } from '../../search/guided/corpus-folder.ts';
+import { openCorpus } from '../../search/corpus-folder.ts';
 import { planHunt } from '../../spec/plan-hunt.ts';
 import type { System } from '../../system/system.ts';
 import type { CommandContext } from '../command.ts';

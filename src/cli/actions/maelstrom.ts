@@ -77,7 +77,8 @@ async function test(
       registry,
     );
     const logger = messageLogger(output, options);
-    const result = await runChosen(output, chosen, { json, verbose: false }, logger);
+    const flags = { json, verbose: false, codeCoverage: options.codeCoverage };
+    const result = await runChosen(output, chosen, flags, logger);
     if (result.outcome !== null) store(output, result.outcome, options);
     if (result.outcome !== null && !json) output.result(spreadingLines(result.outcome));
     if (result.outcome !== null && options.logStderr) printLogs(output, result.outcome);

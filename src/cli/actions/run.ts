@@ -32,31 +32,28 @@ export async function run(
   [named]: readonly string[],
   options: RunOptions,
 ): Promise<ExitCode> {
-  const runtime = runtimeOf(options);
+  const runtime = options.codeCoverage && options.runtime === 'auto' ? 'sim' : options.runtime;
   const { systemName, registry } = await registryOfSystem(named, options.config);
   const config = isYaml(systemName) ? systemName : options.config;
   const chosen = chooseParts(requestOf(systemName, { ...options, config, runtime }), registry);
   return (await runChosen(output, chosen, options)).exitCode;
 }
 
-function runtimeOf({ runtime, codeCoverage }: RunOptions): RunOptions['runtime'] {
-  if (!codeCoverage) return runtime;
-  if (runtime === 'auto' || runtime === 'sim') return 'sim';
-  throw new UsageError({
-    message: `--code-coverage: expected --runtime sim, got ${runtime}`,
-    hint: 'code coverage is recorded only in simulation',
-  });
-}
-
 /** Runs a request and prints the result. `outcome` is null after a search over many seeds. */
 export async function runChosen(
   output: Output,
   chosen: Chosen,
-  options: Pick<RunOptions, 'json' | 'verbose'> & { readonly codeCoverage?: boolean },
+  options: Pick<RunOptions, 'json' | 'verbose' | 'codeCoverage'>,
   onMessage?: RecordMessage,
 ): Promise<{ readonly exitCode: ExitCode; readonly outcome: RunOutcome | null }> {
   const { request, system, finding } = chosen;
   const { json, verbose } = options;
+  if (options.codeCoverage && request.runtime !== 'sim') {
+    throw new UsageError({
+      message: `--code-coverage: expected --runtime sim, got ${request.runtime}`,
+      hint: 'code coverage is recorded only in simulation',
+    });
+  }
   const perform = options.codeCoverage ? performCoveredRun : performRun;
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   const choice = await chooseRuntime(request.runtime ?? 'auto', [system.implementation], {

@@ -6,12 +6,11 @@ import { systemNames } from '../registry.ts';
 
 export const huntCommand = defineCommand({
   name: 'hunt',
-  summary: 'search for bugs with coverage-guided simulation',
+  summary: 'search for bugs with randomised simulation',
   description:
     'Runs simulations until the time limit. Each run samples its workload, load, settings, ' +
-    'simulation profile and faults. Some runs instead mutate an earlier run that reached new ' +
-    'coverage, by reseeding it partway or changing its faults or load. Failures are grouped by ' +
-    'signature, and three runs of each group are kept.',
+    'simulation profile and faults. Failures are grouped by signature, and ' +
+    'three runs of each group are kept.',
   operands: [
     { name: 'system', summary: 'the system to test', required: true, choices: systemNames },
   ],

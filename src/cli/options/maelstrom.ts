@@ -174,6 +174,7 @@ export const maelstromOptions = {
   seeds: runOptions.seeds,
   jobs: runOptions.jobs,
   bail: runOptions.bail,
+  codeCoverage: runOptions.codeCoverage,
   world: { ...runOptions.world, shown: 'calm' },
   messages: messages,
   out: out,

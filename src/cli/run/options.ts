@@ -287,7 +287,7 @@ export const runOptions = {
   search: valueRow<(typeof searchChoices)[number]>({
     group: SIMULATION,
     placeholder: 'name',
-    summary: 'with --seeds: random, or guided (mutates runs that reached new coverage)',
+    summary: 'with --seeds: random, or guided (runs the same seeds; kept for compatibility)',
     parse: oneOf(searchChoices),
     initial: 'random',
     shown: 'random',

@@ -13,7 +13,7 @@ import { repeatCommand, shellQuote } from '../../report/repeat-command.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import { nondeterminismOf } from '../../search/confirm.ts';
-import type { CorpusFolder } from '../../search/guided/corpus-folder.ts';
+import type { CorpusFolder } from '../../search/corpus-folder.ts';
 import { failureNameOf, type SeedJob, type SeedResult } from '../../search/seed-job.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
 import { saveCode } from '../coverage/code.ts';
@@ -240,7 +240,7 @@ function outsideLines({ results }: Group, system: string): Line[] {
   ]);
 }
 
-/** What a guided search made is in no command line, but in the run's folder. */
+/** No command line expresses all that a hunt samples, so its runs are replayed. */
 function commandFor(
   result: SeedResult,
   kept: StoredSeed | undefined,

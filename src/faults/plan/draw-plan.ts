@@ -107,7 +107,7 @@ function inWait(
  * A fault that waits for one of these moments. Most often it then hits the node at which that
  * comes, if it hits nodes.
  */
-export function inWaitFor<Fault extends FaultFields>(
+function inWaitFor<Fault extends FaultFields>(
   moments: readonly string[],
   fields: Fault,
   random: Random,

@@ -2,13 +2,13 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { usualSpec } from '../../../src/run/defaults.ts';
-import { CorpusFolder, type KeptRun, subjectOf } from '../../../src/search/guided/corpus-folder.ts';
+import { type CorpusEntry, CorpusFolder, subjectOf } from '../../../src/search/corpus-folder.ts';
 import { raftKv } from '../../../systems/raft-kv/index.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const spec = usualSpec(raftKv, 'sim', 1);
-const run: KeptRun = { spec, facts: [[7, 1_000]] };
-const other: KeptRun = { spec, facts: [[8, 2_000]] };
+const run: CorpusEntry = { spec, failure: 'lost' };
+const other: CorpusEntry = { passed: [[1, 8]] };
 
 describe('a folder of a corpus', () => {
   it('is shared: each reads once what others wrote, and nothing of its own', () => {

@@ -1,24 +1,22 @@
-// A corpus that outlasts its search: one small file for each run that was like no other, or that
-// failed like no other. Several
-// searches, on several machines too, may share a folder: each writes files of its own, whole or not
-// at all, and reads what the others wrote.
+// The files of a corpus: one for each distinct failure, and one for each batch of passed seeds.
+// Hunts on several machines can share a folder, because each writes its own files atomically.
 
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError, messageOf } from '../../base/errors.ts';
-import { randomSeed } from '../../base/random.ts';
-import type { RunSpec } from '../../run/types.ts';
-import { shortHash } from '../../runtime/short-hash.ts';
-import type { SeedJob } from '../seed-job.ts';
-import type { Fact } from './facts.ts';
+import { InputError, messageOf } from '../base/errors.ts';
+import { randomSeed } from '../base/random.ts';
+import type { RunSpec } from '../run/types.ts';
+import { shortHash } from '../runtime/short-hash.ts';
+import type { SeedJob } from './seed-job.ts';
 
-/** What is kept of a run: how to repeat it, and what it was the first to show. */
-export interface KeptRun {
-  readonly spec: RunSpec;
-  readonly facts: readonly Fact[];
-  /** Of a run that failed: in which way. */
-  readonly failure?: string;
-}
+/** Inclusive. */
+export type SeedRange = readonly [first: number, last: number];
+
+export type CorpusEntry =
+  | { readonly spec: RunSpec; readonly failure: string }
+  | { readonly passed: readonly SeedRange[] }
+  // Earlier releases also saved runs that reached new coverage. These are ignored.
+  | { readonly spec: RunSpec };
 
 /** What became of the files in a folder. */
 export interface FolderCounts {
@@ -61,7 +59,7 @@ export class CorpusFolder {
   }
 
   /** What was not read before. */
-  read(): readonly KeptRun[] {
+  read(): readonly CorpusEntry[] {
     const added = namesIn(this.path).filter((name) => !this.#seen.has(name));
     return added.sort().flatMap((name) => {
       this.#seen.add(name);
@@ -69,8 +67,8 @@ export class CorpusFolder {
     });
   }
 
-  write(run: KeptRun): void {
-    const text = JSON.stringify({ subject: this.#subject, ...run });
+  write(entry: CorpusEntry): void {
+    const text = JSON.stringify({ subject: this.#subject, ...entry });
     const name = `${shortHash(text)}${ENDING}`;
     const path = join(this.path, name);
     this.#seen.add(name);
@@ -87,20 +85,20 @@ export class CorpusFolder {
     }
   }
 
-  #readFile(name: string): KeptRun | null {
+  #readFile(name: string): CorpusEntry | null {
     const text = textOf(join(this.path, name));
     // The name says what was written.
     if (text === null || `${shortHash(text)}${ENDING}` !== name) {
       this.#counts.damaged++;
       return null;
     }
-    const { subject, ...run } = JSON.parse(text) as KeptRun & { readonly subject: string };
+    const { subject, ...entry } = JSON.parse(text) as CorpusEntry & { readonly subject: string };
     if (subject !== this.#subject) {
       this.#counts.foreign++;
       return null;
     }
     this.#counts.read++;
-    return run;
+    return entry;
   }
 }
 
