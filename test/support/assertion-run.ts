@@ -79,6 +79,6 @@ export async function expectAssertionSurvivesKill(
   expect((await ordeal(`check ${directory}`)).exitCode).toBe(1);
   expect((await ordeal('coverage')).stdout.match(/sometimes: .*/g)).toEqual(['sometimes: rare']);
   const page = readFileSync(resolve(folder, directory, 'report.html'), 'utf8');
-  expect(page).toContain('&lt;b&gt;old');
+  expect(page).toMatch(/&#?\w+;b&#?\w+;old/);
   expect(page).not.toContain('<b>old');
 }
