@@ -1,11 +1,12 @@
 // Checks that the fault named by `ordeal explain` is necessary, without using the code of `explain`.
-// `npm run build && npx tsx bench/hunt/necessary.ts FILE` writes one row for each planted bug.
+// `npm run build && npx tsx bench/hunt/necessary.ts FILE` writes one row for each planted bug, and
+// resumes after the last row of FILE.
 //
 // Selection: the first planted bug of each system, then the second of each, and so on, until there
 // are 20. A bug qualifies with the first of seeds 1 to 8 whose 12 s run has at least two faults and a
 // violation that clients observe, and has no violation without faults.
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -41,11 +42,14 @@ interface Row {
 }
 
 const [file = ''] = wordsOf('FILE');
-const rows: Row[] = [];
+const rows: Row[] = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).rows : [];
 const candidates = [...bundled.systems.values()]
   .flatMap((system) => system.bugs.map((bug, place) => ({ system, bug, place })))
   .sort((a, b) => a.place - b.place);
-for (const { system, bug } of candidates) {
+const last = candidates.findIndex(
+  ({ system, bug }) => system.name === rows.at(-1)?.system && bug.name === rows.at(-1)?.bug,
+);
+for (const { system, bug } of candidates.slice(last + 1)) {
   if (rows.length === BUGS) break;
   const spec = await qualifyingRun(system, bug);
   if (spec === null) continue;

@@ -22,8 +22,11 @@ export async function decisiveFault(
     return fault === null || before === undefined ? [] : [{ fault, before, after: moment }];
   });
   const last = begun.slice(-FAULTS_MAX).toReversed();
+  // In a large run, finding the rise may use up the budget. The last fault is tested regardless.
+  const isOverBudget = (fault: string): boolean =>
+    futures.isReserveSpent && fault !== last[0]?.fault;
   for (const { fault, before, after } of last) {
-    if (futures.isReserveSpent || isLow(await futures.look(after))) break;
+    if (isOverBudget(fault) || isLow(await futures.look(after))) break;
     const difference = await futures.compare(before, after);
     if (difference !== null) {
       const kind = (await run.needs(fault)) ? 'fault' : 'redundant-fault';
@@ -34,7 +37,7 @@ export async function decisiveFault(
   const turn = stages.at(-1)?.moment as Moment;
   for (const { fault } of last) {
     // Many faults that did no harm at once use up the futures before this is asked at all.
-    if (futures.isReserveSpent) return null;
+    if (isOverBudget(fault)) return null;
     if (!(await run.needs(fault))) continue;
     const without = { ...turn, faults: turn.faults.filter((id) => id !== fault) };
     const difference = await futures.compare(without, turn);

@@ -94,6 +94,11 @@ describe('the origin of a failure', () => {
     expect(causes.map(({ what }) => what)).toEqual([{ kind: 'fault', id: `f${n}` }]);
   });
 
+  it('is the fault at the rise, even if finding the rise used up the budget', async () => {
+    const { causes } = await originWhere(({ faults }) => faults.includes('f1'), 4);
+    expect(causes.map(({ what }) => what)).toEqual([{ kind: 'fault', id: 'f1' }]);
+  });
+
   it('is not a survived fault, even if no later fault is the cause', async () => {
     const { causes } = await originWhere(({ at }) => at === SECOND + 1 || at > 3.55 * SECOND);
     expect(causes.map(({ what }) => what.kind)).toEqual(['chance']);
