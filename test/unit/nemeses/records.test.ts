@@ -83,6 +83,7 @@ describe.each(nemeses.map((nemesis) => [nemesis.name, nemesis] as const))('%s', 
     for (const fault of drawn(nemesis)) {
       const resolved = resolve(nemesis, fault);
       const asks = [nemesis.asks(resolved), ...beatsOf(nemesis, resolved)];
+      if (nemesis.script !== undefined) asks.push(nemesis.script.scope(resolved));
       const deeds = (nemesis.once?.(resolved) ?? []).map(({ node }) => node);
       const asked = asks.flatMap(
         ({ nodes: own = [], links = [], clocks = [], disks = [], cpus = [] }) => [
