@@ -97,7 +97,7 @@ async function measure(spec: RunSpec): Promise<Pick<Row, 'named' | 'causes' | 'w
       JSON.parse(stdout);
     if (!origin) throw new Error(`explain found no origin for ${spec.system}: ${stderr}`);
     const { checker, anomaly } = account.finding;
-    const plan = readStoredPlan(directory);
+    const plan = readStoredPlan(directory) ?? [];
     const without: Record<string, Outcome> = {};
     for (const fault of plan) {
       const variant = await record({ ...spec, plan: plan.filter((each) => each !== fault) });

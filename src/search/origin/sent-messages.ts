@@ -5,7 +5,6 @@ import { MONITOR } from '../../run/monitor.ts';
 import type { MessageCause } from '../../run/origin.ts';
 import type { MessageEvent } from '../../runtime/message-trace.ts';
 import { HARNESS as TCP_HARNESS } from '../../runtime/sim/tcp/link-table.ts';
-import { HARNESS } from '../../runtime/stdio/message-counter.ts';
 
 export interface SentMessage extends Pick<MessageEvent, 'id' | 'time' | 'src' | 'dest'> {
   /** `append`, for example. */
@@ -18,6 +17,8 @@ export interface SentMessage extends Pick<MessageEvent, 'id' | 'time' | 'src' | 
 
 /** A message is late if a fault held it, or it takes this many times as long as the median. */
 const LATE_FACTOR = 10;
+/** The sender of the messages that initialise a Maelstrom program. */
+const CONTROL_CLIENT = 'ordeal';
 
 interface Entry extends Omit<SentMessage, 'trouble' | 'arrivedAt'> {
   readonly arrivals: number[];
@@ -30,7 +31,7 @@ export class SentMessages {
   readonly #harness: readonly string[];
 
   constructor(usesTcp: boolean) {
-    this.#harness = usesTcp ? [TCP_HARNESS] : [MONITOR, HARNESS];
+    this.#harness = usesTcp ? [TCP_HARNESS] : [MONITOR, CONTROL_CLIENT];
   }
 
   record({ event, id, time, src, dest, body, held }: MessageEvent): void {
