@@ -52,6 +52,10 @@ export class BlockCounter {
 
 let counter: Promise<BlockCounter> | undefined;
 
+export function isCountingBlocks(): boolean {
+  return counter !== undefined;
+}
+
 /** The counter of this thread. The first call starts it. */
 export function threadBlockCounter(): Promise<BlockCounter> {
   counter ??= import('node:inspector').then(({ Session }) => {

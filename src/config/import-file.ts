@@ -5,6 +5,7 @@ import * as nodeModule from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { TransformOptions, TransformResult } from 'jiti';
+import { isCountingBlocks } from '../base/block-counter.ts';
 import { packageRoot } from '../base/package-root.ts';
 import { runsFromSources } from '../base/worker-thread.ts';
 
@@ -60,7 +61,9 @@ export async function importFile(
   const alias = Object.fromEntries(
     DATA_PATHS.map((data) => [`${OURS}/${data}`, join(packageRoot(), data)]),
   );
-  const options = { interopDefault: false, fsCache: false, virtualModules, alias };
+  // jiti moves some code to neighbouring lines, so code coverage needs its maps.
+  const sourceMaps = isCountingBlocks();
+  const options = { interopDefault: false, fsCache: false, virtualModules, alias, sourceMaps };
   const transform = (input: TransformOptions): TransformResult => {
     const key = `${input.async ? 'import' : 'require'} ${input.filename}`;
     const code = precompiled?.get(key) ?? createJiti(import.meta.url, options).transform(input);

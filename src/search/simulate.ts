@@ -11,7 +11,6 @@ import { partsOf } from '../run/parts.ts';
 import { runTest } from '../run/run.ts';
 import type { Branch, RunObserver, RunOutcome, RunSpec } from '../run/types.ts';
 import type { RecordMessage } from '../runtime/message-trace.ts';
-import type { ObserveNodes } from '../runtime/node-events.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../runtime/sim/profile.ts';
 import type { SimOptions } from '../runtime/sim/sim-options.ts';
 import { createSimRuntime } from '../runtime/sim/sim-runtime.ts';
@@ -34,8 +33,6 @@ export interface SimulateOptions {
   readonly watchClients?: boolean;
   /** Told of every message, in order. */
   readonly onMessage?: RecordMessage;
-  /** Told of everything that nodes do. */
-  readonly observeNodes?: ObserveNodes;
   /** Called with the cluster's facts, once it has started. */
   readonly onFacts?: (facts: JsonObject) => void;
   /** Lets a debugger attach to one Node.js process. */
@@ -77,7 +74,6 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     random,
     appointments,
     ...(options.inspect && { inspect: options.inspect }),
-    ...(options.observeNodes === undefined ? {} : { observeNodes: options.observeNodes }),
     ...(spec.fates === undefined ? {} : { fates: spec.fates }),
   });
   return runTest(spec, {

@@ -77,7 +77,7 @@ export class SourceLines {
     }
   }
 
-  /** Type stripping and jiti both keep each statement on its line. */
+  /** Also for TypeScript that Node.js runs itself, because type stripping keeps all positions. */
   #plainSources(url: string, text: string): readonly Source[] {
     const source = this.#open(url);
     if (source === null) return [];

@@ -1,6 +1,7 @@
 // Counts the blocks that a program runs, and reports them just before its thread is terminated.
 
 import { BlockCounter } from '../../../../base/block-counter.ts';
+import { hook } from '../../../../base/hook.ts';
 import type { Channel } from './channel.ts';
 import { binding } from './internals.ts';
 
@@ -19,5 +20,5 @@ export function countBlocks(channel: Channel): void {
     dispatch(stringify({ id: 1, method, params }));
     return parse(lastMessage).result;
   });
-  channel.onClose = () => channel.send(['blocks', counter.take()]);
+  hook(channel, 'onClose', () => channel.send(['blocks', counter.take()]));
 }
