@@ -72,15 +72,20 @@ async function keepRestarting(
   const end = clock.now() + RETRY_FOR_NS;
   const upSince = new Map<NodeId, number>();
   const states = new Map<NodeId, RestartedNode['state']>();
+  const silent = new Set<NodeId>();
   let lastAttempt = Number.NEGATIVE_INFINITY;
   while (!signals.run.aborted) {
     for (const [node, status] of await monitor.poll()) {
-      if (status === null) upSince.delete(node);
-      else if (!upSince.has(node)) upSince.set(node, clock.now());
+      // A simulation profile may lose a status request, so a single miss is tolerated.
+      const isDown = (await cluster.nodeState(node)).status === 'down';
+      if (status === null && (isDown || silent.has(node))) upSince.delete(node);
+      else if (status !== null && !upSince.has(node)) upSince.set(node, clock.now());
+      if (status === null) silent.add(node);
+      else silent.delete(node);
       const hasExited = exits.all.some((exit) => exit.node === node);
       const stableAt = (upSince.get(node) ?? Infinity) + (hasExited ? STABLE_AGAIN_NS : STABLE_NS);
-      const isDown = (await cluster.nodeState(node)).status === 'down';
-      states.set(node, isDown ? 'down' : clock.now() >= stableAt ? 'up' : 'starting');
+      const isUp = status !== null && clock.now() >= stableAt;
+      states.set(node, isDown ? 'down' : isUp ? 'up' : 'starting');
     }
     const now = clock.now();
     const pending = suspects.map((node) => states.get(node)).filter((state) => state !== 'up');
