@@ -2,11 +2,11 @@
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import type { SimOptions } from '../../../src/runtime/sim/sim-options.ts';
 import { type SimulatedServers, simulateServers } from '../../support/simulated-servers.ts';
-import { slowDescribe } from '../../support/tiers.ts';
+import { slowTest } from '../../support/tiers.ts';
 import { program } from './kernel/programs.ts';
 
 const SOURCE = `let value = String(Math.random());
@@ -51,8 +51,8 @@ function simulate(options: SimOptions): Promise<SimulatedServers> {
   return simulateServers({ n1: program(SOURCE, 'mjs') }, restart, { options });
 }
 
-slowDescribe('a debugger', () => {
-  it('stops in each incarnation, on one port, without changing the run', async () => {
+describe('a debugger', () => {
+  slowTest('stops in each incarnation, on one port, without changing the run', async () => {
     const values: string[] = [];
     const ports = new Set<string>();
     const listening = (url: string): void => {

@@ -2,9 +2,9 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { expect } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { type SimulatedServers, simulateServers } from '../../support/simulated-servers.ts';
-import { scaled, slowDescribe, slowTest } from '../../support/tiers.ts';
+import { scaled, slowTest } from '../../support/tiers.ts';
 
 const program = (name: string) => fileURLToPath(new URL(`tcp/${name}.mjs`, import.meta.url));
 
@@ -42,8 +42,8 @@ async function replicate(file: string) {
   return { partitioned, final, hash: hash.digest('hex') };
 }
 
-slowDescribe('TCP in a simulated Node.js program', () => {
-  slowTest('behaves as on real Node.js', async () => {
+describe('TCP in a simulated Node.js program', () => {
+  it('behaves as on real Node.js', async () => {
     const { stdout } = await promisify(execFile)(process.execPath, [program('sockets')]);
     const { lines } = await simulateServers({ n1: program('sockets') });
     expect(lines('n1')).toEqual(stdout.trimEnd().split('\n'));

@@ -46,7 +46,9 @@ export async function specOfArguments([, system, ...args]) {
 /** The arguments that a shell passes to `ordeal` for this command. */
 export function wordsOfCommand(command) {
   const script = `npx() { shift; printf '%s\\0' "$@"; }; ${command}`;
-  return execFileSync('bash', ['-c', script], { encoding: 'utf8' }).split('\0').slice(0, -1);
+  return execFileSync('bash', ['--norc', '-c', script], { encoding: 'utf8' })
+    .split('\0')
+    .slice(0, -1);
 }
 
 /** The spec of each cell of a campaign with this one matrix. */

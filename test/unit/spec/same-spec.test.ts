@@ -187,9 +187,11 @@ describe('random requests that name their nemeses', () => {
     forRequests(allRequests, scaled(1_600)));
 });
 
-it('every flag of `ordeal run` is a setting of the request, except those for printing', () => {
+it('every flag of `ordeal run` is a setting of the request, except those for its output', () => {
   const flags = Object.keys(runOptions).map(flagName);
-  expect([...settingNames.map(flagOf), '--json', '--verbose'].sort()).toEqual(flags.sort());
+  expect([...settingNames.map(flagOf), '--json', '--verbose', '--code-coverage'].sort()).toEqual(
+    flags.sort(),
+  );
 });
 
 describe('a user-defined system', () => {

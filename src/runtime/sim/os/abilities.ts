@@ -10,11 +10,17 @@ export type MachineOf = (id: NodeId) => Machine;
 
 export function createMachineProcesses(machineOf: MachineOf): Processes {
   return {
-    kill: async (id) => machineOf(id).kill(),
+    async kill(id) {
+      machineOf(id).kill();
+    },
     terminate: (id) => machineOf(id).terminate(),
     restart: (id) => machineOf(id).start(),
-    pause: async (id) => machineOf(id).hold('pause', true),
-    resume: async (id) => machineOf(id).hold('pause', false),
+    async pause(id) {
+      machineOf(id).hold('pause', true);
+    },
+    async resume(id) {
+      machineOf(id).hold('pause', false);
+    },
   };
 }
 
