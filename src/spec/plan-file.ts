@@ -7,6 +7,7 @@ import { changeProblems, sparesFor } from '../faults/plan/changes.ts';
 import { makePlan } from '../faults/plan/make-plan.ts';
 import { type PlanProblem, planProblems, unbearableFaults } from '../faults/plan/rules.ts';
 import { planSchema } from '../faults/plan/schema.ts';
+import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { NO_TOLERANCE } from '../faults/vocabulary/nemesis.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 import { type NamedNodes, nodeNames } from '../system/node-names.ts';
@@ -50,7 +51,13 @@ function exampleFault(kind: unknown, { timeLimitMs, system, ...run }: PlannedRun
   const parts = { nodes: names, nemeses: nemesis === undefined ? [] : [nemesis], system };
   const [fault] = makePlan(spec, { ...parts, intensity: null });
   assert(fault !== undefined, 'a run of a minute has faults');
-  return fault;
+  return nemesis?.script === undefined ? fault : simplest(fault, nemesis);
+}
+
+/** A generated script has too many steps for a hint. */
+function simplest(fault: PlannedFault, nemesis: Nemesis): PlannedFault {
+  const [simpler] = nemesis.narrower?.(fault) ?? [];
+  return simpler === undefined ? fault : simplest({ ...fault, ...simpler }, nemesis);
 }
 
 /** Long enough for every kind of fault to be drawn. */

@@ -86,7 +86,9 @@ describe.each(nemeses.map((nemesis) => [nemesis.name, nemesis] as const))('%s', 
       if (nemesis.script !== undefined) asks.push(nemesis.script.scope(resolved));
       const deeds = (nemesis.once?.(resolved) ?? []).map(({ node }) => node);
       const asked = asks.flatMap(
-        ({ nodes: own = [], links = [], clocks = [], disks = [], cpus = [] }) => [
+        ({ nodes: own = [], links = [], clocks = [], disks = [], cpus = [], holds = [] }) => [
+          // A hold applies to the messages for every node.
+          ...holds.flatMap(() => nodes),
           ...[...own, ...clocks, ...disks, ...cpus].map(({ node }) => node),
           ...links.map(({ from }) => from),
         ],
