@@ -3,7 +3,7 @@
 // resumes after the last row of FILE.
 //
 // Selection: the first planted bug of each system, then the second of each, and so on, until there
-// are 20. A bug qualifies with the first of seeds 1 to 8 whose 12 s run has at least two faults and a
+// are 20. A bug qualifies with the first of seeds 1 to 8 whose 8 s run has at least two faults and a
 // violation that clients observe, and has no violation without faults.
 
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -26,7 +26,9 @@ import { wordsOf } from '../support/words.ts';
 
 const BUGS = 20;
 const SEEDS = 8;
-const TIME_LIMIT_MS = 12_000;
+const TIME_LIMIT_MS = 8_000;
+/** A light load, because each analysis simulates up to 300 branches. */
+const RATE = 30;
 
 /** `same`: an anomaly of the same kind and key, within a second. `similar`: only of the same kind. */
 type Outcome = 'same' | 'similar' | 'gone';
@@ -70,7 +72,7 @@ removing another fault also removes the violation: ${ambiguous.length}\n`);
 async function qualifyingRun(system: System, bug: PlantedBug): Promise<RunSpec | null> {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const declared = specOfBug(usualSpec(system, 'sim', seed), bug);
-    const spec = { ...declared, timeLimitMs: TIME_LIMIT_MS, invariants: false };
+    const spec = { ...declared, timeLimitMs: TIME_LIMIT_MS, rate: RATE, invariants: false };
     const { results } = await simulate(spec, { registry: bundled });
     if (results.faults.length === 0) return null;
     if (results.verdict !== 'invalid' || results.faults.length < 2) continue;

@@ -16,13 +16,17 @@ export type Group =
   | 'queues'
   | 'isolation'
   | 'atomicity'
-  | 'progress';
+  | 'progress'
+  | 'late-message'
+  | 'unexercised'
+  | 'unsynced'
+  | 'leader-changes';
 
 export interface Mistake {
   /** Says nothing of what it is; never given to another mistake. */
   readonly id: string;
   /** The system that is searched. */
-  readonly system: 'raft-kv' | 'lock-server' | 'two-phase-commit';
+  readonly system: string;
   readonly group: Group;
   /** Below `systems/`. */
   readonly file: string;
