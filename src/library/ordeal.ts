@@ -26,6 +26,7 @@ export type {
 export type { WorkloadClients } from '../../workloads/client-types.ts';
 export type { FileOperations } from '../../workloads/file-operations.ts';
 export type { Jobs } from '../../workloads/job-types.ts';
+export type { JsonKvOperations } from '../../workloads/json-kv-types.ts';
 export type { LoadShape } from '../../workloads/load-shape.ts';
 export type {
   OperationShape,

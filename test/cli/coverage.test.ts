@@ -36,7 +36,7 @@ describe('coverage', () => {
       ['raft-kv', 3],
       ['two-phase-commit', 1],
     ]);
-    expect(systems[0]).toEqual({ system: 'raft-kv', ...searched });
+    expect(systems[0]).toEqual({ system: 'raft-kv', ...searched, code: null });
   });
 
   it('says first what was never reached', async () => {

@@ -74,6 +74,7 @@ export const ordealNames: Names = {
     'Invariant',
     'Jobs',
     'Json',
+    'JsonKvOperations',
     'JsonObject',
     'LazyText',
     'Links',
