@@ -21,9 +21,11 @@ export async function openLogSearchClient(context: MessagingContext): Promise<Cl
 
 function questionOf(
   { f, key = '', value = null }: Invocation,
-  { home, nodes }: MessagingContext,
+  { home, nodes, process }: MessagingContext,
 ): Asked {
-  if (f === 'search') return { body: { type: f, word: key }, node: home, isRead: true };
+  // Searches ignore case, so half of the clients use capitals.
+  const word = process % 2 === 0 ? key : key.toUpperCase();
+  if (f === 'search') return { body: { type: f, word }, node: home, isRead: true };
   const { source: name, id = null } = (value ?? {}) as JsonObject;
   const source = String(name);
   const text = `${key}: line ${id} of ${source}`;

@@ -25,6 +25,8 @@ export const shardedCounter: System = {
       { options: { scheme: 'shards' } },
       { options: { scheme: 'tree' } },
       { options: { scheme: 'g-counter' } },
+      // It must refuse the decrements.
+      { options: { scheme: 'g-counter' }, workload: 'pn-counter' },
       { options: { scheme: 'pn-counter' } },
     ],
     reads: (_node, _nodes, { scheme }) =>
