@@ -7,6 +7,7 @@ import { bundled } from '../../src/registry/registry.ts';
 import { usualSpec } from '../../src/run/defaults.ts';
 import { signatureOf } from '../../src/run/signature.ts';
 import type { RunSpec } from '../../src/run/types.ts';
+import { DEFAULT_SIM_PROFILE } from '../../src/runtime/sim/profile.ts';
 import { searchOrigin } from '../../src/search/origin/search-origin.ts';
 import { specOfBug } from '../../src/search/selftest.ts';
 import { observe } from '../../src/search/shrink/observe.ts';
@@ -18,7 +19,9 @@ import type { System } from '../../src/system/system.ts';
 import { checkpointPipeline } from '../../systems/checkpoint-pipeline/index.ts';
 import { fileStore } from '../../systems/file-store/index.ts';
 import { gossip } from '../../systems/gossip/index.ts';
+import { raftKv } from '../../systems/raft-kv/index.ts';
 import { partsOf, simulate } from '../support/bundled.ts';
+import { slowTest } from '../support/tiers.ts';
 
 const { signal } = new AbortController();
 
@@ -51,8 +54,44 @@ async function smallest(failure: Awaited<ReturnType<typeof failureOf>>): Promise
 test('what was lost is put down to the fault that came after it was acknowledged', async () => {
   const failure = await failureOf(checkpointPipeline, 'offset-late');
   expect(failure.signature).toBe('delivery/lost-element');
+  const options = { registry: bundled, jobs: 1, signal };
+  // Several faults lose elements, so the first is necessary only without the others.
+  const [cause] = (await searchOrigin(failure, options)).causes;
+  expect(cause).toMatchObject({ what: { kind: 'redundant-fault' }, without: { hits: 0 } });
+  const keeping = (isKept) => ({ ...failure.spec, plan: failure.plan.filter(isKept) });
+  const others = await simulate(keeping(({ id }) => id !== cause.what.id));
+  expect(signatureOf(others.results)).toBe(failure.signature);
+  const alone = { ...failure, spec: keeping(({ id }) => id === cause.what.id) };
+  expect((await searchOrigin(alone, options)).causes).toMatchObject([
+    { what: { kind: 'fault', id: cause.what.id }, without: { hits: 0 } },
+  ]);
+});
+
+slowTest('a write that was applied twice is attributed to its duplicate', async () => {
+  const takes = (ms: number) => ({ type: 'constant', ms });
+  const write = (at, thread, value) => ({ at, thread, f: 'write', key: 'k5', value });
+  const params = { actions: [], roundMs: 1_000, withholdPercent: 0, copies: true };
+  const spec = {
+    ...usualSpec(raftKv, 'sim', 37),
+    ...{ nodes: 1, concurrency: 2, timeLimitMs: 21, bugs: ['no-dedup'], invariants: false },
+    nemesis: ['hold'],
+    plan: [{ id: 'f1', at: 0, until: 21, kind: 'hold', targets: { select: 'all' }, params }],
+    profile: {
+      ...DEFAULT_SIM_PROFILE,
+      boot: takes(50),
+      disk: { ...DEFAULT_SIM_PROFILE.disk, syncLatency: takes(0) },
+    },
+    script: {
+      main: [write(0, 1, 4), write(20e6, 0, 5)],
+      final: [{ at: 0, thread: 0, f: 'read', key: 'k5' }],
+    },
+  };
+  const failure = { spec, signature: 'linearizable/nonlinearizable' };
   const origin = await searchOrigin(failure, { registry: bundled, jobs: 1, signal });
-  expect(origin?.causes).toMatchObject([{ what: { kind: 'fault' }, without: { hits: 0 } }]);
+  expect(origin?.causes.map(({ what }) => what)).toMatchObject([
+    { kind: 'fault', id: 'f1' },
+    { kind: 'message', type: 'write', src: 'c1', arrival: { kind: 'duplicated' } },
+  ]);
 });
 
 test('the smallest run in which something never arrives still waits for it', async () => {
