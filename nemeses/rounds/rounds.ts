@@ -31,7 +31,7 @@ export const rounds = defineNemesis<
   Rounds & { readonly nodes: readonly NodeId[] }
 >({
   name: 'rounds',
-  summary: 'changes the leader and the partition in short rounds; brings earlier leaders back',
+  summary: 'changes the leader in short rounds of partitions, pauses and kills (simulation only)',
   nodesMin: 2,
   onRequestOnly: true,
   huntWeight: 6,
