@@ -3,22 +3,7 @@
 import type { NodeId } from '../node/types.ts';
 import type { NodeEvent } from './faults.ts';
 
-/** Beside what faults can wait for: `gets` a message of a type, `boots`, `stops` and `pauses`. */
-export type Verb = 'logs' | 'sends' | 'syncs' | 'gets' | 'boots' | 'stops' | 'pauses';
-
-/**
- * Takes note of everything that nodes do; `time` is in nanoseconds since the start of the run,
- * `messages` how many were sent until then. It must not throw, and must not settle a promise.
- */
-export type ObserveNodes = (
-  time: number,
-  node: NodeId,
-  verb: Verb,
-  what: string,
-  messages: number,
-) => void;
-
-type Observe = (node: NodeId, verb: Verb, what: string) => void;
+export type Verb = 'logs' | 'sends' | 'syncs';
 
 interface Waiting {
   readonly verb: Verb;
@@ -28,26 +13,16 @@ interface Waiting {
 
 export class NodeEvents {
   readonly #wake: (callback: () => void) => void;
-  readonly #observe: Observe | null;
   #waiting: readonly Waiting[] = [];
 
   /** `wake` runs harness code outside of what a node is doing; absent: at once. */
-  constructor(
-    wake: (callback: () => void) => void = (callback) => callback(),
-    observe: Observe | null = null,
-  ) {
+  constructor(wake: (callback: () => void) => void = (callback) => callback()) {
     this.#wake = wake;
-    this.#observe = observe;
   }
 
   /** Whether anybody waits: else nothing needs to be told. */
   get isWatched(): boolean {
-    return this.#observe !== null || this.#waiting.length > 0;
-  }
-
-  /** Whether anybody wants to be told of what no fault can wait for. */
-  get isObserved(): boolean {
-    return this.#observe !== null;
+    return this.#waiting.length > 0;
   }
 
   /** The node that does this next; null where the signal comes first. */
@@ -66,7 +41,6 @@ export class NodeEvents {
   }
 
   happened(node: NodeId, verb: Verb, what: string): void {
-    this.#observe?.(node, verb, what);
     if (this.#isAwaited(verb, what)) this.#meet(node, verb, what);
   }
 

@@ -208,7 +208,7 @@ export class SimCluster implements Cluster {
 export function createWorld(
   scheduler: Scheduler,
   { onMessage, onAssertion, inspect, implementation }: ClusterSpec,
-  { profile = DEFAULT_SIM_PROFILE, observeNodes, fates = [], measures = true }: SimOptions,
+  { profile = DEFAULT_SIM_PROFILE, fates = [], measures = true }: SimOptions,
   logs: SimLogs | null,
 ): World {
   const repeats = implementation.kind === 'program' && implementation.lateRequests === true;
@@ -224,12 +224,7 @@ export function createWorld(
     measures,
     lateRequests: repeats,
     forwardsRequests: implementation.kind === 'speaker',
-    events: new NodeEvents(
-      (callback) => scheduleForHarness(scheduler, 0, callback),
-      observeNodes === undefined
-        ? null
-        : (node, verb, what) => observeNodes(scheduler.now, node, verb, what, world.messages),
-    ),
+    events: new NodeEvents((callback) => scheduleForHarness(scheduler, 0, callback)),
     messages: 0,
     holds: undefined,
   };

@@ -161,8 +161,6 @@ export class SimLife implements GuardedNode, Life {
       this.#early.push(message);
       return;
     }
-    const { events } = this.#parts.world;
-    if (events.isObserved) events.happened(this.id, 'gets', message.body.type);
     this.#received.value++;
     if (this.#look !== null) this.#messages.push(message);
     this.#answers?.received(message);

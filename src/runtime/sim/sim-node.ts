@@ -108,7 +108,6 @@ export class SimNode {
       failed: (owner, cause) => this.#fail(owner, cause),
     });
     this.life = life;
-    world.events.happened(this.id, 'boots', '');
     world.holds?.restarted(this.id);
     world.writeLog?.(this.id, 'boot', { life: life.name });
     life.start(() => {
@@ -133,7 +132,6 @@ export class SimNode {
       life.end();
       this.life = null;
       this.disk.crash(fate);
-      this.#parts.world.events.happened(this.id, 'stops', '');
       this.#parts.world.writeLog?.(this.id, 'down', { reason });
     }
     const listeners = [...this.onDown];
@@ -164,7 +162,6 @@ export class SimNode {
   pause(): void {
     if (this.life === null) return;
     this.life.pause();
-    this.#parts.world.events.happened(this.id, 'pauses', '');
   }
 
   resume(): void {

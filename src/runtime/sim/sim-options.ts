@@ -2,7 +2,6 @@
 
 import type { Random } from '../../base/random.ts';
 import type { MessageFate } from '../message-trace.ts';
-import type { ObserveNodes } from '../node-events.ts';
 import type { InspectorOptions } from './nodejs/types.ts';
 import type { SimProfile } from './profile.ts';
 
@@ -15,8 +14,6 @@ export interface SimOptions {
   readonly measures?: boolean;
   /** Where the world and the nodes draw from; absent: from the seed's own streams. */
   readonly random?: Random;
-  /** Told of everything that nodes do, in the middle of it. */
-  readonly observeNodes?: ObserveNodes;
   /** To be done before anything else that happens at their time. */
   readonly appointments?: readonly Appointment[];
   readonly fates?: readonly MessageFate[];

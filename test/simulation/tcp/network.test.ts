@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { NodeEvents } from '../../../src/runtime/node-events.ts';
 import { payloadType } from '../../../src/runtime/sim/tcp/payload-type.ts';
 import { WINDOW_BYTES } from '../../../src/runtime/sim/tcp/sender.ts';
 import { type Peer, simulatedTcp } from '../../support/simulated-tcp.ts';
@@ -170,7 +169,7 @@ describe('the messages of simulated TCP', () => {
   it('follow their fates, and contain only a type and a size', () => {
     const seen: string[] = [];
     const { connect, advance, inject, messages } = simulatedTcp(1, {
-      events: new NodeEvents(undefined, (...words) => seen.push(words.join(' '))),
+      events: { isWatched: true, happened: (...words) => seen.push(words.join(' ')) },
       fates: new Map([
         [0, { id: 0, fate: 'lost' }],
         [1, { id: 1, fate: 'delivered' }],
@@ -186,7 +185,7 @@ describe('the messages of simulated TCP', () => {
       'received 1',
     ]);
     expect(messages[0]?.body).toEqual({ type: 'PUT /kv', bytes: 25 });
-    expect(seen).toEqual(['n1 sends PUT /kv', 'n2 gets PUT /kv']);
+    expect(seen).toEqual(['n1 sends PUT /kv']);
   });
 
   it.each([

@@ -87,7 +87,6 @@ export class Machine {
     this.described = this.installation.describe(launch, ++this.#incarnations);
     launches.started(this.id, launch, this.installation.fingerprint(launch));
     this.#isUp = true;
-    world.events.happened(this.id, 'boots', '');
     world.writeLog?.(this.id, 'boot', { life: this.state().life });
     this.#spawnMissing();
   }
@@ -100,7 +99,6 @@ export class Machine {
     for (const running of this.#running.values()) running.end(isSilent);
     this.#running.clear();
     this.#holds.delete('pause');
-    this.#parts.world.events.happened(this.id, 'stops', '');
     this.#parts.world.writeLog?.(this.id, 'down', { reason });
     this.#stopping?.timer.cancel();
     for (const done of this.#stopping?.done ?? []) done();
@@ -125,10 +123,7 @@ export class Machine {
   }
 
   hold(hold: Hold, isOn: boolean): void {
-    if (hold === 'pause' && isOn) {
-      if (!this.#isUp) return;
-      this.#parts.world.events.happened(this.id, 'pauses', '');
-    }
+    if (hold === 'pause' && isOn && !this.#isUp) return;
     if (isOn) this.#holds.add(hold);
     else this.#holds.delete(hold);
     for (const { process } of this.#running.values()) {

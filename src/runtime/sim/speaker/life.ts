@@ -96,8 +96,7 @@ export class SpeakerLife implements Life {
   }
 
   receive(message: Message): void {
-    const { nodes, node, world } = this.#parts;
-    if (world.events.isObserved) world.events.happened(node.id, 'gets', message.body.type);
+    const { nodes } = this.#parts;
     if (nodes.includes(message.src) && this.#startHold.keep(() => this.#write(message))) return;
     if (this.#early !== null && ClientLinks.isClient(message.src)) this.#early.push(message);
     else this.#write(message);

@@ -200,15 +200,15 @@ export class SimSocket implements HostSocket {
     if (trace !== null && !isRetransmission)
       this.#world.sends?.sent(this.#link.from, this.#link.to, trace.type);
     if (trace !== null && !isRetransmission) this.#world.holds?.sent(trace.envelope);
-    if (!isRetransmission && this.#world.events.isWatched) this.#announce('sends', trace);
+    if (!isRetransmission && this.#world.events.isWatched) this.#announce(trace);
     const lost = (): void => this.#sender.lost(segment);
     const arrive = (): void => peer.#receive(segment, trace, lost);
     this.#link.send({ flow: this.#flow, payloadBytes: sizeOf(content), trace, arrive, lost });
   }
 
-  #announce(verb: 'sends' | 'gets', trace: SegmentTrace | null): void {
+  #announce(trace: SegmentTrace | null): void {
     const { id } = this.#host;
-    if (trace !== null && id !== HARNESS) this.#world.events.happened(id, verb, trace.type);
+    if (trace !== null && id !== HARNESS) this.#world.events.happened(id, 'sends', trace.type);
   }
 
   #sendControl(arrive: () => void, lost: () => void): void {
@@ -341,7 +341,6 @@ export class SimSocket implements HostSocket {
       return;
     }
     trace?.report('received');
-    if (this.#world.events.isObserved) this.#announce('gets', trace);
     this.#unreadBytes += bytes.length;
     this.#inbox.add(bytes);
   }

@@ -24,12 +24,8 @@ function machine(model: CrashModel = 'ext4', seed = 1) {
   } as unknown as ClusterSpec;
   const scheduler = new Scheduler((error) => expect.fail(error.message));
   const events: string[] = [];
-  const world = createWorld(
-    scheduler,
-    spec,
-    { observeNodes: (_time, _node, verb) => events.push(verb) },
-    null,
-  );
+  const world = createWorld(scheduler, spec, {}, null);
+  world.events = { isWatched: true, happened: (_node, verb) => events.push(verb) };
   const disks = new SimServerDisks({
     world,
     spec,
