@@ -155,7 +155,7 @@ describe('the tarball', () => {
     expect(packed.filter((path) => path.endsWith('.map'))).toEqual([]);
     const naming = packed
       .filter((path) => path.endsWith('.mjs'))
-      .filter((path) => /sourceMappingURL=(?!data:)/.test(installed(path)));
+      .filter((path) => /\/\/# sourceMappingURL=(?!data:)/.test(installed(path)));
     expect(naming).toEqual([]);
   });
 
