@@ -89,13 +89,14 @@ describe('a failure of another build that does not reproduce', () => {
 });
 
 describe('campaign --resume of a plan that has changed', () => {
-  it('keeps the old cell, and runs the workload that the system has gained', async () => {
+  it('keeps the old cell, and runs the workloads that the system has gained', async () => {
     const { ordeal, folder } = unpack('upgrade-1eb1e10');
     const words = ['campaign', join(folder, 'every-workload.yaml'), '--resume', '--json'];
     const { json } = await ordeal(...words);
     expect(json.cells.map(({ id, status, keptFrom }) => [id, status, keptFrom])).toEqual([
       ['raft-kv/register/partition/sim/1', 'valid', '0.1.0'],
       ['raft-kv/append/partition/sim/1', 'valid', null],
+      ['raft-kv/json-kv/partition/sim/1', 'valid', null],
     ]);
   });
 
