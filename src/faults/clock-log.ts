@@ -50,11 +50,7 @@ export class ClockLog {
     const ask = this.#ask;
     const measured = await (ask === undefined
       ? (this.#cluster.clocks?.clockOffset?.(node) ?? null)
-      : measureClock(
-          this.#cluster.clock,
-          () => ask(node).catch(() => null),
-          this.#cluster.clocks?.referenceMs,
-        ));
+      : measureClock(this.#cluster.clock, () => ask(node).catch(() => null)));
     if (measured === null) return null;
     const { time, offsetMs, uncertaintyMs } = measured;
     const plannedMs = this.plannedMs(node, time);

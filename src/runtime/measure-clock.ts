@@ -16,14 +16,13 @@ const RESOLUTION_MS = 1;
 export async function measureClock(
   clock: Clock,
   ask: () => Promise<unknown>,
-  referenceMs: () => number = hostWallMs,
 ): Promise<ClockOffset | null> {
   let best: ClockOffset | null = null;
   for (let i = 0; i < PINGS; i++) {
-    const before = referenceMs();
+    const before = hostWallMs();
     const asked = clock.now();
     const wall = await ask();
-    const after = referenceMs();
+    const after = hostWallMs();
     if (typeof wall !== 'number' || !Number.isFinite(wall)) return best;
     const uncertaintyMs = (after - before) / 2 + RESOLUTION_MS;
     if (best === null || uncertaintyMs < best.uncertaintyMs) {

@@ -10,8 +10,6 @@ export interface Clocks {
    * their system's `wallClock` hook.
    */
   clockOffset?(node: NodeId): Promise<ClockOffset | null>;
-  /** The correct time, in milliseconds since the epoch. Default: the host's wall clock. */
-  readonly referenceMs?: () => number;
 }
 
 /**

@@ -67,7 +67,7 @@ export class SimCluster implements Cluster {
   readonly processes: Processes;
   readonly links: Links;
   readonly holds: Holds;
-  readonly clocks: Required<Omit<Clocks, 'referenceMs'>>;
+  readonly clocks: Required<Clocks>;
   readonly disks: SimDisks;
   readonly launches: Launches;
   readonly messages: Messages;

@@ -11,21 +11,12 @@ import { RunningProcess } from './running-process.ts';
 /** Its name in logs and messages. */
 export const CLIENTS = 'clients';
 
-export interface ClientOptions extends NodeOptions {
-  /** Called if the process exits or is stuck. Either also fails the run. */
-  readonly onEnd?: (error: Error) => void;
-}
-
 export function startClientProcess(
   command: NodeCommand,
-  options: ClientOptions,
+  options: NodeOptions,
   { world, random, network, disks, refusals, fail }: MachineParts,
 ): RunningProcess<NodeProcess> {
   const log = new ProcessLog(CLIENTS, world, false);
-  const end = (error: Error): void => {
-    fail(error);
-    options.onEnd?.(error);
-  };
   return new RunningProcess(
     {
       scheduler: world.scheduler,
@@ -38,8 +29,10 @@ export function startClientProcess(
       output: log.output,
       refused: (refusal) => refusals.add(CLIENTS, refusal),
       exited: (reason) =>
-        end(new HarnessError({ message: `the client process ended: ${log.describeExit(reason)}` })),
-      stuck: (reason) => end(stuckError('the client process', reason)),
+        fail(
+          new HarnessError({ message: `the client process ended: ${log.describeExit(reason)}` }),
+        ),
+      stuck: (reason) => fail(stuckError('the client process', reason)),
     },
     (context) => startNodeProcess(command, context, { ...options, isClient: true }),
   );

@@ -14,7 +14,7 @@ import { SimServerDisks } from '../files/disks.ts';
 import { SimHolds } from '../hold/holds.ts';
 import { checkNodeSupport } from '../nodejs/self-test.ts';
 import { threadsStopped } from '../nodejs/thread.ts';
-import type { NodeCommand, NodeProcess } from '../nodejs/types.ts';
+import type { NodeCommand, NodeOptions, NodeProcess } from '../nodejs/types.ts';
 import { createVirtualClock, Scheduler, scheduleForHarness } from '../scheduler.ts';
 import { watchSends } from '../send-watch.ts';
 import { createWorld } from '../sim-cluster.ts';
@@ -22,7 +22,7 @@ import { SimLogs } from '../sim-log.ts';
 import type { SimOptions } from '../sim-options.ts';
 import { TcpNetwork } from '../tcp/network.ts';
 import { createMachineProcesses, createMachineServers } from './abilities.ts';
-import { type ClientOptions, startClientProcess } from './client-process.ts';
+import { startClientProcess } from './client-process.ts';
 import { cannotSimulate, createDrivers } from './drivers.ts';
 import { RefusalLog } from './incidents.ts';
 import { Installation } from './installation.ts';
@@ -98,10 +98,7 @@ export class SimServerCluster implements Cluster {
       ...createMachineServers(machineOf, host, parts),
       lastSent: spec.needs?.includes('disturb-clients') ? network.lastSent : undefined,
     };
-    this.clocks = {
-      ...createSimClocks(machineOf, scheduler),
-      referenceMs: () => world.profile.epochMs + scheduler.now / 1e6,
-    };
+    this.clocks = createSimClocks(machineOf, scheduler);
     this.pressure = createSimPressure(machineOf, this.clock);
     this.observation = {
       next: (event, signal) => world.events.next(event, signal),
@@ -145,7 +142,7 @@ export class SimServerCluster implements Cluster {
   }
 
   /** Starts a process that reaches the nodes at their endpoints. It ends with the cluster. */
-  spawnClient(command: NodeCommand, options: ClientOptions = {}): NodeProcess {
+  spawnClient(command: NodeCommand, options: NodeOptions = {}): NodeProcess {
     const client = startClientProcess(command, options, this.#parts);
     this.#clients.push(client);
     return client.process;
