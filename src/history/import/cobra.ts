@@ -15,7 +15,6 @@ import {
   statSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import type { Json } from '../../base/json.ts';
 import { badInput } from '../place.ts';
 import type { EventSink } from './event.ts';
 import { SessionTransactions } from './session-transactions.ts';
@@ -73,30 +72,30 @@ export function isCobra(head: Buffer): boolean {
 export function readCobra(bytes: Buffer, file: string, sink: EventSink): number {
   const transactions = new SessionTransactions(sink);
   let session = 0;
-  let items: Json[][] | null = null;
+  let txn: number | null = null;
   let count = 0;
   for (let at = 0; at < bytes.length; ) {
     const letter = String.fromCharCode(bytes[at++] as number);
-    if (letter === NEXT_CLIENT && items === null) {
+    if (letter === NEXT_CLIENT && txn === null) {
       session++;
       continue;
     }
     const length = 8 * (NUMBERS[letter] ?? 0);
-    if (length === 0 || at + length > bytes.length || (letter === 'S') !== (items === null)) {
-      const id = items === null ? count + 1 : count;
+    if (length === 0 || at + length > bytes.length || (letter === 'S') !== (txn === null)) {
+      const id = txn === null ? count + 1 : count;
       throw badInput({ file, line: id }, `transaction ${id} is corrupt or truncated`);
     }
     const number = (index: number): bigint => bytes.readBigUInt64BE(at + 8 * index);
-    if (items === null) items = transactions.begin(session, 'ok', { line: ++count });
-    else if (letter === 'C') items = null;
-    else if (letter === 'W') transactions.write(items, String(number(1)), String(number(0)));
+    if (txn === null) txn = transactions.begin(session, 'ok', ++count);
+    else if (letter === 'C') txn = null;
+    else if (letter === 'W') transactions.write(txn, String(number(1)), String(number(0)));
     else {
       const write = number(1);
-      transactions.read(items, String(number(2)), INITIAL.has(write) ? 0 : String(write));
+      transactions.read(txn, String(number(2)), INITIAL.has(write) ? 0 : String(write));
     }
     at += length;
   }
-  if (items !== null) throw badInput({ file, line: count }, `transaction ${count} is unterminated`);
+  if (txn !== null) throw badInput({ file, line: count }, `transaction ${count} is unterminated`);
   transactions.finish();
   return count;
 }

@@ -35,10 +35,10 @@ export function readDbcop(bytes: Buffer, file: string, sink: EventSink): number 
   const transactions = new SessionTransactions(sink);
   let count = 0;
   const take: Take = (session, events, isCommitted) => {
-    const items = transactions.begin(session, isCommitted ? 'ok' : 'fail', { line: ++count });
+    const txn = transactions.begin(session, isCommitted ? 'ok' : 'fail', ++count);
     for (const { isWrite, key, value } of events) {
-      if (isWrite) transactions.write(items, key, value);
-      else transactions.read(items, key, value ?? 0);
+      if (isWrite) transactions.write(txn, key, value);
+      else transactions.read(txn, key, value ?? 0);
     }
   };
   const first = bytes.toString('latin1', 0, 64).trimStart()[0];

@@ -8,10 +8,12 @@
 
 import type { Json } from '../../base/json.ts';
 import type { OperationColumns } from '../columns.ts';
+import type { PackedHistory } from '../packed/packed-history.ts';
+import type { PackedTransactions } from '../packed/packed-transactions.ts';
 import { badInput, quoted } from '../place.ts';
 import type { Op } from '../types.ts';
 import type { EventSink, ImportedEvent } from './event.ts';
-import { ColumnsSink, OpsSink } from './event-sinks.ts';
+import { ColumnsSink, OpsSink, PackedSink } from './event-sinks.ts';
 import { isTransaction } from './jepsen-op.ts';
 import { hasName, type ProcessNames, ProcessNumbers } from './process-names.ts';
 import { Remarks } from './remarks.ts';
@@ -31,16 +33,19 @@ const WITHOUT_ARGUMENT: ReadonlySet<string> = new Set([
   'delete-min',
 ]);
 
+const SINKS = { columns: ColumnsSink, ops: OpsSink, packed: PackedSink } as const;
+
 export interface SinkOptions {
   readonly file: string;
   /** `undefined`: ops for transactions, columns for everything else. */
-  readonly as: 'columns' | 'ops' | undefined;
+  readonly as: SunkHistory['as'] | undefined;
   /** Values are pairs [key, value]; `undefined`: found out. */
   readonly isKeyed: boolean | undefined;
 }
 
 export type SunkHistory =
   | { readonly as: 'columns'; readonly columns: OperationColumns }
+  | { readonly as: 'packed'; readonly history: PackedHistory }
   | {
       readonly as: 'ops';
       readonly history: readonly Op[];
@@ -51,9 +56,11 @@ export type SunkHistory =
 export class DecidingSink implements EventSink {
   readonly #options: SinkOptions;
   #held: ImportedEvent[] = [];
-  #as: 'columns' | 'ops' | undefined;
+  #as: SunkHistory['as'] | undefined;
   #isKeyed: boolean | undefined;
   readonly remarks = new Remarks();
+  /** Set once this sink no longer needs to inspect values. */
+  transactions: PackedTransactions | undefined;
   #lastTime = 0;
   /** Subtracted from times beyond 2^53. */
   #timeOrigin: bigint | undefined;
@@ -64,7 +71,7 @@ export class DecidingSink implements EventSink {
   /** By function: the first line on which it has no process. */
   readonly #withoutProcess = new Map<string, number>();
   readonly #functionsOfClients = new Set<string>();
-  #sink: ColumnsSink | OpsSink | undefined;
+  #sink: ColumnsSink | OpsSink | PackedSink | undefined;
   /** Keys of outstanding operations, for returns that do not repeat theirs. */
   readonly #keys = new Map<number, Json>();
 
@@ -139,8 +146,9 @@ export class DecidingSink implements EventSink {
     this.#as ??= 'columns';
     this.#isKeyed ??= false;
     this.#openIfDecided();
-    const sink = this.#sink as ColumnsSink | OpsSink;
+    const sink = this.#sink as ColumnsSink | OpsSink | PackedSink;
     if (sink instanceof ColumnsSink) return { as: 'columns', columns: sink.finish() };
+    if (sink instanceof PackedSink) return { as: 'packed', history: sink.finish() };
     return { as: 'ops', history: sink.finish(), lines: sink.lines };
   }
 
@@ -177,7 +185,10 @@ export class DecidingSink implements EventSink {
 
   #openIfDecided(): void {
     if (this.#as === undefined || this.#isKeyed === undefined || this.#sink !== undefined) return;
-    this.#sink = this.#as === 'ops' ? new OpsSink() : new ColumnsSink();
+    this.#sink = new SINKS[this.#as]();
+    if (this.#sink instanceof PackedSink && !this.#isKeyed) {
+      this.transactions = this.#sink.transactions;
+    }
     const held = this.#held;
     this.#held = [];
     for (const event of held) this.#pass(event);

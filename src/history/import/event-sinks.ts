@@ -5,6 +5,8 @@ import { canonicalJson, type Json } from '../../base/json.ts';
 import type { OperationColumns } from '../columns.ts';
 import { EventColumnsBuilder } from '../event-columns.ts';
 import { HistoryError } from '../history-error.ts';
+import { PackedHistory } from '../packed/packed-history.ts';
+import type { PackedTransactions } from '../packed/packed-transactions.ts';
 import type { Op } from '../types.ts';
 import type { EventSink, ImportedEvent } from './event.ts';
 
@@ -24,10 +26,49 @@ export class ColumnsSink implements EventSink {
   }
 }
 
-/** Collects ops. Calls and returns must alternate, unless the history consists of returns only. */
+/** Collects events as objects. */
 export class OpsSink implements EventSink {
   readonly #history: Op[] = [];
   readonly #lines: number[] = [];
+  readonly #sequence = new EventSequence();
+
+  /** Per op: the line of the file it comes from. */
+  get lines(): readonly number[] {
+    return this.#lines;
+  }
+
+  push(event: ImportedEvent): void {
+    this.#sequence.add(event);
+    this.#history.push(opOf(event, event.index ?? this.#history.length));
+    this.#lines.push(event.line);
+  }
+
+  finish(): Op[] {
+    if (this.#sequence.finish().keepsIndexes) return this.#history;
+    return this.#history.map((op, index) => ({ ...op, index }));
+  }
+}
+
+/** Collects the same events as `OpsSink`, in columns. */
+export class PackedSink implements EventSink {
+  readonly #history = new PackedHistory();
+  readonly #sequence = new EventSequence();
+  readonly transactions: PackedTransactions = this.#history.transactions;
+
+  push(event: ImportedEvent): void {
+    this.#sequence.add(event);
+    const op = opOf(event, event.index ?? this.#history.length);
+    this.#history.push(op, event.line, event.transaction);
+  }
+
+  finish(): PackedHistory {
+    if (!this.#sequence.finish().keepsIndexes) this.#history.renumber();
+    return this.#history;
+  }
+}
+
+/** Checks that calls and returns alternate, unless the history consists of returns only. */
+class EventSequence {
   /** Function that a process has called; '' after it returned. */
   readonly #outstanding = new Map<number, string>();
   #hasCalls = false;
@@ -39,24 +80,16 @@ export class OpsSink implements EventSink {
   #keepsIndexes = true;
   #lastIndex = -1;
 
-  /** Per op: the line of the file it comes from. */
-  get lines(): readonly number[] {
-    return this.#lines;
-  }
-
-  push(event: ImportedEvent): void {
+  add(event: ImportedEvent): void {
     const { process, index } = event;
     if (typeof process === 'number') this.#pair(event, process);
     if (index === undefined || index <= this.#lastIndex) this.#keepsIndexes = false;
     else this.#lastIndex = index;
-    this.#history.push(opOf(event, index ?? this.#history.length));
-    this.#lines.push(event.line);
   }
 
-  finish(): Op[] {
+  finish(): { readonly keepsIndexes: boolean } {
     if (this.#strayReturn !== undefined && this.#hasCalls) throw this.#strayReturn;
-    if (this.#keepsIndexes) return this.#history;
-    return this.#history.map((op, index) => ({ ...op, index }));
+    return { keepsIndexes: this.#keepsIndexes };
   }
 
   #pair(event: ImportedEvent, process: number): void {
@@ -71,9 +104,11 @@ export class OpsSink implements EventSink {
       return;
     }
     if (called === undefined || called === '') {
-      const code = called === undefined ? 'return-without-call' : 'return-twice';
-      const text = `process ${process} returns from ${event.f}, which it did not call`;
-      this.#strayReturn ??= new HistoryError(code, event.line, text);
+      this.#strayReturn ??= new HistoryError(
+        called === undefined ? 'return-without-call' : 'return-twice',
+        event.line,
+        `process ${process} returns from ${event.f}, which it did not call`,
+      );
     } else if (called !== event.f) {
       const text = `process ${process} called ${called} but returns from ${event.f}`;
       throw new HistoryError('mismatched-return', event.line, text);

@@ -1,6 +1,7 @@
 // One event as an importer read it, before it is known what the history is made of.
 
 import type { Json } from '../../base/json.ts';
+import type { PackedTransactions } from '../packed/packed-transactions.ts';
 import type { OpError, OpType } from '../types.ts';
 
 export interface ImportedEvent {
@@ -10,6 +11,8 @@ export interface ImportedEvent {
   readonly f: string;
   readonly key: Json | undefined;
   readonly value: Json | undefined;
+  /** Replaces `value`: the handle of a transaction in the sink's `transactions`. */
+  readonly transaction?: number | undefined;
   readonly error: OpError | undefined;
   /** Of a causal register alone. */
   readonly position?: Json | undefined;
@@ -32,4 +35,6 @@ export interface ImportedEvent {
 export interface EventSink {
   /** Throws `HistoryError` or `InputError` when the event cannot follow the ones before it. */
   push(event: ImportedEvent): void;
+  /** If present, a reader may pack the value of the next event here instead of building it. */
+  readonly transactions?: PackedTransactions | undefined;
 }

@@ -7,8 +7,10 @@
 
 import { isUtf8 } from 'node:buffer';
 import { badInput, shortened } from '../place.ts';
+import { JsonCursor } from './json-cursor.ts';
 import type { TruncationOptions } from './json-lines.ts';
 import type { BlockParser } from './line-blocks.ts';
+import type { TransactionScanner } from './transaction-scanner.ts';
 
 export type Notation = 'edn' | 'json';
 
@@ -16,6 +18,8 @@ export interface FormOptions extends TruncationOptions {
   readonly notation: Notation;
   /** The first bracket opens a list of operations, and is not the first operation itself. */
   readonly isList: boolean;
+  /** Tried first on each operation. Those that it reads are not emitted. */
+  readonly scanner?: TransactionScanner;
 }
 
 const NEWLINE = 0x0a;
@@ -54,6 +58,7 @@ export class FormSplitter implements BlockParser {
   #line = 1;
   #formLine = 1;
   #pieces: Buffer[] = [];
+  readonly #cursor = new JsonCursor();
 
   /** `emit` is given the text of each operation and the line on which it starts. */
   constructor(file: string, options: FormOptions, emit: (text: string, line: number) => void) {
@@ -76,8 +81,11 @@ export class FormSplitter implements BlockParser {
       }
       const before = this.#state;
       this.#step(byte);
-      if (before === 'blank' && this.#state === 'form') from = at;
-      else if (before === 'form' && this.#state === 'blank') this.#finishForm(bytes, from, at + 1);
+      if (before === 'blank' && this.#state === 'form') {
+        from = at;
+        at = this.#scanForm(bytes, at);
+      } else if (before === 'form' && this.#state === 'blank')
+        this.#finishForm(bytes, from, at + 1);
       if (byte === NEWLINE) this.#line++;
     }
     // Blocks are reused by the reader, so the beginning of an unfinished form is copied.
@@ -208,6 +216,19 @@ export class FormSplitter implements BlockParser {
         expected === 1 ? 'expected one comma between operations' : 'unexpected ,',
       );
     }
+  }
+
+  /** Offers the operation that starts at `at` to the scanner. Returns the last byte consumed. */
+  #scanForm(bytes: Buffer, at: number): number {
+    const cursor = this.#cursor;
+    cursor.bytes = bytes;
+    cursor.at = at;
+    const depth = bytes[at] === HASH ? this.#depth : this.#depth - 1;
+    if (depth !== this.#base || !this.#options.scanner?.readForm(cursor, this.#line)) return at;
+    this.#state = 'blank';
+    this.#depth = depth;
+    this.#formCount++;
+    return cursor.at - 1;
   }
 
   #finishForm(bytes: Buffer, from: number, end: number): void {

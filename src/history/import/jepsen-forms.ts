@@ -8,6 +8,7 @@ import { parseExactly } from './exact-numbers.ts';
 import { eventOfJepsen, isReadOfJepsen } from './jepsen-op.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import type { LineReader } from './json-lines.ts';
+import { TransactionScanner } from './transaction-scanner.ts';
 
 /** Given the text of one operation in EDN, pushes its event. */
 export function ednReader(file: string, sink: EventSink): (text: string, line: number) => void {
@@ -30,14 +31,17 @@ export function jsonReader(file: string, sink: EventSink): (text: string, line: 
 export class JepsenJsonLines implements LineReader {
   readonly #file: string;
   readonly #sink: EventSink;
+  readonly #transactions: TransactionScanner;
 
   constructor(file: string, sink: EventSink) {
     this.#file = file;
     this.#sink = sink;
+    this.#transactions = new TransactionScanner('json', sink);
   }
 
   scan(cursor: JsonCursor, line: number): boolean {
     if (cursor.next() !== 0x7b) return false;
+    if (this.#transactions.readLine(cursor, line)) return true;
     const json = cursor.value();
     if (cursor.isLost || cursor.next() !== 0x0a) return false;
     cursor.at++;

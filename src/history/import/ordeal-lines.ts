@@ -11,6 +11,7 @@ import type { Op, OpType } from '../types.ts';
 import type { EventSink } from './event.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import { ObjectLines } from './object-lines.ts';
+import { TransactionScanner } from './transaction-scanner.ts';
 import { wideTimeOf } from './wide-times.ts';
 
 const INDEX = Buffer.from('index');
@@ -34,6 +35,7 @@ const QUOTE = 0x22;
 /** Hands the events of Ordeal's history to `sink`. */
 export class OrdealLines extends ObjectLines {
   readonly #sink: EventSink;
+  readonly #transactions: TransactionScanner;
   #position = 0;
   // The fields of the line that is being scanned. -1 marks a number that has not been seen.
   #index = -1;
@@ -48,6 +50,13 @@ export class OrdealLines extends ObjectLines {
   constructor(sink: EventSink) {
     super();
     this.#sink = sink;
+    this.#transactions = new TransactionScanner('json', sink);
+  }
+
+  override scan(cursor: JsonCursor, line: number): boolean {
+    if (!this.#transactions.readLine(cursor, line, this.#position)) return super.scan(cursor, line);
+    this.#position++;
+    return true;
   }
 
   override read(json: Json, place: Place): void {

@@ -1,17 +1,19 @@
 // Any recorded history, from any source, in the form that its checker wants.
 
-import { InputError } from '../../base/errors.ts';
+import { assert, InputError } from '../../base/errors.ts';
 import type { OperationColumns } from '../columns.ts';
 import { HistoryError } from '../history-error.ts';
+import type { PackedHistory } from '../packed/packed-history.ts';
 import { badInput } from '../place.ts';
 import type { Op } from '../types.ts';
+import type { SunkHistory } from './deciding-sink.ts';
 import type { FormatName } from './formats.ts';
 import type { HistorySource } from './history-source.ts';
 import type { ProcessNames } from './process-names.ts';
 import { readFormat } from './readers.ts';
 import { recognise } from './recognise.ts';
 import { openSource } from './source.ts';
-import { type HistorySummary, summaryOfColumns, summaryOfOps } from './summary.ts';
+import { type FileFacts, type HistorySummary, summaryOfColumns, summaryOfOps } from './summary.ts';
 
 /** Options for `readHistory`. */
 export interface ImportOptions {
@@ -74,22 +76,51 @@ export async function readHistory(
   source: HistorySource,
   options: ImportOptions = {},
 ): Promise<ImportedHistory> {
+  return readAs(source, options, options.as, (sunk, processNames, facts) => {
+    assert(sunk.as !== 'packed', 'the history was not read in the requested form');
+    if (sunk.as === 'ops') {
+      return { ...sunk, processNames, summary: summaryOfOps(sunk.history, facts) };
+    }
+    return { ...sunk, processNames, summary: summaryOfColumns(sunk.columns, facts) };
+  });
+}
+
+/** The result of `readPackedHistory`. */
+export interface ImportedPacked extends FileFacts {
+  readonly history: PackedHistory;
+  readonly processNames: ProcessNames;
+}
+
+/** Reads the same events as `readHistory` with `as: 'ops'`, and throws the same errors. */
+export function readPackedHistory(
+  source: HistorySource,
+  options: Omit<ImportOptions, 'as'> = {},
+): Promise<ImportedPacked> {
+  return readAs(source, options, 'packed', (sunk, processNames, facts) => {
+    assert(sunk.as === 'packed', 'the history was not read in the requested form');
+    return { ...facts, history: sunk.history, processNames };
+  });
+}
+
+async function readAs<Result>(
+  source: HistorySource,
+  options: Omit<ImportOptions, 'as'>,
+  as: SunkHistory['as'] | undefined,
+  resultOf: (sunk: SunkHistory, processNames: ProcessNames, facts: FileFacts) => Result,
+): Promise<Result> {
   const opened = await openSource(source);
   const format = options.format ?? recognise(opened.head, opened.name);
   const warnings: string[] = [];
   try {
     const { sunk, lineCount, ignoredCount, processNames } = await readFormat(format, opened, {
-      as: options.as,
+      as,
       isKeyed: options.isKeyed,
       allowTruncated: options.allowTruncated ?? false,
       onWarning: (sentence) => warnings.push(sentence),
     });
     const { name: file, isCompressed } = opened;
     const facts = { file, format, isCompressed, lineCount, ignoredCount, warnings };
-    if (sunk.as === 'ops') {
-      return { ...sunk, processNames, summary: summaryOfOps(sunk.history, facts) };
-    }
-    return { ...sunk, processNames, summary: summaryOfColumns(sunk.columns, facts) };
+    return resultOf(sunk, processNames, facts);
   } catch (error) {
     throw asInputError(error, opened.name);
   }

@@ -3,6 +3,7 @@
 import { ColumnsBuilder } from '../columns.ts';
 import { historyOfColumns } from '../columns-events.ts';
 import { HistoryError } from '../history-error.ts';
+import { PackedHistory } from '../packed/packed-history.ts';
 import { readCobra } from './cobra.ts';
 import { readDbcop } from './dbcop.ts';
 import { DecidingSink, type SunkHistory } from './deciding-sink.ts';
@@ -19,9 +20,10 @@ import { type ProcessNames, withProcessNames } from './process-names.ts';
 import { beginsWithList } from './recognise.ts';
 import { AwditLines, PlumeLines } from './session-lines.ts';
 import type { OpenSource } from './source.ts';
+import { TransactionScanner } from './transaction-scanner.ts';
 
 export interface ReadOptions extends TruncationOptions {
-  readonly as: 'columns' | 'ops' | undefined;
+  readonly as: SunkHistory['as'] | undefined;
   readonly isKeyed: boolean | undefined;
 }
 
@@ -62,10 +64,11 @@ async function readOperations(source: OpenSource, options: ReadOptions): Promise
     const count = await readJsonLines(source, reader, options);
     return { columns: reader.finish(), lineCount: count };
   });
-  const sunk: SunkHistory =
-    options.as === 'ops'
-      ? { as: 'ops', history: historyOfColumns(columns) }
-      : { as: 'columns', columns };
+  let sunk: SunkHistory = { as: 'columns', columns };
+  if (options.as === 'ops') sunk = { as: 'ops', history: historyOfColumns(columns) };
+  if (options.as === 'packed') {
+    sunk = { as: 'packed', history: PackedHistory.of(historyOfColumns(columns)) };
+  }
   return { sunk, lineCount, ignoredCount: 0, processNames };
 }
 
@@ -94,10 +97,10 @@ async function readEvents(
       if (isOneOnALine(source.head)) {
         return readJsonLines(source, new JepsenJsonLines(name, sink), options);
       }
-      return readForms(source, 'json', jsonReader(name, sink), options);
+      return readForms(source, 'json', sink, options);
     case 'jepsen-edn':
     case 'porcupine-kv':
-      return readForms(source, 'edn', ednReader(name, sink), options);
+      return readForms(source, 'edn', sink, options);
     case 'jepsen-binary':
       return readJepsenBinary(await allOf(source.chunks), name, sink);
     case 'cobra':
@@ -142,11 +145,13 @@ async function readJsonLines(
 async function readForms(
   source: OpenSource,
   notation: Notation,
-  emit: (text: string, line: number) => void,
+  sink: DecidingSink,
   { allowTruncated, onWarning }: TruncationOptions,
 ): Promise<number> {
   const isList = beginsWithList(source.head);
-  const options = { notation, isList, allowTruncated, onWarning };
+  const scanner = new TransactionScanner(notation, sink);
+  const options = { notation, isList, allowTruncated, onWarning, scanner };
+  const emit = (notation === 'edn' ? ednReader : jsonReader)(source.name, sink);
   const splitter = new FormSplitter(source.name, options, emit);
   await feedLines(source.chunks, splitter, source.name);
   splitter.finish();
