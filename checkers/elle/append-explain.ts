@@ -79,7 +79,7 @@ function explainRead(
   const { mops } = table;
   for (const read of mopsOf(table, to)) {
     if (orders.counts[read] === 0 || writerOfRead(table, orders, read) !== from) continue;
-    const list = mops.lists[read]!;
+    const list = mops.lists.of(read);
     const value = list[list.length - 1]!;
     const key = mops.keys[mops.key[read]!]!;
     return {
@@ -109,7 +109,7 @@ function explainMissed(
       (mop) => mops.key[mop] === mops.key[append] && slotOfRead(table, orders, mop) === slot,
     );
     if (read === undefined) continue;
-    const value = mops.readNull[read] === 1 ? null : mops.lists[read]!;
+    const value = mops.readNull[read] === 1 ? null : mops.lists.of(read);
     const nextValue = valueAppendedBy(table, append);
     const key = mops.keys[mops.key[append]!]!;
     return {

@@ -90,12 +90,11 @@ export function appendOfSlot(orders: AppendOrders, key: number, slot: number): n
 /** The transaction that wrote the last element of a list that was read, or -1. */
 export function writerOfRead(table: TransactionTable, orders: AppendOrders, read: number): number {
   const { mops } = table;
-  const list = mops.lists[read]!;
-  if (list.length === 0) return -1;
+  if (mops.lists.lengthOf(read) === 0) return -1;
   const key = mops.key[read]!;
   const slot = slotOfRead(table, orders, read);
   const append =
-    slot < 0 ? appendOf(mops, key, list[list.length - 1]!) : appendOfSlot(orders, key, slot);
+    slot < 0 ? appendOf(mops, key, mops.lists.lastOf(read)) : appendOfSlot(orders, key, slot);
   return possibleWriter(table, append);
 }
 

@@ -8,7 +8,6 @@
 
 import type { AppendOrders } from './append-orders.ts';
 import { type Findings, show, showKey, showMops } from './findings.ts';
-import { sameValue } from './interner.ts';
 import { WRITE } from './micro-ops.ts';
 import { FAIL, opIndex, recordedMops, type TransactionTable } from './transactions.ts';
 
@@ -44,18 +43,18 @@ export function checkAppendInternal(
  */
 function continues(table: TransactionTable, orders: AppendOrders, read: number): boolean {
   const { mops } = table;
-  const list = mops.lists[read]!;
-  let place = list.length - 1;
+  const { lists } = mops;
+  let place = lists.lengthOf(read) - 1;
   let before = mops.previous[read]!;
   for (; before >= 0 && mops.kind[before] === WRITE; before = mops.previous[before]!) {
-    if (place < 0 || mops.values.code(list[place]!) !== mops.code[before]) return false;
+    if (place < 0 || mops.values.code(lists.elementOf(read, place)) !== mops.code[before])
+      return false;
     place -= 1;
   }
   if (before < 0) return true;
-  const base = mops.lists[before]!;
-  if (base.length !== place + 1) return false;
+  if (lists.lengthOf(before) !== place + 1) return false;
   if (orders.isPrefix[before] === 1 && orders.isPrefix[read] === 1) return true;
-  return base.every((value, i) => sameValue(value, list[i]));
+  return lists.isPrefix(before, read);
 }
 
 function addInternal(table: TransactionTable, read: number, findings: Findings): void {
@@ -70,11 +69,11 @@ function addInternal(table: TransactionTable, read: number, findings: Findings):
     const done = earlier.map((mop) => recorded[mop - table.firstMop[txn]!]!);
     return {
       summary:
-        `#${op} read ${show(mops.lists[read])} in key ${showKey(key)}, which contradicts ` +
+        `#${op} read ${show(mops.lists.of(read))} in key ${showKey(key)}, which contradicts ` +
         `its own earlier operations on that key: ${showMops(done)}.`,
       key,
       ops: [op],
-      details: { earlier: done, list: mops.lists[read]! },
+      details: { earlier: done, list: mops.lists.of(read) },
     };
   });
 }
@@ -92,11 +91,11 @@ function addFutureRead(
     const key = mops.keys[mops.key[read]!]!;
     findings.add('future-read', () => ({
       summary:
-        `#${op} read ${show(mops.lists[read])} in key ${showKey(key)}, which contains an ` +
+        `#${op} read ${show(mops.lists.of(read))} in key ${showKey(key)}, which contains an ` +
         'element that the same transaction appends later.',
       key,
       ops: [op],
-      details: { list: mops.lists[read]! },
+      details: { list: mops.lists.of(read) },
     }));
     return true;
   }
@@ -112,7 +111,7 @@ function shows(
   const { mops } = table;
   const position = orders.position[append]!;
   if (orders.isPrefix[read] === 1) return position >= 0 && position <= orders.lastPosition[read]!;
-  return mops.lists[read]!.some((value) => mops.values.code(value) === mops.code[append]);
+  return mops.lists.of(read).some((value) => mops.values.code(value) === mops.code[append]);
 }
 
 /**
@@ -146,6 +145,6 @@ function addReversedAppends(
       `but #${reader} read the second ${first < 0 ? 'without' : 'before'} the first.`,
     key,
     ops: [op, reader],
-    details: { list: mops.lists[orders.longest[keyId]!]! },
+    details: { list: mops.lists.of(orders.longest[keyId]!) },
   }));
 }

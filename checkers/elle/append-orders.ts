@@ -48,15 +48,15 @@ export function appendOrders(table: TransactionTable): AppendOrders {
   const lastPosition = new Int32Array(mops.count).fill(-1);
   for (let mop = 0; mop < mops.count; mop += 1) {
     if (counts[mop] === 0) continue;
-    const list = mops.lists[mop]!;
+    const length = mops.lists.lengthOf(mop);
     const key = mops.key[mop]!;
     const top = longest[key]!;
-    isPrefix[mop] = top < 0 || isPrefixOf(list, mops.lists[top]!) ? 1 : 0;
-    if (list.length === 0) continue;
+    isPrefix[mop] = top < 0 || mops.lists.isPrefix(mop, top) ? 1 : 0;
+    if (length === 0) continue;
     if (isPrefix[mop] === 1 && orders.hasDuplicates[key] === 0) {
-      lastPosition[mop] = list.length - 1;
+      lastPosition[mop] = length - 1;
     } else {
-      lastPosition[mop] = positionOf(mops, orders, key, list[list.length - 1]!);
+      lastPosition[mop] = positionOf(mops, orders, key, mops.lists.lastOf(mop));
     }
   }
   return { longest, counts, isPrefix, lastPosition, ...orders };
@@ -113,14 +113,14 @@ function longestReads(mops: MicroOpColumns, counts: Uint8Array): Int32Array {
   const rivals = new Map<number, number[]>();
   for (let mop = 0; mop < mops.count; mop += 1) {
     if (counts[mop] === 0) continue;
-    const list = mops.lists[mop]!;
+    const length = mops.lists.lengthOf(mop);
     const key = mops.key[mop]!;
     const top = longest[key]!;
-    if (list.length === 0) continue;
-    if (top < 0 || list.length > mops.lists[top]!.length) {
+    if (length === 0) continue;
+    if (top < 0 || length > mops.lists.lengthOf(top)) {
       longest[key] = mop;
       rivals.delete(key);
-    } else if (list.length === mops.lists[top]!.length && !isPrefixOf(list, mops.lists[top]!)) {
+    } else if (length === mops.lists.lengthOf(top) && !mops.lists.isPrefix(mop, top)) {
       const others = rivals.get(key) ?? [];
       if (others.length < RIVALS_MAX) others.push(mop);
       rivals.set(key, others);
@@ -147,7 +147,7 @@ function settleRivals(
   for (let mop = 0; mop < mops.count; mop += 1) {
     if (counts[mop] === 0) continue;
     for (const candidate of candidates.get(mops.key[mop]!) ?? []) {
-      if (isPrefixOf(mops.lists[mop]!, mops.lists[candidate.read]!)) candidate.support += 1;
+      if (mops.lists.isPrefix(mop, candidate.read)) candidate.support += 1;
     }
   }
   for (const [key, list] of candidates) {
@@ -162,7 +162,7 @@ function orderVersions(table: TransactionTable, longest: Int32Array): Orders {
   const keyCount = mops.keys.length;
   const onlyAppend = onlyPossibleAppends(table);
   let versionsMax = keyCount;
-  for (const top of longest) if (top >= 0) versionsMax += mops.lists[top]!.length;
+  for (const top of longest) if (top >= 0) versionsMax += mops.lists.lengthOf(top);
   const versions = new Int32Array(versionsMax);
   let count = 0;
   const garbage = new Set<number>();
@@ -184,7 +184,7 @@ function orderVersions(table: TransactionTable, longest: Int32Array): Orders {
       continue;
     }
     garbage.clear();
-    for (const value of mops.lists[top]!) {
+    for (const value of mops.lists.of(top)) {
       const append = appendOf(mops, key, value);
       const code = append < 0 ? mops.values.code(value) : 0;
       if (append >= 0 ? position[append]! >= 0 : garbage.has(code)) {
@@ -211,15 +211,6 @@ function onlyPossibleAppends(table: TransactionTable): Int32Array {
     only[key] = only[key] === -1 ? mop : -2;
   }
   return only;
-}
-
-function isPrefixOf(list: readonly Json[], longest: readonly Json[]): boolean {
-  if (list === longest) return true;
-  if (list.length > longest.length) return false;
-  for (let i = 0; i < list.length; i += 1) {
-    if (list[i] !== longest[i] && !sameValue(list[i], longest[i])) return false;
-  }
-  return true;
 }
 
 function positionOf(mops: MicroOpColumns, orders: Orders, key: number, value: Json): number {
@@ -264,7 +255,7 @@ export function sharedWith(
   read: number,
 ): number {
   const key = mops.key[read]!;
-  const [list, other] = [mops.lists[read]!, mops.lists[longest[key]!]!];
+  const [list, other] = [mops.lists.of(read), mops.lists.of(longest[key]!)];
   const isSkipped = (value: Json) => {
     const append = appendOf(mops, key, value);
     return append < 0 || outcome[mops.txn[append]!] === FAIL;

@@ -156,7 +156,7 @@ function writeSeen(
   read: number,
 ): number | undefined {
   const last = orders.lastPosition[read]!;
-  if (mops.lists[read]!.length === 0) return INITIAL;
+  if (mops.lists.lengthOf(read) === 0) return INITIAL;
   if (last < 0) return undefined;
   const append = orders.versions[orders.orderStart[mops.key[read]!]! + last]!;
   if (append < 0 || outcome[mops.txn[append]!] === FAIL) return undefined;

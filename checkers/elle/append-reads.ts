@@ -36,14 +36,15 @@ export function checkAppendReads(
   for (let mop = 0; mop < mops.count; mop += 1) {
     if (orders.counts[mop] === 0) continue;
     const key = mops.key[mop]!;
-    const list = mops.lists[mop]!;
     const isPrefix = orders.isPrefix[mop] === 1;
     if (!isPrefix && reported[key] === 0) {
       reported[key] = 1;
       addIncompatibleOrder(table, mop, orders.longest[key]!, findings);
     }
-    const marks = isPrefix ? ofLongest[key]! : landmarks(table, key, list);
-    addBadElements(table, mop, marks, findings, doubt);
+    const marks = isPrefix ? ofLongest[key]! : landmarks(table, key, mops.lists.of(mop));
+    if (mops.lists.lengthOf(mop) > Math.min(marks.garbage, marks.duplicate, marks.failed)) {
+      addBadElements(table, mop, marks, findings, doubt);
+    }
     addIntermediate(table, orders, mop, findings);
   }
 }
@@ -63,7 +64,7 @@ function landmarksOfLongest(table: TransactionTable, orders: AppendOrders): read
       isClean = append >= 0 && table.outcome[mops.txn[append]!] !== FAIL;
     }
     const top = orders.longest[key]!;
-    if (!isClean && top >= 0) result[key] = landmarks(table, key, mops.lists[top]!);
+    if (!isClean && top >= 0) result[key] = landmarks(table, key, mops.lists.of(top));
   }
   return result;
 }
@@ -101,7 +102,7 @@ function addBadElements(
   doubt: Doubt | undefined,
 ): void {
   const { mops } = table;
-  const list = mops.lists[mop]!;
+  const list = mops.lists.of(mop);
   const reader = mops.txn[mop]!;
   const key = mops.keys[mops.key[mop]!]!;
   const op = opIndex(table, reader);
@@ -148,11 +149,10 @@ function addIntermediate(
   findings: Findings,
 ): void {
   const { mops } = table;
-  const list = mops.lists[mop]!;
-  if (list.length === 0) return;
+  if (mops.lists.lengthOf(mop) === 0) return;
   const keyId = mops.key[mop]!;
   const slot = slotOfRead(table, orders, mop);
-  const value = list[list.length - 1]!;
+  const value = mops.lists.lastOf(mop);
   const append = slot < 0 ? appendOf(mops, keyId, value) : appendOfSlot(orders, keyId, slot);
   if (append < 0 || mops.intermediate[append] === 0) return;
   const writer = mops.txn[append]!;
@@ -166,7 +166,7 @@ function addIntermediate(
       `not the later append of #${other} to that key.`,
     key,
     ops: [op, other],
-    details: { value, list },
+    details: { value, list: mops.lists.of(mop) },
   }));
 }
 
@@ -179,7 +179,7 @@ function addIncompatibleOrder(
   const { mops } = table;
   const key = mops.keys[mops.key[mop]!]!;
   const [a, b] = [opIndex(table, mops.txn[mop]!), opIndex(table, mops.txn[longest]!)];
-  const [list, other] = [mops.lists[mop]!, mops.lists[longest]!];
+  const [list, other] = [mops.lists.of(mop), mops.lists.of(longest)];
   const [shown, otherShown] = showApart(list, other);
   findings.add('incompatible-order', () => ({
     summary:

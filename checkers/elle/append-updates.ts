@@ -22,7 +22,7 @@ export function checkLostUpdates(
   const prefixStart = new Int32Array(mops.keys.length + 1);
   mops.keys.forEach((_, key) => {
     const top = orders.longest[key]!;
-    prefixStart[key + 1] = prefixStart[key]! + 1 + (top < 0 ? 0 : mops.lists[top]!.length);
+    prefixStart[key + 1] = prefixStart[key]! + 1 + (top < 0 ? 0 : mops.lists.lengthOf(top));
   });
   // The state that was read, as a number where it is a prefix of the version order, else as text.
   const firstReader = new Int32Array(prefixStart[mops.keys.length]!).fill(-1);
@@ -32,15 +32,14 @@ export function checkLostUpdates(
     const read = readUpdatedBy(table, mop);
     if (read < 0) continue;
     const key = mops.key[mop]!;
-    const list = mops.lists[read]!;
     if (orders.isPrefix[read] === 1) {
-      const state = prefixStart[key]! + list.length;
+      const state = prefixStart[key]! + mops.lists.lengthOf(read);
       const first = firstReader[state]!;
       if (first < 0) firstReader[state] = read;
       else addTo(groups, state, first, read);
       continue;
     }
-    const state = `${key} ${canonicalJson(list)}`;
+    const state = `${key} ${canonicalJson(mops.lists.of(read))}`;
     const first = unusual.get(state);
     if (first === undefined) unusual.set(state, read);
     else addTo(groups, state, first, read);
@@ -95,14 +94,13 @@ export function isBuiltOn({ mops, firstMop }: TransactionTable, read: number): b
 function showsSame(mops: MicroOpColumns, read: number, other: number): boolean {
   return (
     lastCode(mops, read) === lastCode(mops, other) &&
-    mops.lists[read]?.length === mops.lists[other]?.length
+    (!mops.lists.has(read) || mops.lists.lengthOf(read) === mops.lists.lengthOf(other))
   );
 }
 
 /** Of what a read shows, the value that was written last. */
 function lastCode({ lists, code, values }: MicroOpColumns, read: number): number {
-  const list = lists[read];
-  return list === undefined ? code[read]! : values.code(list.at(-1) ?? null);
+  return lists.has(read) ? values.code(lists.lastOf(read)) : code[read]!;
 }
 
 function addLostUpdate(table: TransactionTable, all: readonly number[], findings: Findings): void {
@@ -111,7 +109,7 @@ function addLostUpdate(table: TransactionTable, all: readonly number[], findings
   if (reads.length < 2) return;
   const ops = reads.map((read) => opIndex(table, mops.txn[read]!));
   const key = mops.keys[mops.key[reads[0]!]!]!;
-  const list = mops.lists[reads[0]!]!;
+  const list = mops.lists.of(reads[0]!);
   findings.add('lost-update', () => ({
     summary:
       `${listed(ops)} ${ops.length === 2 ? 'both' : 'all'} read ` +

@@ -8,6 +8,7 @@
 //   If #2 wrote before #0, #6 should have read 1 in key y, not 2: #6 read 1 in key x, which …
 
 import type { Json } from '../../src/base/json.ts';
+import { type Events, opsOf } from '../../src/history/events.ts';
 import type { History } from '../../src/history/types.ts';
 import type { Anomaly } from '../checker.ts';
 import { listed, showMops } from './findings.ts';
@@ -35,7 +36,7 @@ interface Contradiction {
 export function withContradictions(
   anomalies: readonly Anomaly[],
   kind: string,
-  history: History,
+  history: Events,
   judges: Judges,
 ): readonly Anomaly[] {
   return anomalies.map((anomaly) => {
@@ -56,7 +57,7 @@ const WITNESSES_MAX = 200;
 /** Names who saw versions each of which would have to come before the other. */
 export function withVersionsExplained(
   anomalies: readonly Anomaly[],
-  history: History,
+  history: Events,
   model: Model,
   judges: Judges,
 ): readonly Anomaly[] {
@@ -80,7 +81,7 @@ export function withVersionsExplained(
 /** Says of each key that is not linearizable by itself what somebody should have read of it. */
 export function withKeysExplained(
   anomalies: readonly Anomaly[],
-  history: History,
+  history: Events,
   judges: Judges,
 ): readonly Anomaly[] {
   return anomalies.map((anomaly) => {
@@ -103,8 +104,8 @@ export function withKeysExplained(
 }
 
 /** What was done to one key; transactions that did nothing to it are left out. */
-function onKey(history: History, key: string): History {
-  return history.flatMap((op) => {
+function onKey(history: Events, key: string): History {
+  return opsOf(history).flatMap((op) => {
     if (!Array.isArray(op.value)) return op.type === 'invoke' ? [] : [op];
     const value = (op.value as unknown as readonly MicroOp[]).filter(
       ([, name]) => (typeof name === 'string' ? name : JSON.stringify(name)) === key,
@@ -115,12 +116,12 @@ function onKey(history: History, key: string): History {
 
 /** `ops` are the numbers of transactions that contradict each other, with some to spare. */
 function explainContradiction(
-  history: History,
+  history: Events,
   ops: readonly number[],
   model: Model,
   judges: Judges,
 ): Contradiction {
-  const { pairs, part, isSmallest } = smallestPart(history, ops, model, judges);
+  const { pairs, part, isSmallest } = smallestPart(opsOf(history), ops, model, judges);
   return {
     ops: pairs.map(numberOf),
     explanation: [
@@ -152,7 +153,7 @@ function reasons(
  */
 export function withFewestSessions(
   anomalies: readonly Anomaly[],
-  history: History,
+  history: Events,
   models: readonly Model[],
   judges: Judges,
 ): readonly Anomaly[] {
@@ -162,7 +163,7 @@ export function withFewestSessions(
       anomaly.kind === COMMIT_ORDER_CYCLE ? model.endsWith('-biswas-enea') : model === anomaly.kind,
     );
     for (const model of broken) {
-      const { pairs, part, isSmallest } = smallestPart(history, anomaly.ops, model, judges);
+      const { pairs, part, isSmallest } = smallestPart(opsOf(history), anomaly.ops, model, judges);
       const [told] = judges.judge(part, model).anomalies;
       if (told === undefined) continue;
       const more = isSmallest ? '' : ' (The smallest set found.)';

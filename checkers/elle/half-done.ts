@@ -21,7 +21,6 @@ export function toldByCompleted(table: TransactionTable): TransactionTable {
   const { mops, outcome } = table;
   const readNull = mops.readNull.slice();
   const lists = mops.lists.map((list, read) => {
-    if (list === undefined) return undefined;
     if (outcome[mops.txn[read]!] === INFO) {
       readNull[read] = 1;
       return [];
@@ -68,12 +67,12 @@ export function doubtOf(table: TransactionTable): Doubt | undefined {
   let first: number | undefined;
   const keys = new Set<number>();
   const tooOften = new Set<number>();
-  mops.lists.forEach((list, read) => {
+  for (let read = 0; read < mops.count; read += 1) {
     const key = mops.key[read]!;
     const ofKey = failed.get(key);
-    if (list === undefined || ofKey === undefined) return;
+    if (!mops.lists.has(read) || ofKey === undefined) continue;
     const seen = new Map<number, number>();
-    for (const value of list) {
+    for (const value of mops.lists.of(read)) {
       const code = mops.values.code(value);
       const times = (seen.get(code) ?? 0) + 1;
       seen.set(code, times);
@@ -82,7 +81,7 @@ export function doubtOf(table: TransactionTable): Doubt | undefined {
       first ??= ofKey.get(code)!;
       keys.add(key);
     }
-  });
+  }
   if (first === undefined) return undefined;
   for (const key of tooOften) keys.delete(key);
   const [one, other] = [first, otherOf(first)].map((each) => opIndex(table, mops.txn[each]!));

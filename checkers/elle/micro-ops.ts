@@ -3,10 +3,14 @@
 // value]` and `['r', key, value | null]`.
 
 import { canonicalJson, type Json } from '../../src/base/json.ts';
-import type { Op } from '../../src/history/types.ts';
+import {
+  type PackedTransactions,
+  rowOfMicroOp,
+} from '../../src/history/packed/packed-transactions.ts';
 import { NIL_CODE, PairIndex, ValueInterner } from './interner.ts';
 import { int32Column } from './large-columns.ts';
 import { MalformedHistory } from './malformed.ts';
+import { ReadLists } from './read-lists.ts';
 
 export type TransactionKind = 'list-append' | 'rw-register';
 
@@ -46,8 +50,7 @@ export interface MicroOpColumns {
   readonly previous: Int32Array;
   /** 1 on a write that its transaction overwrites or appends after. */
   readonly intermediate: Uint8Array;
-  /** The list that was read; undefined for everything else. An empty list stands for null. */
-  readonly lists: readonly (readonly Json[] | undefined)[];
+  readonly lists: ReadLists;
   /** 1 on a read of null that was recorded as null, not as an empty list. */
   readonly readNull: Uint8Array;
   readonly keys: readonly Json[];
@@ -74,7 +77,7 @@ export class MicroOpReader {
   readonly #previous: Int32Array;
   readonly #intermediate: Uint8Array;
   readonly #readNull: Uint8Array;
-  readonly #lists: (readonly Json[] | undefined)[];
+  readonly #lists: ReadLists;
   readonly #keys: Json[] = [];
   readonly #keyIds = new Map<Json, number>();
   readonly #compoundKeyIds = new Map<string, number>();
@@ -97,41 +100,45 @@ export class MicroOpReader {
     this.#previous = int32Column(mopCount).fill(-1);
     this.#intermediate = new Uint8Array(mopCount);
     this.#readNull = new Uint8Array(mopCount);
-    this.#lists = new Array(kind === 'list-append' ? mopCount : 0);
+    this.#lists = new ReadLists(kind === 'list-append' ? mopCount : 0);
     this.#writes = new PairIndex(writeCount);
   }
 
   /**
    * Reads one transaction, whose first micro-operation has the number `first`. Throws
-   * MalformedHistory.
+   * MalformedHistory, which names the event by `index`.
    */
-  readTransaction(txn: number, op: Op, mops: readonly Json[], first: number): void {
+  readTransaction(txn: number, index: number, mops: readonly Json[], first: number): void {
     for (let offset = 0; offset < mops.length; offset += 1) {
       const recorded = mops[offset];
       if (!Array.isArray(recorded) || recorded.length < 2 || recorded.length > 3) {
         throw new MalformedHistory(
-          op.index,
+          index,
           `micro-operation ${offset}: expected [name, key, value], got ${JSON.stringify(recorded)}`,
         );
       }
+      this.#link(txn, index, first + offset, first, recorded[1]);
+      this.#apply(index, first + offset, recorded[0], recorded[2]);
+    }
+  }
+
+  /** The same for a packed transaction. */
+  readPacked(
+    txn: number,
+    index: number,
+    packed: PackedTransactions,
+    handle: number,
+    first: number,
+  ): void {
+    const size = packed.sizeOf(handle);
+    const hasLists = this.#transactionKind === 'list-append';
+    for (let offset = 0; offset < size; offset += 1) {
+      const row = rowOfMicroOp(handle, offset);
       const mop = first + offset;
-      const key = this.#keyId(op, recorded[1] as Json | undefined);
-      this.#txn[mop] = txn;
-      this.#key[mop] = key;
-      const latest = this.#latest[key]!;
-      if (latest >= first) this.#previous[mop] = latest;
-      this.#latest[key] = mop;
-      if (recorded[0] === 'r') this.#read(op, mop, recorded[2] as Json | undefined);
-      else if (recorded[0] === (this.#transactionKind === 'list-append' ? 'append' : 'w')) {
-        this.#write(op, mop, key, recorded[2] as Json | undefined);
-      } else {
-        const name = JSON.stringify(recorded[0]);
-        const known = this.#transactionKind === 'list-append' ? 'append, r' : 'w, r';
-        throw new MalformedHistory(
-          op.index,
-          `unknown micro-operation ${name}; valid values: ${known}`,
-        );
-      }
+      this.#link(txn, index, mop, first, packed.keyAt(row));
+      const length = hasLists ? packed.listLengthAt(row) : -1;
+      if (length >= 0) this.#lists.set(mop, packed.sharedListAt(row), length);
+      else this.#apply(index, mop, packed.nameAt(row), packed.valueAt(row));
     }
   }
 
@@ -153,8 +160,29 @@ export class MicroOpReader {
     };
   }
 
-  #keyId(op: Op, key: Json | undefined): number {
-    if (key === undefined || key === null) throw new MalformedHistory(op.index, 'it has no key');
+  #link(txn: number, index: number, mop: number, first: number, recorded: Json | undefined): void {
+    const key = this.#keyId(index, recorded);
+    this.#txn[mop] = txn;
+    this.#key[mop] = key;
+    const latest = this.#latest[key]!;
+    if (latest >= first) this.#previous[mop] = latest;
+    this.#latest[key] = mop;
+  }
+
+  #apply(index: number, mop: number, name: Json, value: Json | undefined): void {
+    const write = this.#transactionKind === 'list-append' ? 'append' : 'w';
+    if (name === 'r') this.#read(index, mop, value);
+    else if (name === write) this.#write(index, mop, this.#key[mop]!, value);
+    else {
+      throw new MalformedHistory(
+        index,
+        `unknown micro-operation ${JSON.stringify(name)}; valid values: ${write}, r`,
+      );
+    }
+  }
+
+  #keyId(index: number, key: Json | undefined): number {
+    if (key === undefined || key === null) throw new MalformedHistory(index, 'it has no key');
     const compound = typeof key === 'object' ? canonicalJson(key) : undefined;
     const known =
       compound === undefined ? this.#keyIds.get(key) : this.#compoundKeyIds.get(compound);
@@ -162,7 +190,7 @@ export class MicroOpReader {
     this.#keyType ??= typeof key;
     if (typeof key !== this.#keyType) {
       throw new MalformedHistory(
-        op.index,
+        index,
         `key ${JSON.stringify(key)} is a ${typeof key}, but the keys before it are of type ` +
           `${this.#keyType}; all keys in a history must have the same type`,
       );
@@ -175,7 +203,7 @@ export class MicroOpReader {
     return id;
   }
 
-  #read(op: Op, mop: number, value: Json | undefined): void {
+  #read(index: number, mop: number, value: Json | undefined): void {
     this.#kind[mop] = READ;
     this.#readNull[mop] = value === null || value === undefined ? 1 : 0;
     if (this.#transactionKind === 'rw-register') {
@@ -184,26 +212,23 @@ export class MicroOpReader {
     }
     if (value !== null && value !== undefined && !Array.isArray(value)) {
       throw new MalformedHistory(
-        op.index,
+        index,
         `a read of a list must return a list or null, but it returned ${JSON.stringify(value)}`,
       );
     }
     // Without a completion nothing is known of what was read, whatever the invocation says.
-    this.#lists[mop] = value ?? EMPTY;
+    this.#lists.set(mop, value ?? EMPTY);
   }
 
-  #write(op: Op, mop: number, key: number, value: Json | undefined): void {
+  #write(index: number, mop: number, key: number, value: Json | undefined): void {
     if (value === null || value === undefined) {
-      throw new MalformedHistory(
-        op.index,
-        'it writes null, which is reserved for the initial state',
-      );
+      throw new MalformedHistory(index, 'it writes null, which is reserved for the initial state');
     }
     this.#valueType[key] ??= typeof value;
     const expected = this.#valueType[key];
     if (typeof value !== expected) {
       throw new MalformedHistory(
-        op.index,
+        index,
         `it writes the ${typeof value} ${JSON.stringify(value)} to key ` +
           `${JSON.stringify(this.#keys[key])}, whose values are of type ${expected}`,
       );

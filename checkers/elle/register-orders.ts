@@ -140,7 +140,7 @@ function addTransactionOrder(
   const { mops } = table;
   const placed: { readonly txn: number; readonly place: number }[] = [];
   for (let txn = 0; txn < table.count; txn += 1) {
-    const index = table.history[table.completed[txn]!]?.index;
+    const index = table.history.at(table.completed[txn]!)?.index;
     const place = index === undefined ? undefined : order[String(index)];
     if (place !== undefined && table.outcome[txn] !== FAIL) placed.push({ txn, place });
   }

@@ -6,7 +6,8 @@
 // looks like values in a circle, which nothing allows. So what is invalid is judged once more
 // without assumptions, and only that says what else is ruled out.
 
-import type { History } from '../../src/history/types.ts';
+import type { Events } from '../../src/history/events.ts';
+import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
 import { impliedModels, type Model, modelNamed, modelNames, weakest } from './models.ts';
 import type { RegisterAssumptions } from './register-orders.ts';
@@ -37,7 +38,7 @@ export function impliedAssumptions(
 
 /** Like `checkRwRegister`, with the assumptions that the required models imply. */
 export function checkRegisterModels(
-  history: History,
+  history: Events,
   options: Omit<RegisterCheckOptions, keyof RegisterAssumptions> = {},
 ): TransactionReport {
   const { consistency, anomalies } = options;
@@ -71,6 +72,8 @@ export function registerModelsChecker(
   return {
     name: 'rw-register',
     promise: 'transactions are isolated as the consistency model requires',
-    check: (history, budget) => checkResult(checkRegisterModels(history, { budget, ...options })),
+    check: acceptsEvents((history, budget) =>
+      checkResult(checkRegisterModels(history, { budget, ...options })),
+    ),
   };
 }

@@ -5,7 +5,8 @@
 // (RegisterAssumptions).
 
 import type { Json } from '../../src/base/json.ts';
-import type { History } from '../../src/history/types.ts';
+import type { Events } from '../../src/history/events.ts';
+import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
 import {
   withContradictions,
@@ -71,7 +72,7 @@ export interface RegisterCheckOptions extends TransactionCheckOptions, RegisterA
  * malformed history gives `unknown`. An unknown model or anomaly name throws RangeError.
  */
 export function checkRwRegister(
-  history: History,
+  history: Events,
   options: RegisterCheckOptions = {},
 ): TransactionReport {
   const report = judgeRegisters(history, options, true);
@@ -91,7 +92,7 @@ export function checkRwRegister(
 
 /** `isDecided` is false where only what Elle's inference finds is wanted. */
 export function judgeRegisters(
-  history: History,
+  history: Events,
   options: RegisterCheckOptions,
   isDecided: boolean,
 ): TransactionReport {
@@ -183,6 +184,8 @@ export function rwRegisterChecker(options: RegisterCheckOptions = {}): Checker {
   return {
     name: 'rw-register',
     promise: 'transactions are isolated as the consistency model requires',
-    check: (history, budget) => checkResult(checkRwRegister(history, { budget, ...options })),
+    check: acceptsEvents((history, budget) =>
+      checkResult(checkRwRegister(history, { budget, ...options })),
+    ),
   };
 }

@@ -75,14 +75,14 @@ export function countRepeated(table: TransactionTable): number {
 /** The longest list of a key that counts. */
 function seenList({ mops }: TransactionTable, { longest }: AppendOrders, key: number) {
   const read = longest[key]!;
-  return read < 0 ? [] : mops.lists[read]!;
+  return read < 0 ? [] : mops.lists.of(read);
 }
 
 /** How much of the longest list all others agree with, as far as they go. */
 function agreedLength(table: TransactionTable, orders: AppendOrders, key: number): number {
   const { mops } = table;
   const { counts, isPrefix, longest } = orders;
-  let agreed = mops.lists[longest[key]!]!.length;
+  let agreed = mops.lists.lengthOf(longest[key]!);
   for (let read = 0; read < mops.count; read += 1) {
     if (mops.key[read] !== key || counts[read] === 0 || isPrefix[read] === 1) continue;
     agreed = Math.min(agreed, sharedWith(table, orders, read));
@@ -126,9 +126,7 @@ function withAppends(
   const { mops } = table;
   const lists = mops.lists.map((list, read) => {
     const behind = appends.get(mops.key[read]!);
-    return list === undefined || behind === undefined
-      ? list
-      : renamed(table, mops.key[read]!, list, behind, names);
+    return behind === undefined ? list : renamed(table, mops.key[read]!, list, behind, names);
   });
   return { ...base, mops: { ...base.mops, lists } };
 }

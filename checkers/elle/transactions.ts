@@ -7,7 +7,11 @@
 // asked for.
 
 import type { Json } from '../../src/base/json.ts';
-import type { History, Op } from '../../src/history/types.ts';
+import type { Events } from '../../src/history/events.ts';
+import { PackedHistory } from '../../src/history/packed/packed-history.ts';
+import { rowOfMicroOp } from '../../src/history/packed/packed-transactions.ts';
+import type { Op, OpType } from '../../src/history/types.ts';
+import { fieldsOf } from './event-fields.ts';
 import { PairIndex } from './interner.ts';
 import { int32Column } from './large-columns.ts';
 import { MalformedHistory } from './malformed.ts';
@@ -21,7 +25,7 @@ export const FAIL = 2;
 const NEVER = 0x7fffffff;
 
 export interface TransactionTable {
-  readonly history: History;
+  readonly history: Events;
   /** Number of transactions. */
   readonly count: number;
   /** OK, INFO or FAIL. */
@@ -41,19 +45,21 @@ export interface TransactionTable {
 }
 
 /** Pairs invocations with completions and reads the transactions. Throws MalformedHistory. */
-export function readTransactions(history: History, kind: TransactionKind): TransactionTable {
+export function readTransactions(history: Events, kind: TransactionKind): TransactionTable {
   const rows = pairEvents(history);
   const { count } = rows;
   const outcome = rows.outcome.subarray(0, count);
   const source = rows.source.subarray(0, count);
-  const firstMop = int32Column(count + 1);
+  const { firstMop, writeCount } = countMicroOps(history, source);
+  const reader = new MicroOpReader(kind, firstMop[count]!, writeCount, outcome);
+  const fields = fieldsOf(history);
   for (let txn = 0; txn < count; txn += 1) {
-    firstMop[txn + 1] = firstMop[txn]! + microOpsOf(history[source[txn]!]!).length;
-  }
-  const reader = new MicroOpReader(kind, firstMop[count]!, countWrites(history, source), outcome);
-  for (let txn = 0; txn < count; txn += 1) {
-    const op = history[source[txn]!]!;
-    reader.readTransaction(txn, op, microOpsOf(op), firstMop[txn]!);
+    const position = source[txn]!;
+    const index = fields.indexAt(position);
+    const handle = fields.transactionAt(position);
+    if (handle >= 0 && history instanceof PackedHistory) {
+      reader.readPacked(txn, index, history.transactions, handle, firstMop[txn]!);
+    } else reader.readTransaction(txn, index, microOpsOf(history.at(position)!), firstMop[txn]!);
   }
   return {
     history,
@@ -69,17 +75,29 @@ export function readTransactions(history: History, kind: TransactionKind): Trans
   };
 }
 
-/**
- * How many micro-operations are no reads; what else is wrong with them is found when they are read.
- */
-function countWrites(history: History, source: Int32Array): number {
-  let count = 0;
-  for (const position of source) {
-    for (const mop of microOpsOf(history[position]!)) {
-      if (!Array.isArray(mop) || mop[0] !== 'r') count += 1;
+/** Everything but a read counts as a write here; malformed ones are reported when they are read. */
+function countMicroOps(
+  history: Events,
+  source: Int32Array,
+): { readonly firstMop: Int32Array; readonly writeCount: number } {
+  const fields = fieldsOf(history);
+  const firstMop = int32Column(source.length + 1);
+  let writeCount = 0;
+  for (let txn = 0; txn < source.length; txn += 1) {
+    const handle = fields.transactionAt(source[txn]!);
+    if (handle >= 0 && history instanceof PackedHistory) {
+      const size = history.transactions.sizeOf(handle);
+      for (let offset = 0; offset < size; offset += 1) {
+        if (history.transactions.nameAt(rowOfMicroOp(handle, offset)) !== 'r') writeCount += 1;
+      }
+      firstMop[txn + 1] = firstMop[txn]! + size;
+    } else {
+      const mops = microOpsOf(history.at(source[txn]!)!);
+      for (const mop of mops) if (!Array.isArray(mop) || mop[0] !== 'r') writeCount += 1;
+      firstMop[txn + 1] = firstMop[txn]! + mops.length;
     }
   }
-  return count;
+  return { firstMop, writeCount };
 }
 
 /**
@@ -89,12 +107,12 @@ function countWrites(history: History, source: Int32Array): number {
 export function opIndex(table: TransactionTable, txn: number): number {
   const invoked = table.invoked[txn]!;
   const position = invoked < 0 ? table.completed[txn]! : invoked;
-  return table.history[position]?.index ?? position;
+  return fieldsOf(table.history).indexAt(position) ?? position;
 }
 
 /** The micro-operations of a transaction as they were recorded. */
 export function recordedMops(table: TransactionTable, txn: number): readonly Json[] {
-  return microOpsOf(table.history[table.source[txn]!]!);
+  return microOpsOf(table.history.at(table.source[txn]!)!);
 }
 
 /** Why there is nothing to judge, if so. */
@@ -137,7 +155,7 @@ function emptyRows(capacity: number): Rows {
 
 function addRow(
   rows: Rows,
-  op: Op,
+  process: number,
   outcome: number,
   invoked: number,
   completed: number,
@@ -146,40 +164,41 @@ function addRow(
   const row = rows.count;
   rows.count += 1;
   rows.outcome[row] = outcome;
-  rows.process[row] = op.process as number;
+  rows.process[row] = process;
   rows.invoked[row] = invoked;
   rows.completed[row] = completed;
   rows.source[row] = source;
 }
 
-function pairEvents(history: History): Rows {
+function pairEvents(history: Events): Rows {
   const rows = emptyRows(history.length);
+  const fields = fieldsOf(history);
   const outstanding = new Map<number, number[]>();
   for (let position = 0; position < history.length; position += 1) {
-    const op = history[position]!;
-    if (typeof op.process !== 'number') continue;
-    if (op.f !== 'txn') {
+    const process = fields.processAt(position);
+    if (typeof process !== 'number') continue;
+    const { type, f } = fields.kindAt(position);
+    if (f !== 'txn') {
       rows.ignoredCount += 1;
       continue;
     }
-    const invocations = outstanding.get(op.process);
-    if (op.type === 'invoke') {
-      if (invocations === undefined) outstanding.set(op.process, [position]);
+    const invocations = outstanding.get(process);
+    if (type === 'invoke') {
+      if (invocations === undefined) outstanding.set(process, [position]);
       else invocations.push(position);
       continue;
     }
-    const invoked = invocations === undefined ? -1 : takeInvocation(history, invocations, op);
-    const outcome = outcomeOf(op);
+    const invoked = invocations === undefined ? -1 : takeInvocation(history, invocations, position);
+    const outcome = type === 'ok' ? OK : outcomeOf(type, fields.indexAt(position));
     // A failed or indeterminate completion may carry no value; what was asked for is then in the
     // invocation.
-    const bare = outcome !== OK && invoked >= 0 && (op.value === undefined || op.value === null);
-    addRow(rows, op, outcome, invoked, position, bare ? invoked : position);
+    const mayBeBare = outcome !== OK && invoked >= 0 && fields.transactionAt(position) < 0;
+    const bare = mayBeBare && (history.at(position)!.value ?? null) === null;
+    addRow(rows, process, outcome, invoked, position, bare ? invoked : position);
   }
   // Last, so that transactions are numbered in the order in which they completed.
-  for (const invocations of outstanding.values()) {
-    for (const invoked of invocations) {
-      addRow(rows, history[invoked]!, INFO, invoked, NEVER, invoked);
-    }
+  for (const [process, invocations] of outstanding) {
+    for (const invoked of invocations) addRow(rows, process, INFO, invoked, NEVER, invoked);
   }
   return rows;
 }
@@ -189,10 +208,10 @@ function pairEvents(history: History): Rows {
  * outstanding; when a history breaks that rule, the latest invocation that asked for the same is
  * the one.
  */
-function takeInvocation(history: History, invocations: number[], op: Op): number {
+function takeInvocation(history: Events, invocations: number[], completion: number): number {
   if (invocations.length <= 1) return invocations.pop() ?? -1;
-  const asked = request(op);
-  const same = invocations.findLastIndex((position) => request(history[position]!) === asked);
+  const asked = request(history.at(completion)!);
+  const same = invocations.findLastIndex((position) => request(history.at(position)!) === asked);
   return invocations.splice(same, 1)[0] ?? -1;
 }
 
@@ -204,16 +223,14 @@ function request(op: Op): string {
   );
 }
 
-function outcomeOf(op: Op): number {
-  switch (op.type) {
-    case 'ok':
-      return OK;
+function outcomeOf(type: Exclude<OpType, 'ok'>, index: number): number {
+  switch (type) {
     case 'info':
       return INFO;
     case 'fail':
       return FAIL;
     default:
-      throw new MalformedHistory(op.index, `its type is ${JSON.stringify(op.type)}`);
+      throw new MalformedHistory(index, `its type is ${JSON.stringify(type)}`);
   }
 }
 

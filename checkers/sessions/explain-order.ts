@@ -128,7 +128,7 @@ function shownBy(
   let reader = -1;
   for (let read = 0; read < mops.count; read += 1) {
     if (mops.key[read] !== key || !isCounted(read)) continue;
-    const writers = mops.lists[read]!.map((value) => {
+    const writers = mops.lists.of(read).map((value) => {
       const write = mops.writes.get(key, mops.values.code(value));
       return write < 0 ? -1 : mops.txn[write];
     });

@@ -78,7 +78,7 @@ function checkAgreement(
 
 /** Whether a list that ends in an own element ends with all that its reader had appended so far. */
 function endsWithOwn({ mops }: TransactionTable, read: number): boolean {
-  const list = mops.lists[read]!;
+  const list = mops.lists.of(read);
   let place = list.length - 1;
   for (let before = mops.previous[read]!; before >= 0; before = mops.previous[before]!) {
     if (mops.kind[before] !== WRITE) continue;
