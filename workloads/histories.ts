@@ -19,14 +19,7 @@ import { setFullChecker } from '../checkers/set-full.ts';
 import { totalQueueChecker } from '../checkers/total-queue.ts';
 import { uniqueIdsChecker } from '../checkers/unique-ids.ts';
 import type { Json } from '../src/base/json.ts';
-
-/** What may be assumed of registers; see RegisterAssumptions. */
-export const registerAssumptions = [
-  'linearizable-keys',
-  'sequential-keys',
-  'writes-follow-reads',
-] as const;
-export type RegisterAssumption = (typeof registerAssumptions)[number];
+import type { RegisterAssumption } from './register-assumptions.ts';
 
 export interface HistorySettings {
   /** Consistency models that must hold. */

@@ -9,8 +9,8 @@ import { readEtcdHistory } from '../history/import/etcd/read-report.ts';
 import type { Place } from '../history/place.ts';
 import { runCheckers } from '../run/run-checkers.ts';
 import type { EtcdReport } from './etcd-reports.ts';
+import { resultsOfHistory } from './history-results.ts';
 import type { HistoryFileJudgement } from './judge-history-file.ts';
-import { resultsOfHistory } from './rejudge.ts';
 
 const NOT_CHECKED =
   "not checked: watches (watch.json), lease expiry, the errors of failed requests, and the servers' data";

@@ -6,15 +6,17 @@ import {
   type CheckResult,
   MALFORMED_OPERATION,
 } from '../../checkers/checker.ts';
-import { assert, InputError } from '../base/errors.ts';
+import { InputError } from '../base/errors.ts';
+import type { Events } from '../history/events.ts';
 import type { FormatName } from '../history/import/formats.ts';
 import type { ProcessNames } from '../history/import/process-names.ts';
-import { readHistory } from '../history/import/read-history.ts';
+import { readPackedHistory } from '../history/import/read-history.ts';
+import type { PackedHistory } from '../history/packed/packed-history.ts';
 import { badInput } from '../history/place.ts';
-import type { History } from '../history/types.ts';
 import { runCheckers } from '../run/run-checkers.ts';
 import type { Doubt, RunResults } from '../run/types.ts';
-import { resultsOfHistory } from './rejudge.ts';
+import { countOperations } from '../run/verdict.ts';
+import { resultsOfHistory } from './history-results.ts';
 import { type CheckObserver, watchedSource } from './watched-source.ts';
 
 /** What judges a history. */
@@ -24,7 +26,7 @@ export interface HistoryJudging {
   /**
    * What a history must show for its verdict to mean anything; added to the checkers' own reasons.
    */
-  readonly doubts: (history: History) => readonly Doubt[];
+  readonly doubts: (history: PackedHistory) => readonly Doubt[];
   /** What was decided without being asked for: a sentence each. */
   readonly notes: readonly string[];
   /** How long it takes, as a multiple of reading. */
@@ -33,7 +35,7 @@ export interface HistoryJudging {
 
 /** How every file is read and judged. */
 export interface HistoryFileSettings {
-  readonly judging: (history: History, file: string) => HistoryJudging;
+  readonly judging: (history: PackedHistory, file: string) => HistoryJudging;
   readonly format: FormatName | undefined;
   /** Values are pairs [key, value] of jepsen.independent; undefined: found out. */
   readonly isKeyed: boolean | undefined;
@@ -45,7 +47,7 @@ export interface JudgedHistoryFile {
   readonly file: string;
   readonly workload: string;
   readonly results: RunResults;
-  readonly history: History;
+  readonly history: Events;
   /** What is worth knowing of how the file was read: a sentence each. */
   readonly warnings: readonly string[];
   /** Names of the processes that have one, which are numbers in results and history. */
@@ -68,15 +70,13 @@ export async function judgeHistoryFile(
   const { format, isKeyed, allowTruncated } = settings;
   try {
     const source = watchedSource(path, 'standard input', settings.observer);
-    const imported = await readHistory(source, { as: 'ops', format, isKeyed, allowTruncated });
-    assert(imported.as === 'ops', 'the history was not read in the requested form');
-    const { history, lines, summary, processNames } = imported;
-    const judging = settings.judging(history, summary.file);
-    settings.observer?.judging(summary.operationCount, judging.effort);
+    const imported = await readPackedHistory(source, { format, isKeyed, allowTruncated });
+    const { history, file, warnings, processNames } = imported;
+    const judging = settings.judging(history, file);
+    settings.observer?.judging(countOperations(history).invoked, judging.effort);
     const checkers = await runCheckers(judging.checkers, history, budget);
-    refuseMalformed(checkers, summary.file, history, lines);
+    refuseMalformed(checkers, file, history);
     const results = resultsOfHistory(checkers, history, judging.doubts(history));
-    const { file, warnings } = summary;
     const { workload, notes } = judging;
     return { file, workload, history, results, warnings: [...warnings, ...notes], processNames };
   } catch (error) {
@@ -91,8 +91,7 @@ export async function judgeHistoryFile(
 function refuseMalformed(
   checkers: Readonly<Record<string, CheckResult>>,
   file: string,
-  history: History,
-  lines: readonly number[] | undefined,
+  history: PackedHistory,
 ): void {
   for (const result of Object.values(checkers)) {
     if (result.verdict !== 'unknown') continue;
@@ -100,7 +99,9 @@ function refuseMalformed(
     const index = (statistics as { readonly [name: string]: unknown } | undefined)?.[
       MALFORMED_OPERATION
     ];
-    const line = lines?.[history.findIndex((op) => op.index === index)];
-    if (line !== undefined) throw badInput({ file, line }, reason);
+    for (let position = 0; position < history.length; position++) {
+      const line = history.indexAt(position) === index ? history.lineAt(position) : 0;
+      if (line > 0) throw badInput({ file, line }, reason);
+    }
   }
 }

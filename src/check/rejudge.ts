@@ -1,17 +1,16 @@
-// Judges once more what is stored: a run's folder, or a history by itself.
+// Checks a stored run again.
 
-import { readFileSync, truncateSync } from 'node:fs';
+import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CheckBudget, CheckResult } from '../../checkers/checker.ts';
+import type { CheckBudget } from '../../checkers/checker.ts';
 import { NODE_READS } from '../../checkers/node-reads.ts';
 import { RESTART } from '../../checkers/restart.ts';
-import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
-import { createRandom } from '../base/random.ts';
-import { readHistoryFile } from '../history/jsonl.ts';
-import type { History } from '../history/types.ts';
+import { fileLines } from '../history/file-bytes.ts';
+import { openHistory } from '../history/long-history.ts';
 import type { Registry } from '../registry/registry.ts';
 import { asksForFaults, hasGeneratedPlan, judgeHistory } from '../run/judge.ts';
 import { workloadOf } from '../run/parts.ts';
+import { windowEventsOf } from '../run/soak/memory-need.ts';
 import { readHealedFaults } from '../run/stored-faults.ts';
 import {
   mayGoOn,
@@ -20,16 +19,15 @@ import {
   readStoredRun,
   writeRunFile,
 } from '../run/stored-run.ts';
-import { trafficResults } from '../run/traffic.ts';
-import type { Doubt, FaultRecord, RunResults, RunSpec } from '../run/types.ts';
-import { countOperations, judgeRun } from '../run/verdict.ts';
+import type { Doubt, RunResults, RunSpec } from '../run/types.ts';
 import { INSIDE } from '../system/invariant.ts';
+import { createWork } from './create-work.ts';
+import { assemble } from './history-results.ts';
 import { type CheckObserver, USUAL_EFFORT } from './watched-source.ts';
 
 export interface Rejudged {
   readonly spec: RunSpec;
   readonly results: RunResults;
-  readonly history: History;
 }
 
 /** Who hears of what goes on. */
@@ -52,7 +50,7 @@ export async function rejudgeRun(
   const { test, results: before } = readStoredRun(directory);
   const spec = respec(test.spec);
   const workload = workloadOf(spec, registry);
-  const history = readHistoryFile(join(directory, RunFile.history), {
+  const history = openHistory(join(directory, RunFile.history), {
     allowTruncated: before === null,
     onWarning: warn,
   });
@@ -74,11 +72,12 @@ export async function rejudgeRun(
     ...(before?.reached === undefined ? {} : { reached: before.reached }),
     runtime: spec.runtime,
     rate: spec.rate,
+    windowEvents: windowEventsOf(spec),
     availability: spec.availability,
   };
   const { checkers, doubts: fresh } = await judgeHistory(history, about, budget);
   const doubts = once([...keptDoubts(before), ...fresh]);
-  return { spec, history, results: assemble(checkers, doubts, history, about.faults, before) };
+  return { spec, results: assemble(checkers, doubts, history, about.faults, before) };
 }
 
 /**
@@ -90,37 +89,11 @@ export function storeFirstVerdict(directory: string, results: RunResults): boole
   if (run.results !== null || mayGoOn(run)) return false;
   // From here on the history is whole, as that of every run with a verdict.
   const history = join(directory, RunFile.history);
-  truncateSync(history, readFileSync(history).lastIndexOf('\n') + 1);
+  let size = 0;
+  for (const { end, isUnfinished } of fileLines(history)) if (!isUnfinished) size = end;
+  truncateSync(history, size);
   writeRunFile(directory, RunFile.results, results);
   return true;
-}
-
-/** What a history by itself shows. Nothing is known of faults. */
-export function resultsOfHistory(
-  checkers: Readonly<Record<string, CheckResult>>,
-  history: History,
-  doubts: readonly Doubt[],
-): RunResults {
-  return assemble(checkers, doubts, history, [], null);
-}
-
-/** Only the checkers of it are used, and what they require; nothing is generated. */
-export function createWork(
-  workload: Workload,
-  spec: Pick<
-    RunSpec,
-    'seed' | 'concurrency' | 'keys' | 'operationsPerKeyMax' | 'settings' | 'options'
-  >,
-): WorkloadRun {
-  const { seed, concurrency, keys, operationsPerKeyMax, settings } = spec;
-  return workload.create({
-    random: createRandom(seed),
-    concurrency,
-    keys,
-    operationsPerKeyMax,
-    systemOptions: spec.options,
-    ...(settings === undefined ? {} : { settings }),
-  });
 }
 
 /** Doubts that follow from the history are found anew; these are the ones that do not. */
@@ -143,32 +116,4 @@ function keptDoubts(before: RunResults | null): readonly Doubt[] {
 
 function once(doubts: readonly Doubt[]): readonly Doubt[] {
   return [...new Map(doubts.map((doubt) => [doubt.text, doubt])).values()];
-}
-
-function assemble(
-  checkers: Readonly<Record<string, CheckResult>>,
-  allDoubts: readonly Doubt[],
-  history: History,
-  faults: readonly FaultRecord[],
-  before: RunResults | null,
-): RunResults {
-  const { verdict, doubts } = judgeRun(checkers, allDoubts);
-  const operations = countOperations(history);
-  return {
-    verdict,
-    checkers,
-    doubts,
-    faults,
-    operations,
-    ...trafficResults(before?.messages ?? null, operations),
-    reachedRate: before?.reachedRate ?? null,
-    ...(before?.outsidePromise === undefined ? {} : { outsidePromise: before.outsidePromise }),
-    ...(before?.services === undefined ? {} : { services: before.services }),
-    ...(before?.failovers === undefined ? {} : { failovers: before.failovers }),
-    nodes: before?.nodes ?? {},
-    durationsMs: before?.durationsMs ?? {},
-    phasesNs: before?.phasesNs ?? {},
-    liveness: before?.liveness ?? null,
-    stopped: before?.stopped ?? null,
-  };
 }

@@ -4,7 +4,6 @@
 
 export * as bisectAction from './actions/bisect.ts';
 export * as campaignAction from './actions/campaign.ts';
-export * as checkAction from './actions/check.ts';
 export * as cleanAction from './actions/clean.ts';
 export * as compareAction from './actions/compare.ts';
 export * as coverageAction from './actions/coverage.ts';
@@ -27,3 +26,4 @@ export * as serveAction from './actions/serve.ts';
 export * as shrinkAction from './actions/shrink.ts';
 export * as submitAction from './actions/submit.ts';
 export * as validateAction from './actions/validate.ts';
+export { planRunCheck } from './check/check-run.ts';

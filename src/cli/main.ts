@@ -43,8 +43,8 @@ async function main(): Promise<ExitCode> {
 }
 
 /**
- * The options of most commands refer to the bundled systems, workloads and checkers. `--version`
- * and `list` need none of those, and start in half the time without them.
+ * The options of most commands refer to the bundled systems, workloads and checkers. `--version`,
+ * `list` and `check` need none of those, and start in half the time without them.
  */
 async function programFor(
   context: CommandContext,
@@ -53,6 +53,10 @@ async function programFor(
   const [first = ''] = words;
   if ([listCommand.name, '--version', '-V'].includes(first)) {
     return createParser([{ heading: 'Commands', commands: [listCommand] }], context, onDone);
+  }
+  if (first === 'check') {
+    const { checkCommand } = await import('./commands/check.ts');
+    return createParser([{ heading: 'Commands', commands: [checkCommand] }], context, onDone);
   }
   if (words.includes('--code-coverage')) {
     // V8 must count before the systems are loaded, and parsing the options loads them.

@@ -7,6 +7,7 @@ import { borne } from '../faults/assumptions.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import type { Capabilities, RuntimeName } from '../runtime/types.ts';
 import type { System } from '../system/system.ts';
+import { DEFAULT_RUNS_DIRECTORY } from './runs-directory.ts';
 import type { RunSpec } from './types.ts';
 
 /** What is used where nothing else is said: neither on the command line nor by a planted bug. */
@@ -20,7 +21,7 @@ export const runDefaults = {
   operationTimeoutMs: 2_000,
   /** Only with `likeMaelstrom`. */
   maelstromRecoveryMs: 10_000,
-  out: 'runs',
+  out: DEFAULT_RUNS_DIRECTORY,
 } as const;
 
 /**

@@ -1,74 +1,80 @@
 // `ordeal check FILES… --model M`: one line for each file, the worst exit code of all.
 
-import { InputError, InterruptedError, UsageError } from '../../base/errors.ts';
-import { count, formatNumber } from '../../base/text.ts';
-import type {
-  FileJudgement,
-  JudgedFile,
-  JudgeSettings,
-  JudgeTools,
+import { InputError } from '../../base/errors.ts';
+import { formatNumber } from '../../base/text.ts';
+import {
+  type FileJudgement,
+  type JudgedFile,
+  type JudgeSettings,
+  judgeFile,
 } from '../../check/judge-file.ts';
-import { judgeFiles } from '../../check/judge-pool.ts';
 import { checkModelChoice } from '../../check/model-names.ts';
 import { type Line, span } from '../../report/line.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
-import type { Output } from '../output.ts';
+import { printNotes } from './notes.ts';
+import { refuseRepeatedStdin } from './operands.ts';
+import type { CheckPlan } from './tasks/task.ts';
 
-export interface CheckFilesOptions {
-  readonly settings: JudgeSettings;
-  /** Threads. */
-  readonly jobs: number;
-  readonly asJson: boolean;
+/** A file whose check ran out of memory. */
+interface AbandonedFile {
+  readonly outcome: 'abandoned';
+  readonly file: string;
+  readonly detail: string;
 }
 
-/**
- * Judges every file. A single file that is no history is thrown as the `InputError` that it is;
- * among several it is a line like the others. Throws `InterruptedError` when the signal aborts
- * before the end.
- */
-export async function checkFiles(
-  output: Output,
+type FileResult = FileJudgement | AbandonedFile;
+
+/** If the only file is malformed, `print` throws an `InputError`; among several, it gets a line. */
+export function planFiles(
   paths: readonly string[],
-  options: CheckFilesOptions,
-  tools: JudgeTools,
-): Promise<ExitCode> {
-  checkModelChoice(options.settings.model);
-  if (paths.indexOf('-') !== paths.lastIndexOf('-')) {
-    throw new UsageError({
-      message: 'standard input can be read only once',
-      hint: 'pass - only once',
-    });
-  }
-  const judgements: FileJudgement[] = [];
-  for await (const judgement of judgeFiles(paths, options.settings, options.jobs, tools)) {
-    judgements.push(judgement);
-    if (judgement.outcome === 'judged') warn(output, judgement);
-    else if (paths.length === 1) throw errorOf(judgement.message, judgement.hint);
-    if (!options.asJson) output.result(linesOf(judgement));
-  }
-  if (tools.signal?.aborted === true) {
-    throw new InterruptedError({
-      message: `interrupted after ${judgements.length} of ${count(paths.length, 'file')}`,
-    });
-  }
-  const exitCode = worstExitCode(judgements.map(exitCodeOf));
-  if (options.asJson) output.json({ exitCode, files: judgements.map(documentOf) });
-  return exitCode;
+  settings: JudgeSettings,
+  asJson: boolean,
+): CheckPlan<FileResult> {
+  checkModelChoice(settings.model);
+  refuseRepeatedStdin(paths);
+  return {
+    unit: 'file',
+    tasks: paths.map((path) => ({
+      name: path,
+      paths: [path],
+      run: ({ budget: { now, signal }, observer }) =>
+        judgeFile(path, settings, { now, signal, observer }),
+      outOfMemory: (detail) => ({
+        outcome: 'abandoned',
+        file: path === '-' ? 'stdin' : path,
+        detail,
+      }),
+    })),
+    async print(output, results) {
+      const all: FileResult[] = [];
+      for await (const result of results) {
+        all.push(result);
+        if (result.outcome === 'judged') printNotes(output, result.summary.warnings);
+        if (result.outcome === 'refused' && paths.length === 1) {
+          throw errorOf(result.message, result.hint);
+        }
+        if (!asJson) output.result(linesOf(result));
+      }
+      const exitCode = worstExitCode(all.map(exitCodeOf));
+      if (asJson) output.json({ exitCode, files: all.map(documentOf) });
+      return exitCode;
+    },
+  };
 }
 
-function exitCodeOf(judgement: FileJudgement): ExitCode {
+function exitCodeOf(judgement: FileResult): ExitCode {
+  if (judgement.outcome === 'abandoned') return exitCodes.unknown;
   return judgement.outcome === 'judged' ? exitCodeOfVerdict(judgement.verdict) : exitCodes.usage;
-}
-
-function warn(output: Output, { summary }: JudgedFile): void {
-  for (const sentence of summary.warnings) output.progress([span('dim', 'note  '), ` ${sentence}`]);
 }
 
 function errorOf(message: string, hint: string | null): InputError {
   return new InputError(hint === null ? { message } : { message, hint });
 }
 
-function linesOf(judgement: FileJudgement): readonly Line[] {
+function linesOf(judgement: FileResult): readonly Line[] {
+  if (judgement.outcome === 'abandoned') {
+    return [[span('unknown', 'unknown'), `  ${judgement.file}  `, span('dim', judgement.detail)]];
+  }
   if (judgement.outcome === 'refused') {
     return [[span('invalid', 'error'.padEnd(7)), `  ${judgement.message}`]];
   }
@@ -96,9 +102,12 @@ function placesOf({ lines }: JudgedFile): string {
   return `lines ${[...lines.slice(0, 3), '…', ...lines.slice(-5)].join(', ')}`;
 }
 
-function documentOf(judgement: FileJudgement): object {
+function documentOf(judgement: FileResult): object {
   const { file } = judgement;
   const exitCode = exitCodeOf(judgement);
+  if (judgement.outcome === 'abandoned') {
+    return { file, verdict: 'unknown', exitCode, detail: judgement.detail };
+  }
   if (judgement.outcome === 'refused') {
     const { message, hint } = judgement;
     return {

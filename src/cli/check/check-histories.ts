@@ -2,70 +2,72 @@
 // workload.
 
 import { basename } from 'node:path';
-import type { CheckBudget } from '../../../checkers/checker.ts';
-import { InterruptedError } from '../../base/errors.ts';
-import { count } from '../../base/text.ts';
-import {
-  type HistoryFileJudgement,
-  type HistoryFileSettings,
-  type JudgedHistoryFile,
-  judgeHistoryFile,
-} from '../../check/judge-history-file.ts';
+import { inconclusiveResults } from '../../check/history-results.ts';
+import type { HistoryFileJudgement, JudgedHistoryFile } from '../../check/judge-history-file.ts';
+import { eventsOfOperations } from '../../history/events.ts';
 import { withProcessNames } from '../../history/import/process-names.ts';
+import { findingsOf } from '../../report/account.ts';
+import { eventsOf } from '../../report/anomaly-details.ts';
 import { type Line, span } from '../../report/line.ts';
 import { summaryLine } from '../../report/terminal.ts';
 import { explain } from '../../report/terminal-failure.ts';
 import { modelLines } from '../../report/transactions.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
-import type { Output } from '../output.ts';
+import type { CheckOptions } from '../options/check.ts';
+import { printNotes } from './notes.ts';
+import type { CheckPlan, CheckTask } from './tasks/task.ts';
 
-export interface CheckHistoriesOptions extends HistoryFileSettings {
-  readonly explains: boolean;
-  readonly asJson: boolean;
+export type HistoryCheck = Omit<CheckTask<HistoryFileJudgement>, 'outOfMemory'>;
+
+/** The output for one history: either `lines` or, with `--json`, `document`. */
+interface Rendered {
+  readonly exitCode: ExitCode;
+  readonly notes: readonly string[];
+  readonly lines: readonly Line[];
+  readonly document: object | null;
 }
 
-/**
- * Judges every file; the worst exit code of all. A single file that is no history is thrown as the
- * `InputError` that it is; among several it is a line like the others.
- */
-export function checkHistories(
-  output: Output,
-  paths: readonly string[],
-  options: CheckHistoriesOptions,
-  budget: CheckBudget,
-): Promise<ExitCode> {
-  const checks = paths.map((path) => () => judgeHistoryFile(path, options, budget));
-  return printChecks(output, checks, options, budget);
+/** If the only file is malformed, its task throws an `InputError`; among several, it gets a line. */
+export function planHistories(
+  checks: readonly HistoryCheck[],
+  { explain: explains, json: asJson }: Pick<CheckOptions, 'explain' | 'json'>,
+): CheckPlan<Rendered> {
+  const isOneOfMany = checks.length > 1;
+  const render = (judgement: HistoryFileJudgement): Rendered => {
+    if ('error' in judgement && !isOneOfMany) throw judgement.error;
+    return {
+      exitCode: exitCodeOf(judgement),
+      notes: 'warnings' in judgement ? judgement.warnings : [],
+      lines: asJson ? [] : linesOf(judgement, isOneOfMany, explains),
+      document: asJson ? documentOf(judgement) : null,
+    };
+  };
+  return {
+    unit: 'file',
+    tasks: checks.map((check) => ({
+      ...check,
+      run: async (context) => render(await check.run(context)),
+      outOfMemory: (reason) => render(inconclusive(check.name, reason)),
+    })),
+    async print(output, results) {
+      const all: Rendered[] = [];
+      for await (const result of results) {
+        all.push(result);
+        printNotes(output, result.notes);
+        if (!asJson) output.result(result.lines);
+      }
+      const exitCode = worstExitCode(all.map((result) => result.exitCode));
+      const files = all.map(({ document }) => document);
+      if (asJson) output.json(isOneOfMany ? { exitCode, files } : files[0]);
+      return exitCode;
+    },
+  };
 }
 
-/** Runs the checks one after another and prints each result, as `checkHistories` does. */
-export async function printChecks(
-  output: Output,
-  checks: readonly (() => Promise<HistoryFileJudgement>)[],
-  options: Pick<CheckHistoriesOptions, 'explains' | 'asJson'>,
-  budget: CheckBudget,
-): Promise<ExitCode> {
-  const judgements: HistoryFileJudgement[] = [];
-  for (const check of checks) {
-    const judgement = await check();
-    if (budget.signal?.aborted === true) {
-      const message = `interrupted after ${judgements.length} of ${count(checks.length, 'file')}`;
-      throw new InterruptedError({ message });
-    }
-    if ('warnings' in judgement) warn(output, judgement.warnings);
-    if ('error' in judgement && checks.length === 1) throw judgement.error;
-    if (!options.asJson) output.result(linesOf(judgement, checks.length > 1, options.explains));
-    judgements.push(judgement);
-  }
-  const exitCode = worstExitCode(judgements.map(exitCodeOf));
-  const documents = judgements.map(documentOf);
-  if (options.asJson)
-    output.json(checks.length === 1 ? documents[0] : { exitCode, files: documents });
-  return exitCode;
-}
-
-function warn(output: Output, warnings: readonly string[]): void {
-  for (const warning of warnings) output.progress([span('dim', 'note  '), ` ${warning}`]);
+function inconclusive(name: string, reason: string): JudgedHistoryFile {
+  const file = name === '-' ? 'standard input' : name;
+  const results = inconclusiveResults(reason);
+  return { file, workload: '', results, history: [], warnings: [], processNames: new Map() };
 }
 
 function exitCodeOf(judgement: HistoryFileJudgement): ExitCode {
@@ -90,7 +92,9 @@ function linesOfVerdict(
 ): readonly Line[] {
   const first = summaryLine(isOneOfMany ? file : basename(file), results);
   if (isOneOfMany && !explains) return [first];
-  const explanation = explain(results, history, [], { showsAll: explains, rest: 'with --json' });
+  const indexes = new Set(findingsOf(results).flatMap(({ anomaly }) => eventsOf(anomaly)));
+  const shown = eventsOfOperations(history, indexes);
+  const explanation = explain(results, shown, [], { showsAll: explains, rest: 'with --json' });
   if (explanation.length > 0) return [first, [], ...explanation];
   return [first, ...modelLines(results).map((line): Line => ['  ', ...line])];
 }

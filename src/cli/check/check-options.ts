@@ -44,17 +44,17 @@ export const modelOptions = {
     shown: 'auto',
     choices: () => KEYED,
   }),
-  memory: valueRow({
+  memory: valueRow<number | null>({
     placeholder: 'size',
-    summary: 'memory limit of the search; exceeding it gives unknown',
+    summary: 'memory limit for each history; exceeding it gives unknown',
     group: GROUP,
     parse: byteSize,
-    initial: DEFAULT_CHECK_MEMORY_BYTES,
-    shown: formatByteSize(DEFAULT_CHECK_MEMORY_BYTES),
+    initial: null,
+    shown: `${formatByteSize(DEFAULT_CHECK_MEMORY_BYTES)}, for the search only`,
   }),
   jobs: valueRow({
     placeholder: 'n',
-    summary: 'worker threads, one per file; a single file uses all of them',
+    summary: 'files to check in parallel, or search threads for a single file',
     group: GROUP,
     parse: wholeNumber(1, 256),
     initial: 1,
@@ -71,7 +71,7 @@ export function judgeSettings(
   options: OptionValues<typeof modelOptions> & { readonly initial: Json | undefined },
   files: number,
 ): JudgeSettings {
-  const { keyed, format, strict, explain, memory, allowEmpty, allowTruncated } = options;
+  const { keyed, format, strict, explain, allowEmpty, allowTruncated } = options;
   return {
     model: { name: model, isStrict: strict, initial: options.initial },
     format: format ?? undefined,
@@ -80,9 +80,14 @@ export function judgeSettings(
     allowEmpty,
     explains: explain,
     timeMsMax,
-    memoryBytesMax: memory,
+    memoryBytesMax: searchMemoryBytes(options),
     searchJobs: files === 1 && options.jobs > 1 ? options.jobs : 0,
   };
+}
+
+/** The memory limit of the linearizability search. */
+export function searchMemoryBytes({ memory }: { readonly memory: number | null }): number {
+  return memory ?? DEFAULT_CHECK_MEMORY_BYTES;
 }
 
 /** Bytes, from a text such as `4GiB`; at least one mebibyte. */

@@ -1,7 +1,7 @@
 // `ordeal check store/`: a table of Ordeal's verdicts beside those in each `results.edn`.
 
-import type { CheckBudget, CheckResult } from '../../../checkers/checker.ts';
-import { InputError, InterruptedError, UsageError } from '../../base/errors.ts';
+import type { CheckResult } from '../../../checkers/checker.ts';
+import { InputError, UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
 import { type RecordedResults, readRecordedResults } from '../../check/jepsen-results.ts';
 import type { StoredTest } from '../../check/jepsen-store.ts';
@@ -10,7 +10,7 @@ import { withProcessNames } from '../../history/import/process-names.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { RunResults } from '../../run/types.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
-import type { Output } from '../output.ts';
+import type { CheckPlan, TaskContext } from './tasks/task.ts';
 
 /** What Ordeal made of one test. */
 interface Outcome {
@@ -28,37 +28,39 @@ interface Row extends Outcome {
   readonly agrees: boolean | null;
 }
 
-export interface CheckStoreOptions {
-  readonly settingsOf: (test: StoredTest) => HistoryFileSettings;
-  readonly asJson: boolean;
-}
+export type FileSettings = Omit<HistoryFileSettings, 'observer'>;
 
 const HEADINGS = ['ordeal', 'results.edn', 'agree', 'workload'] as const;
 const WIDTHS = [9, 13, 7, 13] as const;
 
-/** Checks every test that has a history, and returns the worst exit code of Ordeal's verdicts. */
-export async function checkStore(
-  output: Output,
+/** Checks every test that has a history. The exit code is the worst of Ordeal's verdicts. */
+export function planStore(
   tests: readonly StoredTest[],
-  { settingsOf, asJson }: CheckStoreOptions,
-  budget: CheckBudget,
-): Promise<ExitCode> {
-  const rows: Row[] = [];
-  if (!asJson) output.result([[span('heading', `${HEADINGS.map(cell).join('')}test`)]]);
-  for (const test of tests) {
-    const outcome = await outcomeOf(test, settingsOf, budget);
-    if (budget.signal?.aborted === true) {
-      const message = `interrupted after ${rows.length} of ${count(tests.length, 'test')}`;
-      throw new InterruptedError({ message });
-    }
-    const row = rowOf(test, outcome);
-    rows.push(row);
-    if (!asJson) output.result([lineOf(row)]);
-  }
-  const exitCode = worstExitCode(rows.flatMap(exitCodesOf));
-  if (asJson) output.json({ exitCode, tests: rows });
-  else output.result([[], [totalsOf(rows)]]);
-  return exitCode;
+  settingsOf: (test: StoredTest) => FileSettings,
+  asJson: boolean,
+): CheckPlan<Row> {
+  return {
+    unit: 'test',
+    tasks: tests.map((test) => ({
+      name: test.folder,
+      paths: test.history === null ? [] : [test.history],
+      run: async (context) => rowOf(test, await outcomeOf(test, settingsOf, context)),
+      outOfMemory: (detail) =>
+        rowOf(test, { verdict: 'unknown', workload: null, detail, notes: [] }),
+    })),
+    async print(output, results) {
+      const rows: Row[] = [];
+      if (!asJson) output.result([[span('heading', `${HEADINGS.map(cell).join('')}test`)]]);
+      for await (const row of results) {
+        rows.push(row);
+        if (!asJson) output.result([lineOf(row)]);
+      }
+      const exitCode = worstExitCode(rows.flatMap(exitCodesOf));
+      if (asJson) output.json({ exitCode, tests: rows });
+      else output.result([[], [totalsOf(rows)]]);
+      return exitCode;
+    },
+  };
 }
 
 /** The verdict of a `results.edn` in words, such as `invalid (stats, workload)`. */
@@ -70,13 +72,13 @@ export function recordedText(recorded: RecordedResults): string {
 
 async function outcomeOf(
   test: StoredTest,
-  settingsOf: CheckStoreOptions['settingsOf'],
-  budget: CheckBudget,
+  settingsOf: (test: StoredTest) => FileSettings,
+  { budget, observer }: TaskContext,
 ): Promise<Outcome> {
   const unchecked = { workload: null, notes: [] };
   if (test.history === null) return { verdict: 'skipped', detail: 'no history', ...unchecked };
   try {
-    const judged = await judgeHistoryFile(test.history, settingsOf(test), budget);
+    const judged = await judgeHistoryFile(test.history, { ...settingsOf(test), observer }, budget);
     if ('error' in judged) throw judged.error;
     const { results, workload, warnings: notes, processNames } = judged;
     const detail = withProcessNames(detailOf(results), processNames);

@@ -1,16 +1,11 @@
 // The flags of `ordeal check` that say how a history by itself is judged.
 
 import {
-  type HistoryJudge,
-  type HistorySettings,
-  historyJudges,
   type RegisterAssumption,
   registerAssumptions,
-} from '../../../workloads/histories.ts';
-import { UsageError } from '../../base/errors.ts';
-import type { Json } from '../../base/json.ts';
+} from '../../../workloads/register-assumptions.ts';
 import { hintFor } from '../../base/suggest.ts';
-import { flagName, flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
+import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { names, oneOf, wholeNumber } from '../option-values.ts';
 import { consistencyModelNames, consistencyModels } from '../run/consistency-models.ts';
 
@@ -71,37 +66,4 @@ function assumptions(text: string): Parsed<readonly RegisterAssumption[]> {
     problem: 'is not a valid assumption',
     hint: hintFor(strange, [...known, 'none']),
   };
-}
-
-/**
- * The settings that the flags make. Throws a `UsageError` for a flag that means nothing to what
- * judges.
- */
-export function historySettings(
-  workload: string,
-  judge: HistoryJudge | null,
-  options: HistoryOptionValues & { readonly initial: Json | undefined },
-): HistorySettings {
-  const { consistency, realTimeEdges, assume, negativeBalances, linearizable, initial } = options;
-  const settings: HistorySettings = {
-    ...(consistency === null ? {} : { consistency }),
-    ...(realTimeEdges === null ? {} : { realTimeEdges }),
-    ...(assume === null ? {} : { assume }),
-    ...(negativeBalances ? { negativeBalances } : {}),
-    ...(options.totalAmount === null ? {} : { totalAmount: options.totalAmount }),
-    ...(linearizable ? { linearizable } : {}),
-    ...(initial === undefined ? {} : { initial }),
-  };
-  for (const name of Object.keys(settings) as (keyof HistorySettings)[]) {
-    if (judge?.settings.includes(name) === true) continue;
-    const able = historyJudges.filter(({ settings: meant }) => meant.includes(name));
-    const isRegister = name === 'initial' && workload === 'register';
-    throw new UsageError({
-      message: `${flagName(name)} does not apply to workload ${workload}`,
-      hint: isRegister
-        ? 'to check a single register with an initial value, use --model register without --workload'
-        : `it applies to ${able.map((one) => one.name).join(', ')}`,
-    });
-  }
-  return settings;
 }

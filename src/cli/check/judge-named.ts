@@ -2,26 +2,27 @@
 // one that its operations show.
 
 import { independentKeys } from '../../../checkers/independent.ts';
-import { isJepsenKafka, jepsenKafkaChecker } from '../../../checkers/kafka-jepsen.ts';
+import { jepsenKafkaChecker } from '../../../checkers/kafka-jepsen.ts';
 import { statsChecker } from '../../../checkers/stats.ts';
 import { findHistoryJudge, type HistorySettings } from '../../../workloads/histories.ts';
 import { findWorkload } from '../../../workloads/index.ts';
 import { UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { count, sentenceList } from '../../base/text.ts';
+import { createWork } from '../../check/create-work.ts';
 import type { RecordedOptions } from '../../check/jepsen-store.ts';
 import type { HistoryJudging } from '../../check/judge-history-file.ts';
 import { modelNames } from '../../check/model-names.ts';
 import { forRecordedValues } from '../../check/recorded-values.ts';
-import { createWork } from '../../check/rejudge.ts';
 import { USUAL_EFFORT } from '../../check/watched-source.ts';
-import type { History, Op } from '../../history/types.ts';
+import type { EventKind, PackedHistory } from '../../history/packed/packed-history.ts';
 import type { Doubt } from '../../run/types.ts';
 import { doubtRequired } from '../../run/verdict.ts';
-import { type CheckOptions, judgedNames } from '../options/check.ts';
+import type { CheckOptions } from '../options/check.ts';
 import { consistencyModels } from '../run/consistency-models.ts';
-import { historySettings } from './history-options.ts';
-import { fitsWorkload, recogniseWorkload } from './recognise-workload.ts';
+import { historySettings } from './history-settings.ts';
+import { fitsWorkload, hasKafkaMicroOps, recogniseWorkload } from './recognise-workload.ts';
+import { judgedNames } from './workload-names.ts';
 
 /** To find the strongest model that holds takes so many times as long as reading the history. */
 const EVERY_MODEL_EFFORT = 2.5;
@@ -34,15 +35,16 @@ const EVERY_MODEL_EFFORT = 2.5;
 export function judgingBy(
   options: CheckOptions,
   recorded: RecordedOptions = {},
-): (history: History, file: string) => HistoryJudging {
+): (history: PackedHistory, file: string) => HistoryJudging {
   const { workload } = options;
-  if (workload !== null) judgingOf(workload, options, false);
+  if (workload !== null) judgingOf(workload, options, { hasCalls: true, hasKeys: false });
   return (history, file) => {
     const isNamed = recorded.workload !== undefined && fitsWorkload(history, recorded.workload);
     const name = workload ?? (isNamed ? recorded.workload : recogniseWorkload(history, file));
-    const hasCalls = history.some(isCall);
+    const hasCalls = history.kinds.some(({ isClient, type }) => isClient && type === 'invoke');
+    const hasKeys = history.kinds.some(({ isClient, hasKey }) => isClient && hasKey);
     const taken = takeRecorded(name, options, recorded);
-    const judging = judgingOf(name, taken.options, !hasCalls);
+    const judging = judgingOf(name, taken.options, { hasCalls, hasKeys });
     const why = isNamed ? 'from the test name' : 'from the operations';
     const isWorthANote = workload === null && name !== 'register';
     const notes = [
@@ -51,7 +53,7 @@ export function judgingBy(
       ...judging.notes,
       ...passedOver(name, history, hasCalls),
     ];
-    if (name === 'kafka' && isJepsenKafka(history)) {
+    if (name === 'kafka' && hasKafkaMicroOps(history)) {
       return {
         ...judging,
         notes,
@@ -89,24 +91,25 @@ function takeRecorded(
   return { options: given, notes: [] };
 }
 
-function isCall({ type, process }: Op): boolean {
-  return type === 'invoke' && process !== 'nemesis';
-}
-
-function judgingOf(name: string, options: CheckOptions, hasNoCalls: boolean): HistoryJudging {
+function judgingOf(
+  name: string,
+  options: CheckOptions,
+  { hasCalls, hasKeys }: { readonly hasCalls: boolean; readonly hasKeys: boolean },
+): HistoryJudging {
   const judge = findHistoryJudge(name);
   if (judge !== null) {
     const asked = historySettings(name, judge, options);
     const models = judge.settings.includes('consistency') ? modelsOf(asked) : [];
-    const timeless = hasNoCalls ? models.map(withoutRealTime) : models;
+    const timeless = hasCalls ? models : models.map(withoutRealTime);
     const isOther = timeless.some((model, at) => model !== models[at]);
     const settings = {
       ...asked,
       ...(isOther ? { consistency: [...new Set(timeless)] } : {}),
       everyModel: options.consistency === null,
     };
-    const checkers = [independentKeys(judge.create(settings))];
-    const doubts = (history: History) => doubtNothingDone(history, judge.judged);
+    const checker = judge.create(settings);
+    const checkers = [hasKeys ? independentKeys(checker) : checker];
+    const doubts = (history: PackedHistory) => doubtNothingDone(history, judge.judged);
     const by = settings.consistency?.join(', ');
     const note = `the history has no invocations, so real-time order is unknown: checking ${by}`;
     const judgesModels = models.length > 0 && options.consistency === null;
@@ -123,7 +126,7 @@ function judgingOf(name: string, options: CheckOptions, hasNoCalls: boolean): Hi
   historySettings(name, null, options);
   const seedless = { seed: 0, concurrency: 1, keys: 1, operationsPerKeyMax: 1, options: {} };
   const { checkers, required } = createWork(workload, seedless);
-  const doubts = (history: History) => doubtRequired(history, required);
+  const doubts = (history: PackedHistory) => doubtRequired(history, required);
   return { workload: name, checkers, doubts, notes: [], effort: USUAL_EFFORT };
 }
 
@@ -142,13 +145,13 @@ function withoutRealTime(model: string): string {
 }
 
 /** Says what the checker of a workload does not look at. */
-function passedOver(name: string, history: History, hasCalls: boolean): readonly string[] {
+function passedOver(name: string, history: PackedHistory, hasCalls: boolean): readonly string[] {
   const known = findHistoryJudge(name)?.functions;
   if (known === undefined) return [];
   const counts = new Map<string, number>();
-  for (const { f, process, type } of history) {
-    if (process === 'nemesis' || (type === 'invoke') !== hasCalls || known.includes(f)) continue;
-    counts.set(f, (counts.get(f) ?? 0) + 1);
+  for (const { f, isClient, type, count: times } of history.kinds) {
+    if (!isClient || (type === 'invoke') !== hasCalls || known.includes(f)) continue;
+    counts.set(f, (counts.get(f) ?? 0) + times);
   }
   return [...counts].map(
     ([f, times]) =>
@@ -160,10 +163,10 @@ function passedOver(name: string, history: History, hasCalls: boolean): readonly
  * A checker that only objects to what it sees would call a history valid in which nothing
  * succeeded.
  */
-function doubtNothingDone(history: History, judged?: readonly string[]): readonly Doubt[] {
-  const says = ({ type, f, process }: Op) =>
-    type === 'ok' && process !== 'nemesis' && judged?.includes(f) !== false;
-  if (history.some(says)) return [];
+function doubtNothingDone(history: PackedHistory, judged?: readonly string[]): readonly Doubt[] {
+  const says = ({ type, f, isClient }: EventKind) =>
+    type === 'ok' && isClient && judged?.includes(f) !== false;
+  if (history.kinds.some(says)) return [];
   const what = judged === undefined ? 'operation' : judged.join(' or ');
   const text = `no ${what} succeeded, so there was nothing to check`;
   return [{ code: 'required-operation-missing', text }];

@@ -1,11 +1,9 @@
 // Which flags of `ordeal check` mean something for what is judged. One that does not is refused:
 // who gave it expects something else than what would be answered.
 
-import { modelNamed } from '../../../checkers/elle/models.ts';
 import { UsageError } from '../../base/errors.ts';
-import { modelNames } from '../../check/model-names.ts';
 import { flagName } from '../command.ts';
-import { type CheckOptions, checkOptions, judgedNames } from '../options/check.ts';
+import { type CheckOptions, checkOptions } from '../options/check.ts';
 import { elleCliOptions } from './elle-cli.ts';
 
 type Flag = keyof CheckOptions;
@@ -52,19 +50,5 @@ export function refuseMeaningless(what: keyof typeof MEANINGFUL, options: CheckO
       message: `${flagName(flag)} does not apply ${words}`,
       hint: `omit ${flagName(flag)}${what === 'model' ? ' or --model' : ''}`,
     });
-  }
-}
-
-/** Throws a `UsageError` for a `--model` that is known, but as something else. */
-export function refuseOtherThanModel(name: string): void {
-  const message = `unknown model '${name}'`;
-  // A semaphore is both, but as a model it needs its number of permits.
-  const isModel = modelNames().some((model) => model.split(':')[0] === name);
-  if (judgedNames().includes(name) && !isModel) {
-    throw new UsageError({ message, hint: `${name} is a workload: use --workload ${name}` });
-  }
-  if (modelNamed(name) !== undefined) {
-    const hint = `${name} is a transactional consistency model: use --consistency ${name}`;
-    throw new UsageError({ message, hint });
   }
 }

@@ -33,5 +33,5 @@ export const checkCommand = defineCommand({
     },
     { line: 'check - --model kv --explain', what: 'a history from standard input' },
   ],
-  load: async () => (await import('../actions.ts')).checkAction,
+  load: () => import('../actions/check.ts'),
 });

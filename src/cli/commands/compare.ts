@@ -1,7 +1,7 @@
 // `ordeal compare A B`: two stored runs side by side.
 
 import { defineCommand, flagRow } from '../command.ts';
-import { outRow } from '../run/options.ts';
+import { outRow } from '../options/common.ts';
 
 export const compareCommand = defineCommand({
   name: 'compare',

@@ -2,7 +2,7 @@
 
 import { defineCommand, flagRow, valueRow } from '../command.ts';
 import { anyText } from '../option-values.ts';
-import { outRow } from '../run/options.ts';
+import { outRow } from '../options/common.ts';
 
 export const coverageCommand = defineCommand({
   name: 'coverage',

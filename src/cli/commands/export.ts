@@ -3,7 +3,7 @@
 
 import { defineCommand, valueRow } from '../command.ts';
 import { anyText, duration, wholeNumber } from '../option-values.ts';
-import { outRow } from '../run/options.ts';
+import { outRow } from '../options/common.ts';
 
 export const exportCommand = defineCommand({
   name: 'export',

@@ -1,6 +1,8 @@
 // The registry of commands: the program, its help, the README and completion come from it.
 
+import { judgedNames } from '../check/workload-names.ts';
 import type { Command, CommandGroup } from '../command.ts';
+import { checkOptions } from '../options/check.ts';
 import { bisectCommand } from './bisect.ts';
 import { campaignCommand } from './campaign.ts';
 import { checkCommand } from './check.ts';
@@ -29,6 +31,12 @@ import { shrinkCommand } from './shrink.ts';
 import { submitCommand } from './submit.ts';
 import { validateCommand } from './validate.ts';
 
+/** The workload names are added here, so that `ordeal check` can start without the workloads. */
+const completedCheckCommand: Command = {
+  ...checkCommand,
+  options: { ...checkOptions, workload: { ...checkOptions.workload, choices: judgedNames } },
+};
+
 /** In the order of `ordeal --help`. */
 export const commandGroups: readonly CommandGroup[] = [
   {
@@ -41,7 +49,7 @@ export const commandGroups: readonly CommandGroup[] = [
   },
   {
     heading: 'Other tests',
-    commands: [checkCommand, maelstromCommand, observeCommand, selftestCommand],
+    commands: [completedCheckCommand, maelstromCommand, observeCommand, selftestCommand],
   },
   {
     heading: 'Stored runs',

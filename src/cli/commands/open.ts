@@ -1,7 +1,7 @@
 // `ordeal open RUN`: shows the report of a stored run in the browser.
 
 import { defineCommand } from '../command.ts';
-import { outRow } from '../run/options.ts';
+import { outRow } from '../options/common.ts';
 import { runOperand } from './report.ts';
 
 export const openCommand = defineCommand({

@@ -3,7 +3,8 @@
 
 import { defineCommand, flagRow, valueRow } from '../command.ts';
 import { anyText, wholeNumber } from '../option-values.ts';
-import { configRow, outRow, verboseRow } from '../run/options.ts';
+import { outRow, verboseRow } from '../options/common.ts';
+import { configRow } from '../run/options.ts';
 import { runOperand } from './report.ts';
 
 export const replayCommand = defineCommand({

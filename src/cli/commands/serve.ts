@@ -2,7 +2,7 @@
 
 import { defineCommand, valueRow } from '../command.ts';
 import { wholeNumber } from '../option-values.ts';
-import { outRow } from '../run/options.ts';
+import { outRow } from '../options/common.ts';
 
 const DEFAULT_PORT = 7867;
 

@@ -1,6 +1,5 @@
 // The options of `ordeal check`.
 
-import { historyJudges } from '../../../workloads/histories.ts';
 import { formatDuration } from '../../base/duration.ts';
 import type { Json } from '../../base/json.ts';
 import { DEFAULT_CHECK_TIME_MS } from '../../run/run-checkers.ts';
@@ -9,8 +8,7 @@ import { elleCliOptions } from '../check/elle-cli.ts';
 import { historyOptions } from '../check/history-options.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, duration } from '../option-values.ts';
-import { workloadNames } from '../registry.ts';
-import { outRow, verboseRow } from '../run/options.ts';
+import { outRow, verboseRow } from './common.ts';
 
 export const checkOptions = {
   workload: valueRow<string | null>({
@@ -19,7 +17,6 @@ export const checkOptions = {
     parse: anyText,
     initial: null,
     shown: 'inferred from the operations',
-    choices: judgedNames,
   }),
   budget: valueRow({
     placeholder: 'duration',
@@ -54,9 +51,4 @@ function initialValue(text: string): Parsed<Json> {
   } catch {
     return { ok: true, value: text.replace(/^:(?=.)/, '') };
   }
-}
-
-/** What a history by itself can be judged as. */
-export function judgedNames(): readonly string[] {
-  return [...new Set([...workloadNames(), ...historyJudges.map((judge) => judge.name)])];
 }

@@ -2,7 +2,8 @@
 
 import { flagRow, type OptionValues, valueRow } from '../command.ts';
 import { wholeNumber } from '../option-values.ts';
-import { configRow, outRow } from '../run/options.ts';
+import { configRow } from '../run/options.ts';
+import { outRow } from './common.ts';
 
 export const explainOptions = {
   jobs: valueRow<number | null>({
@@ -13,6 +14,7 @@ export const explainOptions = {
     shown: 'one per core',
   }),
   quick: flagRow('sim: skip counterfactual runs; show the cause only if cached'),
+  full: flagRow('sim: make counterfactual runs even for a long run'),
   config: configRow,
   out: outRow,
   json: flagRow('print the result as JSON'),

@@ -4,7 +4,7 @@ import { parseDuration } from '../../base/duration.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, oneOf, wholeNumber } from '../option-values.ts';
 import { systemNames } from '../registry.ts';
-import { outRow } from '../run/options.ts';
+import { outRow } from './common.ts';
 
 /**
  * What a stored run may come to; partial where it never came to a verdict, damaged where its files

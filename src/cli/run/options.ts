@@ -13,6 +13,7 @@ import {
   rate,
   wholeNumber,
 } from '../option-values.ts';
+import { outRow, verboseRow } from '../options/common.ts';
 import {
   bugNames,
   bugsBySystem,
@@ -24,15 +25,6 @@ import { consistencyModelNames, consistencyModels } from './consistency-models.t
 
 const runtimeChoices = ['auto', 'docker', 'process', 'sim'] as const;
 
-/** Where runs are stored, for every command that stores or looks at them. */
-export const outRow = valueRow({
-  placeholder: 'dir',
-  summary: 'directory of stored runs',
-  parse: anyText,
-  initial: runDefaults.out as string,
-  shown: runDefaults.out,
-});
-
 /** For every command that starts systems, which may be the user's own. */
 export const configRow = valueRow<string | null>({
   placeholder: 'file',
@@ -41,9 +33,6 @@ export const configRow = valueRow<string | null>({
   initial: null,
   shown: 'nearest ordeal.yaml or ordeal.config.ts',
 });
-
-/** For every command that prints a run. */
-export const verboseRow = flagRow('list every fault');
 
 const LOAD = 'Load';
 const FAULTS = 'Faults';

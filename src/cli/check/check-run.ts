@@ -1,0 +1,84 @@
+// `ordeal check RUN`: checks a stored run again.
+
+import { join } from 'node:path';
+import { workloads } from '../../../workloads/index.ts';
+import { inconclusiveResults } from '../../check/history-results.ts';
+import { rejudgeRun, storeFirstVerdict } from '../../check/rejudge.ts';
+import { registryFor } from '../../registry/open.ts';
+import { bundled, type Registry } from '../../registry/registry.ts';
+import { readShownEvents } from '../../report/stored/shown-events.ts';
+import { summaryLine } from '../../report/terminal.ts';
+import { workloadOf } from '../../run/parts.ts';
+import { RunFile, readStoredTest } from '../../run/stored-run.ts';
+import type { RunResults, RunSpec } from '../../run/types.ts';
+import { workloadSettings } from '../../spec/workload-settings.ts';
+import { type ExitCode, exitCodes } from '../exit-codes.ts';
+import type { CheckOptions } from '../options/check.ts';
+import type { Output } from '../output.ts';
+import { printRun, runDocument, storeReport } from '../run/report.ts';
+import { printNotes } from './notes.ts';
+import type { CheckPlan, TaskContext } from './tasks/task.ts';
+
+/** The task prints its own report and returns the exit code, unless it runs out of memory. */
+export function planRunCheck(
+  directory: string,
+  options: CheckOptions,
+): CheckPlan<ExitCode | RunResults> {
+  const printInconclusive = (output: Output, results: RunResults): void => {
+    const document = runDocument({ spec: readStoredTest(directory).spec, results, directory });
+    if (options.json) output.json(document);
+    else output.result([summaryLine(document.directory, results)]);
+  };
+  return {
+    unit: 'run',
+    resolvedNames: [directory],
+    tasks: [
+      {
+        name: directory,
+        paths: [join(directory, RunFile.history)],
+        run: (context) => checkRun(directory, options, context),
+        outOfMemory: inconclusiveResults,
+      },
+    ],
+    async print(output, results) {
+      for await (const result of results) {
+        if (typeof result === 'number') return result;
+        printInconclusive(output, result);
+      }
+      return exitCodes.unknown;
+    },
+  };
+}
+
+async function checkRun(
+  path: string,
+  options: CheckOptions,
+  { output, budget, observer }: TaskContext,
+): Promise<ExitCode> {
+  const warn = (sentence: string): void => printNotes(output, [sentence]);
+  const { system, workload } = readStoredTest(path).spec;
+  // Business rules and custom workloads are in the config, which is loaded only for them.
+  const registry = bundled.workloads.has(workload)
+    ? bundled
+    : await registryFor([system], null, { areJudged: true });
+  const { spec, results } = await rejudgeRun(path, registry, budget, { warn, observer }, (stored) =>
+    judgedBy(stored, options.consistency, registry),
+  );
+  budget.signal?.throwIfAborted();
+  // A result for other consistency models is not the run's result.
+  if (options.consistency === null && storeFirstVerdict(path, results)) {
+    warn('the run had no verdict; storing this result with the run');
+    storeReport(output, path, results);
+  }
+  const outcome = { spec, results, directory: path };
+  return printRun(output, outcome, () => readShownEvents(path, results), options);
+}
+
+/**
+ * The spec, with the models that are asked for now. Throws a `UsageError` where its workload knows
+ * none.
+ */
+function judgedBy(spec: RunSpec, consistency: readonly string[] | null, known: Registry): RunSpec {
+  const settings = workloadSettings(workloadOf(spec, known), { consistency }, workloads);
+  return settings === undefined ? spec : { ...spec, settings: { ...spec.settings, ...settings } };
+}

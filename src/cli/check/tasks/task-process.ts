@@ -1,0 +1,124 @@
+// A child process that runs tasks of `ordeal check`, one at a time. Its entry is check-main.ts.
+
+import { type ChildProcess, fork } from 'node:child_process';
+import { HarnessError, InterruptedError } from '../../../base/errors.ts';
+import { BUG_HINT } from '../../../base/system-error.ts';
+import { runsFromSources } from '../../../base/worker-thread.ts';
+import type { CheckObserver } from '../../../check/watched-source.ts';
+import type { Output } from '../../output.ts';
+import { searchMemoryBytes } from '../check-options.ts';
+import { outOfMemoryReason, type ProcessEnd } from './memory-limit.ts';
+import { type ChildMessage, decodeError, type TaskMessage } from './messages.ts';
+import { showProgress } from './progress.ts';
+import type { CheckRequest, CheckTask } from './task.ts';
+
+const STDERR_CHARACTERS_MAX = 2 ** 16;
+/** Ctrl-C reaches the whole process group, and may end the child first. */
+const INTERRUPTS: readonly (NodeJS.Signals | null)[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+
+export class TaskProcess {
+  readonly #request: CheckRequest;
+  readonly #output: Output;
+  readonly #child = start();
+  readonly #ended: Promise<ProcessEnd>;
+  #state: 'new' | 'busy' | 'idle' | 'closed' = 'new';
+  /** Held back until a task ends, so that V8's crash report is not printed. */
+  #stderr = '';
+
+  constructor(request: CheckRequest, output: Output) {
+    this.#request = request;
+    this.#output = output;
+    const child = this.#child;
+    const record = (text: string): void => {
+      this.#stderr = `${this.#stderr}${text}`.slice(-STDERR_CHARACTERS_MAX);
+    };
+    child.stderr?.setEncoding('utf8').on('data', record);
+    child.on('error', (error) => record(`${error.message}\n`));
+    const kill = (): void => void child.kill('SIGKILL');
+    exitHandlers.add(kill);
+    this.#ended = new Promise((resolve) => {
+      child.once('close', (_code, signal) => {
+        exitHandlers.delete(kill);
+        this.#state = 'closed';
+        resolve({ signal, stderr: this.#stderr });
+      });
+    });
+  }
+
+  get isIdle(): boolean {
+    return this.#state === 'idle';
+  }
+
+  /** Rejects with the task's error, or with a `HarnessError` if the process crashes. */
+  async run<Result>(
+    task: CheckTask<Result>,
+    { showsProgress }: { readonly showsProgress: boolean },
+  ): Promise<Result> {
+    const request = this.#state === 'new' ? { request: this.#request } : {};
+    this.#state = 'busy';
+    const progress = showsProgress ? showProgress(this.#output, task.paths) : undefined;
+    try {
+      this.#child.send({ ...request, task: task.name } satisfies TaskMessage);
+      const reply = await Promise.race([this.#reply(progress), this.#ended]);
+      if (!('result' in reply)) return task.outOfMemory(this.#reasonOf(reply, task.name));
+      this.#printStderr();
+      // Garbage from this task would count against the memory budget of the next one.
+      if (this.#request.options.memory !== null) await this.close();
+      else this.#state = 'idle';
+      return reply.result as Result;
+    } finally {
+      this.#child.removeAllListeners('message');
+      progress?.close();
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#child.kill('SIGKILL');
+    await this.#ended;
+  }
+
+  #reply(progress: CheckObserver | undefined): Promise<{ readonly result: unknown }> {
+    return new Promise((resolve, reject) => {
+      this.#child.on('message', (message: ChildMessage) => {
+        if (message.kind === 'result') resolve(message);
+        else if (message.kind === 'error') reject(decodeError(message));
+        else if (message.kind === 'read') progress?.read(message.bytes);
+        else if (message.kind === 'judging') progress?.judging(message.operations, message.effort);
+        else (this.#output[message.how] as (what: unknown) => void)(message.what);
+      });
+    });
+  }
+
+  /** Throws unless the process ran out of memory. */
+  #reasonOf(end: ProcessEnd, name: string): string {
+    if (INTERRUPTS.includes(end.signal)) {
+      throw new InterruptedError({ message: 'the check was interrupted' });
+    }
+    const reason = outOfMemoryReason(end, searchMemoryBytes(this.#request.options));
+    if (reason !== null) return reason;
+    this.#printStderr();
+    const how = end.signal ?? `exit code ${this.#child.exitCode}`;
+    const message = `the process checking ${name} ended with ${how}`;
+    throw new HarnessError({ message, hint: BUG_HINT });
+  }
+
+  #printStderr(): void {
+    for (const line of this.#stderr.split('\n')) if (line !== '') this.#output.progress([line]);
+    this.#stderr = '';
+  }
+}
+
+/** A busy child would not notice that the command has exited, as it does on a closed stdout. */
+const exitHandlers = new Set<() => void>();
+process.once('exit', () => {
+  for (const handler of exitHandlers) handler();
+});
+
+function start(): ChildProcess {
+  const main = new URL(`./check-main.${runsFromSources ? 'ts' : 'mjs'}`, import.meta.url);
+  const loader = new URL('../../../../scripts/source-thread.mjs', import.meta.url);
+  return fork(runsFromSources ? loader : main, runsFromSources ? [main.href] : [], {
+    stdio: ['inherit', 'inherit', 'pipe', 'ipc'],
+    serialization: 'advanced',
+  });
+}

@@ -1,0 +1,47 @@
+// `ordeal check` consists of one task per history. A task runs in the command's process or in a
+// child process, so its result must be plain data.
+
+import type { CheckBudget } from '../../../../checkers/checker.ts';
+import { hostMonotonicMs } from '../../../base/clock.ts';
+import type { CheckObserver } from '../../../check/watched-source.ts';
+import type { ExitCode } from '../../exit-codes.ts';
+import type { CheckOptions } from '../../options/check.ts';
+import type { Output } from '../../output.ts';
+import { searchMemoryBytes } from '../check-options.ts';
+
+export interface TaskContext {
+  readonly output: Output;
+  readonly budget: CheckBudget;
+  readonly observer: CheckObserver | undefined;
+}
+
+export interface CheckTask<Result> {
+  /** Identifies the task within its plan. */
+  readonly name: string;
+  /** The files that it reads; `-` is standard input. */
+  readonly paths: readonly string[];
+  run(context: TaskContext): Promise<Result>;
+  /** The `unknown` result to report if `run` exhausts the memory. */
+  outOfMemory(reason: string): Result;
+}
+
+export interface CheckPlan<Result = unknown> {
+  readonly tasks: readonly CheckTask<Result>[];
+  /** What one task checks, for messages. */
+  readonly unit: 'file' | 'test' | 'run';
+  /** Operands for a child process, if the user's may change their meaning, as `latest` does. */
+  readonly resolvedNames?: readonly string[];
+  /** Prints the results, which arrive in the order of `tasks`. */
+  print(output: Output, results: AsyncIterable<Result>): Promise<ExitCode>;
+}
+
+/** The command line from which a plan is made. */
+export interface CheckRequest {
+  readonly names: readonly string[];
+  readonly options: CheckOptions;
+}
+
+export function budgetOf(options: CheckOptions): CheckBudget {
+  const memoryBytesMax = searchMemoryBytes(options);
+  return { timeMsMax: options.budget, memoryBytesMax, now: hostMonotonicMs };
+}
