@@ -6,6 +6,7 @@
 
 import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
+import { OnlineCounter } from './counter-online.ts';
 import { failedCalls } from './failed-calls.ts';
 import { opNames } from './op-names.ts';
 
@@ -20,6 +21,7 @@ export const counterChecker: Checker = {
   promise:
     'every read of the counter lies between the sums of acknowledged and attempted additions',
   check: checkCounter,
+  online: () => new OnlineCounter(),
 };
 
 function checkCounter(history: History): CheckResult {

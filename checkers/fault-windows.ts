@@ -1,7 +1,8 @@
 // The times during which faults were on, as the history tells them: the nemesis's events
 // `<kind>-start` and `<kind>-heal`, both `info`, with the fault's `id` in the value.
 
-import type { History, Op } from '../src/history/types.ts';
+import { eventsWith } from '../src/history/recorded-history.ts';
+import type { Op } from '../src/history/types.ts';
 
 export interface RecordedFault {
   readonly id: string;
@@ -16,10 +17,10 @@ export interface RecordedFault {
  * All faults, in order of their start. Events of the nemesis that are of another shape are passed
  * over.
  */
-export function recordedFaults(history: History): readonly RecordedFault[] {
+export function recordedFaults(history: Iterable<Op>): readonly RecordedFault[] {
   const faults = new Map<string, RecordedFault>();
-  for (const op of history) {
-    if (op.process !== 'nemesis' || op.type !== 'info') continue;
+  for (const op of eventsWith(history, 'process', 'nemesis')) {
+    if (op.type !== 'info') continue;
     const id = faultId(op);
     if (id === null) continue;
     const [, kind, edge] = /^(.+)-(start|heal)$/.exec(op.f) ?? [];

@@ -1,43 +1,80 @@
-// Histories of many objects that know nothing of each other, as jepsen.independent writes them:
-// every key has a history of its own, and each is judged by itself. Counterpart:
-// jepsen.independent/checker.
+// Histories of many independent objects, as jepsen.independent writes them: the history of each key
+// is checked separately. Counterpart: jepsen.independent/checker.
 
 import type { Json, JsonObject } from '../src/base/json.ts';
+import { type RecordedHistory, someEvent } from '../src/history/recorded-history.ts';
 import type { History, Op } from '../src/history/types.ts';
-import { type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
+import { acceptsEvents, checkEvents } from './accepts-events.ts';
+import {
+  type Anomaly,
+  type CheckBudget,
+  type Checker,
+  type CheckResult,
+  MALFORMED_OPERATION,
+  type OnlineCheck,
+  type OnlineViolation,
+} from './checker.ts';
+import { eventLoopTurn } from './linearizable/check.ts';
+import { keyWindows } from './windows/key-windows.ts';
+import { RecentKeys } from './windows/recent-keys.ts';
+import { NeedsWholeHistory, type WindowBudget, withWindows } from './windows/windowed-check.ts';
 
-/**
- * Judges each key of a history by itself, where its operations have keys. Keys whose history
- * `tells` nothing are left out.
- */
-export function independentKeys(
-  checker: Checker,
-  tells: (history: History) => boolean = () => true,
-): Checker {
+type KeyFilter = (history: History) => boolean;
+
+/** Of a long history, only this many anomalies are described. */
+const LONG_ANOMALIES_MAX = 1_000;
+
+/** Checks each key separately, if the operations have keys. Skips keys that `isRelevant` rejects. */
+export function independentKeys(checker: Checker, isRelevant?: KeyFilter): Checker {
+  const { name, promise, online } = checker;
+  const check = acceptsEvents(async (history, budget) => {
+    const results = new KeyResults(checker, isRelevant, Infinity);
+    await results.checkKeys(history, budget);
+    return results.combined() ?? checkEvents(checker, history, budget);
+  });
+  const inWindows = async (
+    history: RecordedHistory,
+    budget: WindowBudget,
+  ): Promise<CheckResult> => {
+    const results = new KeyResults(checker, isRelevant, LONG_ANOMALIES_MAX);
+    for (const window of keyWindows(history, budget)) {
+      await results.checkKeys(window, budget);
+      await eventLoopTurn();
+      if (budget.signal?.aborted !== true) continue;
+      const partial = results.combined();
+      return partial?.verdict === 'invalid'
+        ? partial
+        : { verdict: 'unknown', reason: 'the check was cancelled' };
+    }
+    const combined = results.combined();
+    if (combined === null) throw new NeedsWholeHistory('no key has anything to check');
+    return combined;
+  };
+  // Whether a key is relevant is known only at the end.
+  const live =
+    online !== undefined && isRelevant === undefined ? { online: () => onlineByKey(online) } : {};
+  return withWindows({ name, promise, check, ...live }, { isComplete: true, check: inWindows });
+}
+
+function onlineByKey(create: () => OnlineCheck): OnlineCheck {
+  const checks = new RecentKeys<OnlineCheck>();
+  let violation: OnlineViolation | null = null;
   return {
-    name: checker.name,
-    promise: checker.promise,
-    async check(history, budget) {
-      const parts = [...partsByKey(history)].filter(([, part]) => tells(part));
-      if (parts.length === 0) return checker.check(history, budget);
-      const deadline = budget.now() + budget.timeMsMax;
-      const results = new Map<string, CheckResult>();
-      for (const [key, part] of parts) {
-        const timeMsMax = Math.max(0, deadline - budget.now());
-        const result = await checker.check(part, { ...budget, timeMsMax });
-        // An operation that no checker can read is a mistake in the file, whatever the rest shows.
-        if (isMalformed(result)) return result;
-        results.set(key, result);
-      }
-      return together(results);
+    push(op) {
+      if (violation !== null || op.process === 'nemesis') return violation;
+      const found = checks.use(op.key ?? '', create)?.push(op) ?? null;
+      violation = found === null || op.key === undefined ? found : { key: op.key, ...found };
+      return violation;
     },
+    advance: () => violation,
   };
 }
 
 /** The events of clients by key, in order of first appearance; none where nothing has a key. */
-function partsByKey(history: readonly Op[]): ReadonlyMap<string, Op[]> {
+function partsByKey(history: Iterable<Op>): ReadonlyMap<string, Op[]> {
   const parts = new Map<string, Op[]>();
-  if (!history.some(({ key, process }) => key !== undefined && process !== 'nemesis')) return parts;
+  if (!someEvent(history, ({ key, process }) => key !== undefined && process !== 'nemesis'))
+    return parts;
   for (const op of history) {
     if (op.process === 'nemesis') continue;
     const part = parts.get(op.key ?? '');
@@ -47,37 +84,69 @@ function partsByKey(history: readonly Op[]): ReadonlyMap<string, Op[]> {
   return parts;
 }
 
-/** One result of all: a violation stands whatever else is unknown. */
-function together(results: ReadonlyMap<string, CheckResult>): CheckResult {
-  const all = [...results];
-  const counts = { keys: all.length, 'invalid-keys': 0, 'undecided-keys': 0 };
-  const anomalies = all.flatMap(([key, result]) => {
-    if (result.verdict === 'unknown') counts['undecided-keys']++;
-    if (result.verdict !== 'invalid') return [];
-    counts['invalid-keys']++;
-    return result.anomalies.map((anomaly) => {
+const WORST: readonly CheckResult['verdict'][] = ['invalid', 'unknown', 'valid'];
+
+/** Combines the results of keys: a violation stands whatever else is unknown. */
+class KeyResults {
+  readonly #checker: Checker;
+  readonly #isRelevant: KeyFilter | undefined;
+  readonly #anomaliesMax: number;
+  readonly #counts = { keys: 0, 'invalid-keys': 0, 'undecided-keys': 0 };
+  readonly #anomalies: Anomaly[] = [];
+  #worst: { readonly key: string; readonly result: CheckResult } | null = null;
+  /** An operation that no checker can read is a mistake in the file, whatever the rest shows. */
+  #malformed: CheckResult | null = null;
+
+  constructor(checker: Checker, isRelevant: KeyFilter | undefined, anomaliesMax: number) {
+    this.#checker = checker;
+    this.#isRelevant = isRelevant;
+    this.#anomaliesMax = anomaliesMax;
+  }
+
+  async checkKeys(history: Iterable<Op>, budget: CheckBudget): Promise<void> {
+    const parts = partsByKey(history);
+    const deadline = budget.now() + budget.timeMsMax;
+    for (const [key, part] of parts) {
+      if (this.#malformed !== null) return;
+      if (this.#isRelevant?.(part) === false) continue;
+      const timeMsMax = Math.max(0, deadline - budget.now());
+      this.#add(key, await this.#checker.check(part, { ...budget, timeMsMax }));
+    }
+  }
+
+  /** Null if no key was checked. */
+  combined(): CheckResult | null {
+    if (this.#malformed !== null || this.#worst === null) return this.#malformed;
+    const { key, result } = this.#worst;
+    const statistics: Json = { ...(result.statistics as JsonObject | undefined), ...this.#counts };
+    switch (result.verdict) {
+      case 'valid':
+        return { verdict: 'valid', statistics };
+      case 'invalid':
+        return { verdict: 'invalid', anomalies: this.#anomalies, statistics };
+      case 'unknown': {
+        const reason = `the history of key ${JSON.stringify(key)}: ${result.reason}`;
+        return { verdict: 'unknown', reason, statistics };
+      }
+    }
+  }
+
+  #add(key: string, result: CheckResult): void {
+    if (isMalformed(result)) this.#malformed = result;
+    const worst = this.#worst?.result.verdict;
+    if (worst === undefined || WORST.indexOf(result.verdict) < WORST.indexOf(worst)) {
+      this.#worst = { key, result };
+    }
+    this.#counts.keys++;
+    if (result.verdict === 'unknown') this.#counts['undecided-keys']++;
+    if (result.verdict !== 'invalid') return;
+    this.#counts['invalid-keys']++;
+    for (const anomaly of result.anomalies.slice(0, this.#anomaliesMax - this.#anomalies.length)) {
       const summary = `in the history of key ${JSON.stringify(key)}: ${anomaly.summary}`;
-      return { ...anomaly, summary, key: anomaly.key ?? key };
-    });
-  });
-  const [worst] = [...all].sort(
-    ([, a], [, b]) => WORST.indexOf(a.verdict) - WORST.indexOf(b.verdict),
-  );
-  const [key, result] = worst as [string, CheckResult];
-  const statistics: Json = { ...(result.statistics as JsonObject | undefined), ...counts };
-  switch (result.verdict) {
-    case 'valid':
-      return { verdict: 'valid', statistics };
-    case 'invalid':
-      return { verdict: 'invalid', anomalies, statistics };
-    case 'unknown': {
-      const reason = `the history of key ${JSON.stringify(key)}: ${result.reason}`;
-      return { verdict: 'unknown', reason, statistics };
+      this.#anomalies.push({ ...anomaly, summary, key: anomaly.key ?? key });
     }
   }
 }
-
-const WORST: readonly CheckResult['verdict'][] = ['invalid', 'unknown', 'valid'];
 
 function isMalformed({ statistics }: CheckResult): boolean {
   return (statistics as JsonObject | undefined)?.[MALFORMED_OPERATION] !== undefined;

@@ -2,7 +2,8 @@
 // within a bound, whatever became of the others. The only checker that is told more than a history:
 // who was left in peace, and when.
 
-import type { History, Op } from '../src/history/types.ts';
+import { eventsDuring, type RecordedHistory } from '../src/history/recorded-history.ts';
+import type { Op } from '../src/history/types.ts';
 import type { CheckResult } from './checker.ts';
 
 /** How long a healthy core may take to serve. Many elections, even in a bad network. */
@@ -46,7 +47,7 @@ const ASKED_IN_VAIN = 5;
  * was asked before `since` does not count.
  */
 export function stuckSubjects(
-  history: History,
+  history: Iterable<Op>,
   required: readonly string[],
   since = 0,
 ): readonly string[] {
@@ -63,13 +64,13 @@ export function stuckSubjects(
 
 /** What the history shows of the attempt; null where too little was asked to tell. */
 function judgeLiveness(
-  history: History,
+  history: RecordedHistory,
   attempt: LivenessAttempt,
   required: readonly string[],
 ): CheckResult | null {
   const { from, until, core, broken } = attempt;
-  const during = history.filter(
-    ({ time, process }) => process !== 'nemesis' && time >= from && time <= until,
+  const during = [...eventsDuring(history, from, until)].filter(
+    ({ process }) => process !== 'nemesis',
   );
   const settledNs = from + SETTLED_MS * 1e6;
   const kinds = required.filter((f) => {
@@ -106,7 +107,7 @@ function judgeLiveness(
  */
 export function withLiveness(
   results: Readonly<Record<string, CheckResult>>,
-  history: History,
+  history: RecordedHistory,
   attempt: LivenessAttempt | null,
   required: readonly string[],
 ): Readonly<Record<string, CheckResult>> {

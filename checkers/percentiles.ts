@@ -18,6 +18,51 @@ export function summarizeLatencies(durationsNs: readonly number[]): Latencies | 
   return { count: sorted.length, p50: ms(50), p95: ms(95), p99: ms(99), max: ms(100) };
 }
 
+/** Durations in nanoseconds. Past `exactMax` of them, percentiles have three significant digits. */
+export class LatencyLog {
+  readonly #exactMax: number;
+  #exact: number[] = [];
+  /** The number of durations for each rounded value. */
+  readonly #rounded = new Map<number, number>();
+  #count = 0;
+  #max = 0;
+
+  constructor(exactMax: number) {
+    this.#exactMax = exactMax;
+  }
+
+  add(durationNs: number): void {
+    this.#count++;
+    if (this.#exact.push(durationNs) > this.#exactMax) this.#round();
+  }
+
+  summarize(): Latencies | null {
+    if (this.#rounded.size === 0) return summarizeLatencies(this.#exact);
+    this.#round();
+    const sorted = [...this.#rounded].sort(([a], [b]) => a - b);
+    const ms = (percent: number): number => {
+      let rank = Math.ceil((percent / 100) * this.#count);
+      for (const [duration, times] of sorted) {
+        rank -= times;
+        if (rank <= 0) return toMs(Math.min(duration, this.#max));
+      }
+      return toMs(this.#max);
+    };
+    return { count: this.#count, p50: ms(50), p95: ms(95), p99: ms(99), max: toMs(this.#max) };
+  }
+
+  #round(): void {
+    for (const duration of this.#exact) {
+      let unit = 1;
+      while (duration >= 1_000 * unit) unit *= 10;
+      const rounded = Math.round(duration / unit) * unit;
+      this.#rounded.set(rounded, (this.#rounded.get(rounded) ?? 0) + 1);
+      this.#max = Math.max(this.#max, duration);
+    }
+    this.#exact = [];
+  }
+}
+
 /**
  * The percentile of ascending values, of which there is at least one; `percent` above 0, up to 100.
  */

@@ -8,92 +8,62 @@
 // `outside` are those that met none.
 
 import type { Json } from '../src/base/json.ts';
-import type { History, Op } from '../src/history/types.ts';
-import type { Checker } from './checker.ts';
-import { type RecordedFault, recordedFaults } from './fault-windows.ts';
+import type { Op } from '../src/history/types.ts';
+import { acceptsEvents } from './accepts-events.ts';
+import type { Checker, CheckResult } from './checker.ts';
+import { FaultTallies } from './fault-tallies.ts';
+import { recordedFaults } from './fault-windows.ts';
 import { type Ending, Tally } from './tally.ts';
+import { withWindows } from './windows/windowed-check.ts';
 
 /**
  * Collects operation statistics: `{overall, byF: {[f]}, faults: [{id, kind, fromMs, untilMs, …}],
  * outside}`, each with the fields of a `Tally`. `untilMs` is null for a fault that is not healed
  * within the history.
  */
-export const statsChecker: Checker = {
-  name: 'stats',
-  promise: null,
-  check: (history) => ({ verdict: 'valid', statistics: summarize(history) }),
-};
+export const statsChecker: Checker = withWindows(
+  { name: 'stats', promise: null, check: acceptsEvents((history) => summarize(history, Infinity)) },
+  {
+    isComplete: true,
+    check: async (history, { windowEvents }) => summarize(history, windowEvents),
+  },
+);
 
-interface Span {
-  readonly f: string;
-  readonly from: number;
-  /** Infinity where it never ended. */
-  readonly until: number;
-  readonly ending: Ending;
-}
+/** How often the tallies of past faults are closed, in operations. */
+const CLOSE_EVERY = 1_024;
 
-function summarize(history: History): Json {
-  const faults = recordedFaults(history);
-  const overall = new Tally();
-  const outside = new Tally();
+function summarize(history: Iterable<Op>, exactMax: number): CheckResult {
+  const faults = new FaultTallies(recordedFaults(history), exactMax);
+  const overall = new Tally(exactMax);
+  const outside = new Tally(exactMax);
   const byF = new Map<string, Tally>();
-  const byFault = faults.map(() => new Tally());
-  for (const span of spans(history)) {
-    const latency = span.until - span.from;
-    overall.add(span.ending, latency);
-    tallyOf(byF, span.f).add(span.ending, latency);
-    let met = false;
-    for (let index = 0; index < faults.length; index++) {
-      if (!overlaps(span, faults[index] as RecordedFault)) continue;
-      met = true;
-      byFault[index]?.add(span.ending, latency);
-    }
-    if (!met) outside.add(span.ending, latency);
+  const add = ({ f, time: from }: Op, until: number, ending: Ending): void => {
+    overall.add(ending, until - from);
+    if (!byF.has(f)) byF.set(f, new Tally(exactMax));
+    byF.get(f)?.add(ending, until - from);
+    if (!faults.add(ending, from, until)) outside.add(ending, until - from);
+  };
+  const open = new Map<Op['process'], Op>();
+  let invoked = 0;
+  for (const op of history) {
+    if (op.process === 'nemesis') continue;
+    const invocation = open.get(op.process);
+    open.delete(op.process);
+    if (op.type === 'invoke') {
+      open.set(op.process, op);
+      // The first entry of the map is the oldest outstanding operation.
+      if (++invoked % CLOSE_EVERY === 0)
+        faults.closeBefore((open.values().next().value as Op).time);
+    } else if (invocation !== undefined) add(invocation, op.time, op.type);
   }
-  return {
+  for (const invocation of open.values()) add(invocation, Infinity, 'open');
+  const statistics: Json = {
     overall: overall.summarize(),
     byF: Object.fromEntries(
       [...byF].sort(([a], [b]) => (a < b ? -1 : 1)).map(([f, tally]) => [f, tally.summarize()]),
     ),
-    faults: faults.map((fault, index) => ({ ...describe(fault), ...byFault[index]?.summarize() })),
+    faults: faults.summarize(),
     outside: outside.summarize(),
   };
-}
-
-function describe({ id, kind, from, until }: RecordedFault): { readonly [name: string]: Json } {
-  const untilMs = until === Number.POSITIVE_INFINITY ? null : Math.round(until / 1e6);
-  return { id, kind, fromMs: Math.round(from / 1e6), untilMs };
-}
-
-function overlaps(span: Span, fault: RecordedFault): boolean {
-  return span.from <= fault.until && span.until >= fault.from;
-}
-
-function tallyOf(tallies: Map<string, Tally>, f: string): Tally {
-  let tally = tallies.get(f);
-  if (tally === undefined) {
-    tally = new Tally();
-    tallies.set(f, tally);
-  }
-  return tally;
-}
-
-/** Every client's operation from its invocation to its end. */
-function* spans(history: History): Generator<Span> {
-  const open = new Map<Op['process'], Op>();
-  for (const op of history) {
-    if (op.process === 'nemesis') continue;
-    if (op.type === 'invoke') {
-      open.set(op.process, op);
-      continue;
-    }
-    const invocation = open.get(op.process);
-    open.delete(op.process);
-    // A completion without an invocation is for the validation of histories to complain about.
-    if (invocation === undefined) continue;
-    yield { f: invocation.f, from: invocation.time, until: op.time, ending: op.type };
-  }
-  for (const { f, time } of open.values()) {
-    yield { f, from: time, until: Number.POSITIVE_INFINITY, ending: 'open' };
-  }
+  return { verdict: 'valid', statistics };
 }

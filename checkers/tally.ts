@@ -1,7 +1,7 @@
 // Counting operations and their latencies.
 
 import type { Json } from '../src/base/json.ts';
-import { summarizeLatencies } from './percentiles.ts';
+import { LatencyLog } from './percentiles.ts';
 
 /** How an operation ended; `open` where the history ends before it did. */
 export type Ending = 'ok' | 'fail' | 'info' | 'open';
@@ -9,11 +9,16 @@ export type Ending = 'ok' | 'fail' | 'info' | 'open';
 /** Counts of operations by how they ended, and the latencies of those that succeeded. */
 export class Tally {
   readonly #counts: Record<Ending, number> = { ok: 0, fail: 0, info: 0, open: 0 };
-  readonly #latenciesNs: number[] = [];
+  readonly #latencies: LatencyLog;
+
+  /** See `LatencyLog` for `exactMax`. */
+  constructor(exactMax: number) {
+    this.#latencies = new LatencyLog(exactMax);
+  }
 
   add(ending: Ending, latencyNs: number): void {
     this.#counts[ending]++;
-    if (ending === 'ok') this.#latenciesNs.push(latencyNs);
+    if (ending === 'ok') this.#latencies.add(latencyNs);
   }
 
   /**
@@ -24,7 +29,7 @@ export class Tally {
   summarize(): { readonly [name: string]: Json } {
     const { ok, fail, info, open } = this.#counts;
     const invoked = ok + fail + info + open;
-    const latencies = summarizeLatencies(this.#latenciesNs);
+    const latencies = this.#latencies.summarize();
     return {
       invoked,
       ok,

@@ -2,8 +2,10 @@
 // Kingsbury and Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations" (VLDB
 // 2020).
 
-import type { History } from '../../src/history/types.ts';
+import type { Events } from '../../src/history/events.ts';
+import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
+import { withWindows } from '../windows/windowed-check.ts';
 import { appendExplainer } from './append-explain.ts';
 import { appendGraph } from './append-graph.ts';
 import { checkAppendInternal } from './append-internal.ts';
@@ -32,6 +34,8 @@ import { timeOrder } from './time-pairs.ts';
 import { readTransactions, repeatedValue, type TransactionTable, vacuous } from './transactions.ts';
 import { type Case, NO_VERSION_ORDER, Verdicts } from './verdicts.ts';
 import { judgesOf } from './why/judges.ts';
+import { listAppendWindows } from './windows/check-windows.ts';
+import { OnlineListAppend } from './windows/online.ts';
 
 /**
  * Checks a history of list-append transactions: `txn` operations whose value is a list of
@@ -42,7 +46,7 @@ import { judgesOf } from './why/judges.ts';
  * unknown model or anomaly name throws RangeError.
  */
 export function checkListAppend(
-  history: History,
+  history: Events,
   options: TransactionCheckOptions = {},
 ): TransactionReport {
   const report = judgeLists(history, options);
@@ -55,7 +59,7 @@ export function checkListAppend(
   return { ...report, anomalies: withKeysExplained(fewest, history, judges) };
 }
 
-function judgeLists(history: History, options: TransactionCheckOptions): TransactionReport {
+function judgeLists(history: Events, options: TransactionCheckOptions): TransactionReport {
   const demands = demandsOf(options);
   return guarded(options.budget, (pulse, isOver) => {
     const table = readTransactions(history, 'list-append');
@@ -127,9 +131,13 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
 /** Wraps `checkListAppend` as a `Checker`. */
 export function listAppendChecker(options: TransactionCheckOptions = {}): Checker {
   demandsOf(options);
-  return {
+  const checker: Checker = {
     name: 'list-append',
     promise: 'transactions are isolated as the consistency model requires',
-    check: (history, budget) => checkResult(checkListAppend(history, { budget, ...options })),
+    check: acceptsEvents((history, budget) =>
+      checkResult(checkListAppend(history, { budget, ...options })),
+    ),
+    online: () => new OnlineListAppend(checkListAppend, options),
   };
+  return withWindows(checker, listAppendWindows(checkListAppend, options));
 }

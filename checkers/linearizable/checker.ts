@@ -11,6 +11,8 @@ import type {
   OnlineCheck,
   OnlineViolation,
 } from '../checker.ts';
+import { IDLE_EVENTS } from '../windows/recent-keys.ts';
+import { withWindows } from '../windows/windowed-check.ts';
 import {
   type CheckOptions,
   checkAsync,
@@ -24,6 +26,7 @@ import { explain } from './explain/explain.ts';
 import { explanationText } from './explain/text.ts';
 import { type Model, withArticle } from './model.ts';
 import { OnlineLinearizability, type OnlineStatus } from './online/online.ts';
+import { linearizableInWindows } from './windows.ts';
 
 /**
  * Operations of a conflict that an anomaly names; a larger one names only the failing operation.
@@ -47,7 +50,7 @@ const JOBS = 2;
  * `unknown`, with the reason.
  */
 export function linearizable<State>(options: LinearizableOptions<State>): Checker {
-  return {
+  const checker: Checker = {
     name: 'linearizable',
     promise:
       'every operation takes effect atomically between its start and its end, so no read is stale',
@@ -75,6 +78,12 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
       }
     },
   };
+  // A custom partition may combine several keys.
+  if (options.model.partition !== undefined) return checker;
+  return withWindows(checker, {
+    isComplete: true,
+    check: (history, budget) => linearizableInWindows(checker.check, history, budget),
+  });
 }
 
 /**
@@ -85,7 +94,10 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
 const ONLINE_CONFIGURATIONS_MAX = 20_000;
 
 function onlineCheck<State>(model: Model<State>): OnlineCheck {
-  const engine = new OnlineLinearizability(model, { configurationsMax: ONLINE_CONFIGURATIONS_MAX });
+  const engine = new OnlineLinearizability(model, {
+    configurationsMax: ONLINE_CONFIGURATIONS_MAX,
+    idleEvents: IDLE_EVENTS,
+  });
   return {
     push: (op) => violationOf(engine.push(op)),
     advance: (time) => violationOf(engine.advance(time)),

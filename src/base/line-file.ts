@@ -16,10 +16,13 @@ export interface LineFileOptions {
 }
 
 export interface LineFile {
+  readonly path: string;
   /**
    * Adds one line (given without its newline). Throws a `HarnessError` when the disk refuses it.
    */
   write(line: string): void;
+  /** Writes the gathered lines. Returns the size of the file, or null if it takes no more lines. */
+  flush(): number | null;
   /**
    * Throws a `HarnessError` when the disk refuses what was gathered; the file is closed then as
    * well.
@@ -57,10 +60,15 @@ export function openLineFile(path: string, { gather = false }: LineFileOptions =
     }
   };
   return {
+    path,
     write(line) {
       if (file === null) return;
       gathered += `${line}\n`;
       if (!gather || gathered.length >= BLOCK_LENGTH) handOver();
+    },
+    flush() {
+      handOver();
+      return file === null ? null : size;
     },
     close() {
       try {

@@ -4,9 +4,8 @@
 // line cut short by a killed harness, where the caller allows it.
 
 import { isUtf8 } from 'node:buffer';
-import { readFileSync } from 'node:fs';
-import { InputError, messageOf } from '../base/errors.ts';
 import type { Json } from '../base/json.ts';
+import { fileLines } from './file-bytes.ts';
 import { opOfJson } from './op-shape.ts';
 import { badInput, type Place, shortened } from './place.ts';
 import type { Op } from './types.ts';
@@ -19,7 +18,6 @@ export interface ReadHistoryOptions {
   readonly onWarning?: (sentence: string) => void;
 }
 
-const NEWLINE = 0x0a;
 const BLANKS: ReadonlySet<number> = new Set(Buffer.from(' \t\r'));
 
 /**
@@ -28,23 +26,32 @@ const BLANKS: ReadonlySet<number> = new Set(Buffer.from(' \t\r'));
  * the previous line's.
  */
 export function readHistoryFile(path: string, options: ReadHistoryOptions = {}): Op[] {
-  const bytes = readBytes(path);
-  const history: Op[] = [];
+  return [...historyEvents(path, options)];
+}
+
+/** Streams the events that `readHistoryFile` returns. */
+export function* historyEvents(path: string, options: ReadHistoryOptions = {}): Generator<Op> {
+  for (const { op } of historyEntries(path, options)) yield op;
+}
+
+/** Streams each event with the offset of the first byte after its line. */
+export function* historyEntries(
+  path: string,
+  options: ReadHistoryOptions = {},
+): Generator<{ readonly op: Op; readonly end: number }> {
+  let line = 0;
+  let position = 0;
   let time = 0;
-  for (let start = 0, line = 1; start < bytes.length; line++) {
-    const newline = bytes.indexOf(NEWLINE, start);
-    const end = newline < 0 ? bytes.length : newline;
-    const content = bytes.subarray(start, end);
-    start = end + 1;
-    if (content.every((byte) => BLANKS.has(byte))) continue;
+  for (const { bytes, end, isUnfinished } of fileLines(path)) {
+    line++;
+    if (bytes.every((byte) => BLANKS.has(byte))) continue;
     const place = { file: path, line };
-    const op = readLine(content, place, newline < 0, options);
-    if (op === undefined) break;
-    checkSequence(op, history.length, time, place);
+    const op = readLine(bytes, place, isUnfinished, options);
+    if (op === undefined) return;
+    checkSequence(op, position++, time, place);
     time = op.time;
-    history.push(op);
+    yield { op, end };
   }
-  return history;
 }
 
 /** The op in one line, without its newline. Throws `InputError`. */
@@ -130,13 +137,5 @@ function isJson(text: string): boolean {
     return true;
   } catch {
     return false;
-  }
-}
-
-function readBytes(path: string): Buffer {
-  try {
-    return readFileSync(path);
-  } catch (cause) {
-    throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
   }
 }

@@ -5,6 +5,8 @@
 import type { Clock } from '../base/clock.ts';
 import type { LineFile } from '../base/line-file.ts';
 import { formatOp } from './jsonl.ts';
+import { LongHistory } from './long-history.ts';
+import type { RecordedHistory } from './recorded-history.ts';
 import type { Op } from './types.ts';
 
 /** An event that has yet to get its place and time. */
@@ -24,8 +26,8 @@ export interface Recorder {
    */
   gather(event: Unplaced): Op;
   handOver(): void;
-  /** All events so far, in order. */
-  readonly history: readonly Op[];
+  /** All events so far, in order. A long history is read back from its file. */
+  readonly history: RecordedHistory;
   close(): void;
 }
 
@@ -34,8 +36,10 @@ export function createRecorder(
   clock: Clock,
   file: LineFile | null,
   onRecord: (op: Op) => void,
+  eventsInMemoryMax?: number,
 ): Recorder {
-  const history: Op[] = [];
+  const stored = file === null ? null : new LongHistory(file.path, eventsInMemoryMax);
+  const history: LongHistory | Op[] = stored ?? [];
   let gathered: string[] = [];
   const gather = (event: Unplaced): Op => {
     const op = placed(history.length, clock.now(), event);
@@ -49,9 +53,15 @@ export function createRecorder(
     const lines = gathered.join('\n');
     gathered = [];
     file?.write(lines);
+    if (stored?.isBlockDue !== true) return;
+    // Events that the disk refused stay in memory, so a violation among them is still found.
+    const size = file?.flush() ?? null;
+    if (size !== null) stored.endBlock(size);
   };
   return {
-    history,
+    get history() {
+      return stored?.inMemory ?? history;
+    },
     record(event) {
       const op = gather(event);
       handOver();

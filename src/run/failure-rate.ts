@@ -4,7 +4,8 @@
 import { NOT_OFFERED, type Workload } from '../../workloads/workload.ts';
 import { clip, count, formatNumber } from '../base/text.ts';
 import { isExpectedError } from '../history/expected-error.ts';
-import type { History, Op } from '../history/types.ts';
+import { eventsDuring, type RecordedHistory, someEvent } from '../history/recorded-history.ts';
+import type { Op } from '../history/types.ts';
 import type { Doubt, FaultRecord, RunResults } from './types.ts';
 
 /** Recovery from a fault takes at least this long. */
@@ -12,6 +13,8 @@ const RECOVERY_NS = 5e9;
 /** Fewer errors than this can be bad luck. */
 const ERRORS_MIN = 10;
 const SHOWN_LENGTH = 200;
+/** Error texts may contain unique ids, so only this many groups are kept. */
+const GROUPS_MAX = 10_000;
 const UNANSWERED: ReadonlySet<string> = new Set(['timeout', 'no-reply', 'not-sent', 'unreachable']);
 
 export interface FailureRateContext {
@@ -28,19 +31,22 @@ interface Period {
   readonly until: number;
 }
 
-export function doubtFailureRate(history: History, context: FailureRateContext): readonly Doubt[] {
+export function doubtFailureRate(
+  history: RecordedHistory,
+  context: FailureRateContext,
+): readonly Doubt[] {
   let counted = 0;
-  const errors: Op[] = [];
+  const errors = new ErrorGroups();
   for (const op of undisturbedCompletions(history, quietPeriods(context))) {
     const code = op.error?.code ?? '';
     if (code === NOT_OFFERED || (context.hasProfile && UNANSWERED.has(code))) continue;
     counted++;
     const canBeRefused = context.operations[op.f]?.refused !== undefined;
-    if (op.type !== 'ok' && !isExpectedError(op, canBeRefused)) errors.push(op);
+    if (op.type !== 'ok' && !isExpectedError(op, canBeRefused)) errors.add(op);
   }
-  if (errors.length < ERRORS_MIN || errors.length * 2 <= counted) return [];
-  const share = `${formatNumber(errors.length)} of ${formatNumber(counted)} operations`;
-  const text = `${share} failed while no fault was active; ${describeCommonest(errors)}`;
+  if (errors.count < ERRORS_MIN || errors.count * 2 <= counted) return [];
+  const share = `${formatNumber(errors.count)} of ${formatNumber(counted)} operations`;
+  const text = `${share} failed while no fault was active; ${errors.describeCommonest()}`;
   return [{ code: 'operations-failed', text }];
 }
 
@@ -63,43 +69,57 @@ function quietPeriods({ faults, phasesNs }: FailureRateContext): readonly Period
  * in each period a kind of operation counts from its first success on. A kind that never succeeds
  * in the whole run is not waiting for anything, and counts from the start.
  */
-function* undisturbedCompletions(history: History, periods: readonly Period[]): Generator<Op> {
-  const succeeding = new Set<string>();
-  for (const { type, f } of history) if (type === 'ok') succeeding.add(f);
-  const invokedAt = new Map<Op['process'], number>();
-  const servedSince = new Map<string, number>();
-  let index = 0;
-  for (const op of history) {
-    if (op.process === 'nemesis') continue;
-    if (op.type === 'invoke') {
-      invokedAt.set(op.process, op.time);
-      continue;
+function* undisturbedCompletions(
+  history: RecordedHistory,
+  periods: readonly Period[],
+): Generator<Op> {
+  const succeeding = new Map<string, boolean>();
+  const succeeds = (f: string): boolean => {
+    if (!succeeding.has(f))
+      succeeding.set(
+        f,
+        someEvent(history, (op) => op.type === 'ok' && op.f === f),
+      );
+    return succeeding.get(f) === true;
+  };
+  for (const { from, until } of periods) {
+    const invokedAt = new Map<Op['process'], number>();
+    const servedSince = new Map<string, number>();
+    for (const op of eventsDuring(history, from, until)) {
+      if (op.process === 'nemesis') continue;
+      if (op.type === 'invoke') {
+        invokedAt.set(op.process, op.time);
+        continue;
+      }
+      const invoked = invokedAt.get(op.process);
+      if (invoked === undefined) continue;
+      invokedAt.delete(op.process);
+      const since = servedSince.get(op.f);
+      if (op.type === 'ok' && since === undefined) servedSince.set(op.f, op.time);
+      const isServed = since !== undefined && invoked >= since;
+      if (op.type === 'ok' || isServed || !succeeds(op.f)) yield op;
     }
-    while (op.time > (periods[index]?.until ?? Number.POSITIVE_INFINITY)) {
-      index++;
-      servedSince.clear();
-    }
-    const period = periods[index];
-    if (period === undefined) return;
-    const invoked = invokedAt.get(op.process) ?? op.time;
-    if (invoked < period.from) continue;
-    const since = servedSince.get(op.f);
-    if (op.type === 'ok' && since === undefined) servedSince.set(op.f, op.time);
-    const isServed = since !== undefined && invoked >= since;
-    if (op.type === 'ok' || isServed || !succeeding.has(op.f)) yield op;
   }
 }
 
 /** Errors that differ only in their numbers (ports, slots, keys) are the same error. */
-function describeCommonest(errors: readonly Op[]): string {
-  const groups = new Map<string, { readonly text: string; count: number }>();
-  for (const { error, type } of errors) {
+class ErrorGroups {
+  count = 0;
+  readonly #groups = new Map<string, { readonly text: string; times: number }>();
+
+  add({ error, type }: Op): void {
+    this.count++;
     const text = error?.text || error?.code || type;
     const pattern = text.replace(/\d+/g, '0');
-    const group = groups.get(pattern) ?? { text, count: 0 };
-    group.count++;
-    groups.set(pattern, group);
+    const group = this.#groups.get(pattern);
+    if (group !== undefined) group.times++;
+    else if (this.#groups.size < GROUPS_MAX) this.#groups.set(pattern, { text, times: 1 });
   }
-  const { text, count: times } = [...groups.values()].reduce((a, b) => (b.count > a.count ? b : a));
-  return `the most common error (${count(times, 'time')}): ${clip(text, SHOWN_LENGTH)}`;
+
+  describeCommonest(): string {
+    const { text, times } = [...this.#groups.values()].reduce((a, b) =>
+      b.times > a.times ? b : a,
+    );
+    return `the most common error (${count(times, 'time')}): ${clip(text, SHOWN_LENGTH)}`;
+  }
 }

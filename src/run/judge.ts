@@ -8,11 +8,11 @@ import { NODE_READS } from '../../checkers/node-reads.ts';
 import { RESTART } from '../../checkers/restart.ts';
 import { statsChecker } from '../../checkers/stats.ts';
 import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
-import type { History } from '../history/types.ts';
+import type { RecordedHistory } from '../history/recorded-history.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import { INSIDE } from '../system/invariant.ts';
 import { doubtFailureRate } from './failure-rate.ts';
-import { runCheckers } from './run-checkers.ts';
+import { checkRecorded } from './soak/check-recorded.ts';
 import { doubtStorage } from './storage-doubts.ts';
 import type { Doubt, EarlyStop, FaultRecord, RunResults, RunSpec } from './types.ts';
 import { doubtCheckers, doubtLoad } from './untested.ts';
@@ -41,6 +41,8 @@ export interface JudgedRun {
   readonly stopped: EarlyStop | null;
   readonly runtime: RunSpec['runtime'];
   readonly rate: RunSpec['rate'];
+  /** The size of the windows in which a long history is checked. */
+  readonly windowEvents: number;
   /** The part of all operations that must succeed; absent: any. */
   readonly availability?: RunSpec['availability'] | undefined;
 }
@@ -73,12 +75,12 @@ export function untallied({ checkers, required }: JudgedRun['work']): JudgedRun[
 
 /** Judges the history of a run. */
 export async function judgeHistory(
-  history: History,
+  history: RecordedHistory,
   run: JudgedRun,
   budget: CheckBudget,
 ): Promise<Findings> {
   const { work, plan, isGenerated, faults, liveness, inside, stopped, runtime, availability } = run;
-  const judged = await runCheckers(work.checkers, history, budget);
+  const judged = await checkRecorded(work.checkers, history, budget, run.windowEvents);
   const checkers = {
     // First, because a node that cannot start is the cause of any lack of progress.
     ...(run.restart ? { [RESTART]: run.restart } : {}),

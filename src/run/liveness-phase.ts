@@ -7,6 +7,8 @@ import type { WorkloadRun } from '../../workloads/workload.ts';
 import type { Random } from '../base/random.ts';
 import type { FaultController } from '../faults/controller.ts';
 import type { Generator } from '../generator/generator.ts';
+import { LONG_HISTORY_EVENTS } from '../history/long-history.ts';
+import { eventsBetween } from '../history/recorded-history.ts';
 import type { Capabilities } from '../runtime/types.ts';
 import type { ProgressCore } from '../system/system.ts';
 import type { LiveRun } from './live-run.ts';
@@ -46,7 +48,10 @@ export async function leaveCoreAlone(
     recorder.record({ type: 'info', process: 'nemesis', f: `liveness-${edge}`, value });
   };
   note('start', drawn);
-  const stuck = stuckSubjects(recorder.history, work.required);
+  const { history } = recorder;
+  // Reading all of a long history would block the run, and its older keys are retired anyway.
+  const recent = eventsBetween(history, Math.max(0, history.length - LONG_HISTORY_EVENTS));
+  const stuck = stuckSubjects(recent, work.required);
   await clients.interpret(untilServed(rest, work.required, stuck), LIVENESS_BOUND_MS);
   const until = cluster.clock.now();
   note('heal', {});

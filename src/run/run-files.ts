@@ -35,7 +35,9 @@ export class RunFiles {
       file = openLineFile(path, options);
     });
     const safe: LineFile = {
+      path,
       write: (line) => this.#try(() => file?.write(line)),
+      flush: () => this.#try(() => file?.flush()) ?? null,
       close: () =>
         this.#try(() => {
           file?.close();
@@ -58,13 +60,14 @@ export class RunFiles {
     for (const file of this.#open) file.close();
   }
 
-  #try(act: () => void): void {
-    if (this.#refused) return;
+  #try<Result>(act: () => Result): Result | undefined {
+    if (this.#refused) return undefined;
     try {
-      act();
+      return act();
     } catch (error) {
       this.#refused = true;
       this.#onRefusal(doubtOfRefusal(error));
+      return undefined;
     }
   }
 }

@@ -3,7 +3,8 @@
 
 import { statsChecker } from '../../checkers/stats.ts';
 import type { WorkloadRun } from '../../workloads/workload.ts';
-import type { History, Op } from '../history/types.ts';
+import { eventsWith, firstEvent, lastEvent, someEvent } from '../history/recorded-history.ts';
+import type { Op } from '../history/types.ts';
 import type { Doubt, RunResults, RunSpec } from './types.ts';
 import { doubtRequired } from './verdict.ts';
 
@@ -13,18 +14,23 @@ export interface LoadContext {
   readonly phasesNs: RunResults['phasesNs'];
 }
 
-export function doubtLoad(history: History, context: LoadContext): readonly Doubt[] {
+export function doubtLoad(history: Iterable<Op>, context: LoadContext): readonly Doubt[] {
   // Final reads alone could satisfy a workload.
   if (context.rate === 0) return [untested('the rate is 0')];
   const missing = doubtRequired(history, context.work.required);
   if (missing.length > 0) return missing;
-  const operations = history.filter(({ process }) => process !== 'nemesis');
-  if (!operations.some(({ type }) => type === 'ok')) return [untested('no operation succeeded')];
+  if (!someEvent(history, (op) => op.type === 'ok' && isOfClient(op))) {
+    return [untested('no operation succeeded')];
+  }
   const { liveness, heal = Number.POSITIVE_INFINITY } = context.phasesNs;
-  if ((operations[0] as Op).time >= (liveness ?? heal)) {
+  if ((firstEvent(history, isOfClient) as Op).time >= (liveness ?? heal)) {
     return [untested('no operation began before the time limit')];
   }
-  return doubtTransactions(operations);
+  return doubtTransactions(history);
+}
+
+function isOfClient({ process }: Op): boolean {
+  return process !== 'nemesis';
 }
 
 /** A run needs a checker that can find a violation, or invariants. */
@@ -34,9 +40,15 @@ export function doubtCheckers(results: RunResults['checkers']): readonly Doubt[]
 }
 
 /** Reads of an empty database are consistent under every isolation level. */
-function doubtTransactions(operations: History): readonly Doubt[] {
-  if (operations.some((op) => op.type === 'ok' && isWritingTransaction(op))) return [];
-  const last = operations.findLast((op) => op.type !== 'invoke' && isWritingTransaction(op));
+function doubtTransactions(history: Iterable<Op>): readonly Doubt[] {
+  if (
+    someEvent(eventsWith(history, 'f', 'txn'), (op) => op.type === 'ok' && isWritingTransaction(op))
+  )
+    return [];
+  const last = lastEvent(
+    eventsWith(history, 'f', 'txn'),
+    (op) => op.type !== 'invoke' && isWritingTransaction(op),
+  );
   if (last === undefined) return [];
   return [untested('no transaction with a write committed', last.error?.text)];
 }

@@ -6,7 +6,14 @@ import type { CheckResult, Verdict } from '../../checkers/checker.ts';
 import { filesOfFault, kindNamed } from '../../nemeses/index.ts';
 import { count } from '../base/text.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
-import type { History, Op } from '../history/types.ts';
+import {
+  countEvents,
+  lastEvent,
+  positionAt,
+  type RecordedHistory,
+  someEvent,
+} from '../history/recorded-history.ts';
+import type { Op } from '../history/types.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import type { Doubt, EarlyStop, FaultRecord, RunResults, RunSpec } from './types.ts';
 
@@ -33,20 +40,21 @@ export function judgeRun(
 }
 
 /** How many operations of clients were invoked, and what came of them. */
-export function countOperations(history: History): RunResults['operations'] {
-  const counts = { invoke: 0, ok: 0, fail: 0, info: 0 };
-  for (const { process, type } of history) if (process !== 'nemesis') counts[type]++;
-  const { invoke, ok, fail, info } = counts;
+export function countOperations(history: Iterable<Op>): RunResults['operations'] {
+  const { invoke, ok, fail, info } = countEvents(history);
   // Some who record transactions keep their completions only.
   return { invoked: Math.max(invoke, ok + fail + info), ok, fail, info };
 }
 
 /** Every kind of operation that a checker needs must have succeeded at least once. */
-export function doubtRequired(history: History, required: readonly string[]): readonly Doubt[] {
+export function doubtRequired(
+  history: Iterable<Op>,
+  required: readonly string[],
+): readonly Doubt[] {
   return required
-    .filter((f) => !history.some((op) => op.type === 'ok' && op.f === f))
+    .filter((f) => !someEvent(history, (op) => op.type === 'ok' && op.f === f))
     .map((f) => {
-      const why = history.findLast((op) => op.f === f && op.error !== undefined)?.error?.text;
+      const why = lastEvent(history, (op) => op.f === f && op.error !== undefined)?.error?.text;
       const text = `no ${f} succeeded, so nothing was tested${why === undefined ? '' : `: ${why}`}`;
       return { code: 'required-operation-missing' as const, text };
     });
@@ -59,7 +67,7 @@ export function doubtRequired(history: History, required: readonly string[]): re
  * that missed its target in a plan that Ordeal generated, which cannot know what a disk will hold.
  */
 export function doubtFaults(
-  history: History,
+  history: Iterable<Op>,
   plan: FaultPlan | null,
   faults: readonly FaultRecord[],
   isGenerated = false,
@@ -85,7 +93,7 @@ export function doubtFaults(
       text: `${missing} of ${count(plan.length, 'planned fault')} ${missing === 1 ? 'was' : 'were'} not injected`,
     });
   }
-  if (!counted.some((fault) => overlapped(history, fault))) {
+  if (!overlapped(history, counted)) {
     doubts.push({
       code: 'no-operation-under-fault',
       text:
@@ -122,15 +130,17 @@ export function doubtEncounters(
 }
 
 /** Operations per second that clients began in the main phase; null where there was none. */
-export function reachedRate(history: History, phases: RunResults['phasesNs']): number | null {
+export function reachedRate(
+  history: RecordedHistory,
+  phases: RunResults['phasesNs'],
+): number | null {
   const { main, liveness, heal } = phases;
   const end = liveness ?? heal;
   if (main === undefined || end === undefined || end <= main) return null;
-  const begun = history.filter(
-    ({ type, process, time }) =>
-      type === 'invoke' && process !== 'nemesis' && time >= main && time < end,
-  );
-  return Math.round((begun.length / ((end - main) / 1e9)) * 10) / 10;
+  const invokedBefore = (time: number): number =>
+    countEvents(history, positionAt(history, time)).invoke;
+  const begun = invokedBefore(end) - invokedBefore(main);
+  return Math.round((begun / ((end - main) / 1e9)) * 10) / 10;
 }
 
 /** What a check saw while the run went on, the check of the whole history must confirm. */
@@ -143,8 +153,11 @@ export function doubtStop(
   return [{ code: 'checkers-disagree', text }];
 }
 
-/** Whether a client's operation was in progress at some moment between injection and healing. */
-function overlapped(history: History, fault: FaultRecord): boolean {
+/** Whether a client's operation was in progress during any of the faults. */
+function overlapped(history: Iterable<Op>, faults: readonly FaultRecord[]): boolean {
+  if (faults.length === 0) return false;
+  const overlaps = (from: number, until: number): boolean =>
+    faults.some(({ injectedAt, healedAt }) => from <= healedAt && until >= injectedAt);
   const open = new Map<Op['process'], number>();
   for (const op of history) {
     if (op.process === 'nemesis') continue;
@@ -152,8 +165,8 @@ function overlapped(history: History, fault: FaultRecord): boolean {
     else {
       const invoked = open.get(op.process) ?? op.time;
       open.delete(op.process);
-      if (invoked <= fault.healedAt && op.time >= fault.injectedAt) return true;
+      if (overlaps(invoked, op.time)) return true;
     }
   }
-  return [...open.values()].some((invoked) => invoked <= fault.healedAt);
+  return [...open.values()].some((invoked) => overlaps(invoked, Infinity));
 }

@@ -3,6 +3,7 @@
 // of it on assumptions, from a copy.
 
 import { canonicalJson, type Json } from '../../../src/base/json.ts';
+import { RecentKeys } from '../../windows/recent-keys.ts';
 import type { Model, Operation } from '../model.ts';
 import { guarded } from '../tables/classes.ts';
 import { OnlineFrontier } from './frontier.ts';
@@ -26,8 +27,7 @@ export class OnlineLane<State> {
   readonly #model: Model<State>;
   readonly #configurationsMax: number;
   readonly #base: OnlineLane<State> | null;
-  /** `null`: given up. */
-  readonly #partitions = new Map<string, OnlineFrontier<State> | null>();
+  readonly #partitions: RecentKeys<OnlineFrontier<State>>;
   /** Slots of those who were called and have not returned. */
   readonly #slots = new Map<object, number>();
   #undecided = 0;
@@ -35,10 +35,12 @@ export class OnlineLane<State> {
   constructor(
     model: Model<State>,
     configurationsMax: number,
+    idleEvents: number = Infinity,
     base: OnlineLane<State> | null = null,
   ) {
     this.#model = model;
     this.#configurationsMax = configurationsMax;
+    this.#partitions = new RecentKeys(idleEvents);
     this.#base = base;
   }
 
@@ -51,7 +53,7 @@ export class OnlineLane<State> {
    * A lane that starts out where this one is. This one must not go on as long as the copy is used.
    */
   copy(): OnlineLane<State> {
-    return new OnlineLane(this.#model, this.#configurationsMax, this);
+    return new OnlineLane(this.#model, this.#configurationsMax, Infinity, this);
   }
 
   /**
@@ -62,6 +64,7 @@ export class OnlineLane<State> {
     // What was taken as indeterminate at its call has nothing to return.
     const slot = this.#slotOf(caller);
     if (kind === 'return' && slot === undefined) return null;
+    if (kind === 'return') this.#slots.delete(caller);
     const name = this.#partitionOf(operation, index);
     const text = name === undefined ? '' : canonicalJson(name);
     const frontier = this.#frontierOf(text);
@@ -72,10 +75,7 @@ export class OnlineLane<State> {
       return null;
     }
     const outcome = guarded(this.#model, index, () => {
-      if (kind === 'return') {
-        this.#slots.delete(caller);
-        return frontier.return(slot as number);
-      }
+      if (kind === 'return') return frontier.return(slot as number);
       if (operation.outcome === 'info') frontier.offer(operation);
       else this.#slots.set(caller, frontier.call(operation));
       return 'possible';
@@ -91,19 +91,16 @@ export class OnlineLane<State> {
   }
 
   #frontierOf(partition: string): OnlineFrontier<State> | null {
-    const known = this.#partitions.get(partition);
-    if (known !== undefined) return known;
-    const before = this.#base === null ? undefined : this.#base.#partitions.get(partition);
-    const frontier =
-      before === undefined
+    return this.#partitions.use(partition, () => {
+      const before = this.#base === null ? undefined : this.#base.#partitions.peek(partition);
+      return before === undefined
         ? new OnlineFrontier(this.#model, this.#configurationsMax)
         : (before?.copy() ?? null);
-    this.#partitions.set(partition, frontier);
-    return frontier;
+    });
   }
 
   #giveUp(partition: string): void {
-    this.#partitions.set(partition, null);
+    this.#partitions.release(partition);
     this.#undecided++;
   }
 

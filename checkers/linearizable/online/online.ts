@@ -27,6 +27,11 @@ export interface OnlineOptions {
    * abandoned. Default: 200,000.
    */
   readonly configurationsMax?: number;
+  /**
+   * Releases the memory of a partition that had no event among this many events, or at most twice
+   * as many. Its later events are not checked. Default: no limit.
+   */
+  readonly idleEvents?: number;
 }
 
 /**
@@ -87,7 +92,7 @@ export class OnlineLinearizability<State> {
     this.#model = model;
     this.#patienceNs = options.patienceNs ?? 5e8;
     this.#lossNs = Math.max(options.lossNs ?? 1e10, this.#patienceNs);
-    this.#sure = new OnlineLane(model, options.configurationsMax ?? 200_000);
+    this.#sure = new OnlineLane(model, options.configurationsMax ?? 200_000, options.idleEvents);
   }
 
   /** The number of events that await a final check. */

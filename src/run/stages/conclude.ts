@@ -6,13 +6,14 @@ import { type EngineLostError, InterruptedError, messageOf } from '../../base/er
 import { count } from '../../base/text.ts';
 import { reachedBy } from '../../coverage/reached.ts';
 import { brokenAssumptions } from '../../faults/assumptions.ts';
-import type { History } from '../../history/types.ts';
+import type { RecordedHistory } from '../../history/recorded-history.ts';
 import type { MessageCounts } from '../../runtime/abilities/messages.ts';
 import { asksForFaults, hasGeneratedPlan, judgeHistory, untallied } from '../judge.ts';
 import { lossOf } from '../live/failures.ts';
 import type { LiveRun } from '../live-run.ts';
 import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from '../run-checkers.ts';
 import { doubtLinks, serviceResults } from '../service-results.ts';
+import { windowEventsOf } from '../soak/memory-need.ts';
 import { trafficResults } from '../traffic.ts';
 import type { RunOutcome, RunResults, ServiceResults } from '../types.ts';
 import { countOperations, judgeRun, reachedRate } from '../verdict.ts';
@@ -21,7 +22,7 @@ import { storeResults } from './store.ts';
 
 /** What a run leaves in memory. */
 interface Happened extends Pick<LiveRun, 'faults' | 'stopped' | 'moments'> {
-  readonly history: History;
+  readonly history: RecordedHistory;
   readonly messages: MessageCounts | null;
   readonly failovers?: number | null;
   readonly services?: ServiceResults | undefined;
@@ -72,6 +73,7 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
     stopped,
     runtime: spec.runtime,
     rate: spec.rate,
+    windowEvents: windowEventsOf(spec),
     availability: spec.availability,
   };
   const { checkers, doubts } = await judgeHistory(history, about, {

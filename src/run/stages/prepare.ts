@@ -19,6 +19,7 @@ import type { RunDependencies } from '../dependencies.ts';
 import { type InvariantWatch, watchInvariants } from '../invariants/watch.ts';
 import { ServiceUse } from '../live/service-use.ts';
 import { PhaseLog } from '../phase-log.ts';
+import { memoryNotice } from '../soak/memory-need.ts';
 import type { Doubt, RunResults, RunSpec } from '../types.ts';
 
 /** The state that all later stages share. */
@@ -74,6 +75,8 @@ export async function prepareRun(
   };
   const created = workload.create(options);
   const work = spec.likeMaelstrom ? withMaelstromLoad(created, workload.name, options) : created;
+  const notice = dependencies.directory === null ? null : memoryNotice(spec, work.checkers);
+  if (notice !== null) observer.warning?.(notice);
   return {
     spec,
     dependencies,

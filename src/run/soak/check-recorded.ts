@@ -1,0 +1,69 @@
+// Runs checkers on the history of a run. A long history is checked in windows if possible, and is
+// otherwise loaded if it fits in memory.
+
+import type { CheckBudget, Checker, CheckResult } from '../../../checkers/checker.ts';
+import { NeedsWholeHistory, windowedCheckOf } from '../../../checkers/windows/windowed-check.ts';
+import { count } from '../../base/text.ts';
+import { isInMemory, type RecordedHistory } from '../../history/recorded-history.ts';
+import type { History } from '../../history/types.ts';
+import { runCheckers } from '../run-checkers.ts';
+import { availableBytes, BYTES_PER_EVENT, describeBytes, HEAP_SETTING } from './memory-need.ts';
+
+/** The time budget of a long history applies to each window, or to this many events. */
+const EVENTS_PER_BUDGET = 500_000;
+/** A loaded history may take this part of the available memory; checkers need the rest. */
+const HISTORY_SHARE = 0.55;
+const MEASURE_EVERY = 4_096;
+
+/** `available` returns the number of bytes that are still free. */
+export function checkRecorded(
+  checkers: readonly Checker[],
+  history: RecordedHistory,
+  budget: CheckBudget,
+  windowEvents: number,
+  available: () => number = availableBytes,
+): Promise<Record<string, CheckResult>> {
+  if (isInMemory(history)) return runCheckers(checkers, history, budget);
+  const eventsMax = available() / BYTES_PER_EVENT;
+  let loaded: History | null | undefined;
+  const whole = (): History | null => {
+    if (loaded === undefined) loaded = load(history, available);
+    return loaded;
+  };
+  const checkLong = async (checker: Checker): Promise<CheckResult> => {
+    const windowed = windowedCheckOf(checker);
+    let why = '';
+    if (windowed !== undefined && (windowed.isComplete || whole() === null)) {
+      try {
+        return await windowed.check(history, { ...budget, windowEvents, eventsMax });
+      } catch (error) {
+        if (!(error instanceof NeedsWholeHistory)) throw error;
+        why = ` (${error.message})`;
+      }
+    }
+    const events = whole();
+    if (events === null) return { verdict: 'unknown', reason: tooLarge(history, why) };
+    const timeMsMax = budget.timeMsMax * Math.ceil(events.length / EVENTS_PER_BUDGET);
+    return checker.check(events, { ...budget, timeMsMax });
+  };
+  const adapted = checkers.map((checker): Checker => {
+    const { name, promise } = checker;
+    return { name, promise, check: () => checkLong(checker) };
+  });
+  return runCheckers(adapted, [], budget);
+}
+
+/** Null if the history does not fit. Events differ too much in size to rely on an estimate. */
+function load(history: RecordedHistory, available: () => number): History | null {
+  const reserve = available() * (1 - HISTORY_SHARE);
+  const events = [];
+  for (const op of history) {
+    if (events.push(op) % MEASURE_EVERY === 1 && available() <= reserve) return null;
+  }
+  return events;
+}
+
+function tooLarge({ length }: RecordedHistory, why: string): string {
+  const need = `${count(length, 'event')}, about ${describeBytes(length * BYTES_PER_EVENT)}`;
+  return `the check needs the whole history${why}, which exceeds the memory budget (${need}); raise ${HEAP_SETTING}, and run \`ordeal check\` on this run`;
+}
