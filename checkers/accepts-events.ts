@@ -14,12 +14,16 @@ export function acceptsEvents(check: EventsCheck): EventsCheck {
   return check;
 }
 
+export function needsArray({ check }: Checker): boolean {
+  return !marked.has(check);
+}
+
 /** Runs a checker. The events are built as an array unless the checker accepts them as they are. */
 export function checkEvents(
   checker: Checker,
   events: Events,
   budget: CheckBudget,
 ): CheckResult | Promise<CheckResult> {
-  if (!marked.has(checker.check)) return checker.check(opsOf(events), budget);
+  if (needsArray(checker)) return checker.check(opsOf(events), budget);
   return (checker.check as EventsCheck)(events, budget);
 }

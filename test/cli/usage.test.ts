@@ -45,7 +45,7 @@ describe('bad usage', () => {
       'combination',
       ['run', 'two-phase-commit', '--workload', 'bank', '--stop-on-violation'],
       '--stop-on-violation: workload bank cannot be checked during the run',
-      'supported workloads: register, files, json-kv',
+      'supported workloads: register, list-append, counter, append, files, json-kv',
     ],
     ['command', ['rnu'], "unknown command 'rnu'", 'did you mean run?'],
     [

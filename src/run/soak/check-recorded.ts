@@ -1,13 +1,22 @@
 // Runs checkers on the history of a run. A long history is checked in windows if possible, and is
 // otherwise loaded if it fits in memory.
 
+import { checkEvents, needsArray } from '../../../checkers/accepts-events.ts';
 import type { CheckBudget, Checker, CheckResult } from '../../../checkers/checker.ts';
 import { NeedsWholeHistory, windowedCheckOf } from '../../../checkers/windows/windowed-check.ts';
 import { count } from '../../base/text.ts';
+import type { Events } from '../../history/events.ts';
+import { PackedHistory } from '../../history/packed/packed-history.ts';
 import { isInMemory, type RecordedHistory } from '../../history/recorded-history.ts';
 import type { History } from '../../history/types.ts';
 import { runCheckers } from '../run-checkers.ts';
-import { availableBytes, BYTES_PER_EVENT, describeBytes, HEAP_SETTING } from './memory-need.ts';
+import {
+  availableBytes,
+  BYTES_PER_EVENT,
+  bytesPerEvent,
+  describeBytes,
+  HEAP_SETTING,
+} from './memory-need.ts';
 
 /** The time budget of a long history applies to each window, or to this many events. */
 const EVENTS_PER_BUDGET = 500_000;
@@ -24,16 +33,23 @@ export function checkRecorded(
   available: () => number = availableBytes,
 ): Promise<Record<string, CheckResult>> {
   if (isInMemory(history)) return runCheckers(checkers, history, budget);
-  const eventsMax = available() / BYTES_PER_EVENT;
+  const free = available();
+  const eventsMax = free / BYTES_PER_EVENT;
   let loaded: History | null | undefined;
-  const whole = (): History | null => {
+  let packed: PackedHistory | undefined;
+  const whole = (checker: Checker): Events | null => {
+    if (!needsArray(checker)) {
+      if (history.length * bytesPerEvent([checker]) > free) return null;
+      packed ??= PackedHistory.of(history);
+      return packed;
+    }
     if (loaded === undefined) loaded = load(history, available);
     return loaded;
   };
   const checkLong = async (checker: Checker): Promise<CheckResult> => {
     const windowed = windowedCheckOf(checker);
     let why = '';
-    if (windowed !== undefined && (windowed.isComplete || whole() === null)) {
+    if (windowed !== undefined && (windowed.isComplete || whole(checker) === null)) {
       try {
         return await windowed.check(history, { ...budget, windowEvents, eventsMax });
       } catch (error) {
@@ -41,10 +57,10 @@ export function checkRecorded(
         why = ` (${error.message})`;
       }
     }
-    const events = whole();
-    if (events === null) return { verdict: 'unknown', reason: tooLarge(history, why) };
+    const events = whole(checker);
+    if (events === null) return { verdict: 'unknown', reason: tooLarge(checker, history, why) };
     const timeMsMax = budget.timeMsMax * Math.ceil(events.length / EVENTS_PER_BUDGET);
-    return checker.check(events, { ...budget, timeMsMax });
+    return checkEvents(checker, events, { ...budget, timeMsMax });
   };
   const adapted = checkers.map((checker): Checker => {
     const { name, promise } = checker;
@@ -63,7 +79,7 @@ function load(history: RecordedHistory, available: () => number): History | null
   return events;
 }
 
-function tooLarge({ length }: RecordedHistory, why: string): string {
-  const need = `${count(length, 'event')}, about ${describeBytes(length * BYTES_PER_EVENT)}`;
+function tooLarge(checker: Checker, { length }: RecordedHistory, why: string): string {
+  const need = `${count(length, 'event')}, about ${describeBytes(length * bytesPerEvent([checker]))}`;
   return `the check needs the whole history${why}, which exceeds the memory budget (${need}); raise ${HEAP_SETTING}, and run \`ordeal check\` on this run`;
 }

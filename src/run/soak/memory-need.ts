@@ -2,6 +2,7 @@
 
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
+import { needsArray } from '../../../checkers/accepts-events.ts';
 import type { Checker } from '../../../checkers/checker.ts';
 import { windowedCheckOf } from '../../../checkers/windows/windowed-check.ts';
 import { formatNumber, sentenceList } from '../../base/text.ts';
@@ -10,6 +11,10 @@ import type { RunSpec } from '../types.ts';
 
 /** The memory for one loaded event and a checker's tables on it. */
 export const BYTES_PER_EVENT = 600;
+/** The same for a checker that reads columns. */
+const BYTES_PER_PACKED_EVENT = 300;
+
+export const HEAP_SETTING = 'the heap limit with NODE_OPTIONS=--max-old-space-size=<MiB>';
 
 const WINDOW_EVENTS_MIN = 20_000;
 const WINDOW_EVENTS_MAX = 400_000;
@@ -19,6 +24,11 @@ const LONG_RUN_MS = 5 * 60_000;
 /** A window is larger than the keys in use at one time, or it would be read many times over. */
 export function windowEventsOf({ keys }: Pick<RunSpec, 'keys'>): number {
   return Math.min(WINDOW_EVENTS_MAX, Math.max(WINDOW_EVENTS_MIN, 400 * keys));
+}
+
+/** The estimate for checking a whole history with these checkers. */
+export function bytesPerEvent(checkers: readonly Checker[]): number {
+  return checkers.some(needsArray) ? BYTES_PER_EVENT : BYTES_PER_PACKED_EVENT;
 }
 
 /** The free heap, within the memory of the machine or container. */
@@ -53,15 +63,14 @@ export function memoryNotice(
     whole.length > 0
       ? `the ${sentenceList(whole.map(({ name }) => name))} check of this run needs the whole history`
       : 'the check of this run needs all operations on a key';
-  const bytes = 2 * operations * BYTES_PER_EVENT;
+  const perOperation = 2 * (whole.length > 0 ? bytesPerEvent(whole) : BYTES_PER_EVENT);
+  const bytes = operations * perOperation;
   const need =
     operations === Infinity
-      ? `${describeBytes(2e6 * BYTES_PER_EVENT)} for each million operations`
+      ? `${describeBytes(1e6 * perOperation)} for each million operations`
       : `${describeBytes(bytes)} for ${formatNumber(operations)} operations`;
   const notice = `${subject} in memory: about ${need} (${describeBytes(available())} available)`;
   return operations === Infinity || bytes <= available()
     ? notice
     : `${notice}; the verdict may be unknown, so lower --time-limit or --rate, or raise ${HEAP_SETTING}`;
 }
-
-export const HEAP_SETTING = 'the heap limit with NODE_OPTIONS=--max-old-space-size=<MiB>';
