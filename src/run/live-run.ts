@@ -79,7 +79,7 @@ export class LiveRun {
       roster: this.roster,
       hasVersions: run.versions.length > 1,
       onOp: (op) => {
-        this.clients.renewal.op(op);
+        this.clients.op(op);
         this.encounters.op(op);
         this.reactions.op(op);
         observer.op?.(op);

@@ -91,6 +91,13 @@ export class LinkGate {
     this.#gate(link).onReset.delete(callback);
   }
 
+  /** Releases the links from and to these ends, unless they are in use or have a fault. */
+  forget(ends: ReadonlySet<string>): void {
+    for (const [key, gate] of this.#links) {
+      if (gate.isIdle && key.split('>').some((end) => ends.has(end))) this.#links.delete(key);
+    }
+  }
+
   #gate(link: Link): GateLink {
     const key = keyOf(link);
     let gate = this.#links.get(key);
@@ -126,6 +133,10 @@ class GateLink {
     this.#clock = clock;
     this.#random = random;
     this.#reconnectMs = reconnectMs;
+  }
+
+  get isIdle(): boolean {
+    return this.#state === null && this.#queue.length === 0 && this.onReset.size === 0;
   }
 
   set(state: LinkState | null): void {

@@ -3,7 +3,7 @@
 // twice: what a checker finds then may be the client's doing.
 
 import { formatElapsed } from '../../base/duration.ts';
-import type { History } from '../../history/types.ts';
+import type { Op } from '../../history/types.ts';
 import type { Doubt } from '../types.ts';
 
 /** A client that is closed may take so long to say good-bye. */
@@ -12,7 +12,15 @@ const FAREWELL_MS = 500;
 export class ClientConduct {
   /** Operations that were answered after their time was up, by kind. */
   readonly #late = new Map<string, number>();
-  readonly #misspoken: string[] = [];
+  readonly #misspoken = new Mistakes('client-misspoke');
+  readonly #lastSent: ReadonlyMap<string, number> | undefined;
+  /** The indeterminate completion of each retired client. */
+  readonly #retired = new Map<string, Op>();
+
+  /** `lastSent` as `Servers` has it. */
+  constructor(lastSent?: ReadonlyMap<string, number>) {
+    this.#lastSent = lastSent;
+  }
 
   answeredLate(f: string): void {
     this.#late.set(f, (this.#late.get(f) ?? 0) + 1);
@@ -20,16 +28,38 @@ export class ClientConduct {
 
   /** See `ClientRun.misspoke`. */
   misspoke(text: string): void {
-    this.#misspoken.push(text);
+    this.#misspoken.add(text);
   }
 
-  /** `lastSent` as `Servers` has it. */
-  doubts(history: History, lastSent?: ReadonlyMap<string, number>): readonly Doubt[] {
-    return [
-      ...doubtLateAnswers(this.#late),
-      ...firstOf('client-misspoke', this.#misspoken),
-      ...firstOf('client-went-on', lastSent === undefined ? [] : wentOn(history, lastSent)),
-    ];
+  /** After an `info` a process is retired, and its successor has other addresses. */
+  retired(info: Op): void {
+    if (this.#lastSent !== undefined) this.#retired.set(`c${info.process}`, info);
+  }
+
+  /** Whether a client has sent anything since it was retired. */
+  wentOn(client: string): boolean {
+    return this.#sentLaterMs(client) > FAREWELL_MS;
+  }
+
+  /** Call after the runtime has forgotten these clients. Any that it kept may still send. */
+  forget(clients: Iterable<string>): void {
+    for (const client of clients) if (!this.#lastSent?.has(client)) this.#retired.delete(client);
+  }
+
+  get doubts(): readonly Doubt[] {
+    const wentOn = new Mistakes('client-went-on');
+    for (const [client, { process, f }] of this.#retired) {
+      if (!this.wentOn(client)) continue;
+      wentOn.add(
+        `process ${process} was still sending ${formatElapsed(this.#sentLaterMs(client))} after its ${f} ended as indeterminate (info): the client retries automatically, or another client uses its connection`,
+      );
+    }
+    return [...doubtLateAnswers(this.#late), ...this.#misspoken.doubts, ...wentOn.doubts];
+  }
+
+  #sentLaterMs(client: string): number {
+    const info = this.#retired.get(client);
+    return info === undefined ? 0 : ((this.#lastSent?.get(client) ?? 0) - info.time) / 1e6;
   }
 }
 
@@ -40,18 +70,24 @@ function doubtLateAnswers(late: ReadonlyMap<string, number>): readonly Doubt[] {
   return [{ code: 'client-answered-late', text }];
 }
 
-/** After an `info` a process is retired, and its successor has other addresses. */
-function wentOn(history: History, lastSent: ReadonlyMap<string, number>): readonly string[] {
-  return history.flatMap(({ type, process, f, time }) => {
-    const laterMs = ((lastSent.get(`c${process}`) ?? 0) - time) / 1e6;
-    if (type !== 'info' || laterMs <= FAREWELL_MS) return [];
-    return `process ${process} was still sending ${formatElapsed(laterMs)} after its ${f} ended as indeterminate (info): the client retries automatically, or another client uses its connection`;
-  });
-}
-
 /** The first mistake says most: others tend to follow from it. */
-function firstOf(code: Doubt['code'], [first, ...others]: readonly string[]): readonly Doubt[] {
-  if (first === undefined) return [];
-  const text = others.length === 0 ? first : `${first} (and ${others.length} similar)`;
-  return [{ code, text }];
+class Mistakes {
+  readonly #code: Doubt['code'];
+  #first: string | null = null;
+  #others = 0;
+
+  constructor(code: Doubt['code']) {
+    this.#code = code;
+  }
+
+  add(text: string): void {
+    if (this.#first === null) this.#first = text;
+    else this.#others++;
+  }
+
+  get doubts(): readonly Doubt[] {
+    if (this.#first === null) return [];
+    const others = this.#others === 0 ? '' : ` (and ${this.#others} similar)`;
+    return [{ code: this.#code, text: `${this.#first}${others}` }];
+  }
 }

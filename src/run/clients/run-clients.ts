@@ -6,6 +6,7 @@ import type { Encounters } from '../../faults/encounters.ts';
 import type { Roster } from '../../faults/roster.ts';
 import type { Generator } from '../../generator/generator.ts';
 import type { Recorder } from '../../history/recorder.ts';
+import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Cluster, Connection } from '../../runtime/types.ts';
 import type { ClientRun } from '../../system/client-run.ts';
@@ -24,6 +25,10 @@ import type { Doubt, RunSpec } from '../types.ts';
 import { ClientConduct } from './conduct.ts';
 import { healthClient } from './health-client.ts';
 import { ClientRenewal } from './renewal.ts';
+import { RetiredClients } from './retired-clients.ts';
+
+/** A simulated client holds no file descriptors, so only a long run needs to forget any. */
+const SIMULATED_BATCH_MIN = 500;
 
 export interface RunClientsParts {
   readonly spec: RunSpec;
@@ -48,7 +53,8 @@ export class RunClients {
   readonly renewal: ClientRenewal;
   readonly #parts: RunClientsParts;
   readonly #threads: Threads;
-  readonly #conduct = new ClientConduct();
+  readonly #conduct: ClientConduct;
+  readonly #retired: RetiredClients;
   readonly #end = new AbortController();
   readonly #clientRun: ClientRun = {
     signal: this.#end.signal,
@@ -59,12 +65,32 @@ export class RunClients {
     this.#parts = parts;
     this.renewal = new ClientRenewal(parts.roster, parts.dependencies.workload.operations);
     this.#threads = createThreads(parts.spec.concurrency);
+    this.#conduct = new ClientConduct(parts.cluster.servers?.lastSent);
+    this.#retired = new RetiredClients(
+      (clients, idleSince) => this.#forget(clients, idleSince),
+      parts.spec.runtime === 'sim' ? SIMULATED_BATCH_MIN : 1,
+    );
+  }
+
+  /** Takes each event of the history. */
+  op(op: Op): void {
+    this.renewal.op(op);
+    if (op.type !== 'info' || op.process === 'nemesis') return;
+    this.#conduct.retired(op);
+    this.#retired.add(op);
+  }
+
+  #forget(clients: ReadonlySet<string>, idleSince: number): void {
+    const { messages, servers } = this.#parts.cluster;
+    const silent = new Set([...clients].filter((client) => !this.#conduct.wentOn(client)));
+    messages?.forgetClients?.(silent, idleSince);
+    servers?.forgetClients?.(silent, idleSince);
+    this.#conduct.forget(silent);
   }
 
   /** Client behaviour that could make a correct system look wrong. */
   get doubts(): readonly Doubt[] {
-    const { recorder, cluster } = this.#parts;
-    return this.#conduct.doubts(recorder.history, cluster.servers?.lastSent);
+    return this.#conduct.doubts;
   }
 
   /** Runs a generator for so long at most. */

@@ -1,6 +1,7 @@
 // The ability to send requests to nodes that use the Maelstrom message protocol.
 
 import type { Body, NodeId } from '../../node/types.ts';
+import type { ForgetClients } from './forget-clients.ts';
 
 export interface Messages {
   /**
@@ -11,6 +12,7 @@ export interface Messages {
   misspoken?(): readonly Misspoken[];
   /** The messages so far; present for Maelstrom programs only. */
   counts?(): MessageCounts;
+  readonly forgetClients?: ForgetClients;
 }
 
 export interface MessageCounts {

@@ -1,6 +1,7 @@
 // The ability to reach nodes that are ordinary servers, with ports and processes.
 
 import type { NodeId } from '../../node/types.ts';
+import type { ForgetClients } from './forget-clients.ts';
 
 export interface Servers {
   /** The address at which other nodes reach a node. */
@@ -26,6 +27,7 @@ export interface Servers {
   setProcess(node: NodeId, name: string, isUp: boolean): Promise<void>;
   /** By client, `c3`, when its forwarders last had bytes from it: nanoseconds of the run. */
   readonly lastSent?: ReadonlyMap<string, number> | undefined;
+  readonly forgetClients?: ForgetClients;
 }
 
 /** A host and port that are reachable from this machine. */

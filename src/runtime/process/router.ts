@@ -29,6 +29,7 @@ export interface Router {
   readonly gate: LinkGate;
   /** Makes an endpoint reachable, in place of what had this name before. */
   attach(id: string, deliver: Deliver): void;
+  detach(id: string): void;
   /** Passes a message on, or drops it. `line` is the message as JSON. */
   route(line: string, message: Message, options: RouteOptions): void;
   readonly counts: MessageCounts;
@@ -51,6 +52,7 @@ export function createRouter(clock: Clock, random: Random): Router {
       return counter.counts;
     },
     attach: (id, deliver) => void endpoints.set(id, deliver),
+    detach: (id) => void endpoints.delete(id),
     route(line, message, { traced, from = message.src, latencyMs = 0 }) {
       const tally = counter.tallyOf(message);
       tally.sent++;

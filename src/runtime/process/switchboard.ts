@@ -54,7 +54,11 @@ export class Switchboard {
         router.route(JSON.stringify(message), message, {
           traced: traced ?? this.#traceOf(message),
         }),
-      onClose: () => connections.delete(client),
+      onClose: () => {
+        connections.delete(client);
+        if (![...nodes.values()].some((node) => node.connections.has(client)))
+          router.detach(client);
+      },
     });
     connections.set(client, connection);
     // A client's replies come from all the nodes it talks to; each goes to the connection with that

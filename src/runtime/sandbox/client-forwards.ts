@@ -20,6 +20,7 @@ import { PROBE_PORT } from './prober.ts';
 import { LOOPBACK, SwitchedListener } from './switched-listener.ts';
 
 interface Forwarder {
+  readonly client: string;
   readonly node: NodeId;
   readonly target: Address;
   readonly listener: Promise<SwitchedListener>;
@@ -60,6 +61,7 @@ export class ClientForwards {
     if (!ClientLinks.isClient(client)) return target;
     const key = `${client} ${node} ${target.port}`;
     const forwarder = this.#forwarders.get(key) ?? {
+      client,
       node,
       target,
       listener: SwitchedListener.onFreePort((near) =>
@@ -154,6 +156,17 @@ export class ClientForwards {
       [...this.#open.values()].map((link) => [`${link.from} ${link.to}`, link]),
     );
     return [...links.values()];
+  }
+
+  /** Closes the forwarders of these clients: see `ForgetClients`. Each holds three descriptors. */
+  async forget(clients: ReadonlySet<string>, idleSince: number): Promise<void> {
+    const idle = new Set([...clients].filter((one) => (this.lastSent.get(one) ?? 0) < idleSince));
+    for (const { from } of this.#open.values()) idle.delete(from);
+    for (const client of idle) this.lastSent.delete(client);
+    this.gate.forget(idle);
+    const unused = [...this.#forwarders].filter(([, { client }]) => idle.has(client));
+    for (const [key] of unused) this.#forwarders.delete(key);
+    for (const [, { listener }] of unused) await (await listener.catch(() => null))?.close();
   }
 
   /** Ends every connection. */

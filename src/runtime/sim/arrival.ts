@@ -19,6 +19,7 @@ export class Arrival implements SimEvent {
   cancelled = false;
   /** Whether a node has got it. */
   hasArrived = false;
+  isLost = false;
   /** Set if a fault has held the message. */
   held: Held | undefined;
   readonly #world: World;
@@ -55,12 +56,14 @@ export class Arrival implements SimEvent {
     if (link !== null && !link.arrive(this.#id, this.#message)) return;
     const life = this.#life ?? this.#target.life;
     if (life === null || life.ended) {
+      this.isLost = true;
       this.#report('lost', 'down');
       return;
     }
     if (life.hold(this)) return;
     const given = fateOf(this.#world, this.#id);
     if (given?.fate === 'discarded' && this.#world.scheduler.now >= (given.from ?? 0)) {
+      this.isLost = true;
       this.#report('lost', 'loss');
       return;
     }

@@ -39,6 +39,9 @@ export class ClientPort {
   /** The client's side of the network draws from a stream of its own. */
   readonly random: Random;
   nextMessageId = 1;
+  openConnections = 0;
+  /** When a connection was last requested or closed. */
+  usedAt = 0;
   /** Requests that arrive once more, by their `msg_id`. */
   readonly copies = new Map<number, Arrival>();
 
@@ -47,6 +50,20 @@ export class ClientPort {
     this.isUnderTest = ClientLinks.isClient(client);
     this.world = world;
     this.random = random;
+  }
+
+  isIdleSince(time: number): boolean {
+    this.releaseCopies();
+    return this.openConnections === 0 && this.copies.size === 0 && this.usedAt < time;
+  }
+
+  /** A copy matters only while it is under way or its request is pending. */
+  releaseCopies(): void {
+    for (const [id, { hasArrived, isLost }] of this.copies) {
+      if ((hasArrived || isLost) && !this.pending.some(({ messageId }) => messageId === id)) {
+        this.copies.delete(id);
+      }
+    }
   }
 
   /** A node sends to this client. */
@@ -150,6 +167,7 @@ export class SimConnection implements Connection {
       arrival.held = held;
       arrival.happen();
     });
+    port.openConnections++;
     target.onDown.add(this.#onDown);
   }
 
@@ -197,6 +215,7 @@ export class SimConnection implements Connection {
     const arrival = new Arrival(world, id, copy, this.#target, null, null);
     const delayNs = drawLatencyNs(world.profile.client.lateDelay, random);
     world.scheduler.after(latencyNs + delayNs, arrival);
+    this.#port.releaseCopies();
     this.#port.copies.set(message.body.msg_id ?? 0, arrival);
   }
 
@@ -207,6 +226,8 @@ export class SimConnection implements Connection {
   #lose(reason: string): void {
     if (this.#lost !== null) return;
     this.#lost = reason;
+    this.#port.openConnections--;
+    this.#port.usedAt = this.#port.world.scheduler.now;
     this.#queue.close();
     this.#target.onDown.delete(this.#onDown);
     for (const pending of this.#port.pending.filter(({ connection }) => connection === this)) {

@@ -4,6 +4,7 @@ import { assert } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import type { Message, NodeId } from '../../node/types.ts';
 import type { LinkState } from '../abilities/links.ts';
+import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
 import { ClientPort } from './client-connection.ts';
 import { SimLink } from './link.ts';
@@ -16,6 +17,7 @@ export class SimNetwork {
   /** By sender, then receiver. A node has a link to itself too; faults never touch that one. */
   readonly #links = new Map<NodeId, Map<NodeId, SimLink>>();
   readonly #ports = new Map<string, ClientPort>();
+  #hasForgotten = false;
 
   constructor(world: World, random: Random) {
     this.#world = world;
@@ -33,16 +35,24 @@ export class SimNetwork {
     }
   }
 
-  /**
-   * The client's port, made on its first connection. It stays: its message ids must never repeat.
-   */
+  /** The port for a new connection. It outlives connections, so that message ids do not repeat. */
   port(client: string): ClientPort {
-    let port = this.#ports.get(client);
-    if (port === undefined) {
-      port = new ClientPort(client, this.#world, this.#random.fork(`client ${client}`));
-      this.#ports.set(client, port);
-    }
+    const port = this.#ports.get(client) ?? this.#createPort(client);
+    this.#ports.set(client, port);
+    port.usedAt = this.#world.scheduler.now;
     return port;
+  }
+
+  #createPort(client: string): ClientPort {
+    return new ClientPort(client, this.#world, this.#random.fork(`client ${client}`));
+  }
+
+  /** See `ForgetClients`. */
+  forgetClients(clients: ReadonlySet<string>, idleSince: number): void {
+    this.#hasForgotten = true;
+    for (const client of clients) {
+      if (this.#ports.get(client)?.isIdleSince(idleSince)) this.#ports.delete(client);
+    }
   }
 
   /** What carries the messages that a node sends, once the links are laid. */
@@ -61,6 +71,11 @@ export class SimNetwork {
     const port = this.#ports.get(message.dest);
     if (port !== undefined) {
       port.reply(message);
+      return;
+    }
+    if (this.#hasForgotten && ClientLinks.isClient(message.dest)) {
+      // Faults and the message log see a reply to a retired client, forgotten or not.
+      this.#createPort(message.dest).reply(message);
       return;
     }
     const id = this.#world.messages++;

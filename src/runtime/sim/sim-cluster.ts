@@ -89,7 +89,7 @@ export class SimCluster implements Cluster {
     this.nodes = spec.nodes;
     this.clock = createVirtualClock(scheduler);
     this.facts = { node: process.version, profile: profile as unknown as JsonObject };
-    this.#logs = options.keepLogs === true ? new SimLogs() : null;
+    this.#logs = options.keepLogs === true ? new SimLogs(spec.directory) : null;
     this.world = createWorld(scheduler, spec, options, this.#logs);
     const network = new SimNetwork(this.world, random.fork('network'));
     const disturbed = spec.needs?.includes('disturb-clients') === true;
@@ -194,10 +194,9 @@ export class SimCluster implements Cluster {
     this.world.scheduler.stop();
     this.#releaseGuard();
     this.#releaseGuard = null;
-    // A run that keeps nothing has no folder.
-    if (this.#logs === null || this.#spec.directory === '') return [];
+    if (this.#logs === null) return [];
     try {
-      await this.#logs.write(this.#spec.directory);
+      await this.#logs.close();
       return [];
     } catch (error) {
       return [`node logs could not be written: ${messageOf(error)}`];

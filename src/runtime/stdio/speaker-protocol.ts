@@ -21,6 +21,8 @@ import {
 const GREETING_MS = 10_000;
 /** So much of a message is shown. */
 const SHOWN_LENGTH = 160;
+/** A second reply is detected if at most so many other replies came in between. */
+const REPLIES_REMEMBERED = 20_000;
 
 /** A message with the text in which it was written, which keeps its numbers exact. */
 export interface WrittenMessage extends Message {
@@ -35,8 +37,9 @@ export class SpeakerProtocol {
   readonly #latencies: Random;
   /** Whom a node may write to, besides clients. */
   readonly #known: Set<string>;
-  /** Requests of clients that were answered: `c1 17`. */
-  readonly #answered = new Set<string>();
+  /** Requests of clients that were answered recently, in two generations: `c1 17`. */
+  #answered = new Set<string>();
+  #answeredEarlier = new Set<string>();
   #messages = 0;
 
   constructor(implementation: SpeakerImplementation, spec: ClusterSpec, random: Random) {
@@ -121,10 +124,14 @@ export class SpeakerProtocol {
     if (body.in_reply_to === undefined) {
       return tell('replied without in_reply_to', 'set it to the msg_id of the request');
     }
-    if (this.#answered.has(request)) {
+    if (this.#answered.has(request) || this.#answeredEarlier.has(request)) {
       return tell('replied twice to one request', 'expected one reply per request', true);
     }
     this.#answered.add(request);
+    if (this.#answered.size === REPLIES_REMEMBERED) {
+      this.#answeredEarlier = this.#answered;
+      this.#answered = new Set();
+    }
     return null;
   }
 }

@@ -130,6 +130,19 @@ describe('faults on simulated TCP', () => {
     expect(network.lastSent.get('c1')).toBe(50e6);
   });
 
+  it('forgets only idle clients, and does not reuse their addresses', () => {
+    const { connect, dial, advance, network } = simulatedTcp();
+    const stack = network.clientStack();
+    const hostOf = (client: string): string => network.endpoint(client, 'n2', 80).host;
+    const [idle, connected] = [hostOf('c1'), hostOf('c2')];
+    connect(stack, connected);
+    advance(2_000);
+    network.forgetClients(new Set(['c1', 'c2']), 1e9);
+    expect(dial(stack, idle).socket).toBeNull();
+    expect(dial(stack, connected).socket).not.toBeNull();
+    expect([idle, connected]).not.toContain(hostOf('c3'));
+  });
+
   it('resets one client repeatedly, and spares other clients and hooks', () => {
     const { connect, advance, inject, network } = simulatedTcp();
     const open = (name: string) =>

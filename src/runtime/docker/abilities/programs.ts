@@ -27,6 +27,7 @@ export function createProgramAbilities(
         if (clients === null) return program.connect(client);
         return clients.connect(client, id, () => program.connect(client));
       },
+      forgetClients: (names) => clients?.gate.forget(names),
     },
     clocks: {
       setClock: (id, state) => programOf(id).setClock(state),

@@ -22,6 +22,7 @@ export function createPipedMessages(
       const open = async (): Promise<Connection> => switchboard.open(client, node);
       return clients === null ? open() : clients.connect(client, id, open);
     },
+    forgetClients: (names) => clients?.gate.forget(names),
     misspoken: () => switchboard.misspoken,
   };
 }

@@ -32,5 +32,6 @@ export function createSandboxedServers(
     execute: async (id, argv, signal) => serverOf(id).execute(argv, signal),
     setProcess: async (id, name, isUp) => serverOf(id).setProcess(name, isUp),
     lastSent: clients?.lastSent,
+    forgetClients: (names, idleSince) => void clients?.forget(names, idleSince),
   };
 }

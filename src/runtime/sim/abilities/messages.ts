@@ -26,5 +26,9 @@ export function createSimMessages(parts: SimLinksParts, clock: Clock): Messages 
       if (clients === null) return open(client, id);
       return clients.connect(client, id, () => open(client, id));
     },
+    forgetClients(names, idleSince) {
+      network.forgetClients(names, idleSince);
+      clients?.gate.forget(names);
+    },
   };
 }

@@ -66,7 +66,7 @@ export class SimServerCluster implements Cluster {
     this.clock = createVirtualClock(scheduler);
     this.#exits = new Notices(scheduler);
     this.#failures = new Notices(scheduler);
-    this.#logs = options.keepLogs === true ? new SimLogs() : null;
+    this.#logs = options.keepLogs === true ? new SimLogs(spec.directory) : null;
 
     const world = createWorld(scheduler, spec, options, this.#logs);
     const network = new TcpNetwork(world, random.fork('network'));
@@ -97,6 +97,7 @@ export class SimServerCluster implements Cluster {
     this.servers = {
       ...createMachineServers(machineOf, host, parts),
       lastSent: spec.needs?.includes('disturb-clients') ? network.lastSent : undefined,
+      forgetClients: (clients, idleSince) => network.forgetClients(clients, idleSince),
     };
     this.clocks = createSimClocks(machineOf, scheduler);
     this.pressure = createSimPressure(machineOf, this.clock);
@@ -171,11 +172,10 @@ export class SimServerCluster implements Cluster {
     for (const client of this.#clients) client.end(true);
     for (const machine of this.#machines) machine.kill('the simulation is over', true);
     this.#parts.world.scheduler.stop();
-    const { directory } = this.#spec;
     const results = await Promise.allSettled([
       threadsStopped(),
       ...this.#machines.map(({ installation }) => installation.close()),
-      directory === '' ? null : this.#logs?.write(directory),
+      this.#logs?.close(),
     ]);
     return results.flatMap((result) =>
       result.status === 'rejected'

@@ -91,6 +91,18 @@ export class LinkTable implements Links {
       .map(({ from, to }) => ({ from, to }));
   }
 
+  /** Releases the links of the clients without a connection or a fault, and returns those clients. */
+  forget(clients: readonly string[]): ReadonlySet<string> {
+    const unused = new Set(clients);
+    for (const { from, to, isIdle } of this.#links.values()) {
+      if (!isIdle) for (const end of [from, to]) unused.delete(end);
+    }
+    for (const [key, { from, to }] of this.#links) {
+      if (unused.has(from) || unused.has(to)) this.#links.delete(key);
+    }
+    return unused;
+  }
+
   #profileOf(link: Link): NetworkProfile {
     const { network, client } = this.#world.profile;
     if (!isUnderTest(link)) return PERFECT;

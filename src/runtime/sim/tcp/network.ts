@@ -37,6 +37,7 @@ export class TcpNetwork {
   readonly #names: Record<string, string> = Object.create(null);
   readonly #routes = new Map<string, Route>([[this.#clients.ip, { target: this.#clients }]]);
   readonly #endpoints = new Map<string, string>();
+  #endpointsIssued = 0;
 
   constructor(world: World, random: Random) {
     this.#world = world;
@@ -77,10 +78,23 @@ export class TcpNetwork {
     const target = this.#host(node);
     if (!ClientLinks.isClient(client)) return { host: target.ip, port };
     const key = `${client} ${node}`;
-    const host = this.#endpoints.get(key) ?? addressIn(SUBNETS.endpoints, this.#endpoints.size);
+    const host = this.#endpoints.get(key) ?? addressIn(SUBNETS.endpoints, this.#endpointsIssued++);
     this.#endpoints.set(key, host);
     this.#routes.set(host, { target, client });
     return { host, port };
+  }
+
+  /** See `ForgetClients`. */
+  forgetClients(clients: ReadonlySet<string>, idleSince: number): void {
+    const { lastWrites } = this.#clients;
+    const idle = [...clients].filter((client) => (lastWrites.get(client) ?? 0) < idleSince);
+    const forgotten = this.#table.forget(idle);
+    for (const client of forgotten) lastWrites.delete(client);
+    for (const [address, { client, target }] of this.#routes) {
+      if (client === undefined || !forgotten.has(client)) continue;
+      this.#routes.delete(address);
+      this.#endpoints.delete(`${client} ${target.id}`);
+    }
   }
 
   /** Whether other hosts can connect to the port. */

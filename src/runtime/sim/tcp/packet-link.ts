@@ -72,6 +72,10 @@ export class PacketLink implements Link {
     };
   }
 
+  get isIdle(): boolean {
+    return this.#fault === null && this.connections.size === 0;
+  }
+
   setFault(fault: LinkState | null): void {
     const before = this.#fault;
     this.#fault = fault;

@@ -5,6 +5,7 @@ import { afterEach, expect, it } from 'vitest';
 import { createRealClock } from '../../../../src/base/clock.ts';
 import { createRandom } from '../../../../src/base/random.ts';
 import type { LinkState } from '../../../../src/runtime/abilities/links.ts';
+import { acceptsConnection } from '../../../../src/runtime/sandbox/accepts-connection.ts';
 import { ClientForwards } from '../../../../src/runtime/sandbox/client-forwards.ts';
 import type { Address } from '../../../../src/runtime/types.ts';
 
@@ -68,4 +69,19 @@ it('is broken off by a reset', async () => {
 it('others than clients go to the node itself', async () => {
   const target = { host: '127.0.0.1', port: 1 };
   expect(await forwards.endpoint('monitor', 'n1', target)).toBe(target);
+});
+
+it('closes the forwarders of retired clients, unless they are still in use', async () => {
+  const target = await startEcho();
+  const idle = await forwards.endpoint('c20', 'n1', target);
+  const recent = await forwards.endpoint('c21', 'n1', target);
+  const socket = await connected('c22');
+  await said(socket, 'hello');
+  const idleSince = Number.MAX_SAFE_INTEGER;
+  forwards.lastSent.set('c21', idleSince);
+  await forwards.forget(new Set(['c20', 'c21', 'c22']), idleSince);
+  expect(await acceptsConnection(idle, 5_000)).toBe(false);
+  expect(await acceptsConnection(recent, 5_000)).toBe(true);
+  expect(forwards.lastSent.has('c22')).toBe(true);
+  socket.destroy();
 });
