@@ -6,8 +6,9 @@ import { independentKeys } from '../checkers/independent.ts';
 import { statsChecker } from '../checkers/stats.ts';
 import { isNumber } from './answers.ts';
 import type { OperationsOf } from './client-types.ts';
-import { finalReads } from './final-reads.ts';
+import { readTouchedKeys } from './final-reads.ts';
 import { keyedOperations } from './keyed-operations.ts';
+import { TouchedKeys } from './touched-keys.ts';
 import type { Workload } from './workload.ts';
 
 /** Of 100 operations so many are reads. */
@@ -30,14 +31,14 @@ export const counter: Workload = {
     },
   } satisfies OperationsOf<'counter'>,
   create: (options) => {
-    const touched = new Set<string>();
+    const touched = new TouchedKeys();
     return {
       generator: keyedOperations(options, touched, (random, key) =>
         random.int(100) < READS
           ? { f: 'read', key }
           : { f: 'add', key, value: 1 + random.int(AMOUNT_MAX) },
       ),
-      final: () => finalReads([...touched]),
+      final: () => readTouchedKeys(touched),
       checkers: [independentKeys(counterChecker), statsChecker],
       required: ['add', 'read'],
     };

@@ -7,6 +7,7 @@ import type { Generator, GeneratorContext, Step } from '../src/generator/generat
 import { done, pending, perform } from '../src/generator/step.ts';
 import { dueAt, fillIn, type OpTemplate } from '../src/generator/template.ts';
 import type { Op, Process } from '../src/history/types.ts';
+import type { TouchedKeys } from './touched-keys.ts';
 import { NOT_OFFERED } from './workload.ts';
 
 /**
@@ -14,8 +15,10 @@ import { NOT_OFFERED } from './workload.ts';
  * next.
  */
 const PAUSE_NS = 200_000_000;
-/** After that an operation is given up: whoever asks for it has a deadline that comes before. */
-const ATTEMPTS_MAX = 100;
+/** After so many attempts an operation is abandoned. */
+export const ATTEMPTS_MAX = 100;
+/** No further errand starts while so many wait for their next attempt. */
+const WAITING_MAX = 1_000;
 /** At five a second: nodes have ten seconds in peace to tell each other everything. */
 export const IN_PEACE_MAX = 50;
 
@@ -45,19 +48,57 @@ interface Outstanding extends Attempt {
   readonly process: Process;
 }
 
+/** Errands that are created on demand. An array is such a list. */
+interface Errands {
+  readonly length: number;
+  at(position: number): Errand | undefined;
+  /** Whether an abandoned errand leaves part of the system unchecked. */
+  readonly areRequired?: boolean;
+}
+
+/** Counts of final operations that are retried until they succeed. */
+export interface FinalProgress {
+  readonly total: number;
+  readonly succeeded: number;
+  readonly abandoned: number;
+}
+
 /** Reads every key, in parallel on the free processes, retrying each read until it succeeds. */
 export function finalReads(keys: readonly string[]): Generator {
   return finalOperations(keys.map((key) => ({ f: 'read', key })));
 }
 
+/** As `finalReads`, without a list of all keys in memory. */
+export function readTouchedKeys(keys: TouchedKeys): Generator {
+  return lazyFinalOperations(keys.length, (position) => ({
+    f: 'read',
+    key: keys.slice(position, position + 1)[0] as string,
+  }));
+}
+
 /** Performs each template, in parallel on the free processes, retrying each until it is `ok`. */
 export function finalOperations(templates: readonly OpTemplate[]): Generator {
-  return finalErrands(templates.map(untilOk));
+  const all = [...templates];
+  return lazyFinalOperations(all.length, (position) => all[position] as OpTemplate);
+}
+
+/** As `finalOperations`, but creates each template when it is due. */
+export function lazyFinalOperations(
+  length: number,
+  templateAt: (position: number) => OpTemplate,
+): Generator {
+  const at = (position: number): Errand => untilOk(templateAt(position));
+  return new FinalErrands({ length, at, areRequired: true }, 0, [], [], 0);
+}
+
+/** Null unless the generator is what remains of `finalOperations` or one of its variants. */
+export function finalProgress(generator: Generator): FinalProgress | null {
+  return generator instanceof FinalErrands ? generator.progress() : null;
 }
 
 /** All of these, as many at once as processes are free. */
 export function finalErrands(errands: readonly Errand[]): Generator {
-  return new FinalErrands(errands, 0, [], []);
+  return new FinalErrands(errands, 0, [], [], 0);
 }
 
 /**
@@ -106,37 +147,49 @@ function untilOk(op: OpTemplate): Errand {
 }
 
 class FinalErrands implements Generator {
-  private readonly errands: readonly Errand[];
+  private readonly errands: Errands;
   /** Those before this position have been begun. */
   private readonly position: number;
   /** Those to be gone on with, the first that came back first. */
   private readonly waiting: readonly Attempt[];
   private readonly outstanding: readonly Outstanding[];
+  private readonly abandoned: number;
 
   constructor(
-    errands: readonly Errand[],
+    errands: Errands,
     position: number,
     waiting: readonly Attempt[],
     outstanding: readonly Outstanding[],
+    abandoned: number,
   ) {
     this.errands = errands;
     this.position = position;
     this.waiting = waiting;
     this.outstanding = outstanding;
+    this.abandoned = abandoned;
+  }
+
+  progress(): FinalProgress | null {
+    const { errands, position, waiting, outstanding, abandoned } = this;
+    if (errands.areRequired !== true) return null;
+    const succeeded = position - waiting.length - outstanding.length - abandoned;
+    return { total: errands.length, succeeded, abandoned };
   }
 
   next(context: GeneratorContext): Step {
-    const fresh = this.errands[this.position];
-    const attempt = fresh === undefined ? this.waiting[0] : { errand: fresh, failed: 0, due: 0 };
+    const { errands, position, waiting, abandoned } = this;
+    const mayStart = position < errands.length && waiting.length < WAITING_MAX;
+    const fresh = mayStart ? errands.at(position) : undefined;
+    const attempt = fresh === undefined ? waiting[0] : { errand: fresh, failed: 0, due: 0 };
     if (attempt === undefined) return this.outstanding.length === 0 ? done : pending(this);
-    const turn = this.position + attempt.failed;
+    const turn = position + attempt.failed;
     const op = fillIn(attempt.errand.op, context, turn);
     if (op === null) return pending(this);
     const outstanding = [...this.outstanding, { process: op.process, ...attempt }];
     const rest =
       fresh === undefined
-        ? new FinalErrands(this.errands, this.position, this.waiting.slice(1), outstanding)
-        : new FinalErrands(this.errands, this.position + 1, this.waiting, outstanding);
+        ? new FinalErrands(errands, position, waiting.slice(1), outstanding, abandoned)
+        : new FinalErrands(errands, position + 1, waiting, outstanding, abandoned);
     return perform(dueAt(op, Math.max(op.time, attempt.due)), rest);
   }
 
@@ -145,15 +198,20 @@ class FinalErrands implements Generator {
     const attempt = this.outstanding.find(({ process }) => process === event.process);
     if (attempt === undefined) return this;
     const outstanding = this.outstanding.filter((other) => other !== attempt);
-    const next = attemptAfter(attempt, event, context.time);
+    const errand = attempt.errand.after(event);
+    const next = errand && attemptAfter(attempt, errand, event, context.time);
+    const abandoned = this.abandoned + (errand !== null && next === null ? 1 : 0);
     const waiting = next === null ? this.waiting : [...this.waiting, next];
-    return new FinalErrands(this.errands, this.position, waiting, outstanding);
+    return new FinalErrands(this.errands, this.position, waiting, outstanding, abandoned);
   }
 }
 
-function attemptAfter({ errand, failed }: Attempt, event: Op, time: number): Attempt | null {
-  const next = errand.after(event);
-  if (next === null) return null;
+function attemptAfter(
+  { errand, failed }: Attempt,
+  next: Errand,
+  event: Op,
+  time: number,
+): Attempt | null {
   if (event.type === 'ok' && next !== errand) return { errand: next, failed: 0, due: 0 };
   if (failed + 1 >= (errand.attemptsMax ?? ATTEMPTS_MAX)) return null;
   return { errand: next, failed: failed + 1, due: time + (errand.pauseNs ?? PAUSE_NS) };

@@ -6,6 +6,7 @@ import { evolve } from '../src/generator/evolve.ts';
 import type { Generator } from '../src/generator/generator.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
 import { drawPlace } from './load-shape.ts';
+import type { KeySink } from './touched-keys.ts';
 import type { WorkloadOptions } from './workload.ts';
 
 interface Slot {
@@ -26,7 +27,7 @@ export type DrawOnKey = (random: Random, key: string, fresh: number) => OpTempla
 /** Operations without end. `touched` gets the name of every key on which one is invoked. */
 export function keyedOperations(
   { random, keys, operationsPerKeyMax, shape }: WorkloadOptions,
-  touched: Set<string>,
+  touched: KeySink,
   draw: DrawOnKey,
 ): Generator {
   const slots = Array.from({ length: keys }, (_, index) => ({ key: `k${index + 1}`, given: 0 }));

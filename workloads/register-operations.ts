@@ -14,6 +14,7 @@ import type { Generator } from '../src/generator/generator.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
 import type { Op } from '../src/history/types.ts';
 import { drawPlace, type LoadShape } from './load-shape.ts';
+import type { KeySink } from './touched-keys.ts';
 
 export interface RegisterOptions {
   readonly random: Random;
@@ -22,7 +23,7 @@ export interface RegisterOptions {
   /** At least 1. */
   readonly operationsPerKeyMax: number;
   /** Gets the name of every key on which an operation is invoked. */
-  readonly touched: Set<string>;
+  readonly touched: KeySink;
   readonly shape?: LoadShape | undefined;
 }
 

@@ -11,8 +11,9 @@ import type { Op } from '../src/history/types.ts';
 import { asTransactions, readOf } from './alone.ts';
 import { isNumberOrNull } from './answers.ts';
 import type { OperationsOf } from './client-types.ts';
-import { finalReads } from './final-reads.ts';
+import { readTouchedKeys } from './final-reads.ts';
 import { registerOperations } from './register-operations.ts';
+import { TouchedKeys } from './touched-keys.ts';
 import type { Workload } from './workload.ts';
 
 /** Every key is a register that starts out absent (null), and must be linearizable. */
@@ -44,10 +45,10 @@ export const register: Workload = {
     // The keys that clients were asked to touch. They cannot be known beforehand: how many it takes
     // is a matter of speed. Filled by the generator as it is told of invocations, read once when
     // the main phase is over.
-    const touched = new Set<string>();
+    const touched = new TouchedKeys();
     return {
       generator: registerOperations({ random, keys, operationsPerKeyMax, touched, shape }),
-      final: () => finalReads([...touched]),
+      final: () => readTouchedKeys(touched),
       checkers: [checkerFor(settings?.consistency), statsChecker],
       // A compare-and-set may fail every time, if it meets the wrong value every time.
       required: ['read', 'write'],

@@ -9,9 +9,9 @@ import type { Json } from '../src/base/json.ts';
 import type { Random } from '../src/base/random.ts';
 import { type Drawn, evolve } from '../src/generator/evolve.ts';
 import type { Generator } from '../src/generator/generator.ts';
-import type { OpTemplate } from '../src/generator/template.ts';
-import { finalOperations } from './final-reads.ts';
+import { lazyFinalOperations } from './final-reads.ts';
 import { drawPlace, type LoadShape } from './load-shape.ts';
+import { type KeySink, TouchedKeys } from './touched-keys.ts';
 import type { OperationShape, WorkloadOptions } from './workload.ts';
 
 /** The longest transaction. */
@@ -56,7 +56,7 @@ export interface Transactions {
 export function transactions(options: WorkloadOptions, write: 'append' | 'w'): Transactions {
   const { random, keys, operationsPerKeyMax, shape = {} } = options;
   const writesMax = Math.max(1, Math.min(WRITES_PER_KEY_MAX, operationsPerKeyMax));
-  const touched = new Set<string>();
+  const touched = new TouchedKeys();
   const slots = Array.from({ length: keys }, (_, index) => ({ key: `k${index + 1}`, written: 0 }));
   const generator = evolve<State>({
     random,
@@ -64,7 +64,7 @@ export function transactions(options: WorkloadOptions, write: 'append' | 'w'): T
     draw: (draws, state) => drawTransaction(draws, state, { write, writesMax, shape }),
     onInvoke: ({ value }) => noteKeys(value ?? null, touched),
   });
-  return { generator, final: () => finalOperations(finalTransactions([...touched])) };
+  return { generator, final: () => finalTransactions(touched) };
 }
 
 interface Writing {
@@ -110,16 +110,14 @@ function withWrite({ slots, named }: State, index: number, writesMax: number): S
 }
 
 /** Adds the keys of a transaction to `touched`. */
-export function noteKeys(value: Json, touched: Set<string>): void {
+export function noteKeys(value: Json, touched: KeySink): void {
   for (const [, key] of value as readonly (readonly [string, string, Json])[]) touched.add(key);
 }
 
 /** Transactions that read all of `keys`. */
-export function finalTransactions(keys: readonly string[]): readonly OpTemplate[] {
-  const operations: OpTemplate[] = [];
-  for (let start = 0; start < keys.length; start += FINAL_READS) {
-    const value = keys.slice(start, start + FINAL_READS).map((key): Json => ['r', key, null]);
-    operations.push({ f: 'txn', value });
-  }
-  return operations;
+export function finalTransactions(keys: TouchedKeys | readonly string[]): Generator {
+  return lazyFinalOperations(Math.ceil(keys.length / FINAL_READS), (position) => {
+    const some = keys.slice(position * FINAL_READS, (position + 1) * FINAL_READS);
+    return { f: 'txn', value: some.map((key): Json => ['r', key, null]) };
+  });
 }

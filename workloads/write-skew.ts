@@ -7,7 +7,6 @@ import { statsChecker } from '../checkers/stats.ts';
 import type { Json } from '../src/base/json.ts';
 import { evolve } from '../src/generator/evolve.ts';
 import type { OperationsOf } from './client-types.ts';
-import { finalOperations } from './final-reads.ts';
 import { finalTransactions, noteKeys, registerTransaction } from './transactions.ts';
 import { consistencyOf, type Workload } from './workload.ts';
 
@@ -48,7 +47,7 @@ export const writeSkew: Workload = {
           };
         },
       }),
-      final: () => finalOperations(finalTransactions([...touched])),
+      final: () => finalTransactions([...touched]),
       checkers: [registerModelsChecker(consistencyOf(settings)), statsChecker],
       required: ['txn'],
     };

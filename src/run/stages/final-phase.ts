@@ -1,15 +1,22 @@
 // The final reads of a run, after all faults are healed.
 
+import { ATTEMPTS_MAX, finalProgress } from '../../../workloads/final-reads.ts';
 import { sleep } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
+import { count } from '../../base/text.ts';
+import type { Generator } from '../../generator/generator.ts';
 import { script } from '../../generator/script.ts';
 import type { History, Op } from '../../history/types.ts';
+import type { Interpreted } from '../interpreter.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Doubt } from '../types.ts';
 import type { PreparedRun } from './prepare.ts';
 
 /** How long the final reads may take. */
 const FINAL_TIMEOUT_MS = 20_000;
+/** With more reads than this, the limit is renewed whenever enough reads succeeded within it. */
+const MANY_READS = 100;
+const SUCCESSES_MIN = 10;
 
 export async function finalPhase(
   { spec, work, phases, doubts }: PreparedRun,
@@ -25,13 +32,34 @@ export async function finalPhase(
   phases.enter('final', 'final reads', clock);
   const start = recording.recorder.history.length;
   const { finalTimeoutMs = FINAL_TIMEOUT_MS } = work;
-  const { ended } = await clients.interpret(generator, finalTimeoutMs);
+  const { ended, rest, limitMs } = await readWhileProgressing(clients, generator, finalTimeoutMs);
   if (signals.work.aborted) return;
+  const abandoned = finalProgress(rest)?.abandoned ?? 0;
   if (!ended) {
-    const text = `the final reads did not finish within ${finalTimeoutMs / 1000} s`;
+    const text = `the final reads did not finish within ${limitMs / 1000} s`;
+    doubts.push({ code: 'final-reads-failed', text });
+  } else if (abandoned > 0) {
+    const text = `${count(abandoned, 'final read')} did not succeed in ${ATTEMPTS_MAX} attempts`;
     doubts.push({ code: 'final-reads-failed', text });
   } else if (spec.likeMaelstrom === true) {
     doubts.push(...doubtFailedReads(recording.recorder.history.slice(start)));
+  }
+}
+
+/** A long run leaves more keys than any fixed time suffices for. `limitMs` is the total allowed. */
+async function readWhileProgressing(
+  clients: LiveRun['clients'],
+  generator: Generator,
+  timeoutMs: number,
+): Promise<Interpreted & { readonly limitMs: number }> {
+  let remaining = generator;
+  for (let limitMs = timeoutMs; ; limitMs += timeoutMs) {
+    const before = finalProgress(remaining)?.succeeded ?? 0;
+    const { ended, rest } = await clients.interpret(remaining, timeoutMs);
+    const { total = 0, succeeded = 0 } = finalProgress(rest) ?? {};
+    const isProgressing = total > MANY_READS && succeeded - before >= SUCCESSES_MIN;
+    if (ended || !isProgressing) return { ended, rest, limitMs };
+    remaining = rest;
   }
 }
 

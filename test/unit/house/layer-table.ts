@@ -345,6 +345,7 @@ export const layers: readonly Layer[] = [
       'src/generator/',
       'src/history/',
       'src/runtime/assertion-output.ts',
+      'workloads/final-reads.ts',
       'workloads/maelstrom/index.ts',
     ],
     types: [
