@@ -25,6 +25,7 @@ export class Moments {
   before({ type, fault }: Action, signal: AbortSignal): Promise<NodeId | null> | null {
     if (type === 'heal') {
       this.#inWait.get(fault.id)?.abort(OVER);
+      this.#inWait.delete(fault.id);
       return null;
     }
     const moment = this.#moments.find(({ name }) => name === fault.moment);

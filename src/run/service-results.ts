@@ -52,6 +52,7 @@ export function serviceResults(
   const clients = services
     .filter((to) => requested.has(to))
     .map((to) => ({ to, faults: faultsOn((one, other) => one === to && !isService(other)) }));
+  const onUsedLinks = new Set(links.flatMap(({ faults }) => faults));
   return {
     all,
     links,
@@ -63,7 +64,7 @@ export function serviceResults(
       (name) => !requested.has(name) && !links.some(({ to }) => to === name),
     ),
     faultsOnUnusedLinks: faultsOn((one, other) => isService(one) && isService(other)).filter(
-      (id) => !links.some(({ faults }) => faults.includes(id)),
+      (id) => !onUsedLinks.has(id),
     ),
   };
 }

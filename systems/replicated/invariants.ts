@@ -5,13 +5,14 @@ import type { Json } from '../../src/base/json.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { InspectedNode, Objection, WatchLife } from '../../src/system/invariant.ts';
 import type { NodeStatus } from '../../src/system/system.ts';
+import { remember } from '../commit/agreement.ts';
 import { sameJson } from '../kv/same-json.ts';
 import { sentenceList } from '../wire/wording.ts';
 
 /** What a node has come to hold since it was asked last: of what, and the value. */
 export type News = () => readonly (readonly [what: string, value: Json])[];
 
-/** Nodes agree on every value. `follow` begins with each life of a node. */
+/** Nodes agree on every recent value. `follow` begins with each life of a node. */
 export function agreement(follow: (node: InspectedNode) => News): () => WatchLife {
   return () => {
     const first = new Map<string, { readonly id: NodeId; readonly value: Json }>();
@@ -20,7 +21,7 @@ export function agreement(follow: (node: InspectedNode) => News): () => WatchLif
       return () => {
         for (const [what, value] of news()) {
           const known = first.get(what) ?? { id: node.id, value };
-          first.set(what, known);
+          remember(first, what, known);
           if (known.value === value || sameJson(known.value, value)) continue;
           const summary = `${known.id} and ${node.id} have different values for ${what}`;
           return { summary, nodes: [known.id, node.id], values: { values: [known.value, value] } };

@@ -65,8 +65,12 @@ export class RunProgress implements RunObserver {
     this.#measure(op);
     this[op.type]++;
     const second = Math.floor(this.#now() / 1_000);
+    if (!this.#completed.has(second)) {
+      for (const past of this.#completed.keys()) {
+        if (past < second - RATE_SECONDS) this.#completed.delete(past);
+      }
+    }
     this.#completed.set(second, (this.#completed.get(second) ?? 0) + 1);
-    this.#completed.delete(second - RATE_SECONDS - 1);
   }
 
   #measure({ type, process, time }: Op): void {

@@ -9,6 +9,8 @@ export class Agenda {
   #plan: FaultPlan = [];
   #actions: readonly Action[] = [];
   #taken = 0;
+  /** The position of the last action of a fault with a condition; -1 if there is none. */
+  #lastConditional = -1;
   #change: AbortController | null = null;
 
   /** The faults so far with fixed times: each `until` is resolved, and no condition is left. */
@@ -26,7 +28,8 @@ export class Agenda {
   }
 
   take(): void {
-    this.#taken++;
+    // Node.js keeps a trace of every combined signal for as long as its sources live.
+    if (this.#taken++ === this.#lastConditional) this.#change = null;
   }
 
   /** Aborts with `signal`, or as soon as `next` may have changed. */
@@ -52,7 +55,9 @@ export class Agenda {
     this.#plan = plan;
     this.#actions = timeline(plan);
     this.#change?.abort(OVER);
-    const mayChange = plan.some(({ endsWhen }) => endsWhen !== undefined);
-    this.#change = mayChange ? new AbortController() : null;
+    this.#lastConditional = this.#actions.findLastIndex(
+      ({ fault }) => fault.endsWhen !== undefined,
+    );
+    this.#change = this.#taken <= this.#lastConditional ? new AbortController() : null;
   }
 }

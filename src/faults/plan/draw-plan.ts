@@ -121,9 +121,12 @@ function inWaitFor<Fault extends FaultFields>(
 function atOnce(drawn: readonly Drawn[], limit: number | null): readonly Drawn[] {
   if (limit === null) return drawn;
   const kept: Drawn[] = [];
+  let active: Drawn[] = [];
   for (const fault of drawn) {
-    const on = kept.filter(({ window }) => window.until > fault.window.at);
-    if (on.length < limit) kept.push(fault);
+    active = active.filter(({ window }) => window.until > fault.window.at);
+    if (active.length >= limit) continue;
+    active.push(fault);
+    kept.push(fault);
   }
   return kept;
 }
