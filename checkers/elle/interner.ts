@@ -6,7 +6,7 @@ import { canonicalJson, type Json } from '../../src/base/json.ts';
 export const NIL_CODE = 0x7fffffff;
 
 /** Integers below this are their own code; everything else gets a negative one. */
-const DIRECT_LIMIT = 0x40000000;
+export const DIRECT_LIMIT = 0x40000000;
 
 /** Whether two values are the same; objects and arrays by what they contain. */
 export function sameValue(a: Json | undefined, b: Json | undefined): boolean {
@@ -48,23 +48,20 @@ export class ValueInterner {
  */
 export class PairIndex {
   readonly #mask: number;
-  readonly #keys: Int32Array;
-  readonly #codes: Int32Array;
-  readonly #mops: Int32Array;
+  /** The key, code and micro-operation of each slot, side by side: one cache miss per lookup. */
+  readonly #slots: Int32Array;
 
   /** `capacity` is the largest number of pairs that will be added. */
   constructor(capacity: number) {
     let size = 16;
     while (size < capacity * 1.5) size *= 2;
     this.#mask = size - 1;
-    this.#keys = new Int32Array(size);
-    this.#codes = new Int32Array(size);
-    this.#mops = new Int32Array(size).fill(-1);
+    this.#slots = new Int32Array(3 * size).fill(-1);
   }
 
   /** The micro-operation of the pair, or -1. */
   get(key: number, code: number): number {
-    return this.#mops[this.#slot(key, code)]!;
+    return this.#slots[this.#slot(key, code) + 2]!;
   }
 
   /**
@@ -72,17 +69,17 @@ export class PairIndex {
    */
   add(key: number, code: number, mop: number): number {
     const slot = this.#slot(key, code);
-    const before = this.#mops[slot]!;
+    const before = this.#slots[slot + 2]!;
     if (before >= 0) return before;
-    this.#keys[slot] = key;
-    this.#codes[slot] = code;
-    this.#mops[slot] = mop;
+    this.#slots[slot] = key;
+    this.#slots[slot + 1] = code;
+    this.#slots[slot + 2] = mop;
     return -1;
   }
 
   /** Replaces the micro-operation of a pair that is there. */
   replace(key: number, code: number, mop: number): void {
-    this.#mops[this.#slot(key, code)] = mop;
+    this.#slots[this.#slot(key, code) + 2] = mop;
   }
 
   #slot(key: number, code: number): number {
@@ -90,10 +87,10 @@ export class PairIndex {
     hash ^= hash >>> 15;
     hash = Math.imul(hash, 0x2c1b3c6d);
     hash ^= hash >>> 13;
-    let slot = hash & this.#mask;
-    while (this.#mops[slot]! >= 0 && (this.#keys[slot] !== key || this.#codes[slot] !== code)) {
-      slot = (slot + 1) & this.#mask;
+    const slots = this.#slots;
+    for (; ; hash = (hash + 1) | 0) {
+      const slot = 3 * (hash & this.#mask);
+      if (slots[slot + 2]! < 0 || (slots[slot] === key && slots[slot + 1] === code)) return slot;
     }
-    return slot;
   }
 }

@@ -9,13 +9,13 @@
 import type { Json } from '../../src/base/json.ts';
 import type { Events } from '../../src/history/events.ts';
 import { PackedHistory } from '../../src/history/packed/packed-history.ts';
-import { rowOfMicroOp } from '../../src/history/packed/packed-transactions.ts';
 import type { Op, OpType } from '../../src/history/types.ts';
 import { fieldsOf } from './event-fields.ts';
 import { PairIndex } from './interner.ts';
 import { int32Column } from './large-columns.ts';
 import { MalformedHistory } from './malformed.ts';
-import { type MicroOpColumns, MicroOpReader, type TransactionKind, WRITE } from './micro-ops.ts';
+import { MicroOpReader } from './micro-op-reader.ts';
+import { type MicroOpColumns, type TransactionKind, WRITE } from './micro-ops.ts';
 
 export const OK = 0;
 export const INFO = 1;
@@ -50,8 +50,8 @@ export function readTransactions(history: Events, kind: TransactionKind): Transa
   const { count } = rows;
   const outcome = rows.outcome.subarray(0, count);
   const source = rows.source.subarray(0, count);
-  const { firstMop, writeCount } = countMicroOps(history, source);
-  const reader = new MicroOpReader(kind, firstMop[count]!, writeCount, outcome);
+  const firstMop = numberMicroOps(history, source);
+  const reader = new MicroOpReader(kind, firstMop[count]!, outcome);
   const fields = fieldsOf(history);
   for (let txn = 0; txn < count; txn += 1) {
     const position = source[txn]!;
@@ -75,29 +75,19 @@ export function readTransactions(history: Events, kind: TransactionKind): Transa
   };
 }
 
-/** Everything but a read counts as a write here; malformed ones are reported when they are read. */
-function countMicroOps(
-  history: Events,
-  source: Int32Array,
-): { readonly firstMop: Int32Array; readonly writeCount: number } {
+/** The number of each transaction's first micro-operation, followed by the total. */
+function numberMicroOps(history: Events, source: Int32Array): Int32Array {
   const fields = fieldsOf(history);
   const firstMop = int32Column(source.length + 1);
-  let writeCount = 0;
   for (let txn = 0; txn < source.length; txn += 1) {
     const handle = fields.transactionAt(source[txn]!);
-    if (handle >= 0 && history instanceof PackedHistory) {
-      const size = history.transactions.sizeOf(handle);
-      for (let offset = 0; offset < size; offset += 1) {
-        if (history.transactions.nameAt(rowOfMicroOp(handle, offset)) !== 'r') writeCount += 1;
-      }
-      firstMop[txn + 1] = firstMop[txn]! + size;
-    } else {
-      const mops = microOpsOf(history.at(source[txn]!)!);
-      for (const mop of mops) if (!Array.isArray(mop) || mop[0] !== 'r') writeCount += 1;
-      firstMop[txn + 1] = firstMop[txn]! + mops.length;
-    }
+    const size =
+      handle >= 0 && history instanceof PackedHistory
+        ? history.transactions.sizeOf(handle)
+        : microOpsOf(history.at(source[txn]!)!).length;
+    firstMop[txn + 1] = firstMop[txn]! + size;
   }
-  return { firstMop, writeCount };
+  return firstMop;
 }
 
 /**

@@ -22,7 +22,7 @@ export function readersOf(
   numbered: boolean,
 ): ReadersOf {
   const start = int32Column(count + 1);
-  for (const writer of readWriter) if (writer !== INITIAL) start[writer + 1]! += 1;
+  countEach(readWriter, start.subarray(1));
   for (let txn = 0; txn < count; txn += 1) start[txn + 1]! += start[txn]!;
   const place = start.slice();
   const to = int32Column(start[count]!);
@@ -51,8 +51,8 @@ export function findCycle(
 ): readonly number[] | undefined {
   const count = next.length;
   const waysIn = int32Column(count);
-  for (const node of next) if (node >= 0) waysIn[node]! += 1;
-  for (const { to } of layers) for (const node of to) waysIn[node]! += 1;
+  countEach(next, waysIn);
+  for (const { to } of layers) countEach(to, waysIn);
   const free = int32Column(count);
   let freeCount = 0;
   for (let node = 0; node < count; node += 1) {
@@ -70,7 +70,8 @@ export function findCycle(
         freeCount += 1;
       }
     }
-    for (const { start, to } of layers) {
+    for (let layer = 0; layer < layers.length; layer += 1) {
+      const { start, to } = layers[layer]!;
       for (let edge = start[node]!; edge < start[node + 1]!; edge += 1) {
         const other = to[edge]!;
         waysIn[other]! -= 1;
@@ -81,6 +82,11 @@ export function findCycle(
     }
   }
   return freeCount === count ? undefined : cycleAmong(waysIn, next, layers);
+}
+
+/** Adds to `counts` how often each node occurs. Negative numbers are not nodes. */
+function countEach(nodes: Int32Array, counts: Int32Array): void {
+  for (let i = 0; i < nodes.length; i += 1) if (nodes[i]! >= 0) counts[nodes[i]!]! += 1;
 }
 
 /** Every node that is left has one before it that is left too, so going back ends in a cycle. */

@@ -55,6 +55,7 @@ export function registerDependencies(table: TransactionTable, findings: Findings
   const lastWriter = int32Column(mops.keys.length).fill(-1);
   const lastWrite = int32Column(mops.keys.length);
   const happened = new Uint8Array(count);
+  const { writers, isIntermediate } = traceValues(table);
   let hasBadReads = false;
   for (let txn = 0; txn < count; txn += 1) {
     const isOk = table.outcome[txn] === OK;
@@ -70,15 +71,14 @@ export function registerDependencies(table: TransactionTable, findings: Findings
       }
       const code = mops.code[mop]!;
       if (!isOk || (own >= 0 && mops.code[own] === code)) continue;
-      const write = code === NIL_CODE ? -1 : mops.writes.get(key, code);
-      const writer = write < 0 ? INITIAL : mops.txn[write]!;
+      const writer = writers[mop]!;
       if (writer === txn) {
         addOwnRead(table, mop, own, findings);
         continue;
       }
       if (writer === INITIAL) hasBadReads ||= code !== NIL_CODE;
       else {
-        hasBadReads ||= mops.intermediate[write] === 1 || table.outcome[writer] === FAIL;
+        hasBadReads ||= isIntermediate[mop] === 1 || table.outcome[writer] === FAIL;
         if (table.outcome[writer] === INFO) happened[writer] = 1;
       }
       columns.addRead(key, writer, own >= 0);
@@ -94,15 +94,32 @@ export function registerDependencies(table: TransactionTable, findings: Findings
     ...sessions(table, happened),
     ...columns.build(),
     isCounted: (mop) => table.outcome[mops.txn[mop]!] === OK,
-    writerOfRead: (mop) => writerOfRead(table, mop),
+    writerOfRead: (mop) => writers[mop]!,
     versions: [],
   };
 }
 
-function writerOfRead({ mops }: TransactionTable, mop: number): number {
-  const code = mops.code[mop]!;
-  const write = code === NIL_CODE ? -1 : mops.writes.get(mops.key[mop]!, code);
-  return write < 0 ? INITIAL : mops.txn[write]!;
+/**
+ * Per micro-operation: the writer of its value, or INITIAL, and 1 if that write was intermediate.
+ * In a loop of their own, without unpredictable branches, these lookups overlap their cache misses.
+ */
+function traceValues({ mops }: TransactionTable): {
+  readonly writers: Int32Array;
+  readonly isIntermediate: Uint8Array;
+} {
+  const { count, writes, key, code, txn, intermediate } = mops;
+  const traced = { writers: int32Column(count), isIntermediate: new Uint8Array(count) };
+  const { writers, isIntermediate } = traced;
+  for (let mop = 0; mop < count; mop += 1) {
+    writers[mop] = code[mop] === NIL_CODE ? INITIAL : writes.get(key[mop]!, code[mop]!);
+  }
+  for (let mop = 0; mop < count; mop += 1) {
+    const write = writers[mop]!;
+    if (write < 0) continue;
+    writers[mop] = txn[write]!;
+    isIntermediate[mop] = intermediate[write]!;
+  }
+  return traced;
 }
 
 /** An ok transaction is before whatever its process did next, unless that did not happen. */
@@ -149,6 +166,7 @@ function addOwnRead(table: TransactionTable, mop: number, own: number, findings:
  */
 export function checkOwnWrites(dependencies: Dependencies, findings: Findings): void {
   const { table, readStart, readKey, readAfterOwn } = dependencies;
+  if (!readAfterOwn.includes(1)) return;
   for (let txn = 0; txn < dependencies.count; txn += 1) {
     for (let read = readStart[txn]!; read < readStart[txn + 1]!; read += 1) {
       if (readAfterOwn[read] === 0) continue;

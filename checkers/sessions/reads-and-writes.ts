@@ -2,7 +2,7 @@
 // transaction.
 
 import { int32Column } from '../elle/large-columns.ts';
-import { type MicroOpColumns, READ } from '../elle/micro-ops.ts';
+import type { MicroOpColumns } from '../elle/micro-ops.ts';
 
 export interface ReadsAndWrites {
   /**
@@ -27,14 +27,14 @@ export class ReadsAndWritesBuilder {
 
   constructor(mops: MicroOpColumns, transactions: number) {
     // Memory of exactly the size: whatever is allocated makes the collector go through the history.
-    const reads = mops.kind.reduce((sum, kind) => (kind === READ ? sum + 1 : sum), 0);
+    const reads = mops.count - mops.writeCount;
     this.#columns = {
       readStart: int32Column(transactions + 1),
       readKey: int32Column(reads),
       readWriter: int32Column(reads),
       readAfterOwn: new Uint8Array(reads),
       writeStart: int32Column(transactions + 1),
-      writeKey: int32Column(mops.count - reads),
+      writeKey: int32Column(mops.writeCount),
     };
   }
 

@@ -88,10 +88,10 @@ export function readCobra(bytes: Buffer, file: string, sink: EventSink): number 
     const number = (index: number): bigint => bytes.readBigUInt64BE(at + 8 * index);
     if (txn === null) txn = transactions.begin(session, 'ok', ++count);
     else if (letter === 'C') txn = null;
-    else if (letter === 'W') transactions.write(txn, String(number(1)), String(number(0)));
+    else if (letter === 'W') transactions.add(txn, 'w', String(number(1)), String(number(0)));
     else {
       const write = number(1);
-      transactions.read(txn, String(number(2)), INITIAL.has(write) ? 0 : String(write));
+      transactions.add(txn, 'r', String(number(2)), INITIAL.has(write) ? 0 : String(write));
     }
     at += length;
   }

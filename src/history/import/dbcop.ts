@@ -37,8 +37,8 @@ export function readDbcop(bytes: Buffer, file: string, sink: EventSink): number 
   const take: Take = (session, events, isCommitted) => {
     const txn = transactions.begin(session, isCommitted ? 'ok' : 'fail', ++count);
     for (const { isWrite, key, value } of events) {
-      if (isWrite) transactions.write(txn, key, value);
-      else transactions.read(txn, key, value ?? 0);
+      if (isWrite) transactions.add(txn, 'w', key, value);
+      else transactions.add(txn, 'r', key, value ?? 0);
     }
   };
   const first = bytes.toString('latin1', 0, 64).trimStart()[0];

@@ -1,7 +1,7 @@
 // One reader for each format: from an opened source to columns or ops.
 
 import { ColumnsBuilder } from '../columns.ts';
-import { historyOfColumns } from '../columns-events.ts';
+import { eventsOfColumns, historyOfColumns } from '../columns-events.ts';
 import { HistoryError } from '../history-error.ts';
 import { PackedHistory } from '../packed/packed-history.ts';
 import { readCobra } from './cobra.ts';
@@ -34,6 +34,13 @@ export interface ReadResult {
   readonly processNames: ProcessNames;
 }
 
+/** For other formats, the first events show whether values are `[key, value]` pairs. */
+const KEYED_BY_FORMAT: { readonly [Format in FormatName]?: boolean } = {
+  plume: false,
+  awdit: false,
+  dbcop: false,
+};
+
 /** Reads `source` to its end. Throws `InputError` or `HistoryError`. */
 export async function readFormat(
   format: FormatName,
@@ -44,7 +51,7 @@ export async function readFormat(
   const sink = new DecidingSink({
     file: source.name,
     as: options.as,
-    isKeyed: format === 'ordeal' ? false : options.isKeyed,
+    isKeyed: format === 'ordeal' ? false : (options.isKeyed ?? KEYED_BY_FORMAT[format]),
   });
   const { remarks, processNames } = sink;
   const { sunk, lineCount } = await namingProcesses(processNames, async () => {
@@ -67,7 +74,7 @@ async function readOperations(source: OpenSource, options: ReadOptions): Promise
   let sunk: SunkHistory = { as: 'columns', columns };
   if (options.as === 'ops') sunk = { as: 'ops', history: historyOfColumns(columns) };
   if (options.as === 'packed') {
-    sunk = { as: 'packed', history: PackedHistory.of(historyOfColumns(columns)) };
+    sunk = { as: 'packed', history: PackedHistory.of(eventsOfColumns(columns)) };
   }
   return { sunk, lineCount, ignoredCount: 0, processNames };
 }

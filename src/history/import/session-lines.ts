@@ -10,32 +10,36 @@
 //   =====
 
 import { badInput, type Place, shortened } from '../place.ts';
+import {
+  CLOSE_PARENTHESIS,
+  COMMA,
+  DASH,
+  LETTER_R,
+  LETTER_W,
+  NEWLINE,
+  OPEN_PARENTHESIS,
+  RETURN,
+  SPACE,
+  ZERO,
+} from './ascii.ts';
 import type { EventSink } from './event.ts';
 import { isExact } from './exact-numbers.ts';
-import { JsonCursor } from './json-cursor.ts';
 import type { BlockParser } from './line-blocks.ts';
 import { SessionTransactions } from './session-transactions.ts';
 
 const PLUME = /^([rw])\((-?\d+),(-?\d+),(\d+),(-?\d+)\)$/;
 const AWDIT = /^([rw])\s+(-?\d+)\s+(-?\d+)$/;
 
-const NEWLINE = 0x0a;
-const SPACE = 0x20;
-const OPEN = 0x28;
-const CLOSE = 0x29;
-const COMMA = 0x2c;
-const DASH = 0x2d;
-const LETTER_R = 0x72;
-const LETTER_W = 0x77;
-
 /** A number, or its digits. */
 type Integer = number | string;
+type Kind = 'r' | 'w';
 
 /** Ordinary lines are read from their bytes. The patterns above decide about all others. */
 abstract class SessionLines implements BlockParser {
   protected readonly transactions: SessionTransactions;
   readonly #file: string;
-  readonly #cursor = new JsonCursor();
+  /** The numbers on the line that is being scanned. */
+  protected readonly numbers: [number, number, number, number] = [0, 0, 0, 0];
   #line = 0;
 
   constructor(file: string, sink: EventSink) {
@@ -48,15 +52,12 @@ abstract class SessionLines implements BlockParser {
   }
 
   lines(bytes: Buffer, start: number, end: number): void {
-    const cursor = this.#cursor;
-    cursor.bytes = bytes;
-    for (let at = start; at < end; at = cursor.at + 1) {
+    for (let at = start, newline = 0; at < end; at = newline + 1) {
       this.#line++;
-      cursor.at = at;
-      cursor.isLost = false;
-      if (this.scan(cursor)) continue;
-      cursor.at = bytes.indexOf(NEWLINE, at);
-      const text = bytes.toString('latin1', at, cursor.at).trim();
+      newline = this.scan(bytes, at);
+      if (newline >= 0) continue;
+      newline = bytes.indexOf(NEWLINE, at);
+      const text = bytes.toString('latin1', at, newline).trim();
       if (text !== '') this.read(text, { file: this.#file, line: this.#line });
     }
   }
@@ -69,15 +70,10 @@ abstract class SessionLines implements BlockParser {
     this.transactions.finish();
   }
 
-  /** Reads an ordinary line up to its newline, or returns false without any effect. */
-  protected abstract scan(cursor: JsonCursor): boolean;
+  /** Reads an ordinary line and returns the position of its newline; otherwise -1. */
+  protected abstract scan(bytes: Buffer, start: number): number;
 
   protected abstract read(text: string, place: Place): void;
-
-  protected add(txn: number, isWrite: boolean, key: Integer, value: Integer): void {
-    if (isWrite) this.transactions.write(txn, key, value);
-    else this.transactions.read(txn, key, value);
-  }
 }
 
 export class PlumeLines extends SessionLines {
@@ -85,17 +81,14 @@ export class PlumeLines extends SessionLines {
   #latestId: Integer = -1;
   #latest = -1;
 
-  protected override scan(cursor: JsonCursor): boolean {
-    const letter = cursor.bytes[cursor.at++];
-    if (letter !== LETTER_R && letter !== LETTER_W) return false;
-    const key = numberAfter(cursor, OPEN);
-    const value = numberAfter(cursor, COMMA);
-    const session = numberAfter(cursor, COMMA);
-    const id = numberAfter(cursor, COMMA);
-    if (cursor.isLost || session < 0 || cursor.bytes[cursor.at++] !== CLOSE) return false;
-    if (cursor.next() !== NEWLINE) return false;
-    this.#add(letter === LETTER_W, key, value, session, id);
-    return true;
+  protected override scan(bytes: Buffer, start: number): number {
+    const kind = kindOf(bytes[start]);
+    if (kind === undefined || bytes[start + 1] !== OPEN_PARENTHESIS) return -1;
+    const { numbers } = this;
+    const at = scanNumbers(bytes, start + 2, COMMA, 4, numbers);
+    const newline = at >= 0 && bytes[at] === CLOSE_PARENTHESIS ? newlineAt(bytes, at + 1) : -1;
+    if (newline >= 0) this.#add(kind, numbers[0], numbers[1], numbers[2], numbers[3]);
+    return newline;
   }
 
   protected override read(text: string, place: Place): void {
@@ -105,14 +98,15 @@ export class PlumeLines extends SessionLines {
       throw badInput(place, `expected ${expected}, found ${shortened(text)}`);
     }
     const name = String(Number(id)) === id ? Number(id) : id;
-    this.#add(kind === 'w', numberOf(key), numberOf(value), Number(session), name);
+    this.#add(kind as Kind, numberOf(key), numberOf(value), Number(session), name);
   }
 
-  #add(isWrite: boolean, key: Integer, value: Integer, session: number, id: Integer): void {
+  #add(kind: Kind, key: Integer, value: Integer, session: number, id: Integer): void {
     const { transactions, lineCount } = this;
     if (id === -1) {
       // Each write of an aborted transaction stands by itself; what it read counts for nothing.
-      if (isWrite) transactions.write(transactions.begin(session, 'fail', lineCount), key, value);
+      if (kind === 'w')
+        transactions.add(transactions.begin(session, 'fail', lineCount), kind, key, value);
       return;
     }
     if (id !== this.#latestId) {
@@ -120,7 +114,7 @@ export class PlumeLines extends SessionLines {
       this.#latest = this.#byId.get(id) ?? transactions.begin(session, 'ok', lineCount);
       this.#byId.set(id, this.#latest);
     }
-    this.add(this.#latest, isWrite, key, value);
+    transactions.add(this.#latest, kind, key, value);
   }
 }
 
@@ -128,20 +122,22 @@ export class AwditLines extends SessionLines {
   #session = 0;
   #txn: number | undefined;
 
-  protected override scan(cursor: JsonCursor): boolean {
-    const letter = cursor.bytes[cursor.at++];
-    if (letter === DASH) {
-      while (cursor.bytes[cursor.at] === DASH) cursor.at++;
-      if (cursor.next() !== NEWLINE) return false;
-      this.#txn = undefined;
-      return true;
-    }
-    if (letter !== LETTER_R && letter !== LETTER_W) return false;
-    const key = numberAfter(cursor, SPACE);
-    const value = numberAfter(cursor, SPACE);
-    if (cursor.isLost || cursor.next() !== NEWLINE) return false;
-    this.#add(letter === LETTER_W, key, value);
-    return true;
+  protected override scan(bytes: Buffer, start: number): number {
+    const kind = kindOf(bytes[start]);
+    if (kind === undefined) return this.#scanDashes(bytes, start);
+    const { numbers } = this;
+    const at = bytes[start + 1] === SPACE ? scanNumbers(bytes, start + 2, SPACE, 2, numbers) : -1;
+    const newline = at < 0 ? -1 : newlineAt(bytes, at);
+    if (newline >= 0) this.#add(kind, numbers[0], numbers[1]);
+    return newline;
+  }
+
+  #scanDashes(bytes: Buffer, start: number): number {
+    let at = start;
+    while (bytes[at] === DASH) at++;
+    const newline = at === start ? -1 : newlineAt(bytes, at);
+    if (newline >= 0) this.#txn = undefined;
+    return newline;
   }
 
   protected override read(text: string, place: Place): void {
@@ -155,19 +151,49 @@ export class AwditLines extends SessionLines {
       const expected = 'r key value, w key value, ---- or ====';
       throw badInput(place, `expected ${expected}, found ${shortened(text)}`);
     }
-    this.#add(kind === 'w', numberOf(key), numberOf(value));
+    this.#add(kind as Kind, numberOf(key), numberOf(value));
   }
 
-  #add(isWrite: boolean, key: Integer, value: Integer): void {
+  #add(kind: Kind, key: Integer, value: Integer): void {
     this.#txn ??= this.transactions.begin(this.#session, 'ok', this.lineCount);
-    this.add(this.#txn, isWrite, key, value);
+    this.transactions.add(this.#txn, kind, key, value);
   }
 }
 
-function numberAfter(cursor: JsonCursor, separator: number): number {
-  if (cursor.bytes[cursor.at] === separator) cursor.at++;
-  else cursor.isLost = true;
-  return cursor.wholeNumber();
+function kindOf(letter: number | undefined): Kind | undefined {
+  return letter === LETTER_R ? 'r' : letter === LETTER_W ? 'w' : undefined;
+}
+
+function newlineAt(bytes: Buffer, at: number): number {
+  const newline = bytes[at] === RETURN ? at + 1 : at;
+  return bytes[newline] === NEWLINE ? newline : -1;
+}
+
+/**
+ * Reads `count` unsigned numbers without leading zeros, of at most 15 digits, which a double holds
+ * exactly. Returns the position after them, or -1.
+ */
+function scanNumbers(
+  bytes: Buffer,
+  start: number,
+  separator: number,
+  count: number,
+  into: number[],
+): number {
+  let at = start;
+  for (let i = 0; i < count; i++) {
+    if (i > 0 && bytes[at++] !== separator) return -1;
+    const first = at;
+    let number = 0;
+    for (; ; at++) {
+      const digit = (bytes[at] as number) - ZERO;
+      if (digit < 0 || digit > 9) break;
+      number = number * 10 + digit;
+    }
+    if (at === first || at - first > 15 || (bytes[first] === ZERO && at - first > 1)) return -1;
+    into[i] = number;
+  }
+  return at;
 }
 
 /** A number, or its digits where a double would round it. */

@@ -4,31 +4,19 @@
 // The fields may be in any order. The scanner declines everything else, such as another field or a
 // line break, and the format's general reader then reads that event or reports the error.
 
-import type { Json } from '../../base/json.ts';
-import {
-  MICRO_OP_NAMES,
-  type PackedTransactions,
-  READ_NAME,
-} from '../packed/packed-transactions.ts';
+import type { PackedTransactions } from '../packed/packed-transactions.ts';
 import { isRefusal } from '../refusal.ts';
 import type { OpType } from '../types.ts';
+import { NEWLINE, OBJECT_END, SPACE } from './ascii.ts';
 import type { EventSink } from './event.ts';
 import type { Notation } from './form-splitter.ts';
 import type { JsonCursor } from './json-cursor.ts';
+import { afterSeparator, afterWord, scanMicroOps } from './micro-op-scanner.ts';
 
 const FIELDS: readonly string[] = ['index', 'time', 'type', 'process', 'f', 'value'];
 const [INDEX, TIME, TYPE, PROCESS, FUNCTION, VALUE] = [0, 1, 2, 3, 4, 5] as const;
 const REQUIRED = (1 << TYPE) | (1 << PROCESS) | (1 << FUNCTION) | (1 << VALUE);
 const TYPES: readonly OpType[] = ['invoke', 'ok', 'fail', 'info'];
-
-const NEWLINE = 0x0a;
-const SPACE = 0x20;
-const QUOTE = 0x22;
-const COMMA = 0x2c;
-const LIST_START = 0x5b;
-const LIST_END = 0x5d;
-const LETTER_N = 0x6e;
-const OBJECT_END = 0x7d;
 
 /** After so many declined events in a row, only one in so many is tried. */
 const MISSES_MAX = 16;
@@ -42,9 +30,6 @@ export class TransactionScanner {
   readonly #fields: Words;
   readonly #types: Words;
   readonly #functions: Words;
-  readonly #names: Words;
-  readonly #nulls: Words;
-  readonly #elements: Json[] = [];
   /** By field: its number, or the position of its word. */
   readonly #numbers: number[] = FIELDS.map(() => 0);
   /** One bit for each field of the event. */
@@ -60,8 +45,6 @@ export class TransactionScanner {
     this.#fields = bytesOf(FIELDS.map((name) => `${word(name)}${isEdn ? ' ' : ':'}`));
     this.#types = bytesOf(TYPES.map(word));
     this.#functions = bytesOf([word('txn')]);
-    this.#names = bytesOf(MICRO_OP_NAMES.map((name) => `[${word(name)}`));
-    this.#nulls = bytesOf([isEdn ? 'nil' : 'null']);
   }
 
   /** Pushes the event at the cursor and moves past it, or returns false and leaves the cursor. */
@@ -116,71 +99,26 @@ export class TransactionScanner {
     if (this.#misses > MISSES_MAX && this.#misses % MISSES_MAX !== 0) return false;
     const { transactions } = this.#sink;
     if (transactions === undefined || skipOneOf(cursor, this.#starts) < 0) return false;
+    const { bytes } = cursor;
     let seen = 0;
     let field = -1;
-    do {
+    for (let at = cursor.at; at >= 0; at = afterSeparator(bytes, cursor.at, this.#isEdn)) {
+      cursor.at = at;
       field = skipOneOf(cursor, this.#fields, field === VALUE ? INDEX : field + 1);
       if (field < 0 || (seen & (1 << field)) !== 0) return false;
       seen |= 1 << field;
-      cursor.next();
-      if (field === VALUE) this.#scanTransaction(cursor, transactions);
-      else {
-        const words = field === TYPE ? this.#types : field === FUNCTION ? this.#functions : null;
-        const number = words === null ? cursor.wholeNumber() : skipOneOf(cursor, words);
-        if (number < 0 || (field === PROCESS && number > 0x7fffffff)) return false;
-        this.#numbers[field] = number;
+      if (bytes[cursor.at] === SPACE) cursor.at++;
+      if (field === VALUE) {
+        if (!scanMicroOps(cursor, this.#isEdn, transactions)) return false;
+        continue;
       }
-    } while (this.#skipSeparator(cursor));
-    skip(cursor, OBJECT_END);
-    this.#seen = seen;
-    return !cursor.isLost && (seen & REQUIRED) === REQUIRED;
-  }
-
-  #scanTransaction(cursor: JsonCursor, transactions: PackedTransactions): void {
-    const { codes } = transactions;
-    transactions.begin();
-    skip(cursor, LIST_START);
-    do {
-      const name = skipOneOf(cursor, this.#names);
-      if (name < 0 || !this.#skipSeparator(cursor)) cursor.isLost = true;
-      const key = codes.code(this.#scalar(cursor));
-      if (!this.#skipSeparator(cursor)) cursor.isLost = true;
-      if (name === READ_NAME && cursor.bytes[cursor.at] === LIST_START) {
-        const length = this.#scanElements(cursor);
-        if (!cursor.isLost) transactions.addListRead(key, this.#elements, length);
-      } else transactions.add(name, key, codes.code(this.#scalar(cursor)));
-      skip(cursor, LIST_END);
-    } while (this.#skipSeparator(cursor));
-    skip(cursor, LIST_END);
-  }
-
-  /** Reads a list into `#elements`, and returns its length. */
-  #scanElements(cursor: JsonCursor): number {
-    let length = 0;
-    if (cursor.bytes[++cursor.at] !== LIST_END) {
-      do this.#elements[length++] = this.#scalar(cursor);
-      while (this.#skipSeparator(cursor));
+      const words = field === TYPE ? this.#types : field === FUNCTION ? this.#functions : null;
+      const number = words === null ? cursor.wholeNumber() : skipOneOf(cursor, words);
+      if (number < 0 || (field === PROCESS && number > 0x7fffffff)) return false;
+      this.#numbers[field] = number;
     }
-    skip(cursor, LIST_END);
-    return length;
-  }
-
-  /** The caller requires a separator or a bracket next, so `1N` or `nil?` is declined. */
-  #scalar(cursor: JsonCursor): Json {
-    const byte = cursor.bytes[cursor.at];
-    if (byte === QUOTE) return cursor.text();
-    if (byte !== LETTER_N) return cursor.wholeNumber();
-    if (skipOneOf(cursor, this.#nulls) < 0) cursor.isLost = true;
-    return null;
-  }
-
-  /** A comma and an optional space; in EDN also a space alone. False once the cursor is lost. */
-  #skipSeparator(cursor: JsonCursor): boolean {
-    const { bytes, at } = cursor;
-    const byte = bytes[at];
-    if (byte !== COMMA && (byte !== SPACE || !this.#isEdn)) return false;
-    cursor.at = bytes[at + 1] === SPACE ? at + 2 : at + 1;
-    return !cursor.isLost;
+    this.#seen = seen;
+    return bytes[cursor.at++] === OBJECT_END && !cursor.isLost && (seen & REQUIRED) === REQUIRED;
   }
 }
 
@@ -188,22 +126,14 @@ function bytesOf(texts: readonly string[]): Words {
   return texts.map((text) => Buffer.from(text));
 }
 
-function skip(cursor: JsonCursor, byte: number): void {
-  if (cursor.bytes[cursor.at] === byte) cursor.at++;
-  else cursor.isLost = true;
-}
-
 /** Skips one of the words and returns its position, or -1. `first` is the most likely one. */
 function skipOneOf(cursor: JsonCursor, words: Words, first = 0): number {
   const { bytes, at } = cursor;
   let position = first;
   do {
-    const word = words[position] as Uint8Array;
-    const { length } = word;
-    let matched = 0;
-    while (matched < length && bytes[at + matched] === word[matched]) matched++;
-    if (matched === length) {
-      cursor.at = at + length;
+    const end = afterWord(bytes, at, words[position] as Uint8Array);
+    if (end >= 0) {
+      cursor.at = end;
       return position;
     }
     position = position + 1 === words.length ? 0 : position + 1;

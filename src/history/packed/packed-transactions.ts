@@ -1,46 +1,44 @@
-// Transactions as integers. A transaction is its number of micro-operations, followed by three
-// integers for each: the name, the key and the value. Its handle is the row at which it starts.
+// Transactions as integers. A transaction is its number of micro-operations, followed by each of
+// them (micro-op-layout.ts). It lies within one page, and its handle says where.
 //
 // Reads of one key mostly return prefixes of one list. After [1 2] and [1 2 3], only [1 2 3] is
 // stored, and the first read is "2 elements of that list". A read that diverges starts a new list.
 
 import type { Json } from '../../base/json.ts';
-import { IntColumn } from './paged-column.ts';
+import { MICRO_OP_NAMES, MICRO_OP_WIDTH } from './micro-op-layout.ts';
 import { ValueCodes } from './value-codes.ts';
 
-/** The names of micro-operations that can be packed, by number. */
-export const MICRO_OP_NAMES: readonly string[] = ['r', 'w', 'append'];
-export const READ_NAME = 0;
-export const WRITE_NAME = 1;
-
-const WIDTH = 3;
-const ROWS_MAX = 2 ** 31 - 1 - WIDTH;
+const PAGE_BITS = 16;
+const PAGE_LENGTH = 1 << PAGE_BITS;
+const PAGES_MAX = 2 ** (31 - PAGE_BITS);
 
 /** Stores the values of `txn` events. Call `begin`, add the micro-operations, and `commit`. */
 export class PackedTransactions {
   readonly codes = new ValueCodes();
-  /** A read of a list has the complement of its length as its name, and a list number as value. */
-  readonly #rows = new IntColumn();
+  #page = new Int32Array(PAGE_LENGTH);
+  readonly #pages: Int32Array[] = [this.#page];
   /** These only grow, so the prefixes that earlier reads refer to never change. */
   readonly #lists: Json[][] = [];
   readonly #latestListOfKey = new Map<Json, number>();
-  #committed = 0;
+  /** Where the open transaction starts and ends in the last page. */
+  #start = 0;
   #next = 0;
 
   /** Starts a transaction, and discards any that was not committed. */
   begin(): void {
-    this.#rows.set(this.#committed, 0);
-    this.#next = this.#committed + 1;
+    this.#next = this.#start + 1;
+    if (this.#start >= PAGE_LENGTH) this.#turnPage();
   }
 
   /** Adds a micro-operation other than the read of a list. `key` and `value` are codes. */
   add(name: number, key: number, value: number): void {
-    const row = this.#next;
-    if (row > ROWS_MAX) throw new RangeError('too many micro-operations');
-    this.#rows.set(row, name);
-    this.#rows.set(row + 1, key);
-    this.#rows.set(row + 2, value);
-    this.#next = row + WIDTH;
+    if (this.#next + MICRO_OP_WIDTH > this.#page.length) this.#turnPage();
+    const page = this.#page;
+    const at = this.#next;
+    page[at] = name;
+    page[at + 1] = key;
+    page[at + 2] = value;
+    this.#next = at + MICRO_OP_WIDTH;
   }
 
   /** Adds a read that returned the first `length` of `elements`, which the caller may reuse. */
@@ -56,10 +54,10 @@ export class PackedTransactions {
 
   /** Returns the handle of the transaction. */
   commit(): number {
-    const handle = this.#committed;
-    this.#rows.set(handle, (this.#next - handle - 1) / WIDTH);
-    this.#committed = this.#next;
-    return handle;
+    const start = this.#start;
+    this.#page[start] = (this.#next - start - 1) / MICRO_OP_WIDTH;
+    this.#start = this.#next;
+    return ((this.#pages.length - 1) << PAGE_BITS) | start;
   }
 
   /** Stores a non-empty list of `[name, key, value]` and returns its handle; otherwise -1. */
@@ -74,52 +72,57 @@ export class PackedTransactions {
     return this.commit();
   }
 
-  unpack(handle: number): Json[] {
-    const mops = new Array<Json>(this.sizeOf(handle));
-    for (let offset = 0; offset < mops.length; offset++) {
-      const row = rowOfMicroOp(handle, offset);
-      mops[offset] = [this.nameAt(row), this.keyAt(row), this.valueAt(row)];
+  unpack(handle: number): Json[][] {
+    const page = this.pageOf(handle);
+    const mops = new Array<Json[]>(this.sizeOf(handle));
+    for (let i = 0, at = this.startOf(handle); i < mops.length; i++, at += MICRO_OP_WIDTH) {
+      mops[i] = this.microOpAt(page, at);
     }
     return mops;
   }
 
   /** The number of micro-operations in a transaction. */
   sizeOf(handle: number): number {
-    return this.#rows.get(handle);
+    return this.pageOf(handle)[this.startOf(handle) - 1] as number;
   }
 
-  nameAt(row: number): string {
-    return MICRO_OP_NAMES[Math.max(READ_NAME, this.#rows.get(row))] as string;
+  pageOf(handle: number): Int32Array {
+    return this.#pages[handle >> PAGE_BITS] as Int32Array;
   }
 
-  keyAt(row: number): Json {
-    return this.codes.value(this.#rows.get(row + 1)) as Json;
+  /** The position of a transaction's first micro-operation in its page. */
+  startOf(handle: number): number {
+    return (handle & (PAGE_LENGTH - 1)) + 1;
   }
 
-  valueAt(row: number): Json {
-    const length = this.listLengthAt(row);
-    if (length >= 0) return this.sharedListAt(row).slice(0, length);
-    return this.codes.value(this.#rows.get(row + 2)) as Json;
+  microOpAt(page: Int32Array, at: number): [name: string, key: Json, value: Json] {
+    const name = page[at] as number;
+    const key = this.codes.value(page[at + 1] as number) as Json;
+    const value = page[at + 2] as number;
+    if (name < 0) return ['r', key, this.sharedList(value).slice(0, ~name)];
+    return [MICRO_OP_NAMES[name] as string, key, this.codes.value(value) as Json];
   }
 
-  /** The length of the list that was read; negative for any other micro-operation. */
-  listLengthAt(row: number): number {
-    return ~this.#rows.get(row);
+  sharedList(number: number): readonly Json[] {
+    return this.#lists[number] as Json[];
   }
 
-  /** A list that starts with the list that was read. */
-  sharedListAt(row: number): readonly Json[] {
-    return this.#lists[this.#rows.get(row + 2)] as Json[];
+  /** Moves the open transaction to a new page, which is larger than usual if it has to be. */
+  #turnPage(): void {
+    if (this.#start === 0) this.#pages.pop();
+    if (this.#pages.length === PAGES_MAX) throw new RangeError('too many micro-operations');
+    const length = this.#next - this.#start;
+    const page = new Int32Array(Math.max(PAGE_LENGTH, 2 * length));
+    page.set(this.#page.subarray(this.#start, this.#next));
+    this.#pages.push(page);
+    this.#page = page;
+    this.#start = 0;
+    this.#next = length;
   }
-}
-
-/** The row of a micro-operation, given its offset in the transaction. */
-export function rowOfMicroOp(handle: number, offset: number): number {
-  return handle + 1 + offset * WIDTH;
 }
 
 function isMicroOp(item: Json): boolean {
-  return Array.isArray(item) && item.length === WIDTH && MICRO_OP_NAMES.includes(item[0]);
+  return Array.isArray(item) && item.length === 3 && MICRO_OP_NAMES.includes(item[0]);
 }
 
 /** Appends to `list` until it starts with the elements; false if the two diverge. */

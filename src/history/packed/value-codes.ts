@@ -4,7 +4,7 @@
 import type { Json } from '../../base/json.ts';
 
 const ABSENT_CODE = ~0;
-export const NULL_CODE = ~1;
+const NULL_CODE = ~1;
 
 /** So many distinct strings are stored once; any others are stored each time they occur. */
 const SHARED_STRINGS_MAX = 1 << 17;
@@ -16,8 +16,11 @@ export class ValueCodes {
 
   code(value: Json | undefined): number {
     if (typeof value === 'number' && Object.is(value & 0x7fffffff, value)) return value;
+    return value === null ? NULL_CODE : this.#store(value);
+  }
+
+  #store(value: Json | undefined): number {
     if (value === undefined) return ABSENT_CODE;
-    if (value === null) return NULL_CODE;
     const known = typeof value === 'string' ? this.#strings.get(value) : undefined;
     if (known !== undefined) return known;
     const code = ~this.#values.length;
