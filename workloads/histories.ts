@@ -26,6 +26,8 @@ export interface HistorySettings {
   readonly consistency?: readonly string[];
   /** Say of every model how it stands, not only of those that must hold. */
   readonly everyModel?: boolean;
+  /** Registers: a valid result may omit the models that are not required. */
+  readonly requiredOnly?: boolean;
   /** Which pairs in real time make an edge of a cycle. */
   readonly realTimeEdges?: 'any' | 'immediate';
   /** Of registers; what the models imply unless given. */
@@ -173,9 +175,10 @@ function transactional({ consistency, everyModel, realTimeEdges }: HistorySettin
 }
 
 function registers(settings: HistorySettings): Checker {
-  const { assume, initial } = settings;
+  const { assume, initial, requiredOnly = false } = settings;
   const common = {
     ...transactional(settings),
+    requiredOnly,
     ...(initial === undefined ? {} : { initialValue: initial }),
   };
   if (assume === undefined) return registerModelsChecker(common);

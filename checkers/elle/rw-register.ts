@@ -51,6 +51,7 @@ import {
   vacuous,
 } from './transactions.ts';
 import { type Case, NO_VERSION_ORDER, Verdicts } from './verdicts.ts';
+import { proveWeakModels } from './weak-proof.ts';
 import { type Judges, judgesOf } from './why/judges.ts';
 
 /** The required guarantees and the allowed assumptions for register transactions. */
@@ -62,6 +63,11 @@ export interface RegisterCheckOptions extends TransactionCheckOptions, RegisterA
    * if the registers had values before the history began.
    */
   readonly unwrittenReads?: 'anomaly' | 'allowed';
+  /**
+   * Allows a `valid` report to omit stronger models, allowed anomalies and some statistics. Read
+   * committed and read atomic are then checked several times faster. The verdict is the same.
+   */
+  readonly requiredOnly?: boolean;
 }
 
 /**
@@ -104,6 +110,10 @@ export function judgeRegisters(
     const alone = judgeSessionsAlone(table, 'rw-register', demands.models, options, pulse);
     if (alone !== undefined) return alone;
     const isTraceable = repeatedValue(table) === undefined && initialCode === undefined;
+    if (isDecided && isTraceable && needsOnlyModels(options)) {
+      const proven = proveWeakModels(table, demands.models, pulse);
+      if (proven !== undefined) return proven;
+    }
     const isProven =
       isDecided &&
       isTraceable &&
@@ -132,6 +142,18 @@ export function judgeRegisters(
     };
     return judge(findings, demands, demands.order, vacuous(table), statistics, verdicts);
   });
+}
+
+/** Of the assumptions, a commit order satisfies only that writes follow reads. */
+function needsOnlyModels(options: RegisterCheckOptions): boolean {
+  return (
+    options.requiredOnly === true &&
+    options.everyModel !== true &&
+    options.anomalies === undefined &&
+    options.transactionOrder === undefined &&
+    options.sequentialKeys !== true &&
+    options.linearizableKeys !== true
+  );
 }
 
 interface Inference {

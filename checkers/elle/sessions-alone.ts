@@ -40,10 +40,11 @@ export function judgeSessionsAlone(
       }
     }
   }
-  return reportOf(findings, known, reason, models, table);
+  return reportOfStandings(findings, known, reason, models, table);
 }
 
-function reportOf(
+/** The report of a check that decided only the `known` models. */
+export function reportOfStandings(
   findings: Findings,
   known: ReadonlyMap<Model, ModelStanding>,
   reason: string | undefined,

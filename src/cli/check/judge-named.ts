@@ -27,6 +27,15 @@ import { judgedNames } from './workload-names.ts';
 /** To find the strongest model that holds takes so many times as long as reading the history. */
 const EVERY_MODEL_EFFORT = 2.5;
 
+/** From this length on, the terminal output omits models that `--consistency` does not require. */
+const REQUIRED_ONLY_EVENTS = 10_000;
+
+interface HistoryShape {
+  readonly hasCalls: boolean;
+  readonly hasKeys: boolean;
+  readonly length: number;
+}
+
 /**
  * How histories are judged under these options. Throws a `UsageError` for a name or a setting that
  * does not fit; where no workload is named, once the history is known. Flags override the `recorded`
@@ -37,14 +46,15 @@ export function judgingBy(
   recorded: RecordedOptions = {},
 ): (history: PackedHistory, file: string) => HistoryJudging {
   const { workload } = options;
-  if (workload !== null) judgingOf(workload, options, { hasCalls: true, hasKeys: false });
+  if (workload !== null)
+    judgingOf(workload, options, { hasCalls: true, hasKeys: false, length: 0 });
   return (history, file) => {
     const isNamed = recorded.workload !== undefined && fitsWorkload(history, recorded.workload);
     const name = workload ?? (isNamed ? recorded.workload : recogniseWorkload(history, file));
     const hasCalls = history.kinds.some(({ isClient, type }) => isClient && type === 'invoke');
     const hasKeys = history.kinds.some(({ isClient, hasKey }) => isClient && hasKey);
     const taken = takeRecorded(name, options, recorded);
-    const judging = judgingOf(name, taken.options, { hasCalls, hasKeys });
+    const judging = judgingOf(name, taken.options, { hasCalls, hasKeys, length: history.length });
     const why = isNamed ? 'from the test name' : 'from the operations';
     const isWorthANote = workload === null && name !== 'register';
     const notes = [
@@ -94,7 +104,7 @@ function takeRecorded(
 function judgingOf(
   name: string,
   options: CheckOptions,
-  { hasCalls, hasKeys }: { readonly hasCalls: boolean; readonly hasKeys: boolean },
+  { hasCalls, hasKeys, length }: HistoryShape,
 ): HistoryJudging {
   const judge = findHistoryJudge(name);
   if (judge !== null) {
@@ -106,6 +116,7 @@ function judgingOf(
       ...asked,
       ...(isOther ? { consistency: [...new Set(timeless)] } : {}),
       everyModel: options.consistency === null,
+      requiredOnly: !options.json && length >= REQUIRED_ONLY_EVENTS,
     };
     const checker = judge.create(settings);
     const checkers = [hasKeys ? independentKeys(checker) : checker];
