@@ -2,6 +2,8 @@
 //
 // - `command`, `threads`, `library` and `suites` are built together, so that what they share is in chunks of
 //   its own and a class is the same class for all of them.
+// - `check` is built separately, so that `ordeal check FILE` loads a few chunks instead of about fifty. It takes
+//   `sharedWithCheck` from the first build: the error classes, and the code that may load a user's config.
 // - `alone` are one file each: the node host and the sandbox's agent, which run in containers.
 // - `commonjs` is like `alone`: a simulated program's worker must start before the ES module loader.
 // - the schemas in precompile-schemas.ts become validators, one file each.
@@ -82,14 +84,15 @@ const common = {
 const forNode = { ...common, platform: 'node', target: 'node20', format: 'esm' };
 
 /** Names of classes and functions stay, so that stack traces can be read. */
-const shared = () =>
+const inChunks = (entryPoints, plugin, chunkNames) =>
   build({
     ...forNode,
-    entryPoints: { ...entries.command, ...entries.threads, ...entries.library, ...entries.suites },
+    entryPoints,
+    chunkNames,
     outExtension: { '.js': '.mjs' },
     splitting: true,
     external: outside,
-    plugins: [withoutUnused, withoutColorDetection],
+    plugins: [withoutUnused, withoutColorDetection, plugin],
     minifySyntax: true,
     minifyWhitespace: true,
     // What is packed leaves its maps behind (see pack.mjs), and so does not name them.
@@ -101,6 +104,31 @@ const shared = () =>
       js: "import{createRequire as $createRequire}from'node:module';const require=$createRequire(import.meta.url);",
     },
   });
+
+/** Imports these entries from another build, for the kinds of import that are listed. */
+const importing = (others, kinds) => ({
+  name: 'importing',
+  setup({ onResolve }) {
+    for (const [name, source] of Object.entries(others)) {
+      onResolve({ filter: new RegExp(`/${basename(source)}$`) }, ({ kind, path, resolveDir }) =>
+        kinds.includes(kind) && join(resolveDir, path) === join(root, source)
+          ? { path: `./${name}.mjs`, external: true }
+          : null,
+      );
+    }
+  },
+});
+
+function shared() {
+  const { command, sharedWithCheck, threads, library, suites } = entries;
+  const entryPoints = { ...command, ...sharedWithCheck, ...threads, ...library, ...suites };
+  return inChunks(entryPoints, importing(entries.check, ['dynamic-import']), '[name]-[hash]');
+}
+
+function check() {
+  const plugin = importing(entries.sharedWithCheck, ['dynamic-import', 'import-statement']);
+  return inChunks(entries.check, plugin, 'check-[name]-[hash]');
+}
 
 const alone = () =>
   build({
@@ -240,6 +268,7 @@ else {
   const [pages, ...others] = await Promise.all([
     Promise.all(Object.entries(entries.pages).map(page)),
     shared(),
+    check(),
     alone(),
     commonjs(),
     validators(),

@@ -10,6 +10,7 @@ import {
   type EventsOrColumns,
   isColumns,
 } from '../../src/history/event-columns.ts';
+import type { Events } from '../../src/history/events.ts';
 import { HistoryError } from '../../src/history/history-error.ts';
 import type { Method, PartitionDecision, PortfolioLimits, StopReason } from './decision.ts';
 import type { Model } from './model.ts';
@@ -198,7 +199,7 @@ async function inThreads<State>(
  * also for an empty one, unless that is allowed.
  */
 export async function columnsInTurns(
-  history: EventsOrColumns,
+  history: Events | OperationColumns,
   options: CheckOptions,
   { turn, stop } = { turn: turns(options), stop: stopper(options) },
 ): Promise<OperationColumns | StopReason> {

@@ -3,6 +3,7 @@
 import type { Json } from '../../src/base/json.ts';
 import type { OperationColumns } from '../../src/history/columns.ts';
 import { HistoryError } from '../../src/history/history-error.ts';
+import { acceptsEvents } from '../accepts-events.ts';
 import type {
   Anomaly,
   CheckBudget,
@@ -55,7 +56,7 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
     promise:
       'every operation takes effect atomically between its start and its end, so no read is stale',
     online: () => onlineCheck(options.model),
-    async check(history, budget): Promise<CheckResult> {
+    check: acceptsEvents(async (history, budget): Promise<CheckResult> => {
       try {
         const limits: CheckOptions = {
           timeMsMax: budget.timeMsMax,
@@ -76,7 +77,7 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
           error instanceof HistoryError && error.code === 'empty-history' ? '' : placeOf(error);
         return { verdict: 'unknown', reason: `${error.message}${place}` };
       }
-    },
+    }),
   };
   // A custom partition may combine several keys.
   if (options.model.partition !== undefined) return checker;

@@ -8,6 +8,23 @@ export const TURN_ITEMS = 1 << 15;
 /** Items about which the model is asked between two turns; a few milliseconds too. */
 export const TURN_QUESTIONS = 1 << 13;
 
+/**
+ * Calls `pass` for consecutive slices of a range, with a turn between slices, until it returns a
+ * result. This keeps hot loops out of generators, which V8 takes much longer to optimize.
+ */
+export function* inSlices<Result>(
+  from: number,
+  to: number,
+  pass: (from: number, to: number) => Result | undefined,
+): Generator<void, Result | undefined, unknown> {
+  for (let start = from; start < to; start += TURN_ITEMS) {
+    if (start > from) yield;
+    const result = pass(start, Math.min(to, start + TURN_ITEMS));
+    if (result !== undefined) return result;
+  }
+  return undefined;
+}
+
 /** Does all of it at once. */
 export function atOnce<Result>(steps: Generator<unknown, Result, unknown>): Result {
   let step = steps.next();

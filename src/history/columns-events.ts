@@ -2,10 +2,9 @@
 // become times of the events; where a call and a return fall on the same moment the call comes
 // first, because they are concurrent.
 
-import { canonicalJson } from '../base/json.ts';
+import { canonicalJson, type Json } from '../base/json.ts';
 import {
   type OperationColumns,
-  OUTCOME_FAIL,
   OUTCOME_INFO,
   OUTCOME_OK,
   OUTCOME_REFUSED,
@@ -13,88 +12,94 @@ import {
 } from './columns.ts';
 import { PRECONDITION_FAILED } from './refusal.ts';
 import type { Op, OpType } from './types.ts';
-import { ABSENT } from './value-pool.ts';
 
 /**
  * Converts columns to events. An indeterminate operation gets an `info` event only if its process
  * continues; otherwise it stays open. Does not throw for valid columns.
  */
 export function historyOfColumns(columns: OperationColumns): Op[] {
-  const history: Op[] = [];
+  return [...eventsOfColumns(columns)];
+}
+
+/** The same events, one at a time. */
+export function* eventsOfColumns(columns: OperationColumns): Generator<Op> {
   const outstanding = new Map<number, number>();
+  let index = 0;
   for (const event of orderedEvents(columns)) {
     const row = event >> 1;
     const process = columns.process[row] as number;
+    const open = outstanding.get(process) ?? -1;
     if ((event & 1) === 0) {
-      const open = outstanding.get(process);
       const time = columns.call[row] as number;
-      if (open !== undefined) history.push(returnOf(columns, open, history.length, time));
+      if (open >= 0) yield returnOf(columns, open, index++, time);
       outstanding.set(process, row);
-      history.push({ ...base(columns, row, history.length, time), ...argumentOf(columns, row) });
-    } else if (outstanding.get(process) === row) {
-      outstanding.delete(process);
-      history.push(returnOf(columns, row, history.length, columns.return[row] as number));
+      yield eventOf(columns, row, index++, time, 'invoke');
+    } else if (open === row) {
+      outstanding.set(process, -1);
+      yield returnOf(columns, row, index++, columns.return[row] as number);
     }
   }
-  return history;
 }
+
+/** Calls that are ordered at once, unless more operations than this are outstanding. */
+const BATCH_ROWS = 1024;
 
 /** Twice the row for a call, one more for a return; in order of time. */
-function orderedEvents(columns: OperationColumns): Float64Array {
-  const { size, call, outcome } = columns;
-  const returns: number[] = [];
-  for (let row = 0; row < size; row++) if (outcome[row] !== OUTCOME_INFO) returns.push(row);
-  returns.sort((a, b) => (columns.return[a] as number) - (columns.return[b] as number) || a - b);
-  const events = new Float64Array(size + returns.length);
-  let next = 0;
-  let row = 0;
-  for (const returned of returns) {
-    while (row < size && (call[row] as number) <= (columns.return[returned] as number)) {
-      events[next++] = row++ * 2;
+function* orderedEvents({
+  size,
+  call,
+  return: returned,
+  outcome,
+}: OperationColumns): Generator<number> {
+  const pending: number[] = [];
+  for (let row = 0; row < size; ) {
+    const end = Math.min(size, row + Math.max(BATCH_ROWS, pending.length));
+    for (let next = row; next < end; next++) if (outcome[next] !== OUTCOME_INFO) pending.push(next);
+    // The earliest return comes last.
+    pending.sort((a, b) => (returned[b] as number) - (returned[a] as number) || b - a);
+    while (row < end) {
+      const earliest = pending.at(-1);
+      const isReturn =
+        earliest !== undefined && (returned[earliest] as number) < (call[row] as number);
+      yield isReturn ? (pending.pop() as number) * 2 + 1 : row++ * 2;
     }
-    events[next++] = returned * 2 + 1;
   }
-  while (row < size) events[next++] = row++ * 2;
-  return events;
+  for (const row of pending.reverse()) yield row * 2 + 1;
 }
 
-function base(columns: OperationColumns, row: number, index: number, time: number) {
+type MutableOp = { -readonly [Field in keyof Op]: Op[Field] };
+
+function eventOf(
+  columns: OperationColumns,
+  row: number,
+  index: number,
+  time: number,
+  type: OpType,
+): MutableOp {
+  const process = columns.process[row] as number;
+  const f = columns.functions[columns.f[row] as number] as string;
+  const op: MutableOp = { index, time, type, process, f };
   const key = columns.keys.value(columns.key[row] as number);
-  return {
-    index,
-    time,
-    type: 'invoke' as OpType,
-    process: columns.process[row] as number,
-    f: columns.functions[columns.f[row] as number] as string,
-    ...(key === undefined ? {} : { key: typeof key === 'string' ? key : canonicalJson(key) }),
-  };
+  if (key !== undefined) op.key = typeof key === 'string' ? key : canonicalJson(key);
+  const value = eventValue(columns, row, type);
+  if (value !== undefined) op.value = value;
+  return op;
 }
 
-function argumentOf(columns: OperationColumns, row: number): Pick<Op, 'value'> {
-  const first = columns.values.value(columns.input[row] as number);
-  const second = columns.values.value(columns.input2[row] as number);
-  if (isPair(columns, row)) return { value: [first ?? null, second ?? null] };
-  return first === undefined ? {} : { value: first };
+function eventValue(columns: OperationColumns, row: number, type: OpType): Json | undefined {
+  const { values, input, input2, output } = columns;
+  if (!isPair(columns, row)) return values.value((type === 'ok' ? output : input)[row] as number);
+  return [values.value(input[row] as number) ?? null, values.value(input2[row] as number) ?? null];
 }
 
 function returnOf(columns: OperationColumns, row: number, index: number, time: number): Op {
-  const op = base(columns, row, index, time);
-  switch (columns.outcome[row]) {
-    case OUTCOME_OK: {
-      if (isPair(columns, row)) return { ...op, type: 'ok', ...argumentOf(columns, row) };
-      const output = columns.output[row] as number;
-      const value = columns.values.value(output);
-      return { ...op, type: 'ok', ...(output === ABSENT || value === undefined ? {} : { value }) };
-    }
-    case OUTCOME_FAIL:
-      return { ...op, type: 'fail', ...argumentOf(columns, row) };
-    case OUTCOME_REFUSED: {
-      const error = { code: PRECONDITION_FAILED, text: 'the precondition did not hold' };
-      return { ...op, type: 'fail', ...argumentOf(columns, row), error };
-    }
-    default:
-      return { ...op, type: 'info', ...argumentOf(columns, row) };
+  const outcome = columns.outcome[row];
+  const type = outcome === OUTCOME_OK ? 'ok' : outcome === OUTCOME_INFO ? 'info' : 'fail';
+  const op = eventOf(columns, row, index, time, type);
+  if (outcome === OUTCOME_REFUSED) {
+    op.error = { code: PRECONDITION_FAILED, text: 'the precondition did not hold' };
   }
+  return op;
 }
 
 function isPair(columns: OperationColumns, row: number): boolean {

@@ -13,6 +13,7 @@ import {
   OUTCOME_REFUSED,
   PAIR_FUNCTIONS,
 } from './columns.ts';
+import type { Events } from './events.ts';
 import { HistoryError } from './history-error.ts';
 import { isRefusal } from './refusal.ts';
 import type { History, Op } from './types.ts';
@@ -111,7 +112,7 @@ export class EventColumnsBuilder {
 export type EventsOrColumns = History | OperationColumns;
 
 /** Whether a history is in the form of columns. */
-export function isColumns(history: EventsOrColumns): history is OperationColumns {
+export function isColumns(history: Iterable<Op> | OperationColumns): history is OperationColumns {
   return 'functions' in history;
 }
 
@@ -139,7 +140,7 @@ export function columnsOfHistory(history: History): OperationColumns {
 const TURN_EVENTS = 1 << 13;
 
 /** The same, with a turn for others now and then. */
-export function* columnsInSteps(history: History): Generator<void, OperationColumns, unknown> {
+export function* columnsInSteps(history: Events): Generator<void, OperationColumns, unknown> {
   const events = new EventColumnsBuilder(new ColumnsBuilder(Math.max(16, history.length)));
   let read = 0;
   for (const op of history) {

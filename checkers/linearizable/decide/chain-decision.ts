@@ -7,7 +7,7 @@ import {
   OUTCOME_REFUSED,
 } from '../../../src/history/columns.ts';
 import { ABSENT } from '../../../src/history/value-pool.ts';
-import { TURN_ITEMS } from '../in-turns.ts';
+import { inSlices, TURN_ITEMS } from '../in-turns.ts';
 import type { CheckedColumns } from '../tables/checked-columns.ts';
 import { ChainEvidence } from './chain-evidence.ts';
 import { CAS, INITIAL, NONE, OTHER, READ, type Values, WRITE } from './chain-values.ts';
@@ -90,6 +90,7 @@ export class ChainDecision {
 
   /** Links every kept compare-and-set to the value that it replaced. */
   *link(): Generator<void, DirectOutcome | undefined, unknown> {
+    if (!this.#kinds.includes(CAS)) return undefined;
     const unwritten = yield* this.#observeSources();
     if (unwritten !== NONE) {
       const evidence = this.#evidence();
@@ -124,17 +125,26 @@ export class ChainDecision {
 
   /** Walks every chain, checks its order against real time, and finds its zone. */
   *chain(): Generator<void, DirectOutcome | undefined, unknown> {
-    const { f, outcome } = this.#columns;
-    const { index, writer, observed } = this.#values;
+    const { index } = this.#values;
     const first = new Float64Array(index.count);
     const last = new Float64Array(index.count);
     this.#firstRow = new Int32Array(index.count);
     this.#lastRow = new Int32Array(index.count);
     this.#heads = new Int32Array(index.count);
     const walked = new Uint8Array(index.count);
-    let count = 0;
-    for (let value = 0; value < index.count; value++) {
-      if (value % TURN_ITEMS === TURN_ITEMS - 1) yield;
+    this.#zones = { count: 0, first, last };
+    const broken = yield* inSlices(0, index.count, (from, to) => this.#walkAll(from, to, walked));
+    if (broken !== undefined || !this.#kinds.includes(CAS)) return broken;
+    return yield* this.#circular(walked);
+  }
+
+  /** Walks the chains whose first values are in this range. */
+  #walkAll(from: number, to: number, walked: Uint8Array): DirectOutcome | undefined {
+    const { f, outcome } = this.#columns;
+    const { writer, observed } = this.#values;
+    const { first, last } = this.#zones;
+    let { count } = this.#zones;
+    for (let value = from; value < to; value++) {
       const row = writer[value] as number;
       if (row !== NONE) {
         if (this.#kinds[f[row] as number] === CAS) continue;
@@ -145,7 +155,7 @@ export class ChainDecision {
       if (last[count] !== -Infinity) count++;
     }
     this.#zones = { count, first, last };
-    return yield* this.#circular(walked);
+    return undefined;
   }
 
   /**

@@ -1,6 +1,6 @@
 // What the chain decision keeps of each value, and what it reads off a partition before it starts.
 
-import { TURN_ITEMS } from '../in-turns.ts';
+import { inSlices } from '../in-turns.ts';
 import type { CheckedColumns } from '../tables/checked-columns.ts';
 import { ValueIndex } from './value-index.ts';
 
@@ -45,20 +45,32 @@ export function* indexOfWritten(
   to: number,
   initial: number,
 ): Generator<void, ValueIndex, unknown> {
-  const { f, input, input2 } = columns;
-  let min = initial;
-  let max = initial;
-  let count = 0;
+  const range: CodeRange = { min: initial, max: initial, count: 1 };
+  yield* inSlices(from, to, (start, end) => addWritten(range, columns, kinds, start, end));
+  const index = new ValueIndex(range.count, range.min, range.max);
+  index.add(initial);
+  return index;
+}
+
+interface CodeRange {
+  min: number;
+  max: number;
+  count: number;
+}
+
+function addWritten(
+  range: CodeRange,
+  { f, input, input2 }: CheckedColumns,
+  kinds: Uint8Array,
+  from: number,
+  to: number,
+): void {
   for (let row = from; row < to; row++) {
-    if ((row - from) % TURN_ITEMS === TURN_ITEMS - 1) yield;
     const kind = kinds[f[row] as number] as number;
     if (kind === READ || kind === OTHER) continue;
     const code = (kind === WRITE ? input[row] : input2[row]) as number;
-    count++;
-    if (code < min) min = code;
-    if (code > max) max = code;
+    range.count++;
+    if (code < range.min) range.min = code;
+    if (code > range.max) range.max = code;
   }
-  const index = new ValueIndex(count + 1, min, max);
-  index.add(initial);
-  return index;
 }

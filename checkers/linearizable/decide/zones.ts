@@ -12,7 +12,7 @@
 //                  |----b----|
 //                  s     f
 
-import { TURN_ITEMS } from '../in-turns.ts';
+import { inSlices } from '../in-turns.ts';
 
 /** Zones by chain: `first` return and `last` call, as moments. */
 export interface Zones {
@@ -32,6 +32,13 @@ export interface ZoneConflict {
 /** Two chains that cannot be ordered, or `undefined` when all can. Gives turns. */
 export function* conflictOf(zones: Zones): Generator<void, ZoneConflict | undefined, unknown> {
   const forward = yield* forwardByFirst(zones);
+  return (
+    overlapIn(forward) ??
+    (yield* inSlices(0, zones.count, (from, to) => backwardInside(zones, forward, from, to)))
+  );
+}
+
+function overlapIn(forward: ForwardZones): ZoneConflict | undefined {
   const { first, last } = forward;
   for (let i = 1; i < forward.count; i++) {
     if ((first[i] as number) < (last[i - 1] as number)) {
@@ -39,9 +46,18 @@ export function* conflictOf(zones: Zones): Generator<void, ZoneConflict | undefi
       return { kind: 'overlap', outer, inner: forward.chain[i] as number };
     }
   }
+  return undefined;
+}
+
+function backwardInside(
+  zones: Zones,
+  forward: ForwardZones,
+  from: number,
+  to: number,
+): ZoneConflict | undefined {
+  const { first, last } = forward;
   let hint = 0;
-  for (let chain = 0; chain < zones.count; chain++) {
-    if (chain % TURN_ITEMS === TURN_ITEMS - 1) yield;
+  for (let chain = from; chain < to; chain++) {
     const s = zones.last[chain] as number;
     const f = zones.first[chain] as number;
     if (f < s) continue;
@@ -64,25 +80,27 @@ function* forwardByFirst(zones: Zones): Generator<void, ForwardZones, unknown> {
   const chain = new Int32Array(zones.count);
   let count = 0;
   let moves = 0;
-  for (let c = 0; c < zones.count; c++) {
-    if (c % TURN_ITEMS === TURN_ITEMS - 1) yield;
-    const f = zones.first[c] as number;
-    const s = zones.last[c] as number;
-    if (f >= s) continue;
-    let at = count++;
-    while (at > 0 && (first[at - 1] as number) > f) {
-      first[at] = first[at - 1] as number;
-      last[at] = last[at - 1] as number;
-      chain[at] = chain[at - 1] as number;
-      at--;
-      moves++;
+  const sorted = yield* inSlices(0, zones.count, (from, to) => {
+    for (let c = from; c < to; c++) {
+      const f = zones.first[c] as number;
+      const s = zones.last[c] as number;
+      if (f >= s) continue;
+      let at = count++;
+      while (at > 0 && (first[at - 1] as number) > f) {
+        first[at] = first[at - 1] as number;
+        last[at] = last[at - 1] as number;
+        chain[at] = chain[at - 1] as number;
+        at--;
+        moves++;
+      }
+      first[at] = f;
+      last[at] = s;
+      chain[at] = c;
+      if (moves > 256 * zones.count) return forwardSorted(zones);
     }
-    first[at] = f;
-    last[at] = s;
-    chain[at] = c;
-    if (moves > 256 * zones.count) return forwardSorted(zones);
-  }
-  return { count, first, last, chain };
+    return undefined;
+  });
+  return sorted ?? { count, first, last, chain };
 }
 
 function forwardSorted(zones: Zones): ForwardZones {

@@ -44,6 +44,21 @@ export function* partitionsInSteps<State>(
   if (model.partition === undefined) yield* byKey(columns, part, names);
   else yield* byModel(columns, model, part, names);
   const count = names.length;
+  const starts = startsOf(part, count);
+  const name = (partition: number) => names[partition];
+  if (count <= 1) return { count, starts, columns, original: (row) => row, name };
+  yield;
+  const order = assignPlaces(part, starts);
+  return {
+    count,
+    starts,
+    columns: yield* regrouped(columns, part),
+    original: (row) => order[row] as number,
+    name,
+  };
+}
+
+function startsOf(part: Int32Array, count: number): Int32Array {
   const starts = new Int32Array(count + 1);
   for (let row = 0; row < part.length; row++) {
     const after = (part[row] as number) + 1;
@@ -52,26 +67,21 @@ export function* partitionsInSteps<State>(
   for (let p = 0; p < count; p++) {
     starts[p + 1] = (starts[p + 1] as number) + (starts[p] as number);
   }
-  const name = (partition: number) => names[partition];
-  if (count <= 1) return { count, starts, columns, original: (row) => row, name };
+  return starts;
+}
+
+/** Replaces each row's partition in `part` with its new row, and returns the inverse mapping. */
+function assignPlaces(part: Int32Array, starts: Int32Array): Int32Array {
   const fill = starts.slice();
-  // From here on `part` tells where each row goes.
+  const order = new Int32Array(part.length);
   for (let row = 0; row < part.length; row++) {
     const p = part[row] as number;
     const place = fill[p] as number;
     part[row] = place;
+    order[place] = row;
     fill[p] = place + 1;
   }
-  yield;
-  const order = new Int32Array(columns.size);
-  for (let row = 0; row < part.length; row++) order[part[row] as number] = row;
-  return {
-    count,
-    starts,
-    columns: yield* regrouped(columns, part),
-    original: (row) => order[row] as number,
-    name,
-  };
+  return order;
 }
 
 function* regrouped(

@@ -10,6 +10,8 @@ import type { Json } from '../../base/json.ts';
 import { arrayOf } from './array-of.ts';
 import { ByteInterner } from './byte-interner.ts';
 
+const NEWLINE = 0x0a;
+const SPACE = 0x20;
 const QUOTE = 0x22;
 const COMMA = 0x2c;
 const MINUS = 0x2d;
@@ -41,18 +43,21 @@ export class JsonCursor {
 
   /** Skips blanks, but not a newline, and returns the byte that follows. */
   next(): number {
-    const { bytes } = this;
-    let at = this.at;
-    let byte = bytes[at] as number;
-    while (byte === 0x20 || byte === 0x09 || byte === 0x0d) byte = bytes[++at] as number;
-    this.at = at;
-    return byte;
+    const byte = this.bytes[this.at] as number;
+    // Without the loop, this method is cheap to inline.
+    return byte > SPACE || byte === NEWLINE ? byte : this.#afterBlanks();
+  }
+
+  /** Skips blanks, and then `byte` if it follows. Returns whether it did. */
+  skip(byte: number): boolean {
+    if (this.next() !== byte) return false;
+    this.at++;
+    return true;
   }
 
   /** Skips blanks and then `byte`. */
   expect(byte: number): void {
-    if (this.next() === byte) this.at++;
-    else this.isLost = true;
+    if (!this.skip(byte)) this.isLost = true;
   }
 
   /** A whole number of at most 15 digits, which a double holds exactly. */
@@ -102,14 +107,6 @@ export class JsonCursor {
     this.at = at + 1;
   }
 
-  /** True when the last string is `text`. */
-  stringIs(text: Uint8Array): boolean {
-    const start = this.stringStart;
-    if (this.stringEnd - start !== text.length) return false;
-    for (let i = 0; i < text.length; i++) if (this.bytes[start + i] !== text[i]) return false;
-    return true;
-  }
-
   /** Skips the word `null`, `true` or `false`, given its first letter. */
   word(letter: number): null | boolean {
     if (letter === 0x6e) return this.#skipWord(NULL_BYTES, null);
@@ -141,6 +138,15 @@ export class JsonCursor {
       return bytes.toString('latin1', stringStart, stringEnd);
     }
     return this.#texts[this.#interner.number(bytes, stringStart, stringEnd)] as string;
+  }
+
+  #afterBlanks(): number {
+    const { bytes } = this;
+    let at = this.at;
+    let byte = bytes[at] as number;
+    while (byte === SPACE || byte === 0x09 || byte === 0x0d) byte = bytes[++at] as number;
+    this.at = at;
+    return byte;
   }
 
   #skipWord<T>(word: Uint8Array, meaning: T): T {

@@ -1,5 +1,6 @@
-// One object on a line, read field by field straight from its bytes: what the readers of whole
-// operations and of Ordeal's events share.
+// Reads one JSON object per line straight from its bytes, for the `operations` and `ordeal`
+// formats. All fields go through one short loop: for a file of 100,000 lines, V8 spends as much
+// time on optimizing the reader as on running it.
 
 import type { Json } from '../../base/json.ts';
 import type { Place } from '../place.ts';
@@ -7,44 +8,67 @@ import type { JsonCursor } from './json-cursor.ts';
 import type { LineReader } from './json-lines.ts';
 
 const COMMA = 0x2c;
+const COLON = 0x3a;
 const NEWLINE = 0x0a;
 const OBJECT_START = 0x7b;
 const OBJECT_END = 0x7d;
-const QUOTE = 0x22;
 
-/** Keeps what the fields of a line say, and takes the line when all of it has been read. */
+/** The values of a line in the order of the field names; `undefined` for a missing field. */
+export type FieldValues = readonly (Json | undefined)[];
+
 export abstract class ObjectLines implements LineReader {
+  /** With their quotes. */
+  readonly #names: readonly Buffer[];
+  readonly #values: (Json | undefined)[];
+  /** For each field, the field that last followed it; finally the field that last came first. */
+  readonly #successors: Uint8Array;
+
+  /** A line with any other field is left to `read`. */
+  constructor(names: readonly string[]) {
+    this.#names = names.map((name) => Buffer.from(`"${name}"`));
+    this.#values = names.map(() => undefined);
+    this.#successors = new Uint8Array(names.length + 1);
+  }
+
   scan(cursor: JsonCursor, line: number): boolean {
-    this.forget();
-    cursor.expect(OBJECT_START);
-    while (!cursor.isLost) {
-      if (cursor.next() !== QUOTE) return false;
-      cursor.skipString();
-      if (cursor.isLost) return false;
-      this.field(cursor);
-      const byte = cursor.next();
-      cursor.at++;
-      if (byte === COMMA) continue;
-      if (byte !== OBJECT_END || cursor.next() !== NEWLINE || cursor.isLost) return false;
-      cursor.at++;
-      return this.accept(line);
-    }
-    return false;
+    return this.#scanFields(cursor) && this.accept(this.#values, line);
   }
 
   abstract read(json: Json, place: Place): void;
 
-  /** Forgets the fields of the line before. */
-  protected abstract forget(): void;
+  /** Takes the line, or returns false, having done nothing, to leave it to `read`. */
+  protected abstract accept(values: FieldValues, line: number): boolean;
 
-  /**
-   * Reads the value of the field whose name the cursor has just passed over, with the colon between
-   * them.
-   */
-  protected abstract field(cursor: JsonCursor): void;
+  #scanFields(cursor: JsonCursor): boolean {
+    const { bytes } = cursor;
+    const names = this.#names;
+    const values = this.#values;
+    const successors = this.#successors;
+    for (let field = 0; field < values.length; field++) values[field] = undefined;
+    let previous = names.length;
+    for (let opener = OBJECT_START; cursor.skip(opener); opener = COMMA) {
+      let field = successors[previous] as number;
+      cursor.next();
+      if (!startsWith(bytes, cursor.at, names[field] as Buffer)) {
+        field = this.#fieldAt(cursor);
+        if (field < 0) return false;
+        successors[previous] = field;
+      }
+      cursor.at += (names[field] as Buffer).length;
+      if (!cursor.skip(COLON)) return false;
+      values[field] = cursor.value();
+      if (cursor.isLost) return false;
+      previous = field;
+    }
+    return previous < names.length && cursor.skip(OBJECT_END) && cursor.skip(NEWLINE);
+  }
 
-  /**
-   * Takes the line; false where a field is missing or of the wrong kind, and `read` will say which.
-   */
-  protected abstract accept(line: number): boolean;
+  #fieldAt({ bytes, at }: JsonCursor): number {
+    return this.#names.findIndex((name) => startsWith(bytes, at, name));
+  }
+}
+
+function startsWith(bytes: Buffer, at: number, prefix: Buffer): boolean {
+  for (let i = 0; i < prefix.length; i++) if (bytes[at + i] !== prefix[i]) return false;
+  return true;
 }

@@ -16,55 +16,24 @@ import {
 import { isObject } from '../op-shape.ts';
 import { badInput, type Place, quoted } from '../place.ts';
 import { REFUSED_BY_FALSE } from '../refusal.ts';
-import { ABSENT, FALSE, NULL, TRUE } from '../value-pool.ts';
-import { ByteInterner } from './byte-interner.ts';
-import type { JsonCursor } from './json-cursor.ts';
-import { ObjectLines } from './object-lines.ts';
+import { ABSENT } from '../value-pool.ts';
+import { type FieldValues, ObjectLines } from './object-lines.ts';
 import { hasName, type ProcessNames, ProcessNumbers } from './process-names.ts';
 import { narrowing, wideTimeOf } from './wide-times.ts';
 
-const CLIENT = Buffer.from('client');
-const KEY = Buffer.from('key');
-const FUNCTION = Buffer.from('f');
-const ARGUMENT = Buffer.from('arg');
-const RESULT = Buffer.from('ret');
-const CALL = Buffer.from('call');
-const RETURN = Buffer.from('return');
-
-const QUOTE = 0x22;
-const INT32_MAX = 0x7fffffff;
+const FIELDS = ['client', 'key', 'f', 'arg', 'ret', 'call', 'return'];
 
 /** Reads operations straight into columns. */
 export class OperationLines extends ObjectLines {
   readonly #builder: ColumnsBuilder;
-  readonly #keys: ByteInterner;
-  readonly #strings: ByteInterner;
-  readonly #functions: ByteInterner;
   readonly #numbers = new ProcessNumbers();
   /** Exact times beyond 2^53, by row; the builder has them rounded until `finish`. */
   readonly #wideCalls: (bigint | undefined)[] = [];
   readonly #wideReturns: (bigint | undefined)[] = [];
-  /** By function id. */
-  readonly #takesPair: boolean[] = [];
-  readonly #isRefusable: boolean[] = [];
-  // The fields of the line that is being scanned. -1 marks a number that has not been seen.
-  #client = -1;
-  #function = -1;
-  #key = ABSENT;
-  #first = ABSENT;
-  #second = ABSENT;
-  #isArray = false;
-  #result = ABSENT;
-  #call = -1;
-  #return = -1;
-  #isReturnNull = false;
 
   constructor(builder: ColumnsBuilder) {
-    super();
+    super(FIELDS);
     this.#builder = builder;
-    this.#keys = new ByteInterner((text) => builder.keys.internString(text));
-    this.#strings = new ByteInterner((text) => builder.values.internString(text));
-    this.#functions = new ByteInterner((text) => this.#functionId(text));
   }
 
   get processNames(): ProcessNames {
@@ -107,7 +76,7 @@ export class OperationLines extends ObjectLines {
       json['return'] === null ? null : this.#moment(json, 'return', this.#wideReturns, place);
     builder.append(
       this.#clientOf(json, place),
-      this.#functionId(f),
+      builder.functionId(f),
       builder.keys.intern(key ?? undefined),
       builder.values.intern(isPair ? (arg as Json[])[0] : arg),
       isPair ? builder.values.intern((arg as Json[])[1]) : ABSENT,
@@ -119,105 +88,29 @@ export class OperationLines extends ObjectLines {
     );
   }
 
-  protected override forget(): void {
-    this.#client = this.#function = this.#call = this.#return = -1;
-    this.#key = this.#first = this.#second = this.#result = ABSENT;
-    this.#isArray = this.#isReturnNull = false;
-  }
-
-  protected override field(cursor: JsonCursor): void {
-    const length = cursor.stringEnd - cursor.stringStart;
-    const letter = cursor.bytes[cursor.stringStart] as number;
-    if (length === 3) {
-      if (letter === 0x6b && cursor.stringIs(KEY)) this.#key = this.#scanKey(cursor);
-      else if (letter === 0x61 && cursor.stringIs(ARGUMENT)) this.#scanArgument(cursor);
-      else if (letter === 0x72 && cursor.stringIs(RESULT)) {
-        cursor.expect(0x3a);
-        this.#result = this.#scalar(cursor);
-      } else cursor.isLost = true;
-    } else if (length === 6) {
-      if (letter === 0x63 && cursor.stringIs(CLIENT)) this.#client = scanNumber(cursor);
-      else if (letter === 0x72 && cursor.stringIs(RETURN)) this.#scanReturn(cursor);
-      else cursor.isLost = true;
-    } else if (length === 4 && cursor.stringIs(CALL)) this.#call = scanNumber(cursor);
-    else if (length === 1 && cursor.stringIs(FUNCTION)) {
-      cursor.expect(0x3a);
-      this.#function = this.#interned(cursor, this.#functions);
-      // A function without a name is refused, and `read` says so.
-      if (cursor.stringStart === cursor.stringEnd) cursor.isLost = true;
-    } else cursor.isLost = true;
-  }
-
-  #scanKey(cursor: JsonCursor): number {
-    cursor.expect(0x3a);
-    if (cursor.next() === QUOTE) return this.#interned(cursor, this.#keys);
-    if (cursor.word(cursor.next()) !== null) cursor.isLost = true;
-    return ABSENT;
-  }
-
-  #scanArgument(cursor: JsonCursor): void {
-    cursor.expect(0x3a);
-    this.#isArray = cursor.next() === 0x5b;
-    if (!this.#isArray) {
-      this.#first = this.#scalar(cursor);
-      this.#second = ABSENT;
-      return;
-    }
-    cursor.at++;
-    this.#first = this.#scalar(cursor);
-    cursor.expect(0x2c);
-    this.#second = this.#scalar(cursor);
-    cursor.expect(0x5d);
-  }
-
-  #scanReturn(cursor: JsonCursor): void {
-    cursor.expect(0x3a);
-    this.#isReturnNull = cursor.next() === 0x6e;
-    if (this.#isReturnNull) cursor.word(0x6e);
-    else this.#return = cursor.wholeNumber();
-  }
-
-  #scalar(cursor: JsonCursor): number {
-    const byte = cursor.next();
-    if (byte === QUOTE) return this.#interned(cursor, this.#strings);
-    if (byte === 0x2d || (byte >= 0x30 && byte <= 0x39)) {
-      const value = cursor.wholeNumber();
-      if (value >= 0 && value <= INT32_MAX) return value;
-      return cursor.isLost ? ABSENT : this.#builder.values.intern(value);
-    }
-    const word = cursor.word(byte);
-    return word === null ? NULL : word ? TRUE : FALSE;
-  }
-
-  #interned(cursor: JsonCursor, interner: ByteInterner): number {
-    cursor.next();
-    cursor.skipString();
-    if (cursor.isLost) return ABSENT;
-    return interner.number(cursor.bytes, cursor.stringStart, cursor.stringEnd);
-  }
-
-  protected override accept(line: number): boolean {
-    const client = this.#client;
-    if (hasName(client) || this.#function < 0 || this.#call < 0) return false;
-    if (this.#isReturnNull ? this.#result !== NULL : this.#return < 0) return false;
-    const isPair = this.#takesPair[this.#function] === true;
-    const isAnswer = this.#result === TRUE || this.#result === FALSE;
-    const isTold = isAnswer && this.#isRefusable[this.#function] === true;
-    if (isPair !== this.#isArray) return false;
-    let outcome = OUTCOME_OK;
-    if (this.#isReturnNull) outcome = OUTCOME_INFO;
-    else if (isPair && !isAnswer) return false;
-    else if (isTold) outcome = this.#result === TRUE ? OUTCOME_OK : OUTCOME_REFUSED;
-    this.#builder.append(
+  protected override accept(values: FieldValues, line: number): boolean {
+    const { 0: client, 1: key = null, 2: f, 3: arg, 4: ret, 5: call, 6: returned } = values;
+    if (typeof client !== 'number' || hasName(client)) return false;
+    if (typeof f !== 'string' || f === '' || typeof call !== 'number' || call < 0) return false;
+    if (key !== null && typeof key !== 'string') return false;
+    const hasReturned = typeof returned === 'number' && returned >= 0;
+    if (!hasReturned && (returned !== null || ret !== null)) return false;
+    const isPair = PAIR_FUNCTIONS.has(f);
+    if (isPair && !(Array.isArray(arg) && arg.length === 2)) return false;
+    if (isPair && hasReturned && typeof ret !== 'boolean') return false;
+    const isStatus = typeof ret === 'boolean' && REFUSED_BY_FALSE.has(f);
+    const outcome = isStatus && !ret ? OUTCOME_REFUSED : OUTCOME_OK;
+    const builder = this.#builder;
+    builder.append(
       client,
-      this.#function,
-      this.#key,
-      this.#first,
-      this.#second,
-      isTold || this.#isReturnNull ? ABSENT : this.#result,
-      this.#call,
-      this.#isReturnNull ? Infinity : this.#return,
-      outcome,
+      builder.functionId(f),
+      key === null ? ABSENT : builder.keys.internString(key),
+      builder.values.intern(isPair ? (arg as Json[])[0] : arg),
+      isPair ? builder.values.intern((arg as Json[])[1]) : ABSENT,
+      isStatus || !hasReturned ? ABSENT : builder.values.intern(ret),
+      call,
+      hasReturned ? returned : Infinity,
+      hasReturned ? outcome : OUTCOME_INFO,
       line,
     );
     return true;
@@ -244,19 +137,6 @@ export class OperationLines extends ObjectLines {
     const isTold = typeof ret === 'boolean' && REFUSED_BY_FALSE.has(f as string);
     return isTold || returned === null ? ABSENT : this.#builder.values.intern(ret);
   }
-
-  #functionId(name: string): number {
-    const id = this.#builder.functionId(name);
-    this.#takesPair[id] = PAIR_FUNCTIONS.has(name);
-    this.#isRefusable[id] = REFUSED_BY_FALSE.has(name);
-    return id;
-  }
-}
-
-function scanNumber(cursor: JsonCursor): number {
-  cursor.expect(0x3a);
-  cursor.next();
-  return cursor.wholeNumber();
 }
 
 function outcomeOf(

@@ -7,48 +7,23 @@ import { checkSequence } from '../jsonl.ts';
 import { isObject, opOfJson } from '../op-shape.ts';
 import type { Place } from '../place.ts';
 import { isRefusal } from '../refusal.ts';
-import type { Op, OpType } from '../types.ts';
+import type { Op } from '../types.ts';
 import type { EventSink } from './event.ts';
 import type { JsonCursor } from './json-cursor.ts';
-import { ObjectLines } from './object-lines.ts';
+import { type FieldValues, ObjectLines } from './object-lines.ts';
 import { TransactionScanner } from './transaction-scanner.ts';
 import { wideTimeOf } from './wide-times.ts';
 
-const INDEX = Buffer.from('index');
-const TIME = Buffer.from('time');
-const TYPE = Buffer.from('type');
-const PROCESS = Buffer.from('process');
-const FUNCTION = Buffer.from('f');
-const KEY = Buffer.from('key');
-const VALUE = Buffer.from('value');
-
-const NEMESIS = Buffer.from('nemesis');
-const TYPES: readonly (readonly [Uint8Array, OpType])[] = [
-  [Buffer.from('invoke'), 'invoke'],
-  [Buffer.from('ok'), 'ok'],
-  [Buffer.from('fail'), 'fail'],
-  [Buffer.from('info'), 'info'],
-];
-
-const QUOTE = 0x22;
+const FIELDS = ['index', 'time', 'type', 'process', 'f', 'key', 'value'];
 
 /** Hands the events of Ordeal's history to `sink`. */
 export class OrdealLines extends ObjectLines {
   readonly #sink: EventSink;
   readonly #transactions: TransactionScanner;
   #position = 0;
-  // The fields of the line that is being scanned. -1 marks a number that has not been seen.
-  #index = -1;
-  #time = -1;
-  #type: OpType | undefined;
-  #process = -1;
-  #isNemesis = false;
-  #function: string | undefined;
-  #key: string | undefined;
-  #value: Json | undefined;
 
   constructor(sink: EventSink) {
-    super();
+    super(FIELDS);
     this.#sink = sink;
     this.#transactions = new TransactionScanner('json', sink);
   }
@@ -72,86 +47,26 @@ export class OrdealLines extends ObjectLines {
     this.#push(op, hasName ? name : op.process, wideTime, place.line);
   }
 
-  protected override forget(): void {
-    this.#index = this.#time = this.#process = -1;
-    this.#isNemesis = false;
-    this.#type = this.#function = this.#key = this.#value = undefined;
-  }
-
-  protected override field(cursor: JsonCursor): void {
-    const isTime = cursor.stringIs(TIME);
-    if (isTime || cursor.stringIs(INDEX)) {
-      cursor.expect(0x3a);
-      cursor.next();
-      const number = cursor.wholeNumber();
-      if (isTime) this.#time = number;
-      else this.#index = number;
-    } else if (cursor.stringIs(TYPE)) {
-      cursor.expect(0x3a);
-      this.#scanType(cursor);
-    } else if (cursor.stringIs(PROCESS)) {
-      cursor.expect(0x3a);
-      this.#scanProcess(cursor);
-    } else if (cursor.stringIs(FUNCTION)) {
-      cursor.expect(0x3a);
-      this.#function = this.#text(cursor);
-    } else if (cursor.stringIs(KEY)) {
-      cursor.expect(0x3a);
-      this.#key = this.#text(cursor);
-    } else if (cursor.stringIs(VALUE)) {
-      cursor.expect(0x3a);
-      this.#value = cursor.value();
-    } else {
-      // An error, which is rare, or a field of a later version.
-      cursor.isLost = true;
-    }
-  }
-
-  #scanType(cursor: JsonCursor): void {
-    cursor.next();
-    cursor.skipString();
-    if (cursor.isLost) return;
-    for (const [bytes, type] of TYPES) {
-      if (cursor.stringIs(bytes)) {
-        this.#type = type;
-        return;
-      }
-    }
-    cursor.isLost = true;
-  }
-
-  #scanProcess(cursor: JsonCursor): void {
-    this.#isNemesis = cursor.next() === QUOTE;
-    if (!this.#isNemesis) {
-      this.#process = cursor.wholeNumber();
-      return;
-    }
-    cursor.skipString();
-    if (!cursor.isLost && !cursor.stringIs(NEMESIS)) cursor.isLost = true;
-  }
-
-  #text(cursor: JsonCursor): string {
-    cursor.next();
-    return cursor.text();
-  }
-
-  protected override accept(line: number): boolean {
-    if (this.#index !== this.#position || this.#time < 0) return false;
-    if (this.#type === undefined || this.#function === undefined || this.#function === '') {
-      return false;
-    }
-    if (!this.#isNemesis && (this.#process < 0 || this.#process > 0x7fffffff)) return false;
+  protected override accept(values: FieldValues, line: number): boolean {
+    const { 0: index, 1: time, 2: type, 3: process, 4: f, 5: key, 6: value } = values;
+    if (index !== this.#position || typeof time !== 'number' || time < 0) return false;
+    if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info') return false;
+    if (typeof f !== 'string' || f === '') return false;
+    if (key !== undefined && typeof key !== 'string') return false;
+    const isClient = typeof process === 'number' && process >= 0 && process <= 0x7fffffff;
+    if (!isClient && process !== 'nemesis') return false;
     this.#position++;
+    const isRefused = isRefusal(type, undefined);
     this.#sink.push({
-      type: this.#type,
-      process: this.#isNemesis ? 'nemesis' : this.#process,
-      f: this.#function,
-      key: this.#key,
-      value: this.#value,
+      type,
+      process,
+      f,
+      key,
+      value,
       error: undefined,
-      isRefused: isRefusal(this.#type, undefined),
-      time: this.#time,
-      index: this.#index,
+      isRefused,
+      time,
+      index,
       line,
     });
     return true;
