@@ -66,6 +66,10 @@ export class KeyIndex {
     return this.#entries.get(key)?.[0] ?? 0;
   }
 
+  firstPositionOf(key: string): number {
+    return this.#entries.get(key)?.[1] ?? Infinity;
+  }
+
   /** Throws `NeedsWholeHistory` if a window of these keys would exceed the budget. */
   checkSize(keys: Iterable<string>): void {
     let events = 0;

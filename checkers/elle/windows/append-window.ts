@@ -1,56 +1,18 @@
-// Chooses windows such that every violation of strict serializability is within one of them.
-//
-// Anomalies other than cycles concern one key, and a window holds all of a key's history. For
-// cycles, treat a path through indeterminate transactions as one edge, and take a shortest cycle of
-// committed transactions. If A returned before B began, B must directly follow A, or the real-time
-// edge would be a shortcut. Two such pairs A < B and C < D imply A < D or C < B, so there is at most
-// one. All transactions except B therefore overlap, and are in progress at one moment. Each
-// dependency of the cycle ends in one of them, or in an indeterminate transaction that leads to
-// one. So the keys of these transactions suffice, however long ago the others ran.
+// The transactions on the keys of one period, and on the keys of the indeterminate transactions
+// that lead to it. choose-windows.ts explains why these suffice.
 
 import type { Json } from '../../../src/base/json.ts';
-import type { History, Op, Process } from '../../../src/history/types.ts';
+import type { History } from '../../../src/history/types.ts';
 import type { Operation } from '../../operations.ts';
 import type { KeyIndex } from '../../windows/key-index.ts';
 import { NeedsWholeHistory } from '../../windows/windowed-check.ts';
 import { keysOf, type MicroOp, microOpsOf, project } from './projection.ts';
 
-/** A range of event indexes, and the keys of all transactions that were in progress during it. */
+/** A range of event indexes, and the keys of the transactions in progress during it. */
 interface Period {
   readonly first: number;
   readonly last: number;
   readonly keys: ReadonlySet<string>;
-}
-
-/** Divides the history into periods, each of which adds keys with `windowEvents` events. */
-export function* periodsOf(
-  history: Iterable<Op>,
-  index: KeyIndex,
-  windowEvents: number,
-): Generator<Period> {
-  const open = new Map<Process, readonly string[]>();
-  let keys = new Set<string>();
-  let first = 0;
-  let events = 0;
-  for (const op of history) {
-    if (op.type !== 'invoke' || op.process === 'nemesis') {
-      open.delete(op.process);
-      continue;
-    }
-    if (events >= windowEvents) {
-      yield { first, last: op.index - 1, keys };
-      keys = new Set([...open.values()].flat());
-      first = op.index;
-      events = 0;
-    }
-    const used = keysOf(op);
-    open.set(op.process, used);
-    for (const key of used) {
-      if (!keys.has(key)) events += index.eventsOn(key);
-      keys.add(key);
-    }
-  }
-  yield { first, last: Infinity, keys };
 }
 
 interface List {
@@ -75,8 +37,14 @@ export class AppendWindow {
       ({ began, ended }) => ended?.type === 'ok' && ended.index >= first && began.index <= last,
     );
     while (successors.length > 0) {
-      const before = new Set(successors.flatMap((each) => this.#indeterminateBefore(each)));
-      successors = [...before].filter((each) => !reached.has(each));
+      const before = new Set<Operation>();
+      for (const transaction of successors) {
+        for (const mop of performedBy(transaction)) {
+          const writer = this.#indeterminateBefore(mop);
+          if (writer !== undefined && !reached.has(writer)) before.add(writer);
+        }
+      }
+      successors = [...before];
       for (const each of successors) reached.add(each);
       this.complete(successors.map(({ began }) => began.index));
     }
@@ -84,6 +52,16 @@ export class AppendWindow {
 
   history(): History {
     return project(this.#transactions.values(), this.#keys);
+  }
+
+  /** The keys of which a read that completed after this index ends in an indeterminate append. */
+  *keysReadFromIndeterminate(after: number): Generator<string> {
+    for (const { ended } of this.#transactions.values()) {
+      if (ended?.type !== 'ok' || ended.index <= after) continue;
+      for (const mop of microOpsOf(ended)) {
+        if (this.#indeterminateBefore(mop) !== undefined) yield String(mop[1]);
+      }
+    }
   }
 
   /** Whether the window has all keys of the transactions with these indexes. */
@@ -127,16 +105,15 @@ export class AppendWindow {
     } else list.writers.set(value, transaction);
   }
 
-  /** The indeterminate writers of the versions that a transaction read or appended to. */
-  #indeterminateBefore(transaction: Operation): readonly Operation[] {
-    const before: Operation[] = [];
-    for (const [name, key, value = null] of performedBy(transaction)) {
-      const { longest, writers } = this.#lists.get(key) as List;
-      const seen: readonly Json[] = Array.isArray(value) ? value : [];
-      const writer = writers.get(name === 'r' ? seen.at(-1) : elementBefore(longest, value));
-      if (writer !== undefined && (writer.ended?.type ?? 'info') === 'info') before.push(writer);
-    }
-    return before;
+  /** The writer of the version that was read or appended to, if it is indeterminate. */
+  #indeterminateBefore([name, key, value = null]: MicroOp): Operation | undefined {
+    const list = this.#lists.get(key);
+    if (list === undefined) return undefined;
+    const seen: readonly Json[] = Array.isArray(value) ? value : [];
+    const writer = list.writers.get(
+      name === 'r' ? seen.at(-1) : elementBefore(list.longest, value),
+    );
+    return (writer?.ended?.type ?? 'info') === 'info' ? writer : undefined;
   }
 }
 

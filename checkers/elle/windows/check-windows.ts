@@ -20,7 +20,8 @@ import {
   type TransactionReport,
   undecided,
 } from '../report.ts';
-import { AppendWindow, periodsOf } from './append-window.ts';
+import type { AppendWindow } from './append-window.ts';
+import { chooseWindows } from './choose-windows.ts';
 import { mergeViolations } from './merge-violations.ts';
 import { checkCompletion, keysOf, microOpsOf } from './projection.ts';
 
@@ -56,20 +57,13 @@ async function checkWindows(
   requested: CheckWindow,
   strict: CheckWindow | null,
 ): Promise<TransactionReport> {
-  const statistics = { transactions: 0, microOperations: 0, dependencies: 0, ignoredOperations: 0 };
-  const index = new KeyIndex(history, keysOf, budget, (operation) => {
-    checkCompletion(operation);
-    statistics.microOperations += microOpsOf(operation.began).length;
-    if (operation.began.f === 'txn') statistics.transactions++;
-    else statistics.ignoredOperations += operation.ended === null ? 1 : 2;
-  });
+  const { index, statistics, lastWrite } = indexTransactions(history, budget);
   const violations: TransactionReport[] = [];
   const reasons: string[] = [];
   let valid: TransactionReport | null = null;
   let isStrict = true;
   try {
-    for (const period of periodsOf(history, index, budget.windowEvents)) {
-      const window = new AppendWindow(index, period);
+    for (const window of chooseWindows(history, index, budget.windowEvents, lastWrite)) {
       const events = window.history();
       if (!events.some(({ type }) => type === 'ok')) continue;
       const report = requested(events);
@@ -94,6 +88,28 @@ async function checkWindows(
   throw new NeedsWholeHistory(
     'no window has a violation, but the history is not strictly serializable, so a cycle may span several windows',
   );
+}
+
+interface Indexed {
+  readonly index: KeyIndex;
+  readonly statistics: { dependencies: number };
+  readonly lastWrite: number;
+}
+
+function indexTransactions(history: RecordedHistory, budget: WindowBudget): Indexed {
+  const statistics = { transactions: 0, microOperations: 0, dependencies: 0, ignoredOperations: 0 };
+  let lastWrite = -1;
+  const index = new KeyIndex(history, keysOf, budget, (operation) => {
+    checkCompletion(operation);
+    const { began, ended } = operation;
+    const mops = microOpsOf(began);
+    if (mops.some(([name]) => name !== 'r'))
+      lastWrite = Math.max(lastWrite, (ended ?? began).index);
+    statistics.microOperations += mops.length;
+    if (began.f === 'txn') statistics.transactions++;
+    else statistics.ignoredOperations += ended === null ? 1 : 2;
+  });
+  return { index, statistics, lastWrite };
 }
 
 /** A projection omits micro-operations, which would confuse the reader of an explanation. */

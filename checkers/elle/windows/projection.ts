@@ -24,7 +24,10 @@ function hasPlainKey(mop: Json): boolean {
 /** The keys 1 and "1" share a name, which only puts them into the same windows. */
 export function keysOf(op: Op): readonly string[] {
   const keys: string[] = [];
-  for (const [, key] of microOpsOf(op)) if (!keys.includes(String(key))) keys.push(String(key));
+  for (const mop of microOpsOf(op)) {
+    const key = `${mop[1]}`;
+    if (!keys.includes(key)) keys.push(key);
+  }
   return keys;
 }
 
@@ -45,7 +48,7 @@ export function checkCompletion({ began, ended }: Operation): void {
 }
 
 export function project(operations: Iterable<Operation>, keys: ReadonlySet<string>): History {
-  const isKept = ([, key]: MicroOp): boolean => keys.has(String(key));
+  const isKept = (mop: MicroOp): boolean => keys.has(`${mop[1]}`);
   return historyOf(operations).map((op) => {
     const mops = isBare(op) ? [] : microOpsOf(op);
     return mops.every(isKept) ? op : { ...op, value: mops.filter(isKept) as Json };

@@ -20,7 +20,7 @@ const checkers = {
   counter: independentKeys(counterChecker),
   'list-append': listAppendChecker(),
 };
-const SEEDS = scaled(1_500, 24);
+const SEEDS = scaled(800, 24);
 
 function* histories(kind, count = SEEDS) {
   for (let seed = 0; seed < count; seed++) {

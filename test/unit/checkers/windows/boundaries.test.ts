@@ -69,6 +69,20 @@ it.each([
       txn('ok', read('y', 1, 2)),
     ),
   ],
+  [
+    'a long fork among the final reads',
+    spread(
+      txn('info', append('x')),
+      txn('info', append('y')),
+      [...txn('ok', read('x', 1), read('y')), ...txn('ok', read('x'), read('y', 1))].sort((a, b) =>
+        a.type.localeCompare(b.type),
+      ),
+    ).slice(0, -2),
+  ],
+  [
+    'a key that only a final read uses',
+    spread(txn('ok', append('x')), txn('ok', read('y', 1))).slice(0, -2),
+  ],
 ])('explains %s as the whole check does', async (_, history) => {
   const whole = await listAppendChecker().check(history, budget);
   const { anomalies, statistics } = await inWindows(history);
