@@ -58,3 +58,24 @@ test('one spec has one history, also when it ends early', async () => {
   expect(first.outcome.results.stopped).not.toBeNull();
   expect(second.history).toEqual(first.history);
 });
+
+test.each([
+  ['sharded-counter', 'counter', 'missing-bucket', 'counter'],
+  ['two-phase-commit', 'list-append', 'no-read-locks', 'list-append'],
+  ['raft-kv', 'append', 'small-quorum', 'list-append'],
+])('%s with the %s workload stops only with the bug %s', async (system, workload, bug, checker) => {
+  const spec = { ...staleReads(1), system, workload, bugs: [bug], invariants: false };
+  const { outcome, history } = await recorded(spec);
+  expect(outcome.results).toMatchObject({ verdict: 'invalid', stopped: { checker }, doubts: [] });
+  const { index, time } = outcome.results.stopped;
+  expect(time - history[index].time).toBeLessThanOrEqual(1.1 * SECOND);
+  const correct = await simulate({ ...spec, bugs: [], timeLimitMs: 5_000 });
+  expect(correct.results).toMatchObject({ verdict: 'valid', stopped: null });
+});
+
+test('warns if the requested model cannot be checked during the run', async () => {
+  const warnings = [];
+  const spec = { ...staleReads(1), timeLimitMs: 200, settings: { consistency: ['serializable'] } };
+  await simulate(spec, { observer: { warning: (text) => warnings.push(text) } });
+  expect(warnings).toEqual([expect.stringContaining('--stop-on-violation has no effect')]);
+});

@@ -21,6 +21,7 @@ import { ServiceUse } from '../live/service-use.ts';
 import { PhaseLog } from '../phase-log.ts';
 import { memoryNotice } from '../soak/memory-need.ts';
 import type { Doubt, RunResults, RunSpec } from '../types.ts';
+import { onlineCheckers } from '../violation-watch.ts';
 
 /** The state that all later stages share. */
 export interface PreparedRun {
@@ -75,8 +76,7 @@ export async function prepareRun(
   };
   const created = workload.create(options);
   const work = spec.likeMaelstrom ? withMaelstromLoad(created, workload.name, options) : created;
-  const notice = dependencies.directory === null ? null : memoryNotice(spec, work.checkers);
-  if (notice !== null) observer.warning?.(notice);
+  warnAboutCheckers(spec, work, dependencies);
   return {
     spec,
     dependencies,
@@ -96,4 +96,16 @@ export async function prepareRun(
     restart: null,
     statuses: {},
   };
+}
+
+function warnAboutCheckers(
+  spec: RunSpec,
+  { checkers }: WorkloadRun,
+  { directory, observer }: RunDependencies,
+): void {
+  const notice = directory === null ? null : memoryNotice(spec, checkers);
+  if (notice !== null) observer.warning?.(notice);
+  if (spec.stopOnViolation && onlineCheckers(checkers).length === 0) {
+    observer.warning?.('--stop-on-violation has no effect: this model is checked only at the end');
+  }
 }
