@@ -30,7 +30,12 @@ export function sanitize(text: string): string {
  * line.
  */
 export function safeJson(value: unknown, indent = 2): string {
-  return JSON.stringify(value, null, indent).replace(unsafe, (character) =>
+  return safeJsonText(JSON.stringify(value, null, indent));
+}
+
+/** Like `safeJson`, for JSON that is already formatted. */
+export function safeJsonText(json: string): string {
+  return json.replace(unsafe, (character) =>
     character === '\n' ? character : escapeJson(character),
   );
 }

@@ -5,7 +5,8 @@
 import { writeSync } from 'node:fs';
 import { clipToWidth, displayWidth } from '../base/display-width.ts';
 import { HarnessError, messageOf } from '../base/errors.ts';
-import { safeJson, sanitize } from '../base/text.ts';
+import { writeJsonChunks } from '../base/json-chunks.ts';
+import { safeJsonText, sanitize } from '../base/text.ts';
 import { type Line, plainText } from '../report/line.ts';
 import { wrapLine } from '../report/wrap.ts';
 import { createPainter, type Painter, wantsColor } from './color.ts';
@@ -60,7 +61,7 @@ export function createOutput({ stdout, stderr, env }: OutputParts): Output {
       write(stdout, lines.map((line) => `${sanitize(line)}\n`).join(''));
     },
     json(document) {
-      write(stdout, `${safeJson(document)}\n`);
+      writeJsonChunks(document, (chunk) => write(stdout, safeJsonText(chunk)));
     },
     progress(line) {
       live?.clear();

@@ -1,6 +1,7 @@
 // A run's folder: what is written where, and how it is found again (docs/formats.md).
 
 import {
+  appendFileSync,
   existsSync,
   lstatSync,
   mkdirSync,
@@ -15,6 +16,7 @@ import { basename, join, relative, resolve } from 'node:path';
 import { hostWallMs } from '../base/clock.ts';
 import { HarnessError, InputError, messageOf, UsageError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
+import { writeJsonChunks } from '../base/json-chunks.ts';
 import { stateOfOwner } from '../base/owner.ts';
 import { expectedError } from '../base/system-error.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
@@ -114,13 +116,18 @@ export function pointLatest(directory: string): void {
 
 /** Writes one JSON file of a run, whole or not at all. Throws a `HarnessError`. */
 export function writeRunFile(directory: string, file: string, content: unknown): void {
-  writeWholeFile(join(directory, file), `${JSON.stringify(content, null, 2)}\n`);
+  replaceFile(join(directory, file), (write) => writeJsonChunks(content, write));
 }
 
 /** Writes a file so that whoever reads it sees the old one, or all of the new one. */
 export function writeWholeFile(path: string, text: string): void {
+  replaceFile(path, (write) => write(text));
+}
+
+function replaceFile(path: string, fill: (write: (text: string) => void) => void): void {
   try {
-    writeFileSync(`${path}.new`, text);
+    writeFileSync(`${path}.new`, '');
+    fill((text) => appendFileSync(`${path}.new`, text));
     renameSync(`${path}.new`, path);
   } catch (cause) {
     rmSync(`${path}.new`, { force: true });
@@ -216,6 +223,16 @@ export function listRuns(out: string): readonly string[] {
  * what is wrong in it. `strict`: see `readStoredJson`.
  */
 export function readStoredRun(directory: string, { strict = false } = {}): StoredRun {
+  const results = join(directory, RunFile.results);
+  return {
+    directory,
+    test: readStoredTest(directory, { strict }),
+    results: existsSync(results) ? (readStoredJson(results, 'results') as RunResults) : null,
+  };
+}
+
+/** Like `readStoredRun`, but reads only `test.json`. */
+export function readStoredTest(directory: string, { strict = false } = {}): StoredTest {
   const path = join(directory, RunFile.test);
   if (!existsSync(path)) {
     const hint = 'the run was stopped before it started, or the file was removed';
@@ -229,13 +246,7 @@ export function readStoredRun(directory: string, { strict = false } = {}): Store
     });
   }
   const hint = `it was written by Ordeal ${version} and has since been corrupted or edited`;
-  const test = readStoredJson(path, 'test', { strict, hint }) as StoredTest;
-  const results = join(directory, RunFile.results);
-  return {
-    directory,
-    test,
-    results: existsSync(results) ? (readStoredJson(results, 'results') as RunResults) : null,
-  };
+  return readStoredJson(path, 'test', { strict, hint }) as StoredTest;
 }
 
 /** The faults that were planned; null where the run has no plan any more. */
