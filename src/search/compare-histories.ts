@@ -16,15 +16,36 @@ export function compareHistories(
   stored: readonly string[],
   replayed: readonly string[],
 ): Comparison {
-  const length = Math.max(stored.length, replayed.length);
-  for (let index = 0; index < length; index++) {
-    if (stored[index] === replayed[index]) continue;
-    return {
-      same: false,
-      index,
-      stored: stored[index] ?? null,
-      replayed: replayed[index] ?? null,
-    };
+  const comparer = new HistoryComparer(stored.values());
+  for (const line of replayed) comparer.push(line);
+  return comparer.finish();
+}
+
+/** Compares each replayed line as it arrives, so that neither history has to be in memory. */
+export class HistoryComparer {
+  readonly #stored: Iterator<string>;
+  #events = 0;
+  #difference: Comparison | null = null;
+
+  constructor(stored: Iterator<string>) {
+    this.#stored = stored;
   }
-  return { same: true, events: length };
+
+  push(replayed: string): void {
+    this.#compare(replayed);
+    this.#events++;
+  }
+
+  finish(): Comparison {
+    this.#compare(null);
+    return this.#difference ?? { same: true, events: this.#events };
+  }
+
+  #compare(replayed: string | null): void {
+    if (this.#difference !== null) return;
+    const next = this.#stored.next();
+    const stored = next.done ? null : next.value;
+    if (stored !== replayed)
+      this.#difference = { same: false, index: this.#events, stored, replayed };
+  }
 }

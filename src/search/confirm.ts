@@ -5,6 +5,7 @@
 import { InterruptedError, messageOf } from '../base/errors.ts';
 import { clip } from '../base/text.ts';
 import { formatOp } from '../history/jsonl.ts';
+import { LONG_HISTORY_EVENTS } from '../history/long-history.ts';
 import { hasOrdinaryPrograms } from '../registry/node-kind.ts';
 import type { Registry } from '../registry/registry.ts';
 import { partsOf } from '../run/parts.ts';
@@ -21,11 +22,15 @@ export type Found = Pick<SeedResult, 'signature' | 'text' | 'nondeterminism'>;
 export interface ConfirmOptions extends SimulateOptions {
   /** The result of the same spec in a search, which has replayed it already. */
   readonly found?: Found | undefined;
+  /** A stored run with more events is not replayed, because that would double its duration. */
+  readonly replayedEventsMax?: number;
 }
 
 interface Recorded {
   readonly outcome: RunOutcome;
+  /** Empty if the run is too long to replay. */
   readonly lines: readonly string[];
+  readonly isLong: boolean;
 }
 
 const EVENT_CHARACTERS_MAX = 240;
@@ -54,19 +59,23 @@ export function nondeterminismOf({ doubts }: RunResults): string | undefined {
   return doubts.find(({ code }) => code === 'nondeterminism')?.text;
 }
 
-async function record(spec: RunSpec, options: SimulateOptions): Promise<Recorded> {
+async function record(spec: RunSpec, options: ConfirmOptions): Promise<Recorded> {
+  const { directory, replayedEventsMax = LONG_HISTORY_EVENTS } = options;
+  let isLong = false;
   const lines: string[] = [];
   const outcome = await simulate(spec, {
     ...options,
     observer: {
       ...options.observer,
       op(op) {
-        lines.push(formatOp(op));
+        isLong = directory !== undefined && op.index >= replayedEventsMax;
+        if (isLong) lines.length = 0;
+        else lines.push(formatOp(op));
         options.observer?.op?.(op);
       },
     },
   });
-  return { outcome, lines };
+  return { outcome, lines, isLong };
 }
 
 /** Never rejects, so that nothing that happens in the replay can hide the violation. */
@@ -76,6 +85,12 @@ async function replayDifference(
 ): Promise<string | undefined> {
   const { spec, results } = first.outcome;
   if (results.verdict !== 'invalid') return undefined;
+  if (first.isLong) {
+    observer?.warning?.(
+      'a long run is not replayed automatically; use ordeal replay to check that it reproduces',
+    );
+    return undefined;
+  }
   observer?.phase?.('check', 'replaying the failure');
   try {
     return differenceOf(

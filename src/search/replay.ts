@@ -1,14 +1,15 @@
 // Repeats a stored run. A simulated run comes out the same, byte for byte, or something has leaked
 // into it; then the first event that differs is named.
 
-import { readFileSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { createRealClock } from '../base/clock.ts';
 import { InputError, InterruptedError, messageOf } from '../base/errors.ts';
 import { formatOp } from '../history/jsonl.ts';
+import { linesBefore, linesFrom } from '../history/text-lines.ts';
 import { RunFile, type StoredRun } from '../run/stored-run.ts';
 import type { RunOutcome } from '../run/types.ts';
-import { type Comparison, compareHistories } from './compare-histories.ts';
+import { type Comparison, HistoryComparer } from './compare-histories.ts';
 import { type SimulateOptions, simulate } from './simulate.ts';
 import { softwareChanges } from './software-changes.ts';
 
@@ -31,9 +32,23 @@ const LOOK_MS = 100;
 /** Repeats a simulated run and compares. */
 export async function replaySimulated(run: StoredRun, options: SimulateOptions): Promise<Replayed> {
   // Read first: a run without its history cannot be compared with anything.
-  const stored = readHistoryLines(join(run.directory, RunFile.history));
-  const lines: string[] = [];
-  const end = endOfStored(stored);
+  const path = join(run.directory, RunFile.history);
+  const end = endOfStored(path);
+  const stored = textsIn(path);
+  try {
+    return await replayAgainst(run, new HistoryComparer(stored), end, options);
+  } finally {
+    stored.return();
+  }
+}
+
+/** `end` is the time of the last stored event. */
+async function replayAgainst(
+  run: StoredRun,
+  comparer: HistoryComparer,
+  end: number,
+  options: SimulateOptions,
+): Promise<Replayed> {
   let now = 0;
   // A spec that was changed since may ask for a day where the run took seconds.
   const leftBehind = new AbortController();
@@ -60,7 +75,7 @@ export async function replaySimulated(run: StoredRun, options: SimulateOptions):
       ...observer,
       op(op) {
         now = op.time;
-        lines.push(formatOp(op));
+        comparer.push(formatOp(op));
         observer?.op?.(op);
       },
     },
@@ -70,20 +85,23 @@ export async function replaySimulated(run: StoredRun, options: SimulateOptions):
       throw error;
     })
     .finally(() => timer.cancel());
-  return { outcome, comparison: compareHistories(stored, lines), changes };
+  return { outcome, comparison: comparer.finish(), changes };
 }
 
 /** The time of the last event that is whole; nanoseconds. */
-function endOfStored(lines: readonly string[]): number {
-  const times = lines.slice(-2).map((line) => /"time":(\d{1,16})/.exec(line)?.[1]);
+function endOfStored(path: string): number {
+  const [last, previous] = linesBefore(path, sizeOf(path));
+  const times = [last, previous].map((line) => /"time":(\d{1,16})/.exec(line?.text ?? '')?.[1]);
   return Math.max(0, ...times.map((time) => Number(time ?? 0)));
 }
 
-function readHistoryLines(path: string): readonly string[] {
+function* textsIn(path: string): Generator<string, void> {
+  for (const { text } of linesFrom(path)) yield text;
+}
+
+function sizeOf(path: string): number {
   try {
-    return readFileSync(path, 'utf8')
-      .split('\n')
-      .filter((line) => line !== '');
+    return statSync(path).size;
   } catch (cause) {
     throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
   }

@@ -36,7 +36,7 @@ export interface Progress {
   /** Names of all figures that nodes measure. */
   readonly figures: readonly string[];
   readonly plots: readonly FigurePlot[];
-  /** All that there have been. */
+  /** The most recent ones; the plots show only the last minutes. */
   readonly faultSpans: readonly FaultSpan[];
   /** Null until the run has been judged. */
   readonly verdict: string | null;
@@ -45,6 +45,7 @@ export interface Progress {
 }
 
 const RATE_WINDOW_NS = 2e9;
+const FAULT_SPANS_MAX = 500;
 
 export class Follower {
   readonly #directory: string;
@@ -72,6 +73,11 @@ export class Follower {
     this.#faults = new Tail(join(directory, RunFile.faults));
     this.#chosen = new ChosenFigures(figures);
     this.#nodes = new NodesFollower(directory, [...nodeNames(spec), ...spares], this.#chosen);
+  }
+
+  /** Whether the history has more events than `look` has read so far. */
+  get isBehind(): boolean {
+    return this.#history.isBehind;
   }
 
   /** Reads what was written since the last time. */
@@ -117,6 +123,7 @@ export class Follower {
       if (type === 'invoke') this.#open.set(process, time);
       else {
         const began = this.#open.get(process) ?? time;
+        this.#open.delete(process);
         this.#recent.push({ time, ms: type === 'ok' ? (time - began) / 1e6 : null });
       }
     }
@@ -148,5 +155,9 @@ export class Follower {
     this.#faultSpans.set(id, span);
     if (event === 'heal') this.#active.delete(id);
     else this.#active.set(id, `${id} ${faultText(resolved.kind, resolved)}`);
+    for (const oldest of this.#faultSpans.keys()) {
+      if (this.#faultSpans.size <= FAULT_SPANS_MAX) break;
+      if (!this.#active.has(oldest)) this.#faultSpans.delete(oldest);
+    }
   }
 }

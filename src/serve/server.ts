@@ -203,7 +203,7 @@ class Site {
         if (news !== before) response.write(`data: ${news}\n\n`);
         before = news;
         if (progress.verdict !== null) response.end();
-        else timer = clock.setTimer(FOLLOW_MS, look);
+        else timer = clock.setTimer(follower.isBehind ? 1 : FOLLOW_MS, look);
       } catch {
         // The run's folder was removed under us, and with it what there was to follow.
         response.end();

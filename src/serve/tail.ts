@@ -13,12 +13,19 @@ export class Tail {
   readonly #decoder = new StringDecoder('utf8');
   #position = 0;
   #rest = '';
+  #isBehind = false;
 
   constructor(path: string) {
     this.#path = path;
   }
 
+  /** Whether the last read stopped before the end of the file. */
+  get isBehind(): boolean {
+    return this.#isBehind;
+  }
+
   read(take: (line: JsonObject) => void): void {
+    this.#isBehind = false;
     if (!existsSync(this.#path)) return;
     const file = openSync(this.#path, 'r');
     try {
@@ -26,6 +33,7 @@ export class Tail {
       const chunk = Buffer.allocUnsafe(Math.max(0, Math.min(size - this.#position, CHUNK_BYTES)));
       const length = readSync(file, chunk, 0, chunk.length, this.#position);
       this.#position += length;
+      this.#isBehind = this.#position < size;
       const lines = (this.#rest + this.#decoder.write(chunk.subarray(0, length))).split('\n');
       this.#rest = lines.pop() ?? '';
       for (const line of lines) takeLine(line, take);

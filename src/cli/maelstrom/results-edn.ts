@@ -2,10 +2,9 @@
 
 import { AVAILABILITY } from '../../../checkers/availability.ts';
 import type { Verdict } from '../../../checkers/checker.ts';
-import { groupBy } from '../../../checkers/group-by.ts';
 import { statsChecker } from '../../../checkers/stats.ts';
 import { objectIn } from '../../base/json.ts';
-import type { History } from '../../history/types.ts';
+import type { Op } from '../../history/types.ts';
 import type { RunResults, Traffic } from '../../run/types.ts';
 import { judgeRun } from '../../run/verdict.ts';
 import { type Edn, EdnFloat, type EdnMap, prettyEdn } from './pretty-edn.ts';
@@ -17,7 +16,7 @@ const VALIDITY: Readonly<Record<Verdict, Edn>> = {
 };
 
 /** The last `:valid?` is the run's verdict, on the last line as in Maelstrom. */
-export function resultsEdn(results: RunResults, history: History): string {
+export function resultsEdn(results: RunResults, history: Iterable<Op>): string {
   const { checkers, doubts, messages, availability, verdict } = results;
   const reasons = doubts.map(({ code, text }) => ({ code: Symbol(code), text }));
   const document: EdnMap = {
@@ -34,28 +33,34 @@ export function resultsEdn(results: RunResults, history: History): string {
   return `${prettyEdn(document)}\n`;
 }
 
-function statsOf(history: History, doubts: RunResults['doubts']): EdnMap {
-  const ended = history.filter(({ process, type }) => process !== 'nemesis' && type !== 'invoke');
-  const byF = [...groupBy(ended, ({ f }) => f)].map(([f, ops]): [string, Edn] => {
-    const hasOk = ops.some(({ type }) => type === 'ok');
-    return [f, { 'valid?': VALIDITY[hasOk ? 'valid' : 'unknown'], ...countsOf(ops) }];
-  });
+function statsOf(history: Iterable<Op>, doubts: RunResults['doubts']): EdnMap {
+  const all = noCounts();
+  const countsByF = new Map<string, Counts>();
+  for (const { process, type, f } of history) {
+    if (process === 'nemesis' || type === 'invoke') continue;
+    const own = countsByF.get(f) ?? noCounts();
+    countsByF.set(f, own);
+    for (const counts of [all, own]) {
+      counts.count++;
+      counts[`${type}-count`]++;
+    }
+  }
+  const byF = [...countsByF].map(([f, counts]): [string, Edn] => [
+    f,
+    { 'valid?': VALIDITY[counts['ok-count'] > 0 ? 'valid' : 'unknown'], ...counts },
+  ]);
   const isTested = doubts.every(({ code }) => code !== 'required-operation-missing');
   return {
     'valid?': VALIDITY[isTested ? 'valid' : 'unknown'],
-    ...countsOf(ended),
+    ...all,
     'by-f': Object.fromEntries(byF.sort(([a], [b]) => (a < b ? -1 : 1))),
   };
 }
 
-function countsOf(ops: History): EdnMap {
-  const count = (type: string): number => ops.filter((op) => op.type === type).length;
-  return {
-    count: ops.length,
-    'ok-count': count('ok'),
-    'fail-count': count('fail'),
-    'info-count': count('info'),
-  };
+type Counts = Record<'count' | 'ok-count' | 'fail-count' | 'info-count', number>;
+
+function noCounts(): Counts {
+  return { count: 0, 'ok-count': 0, 'fail-count': 0, 'info-count': 0 };
 }
 
 function netOf({ all, clients, servers }: NonNullable<RunResults['messages']>): EdnMap {

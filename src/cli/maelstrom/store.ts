@@ -16,7 +16,7 @@ import { openLineFile } from '../../base/line-file.ts';
 import { createNewFolder } from '../../base/new-folder.ts';
 import { ORDEAL_FOLDER } from '../../check/jepsen-store.ts';
 import { jepsenEdnLines } from '../../history/export/jepsen-edn.ts';
-import { readHistoryFile } from '../../history/jsonl.ts';
+import { openHistory } from '../../history/long-history.ts';
 import { readJsonLines } from '../../report/stored/read-lines.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import { RunFile, readStoredRun } from '../../run/stored-run.ts';
@@ -38,7 +38,7 @@ export function storeRoot(out: string): string {
 /** `workload` is Maelstrom's name for it. Throws where the folder cannot be written. */
 export function writeStore(root: string, workload: string, outcome: RunOutcome): StoredFolder {
   const { directory, results } = outcome;
-  const history = readHistoryFile(join(directory, RunFile.history));
+  const history = openHistory(join(directory, RunFile.history));
   const parent = join(root, workload);
   for (const path of [root, parent]) ensureFolder(path);
   // Named as by Jepsen: `20240131T235959.123Z`.

@@ -4,13 +4,18 @@
 
 import type { Json } from '../../base/json.ts';
 import { isTransaction } from '../import/jepsen-op.ts';
-import type { History, Op } from '../types.ts';
+import type { Op } from '../types.ts';
 import { ednText, keyword } from './edn-text.ts';
 
-/** The lines of the file, without their newlines. */
-export function* jepsenEdnLines(history: History): Iterable<string> {
-  const isKeyed = history.every((op) => op.process === 'nemesis' || op.key !== undefined);
+/** The lines of the file, without their newlines. Iterates over the history twice. */
+export function* jepsenEdnLines(history: Iterable<Op>): Iterable<string> {
+  const isKeyed = allHaveKeys(history);
   for (const op of history) yield jepsenEdnLine(op, isKeyed);
+}
+
+function allHaveKeys(history: Iterable<Op>): boolean {
+  for (const op of history) if (op.process !== 'nemesis' && op.key === undefined) return false;
+  return true;
 }
 
 function jepsenEdnLine(op: Op, isKeyed: boolean): string {

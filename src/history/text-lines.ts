@@ -1,0 +1,38 @@
+// Reads the non-empty lines of a large file in either direction, from any position.
+
+import { fileLines } from './file-bytes.ts';
+
+/** Small, because a bisection reads only one line at each position. */
+const CHUNK_BYTES = 1 << 14;
+
+export interface TextLine {
+  /** Without the newline. */
+  readonly text: string;
+  /** The position of its first byte. */
+  readonly offset: number;
+}
+
+/** The lines that start at or after `position`. Throws `InputError`. */
+export function* linesFrom(path: string, position = 0): Generator<TextLine, void> {
+  // The previous byte shows whether a line starts exactly at `position`.
+  let offset = Math.max(0, position - 1);
+  for (const { bytes, end } of fileLines(path, offset, CHUNK_BYTES)) {
+    if (bytes.length > 0 && offset >= position) yield { text: bytes.toString(), offset };
+    offset = end;
+  }
+}
+
+/** The lines that start before `position`, last first. */
+export function* linesBefore(path: string, position: number): Generator<TextLine, void> {
+  for (let end = position, step = CHUNK_BYTES; end > 0; ) {
+    const start = Math.max(0, end - step);
+    const lines: TextLine[] = [];
+    for (const line of linesFrom(path, start)) {
+      if (line.offset >= end) break;
+      lines.push(line);
+    }
+    if (lines.length === 0) step *= 2;
+    yield* lines.reverse();
+    end = start;
+  }
+}
