@@ -21,7 +21,7 @@ for (const operations of sizes) {
   try {
     writeRun(folder, operations);
     const began = performance.now();
-    const report = writeReport(folder);
+    const report = writeReport(folder, folder, { full: true });
     const madeMs = performance.now() - began;
     const figures = await measure(report, join(folder, 'profile'));
     const rows: readonly (readonly [string, string])[] = [

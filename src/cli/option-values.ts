@@ -40,6 +40,14 @@ export function duration(text: string): Parsed<number> {
   };
 }
 
+/** Milliseconds since the start of a run. */
+export function timeInRun(text: string): Parsed<number> {
+  const value = parseDuration(text);
+  if (value !== null) return { ok: true, value };
+  const hint = 'expected a time since the start of the run, such as 0s, 5400.25s, 90m or 1.5h';
+  return { ok: false, problem: 'is not a valid time', hint };
+}
+
 /** Operations per second; null for `unlimited`. */
 export function rate(text: string): Parsed<number | null> {
   if (text === 'unlimited') return { ok: true, value: null };

@@ -94,20 +94,29 @@ export function accountOf(finding: Finding, results: RunResults, history: Histor
   const hidden = Math.max(0, operations.length - OPERATIONS_SHOWN_MAX);
   const losses = lostWrites(operations, results.faults);
   const exit = exitDetails(finding);
-  const time = (inside ?? exit ?? losses[0])?.time;
-  const span =
-    time === undefined ? spanOf(beforeFinal(operations, results)) : { from: time, to: time };
   return {
     finding,
     sentences: inside === null ? sentencesOf(anomaly, history) : [insideSentence(finding, inside)],
     operations: operations.slice(hidden),
     hidden,
-    faults: faultsThen(results.faults, span),
+    faults: faultsThen(results.faults, relevantSpan(finding, operations, results)),
     losses,
     exit,
     promise: inside?.promise ?? promiseOf(checker),
     inside: firstInside === undefined ? null : brokenInside(firstInside),
   };
+}
+
+/** When a finding with these operations happened; null if it has no time. */
+export function relevantSpan(
+  finding: Finding,
+  operations: readonly Operation[],
+  results: RunResults,
+): Span | null {
+  const event =
+    insideDetails(finding) ?? exitDetails(finding) ?? lostWrites(operations, results.faults)[0];
+  if (event !== undefined) return { from: event.time, to: event.time };
+  return spanOf(beforeFinal(operations, results));
 }
 
 function brokenInside(finding: Finding): BrokenInside | null {

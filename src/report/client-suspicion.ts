@@ -11,8 +11,8 @@ export const CLIENT_DOUBTS: readonly string[] = [
 
 /** Sentences to read before the violation; empty where the client did nothing of the kind. */
 export function clientSuspicions(results: RunResults): readonly string[] {
-  const rest = otherDoubts(results);
-  const texts = results.doubts.filter((doubt) => !rest.includes(doubt)).map(({ text }) => text);
+  const rest = new Set(otherDoubts(results));
+  const texts = results.doubts.filter((doubt) => !rest.has(doubt)).map(({ text }) => text);
   if (texts.length === 0) return [];
   return [
     `Check the client first, because a client bug can cause this result: ${texts.join('; ')}.`,

@@ -1,12 +1,17 @@
 // Faults as a person reads them: what was done, to whom, when, and what shows that it took effect.
 
+import { groupBy } from '../../checkers/group-by.ts';
 import { kindNamed } from '../../nemeses/index.ts';
 import { formatElapsed, formatMoment } from '../base/duration.ts';
-import { count } from '../base/text.ts';
+import { count, formatNumber } from '../base/text.ts';
 import { latenessNs, metNothing } from '../faults/punctuality.ts';
-import type { FaultRecord } from '../run/types.ts';
+import type { Doubt, FaultRecord } from '../run/types.ts';
 import type { ResolvedFault } from '../runtime/faults.ts';
 import { type Line, span } from './line.ts';
+
+/** A longer list of faults is abridged to its first and last few. */
+const LISTED_MAX = 20;
+const LISTED_AT_EACH_END = 5;
 
 /** Whether a fault was in force at some moment from `from` to `to` (nanoseconds, both included). */
 export function isActive(fault: FaultRecord, from: number, to: number): boolean {
@@ -42,13 +47,58 @@ export function faultLines(faults: readonly FaultRecord[], withEvidence: boolean
   });
 }
 
+/** Replaces the middle of a long list, which has one item for each fault, by a note. */
+export function abridged<Item, Shown>(
+  items: readonly Item[],
+  show: (items: readonly Item[]) => readonly Shown[],
+  note: (text: string) => Shown,
+): readonly Shown[] {
+  if (items.length <= LISTED_MAX) return show(items);
+  const kept = [...items.slice(0, LISTED_AT_EACH_END), ...items.slice(-LISTED_AT_EACH_END)];
+  const text = `… ${count(items.length - kept.length, 'more fault')} …`;
+  return show(kept).toSpliced(LISTED_AT_EACH_END, 0, note(text));
+}
+
+/** Like `faultLines`, without the middle of a long list. */
+export function someFaultLines(
+  faults: readonly FaultRecord[],
+  withEvidence: boolean,
+): readonly Line[] {
+  return abridged(
+    faults,
+    (kept) => faultLines(kept, withEvidence),
+    (text): Line => [span('dim', text)],
+  );
+}
+
+/** Abridges the doubts about single faults, of which a long run may have thousands. */
+export function abridgedDoubts(doubts: readonly Doubt[]): readonly Doubt[] {
+  const code = 'fault-without-evidence';
+  const ofFaults = doubts.filter((doubt) => doubt.code === code);
+  const shown = abridged(
+    ofFaults,
+    (kept) => kept,
+    (text): Doubt => ({ code, text }),
+  );
+  return doubts.flatMap((doubt) => {
+    if (doubt.code !== code) return doubt;
+    return doubt === ofFaults[0] ? shown : [];
+  });
+}
+
+export function faultsByKind(
+  faults: readonly FaultRecord[],
+): ReadonlyMap<string, readonly FaultRecord[]> {
+  return groupBy(faults, ({ kind }) => kind);
+}
+
 /**
  * Faults in a few lines: how many of each kind, and each that left no evidence.
  */
 export function faultSummary(faults: readonly FaultRecord[]): Line[] {
-  const kinds = new Map<string, number>();
-  for (const { kind } of faults) kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
-  const byKind = [...kinds].map(([kind, number]) => `${number} ${kind}`);
+  const byKind = [...faultsByKind(faults)].map(
+    ([kind, { length }]) => `${formatNumber(length)} ${kind}`,
+  );
   const silent = faults.filter(({ evidence }) => !evidence.effective);
   const all = silent.length === 0 ? '; all with evidence' : '';
   return [
@@ -57,7 +107,7 @@ export function faultSummary(faults: readonly FaultRecord[]): Line[] {
       span('dim', ' (details: --verbose or the report)'),
     ],
     ...punctualityLine(faults),
-    ...faultLines(silent, true),
+    ...someFaultLines(silent, true),
   ];
 }
 

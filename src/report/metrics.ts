@@ -34,13 +34,19 @@ interface Move {
 /**
  * By metric one plot with a line for each node. What only grows is shown by the second, and sums by
  * their average. Where nothing broke, there is no moment to look at, and nothing is shown.
+ * The plots start at `startNs`; no line may be earlier.
  */
-export function movedMost(lines: readonly MetricLine[], span: Span | null): readonly OverTime[] {
+export function movedMost(
+  lines: readonly MetricLine[],
+  span: Span | null,
+  startNs = 0,
+): readonly OverTime[] {
   if (span === null) return [];
   const moves: Move[] = [];
-  const byName = seriesOf(lines);
+  const first = Math.floor(startNs / SECOND_NS);
+  const byName = seriesOf(lines, first);
   for (const [name, nodes] of byName) {
-    const own = [...nodes].flatMap(([node, series]) => moveOf(name, node, series, span));
+    const own = [...nodes].flatMap(([node, series]) => moveOf(name, node, series, first, span));
     const largest = own.sort((one, other) => other.size - one.size)[0];
     if (largest !== undefined) moves.push(largest);
   }
@@ -49,21 +55,27 @@ export function movedMost(lines: readonly MetricLine[], span: Span | null): read
     .slice(0, SHOWN_MAX)
     .map(({ name, node, from, to }) => {
       const title = `${name}: ${node} went from ${brief(from)} to ${brief(to)} around the violation`;
-      return plotOf(title, byName.get(name) ?? new Map(), 1);
+      return plotOf(title, byName.get(name) ?? new Map(), first, 1);
     });
 }
 
 /** The same of every metric, by name. Of a long run they show the means of several seconds. */
-export function allMetrics(lines: readonly MetricLine[]): readonly OverTime[] {
-  const byName = [...seriesOf(lines)].sort(([one], [other]) => (one < other ? -1 : 1));
+export function allMetrics(lines: readonly MetricLine[], startNs = 0): readonly OverTime[] {
+  const first = Math.floor(startNs / SECOND_NS);
+  const byName = [...seriesOf(lines, first)].sort(([one], [other]) => (one < other ? -1 : 1));
   const figures = byName.reduce((sum, [, nodes]) => sum + nodes.size * secondsOf(nodes), 0);
   const step = Math.ceil(figures / FIGURES_MAX);
   const note = step > 1 ? ` (${step} s averages)` : '';
-  return byName.map(([name, nodes]) => plotOf(name + note, nodes, step));
+  return byName.map(([name, nodes]) => plotOf(name + note, nodes, first, step));
 }
 
 /** One figure for every `step` seconds. */
-function plotOf(title: string, nodes: ReadonlyMap<string, Series>, step: number): OverTime {
+function plotOf(
+  title: string,
+  nodes: ReadonlyMap<string, Series>,
+  first: number,
+  step: number,
+): OverTime {
   const length = Math.ceil(secondsOf(nodes) / step);
   const seconds = Array.from({ length }, (_, place) => place * step);
   const lineOf = (series: Series): Series =>
@@ -74,7 +86,7 @@ function plotOf(title: string, nodes: ReadonlyMap<string, Series>, step: number)
   return {
     title,
     unit: '',
-    times: seconds.map((second) => second * SECOND_NS),
+    times: seconds.map((second) => (first + second) * SECOND_NS),
     lines: Object.fromEntries([...nodes].map(([node, series]) => [node, lineOf(series)])),
   };
 }
@@ -83,10 +95,16 @@ const secondsOf = (nodes: ReadonlyMap<string, Series>): number =>
   Math.max(...[...nodes.values()].map((series) => series.length));
 
 /** From what it was before to what is furthest from that. */
-function moveOf(name: string, node: string, series: Series, span: Span): readonly Move[] {
+function moveOf(
+  name: string,
+  node: string,
+  series: Series,
+  first: number,
+  span: Span,
+): readonly Move[] {
   const within = (from: number, to: number): readonly number[] =>
     series.filter((value, second): value is number => {
-      const time = second * SECOND_NS;
+      const time = (first + second) * SECOND_NS;
       return value !== null && time >= from && time < to;
     });
   const start = span.from - AROUND_NS;
@@ -100,8 +118,8 @@ function moveOf(name: string, node: string, series: Series, span: Span): readonl
   return size < MOVE_MIN ? [] : [{ name, node, from, to, size }];
 }
 
-/** By name and node. */
-function seriesOf(lines: readonly MetricLine[]): Map<string, Map<string, Series>> {
+/** By name and node. Each series starts at the second `first`. */
+function seriesOf(lines: readonly MetricLine[], first: number): Map<string, Map<string, Series>> {
   const byName = new Map<string, Map<string, Series>>();
   const last = new Map<string, MetricLine>();
   for (const line of lines) {
@@ -112,7 +130,7 @@ function seriesOf(lines: readonly MetricLine[]): Map<string, Map<string, Series>
       byName.set(name, nodes);
       const series = nodes.get(line.node) ?? [];
       nodes.set(line.node, series);
-      const second = Math.floor(line.time / SECOND_NS);
+      const second = Math.floor(line.time / SECOND_NS) - first;
       while (series.length < second) series.push(null);
       series[second] = value;
     }

@@ -3,6 +3,7 @@
 import type { OverTime } from '../../checkers/checker.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import type { RunResults } from '../run/types.ts';
+import type { Span } from './operations.ts';
 
 /** All that stand as `over-time` in the statistics of a check, in the order of the checkers. */
 export function overTimeOf(results: RunResults | null): readonly OverTime[] {
@@ -10,6 +11,20 @@ export function overTimeOf(results: RunResults | null): readonly OverTime[] {
     const found = (statistics as JsonObject | null | undefined)?.['over-time'];
     return Array.isArray(found) ? (found.filter(isOverTime) as unknown as OverTime[]) : [];
   });
+}
+
+/** The points in a span of time, and the last one before it, whose values still hold. */
+export function overTimeWithin(measured: OverTime, { from, to }: Span): OverTime {
+  const start = Math.max(
+    0,
+    measured.times.findLastIndex((time) => time <= from),
+  );
+  const end = measured.times.findLastIndex((time) => time <= to) + 1;
+  const lines = Object.entries(measured.lines).map(([name, line]) => [
+    name,
+    line.slice(start, end),
+  ]);
+  return { ...measured, times: measured.times.slice(start, end), lines: Object.fromEntries(lines) };
 }
 
 /** A checker of somebody else may keep something else under this name. */

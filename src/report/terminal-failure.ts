@@ -11,7 +11,7 @@ import { INSIDE } from '../system/invariant.ts';
 import type { PlantedBug } from '../system/system.ts';
 import { type Account, accountOf, causeOf, type FaultsThen, findingsOf } from './account.ts';
 import { contradictionReasons, type Finding } from './anomaly-details.ts';
-import { faultLines } from './faults.ts';
+import { someFaultLines } from './faults.ts';
 import { indent, type Line, span } from './line.ts';
 import { operationLines } from './operations.ts';
 import { cycleLines, modelLines } from './transactions.ts';
@@ -120,7 +120,7 @@ function faultsLines(then: FaultsThen): Line[] {
     case 'before': {
       const head =
         then.when === 'then' ? 'active faults:' : 'no fault was active; the most recent fault:';
-      return [[head], ...faultLines(then.faults, false).map((line) => indent(line, 2))];
+      return [[head], ...someFaultLines(then.faults, false).map((line) => indent(line, 2))];
     }
     default:
       return unreachable(then);

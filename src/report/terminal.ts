@@ -14,7 +14,7 @@ import type { PlantedBug } from '../system/system.ts';
 import { findingsOf } from './account.ts';
 import { clientSuspicions, otherDoubts } from './client-suspicion.ts';
 import { failoverNotes } from './failovers.ts';
-import { faultLines, faultSummary, punctualityLine } from './faults.ts';
+import { abridgedDoubts, faultLines, faultSummary, punctualityLine } from './faults.ts';
 import { latencyLine } from './latency.ts';
 import { indent, type Line, span } from './line.ts';
 import { explain } from './terminal-failure.ts';
@@ -190,7 +190,7 @@ function outsideLines({ spec, results }: ReportedRun): Line[] {
 
 /** Why nothing is shown; under a violation the doubts are kept, but they change nothing. */
 function doubtLines(results: RunResults): Line[] {
-  return otherDoubts(results).map((doubt) => [
+  return abridgedDoubts(otherDoubts(results)).map((doubt) => [
     span(results.verdict === 'unknown' ? 'unknown' : 'dim', `${doubt.code}: `),
     doubt.text,
   ]);

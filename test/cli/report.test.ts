@@ -1,6 +1,14 @@
 // The commands that look at stored runs: report, explain, open and serve.
 
-import { chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  chmodSync,
+  cpSync,
+  existsSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { get } from 'node:http';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -41,6 +49,43 @@ describe('ordeal report', () => {
     const { exitCode, stderr } = await ordeal(['report', 'nowhere', ...out]);
     expect(exitCode).toBe(254);
     expect(stderr).toContain('no stored run named "nowhere"');
+  });
+});
+
+slowDescribe('a long run', () => {
+  const long = temporaryFolder('long');
+
+  beforeAll(() => {
+    cpSync(join(folder, 'latest'), long, { recursive: true, dereference: true });
+    const history = join(long, 'history.jsonl');
+    const index = readFileSync(history, 'utf8').trim().split('\n').length;
+    const late = { index, time: 3_600e9, type: 'info', process: 'nemesis', f: 'heal' };
+    appendFileSync(history, `${JSON.stringify(late)}\n`);
+  });
+
+  it.each([
+    [[], /only 0.000s to 3\d\.\d+s in detail/],
+    [['--at', '10m'], /only 510.000s to 630.000s in detail/],
+    [['--full'], /"isPartial":false/],
+  ])('report %j selects the detailed part', async (flags, expected) => {
+    expect((await ordeal(['report', long, ...flags])).exitCode).toBe(0);
+    expect(readFileSync(join(long, 'report.html'), 'utf8')).toMatch(expected);
+  });
+
+  it.each([
+    [['--at', 'noon'], 'is not a valid time'],
+    [['--at', '1s', '--full'], 'cannot be combined'],
+  ])('report %j is refused', async (flags, expected) => {
+    expect(await ordeal(['report', long, ...flags])).toMatchObject({
+      exitCode: 254,
+      stderr: expect.stringContaining(expected),
+    });
+  });
+
+  it('is explained without counterfactual runs', async () => {
+    const { exitCode, stdout } = await ordeal(['explain', long]);
+    expect(exitCode).toBe(1);
+    expect(stdout).toMatch(/stale read: at .*Largest metric changes.*use --full/s);
   });
 });
 

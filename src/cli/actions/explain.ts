@@ -4,11 +4,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../../base/errors.ts';
-import { readHistoryFile } from '../../history/jsonl.ts';
 import { accountOf, findingsOf } from '../../report/account.ts';
-import { movedMost } from '../../report/metrics.ts';
-import { readMetrics } from '../../report/stored/node-lines.ts';
-import { spanOf } from '../../report/stored/read-run.ts';
+import { isLongRun } from '../../report/stored/long-run.ts';
+import { readMovedMetrics } from '../../report/stored/moved-metrics.ts';
+import { readShownEvents } from '../../report/stored/shown-events.ts';
 import {
   accountLines,
   movedLines,
@@ -43,19 +42,20 @@ export async function run(
   }
   const document = runDocument({ spec: test.spec, results, directory });
   const { spec, directory: shown, repeat } = document;
-  const isInvalid = results.verdict === 'invalid';
-  const history = isInvalid ? readHistoryFile(join(directory, RunFile.history)) : [];
+  const history = readShownEvents(directory, results);
   const path = join(directory, RunFile.report);
   const page = existsSync(path) ? shownPath(path) : null;
   const bugs = bugsOfRun(spec);
   const reported = { spec, results, directory: shown, page, history, bugs, repeat };
   if (!options.json) {
-    const moved = movedMost(readMetrics(directory).samples, spanOf(history, results));
+    const moved = readMovedMetrics(directory, history, results);
     output.result([...accountLines(reported), ...movedLines(moved)]);
   }
   const signature = signatureOf(results);
   const found = signature === null ? null : await originOf(output, directory, signature, options);
-  if (found !== null && page !== null) storeReport(output, directory);
+  // The page of a long run takes a pass over its history, and may show a time that the user chose.
+  const updatesPage = found !== null && !('unless' in found && isLongRun(directory));
+  if (updatesPage && page !== null) storeReport(output, directory, results);
   if (options.json) {
     const [first] = findingsOf(results);
     const account = first === undefined ? null : accountOf(first, results, history);

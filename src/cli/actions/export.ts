@@ -11,10 +11,11 @@ import { bundled } from '../../registry/registry.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
 import { readTraced } from '../../report/stored/read-traces.ts';
 import { tracesOf } from '../../report/traces.ts';
-import { findRun } from '../../run/stored-run.ts';
+import { findRun, RunFile } from '../../run/stored-run.ts';
 import { planContext } from '../campaign/spec.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
+import { requireMemory } from '../run/require-memory.ts';
 
 const targets = ['kubernetes', 'slurm', 'traces'] as const;
 
@@ -37,7 +38,13 @@ export async function run(
     throw new UsageError({ message, hint: hintFor(engine, targets) });
   }
   if (target === 'traces') {
-    output.json(tracesOf(readTraced(findRun(options.out, path))));
+    const directory = findRun(options.out, path);
+    requireMemory(directory, {
+      task: 'exporting the traces of this run',
+      factors: { [RunFile.history]: 10, [RunFile.messages]: 4 },
+      alternative: 'export a shorter run',
+    });
+    output.json(tracesOf(readTraced(directory)));
     return exitCodes.valid;
   }
   const { readCampaignFile } = await import('../../campaign/read-file.ts');

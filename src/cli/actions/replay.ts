@@ -2,14 +2,13 @@
 // come out the same, event by event.
 
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { buildText, otherBuildOf } from '../../base/build.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { count } from '../../base/text.ts';
-import { readHistoryFile } from '../../history/jsonl.ts';
 import { type Line, span } from '../../report/line.ts';
-import { createRunDirectory, hasBegun, RunFile, type StoredRun } from '../../run/stored-run.ts';
+import { readShownEvents } from '../../report/stored/shown-events.ts';
+import { createRunDirectory, hasBegun, type StoredRun } from '../../run/stored-run.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import type { Comparison } from '../../search/compare-histories.ts';
 import { runsOrdinaryPrograms } from '../../search/confirm.ts';
@@ -99,7 +98,7 @@ async function replaySimulation(
     // Refused before anything was started: there is nothing to keep.
     if (!hasBegun(directory)) rmSync(directory, { recursive: true, force: true });
   });
-  storeReport(output, directory);
+  storeReport(output, directory, outcome?.results);
   const otherBuild = otherBuildOf(run.test);
   const isOrdinary = runsOrdinaryPrograms(spec, registry);
   const mayDiffer = otherBuild !== null || isOrdinary;
@@ -156,8 +155,8 @@ function comparisonLines(comparison: Comparison): Line[] {
 }
 
 function printOutcome(output: Output, outcome: RunOutcome, verbose: boolean): ExitCode {
-  const history = join(outcome.directory, RunFile.history);
-  return printRun(output, outcome, () => readHistoryFile(history), { json: false, verbose });
+  const history = () => readShownEvents(outcome.directory, outcome.results);
+  return printRun(output, outcome, history, { json: false, verbose });
 }
 
 /** When what happens depends on real time, nobody can promise more than a likeness. */
@@ -172,7 +171,7 @@ async function replayOnce(
     const options = { observer: view.observer, signal, keepMessages: messages };
     return again.perform(again.spec, options).finally(view.close);
   });
-  storeReport(output, outcome.directory);
+  storeReport(output, outcome.directory, outcome.results);
   if (json) {
     const { exitCode, ...document } = runDocument(outcome);
     const replayOf = shownPath(run.directory);

@@ -1,15 +1,13 @@
 // What `ordeal run SYSTEM` does: one test, from start to verdict.
 
-import { join } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { isYaml } from '../../config/find-config.ts';
-import { readHistoryFile } from '../../history/jsonl.ts';
 import { attemptSeeds } from '../../launch/attempts.ts';
 import { reserveRun } from '../../launch/preparing.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { BUNDLED, isBundled } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
-import { RunFile } from '../../run/stored-run.ts';
+import { readShownEvents } from '../../report/stored/shown-events.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import { type ChosenRuntime, chooseRuntime } from '../../runtime/choose-runtime.ts';
 import type { RecordMessage } from '../../runtime/message-trace.ts';
@@ -80,7 +78,7 @@ export async function runChosen(
     }),
   );
   if (finding !== null) note(`${finding.name}: ${holdAgainst(finding, outcome.results).text}`);
-  const history = () => readHistoryFile(join(outcome.directory, RunFile.history));
+  const history = () => readShownEvents(outcome.directory, outcome.results);
   const config = request.config ?? null;
   return { exitCode: printRun(output, outcome, history, { json, verbose, config }), outcome };
 }

@@ -39,6 +39,7 @@ import {
   registryForRun,
 } from '../run/repeatable-run.ts';
 import { storeReport } from '../run/report.ts';
+import { requireMemory } from '../run/require-memory.ts';
 import { shrinkRealRun } from '../run/shrink-real.ts';
 import { shownPath } from '../shown-path.ts';
 import { interruptible } from '../signals.ts';
@@ -57,6 +58,11 @@ export async function run(
   const { budget, attempts, jobs } = options;
   if (runtime === 'sim') {
     refuseMeaningless({ budget }, runtime);
+    requireMemory(run.directory, {
+      task: 'shrinking this run',
+      factors: { [RunFile.history]: 10 },
+      alternative: 'find a shorter failing run with ordeal hunt or --stop-on-violation',
+    });
     return shrinkSimulated(context, run, signature, { ...options, registry });
   }
   refuseMeaningless({ attempts, jobs }, runtime);

@@ -7,12 +7,13 @@ import { expectedError } from '../../base/system-error.ts';
 import { count } from '../../base/text.ts';
 import { findingsOf } from '../../report/account.ts';
 import { span } from '../../report/line.ts';
+import { isLongRun } from '../../report/stored/long-run.ts';
 import type { Origin } from '../../run/origin.ts';
 import {
   RunFile,
   readStoredOrigin,
   readStoredPlan,
-  readStoredRun,
+  readStoredTest,
   writeRunFile,
 } from '../../run/stored-run.ts';
 import { searchOrigin } from '../../search/origin/search-origin.ts';
@@ -24,6 +25,7 @@ import {
   refuseChanged,
   registryForRun,
 } from './repeatable-run.ts';
+import { requireMemory } from './require-memory.ts';
 
 /** So many runs it takes mostly, going by planted bugs (bench/hunt). */
 const USUAL_RUNS = 60;
@@ -36,6 +38,8 @@ export interface FindOriginOptions {
   readonly config: string | null;
   /** Only what was found out before. */
   readonly quick: boolean;
+  /** Searches even if the run is long. */
+  readonly full?: boolean;
   readonly signal: AbortSignal;
 }
 
@@ -47,25 +51,35 @@ export async function findOrigin(
   output: Output,
   directory: string,
   signature: string,
-  { jobs, config, quick, signal }: FindOriginOptions,
+  { jobs, config, quick, full = false, signal }: FindOriginOptions,
 ): Promise<Origin | null> {
   const known = readStoredOrigin(directory);
   if (known !== null) return known;
-  const { test, results } = readStoredRun(directory);
-  const { runtime } = test.spec;
+  const { runtime } = readStoredTest(directory).spec;
   if (runtime !== 'sim') {
     throw new InputError({
       message: `the run used the ${runtime} runtime; only simulated runs can be branched`,
     });
   }
   if (quick) throw new InputError({ message: '--quick skips the counterfactual runs' });
+  if (!full && isLongRun(directory)) {
+    throw new InputError({
+      message: 'the run is long, and the search repeats it many times; use --full to search anyway',
+    });
+  }
+  // The search keeps the history and every message of a replay.
+  requireMemory(directory, {
+    task: 'the search',
+    factors: { [RunFile.history]: 30 },
+    alternative: 'explain a shorter run',
+  });
   const registry = await registryForRun('', directory, config);
   const run = readRepeatableRun('', directory, registry);
   await refuseChanged(run, registry);
   noteOtherBuild(output, run);
   const spec = { ...run.test.spec, plan: run.test.spec.plan ?? readStoredPlan(directory) };
   // Reports lead with the clearest anomaly, which is not always the first.
-  const [shown] = results === null ? [] : findingsOf(results);
+  const [shown] = run.results === null ? [] : findingsOf(run.results);
   const violation =
     shown === undefined
       ? { signature }

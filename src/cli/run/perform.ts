@@ -19,10 +19,12 @@ export async function performCoveredRun(output: Output, execution: Execution): P
 /** Rejects like `executeRun`. */
 export async function performRun(output: Output, execution: Execution): Promise<RunOutcome> {
   const view = startRunView(output, execution.planned.spec);
+  let outcome: RunOutcome | undefined;
   try {
-    return await executeRun(execution, view.observer);
+    outcome = await executeRun(execution, view.observer);
+    return outcome;
   } finally {
     view.close();
-    storeReport(output, execution.directory);
+    storeReport(output, execution.directory, outcome?.results);
   }
 }

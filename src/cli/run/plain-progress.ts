@@ -1,10 +1,16 @@
 // What is written while a run goes on, where nobody watches: one line per phase and per fault.
 
+import { count } from '../../base/text.ts';
 import { evidenceText, faultText } from '../../report/faults.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { RunObserver } from '../../run/types.ts';
 
+/** Later faults are only counted, in groups of this size. */
+const FAULTS_LISTED_MAX = 100;
+
 export function plainProgress(write: (line: Line) => void): RunObserver {
+  let injected = 0;
+  const unlisted = new Set<string>();
   const line = (word: string, text: string): void =>
     write([span('dim', word.padEnd(6)), text === '' ? '' : ` ${text}`]);
   return {
@@ -12,9 +18,19 @@ export function plainProgress(write: (line: Line) => void): RunObserver {
       if (detail !== 'done') line(name, detail);
     },
     faultInjected(fault, resolved) {
-      line('fault', `${fault.id} ${faultText(fault.kind, resolved)}`);
+      if (++injected <= FAULTS_LISTED_MAX) {
+        line('fault', `${fault.id} ${faultText(fault.kind, resolved)}`);
+        return;
+      }
+      unlisted.add(fault.id);
+      if (injected === FAULTS_LISTED_MAX + 1) {
+        line('note', 'further faults are only counted here; faults.jsonl lists all of them');
+      } else if (injected % FAULTS_LISTED_MAX === 0) {
+        line('fault', `${count(injected, 'fault')} so far`);
+      }
     },
     faultHealed(record) {
+      if (unlisted.delete(record.id)) return;
       const doubt = record.evidence.effective ? '' : 'no evidence: ';
       line('healed', `${record.id} ${doubt}${evidenceText(record.evidence)}`);
     },

@@ -10,17 +10,17 @@ import { repeatCommand } from '../../report/repeat-command.ts';
 import { writeReport } from '../../report/stored/write-report.ts';
 import { terminalReport } from '../../report/terminal.ts';
 import { RunFile } from '../../run/stored-run.ts';
-import type { RunOutcome } from '../../run/types.ts';
+import type { RunOutcome, RunResults } from '../../run/types.ts';
 import { type ExitCode, exitCodeOfVerdict } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { bugsOfRun } from '../registry.ts';
 import { shownPath } from '../shown-path.ts';
 
-/** Writes a run's page. What goes wrong with it is said, and changes no verdict. */
-export function storeReport(output: Output, directory: string): void {
+/** Writes a run's page; a failure is only a note. Passing `results` avoids reading them again. */
+export function storeReport(output: Output, directory: string, results?: RunResults): void {
   if (!existsSync(join(directory, RunFile.test))) return;
   try {
-    writeReport(directory, shownPath(directory));
+    writeReport(directory, shownPath(directory), { results });
   } catch (thrown) {
     const error = expectedError(thrown);
     if (error === null) throw thrown;

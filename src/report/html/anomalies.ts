@@ -23,6 +23,7 @@ import {
 import { heldTwice } from '../held-twice.ts';
 import { lostWrites } from '../lost-writes.ts';
 import { type Operation, operationsAt, type Span, spanOf } from '../operations.ts';
+import { violationWithin } from '../violation-time.ts';
 import { cycleDrawing } from './drawings/cycle.ts';
 import { holdsDrawing } from './drawings/holds.ts';
 import { intervalsDrawing } from './drawings/intervals.ts';
@@ -31,7 +32,7 @@ import { operationsTable } from './operations-table.ts';
 import type { LogLine, ReportData } from './report-data.ts';
 
 /** Explained one by one; of more there is a count. */
-const EXPLAINED_MAX = 24;
+export const EXPLAINED_MAX = 24;
 /** Log lines shown around what broke, and how long before it they may be. */
 const LINES_MAX = 14;
 const LINES_BEFORE_NS = 2e9;
@@ -62,7 +63,9 @@ function anomalyBlock(
   const operations = operationsAt(data.history, anomaly.ops);
   const linear = linearizabilityDetails(anomaly);
   const span = inside === null ? spanOf(operations) : { from: inside.time, to: inside.time };
-  const logs = index === 0 && span !== null ? logsAround(data.logs, span) : [];
+  const { overview } = data;
+  const logged = overview ? violationWithin(overview.detail, span, overview.violationNs) : span;
+  const logs = index === 0 && logged !== null ? logsAround(data.logs, logged) : [];
   return markup`
 <details class="anomaly" id="anomaly-${index + 1}"${index === 0 ? markup` open` : nothing}>
 <summary><b>${anomaly.kind}</b> <span class="hint">${checker}</span> ${shortly(anomaly, linear)}</summary>

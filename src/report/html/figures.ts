@@ -5,27 +5,29 @@ import { formatMoment } from '../../base/duration.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
 import { formatNumber } from '../../base/text.ts';
 import { type Markup, markup, nothing } from './markup.ts';
+import { detailNote } from './overview-section.ts';
 import type { ClockSample, ReportData } from './report-data.ts';
 import { member, tallyCells, tallyHead } from './tally.ts';
 
 export function figuresSection(data: ReportData): Markup {
   return markup`
 <section id="figures" aria-labelledby="figures-title">
-<h2 id="figures-title">Latency, rate, clocks</h2>
+<h2 id="figures-title">Latency, rate, clocks${detailNote(data)}</h2>
 <div class="app" data-app="plots"></div>
-${twinTable(data.results?.checkers['stats']?.statistics ?? null)}
+${twinTable(data)}
 ${clockTable(data)}
 ${data.overTime.map(measuredTable)}
 </section>`;
 }
 
-function twinTable(statistics: Json): Markup {
+function twinTable({ results, overview }: ReportData): Markup {
+  const statistics = results?.checkers['stats']?.statistics ?? null;
   const byF = member(statistics, 'byF');
   if (byF === null) return nothing;
   const rows = Object.entries(byF as JsonObject).map(([f, tally]) => row(f, tally));
   return markup`
 <div class="scroll" tabindex="0" role="group" aria-label="Counts and latencies by kind of operation"><table>
-<caption>Counts and latencies by kind of operation. Latencies cover successful operations only.</caption>
+<caption>Counts and latencies by kind of operation${overview !== undefined && markup`, <b>over the whole run</b>`}. Latencies cover successful operations only.</caption>
 <thead><tr><th scope="col">Kind</th>${tallyHead}</tr></thead>
 <tbody>${rows}${row('all', member(statistics, 'overall'))}</tbody>
 </table></div>`;
@@ -34,8 +36,11 @@ function twinTable(statistics: Json): Markup {
 /** By node, so that what the plot of the clocks shows can be read and copied. */
 function clockTable({ clocks }: ReportData): Markup {
   const byNode = new Map<string, ClockSample[]>();
-  for (const sample of clocks)
-    byNode.set(sample.node, [...(byNode.get(sample.node) ?? []), sample]);
+  for (const sample of clocks) {
+    const own = byNode.get(sample.node) ?? [];
+    byNode.set(sample.node, own);
+    own.push(sample);
+  }
   if (byNode.size === 0) return nothing;
   const nodes = [...byNode].sort(([one], [other]) =>
     one.localeCompare(other, 'en', { numeric: true }),

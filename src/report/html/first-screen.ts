@@ -4,11 +4,12 @@
 import { formatMoment } from '../../base/duration.ts';
 import { unreachable } from '../../base/errors.ts';
 import { count, formatNumber } from '../../base/text.ts';
+import type { FaultRecord } from '../../run/types.ts';
 import { INSIDE } from '../../system/invariant.ts';
 import { type Account, accountOf, type FaultsThen, findingsOf } from '../account.ts';
 import { clientSuspicions, otherDoubts } from '../client-suspicion.ts';
 import { failoverNotes } from '../failovers.ts';
-import { faultText } from '../faults.ts';
+import { abridged, abridgedDoubts, faultText } from '../faults.ts';
 import { latencyLine } from '../latency.ts';
 import { untestedServices } from '../untested-services.ts';
 import { type Content, type Markup, markup, nothing } from './markup.ts';
@@ -39,7 +40,9 @@ function storyOf(data: ReportData): Content {
   if (finding !== undefined) {
     return brokenStory(accountOf(finding, results, data.history), others.length, data);
   }
-  const doubts = results.doubts.map(({ code, text }) => markup`<li><b>${code}</b>: ${text}</li>`);
+  const doubts = abridgedDoubts(results.doubts).map(
+    ({ code, text }) => markup`<li><b>${code}</b>: ${text}</li>`,
+  );
   const checked = checkedSentence(data);
   const outside = (results.outsidePromise ?? []).map(
     (that) => markup`<p>${outsideSentence(data, that)}</p>`,
@@ -80,7 +83,7 @@ ${bugs.map((bug) => markup`<dt>Planted bug</dt><dd><b>${bug.name}</b> was enable
 ${
   results === null || otherDoubts(results).length === 0
     ? nothing
-    : markup`<dt>Caveats</dt><dd>${otherDoubts(results)
+    : markup`<dt>Caveats</dt><dd>${abridgedDoubts(otherDoubts(results))
         .map(({ text }) => sentence(text))
         .join(' ')} This does not invalidate the violation.</dd>`
 }
@@ -102,13 +105,18 @@ function faultsContent(then: FaultsThen): Content {
       return 'None: no fault had been injected yet.';
     case 'before':
     case 'then':
-      return markup`${then.when === 'before' ? 'None. The most recent fault:' : nothing}<ul class="faults">${then.faults.map(
-        (fault) =>
-          markup`<li><span class="swatch ${fault.kind}" aria-hidden="true"></span><b>${fault.id}</b> ${faultText(fault.kind, fault.resolved)} <span class="when">${formatMoment(fault.injectedAt)} to ${formatMoment(fault.healedAt)}</span></li>`,
+      return markup`${then.when === 'before' ? 'None. The most recent fault:' : nothing}<ul class="faults">${abridged(
+        then.faults,
+        (kept) => kept.map(faultItem),
+        (text) => markup`<li>${text}</li>`,
       )}</ul>`;
     default:
       return unreachable(then);
   }
+}
+
+function faultItem(fault: FaultRecord): Markup {
+  return markup`<li><span class="swatch ${fault.kind}" aria-hidden="true"></span><b>${fault.id}</b> ${faultText(fault.kind, fault.resolved)} <span class="when">${formatMoment(fault.injectedAt)} to ${formatMoment(fault.healedAt)}</span></li>`;
 }
 
 function checkedSentence({ results, test }: ReportData): string {

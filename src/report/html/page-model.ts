@@ -6,6 +6,7 @@ import { intervalOf } from '../../base/proportion.ts';
 import type { CurvePoint } from '../../run/origin.ts';
 import { findingsOf } from '../account.ts';
 import { faultText } from '../faults.ts';
+import { detailedFaults } from './faults-section.ts';
 import type { ClockSample, LogLine, NodeState, ReportData } from './report-data.ts';
 
 /** One fault as a band: on which nodes, from when to when. */
@@ -36,7 +37,10 @@ export interface PageModel {
   readonly nodes: readonly string[];
   /** Clients at one time; process numbers that are equal modulo this share a thread. */
   readonly concurrency: number;
+  /** The span of the timeline and the plots: the whole run, unless `isPartial`. */
+  readonly start: number;
   readonly end: number;
+  readonly isPartial: boolean;
   readonly phases: readonly PhaseMark[];
   readonly faults: readonly FaultBand[];
   readonly statuses: readonly NodeState[];
@@ -59,16 +63,18 @@ export interface PageModel {
 
 /** Times become microseconds, which is as fine as a screen can show. */
 export function pageModel(data: ReportData): PageModel {
-  const { results, test, nodes, endNs } = data;
+  const { results, test, nodes, endNs, overview } = data;
   const first = results === null ? undefined : findingsOf(results)[0];
   const us = (ns: number): number => Math.floor(ns / 1000);
   const plotted = (each: OverTime): OverTime => ({ ...each, times: each.times.map(us) });
   return {
     nodes,
     concurrency: test.spec.concurrency,
-    end: us(endNs),
+    start: us(overview?.detail.from ?? 0),
+    end: us(overview?.detail.to ?? endNs),
+    isPartial: overview !== undefined,
     phases: Object.entries(results?.phasesNs ?? {}).map(([name, at]) => ({ name, at: us(at) })),
-    faults: (results?.faults ?? []).map((fault) => ({
+    faults: detailedFaults(data).map((fault) => ({
       id: fault.id,
       kind: fault.kind,
       text: faultText(fault.kind, fault.resolved),

@@ -8,6 +8,7 @@ import type { StoredTest } from '../../run/stored-run.ts';
 import type { RunResults } from '../../run/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { PlantedBug } from '../../system/system.ts';
+import type { Overview } from './overview.ts';
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
 
@@ -54,10 +55,12 @@ export interface ReportData {
   readonly bugs: readonly PlantedBug[];
   /** The one-line command that does it again. */
   readonly repeat: string;
-  /** Events of the operations that the anomalies name, and of others on the key of the first. */
+  /** Events of the operations that the anomalies name. */
   readonly history: History;
   /** Names of the nodes, in their order. */
   readonly nodes: readonly string[];
+  /** Present for a long run. Samples, logs and tables then cover only its detailed part. */
+  readonly overview?: Overview;
   readonly statuses: readonly NodeState[];
   readonly clocks: readonly ClockSample[];
   /** What checkers measured, and the metrics of nodes that moved most. */

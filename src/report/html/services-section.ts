@@ -2,6 +2,7 @@
 // same facts as a table.
 
 import type { ServiceResults } from '../../run/types.ts';
+import { abridged } from '../faults.ts';
 import { type DrawnFault, type DrawnLink, servicesDrawing } from './drawings/services.ts';
 import { type Content, type Markup, markup, nothing } from './markup.ts';
 import type { ReportData } from './report-data.ts';
@@ -9,8 +10,9 @@ import type { ReportData } from './report-data.ts';
 export function servicesSection({ results }: Pick<ReportData, 'results'>): Markup {
   if (results?.services === undefined) return nothing;
   const { all, links, clients, faultsOnUnusedLinks } = results.services;
+  const byId = new Map(results.faults.map((fault) => [fault.id, fault]));
   const faultsOf = (ids: readonly string[]): readonly DrawnFault[] =>
-    ids.flatMap((id) => results.faults.find((fault) => fault.id === id) ?? []);
+    ids.flatMap((id) => byId.get(id) ?? []);
   const { services } = results;
   const boxes = all.map(({ name, isNode, faults }) => ({
     name,
@@ -60,8 +62,13 @@ function row(name: string, details: string, faults: readonly DrawnFault[]): Mark
 
 function faultList(faults: readonly DrawnFault[]): Content {
   if (faults.length === 0) return 'none';
-  return faults.map(
-    ({ id, kind }) =>
-      markup`<span class="named-fault"><span class="swatch ${kind}" aria-hidden="true"></span>${id} ${kind}</span> `,
+  return abridged(
+    faults,
+    (kept) => kept.map(namedFault),
+    (text) => markup`${text} `,
   );
+}
+
+function namedFault({ id, kind }: DrawnFault): Markup {
+  return markup`<span class="named-fault"><span class="swatch ${kind}" aria-hidden="true"></span>${id} ${kind}</span> `;
 }

@@ -7,11 +7,14 @@ import { clip } from '../../base/text.ts';
 import type { MetricLine } from '../../run/metrics/metric-log.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import type { ClockSample, LogLevel, LogLine, NodeState } from '../html/report-data.ts';
-import { readJsonLines } from './read-lines.ts';
+import type { Span } from '../operations.ts';
+import { rangeOf, readJsonLines } from './read-lines.ts';
 
 /** Lines that a report holds; of longer logs, the part around what broke. */
 const LINES_MAX = 20_000;
 const TEXT_LENGTH_MAX = 600;
+/** A sample is written when its node replies, so it may follow samples that are this much later. */
+const DISORDER_NS = 30e9;
 
 export interface NodeLines {
   readonly lines: readonly LogLine[];
@@ -20,19 +23,27 @@ export interface NodeLines {
 }
 
 /** `momentNs`: where to look first when not all lines fit; null for the end of the run. */
-export function readNodeLogs(directory: string, momentNs: number | null): NodeLines {
+export function readNodeLogs(directory: string, momentNs: number | null, span?: Span): NodeLines {
   const folder = join(directory, 'nodes');
   if (!existsSync(folder)) return { lines: [], omitted: 0, bad: 0 };
-  const all: LogLine[] = [];
-  let bad = 0;
+  let kept: LogLine[] = [];
+  let [total, bad] = [0, 0];
+  const trim = (): void => {
+    kept.sort((a, b) => a.time - b.time);
+    kept = around(kept, momentNs);
+  };
   for (const file of readdirSync(folder).sort()) {
     if (!file.endsWith('.log')) continue;
     const node = file.slice(0, -'.log'.length);
-    bad += readJsonLines(join(folder, file), (line) => all.push(logLineOf(node, line)) > 0);
+    bad += readJsonLines(join(folder, file), (line) => {
+      total++;
+      if (!isOutside(line, span)) kept.push(logLineOf(node, line));
+      if (kept.length >= 2 * LINES_MAX) trim();
+      return true;
+    });
   }
-  all.sort((a, b) => a.time - b.time);
-  const kept = around(all, momentNs);
-  return { lines: kept, omitted: all.length - kept.length, bad };
+  trim();
+  return { lines: kept, omitted: total - kept.length, bad };
 }
 
 /** Lines of a file that a report is made from, and how many others could not be read. */
@@ -41,14 +52,16 @@ export interface Samples<T> {
   readonly bad: number;
 }
 
-export function readStatuses(directory: string): Samples<NodeState> {
+/** With a span: the changes in it, and each node's status at its start. */
+export function readStatuses(directory: string, span?: Span): Samples<NodeState> {
   const samples: NodeState[] = [];
+  const initial = new Map<string, NodeState>();
   const bad = readJsonLines(join(directory, RunFile.status), (line) => {
     const { time, node, role, leader, details, membership, version } = line;
     if (typeof time !== 'number' || typeof node !== 'string') return false;
     const object = details !== null && typeof details === 'object' && !Array.isArray(details);
     const term = object ? (details as JsonObject)['term'] : undefined;
-    samples.push({
+    const state: NodeState = {
       time,
       node,
       role: typeof role === 'string' ? role : null,
@@ -56,16 +69,18 @@ export function readStatuses(directory: string): Samples<NodeState> {
       ...(typeof term === 'number' ? { term } : {}),
       ...(typeof membership === 'string' ? { membership } : {}),
       ...(typeof version === 'string' ? { version } : {}),
-    });
+    };
+    if (span !== undefined && time < span.from) initial.set(node, state);
+    else if (!isOutside(line, span)) samples.push(state);
     return true;
   });
-  return { samples, bad };
+  return { samples: [...initial.values(), ...samples], bad };
 }
 
 /** The measured clocks of the nodes, where the run recorded them. */
-export function readClocks(directory: string): Samples<ClockSample> {
+export function readClocks(directory: string, span?: Span): Samples<ClockSample> {
   const samples: ClockSample[] = [];
-  const bad = readJsonLines(join(directory, RunFile.clocks), ({ time, node, offsetMs }) => {
+  const bad = readSamples(join(directory, RunFile.clocks), span, ({ time, node, offsetMs }) => {
     if (typeof time !== 'number' || typeof node !== 'string') return false;
     if (typeof offsetMs !== 'number') return false;
     samples.push({ time, node, offsetMs });
@@ -75,9 +90,9 @@ export function readClocks(directory: string): Samples<ClockSample> {
 }
 
 /** What the nodes counted and measured, where the run recorded it. */
-export function readMetrics(directory: string): Samples<MetricLine> {
+export function readMetrics(directory: string, span?: Span): Samples<MetricLine> {
   const samples: MetricLine[] = [];
-  const bad = readJsonLines(join(directory, RunFile.metrics), ({ time, node, values }) => {
+  const bad = readSamples(join(directory, RunFile.metrics), span, ({ time, node, values }) => {
     const isObject = typeof values === 'object' && values !== null && !Array.isArray(values);
     if (typeof time !== 'number' || typeof node !== 'string' || !isObject) return false;
     const numbers = Object.entries(values).filter(([, value]) => typeof value === 'number');
@@ -87,7 +102,21 @@ export function readMetrics(directory: string): Samples<MetricLine> {
   return { samples, bad };
 }
 
-function around(lines: readonly LogLine[], momentNs: number | null): readonly LogLine[] {
+/** Like `readJsonLines`, but reads little more of the file than the span, if there is one. */
+function readSamples(
+  path: string,
+  span: Span | undefined,
+  take: (line: JsonObject) => boolean,
+): number {
+  const range = span && rangeOf(path, { from: span.from - DISORDER_NS, to: span.to + DISORDER_NS });
+  return readJsonLines(path, (line) => isOutside(line, span) || take(line), range);
+}
+
+function isOutside({ time }: JsonObject, span: Span | undefined): boolean {
+  return span !== undefined && typeof time === 'number' && (time < span.from || time > span.to);
+}
+
+function around(lines: LogLine[], momentNs: number | null): LogLine[] {
   if (lines.length <= LINES_MAX) return lines;
   const found = momentNs === null ? -1 : lines.findIndex((line) => line.time >= momentNs);
   const middle = found < 0 ? lines.length : found;

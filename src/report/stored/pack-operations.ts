@@ -22,8 +22,8 @@ export interface Packed {
   readonly leftOut: readonly string[];
 }
 
-/** `clipped`: values that were cut before. */
-export function packWithin(rows: OperationRows, clipped: number): Packed {
+/** `clipped`: values that were cut before. A table of up to `bytesMin` is never cut. */
+export function packWithin(rows: OperationRows, clipped: number, bytesMin = BYTES_MIN): Packed {
   const kept = rows.size > ROWS_MAX ? firstRows(rows, ROWS_MAX) : rows;
   const leftOut: string[] = [];
   if (kept.size < rows.size) {
@@ -31,7 +31,7 @@ export function packWithin(rows: OperationRows, clipped: number): Packed {
       `The timeline shows the first ${formatNumber(kept.size)} of ${count(rows.size, 'operation')}; all are in history.jsonl.`,
     );
   }
-  const max = Math.min(BYTES_MAX, Math.max(BYTES_MIN, kept.size * BYTES_PER_OPERATION));
+  const max = Math.min(BYTES_MAX, Math.max(bytesMin, kept.size * BYTES_PER_OPERATION));
   let cut = clipped;
   let bytes = new Uint8Array();
   for (const length of VALUE_LENGTHS) {

@@ -1,49 +1,75 @@
-// The lines of a file of JSON lines, one at a time, so that a history of a gigabyte needs no
-// gigabyte of memory.
+// Reads a file of JSON lines one line at a time, and finds a line in a sorted file by bisection.
 
-import { closeSync, existsSync, openSync, readSync } from 'node:fs';
-import { StringDecoder } from 'node:string_decoder';
+import { existsSync, statSync } from 'node:fs';
 import type { Json, JsonObject } from '../../base/json.ts';
+import { linesFrom } from '../../history/text-lines.ts';
+import type { Span } from '../operations.ts';
 
-const CHUNK_BYTES = 1 << 20;
+/** Selects the lines that start at or after the byte `start`, and before the byte `end`. */
+export interface ByteRange {
+  readonly start: number;
+  readonly end: number;
+}
+
+export const WHOLE_FILE: ByteRange = { start: 0, end: Number.POSITIVE_INFINITY };
 
 /**
  * Calls back with each line that is a JSON object, in order; `take` says whether it could be used.
  * Returns how many lines could not be: a report shows what can be read, and says what could not. A
  * file that is absent has no lines.
  */
-export function readJsonLines(path: string, take: (line: JsonObject) => boolean): number {
+export function readJsonLines(
+  path: string,
+  take: (line: JsonObject) => boolean,
+  { start, end }: ByteRange = WHOLE_FILE,
+): number {
   if (!existsSync(path)) return 0;
   let bad = 0;
-  const parse = (text: string): void => {
-    if (text === '') return;
-    const json = parseJson(text);
-    const isObject = typeof json === 'object' && json !== null && !Array.isArray(json);
-    if (!isObject || !take(json as JsonObject)) bad++;
-  };
-  const decoder = new StringDecoder('utf8');
-  const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
-  const file = openSync(path, 'r');
-  try {
-    let rest = '';
-    for (let size = 0; ; ) {
-      size = readSync(file, chunk, 0, CHUNK_BYTES, null);
-      if (size === 0) break;
-      const lines = (rest + decoder.write(chunk.subarray(0, size))).split('\n');
-      rest = lines.pop() ?? '';
-      for (const line of lines) parse(line);
-    }
-    parse(rest + decoder.end());
-  } finally {
-    closeSync(file);
+  for (const { text, offset } of linesFrom(path, start)) {
+    if (offset >= end) break;
+    const line = parseObject(text);
+    if (line === null || !take(line)) bad++;
   }
   return bad;
 }
 
-function parseJson(text: string): Json | undefined {
+/** In bytes; 0 if the file is absent. */
+export function fileSize(path: string): number {
+  return statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+}
+
+/**
+ * The position that separates the lines whose `field` is below `value` from the others. The file
+ * must be sorted by that field. Lines without it are ignored.
+ */
+export function seek(path: string, field: 'index' | 'time', value: number): number {
+  const isBelow = (position: number): boolean => {
+    for (const { text } of linesFrom(path, position)) {
+      const found = parseObject(text)?.[field];
+      if (typeof found === 'number') return found < value;
+    }
+    return false;
+  };
+  let [low, high] = [0, fileSize(path)];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (isBelow(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The lines of a span of time, in a file that is sorted by time. */
+export function rangeOf(path: string, { from, to }: Span): ByteRange {
+  return { start: seek(path, 'time', from), end: seek(path, 'time', to + 1) };
+}
+
+/** Null unless the text is a JSON object. */
+export function parseObject(text: string): JsonObject | null {
   try {
-    return JSON.parse(text) as Json;
+    const json = JSON.parse(text) as Json;
+    return typeof json === 'object' && !Array.isArray(json) ? (json as JsonObject | null) : null;
   } catch {
-    return undefined;
+    return null;
   }
 }

@@ -6,11 +6,15 @@ import { HarnessError } from '../../base/errors.ts';
 import { packageRoot } from '../../base/package-root.ts';
 import { RunFile, writeWholeFile } from '../../run/stored-run.ts';
 import { type PageAssets, reportPage } from '../html/page.ts';
-import { readReportData } from './read-run.ts';
+import { type ReportOptions, readReportData } from './read-run.ts';
 
 /** Returns the path of the report. Throws an `OrdealError` where the run cannot be read. */
-export function writeReport(directory: string, shownDirectory = directory): string {
-  const page = reportPage(readReportData(directory, shownDirectory), readAssets());
+export function writeReport(
+  directory: string,
+  shownDirectory = directory,
+  options: ReportOptions = {},
+): string {
+  const page = reportPage(readReportData(directory, shownDirectory, options), readAssets());
   const path = join(directory, RunFile.report);
   writeWholeFile(path, page);
   return path;

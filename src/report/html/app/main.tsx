@@ -20,7 +20,8 @@ function mount(name: string, child: ComponentChild): void {
 async function start(): Promise<void> {
   mount('copy', <CopyButton />);
   const { model, operations, messages } = await loadPage();
-  const store = new Store({ from: 0, to: Math.max(1000, model.end * 1.005) });
+  const length = Math.max(1000, (model.end - model.start) * (model.isPartial ? 1 : 1.005));
+  const store = new Store({ from: model.start, to: model.start + length });
   mount('timeline', <Timeline model={model} table={operations} store={store} />);
   mount('futures', <FuturesPlot model={model} store={store} />);
   mount('plots', <Plots model={model} table={operations} store={store} />);

@@ -39,19 +39,23 @@ export function makePlot({ host, model, store, series, unit, logarithmic }: Plot
     font: `11px ${palette.font}`,
   };
   const data = align(series);
-  const end = model.end / 1e6;
+  const { start, end, brokeAt } = model;
   const plot = new uPlot(
     {
       width,
       height: HEIGHT,
       scales: {
-        x: { time: false, range: [0, end] },
+        x: { time: false, range: [start / 1e6, end / 1e6] },
         y: logarithmic ? { distr: 3 } : { range: (_, low, high) => [Math.min(0, low), high || 1] },
       },
       legend: { show: true, live: true },
       cursor: { drag: { x: true, y: false, setScale: false } },
       axes: [
-        { ...axis, values: (_, values) => values.map((value) => `${value}s`) },
+        {
+          ...axis,
+          space: model.isPartial ? 70 : 50,
+          values: (_, values) => values.map((value) => `${value}s`),
+        },
         { ...axis, size: 62, values: (_, values) => values.map((value) => axisText(value, unit)) },
       ],
       series: [
@@ -74,7 +78,7 @@ export function makePlot({ host, model, store, series, unit, logarithmic }: Plot
     data,
     host,
   );
-  if (model.brokeAt !== null) plot.over.append(markAt(Math.min(1, model.brokeAt / model.end)));
+  if (brokeAt !== null) plot.over.append(markAt(Math.min(1, (brokeAt - start) / (end - start))));
   return () => plot.destroy();
 }
 

@@ -7,7 +7,7 @@ import type { PageModel } from '../page-model.ts';
 import { Tick } from './fields.tsx';
 import { onSchemeChange, type Palette } from './palette.ts';
 import { makePlot, type PlotSeries } from './plot.ts';
-import { latencyPoints, percentiles, rates } from './series.ts';
+import { latencyPoints, type Period, percentiles, rates } from './series.ts';
 import { shown } from './shown.ts';
 import type { Store } from './store.ts';
 
@@ -35,7 +35,7 @@ export function Plots({
         logarithmic={true}
         model={model}
         store={store}
-        series={() => latencySeries(table, model.end)}
+        series={() => latencySeries(table, model)}
       />
       <Plot
         title="Completions per second"
@@ -43,7 +43,7 @@ export function Plots({
         logarithmic={false}
         model={model}
         store={store}
-        series={() => rateSeries(table, model.end)}
+        series={() => rateSeries(table, model)}
       />
       {model.clocks.length > 0 && (
         <Plot
@@ -167,9 +167,9 @@ function Plot({
   );
 }
 
-function latencySeries(table: OperationTable, end: number): PlotSeries[] {
-  const points = latencyPoints(table, end, POINTS_MAX);
-  const { times, columns } = percentiles(table, end);
+function latencySeries(table: OperationTable, period: Period): PlotSeries[] {
+  const points = latencyPoints(table, period, POINTS_MAX);
+  const { times, columns } = percentiles(table, period);
   const line = (name: string, style: LineStyle): PlotSeries => {
     return { label: name, times, values: columns[name] ?? [], form: 'line', ...style };
   };
@@ -187,8 +187,8 @@ function latencySeries(table: OperationTable, end: number): PlotSeries[] {
   ];
 }
 
-function rateSeries(table: OperationTable, end: number): PlotSeries[] {
-  const { times, columns } = rates(table, end);
+function rateSeries(table: OperationTable, period: Period): PlotSeries[] {
+  const { times, columns } = rates(table, period);
   const line = (name: string, label: string, style: LineStyle): PlotSeries => {
     return { label, times, values: columns[name] ?? [], form: 'line', ...style };
   };

@@ -63,7 +63,7 @@ export function Timeline({ model, table, store }: TimelineProps) {
   return (
     <div class="timeline">
       <FilterBar table={table} store={store} matches={matching.length} />
-      <Controls store={store} accused={accused} table={table} />
+      <Controls store={store} accused={accused} table={table} isPartial={model.isPartial} />
       <div
         ref={host}
         class="canvas"
@@ -73,9 +73,9 @@ export function Timeline({ model, table, store }: TimelineProps) {
         aria-describedby="timeline-keys"
       />
       <p id="timeline-keys" class="hint">
-        Drag or use the arrow keys to pan. Press + or − to zoom, 0 to show the whole run, and comma
-        or period to select the previous or next operation. The mouse wheel zooms when the timeline
-        has focus or Ctrl is held.
+        Drag or use the arrow keys to pan. Press + or − to zoom, 0 to show the whole{' '}
+        {model.isPartial ? 'detailed part' : 'run'}, and comma or period to select the previous or
+        next operation. The mouse wheel zooms when the timeline has focus or Ctrl is held.
       </p>
       <Legend model={model} />
       <Details table={table} store={store} model={model} row={selected} />
@@ -87,7 +87,9 @@ function Controls({
   store,
   accused,
   table,
+  isPartial,
 }: {
+  readonly isPartial: boolean;
   readonly store: Store;
   readonly accused: ReadonlySet<number>;
   readonly table: OperationTable;
@@ -109,7 +111,7 @@ function Controls({
         →
       </button>
       <button type="button" onClick={() => store.show(store.whole)}>
-        Whole run
+        {isPartial ? 'Whole detailed part' : 'Whole run'}
       </button>
       {accused.size > 0 && (
         <button type="button" onClick={() => showRows(store, table, [...accused])}>
