@@ -26,7 +26,7 @@ const FAST_COMMANDS = ['test/cli/{check,coverage,list,observe,report}.test.ts'];
 const PARALLEL_COMMANDS = [
   ...FAST_COMMANDS,
   'test/cli/check-*.test.ts',
-  'test/cli/{build,completion,formats,licence-notices,simulation,tutorials,usage}.test.ts',
+  'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage}.test.ts',
 ];
 
 const RECORDED_HISTORIES = join(import.meta.dirname, '../shared/data');
