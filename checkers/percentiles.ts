@@ -18,9 +18,13 @@ export function summarizeLatencies(durationsNs: readonly number[]): Latencies | 
   return { count: sorted.length, p50: ms(50), p95: ms(95), p99: ms(99), max: ms(100) };
 }
 
+/** Without a limit, durations are counted by the microsecond in batches, which changes no result. */
+const BATCH = 64;
+
 /** Durations in nanoseconds. Past `exactMax` of them, percentiles have three significant digits. */
 export class LatencyLog {
   readonly #exactMax: number;
+  readonly #isLimited: boolean;
   #exact: number[] = [];
   /** The number of durations for each rounded value. */
   readonly #rounded = new Map<number, number>();
@@ -28,7 +32,8 @@ export class LatencyLog {
   #max = 0;
 
   constructor(exactMax: number) {
-    this.#exactMax = exactMax;
+    this.#isLimited = exactMax < Infinity;
+    this.#exactMax = this.#isLimited ? exactMax : BATCH;
   }
 
   add(durationNs: number): void {
@@ -39,11 +44,11 @@ export class LatencyLog {
   summarize(): Latencies | null {
     if (this.#rounded.size === 0) return summarizeLatencies(this.#exact);
     this.#round();
-    const sorted = [...this.#rounded].sort(([a], [b]) => a - b);
+    const sorted = Float64Array.from(this.#rounded.keys()).sort();
     const ms = (percent: number): number => {
       let rank = Math.ceil((percent / 100) * this.#count);
-      for (const [duration, times] of sorted) {
-        rank -= times;
+      for (const duration of sorted) {
+        rank -= this.#rounded.get(duration) as number;
         if (rank <= 0) return toMs(Math.min(duration, this.#max));
       }
       return toMs(this.#max);
@@ -53,8 +58,8 @@ export class LatencyLog {
 
   #round(): void {
     for (const duration of this.#exact) {
-      let unit = 1;
-      while (duration >= 1_000 * unit) unit *= 10;
+      let unit = this.#isLimited ? 1 : 1_000;
+      while (this.#isLimited && duration >= 1_000 * unit) unit *= 10;
       const rounded = Math.round(duration / unit) * unit;
       this.#rounded.set(rounded, (this.#rounded.get(rounded) ?? 0) + 1);
       this.#max = Math.max(this.#max, duration);

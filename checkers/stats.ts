@@ -43,20 +43,20 @@ function summarize(history: Iterable<Op>, exactMax: number): CheckResult {
     byF.get(f)?.add(ending, until - from);
     if (!faults.add(ending, from, until)) outside.add(ending, until - from);
   };
-  const open = new Map<Op['process'], Op>();
+  // Deleting an entry after each operation would make V8 reallocate the map continually.
+  const open: Invocations = new Map();
   let invoked = 0;
   for (const op of history) {
     if (op.process === 'nemesis') continue;
     const invocation = open.get(op.process);
-    open.delete(op.process);
+    open.set(op.process, op.type === 'invoke' ? op : undefined);
     if (op.type === 'invoke') {
-      open.set(op.process, op);
-      // The first entry of the map is the oldest outstanding operation.
-      if (++invoked % CLOSE_EVERY === 0)
-        faults.closeBefore((open.values().next().value as Op).time);
+      if (++invoked % CLOSE_EVERY === 0) faults.closeBefore(pruneAndFindOldest(open));
     } else if (invocation !== undefined) add(invocation, op.time, op.type);
   }
-  for (const invocation of open.values()) add(invocation, Infinity, 'open');
+  for (const invocation of open.values()) {
+    if (invocation !== undefined) add(invocation, Infinity, 'open');
+  }
   const statistics: Json = {
     overall: overall.summarize(),
     byF: Object.fromEntries(
@@ -66,4 +66,17 @@ function summarize(history: Iterable<Op>, exactMax: number): CheckResult {
     outside: outside.summarize(),
   };
   return { verdict: 'valid', statistics };
+}
+
+/** The outstanding invocation of each process. */
+type Invocations = Map<Op['process'], Op | undefined>;
+
+/** Limits the number of idle processes, and returns the time of the oldest invocation. */
+function pruneAndFindOldest(open: Invocations): number {
+  let oldest = Infinity;
+  for (const [process, invocation] of open) {
+    if (invocation !== undefined) oldest = Math.min(oldest, invocation.time);
+    else if (open.size > CLOSE_EVERY) open.delete(process);
+  }
+  return oldest;
 }

@@ -134,16 +134,41 @@ export async function checkAsync<State>(
   const columns = await columnsInTurns(history, options, { turn, stop });
   if (typeof columns === 'string') return nothingDecided(columns);
   const decision = begin(columns, model, options);
+  return resultOf(columns, await drive(decision, model, options, { turn, stop }));
+}
+
+/**
+ * Like `checkAsync`, but without a copy of the columns. Unless the result is `invalid`, which needs
+ * them for its explanation, their rows are left in an unspecified order.
+ */
+export async function checkInPlace<State>(
+  columns: OperationColumns,
+  model: Model<State>,
+  options: CheckOptions,
+): Promise<LinearizabilityResult> {
+  const decision = decideHistory(nonEmpty(columns, options), model, limitsOf(options), true);
+  const decided = await drive(decision, model, options);
+  const result = resultOf(columns, decided);
+  if (result.verdict === 'invalid') decided.partitions.restore?.();
+  return result;
+}
+
+async function drive<State>(
+  decision: Generator<number, PortfolioResult, StopReason | undefined>,
+  model: Model<State>,
+  options: CheckOptions,
+  { turn, stop } = { turn: turns(options), stop: stopper(options) },
+): Promise<PortfolioResult> {
   let step = decision.next();
   while (step.done !== true) {
     await turn();
     const reason = stop();
     if (reason === undefined && step.value > THREADS_FROM && canUseThreads(model, options)) {
-      return resultOf(columns, await inThreads(model, decision, options, stop));
+      return inThreads(model, decision, options, stop);
     }
     step = decision.next(reason);
   }
-  return resultOf(columns, step.value);
+  return step.value;
 }
 
 function canUseThreads<State>(model: Model<State>, options: CheckOptions): boolean {

@@ -2,6 +2,7 @@
 
 import type { Json } from '../../src/base/json.ts';
 import type { OperationColumns } from '../../src/history/columns.ts';
+import { isColumns } from '../../src/history/event-columns.ts';
 import { HistoryError } from '../../src/history/history-error.ts';
 import { acceptsEvents } from '../accepts-events.ts';
 import type {
@@ -17,6 +18,7 @@ import { withWindows } from '../windows/windowed-check.ts';
 import {
   type CheckOptions,
   checkAsync,
+  checkInPlace,
   columnsInTurns,
   type LinearizabilityResult,
   nothingDecided,
@@ -68,7 +70,9 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
         };
         const columns = await columnsInTurns(history, limits);
         if (typeof columns === 'string') return unknownResult(nothingDecided(columns));
-        const decided = await checkAsync(columns, options.model, limits);
+        // Columns that were built from events belong to this check alone.
+        const check = isColumns(history) ? checkAsync : checkInPlace;
+        const decided = await check(columns, options.model, limits);
         const result = unlessNothingCompleted(decided, columns, options.model, options);
         return checkResultOf(columns, options.model, result, budget);
       } catch (error) {

@@ -44,8 +44,9 @@ export function* decideHistory<State>(
   columns: OperationColumns,
   model: Model<State>,
   limits: PortfolioLimits,
+  inPlace = false,
 ): Generator<number, PortfolioResult, StopReason | undefined> {
-  const partitions = yield* orStopped(partitionsInSteps(columns, model));
+  const partitions = yield* orStopped(partitionsInSteps(columns, model, inPlace));
   if (typeof partitions === 'string') {
     const stopped = partitions;
     return { partitions: unsplit(columns), decisions: [], configurations: 0, stopped };

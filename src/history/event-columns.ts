@@ -15,6 +15,7 @@ import {
 } from './columns.ts';
 import type { Events } from './events.ts';
 import { HistoryError } from './history-error.ts';
+import { clientEventCounts, PackedHistory } from './packed/packed-history.ts';
 import { isRefusal } from './refusal.ts';
 import type { History, Op } from './types.ts';
 import { ABSENT, NULL } from './value-pool.ts';
@@ -141,7 +142,9 @@ const TURN_EVENTS = 1 << 13;
 
 /** The same, with a turn for others now and then. */
 export function* columnsInSteps(history: Events): Generator<void, OperationColumns, unknown> {
-  const events = new EventColumnsBuilder(new ColumnsBuilder(Math.max(16, history.length)));
+  const rows =
+    history instanceof PackedHistory ? clientEventCounts(history).invoke : history.length;
+  const events = new EventColumnsBuilder(new ColumnsBuilder(Math.max(16, rows)));
   let read = 0;
   for (const op of history) {
     if (++read % TURN_EVENTS === 0) yield;

@@ -80,6 +80,9 @@ export function* eventsWith(
   field: 'process' | 'f' | 'type',
   value: string,
 ): Generator<Op> {
+  if (history instanceof PackedHistory && field === 'process' && value === 'nemesis') {
+    return yield* history.select(({ isClient }) => !isClient);
+  }
   for (const op of isIndexed(history) ? history.mentioning(value) : history) {
     if (op[field] === value) yield op;
   }

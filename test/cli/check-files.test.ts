@@ -86,7 +86,7 @@ describe('one history', () => {
     );
     const path = file('hard.jsonl', events.join(''));
     const { exitCode, stdout } = await ordeal([
-      ...['check', path, '--model', 'queue', '--budget', '1ms', '--memory', '1MiB'],
+      ...['check', path, '--model', 'queue', '--budget', '1ms'],
     ]);
     expect(exitCode).toBe(2);
     expect(stdout).toMatch(/^unknown .* budget ran out; 0 of 1 partitions are valid\n$/);

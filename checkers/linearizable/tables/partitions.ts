@@ -5,7 +5,7 @@
 import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import type { OperationColumns } from '../../../src/history/columns.ts';
 import { ValueIndex } from '../decide/value-index.ts';
-import { TURN_QUESTIONS } from '../in-turns.ts';
+import { atOnce, TURN_QUESTIONS } from '../in-turns.ts';
 import type { Model } from '../model.ts';
 import type { CheckedColumns } from './checked-columns.ts';
 import { guarded, operationOf } from './classes.ts';
@@ -23,6 +23,8 @@ export interface Partitions {
   readonly original: (row: number) => number;
   /** What the partition is called: its key; `undefined` when there is no key. */
   readonly name: (partition: number) => Json | undefined;
+  /** Present if the rows were regrouped in place: moves them back, which invalidates `columns`. */
+  readonly restore?: () => void;
 }
 
 /** The whole history as one part, for a check that ends before it was split. */
@@ -38,6 +40,7 @@ const NAMED_ROWS = 1 << 18;
 export function* partitionsInSteps<State>(
   columns: OperationColumns,
   model: Model<State>,
+  inPlace = false,
 ): Generator<void, Partitions, unknown> {
   const part = new Int32Array(columns.size);
   const names: (Json | undefined)[] = [];
@@ -49,12 +52,14 @@ export function* partitionsInSteps<State>(
   if (count <= 1) return { count, starts, columns, original: (row) => row, name };
   yield;
   const order = assignPlaces(part, starts);
+  const scratch = inPlace ? new ArrayBuffer(columns.call.byteLength) : undefined;
   return {
     count,
     starts,
-    columns: yield* regrouped(columns, part),
+    columns: yield* regrouped(columns, part, scratch),
     original: (row) => order[row] as number,
     name,
+    ...(inPlace ? { restore: () => void atOnce(regrouped(columns, order, scratch)) } : {}),
   };
 }
 
@@ -84,24 +89,26 @@ function assignPlaces(part: Int32Array, starts: Int32Array): Int32Array {
   return order;
 }
 
+/** With `scratch`, which must hold the widest column, the rows move within `columns`. */
 function* regrouped(
   columns: OperationColumns,
   places: Int32Array,
+  scratch: ArrayBuffer | undefined,
 ): Generator<void, CheckedColumns, unknown> {
   yield;
-  const f = movedBytes(columns.f, places);
-  const key = movedInts(columns.key, places);
+  const f = movedBytes(columns.f, places, scratch);
+  const key = movedInts(columns.key, places, scratch);
   yield;
-  const input = movedInts(columns.input, places);
-  const input2 = movedInts(columns.input2, places);
+  const input = movedInts(columns.input, places, scratch);
+  const input2 = movedInts(columns.input2, places, scratch);
   yield;
-  const output = movedInts(columns.output, places);
-  const line = movedInts(columns.line, places);
+  const output = movedInts(columns.output, places, scratch);
+  const line = movedInts(columns.line, places, scratch);
   yield;
-  const call = movedMoments(columns.call, places);
+  const call = movedMoments(columns.call, places, scratch);
   yield;
-  const returned = movedMoments(columns.return, places);
-  const outcome = movedBytes(columns.outcome, places);
+  const returned = movedMoments(columns.return, places, scratch);
+  const outcome = movedBytes(columns.outcome, places, scratch);
   yield;
   const { size, functions, keys, values } = columns;
   const moved = { size, f, key, input, input2, output, call, return: returned, outcome, line };
@@ -113,25 +120,37 @@ function* regrouped(
 // One copy for each element type: a shared one would see three types of arrays and be slow for all
 // of them.
 
-function movedInts(column: Int32Array, places: Int32Array): Int32Array {
-  const moved = new Int32Array(column.length);
+function movedInts(column: Int32Array, places: Int32Array, scratch?: ArrayBuffer): Int32Array {
+  const moved = new Int32Array(scratch ?? new ArrayBuffer(column.byteLength), 0, column.length);
   for (let row = 0; row < places.length; row++)
     moved[places[row] as number] = column[row] as number;
-  return moved;
+  return scratch === undefined ? moved : copiedInto(column, moved);
 }
 
-function movedBytes(column: Uint8Array, places: Int32Array): Uint8Array {
-  const moved = new Uint8Array(column.length);
+function movedBytes(column: Uint8Array, places: Int32Array, scratch?: ArrayBuffer): Uint8Array {
+  const moved = new Uint8Array(scratch ?? new ArrayBuffer(column.byteLength), 0, column.length);
   for (let row = 0; row < places.length; row++)
     moved[places[row] as number] = column[row] as number;
-  return moved;
+  return scratch === undefined ? moved : copiedInto(column, moved);
 }
 
-function movedMoments(column: Float64Array, places: Int32Array): Float64Array {
-  const moved = new Float64Array(column.length);
+function movedMoments(
+  column: Float64Array,
+  places: Int32Array,
+  scratch?: ArrayBuffer,
+): Float64Array {
+  const moved = new Float64Array(scratch ?? new ArrayBuffer(column.byteLength), 0, column.length);
   for (let row = 0; row < places.length; row++)
     moved[places[row] as number] = column[row] as number;
-  return moved;
+  return scratch === undefined ? moved : copiedInto(column, moved);
+}
+
+function copiedInto<Column extends Int32Array | Uint8Array | Float64Array>(
+  target: Column,
+  source: Column,
+): Column {
+  target.set(source);
+  return target;
 }
 
 function* byKey(

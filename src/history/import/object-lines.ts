@@ -7,30 +7,50 @@ import type { Place } from '../place.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import type { LineReader } from './json-lines.ts';
 
-const COMMA = 0x2c;
-const COLON = 0x3a;
 const NEWLINE = 0x0a;
-const OBJECT_START = 0x7b;
 const OBJECT_END = 0x7d;
+/** Three words of four bytes, which is enough for `, "process":`. */
+const LABEL_BYTES_MAX = 12;
+const LABELS_MAX = 256;
+
+/** The text before a value, such as `,"key":`, as three 32-bit words that may overlap. */
+interface Label {
+  /** -1 for an unknown field. */
+  readonly field: number;
+  readonly length: number;
+  readonly middleOffset: number;
+  readonly head: number;
+  readonly middle: number;
+  readonly tail: number;
+  /** Another label that has followed the same field. */
+  readonly alternative: Label | undefined;
+}
 
 /** The values of a line in the order of the field names; `undefined` for a missing field. */
 export type FieldValues = readonly (Json | undefined)[];
 
 export abstract class ObjectLines implements LineReader {
-  /** With their quotes. */
-  readonly #names: readonly Buffer[];
+  readonly #names: readonly string[];
   readonly #values: (Json | undefined)[];
-  /** For each field, the field that last followed it; finally the field that last came first. */
-  readonly #successors: Uint8Array;
+  /** The labels that have followed each field, and finally those that have started a line. */
+  readonly #labels: (Label | undefined)[];
+  #labelCount = 0;
+  #bytes: Buffer | undefined;
+  #view: DataView = new DataView(new ArrayBuffer(0));
 
   /** A line with any other field is left to `read`. */
   constructor(names: readonly string[]) {
-    this.#names = names.map((name) => Buffer.from(`"${name}"`));
+    this.#names = names;
     this.#values = names.map(() => undefined);
-    this.#successors = new Uint8Array(names.length + 1);
+    this.#labels = Array.from({ length: names.length + 1 });
   }
 
   scan(cursor: JsonCursor, line: number): boolean {
+    const { bytes } = cursor;
+    if (bytes !== this.#bytes) {
+      this.#bytes = bytes;
+      this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    }
     return this.#scanFields(cursor) && this.accept(this.#values, line);
   }
 
@@ -40,35 +60,57 @@ export abstract class ObjectLines implements LineReader {
   protected abstract accept(values: FieldValues, line: number): boolean;
 
   #scanFields(cursor: JsonCursor): boolean {
-    const { bytes } = cursor;
-    const names = this.#names;
     const values = this.#values;
-    const successors = this.#successors;
     for (let field = 0; field < values.length; field++) values[field] = undefined;
-    let previous = names.length;
-    for (let opener = OBJECT_START; cursor.skip(opener); opener = COMMA) {
-      let field = successors[previous] as number;
-      cursor.next();
-      if (!startsWith(bytes, cursor.at, names[field] as Buffer)) {
-        field = this.#fieldAt(cursor);
-        if (field < 0) return false;
-        successors[previous] = field;
+    let previous = values.length;
+    let label = this.#labels[previous];
+    for (;;) {
+      if (label !== undefined && !isAt(label, this.#view, cursor)) {
+        label = label.alternative;
+        continue;
       }
-      cursor.at += (names[field] as Buffer).length;
-      if (!cursor.skip(COLON)) return false;
-      values[field] = cursor.value();
+      label ??= this.#learn(cursor, previous);
+      if (label === undefined || label.field < 0) return false;
+      cursor.at += label.length;
+      previous = label.field;
+      values[previous] = cursor.value();
       if (cursor.isLost) return false;
-      previous = field;
+      if (cursor.skip(OBJECT_END)) return cursor.skip(NEWLINE);
+      label = this.#labels[previous];
     }
-    return previous < names.length && cursor.skip(OBJECT_END) && cursor.skip(NEWLINE);
   }
 
-  #fieldAt({ bytes, at }: JsonCursor): number {
-    return this.#names.findIndex((name) => startsWith(bytes, at, name));
+  /** Parses the label at the cursor, and remembers it if its words cover it. */
+  #learn({ bytes, at }: JsonCursor, previous: number): Label | undefined {
+    if (this.#labelCount === LABELS_MAX) return undefined;
+    const text = bytes.toString('latin1', at, at + 4 * LABEL_BYTES_MAX);
+    const [whole = '', opener, name = ''] =
+      /^[ \t\r]*([{,])[ \t\r]*"(\w+)"[ \t\r]*:/.exec(text) ?? [];
+    if (opener !== (previous === this.#names.length ? '{' : ',')) return undefined;
+    const { length } = whole;
+    const middleOffset = Math.min(4, length - 4);
+    const label: Label = {
+      field: this.#names.indexOf(name),
+      length,
+      middleOffset,
+      head: bytes.readInt32LE(at),
+      middle: bytes.readInt32LE(at + middleOffset),
+      tail: bytes.readInt32LE(at + length - 4),
+      alternative: this.#labels[previous],
+    };
+    if (length <= LABEL_BYTES_MAX) {
+      this.#labels[previous] = label;
+      this.#labelCount++;
+    }
+    return label;
   }
 }
 
-function startsWith(bytes: Buffer, at: number, prefix: Buffer): boolean {
-  for (let i = 0; i < prefix.length; i++) if (bytes[at + i] !== prefix[i]) return false;
-  return true;
+function isAt(label: Label, view: DataView, { at, bytes }: JsonCursor): boolean {
+  return (
+    at + label.length <= bytes.length &&
+    view.getInt32(at, true) === label.head &&
+    view.getInt32(at + label.middleOffset, true) === label.middle &&
+    view.getInt32(at + label.length - 4, true) === label.tail
+  );
 }

@@ -19,7 +19,8 @@ export interface OpenSource {
 
 /** Enough to recognise a format by. */
 const HEAD_BYTES = 1 << 16;
-const CHUNK_BYTES = 1 << 20;
+/** Larger chunks survive V8's young generation, and then pile up until a full collection. */
+const CHUNK_BYTES = 1 << 18;
 const MARK = Buffer.from('\ufeff');
 
 /**

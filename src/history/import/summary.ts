@@ -36,15 +36,13 @@ export interface HistorySummary extends FileFacts {
 export function summaryOfColumns(columns: OperationColumns, facts: FileFacts): HistorySummary {
   let okCount = 0;
   let infoCount = 0;
-  const processes = new Set<number>();
-  const keys = new Set<number>();
   for (let row = 0; row < columns.size; row++) {
     const outcome = columns.outcome[row];
     if (outcome === OUTCOME_OK) okCount++;
     else if (outcome === OUTCOME_INFO) infoCount++;
-    processes.add(columns.process[row] as number);
-    keys.add(columns.key[row] as number);
   }
+  const processes = distinctCodes(columns.process);
+  const keys = distinctCodes(columns.key);
   // The code of no key at all.
   keys.delete(-1);
   return {
@@ -57,6 +55,19 @@ export function summaryOfColumns(columns: OperationColumns, facts: FileFacts): H
     keyCount: keys.size,
     functions: [...columns.functions],
   };
+}
+
+/** A small cache of recent codes avoids most calls of `Set.add`. */
+function distinctCodes(column: Int32Array): Set<number> {
+  const codes = new Set<number>(column.subarray(0, 1));
+  const recent = new Int32Array(1024).fill(column[0] ?? 0);
+  for (let row = 0; row < column.length; row++) {
+    const code = column[row] as number;
+    if (recent[code & 1023] === code) continue;
+    recent[code & 1023] = code;
+    codes.add(code);
+  }
+  return codes;
 }
 
 export function summaryOfOps(history: readonly Op[], facts: FileFacts): HistorySummary {

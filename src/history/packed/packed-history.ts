@@ -3,8 +3,9 @@
 
 import type { Json } from '../../base/json.ts';
 import type { History, Op, OpError, OpType, Process } from '../types.ts';
+import { CompactColumn } from './compact-column.ts';
 import { PackedTransactions } from './packed-transactions.ts';
-import { IntColumn, NumberColumn } from './paged-column.ts';
+import { IntColumn } from './paged-column.ts';
 
 /** How a value is stored. A `scalar` may be absent, and a `pair` is a list of two scalars. */
 export type ValueForm = 'scalar' | 'pair' | 'transaction' | 'collection';
@@ -28,17 +29,17 @@ export class PackedHistory implements Iterable<Op> {
   readonly #codes = this.transactions.codes;
   readonly #kinds: Mutable<EventKind>[] = [];
   readonly #kindsOfFunction = new Map<string, number[]>();
-  readonly #kind = new IntColumn();
-  readonly #process = new IntColumn();
-  readonly #time = new NumberColumn();
-  readonly #key = new IntColumn();
+  readonly #kind = new CompactColumn();
+  readonly #process = new CompactColumn();
+  readonly #time = new CompactColumn();
+  readonly #key = new CompactColumn();
   /** A code, a row of `#pairs` or the handle of a transaction, depending on the form. */
   readonly #value = new IntColumn();
   readonly #pairs = new IntColumn();
   #pairRows = 0;
   // Differences from the position, which are all zero in most files.
-  #indexOffset: NumberColumn | undefined = new NumberColumn();
-  readonly #lineOffset = new IntColumn();
+  #indexOffset: CompactColumn | undefined = new CompactColumn();
+  readonly #lineOffset = new CompactColumn();
   readonly #rare = new IntColumn();
   readonly #rareFields: (RareFields | undefined)[] = [undefined];
   #length = 0;
@@ -64,13 +65,13 @@ export class PackedHistory implements Iterable<Op> {
   push(op: Op, line: number, transaction: number = this.transactions.pack(op.value)): void {
     const row = this.#length++;
     const form = transaction >= 0 ? 'transaction' : formOf(op.value);
-    this.#kind.set(row, this.#countKind(op, form));
-    this.#process.set(row, this.#codes.code(op.process));
-    this.#time.set(row, op.time);
-    this.#key.set(row, op.key === undefined ? 0 : this.#codes.code(op.key));
+    this.#kind.push(this.#countKind(op, form));
+    this.#process.push(this.#codes.code(op.process));
+    this.#time.push(op.time);
+    this.#key.push(op.key === undefined ? 0 : this.#codes.code(op.key));
     this.#value.set(row, transaction >= 0 ? transaction : this.#packValue(op.value, form));
-    this.#indexOffset?.set(row, op.index - row);
-    this.#lineOffset.set(row, line - row - 1);
+    this.#indexOffset?.push(op.index - row);
+    this.#lineOffset.push(line - row - 1);
     this.#rare.set(row, hasRareFields(op) ? this.#addRareFields(op) : 0);
     this.#ops = undefined;
   }
@@ -82,11 +83,11 @@ export class PackedHistory implements Iterable<Op> {
   }
 
   kindAt(position: number): EventKind {
-    return this.#kinds[this.#kind.get(position)] as EventKind;
+    return this.#kinds[this.#kind.get(position) | 0] as EventKind;
   }
 
   processAt(position: number): Process {
-    return this.#codes.value(this.#process.get(position)) as Process;
+    return this.#codes.value(this.#process.get(position) | 0) as Process;
   }
 
   timeAt(position: number): number {
@@ -100,11 +101,11 @@ export class PackedHistory implements Iterable<Op> {
 
   /** The source line, from 1; 0 if the event has none. */
   lineAt(position: number): number {
-    return position + 1 + this.#lineOffset.get(position);
+    return position + 1 + (this.#lineOffset.get(position) | 0);
   }
 
   keyAt(position: number): string | undefined {
-    const code = this.#key.get(position);
+    const code = this.#key.get(position) | 0;
     return code === 0 ? undefined : (this.#codes.value(code) as string);
   }
 
@@ -140,7 +141,7 @@ export class PackedHistory implements Iterable<Op> {
     const wanted = this.#kinds.map(isWanted);
     if (!wanted.includes(true)) return;
     for (let position = 0; position < this.#length; position++) {
-      if (wanted[this.#kind.get(position)] === true) yield this.at(position) as Op;
+      if (wanted[this.#kind.get(position) | 0] === true) yield this.at(position) as Op;
     }
   }
 

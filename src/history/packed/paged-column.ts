@@ -26,23 +26,3 @@ export class IntColumn {
     page[row & OFFSET_MASK] = value;
   }
 }
-
-const DOUBLE = new Float64Array(1);
-const HALVES = new Int32Array(DOUBLE.buffer);
-
-/** Any numbers, under the same rule. */
-export class NumberColumn {
-  readonly #halves = new IntColumn();
-
-  get(row: number): number {
-    HALVES[0] = this.#halves.get(2 * row);
-    HALVES[1] = this.#halves.get(2 * row + 1);
-    return DOUBLE[0] as number;
-  }
-
-  set(row: number, value: number): void {
-    DOUBLE[0] = value;
-    this.#halves.set(2 * row, HALVES[0] as number);
-    this.#halves.set(2 * row + 1, HALVES[1] as number);
-  }
-}

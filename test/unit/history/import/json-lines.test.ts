@@ -177,6 +177,25 @@ describe('reading a line by bytes or by JSON.parse', () => {
     expect(taken).toBeGreaterThan(scaled(500));
   });
 
+  it('comes to the same for any changed byte, after the labels of a line have been learned', () => {
+    const operation =
+      '{"client":0,"key":"k","f":"acquire","arg":1,"ret":false,"call":5,"return":5}';
+    const event = (index: number) =>
+      `{"index": ${index}, "time": 5, "type": "info", "process": 1, "f": "w", "value": 1}`;
+    for (const [create, first, second] of [
+      [operations, operation, operation],
+      [ordeal, event(0), event(1)],
+    ] as const) {
+      expect(compare(create, [first, second])).toBe(2);
+      for (let at = 0; at < second.length; at++) {
+        compare(create, [first, second.slice(0, at)]);
+        for (const text of ['', 'x', ',', '{', '}', '\n']) {
+          compare(create, [first, `${second.slice(0, at)}${text}${second.slice(at + 1)}`]);
+        }
+      }
+    }
+  });
+
   it('reads what tools write by bytes', () => {
     const lines = [
       '{"client":0,"key":"k0","f":"write","arg":1,"ret":null,"call":1,"return":5}',
