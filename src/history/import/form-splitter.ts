@@ -7,12 +7,11 @@
 
 import { isUtf8 } from 'node:buffer';
 import { badInput, shortened } from '../place.ts';
+import type { Notation } from './formats.ts';
 import { JsonCursor } from './json-cursor.ts';
 import type { TruncationOptions } from './json-lines.ts';
 import type { BlockParser } from './line-blocks.ts';
 import type { TransactionScanner } from './transaction-scanner.ts';
-
-export type Notation = 'edn' | 'json';
 
 export interface FormOptions extends TruncationOptions {
   readonly notation: Notation;

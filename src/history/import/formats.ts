@@ -19,3 +19,6 @@ export const FORMATS = {
 
 /** The name of a format that a history can be read from. */
 export type FormatName = keyof typeof FORMATS;
+
+/** The syntax of a Jepsen history. */
+export type Notation = 'edn' | 'json';

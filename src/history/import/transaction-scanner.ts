@@ -9,7 +9,7 @@ import { isRefusal } from '../refusal.ts';
 import type { OpType } from '../types.ts';
 import { NEWLINE, OBJECT_END, SPACE } from './ascii.ts';
 import type { EventSink } from './event.ts';
-import type { Notation } from './form-splitter.ts';
+import type { Notation } from './formats.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import { afterSeparator, afterWord, scanMicroOps } from './micro-op-scanner.ts';
 

@@ -332,6 +332,7 @@ export const layers: readonly Layer[] = [
     values: [
       ...base,
       ...registries,
+      'checkers/accepts-events.ts',
       'checkers/availability.ts',
       'checkers/liveness.ts',
       'checkers/node-reads.ts',
