@@ -23,10 +23,12 @@ interface DbcopEvent {
 type Take = (session: number, events: readonly DbcopEvent[], isCommitted: boolean) => void;
 
 const PARAMETERS_BYTES = 40;
+/** The start of a list of sessions, also after a tool has sorted the keys. */
+const SESSIONS = /^(?:\{\s*"data"\s*:\s*)?\[\s*\[\s*\{\s*"(?:events|committed)"\s*:/;
 
 export function isDbcop(head: Buffer): boolean {
   const text = head.toString('latin1', 0, 4096).trimStart();
-  if (/^\{\s*"params"\s*:/.test(text) || /^\[\s*\[\s*\{\s*"events"\s*:/.test(text)) return true;
+  if (/^\{\s*"params"\s*:/.test(text) || SESSIONS.test(text)) return true;
   return dateAfterText(head) !== null;
 }
 

@@ -153,3 +153,11 @@ test('a report finds the same operations among the selected events', () => {
     expect(operationsAt(selected, indexes)).toEqual(operationsAt(history, indexes));
   }
 });
+
+test('dbcop JSON is recognised with sorted keys', async () => {
+  const data = [[{ committed: true, events: [{ Write: { variable: 3, version: 1 } }] }]];
+  for (const json of [data, { data, params: {} }]) {
+    const { format, history } = await readPackedHistory(sourceOf(JSON.stringify(json)));
+    expect([format, history.valueAt(0)]).toEqual(['dbcop', [['w', 3, 1]]]);
+  }
+});
