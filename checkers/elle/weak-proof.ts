@@ -4,6 +4,7 @@
 
 import { sessionChecks } from '../sessions/index.ts';
 import { Findings } from './findings.ts';
+import { MODELS } from './model-table.ts';
 import { impliedModels, type Model, strongest } from './models.ts';
 import type { TransactionReport } from './report.ts';
 import { reportOfStandings } from './sessions-alone.ts';
@@ -22,6 +23,8 @@ export function proveWeakModels(
   models: readonly Model[],
   pulse: () => void,
 ): TransactionReport | undefined {
+  // These have quick checks of their own, which may be inconclusive.
+  if (models.some((model) => MODELS[model].condition === 'sessions')) return undefined;
   const proof = PROOFS.find((one) => models.every((model) => impliedModels(one).has(model)));
   if (proof === undefined || models.length === 0 || vacuous(table) !== undefined) return undefined;
   const decision = sessionChecks[proof]?.({ table, kind: 'rw-register', pulse });

@@ -378,3 +378,12 @@ describe('bad input', () => {
     expect(stderr).toContain('it applies to list-append, rw-register, write-skew');
   });
 });
+
+test('only the terminal output of a long history omits models that were not requested', async () => {
+  const writes = Array.from({ length: 5000 }, (_, value) => done([['w', 'x', value]]));
+  const path = history('long.jsonl', [...writes.flat(), ...done([['r', 'x', 4999]])]);
+  const words = ['check', path, '--consistency', 'read-committed'];
+  expect((await ordeal(words)).stdout).toContain('holds: read-committed');
+  const { results } = JSON.parse((await ordeal([...words, '--json'])).stdout);
+  expect(results.checkers['rw-register'].statistics.strongest).toEqual(['strict-serializable']);
+});
