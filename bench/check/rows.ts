@@ -20,7 +20,9 @@ function registerRows(name: string, input: InputName): Row[] {
 }
 
 function sessionRows(name: string, input: InputName): Row[] {
-  return ['causal', 'read-committed', 'read-atomic'].map((model) => ({
+  const usual = ['causal', 'read-committed', 'read-atomic'];
+  // AWDIT checks the Biswas–Enea models.
+  return [...usual, ...usual.map((model) => `${model}-biswas-enea`)].map((model) => ({
     name: `${model} ${name}`,
     input,
     flags: ['--workload', 'rw-register', '--consistency', model],
