@@ -14,20 +14,25 @@ const SLOW_FILES = [
   'test/simulation/{late-failures,metrics,shrink-liveness,sim-other-node}.test.ts',
   'test/unit/cli/{check-apart,partial-run}.test.ts',
   'test/unit/compatibility/*.test.ts',
+  'test/unit/config/mistakes.test.ts',
   'test/unit/docs/snippets.test.ts',
   'test/unit/runtime/docker/image-failure.test.ts',
   'test/unit/type-assertions.test.ts',
 ];
 
 /** The files of test/cli that are part of the fast tier. */
-const FAST_COMMANDS = ['test/cli/{check,coverage,list,observe,report}.test.ts'];
+const FAST_COMMANDS = ['test/cli/{check,list,report}.test.ts'];
 
 /** The files of test/cli that start no real cluster, and can therefore share the machine. */
 const PARALLEL_COMMANDS = [
   ...FAST_COMMANDS,
-  'test/cli/check-*.test.ts',
+  'test/cli/{check,simulated}-*.test.ts',
+  'test/cli/{code-coverage,coverage,express-kv,observe}.test.ts',
   'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage}.test.ts',
 ];
+
+/** Set by scripts/run-full-tier.mjs. */
+const ALREADY_PASSED: string[] = JSON.parse(process.env['ORDEAL_TEST_EXCLUDE'] ?? '[]');
 
 const RECORDED_HISTORIES = join(import.meta.dirname, '../shared/data');
 
@@ -102,6 +107,7 @@ export default defineConfig(({ mode }) => {
       maxWorkers: availableParallelism(),
       env: { ORDEAL_TEST_TIER: tier },
       ...project,
+      exclude: [...(project.exclude ?? []), ...ALREADY_PASSED],
       setupFiles: [...(project.setupFiles ?? []), 'test/support/setup/clean-up.ts'],
     },
   }));
