@@ -120,7 +120,7 @@ function showViolation({ results, output }: MeasuredRun): void {
   console.log(
     `  ${anomaly.kind} in events ${Math.min(...anomaly.ops)} to ${Math.max(...anomaly.ops)} of ${events}${stop}`,
   );
-  const explanation = /^What broke\n((?: .*\n)+)/m.exec(output)?.[1] ?? '';
+  const explanation = /^What broke\n((?: .*\n){1,6})/m.exec(output)?.[1] ?? '';
   process.stdout.write(explanation);
   verify(/^ +#\d+ /m.test(explanation), 'the report shows no operation of the violation');
 }
