@@ -83,9 +83,9 @@ slowDescribe('a long run', () => {
   });
 
   it('is explained without counterfactual runs', async () => {
-    const { exitCode, stdout } = await ordeal(['explain', long]);
+    const { exitCode, stdout } = await ordeal(['explain', long, '--quick']);
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/stale read: at .*Largest metric changes.*use --full/s);
+    expect(stdout).toMatch(/stale read: at .*Largest metric changes.*--quick skips/s);
   });
 });
 

@@ -14,7 +14,6 @@ export const explainOptions = {
     shown: 'one per core',
   }),
   quick: flagRow('sim: skip counterfactual runs; show the cause only if cached'),
-  full: flagRow('sim: make counterfactual runs even for a long run'),
   config: configRow,
   out: outRow,
   json: flagRow('print the result as JSON'),

@@ -7,7 +7,6 @@ import { expectedError } from '../../base/system-error.ts';
 import { count } from '../../base/text.ts';
 import { findingsOf } from '../../report/account.ts';
 import { span } from '../../report/line.ts';
-import { isLongRun } from '../../report/stored/long-run.ts';
 import type { Origin } from '../../run/origin.ts';
 import {
   RunFile,
@@ -38,8 +37,6 @@ export interface FindOriginOptions {
   readonly config: string | null;
   /** Only what was found out before. */
   readonly quick: boolean;
-  /** Searches even if the run is long. */
-  readonly full?: boolean;
   readonly signal: AbortSignal;
 }
 
@@ -51,7 +48,7 @@ export async function findOrigin(
   output: Output,
   directory: string,
   signature: string,
-  { jobs, config, quick, full = false, signal }: FindOriginOptions,
+  { jobs, config, quick, signal }: FindOriginOptions,
 ): Promise<Origin | null> {
   const known = readStoredOrigin(directory);
   if (known !== null) return known;
@@ -62,11 +59,6 @@ export async function findOrigin(
     });
   }
   if (quick) throw new InputError({ message: '--quick skips the counterfactual runs' });
-  if (!full && isLongRun(directory)) {
-    throw new InputError({
-      message: 'the run is long, and the search repeats it many times; use --full to search anyway',
-    });
-  }
   // The search keeps the history and every message of a replay.
   requireMemory(directory, {
     task: 'the search',
