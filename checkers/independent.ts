@@ -48,7 +48,10 @@ export function independentKeys(checker: Checker, isRelevant?: KeyFilter): Check
     }
     const combined = results.combined();
     if (combined === null) throw new NeedsWholeHistory('no key has anything to check');
-    return combined;
+    if (combined.verdict !== 'invalid') return combined;
+    // A report shows only the time around the first anomaly, so that should be the earliest.
+    const end = ({ ops }: Anomaly): number => ops.at(-1) ?? 0;
+    return { ...combined, anomalies: combined.anomalies.toSorted((a, b) => end(a) - end(b)) };
   };
   // Whether a key is relevant is known only at the end.
   const live =

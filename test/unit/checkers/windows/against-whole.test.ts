@@ -49,7 +49,8 @@ describe.each(Object.keys(checkers))('%s', { timeout: 600_000 }, (kind) => {
       seen.add(whole.verdict);
       const result = await inWindows(checker, history, [1, 1, 20, 60, 200][seed % 5]);
       expect(result.verdict, `seed ${seed}`).toBe(whole.verdict);
-      if (kind === 'counter') expect(result).toEqual(whole);
+      const anomalies = whole.anomalies?.toSorted((a, b) => a.ops[0] - b.ops[0]);
+      if (kind === 'counter') expect(result).toEqual({ ...whole, anomalies });
       if (kind === 'register') expect(result.anomalies?.[0].ops).toEqual(whole.anomalies?.[0].ops);
       if (whole.verdict !== 'valid') continue;
       // Windows of transactions overlap, so they count some dependencies twice.
