@@ -20,9 +20,9 @@ function registerRows(name: string, input: InputName): Row[] {
 }
 
 function sessionRows(name: string, input: InputName): Row[] {
-  const usual = ['causal', 'read-committed', 'read-atomic'];
-  // AWDIT checks the Biswas–Enea models.
-  return [...usual, ...usual.map((model) => `${model}-biswas-enea`)].map((model) => ({
+  const usual = ['read-committed', 'read-atomic'];
+  // AWDIT checks the Biswas–Enea models. `causal` is an alias of theirs.
+  return ['causal', ...usual, ...usual.map((model) => `${model}-biswas-enea`)].map((model) => ({
     name: `${model} ${name}`,
     input,
     flags: ['--workload', 'rw-register', '--consistency', model],
