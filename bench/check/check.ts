@@ -6,6 +6,9 @@
 // A directory must already be built, and so must `--tree` (default: this checkout). `--only`
 // selects rows by name. `--inputs` keeps the generated files (about 700 MB) for the next run. The
 // two builds alternate, so that other load on the machine affects both. Requires GNU time.
+//
+// Files over 32 MiB are checked in a child process. CPU time is then the sum of both processes, but
+// peak memory is that of the larger one: it omits the idle parent, about 55 MiB of resident memory.
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';

@@ -24,6 +24,9 @@ export interface EventKind {
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 type RareFields = Pick<Op, 'error' | 'position' | 'link' | 'final'>;
 
+/** So many distinct errors are stored once; any others are stored each time they occur. */
+const SHARED_ERRORS_MAX = 4096;
+
 export class PackedHistory implements Iterable<Op> {
   readonly transactions = new PackedTransactions();
   readonly #codes = this.transactions.codes;
@@ -40,8 +43,9 @@ export class PackedHistory implements Iterable<Op> {
   // Differences from the position, which are all zero in most files.
   #indexOffset: CompactColumn | undefined = new CompactColumn();
   readonly #lineOffset = new CompactColumn();
-  readonly #rare = new IntColumn();
+  readonly #rare = new CompactColumn();
   readonly #rareFields: (RareFields | undefined)[] = [undefined];
+  readonly #sharedErrors = new Map<string, number>();
   #length = 0;
   #ops: History | undefined;
 
@@ -72,7 +76,7 @@ export class PackedHistory implements Iterable<Op> {
     this.#value.set(row, transaction >= 0 ? transaction : this.#packValue(op.value, form));
     this.#indexOffset?.push(op.index - row);
     this.#lineOffset.push(line - row - 1);
-    this.#rare.set(row, hasRareFields(op) ? this.#addRareFields(op) : 0);
+    this.#rare.push(hasRareFields(op) ? this.#addRareFields(op) : 0);
     this.#ops = undefined;
   }
 
@@ -124,7 +128,7 @@ export class PackedHistory implements Iterable<Op> {
   }
 
   errorAt(position: number): OpError | undefined {
-    return this.#rareFields[this.#rare.get(position)]?.error;
+    return this.#rareFields[this.#rare.get(position) | 0]?.error;
   }
 
   at(position: number): Op | undefined {
@@ -165,7 +169,7 @@ export class PackedHistory implements Iterable<Op> {
       if (key !== undefined) op.key = key;
     } else if (key === undefined) op = { index, time, type, process, f, value };
     else op = { index, time, type, process, f, key, value };
-    const rare = this.#rareFields[this.#rare.get(position)];
+    const rare = this.#rareFields[this.#rare.get(position) | 0];
     return rare === undefined ? op : Object.assign(op, rare);
   }
 
@@ -194,6 +198,14 @@ export class PackedHistory implements Iterable<Op> {
   }
 
   #addRareFields({ error, position, link, final }: Op): number {
+    if (error !== undefined && position === undefined && link === undefined && final !== true) {
+      const text = JSON.stringify(error);
+      const known = this.#sharedErrors.get(text);
+      if (known !== undefined) return known;
+      if (this.#sharedErrors.size < SHARED_ERRORS_MAX) {
+        this.#sharedErrors.set(text, this.#rareFields.length);
+      }
+    }
     const rare: Mutable<RareFields> = {};
     if (error !== undefined) rare.error = error;
     if (position !== undefined) rare.position = position;
