@@ -1,11 +1,13 @@
 // The final reads of a run, after all faults are healed.
 
 import { ATTEMPTS_MAX, finalProgress } from '../../../workloads/final-reads.ts';
+import { NOT_OFFERED, type Workload } from '../../../workloads/workload.ts';
 import { sleep } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { count } from '../../base/text.ts';
 import type { Generator } from '../../generator/generator.ts';
 import { script } from '../../generator/script.ts';
+import { eventsBetween } from '../../history/recorded-history.ts';
 import type { History, Op } from '../../history/types.ts';
 import type { Interpreted } from '../interpreter.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -19,7 +21,7 @@ const MANY_READS = 100;
 const SUCCESSES_MIN = 10;
 
 export async function finalPhase(
-  { spec, work, phases, doubts }: PreparedRun,
+  { spec, work, phases, doubts, dependencies }: PreparedRun,
   { cluster, clients, signals, recording }: LiveRun,
 ): Promise<void> {
   if (work.final === null) return;
@@ -34,7 +36,10 @@ export async function finalPhase(
   const { finalTimeoutMs = FINAL_TIMEOUT_MS } = work;
   const { ended, rest, limitMs } = await readWhileProgressing(clients, generator, finalTimeoutMs);
   if (signals.work.aborted) return;
-  const abandoned = finalProgress(rest)?.abandoned ?? 0;
+  const { history } = recording.recorder;
+  const abandoned =
+    finalProgress(rest)?.abandoned ??
+    countAbandoned(eventsBetween(history, start), dependencies.workload);
   if (!ended) {
     const text = `the final reads did not finish within ${limitMs / 1000} s`;
     doubts.push({ code: 'final-reads-failed', text });
@@ -42,7 +47,7 @@ export async function finalPhase(
     const text = `${count(abandoned, 'final read')} did not succeed in ${ATTEMPTS_MAX} attempts`;
     doubts.push({ code: 'final-reads-failed', text });
   } else if (spec.likeMaelstrom === true) {
-    doubts.push(...doubtFailedReads(recording.recorder.history.slice(start)));
+    doubts.push(...doubtFailedReads(history.slice(start)));
   }
 }
 
@@ -61,6 +66,21 @@ async function readWhileProgressing(
     if (ended || !isProgressing) return { ended, rest, limitMs };
     remaining = rest;
   }
+}
+
+/** Finds abandoned reads in the history, for a generator that wraps the final reads. */
+function countAbandoned(events: Iterable<Op>, { operations }: Workload): number {
+  const requests = new Map<Op['process'], string>();
+  const failures = new Map<string, number>();
+  for (const { type, process, f, key, value, error } of events) {
+    if (type === 'invoke') requests.set(process, JSON.stringify([f, key, value]));
+    const request = requests.get(process);
+    if (type === 'invoke' || request === undefined) continue;
+    const mayBeRefused = operations[f]?.refused !== undefined || error?.code === NOT_OFFERED;
+    if (type === 'ok' || (type === 'fail' && mayBeRefused)) failures.delete(request);
+    else failures.set(request, (failures.get(request) ?? 0) + 1);
+  }
+  return [...failures.values()].filter((attempts) => attempts >= ATTEMPTS_MAX).length;
 }
 
 /** Maelstrom's final reads end without success too, and then a client's node was not checked. */

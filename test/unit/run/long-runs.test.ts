@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { sleep } from '../../../src/base/clock.ts';
+import { phases } from '../../../src/generator/phases.ts';
 import type { Op } from '../../../src/history/types.ts';
 import { runTest } from '../../../src/run/run.ts';
 import type { RunSpec } from '../../../src/run/types.ts';
@@ -10,6 +11,7 @@ import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';
 import type { ClusterAbilities } from '../../../src/runtime/types.ts';
 import { wrapCluster } from '../../../src/runtime/wrap-cluster.ts';
 import type { ClientContext, Completion, Invocation } from '../../../src/system/system.ts';
+import { finalReads } from '../../../workloads/final-reads.ts';
 import { echo } from '../../simulation/support/programs.ts';
 import { partsOf } from '../../support/bundled.ts';
 import { runSpec } from '../../support/run-spec.ts';
@@ -25,6 +27,7 @@ async function runCounters(
   settings: Partial<RunSpec>,
   interfere: Interfere,
   abilities: Partial<ClusterAbilities> = {},
+  wrapFinal = (generator) => generator,
 ) {
   const spec = runSpec({
     system: 'sharded-counter',
@@ -40,6 +43,13 @@ async function runCounters(
   let isFinal = false;
   const { results } = await runTest(spec, {
     ...parts,
+    workload: {
+      ...parts.workload,
+      create(options) {
+        const work = parts.workload.create(options);
+        return { ...work, final: () => wrapFinal(work.final()) };
+      },
+    },
     system: {
       ...parts.system,
       implementation: { kind: 'program', create: echo },
@@ -94,6 +104,16 @@ describe('final reads', () => {
       return op.isFinal && op.key === 'k7' ? { type: 'fail', error } : null;
     });
     const text = 'the final reads did not finish within 60 s';
+    expect(results.doubts).toEqual([{ code: 'final-reads-failed', text }]);
+  });
+
+  it('are not dropped silently inside another generator', async () => {
+    const failing = async ({ isFinal, key }) =>
+      isFinal && key === 'k7' ? { type: 'fail', error } : null;
+    const { results } = await runCounters({ timeLimitMs: 500 }, failing, {}, (reads) =>
+      phases(reads, finalReads([])),
+    );
+    const text = '1 final read did not succeed in 100 attempts';
     expect(results.doubts).toEqual([{ code: 'final-reads-failed', text }]);
   });
 
