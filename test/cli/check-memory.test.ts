@@ -52,6 +52,13 @@ describe.each(['--model', '--workload'])('%s register', (flag) => {
     expect(exitCode).toBe(1);
   });
 
+  it('protects the check of a pipe from the shell', async () => {
+    const script = `"$@" <(cat ${huge}) <(cat ${stale}) --memory 8MiB`;
+    const words = ['-c', script, 'bash', process.execPath, ...entry, ...check];
+    const { stdout } = await execa('bash', words, { reject: false });
+    expect(stdout).toMatch(/^unknown .*out of memory.*^invalid /ms);
+  });
+
   it('applies --memory to a compressed file and to standard input', async () => {
     const words = [...entry, ...check, compressed, '-', '--memory', '8MiB'];
     const { exitCode, stdout } = await execa(process.execPath, words, {

@@ -54,7 +54,10 @@ export function historiesOf(name: string, out: string): readonly string[] {
 
 /** A path that leads nowhere is not mistaken for the name of a run. */
 function isFile(name: string): boolean {
-  if (existsSync(name)) return statSync(name).isFile() || isLogFolder(name);
+  if (existsSync(name)) {
+    const stats = statSync(name);
+    return stats.isFile() || stats.isFIFO() || isLogFolder(name);
+  }
   if (!/\.(jsonl?|edn|log|txt)(\.gz)?$/.test(name)) return false;
   throw new InputError({
     message: `${name} does not exist`,

@@ -35,6 +35,8 @@ export async function needsIsolation(
 async function uncompressedBytes(path: string, limit: number): Promise<number> {
   if (path === '-') return Infinity;
   const stats = statSync(path);
+  // A pipe can be read only once.
+  if (stats.isFIFO()) return Infinity;
   if (stats.isFile() && !isCompressed(path)) return stats.size;
   if (stats.size > COMPRESSED_BYTES_MAX) return Infinity;
   let bytes = 0;

@@ -8,9 +8,6 @@ import { needsIsolation } from './isolation.ts';
 import { budgetOf, type CheckPlan, type CheckRequest, type CheckTask } from './task.ts';
 import type { TaskProcess } from './task-process.ts';
 
-/** A child process does not inherit the file descriptor that such a path refers to. */
-const DESCRIPTOR_PATH = /^\/(?:dev|proc\/self)\/fd\/[1-9]/;
-
 /** Yields the results in order. Throws what a task throws, or `InterruptedError` on `signal`. */
 export async function* runTasks<Result>(
   { tasks, unit, resolvedNames }: CheckPlan<Result>,
@@ -21,14 +18,12 @@ export async function* runTasks<Result>(
   const finished = new AbortController();
   const stop = AbortSignal.any([signal, finished.signal]);
   const budget = { ...budgetOf(options), signal: stop };
-  const canIsolate = !names.some((name) => DESCRIPTOR_PATH.test(name));
-  const isParallel = canIsolate && Math.min(options.jobs, tasks.length) > 1;
+  const isParallel = Math.min(options.jobs, tasks.length) > 1;
   const children: TaskProcess[] = [];
 
   const run = async (task: CheckTask<Result>): Promise<Result> => {
     stop.throwIfAborted();
-    const isIsolated =
-      isParallel || (canIsolate && (await needsIsolation(task.paths, budget.memoryBytesMax)));
+    const isIsolated = isParallel || (await needsIsolation(task.paths, budget.memoryBytesMax));
     if (!isIsolated) return task.run({ output, budget, observer: undefined });
     const { TaskProcess } = await import('./task-process.ts');
     stop.throwIfAborted();

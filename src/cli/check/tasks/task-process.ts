@@ -1,6 +1,7 @@
 // A child process that runs tasks of `ordeal check`, one at a time. Its entry is check-main.ts.
 
 import { type ChildProcess, fork } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { HarnessError, InterruptedError } from '../../../base/errors.ts';
 import { BUG_HINT } from '../../../base/system-error.ts';
 import { runsFromSources } from '../../../base/worker-thread.ts';
@@ -19,7 +20,7 @@ const INTERRUPTS: readonly (NodeJS.Signals | null)[] = ['SIGINT', 'SIGTERM', 'SI
 export class TaskProcess {
   readonly #request: CheckRequest;
   readonly #output: Output;
-  readonly #child = start();
+  readonly #child: ChildProcess;
   readonly #ended: Promise<ProcessEnd>;
   #state: 'new' | 'busy' | 'idle' | 'closed' = 'new';
   /** Held back until a task ends, so that V8's crash report is not printed. */
@@ -28,7 +29,8 @@ export class TaskProcess {
   constructor(request: CheckRequest, output: Output) {
     this.#request = request;
     this.#output = output;
-    const child = this.#child;
+    const child = start(request.names);
+    this.#child = child;
     const record = (text: string): void => {
       this.#stderr = `${this.#stderr}${text}`.slice(-STDERR_CHARACTERS_MAX);
     };
@@ -114,11 +116,21 @@ process.once('exit', () => {
   for (const handler of exitHandlers) handler();
 });
 
-function start(): ChildProcess {
+function start(paths: readonly string[]): ChildProcess {
   const main = new URL(`./check-main.${runsFromSources ? 'ts' : 'mjs'}`, import.meta.url);
   const loader = new URL('../../../../scripts/source-thread.mjs', import.meta.url);
   return fork(runsFromSources ? loader : main, runsFromSources ? [main.href] : [], {
-    stdio: ['inherit', 'inherit', 'pipe', 'ipc'],
+    stdio: ['inherit', 'inherit', 'pipe', ...inheritedDescriptors(paths), 'ipc'],
     serialization: 'advanced',
   });
+}
+
+/** The descriptors from 3 on. A shell passes `<(command)` as a path such as /dev/fd/63. */
+function inheritedDescriptors(paths: readonly string[]): readonly (number | 'ignore')[] {
+  const named = paths.flatMap((path) => {
+    const digits = /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(path)?.[1];
+    return digits !== undefined && existsSync(path) ? [Number(digits)] : [];
+  });
+  const length = Math.max(2, ...named) - 2;
+  return Array.from({ length }, (_, at) => (named.includes(at + 3) ? at + 3 : 'ignore'));
 }
