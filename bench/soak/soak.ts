@@ -1,10 +1,11 @@
 // Peak memory and CPU time of long simulated runs under kills and partitions, through the built
-// command and including the report. Each workload has four rows:
+// command and including the report. Each workload has five rows:
 //
-//   short     100,000 operations
-//   long      1 million operations
-//   late-bug  the same, but the system starts to lose writes shortly before the end
-//   stop      the same bug, with --stop-on-violation
+//   short       100,000 operations
+//   short-stop  the same, with --stop-on-violation
+//   long        1 million operations
+//   late-bug    the same, but the system starts to lose writes shortly before the end
+//   stop        the same bug, with --stop-on-violation
 //
 //   npx tsx bench/soak/soak.ts [--scale 1] [--only REGEXP] [--tree DIRECTORY] [--rate 500]
 //     [--op-timeout 500ms] [--seed 1] [--jobs 2] [--json FILE]
@@ -12,7 +13,7 @@
 // `--scale` multiplies the numbers of operations. `--only` selects rows by name, such as
 // 'counter (short|long)'. `--tree` is a built checkout (default: this one). A lower `--rate` gives
 // more faults per operation. Exits with 1 if a verdict is wrong or a row needs more than 1.5 times
-// the memory of the short row. Requires GNU time.
+// the memory of the short row with the same flags. Requires GNU time.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,6 +26,7 @@ import { type MeasuredRun, measureRun } from './measured-run.ts';
 const WORKLOADS = ['register', 'counter', 'list-append'];
 const KINDS = [
   { kind: 'short', operations: 100_000, hasBug: false, stops: false },
+  { kind: 'short-stop', operations: 100_000, hasBug: false, stops: true },
   { kind: 'long', operations: 1_000_000, hasBug: false, stops: false },
   { kind: 'late-bug', operations: 1_000_000, hasBug: true, stops: false },
   { kind: 'stop', operations: 1_000_000, hasBug: true, stops: true },
@@ -92,18 +94,19 @@ async function measureRow(row: Row): Promise<void> {
   verify(verdict === (hasBug ? 'invalid' : 'valid'), `wrong verdict ${doubts[0]?.text ?? ''}`);
   verify(operations.info > 0, 'no operation was indeterminate');
   if (hasBug) showViolation(run);
-  if (row.stops) verify(results.stopped !== null, 'the run did not stop at the violation');
+  if (row.stops && hasBug)
+    verify(results.stopped !== null, 'the run did not stop at the violation');
   runs.set(name, run);
 }
 
-function figuresOf({ name, workload, kind }: Row): readonly Figure[] {
+function figuresOf({ name, workload, kind, stops }: Row): readonly Figure[] {
   const { cpuSeconds, peakMiB } = runs.get(name) as MeasuredRun;
   const figures = [
     { name: `${name}: CPU time`, unit: 's', values: [cpuSeconds] },
     { name: `${name}: peak RSS`, unit: 'MiB', values: [peakMiB] },
   ];
-  const short = runs.get(`${workload} short`);
-  if (short === undefined || kind === 'short') return figures;
+  const short = runs.get(`${workload} ${stops ? 'short-stop' : 'short'}`);
+  if (short === undefined || kind.startsWith('short')) return figures;
   const ratio = peakMiB / short.peakMiB;
   verify(ratio <= MEMORY_RATIO_MAX, `${name} needs ${ratio.toFixed(2)} times the memory`);
   return [...figures, { name: `${name}: peak RSS / short`, unit: '×', values: [ratio] }];
