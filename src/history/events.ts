@@ -3,7 +3,7 @@
 import { PackedHistory } from './packed/packed-history.ts';
 import type { History, Op, Process } from './types.ts';
 
-/** An array of events, or a packed history, which builds each event when it is requested. */
+/** An array of events, or a collection that builds each event when it is requested. */
 export interface Events extends Iterable<Op> {
   readonly length: number;
   /** The event at a position from 0, or undefined past the end. */

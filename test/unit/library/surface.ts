@@ -91,6 +91,7 @@ export const surface: Readonly<Record<EntryPoint, Names>> = {
       'CheckBudget',
       'CheckLimits',
       'ConsistencyModel',
+      'Events',
       'History',
       'Json',
       'JsonObject',
