@@ -1,16 +1,17 @@
 // Checks a stored run again.
 
-import { truncateSync } from 'node:fs';
+import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CheckBudget } from '../../checkers/checker.ts';
 import { NODE_READS } from '../../checkers/node-reads.ts';
 import { RESTART } from '../../checkers/restart.ts';
 import { fileLines } from '../history/file-bytes.ts';
+import { readHistoryFile } from '../history/jsonl.ts';
 import { openHistory } from '../history/long-history.ts';
 import type { Registry } from '../registry/registry.ts';
 import { asksForFaults, hasGeneratedPlan, judgeHistory } from '../run/judge.ts';
 import { workloadOf } from '../run/parts.ts';
-import { windowEventsOf } from '../run/soak/memory-need.ts';
+import { availableBytes, windowEventsOf } from '../run/soak/memory-need.ts';
 import { readHealedFaults } from '../run/stored-faults.ts';
 import {
   mayGoOn,
@@ -24,6 +25,9 @@ import { INSIDE } from '../system/invariant.ts';
 import { createWork } from './create-work.ts';
 import { assemble } from './history-results.ts';
 import { type CheckObserver, USUAL_EFFORT } from './watched-source.ts';
+
+/** A generous estimate of the memory for a loaded history and its check, per byte of its file. */
+const MEMORY_PER_BYTE = 8;
 
 export interface Rejudged {
   readonly spec: RunSpec;
@@ -50,10 +54,11 @@ export async function rejudgeRun(
   const { test, results: before } = readStoredRun(directory);
   const spec = respec(test.spec);
   const workload = workloadOf(spec, registry);
-  const history = openHistory(join(directory, RunFile.history), {
-    allowTruncated: before === null,
-    onWarning: warn,
-  });
+  const path = join(directory, RunFile.history);
+  const options = { allowTruncated: before === null, onWarning: warn };
+  const history = fitsEasily(path, budget)
+    ? readHistoryFile(path, options)
+    : openHistory(path, options);
   observer?.judging(history.length / 2, USUAL_EFFORT);
   const work = createWork(workload, spec);
   const about = {
@@ -78,6 +83,12 @@ export async function rejudgeRun(
   const { checkers, doubts: fresh } = await judgeHistory(history, about, budget);
   const doubts = once([...keptDoubts(before), ...fresh]);
   return { spec, results: assemble(checkers, doubts, history, about.faults, before) };
+}
+
+/** A loaded history is checked faster than one in windows, and has a result for more models. */
+function fitsEasily(path: string, { memoryBytesMax }: CheckBudget): boolean {
+  const bytes = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+  return bytes * MEMORY_PER_BYTE <= Math.min(memoryBytesMax, availableBytes());
 }
 
 /**

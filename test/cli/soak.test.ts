@@ -26,4 +26,11 @@ test('a long run finds a late violation, and is checked again in a small heap', 
   const env = { NODE_OPTIONS: '--max-old-space-size=80' };
   const again = await ordeal(['check', join(out, 'latest'), '--json'], env);
   expect(JSON.parse(again.stdout).results.checkers).toEqual(checkers);
+
+  const loaded = await ordeal(['check', join(out, 'latest'), '--json']);
+  const whole = JSON.parse(loaded.stdout).results.checkers['list-append'];
+  expect(whole.statistics).toMatchObject({
+    not: checkers['list-append'].statistics.not,
+    'not-examined': [],
+  });
 });
