@@ -120,7 +120,8 @@ test('any events are packed without loss', () => {
   ) as fc.Arbitrary<Op>;
   const property = fc.property(fc.array(event), (ops) => {
     const packed = PackedHistory.of(ops);
-    expect(packed.toArray()).toEqual(ops);
+    // A time of minus zero becomes zero, as it does in a history file.
+    expect(packed.toArray()).toEqual(ops.map((op) => (op.time === 0 ? { ...op, time: 0 } : op)));
     expect(countEvents(packed)).toEqual(countEvents(ops));
   });
   fc.assert(property, { numRuns: scaled(600) });
