@@ -1,10 +1,11 @@
 // Checks a stored run again.
 
-import { statSync, truncateSync } from 'node:fs';
+import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CheckBudget } from '../../checkers/checker.ts';
 import { NODE_READS } from '../../checkers/node-reads.ts';
 import { RESTART } from '../../checkers/restart.ts';
+import { fileSize } from '../base/file-size.ts';
 import { fileLines } from '../history/file-bytes.ts';
 import { readHistoryFile } from '../history/jsonl.ts';
 import { openHistory } from '../history/long-history.ts';
@@ -87,8 +88,7 @@ export async function rejudgeRun(
 
 /** A loaded history is checked faster than one in windows, and has a result for more models. */
 function fitsEasily(path: string, { memoryBytesMax }: CheckBudget): boolean {
-  const bytes = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
-  return bytes * MEMORY_PER_BYTE <= Math.min(memoryBytesMax, availableBytes());
+  return fileSize(path) * MEMORY_PER_BYTE <= Math.min(memoryBytesMax, availableBytes());
 }
 
 /**

@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import { InputError } from '../../base/errors.ts';
+import { fileSize } from '../../base/file-size.ts';
 import { formatNumber } from '../../base/text.ts';
-import { fileSize } from '../../report/stored/read-lines.ts';
 
 export interface MemoryNeed {
   /** Such as `shrinking this run`. */

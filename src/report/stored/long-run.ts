@@ -1,10 +1,11 @@
 // Decides whether a stored run is too long to be shown in full, and which part is shown instead.
 
 import { join } from 'node:path';
+import { fileSize } from '../../base/file-size.ts';
 import { linesBefore, linesFrom, type TextLine } from '../../history/text-lines.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import type { Span } from '../operations.ts';
-import { fileSize, seek } from './read-lines.ts';
+import { seek } from './read-lines.ts';
 import { eventsIn, lastEvent } from './stored-events.ts';
 
 /** The size of a history, or of a part of it. */

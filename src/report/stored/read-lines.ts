@@ -1,6 +1,7 @@
 // Reads a file of JSON lines one line at a time, and finds a line in a sorted file by bisection.
 
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { fileSize } from '../../base/file-size.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
 import { linesFrom } from '../../history/text-lines.ts';
 import type { Span } from '../operations.ts';
@@ -31,11 +32,6 @@ export function readJsonLines(
     if (line === null || !take(line)) bad++;
   }
   return bad;
-}
-
-/** In bytes; 0 if the file is absent. */
-export function fileSize(path: string): number {
-  return statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 }
 
 /**

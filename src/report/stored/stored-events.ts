@@ -1,11 +1,12 @@
 // Random access to the events of a `history.jsonl`. Lines that are not events are skipped.
 
+import { fileSize } from '../../base/file-size.ts';
 import type { Json } from '../../base/json.ts';
 import { opOfJson } from '../../history/op-shape.ts';
 import { linesBefore, linesFrom, type TextLine } from '../../history/text-lines.ts';
 import type { Op } from '../../history/types.ts';
 import { RunFile } from '../../run/stored-run.ts';
-import { fileSize, parseObject, seek } from './read-lines.ts';
+import { parseObject, seek } from './read-lines.ts';
 
 export interface StoredEvent {
   readonly op: Op;
