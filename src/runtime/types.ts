@@ -14,6 +14,7 @@ import type { Launches } from './abilities/launches.ts';
 import type { Links } from './abilities/links.ts';
 import type { Messages } from './abilities/messages.ts';
 import type { Observation } from './abilities/observation.ts';
+import type { PointGate } from './abilities/points.ts';
 import type { Pressure } from './abilities/pressure.ts';
 import type { Processes } from './abilities/processes.ts';
 import type { Refusals } from './abilities/refusals.ts';
@@ -109,6 +110,8 @@ export interface ClusterSpec {
   readonly onMessage?: RecordMessage;
   /** Receives the assertion output of nodes and helpers, whether or not logs are kept. */
   readonly onAssertion?: RecordAssertion;
+  /** Stops the servers at each call or file operation, from their first start on. */
+  readonly gate?: PointGate<NodeExit> | undefined;
   /** Replaced in the nodes' logs. */
   readonly secrets?: Secrets | undefined;
   /**

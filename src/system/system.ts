@@ -15,6 +15,7 @@ import type { Membership, Versions } from './changes.ts';
 import type { ClientRun } from './client-run.ts';
 import type { HuntScope } from './hunt-scope.ts';
 import type { FollowLife, Objection, WatchLife } from './invariant.ts';
+import type { Maintenance } from './maintenance.ts';
 import type { NodeAccess } from './node-access.ts';
 import type { SystemOrigin } from './origin.ts';
 import type { OwnFault } from './own-fault.ts';
@@ -352,6 +353,7 @@ export interface System {
   readonly hunts?: HuntScope;
   /** Required by the `membership` nemesis. */
   readonly membership?: Membership;
+  readonly maintenance?: readonly Maintenance[];
   /** Required by the `upgrade` nemesis. */
   readonly versions?: Versions;
   readonly bugs: readonly PlantedBug[];

@@ -1,0 +1,61 @@
+// Describes points and their faults.
+
+import type {
+  CallPoint,
+  FilePoint,
+  Point,
+  PointEffect,
+  PointFault,
+} from '../../src/faults/vocabulary/point.ts';
+import { CLIENT } from '../../src/runtime/abilities/points.ts';
+
+/** "`COMMIT` after `INSERT INTO charges`". */
+export function stepText(point: Point): string {
+  if (point.kind === 'files') return fileText(point);
+  const previous = point.path.findLast(({ from }) => from === point.call.from);
+  return `\`${point.call.name}\`${previous === undefined ? '' : ` after \`${previous.name}\``}`;
+}
+
+function fileText({ operation, file, previous, isEmpty }: FilePoint): string {
+  const step = `\`${operation} ${file}\`${isEmpty ? ' (empty)' : ''}`;
+  return previous === undefined ? step : `${step} after \`${previous}\``;
+}
+
+/** "app → db", or the node of a file. */
+export function placeText(point: Point): string {
+  return point.kind === 'files' ? point.node : `${callerOf(point)} → ${point.call.to}`;
+}
+
+function callerOf({ call }: CallPoint): string {
+  return call.from === CLIENT ? 'client' : call.from;
+}
+
+/** "in order", "in the first start". */
+export function contextText(point: Point): string {
+  if (point.phase === 'start') return 'in the first start';
+  if (point.phase === 'restart') return 'in a restart';
+  if (point.kind === 'files') return point.maintenance ? `in ${point.maintenance}` : 'under load';
+  if (point.phase === 'session') return 'on any connection';
+  return point.phase === 'background' ? 'in the background' : `in ${point.action}`;
+}
+
+export function pointText(point: Point): string {
+  return `${stepText(point)} (${placeText(point)}, ${contextText(point)})`;
+}
+
+/** A clause that follows "fails if". */
+export function faultText({ point, effect }: PointFault): string {
+  const step = stepText(point);
+  const node = point.kind === 'files' ? point.node : callerOf(point);
+  const clauses: Record<PointEffect, string> = {
+    'lost-request': `${step} is lost`,
+    'lost-reply': `the reply to ${step} is lost`,
+    error: `${step} returns an error`,
+    hold: `${step} is held while another action runs`,
+    kill: `${node} is killed ${point.kind === 'files' ? 'before' : 'on completing'} ${step}`,
+    'power-lost': `${node} loses power and all unsynced data before ${step}`,
+    'power-torn': `${node} loses power and tears unsynced data before ${step}`,
+    'sync-error': `${step} returns EIO`,
+  };
+  return `${clauses[effect]} (${placeText(point)}, ${contextText(point)})`;
+}

@@ -1,0 +1,85 @@
+// A point is one step of a system, named so that it can be found again in another run.
+
+import type { JsonObject } from '../../base/json.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { FileOperationName } from '../../runtime/abilities/points.ts';
+
+export type PointKind = 'calls' | 'files';
+export const pointKinds: readonly PointKind[] = ['calls', 'files'];
+
+/** A request on a link, without its values. */
+export interface CallName {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly name: string;
+  /** Distinguishes statements of one name. */
+  readonly shape?: string;
+}
+
+/** A call, in the context in which it is made. */
+export interface CallPoint {
+  readonly kind: 'calls';
+  /** A hash of the fields that distinguish it. */
+  readonly id: string;
+  /** `session`: connection setup, pings and `BEGIN`, which are the same in every context. */
+  readonly phase: 'action' | 'background' | 'session' | 'start' | 'restart';
+  /** The action during which it is made, or which gives the worker its work. */
+  readonly action?: string;
+  /** The values with which that action reached it. */
+  readonly values?: JsonObject;
+  readonly call: CallName;
+  /** The calls before it, oldest first, without repeats. */
+  readonly path: readonly CallName[];
+}
+
+/** An operation on the files that match a pattern. */
+export interface FilePoint {
+  readonly kind: 'files';
+  readonly id: string;
+  readonly phase: 'start' | 'restart' | 'serving';
+  /** The maintenance command that reaches it. */
+  readonly maintenance?: string;
+  readonly node: NodeId;
+  readonly operation: FileOperationName;
+  readonly file: string;
+  /** The previous operation on that file. */
+  readonly previous?: string;
+  /** Set if the file had no content. */
+  readonly isEmpty?: true;
+}
+
+export type Point = CallPoint | FilePoint;
+
+/** `kill` comes after a call's effect, and before a file operation. */
+export type PointEffect =
+  | 'lost-request'
+  | 'lost-reply'
+  | 'error'
+  | 'hold'
+  | 'kill'
+  | 'power-lost'
+  | 'power-torn'
+  | 'sync-error';
+
+/** Cheapest first. */
+export const effectsByKind: Readonly<Record<PointKind, readonly PointEffect[]>> = {
+  calls: ['lost-request', 'lost-reply', 'error', 'hold', 'kill'],
+  files: ['kill', 'power-lost', 'power-torn', 'sync-error'],
+};
+
+/** One fault at one point. */
+export interface PointFault {
+  readonly point: Point;
+  readonly effect: PointEffect;
+}
+
+/** One call around a fault. A fault's evidence lists them as `measurements.calls`. */
+export interface TracedCall extends CallName {
+  /** `none`: the request has no reply, or none arrived. */
+  readonly reply: 'ok' | 'empty' | 'error' | 'none';
+  readonly fault?: PointEffect;
+  /** Set if `to` pushed it to `from`. */
+  readonly isDelivery?: true;
+  /** Set if another action made it while a call was held. */
+  readonly isConcurrent?: true;
+}

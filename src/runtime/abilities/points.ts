@@ -1,0 +1,114 @@
+// The ability to stop a system at each call and file operation. The runtime only stops and reports.
+// The run names the points and chooses their faults (src/run/points).
+
+import type { Clock } from '../../base/clock.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { PowerFate } from '../faults.ts';
+
+/** The caller's name in the calls of Ordeal's clients. No service can have it. */
+export const CLIENT = '(client)';
+
+export type Protocol = 'http' | 'postgresql' | 'mysql' | 'redis' | 'mongodb' | 'amqp' | 'opaque';
+
+/**
+ * - `session`: sets up or tests a connection: a handshake, `SET`, `PING`, a bare prepare.
+ * - `begin`, `commit`, `rollback`: delimit a transaction on this connection.
+ * - `read`, `write`: everything else. A request that may have an effect is a `write`.
+ * - `delivery`: the callee pushes a message, such as `basic.deliver`. It has no reply.
+ */
+export type CallRole = 'session' | 'begin' | 'commit' | 'rollback' | 'read' | 'write' | 'delivery';
+
+/** A request, without its values. */
+export interface CallRequest {
+  readonly protocol: Protocol;
+  /** At most 120 characters: `INSERT INTO charges`, `POST /orders/{id}`, `LPUSH jobs`. */
+  readonly name: string;
+  /** A short hash that distinguishes statements of one name. No value enters it. May be empty. */
+  readonly shape: string;
+  readonly role: CallRole;
+  readonly hasReply: boolean;
+  /** Whether `HeldCall.fail` is possible. */
+  readonly canFail: boolean;
+}
+
+/** `empty`: no rows, nil or no message, as for a poll that found no work. */
+export type ReplyStatus = 'ok' | 'empty' | 'error';
+
+export interface CallReply {
+  readonly status: ReplyStatus;
+  readonly requestIds: readonly string[];
+}
+
+/** A request that the callee has not received. Later data on its connection waits behind it. */
+export interface HeldCall extends CallRequest {
+  /** `from` opened the connection, also for a delivery. */
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** Unique among the connections of `from`. */
+  readonly connection: number;
+  /** Up to 20 results of `requestIdsIn`. They link a call to an action, and are never stored. */
+  readonly requestIds: readonly string[];
+  /**
+   * Delivers the request. Calls back once: when the callee has finished its reply, or with null if
+   * the connection ended first. Without `hasReply`, it calls back with `ok` after the delivery.
+   * With `holdsReply`, the caller receives none of the reply until `release`.
+   */
+  send(holdsReply: boolean, onReply: (reply: CallReply | null) => void): void;
+  release(): void;
+  /** Discards the held request or reply, and resets both ends. */
+  reset(): void;
+  /** Instead of `send`: the request has no effect, and the caller gets a transient error. */
+  fail(): void;
+}
+
+export type FileOperationName =
+  | 'create'
+  | 'write'
+  | 'truncate'
+  | 'allocate'
+  | 'sync'
+  | 'sync-directory'
+  | 'rename'
+  | 'link'
+  | 'remove'
+  | 'mkdir'
+  | 'rmdir';
+
+export interface FileOperation {
+  readonly node: NodeId;
+  readonly name: FileOperationName;
+  /** The same in every run. */
+  readonly path: string;
+  /** The new path of a rename or link. */
+  readonly target?: string;
+  /** Whether the file has any content. */
+  readonly hasData: boolean;
+}
+
+/**
+ * - `stop`: neither this operation nor a later one of the node takes effect or returns.
+ *   `PointControl.kill` must follow.
+ * - `fail`: a sync returns EIO and, as in Linux, its pages count as clean.
+ */
+export type FileDecision = 'pass' | 'stop' | 'fail';
+
+/** Works on nodes, helpers and jobs, also while the cluster is starting. */
+export interface PointControl {
+  readonly clock: Clock;
+  /** With `power`, unsynced data is lost too. The exit is not reported. */
+  kill(service: NodeId, power?: PowerFate): Promise<void>;
+  /** Does nothing to a service that runs. */
+  restart(service: NodeId): Promise<void>;
+}
+
+/** In a simulation, `file` runs inside a process's turn, so it may only take notes and set timers. */
+export interface PointGate<Exit> {
+  /** Called once, before the first service starts. */
+  attach(control: PointControl): void;
+  /** Gets each exit first. If it returns true, it restarts the service, and the exit is not reported. */
+  absorbs(exit: Exit): boolean;
+  /** Needs `break-exchanges`. A reply is reported before its caller's next request. */
+  readonly call?: ((call: HeldCall) => void) | undefined;
+  /** Needs `file-faults`. Called before each operation that changes a volume. */
+  readonly file?: ((operation: FileOperation) => FileDecision) | undefined;
+}

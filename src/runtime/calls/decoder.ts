@@ -1,0 +1,41 @@
+// The interface of a protocol decoder, which divides one connection's bytes into calls.
+
+import type { CallRequest, ReplyStatus } from '../abilities/points.ts';
+
+/** How a request is made to fail without desynchronising its connection. */
+export interface Rejection {
+  /** Sent to the callee instead of the request. The callee's own error is then the reply. */
+  readonly toCallee?: Buffer;
+  /** Sent to the caller, after the replies to all earlier requests. */
+  readonly toCaller?: Buffer;
+  /** The connection ends afterwards. */
+  readonly closes?: boolean;
+}
+
+export interface DecodedCall extends CallRequest {
+  /** Needs `canFail`. Call it instead of delivering the request; it updates the decoder's state. */
+  reject(): Rejection;
+}
+
+/** In each direction, the bytes of all pieces and then those of `flush` are exactly the input. */
+export type Piece =
+  /** The start of a request or a delivery. A request with `canFail` is complete. */
+  | { readonly type: 'request'; readonly bytes: Buffer; readonly call: DecodedCall }
+  /** A part of a reply. Only the last part has a status. */
+  | {
+      readonly type: 'reply';
+      readonly bytes: Buffer;
+      readonly call: DecodedCall;
+      readonly status?: ReplyStatus;
+    }
+  /** The rest of a long request, a heartbeat, a greeting. */
+  | { readonly type: 'other'; readonly bytes: Buffer };
+
+export interface Decoder {
+  /** Never throws. Keeps back at most a bounded part of an incomplete message. */
+  push(from: 'caller' | 'callee', chunk: Buffer): readonly Piece[];
+  /** Whether bytes are kept back. */
+  isWaiting(from: 'caller' | 'callee'): boolean;
+  /** Gives up those bytes, because the stream ended or the rest of the message did not come. */
+  flush(from: 'caller' | 'callee'): readonly Piece[];
+}

@@ -1,0 +1,128 @@
+// The settings, progress and results of a sweep. The results are stored as `sweep.json`.
+
+import type { Verdict } from '../../checkers/checker.ts';
+import type {
+  Point,
+  PointEffect,
+  PointFault,
+  PointKind,
+  TracedCall,
+} from '../faults/vocabulary/point.ts';
+import type { RuntimeName } from '../runtime/types.ts';
+
+/** The settings of `ordeal sweep` that `ordeal run` does not have, or has with another meaning. */
+export interface SweepSettings {
+  /** Default: those that apply. */
+  readonly points?: readonly PointKind[] | undefined;
+  /** Limits the whole sweep. Runs in progress are completed and checked. Default: 10 minutes. */
+  readonly timeLimitMs?: number | undefined;
+  /** Stops after the first violation. */
+  readonly bail?: boolean | undefined;
+  /** Only the points with one of these ids, or with one of these texts in their description. */
+  readonly only?: readonly string[] | undefined;
+  /** Only this share of the points. `index` counts from 1. */
+  readonly shard?: { readonly index: number; readonly count: number } | undefined;
+  /** The directory of a sweep to continue, with its seed, `points`, `only` and `shard`. */
+  readonly resume?: string | undefined;
+  /** How many clusters may run at once. Default: 2, or 1 in a simulation. */
+  readonly jobs?: number | undefined;
+}
+
+/**
+ * - `passed`: the fault was injected, and the checks held.
+ * - `violated`: it caused a violation.
+ * - `inconclusive`: it was injected, but its run was `unknown`.
+ * - `not-reached`: the point did not occur again, even on a fresh cluster.
+ * - `skipped`: `only` or `shard` excludes it.
+ * - `pending`: it is still to be tried.
+ */
+export type TrialStatus =
+  | 'passed'
+  | 'violated'
+  | 'inconclusive'
+  | 'not-reached'
+  | 'skipped'
+  | 'pending';
+
+/** A point that was seen, and the status of each fault that applies to it. */
+export interface SweptPoint {
+  readonly point: Point;
+  /** The fault after which it occurs, if it needs one. */
+  readonly cause?: PointFault;
+  readonly trials: Readonly<Partial<Record<PointEffect, TrialStatus>>>;
+}
+
+/** One distinct violation. */
+export interface SweepViolation {
+  /** `charged-once/duplicate-effect`. */
+  readonly signature: string;
+  /** "`charged-once` fails if the reply to `COMMIT` after … is lost (app → db, in order)". */
+  readonly text: string;
+  /** The checker's description. */
+  readonly summary: string;
+  /** In the order of injection. Empty if the violation needs no fault. */
+  readonly faults: readonly PointFault[];
+  /** Whether these faults alone reproduced it on a fresh cluster. */
+  readonly isConfirmed: boolean;
+  /** Other faults in the same action or worker after which the same violation was observed. */
+  readonly similar: readonly PointFault[];
+  /** The calls of the failing request. Empty for files. */
+  readonly calls: readonly TracedCall[];
+  /** The run that shows it, relative to the sweep's directory. */
+  readonly run: string;
+  /** Since the start of the sweep. */
+  readonly foundAfterMs: number;
+}
+
+/** One of the ordinary runs that a sweep consists of. */
+export interface SweepRun {
+  /** Relative to the sweep's directory. */
+  readonly directory: string;
+  readonly purpose: 'explore' | 'confirm' | 'control';
+  readonly verdict: Verdict;
+  readonly faults: number;
+}
+
+export interface SweepResults {
+  readonly verdict: Verdict;
+  readonly system: string;
+  readonly runtime: RuntimeName;
+  readonly seed: number;
+  readonly selection: Pick<SweepSettings, 'points' | 'only' | 'shard'>;
+  readonly ending: 'complete' | 'time-limit' | 'bail' | 'interrupted' | 'abandoned';
+  /** Why the sweep is not `valid`, apart from violations. */
+  readonly reasons: readonly string[];
+  /** Limits of its coverage, such as merged names or encrypted links. */
+  readonly notes: readonly string[];
+  /** The worst verdict of each checker. */
+  readonly checkers: Readonly<Record<string, Verdict>>;
+  readonly violations: readonly SweepViolation[];
+  readonly points: readonly SweptPoint[];
+  readonly counts: Readonly<Record<TrialStatus, number>>;
+  readonly runs: readonly SweepRun[];
+  /** Including the parts before a resume. */
+  readonly durationMs: number;
+}
+
+export interface SweepOutcome {
+  readonly results: SweepResults;
+  readonly directory: string;
+}
+
+export interface SweepProgress {
+  readonly points: number;
+  /** Faults that were injected, and all that are known so far. */
+  readonly tried: number;
+  readonly total: number;
+  readonly violations: number;
+  /** What the sweep is doing, in a few words. */
+  readonly activity: string;
+}
+
+/** No method may throw. */
+export interface SweepObserver {
+  /** Called many times a second. */
+  progress?(progress: SweepProgress): void;
+  violation?(violation: SweepViolation, directory: string): void;
+  warning?(text: string): void;
+}
