@@ -4,7 +4,8 @@
 import { assert } from '../src/base/errors.ts';
 import type { FileEvidence } from '../src/faults/vocabulary/evidence.ts';
 import type { Nemesis } from '../src/faults/vocabulary/nemesis.ts';
-import type { Evidence } from '../src/runtime/faults.ts';
+import type { PointParams } from '../src/faults/vocabulary/point.ts';
+import type { Evidence, PlannedFault } from '../src/runtime/faults.ts';
 import type { System } from '../src/system/system.ts';
 import { clock } from './clock/clock.ts';
 import { connection } from './connection/connection.ts';
@@ -19,6 +20,7 @@ import { own, ownNemesis } from './own.ts';
 import { packet } from './packet/packet.ts';
 import { partition } from './partition/partition.ts';
 import { pause } from './pause.ts';
+import { point } from './point/point.ts';
 import { power } from './power/power.ts';
 import { powerAfterSend } from './power-after-send/power-after-send.ts';
 import { cpu } from './pressure/cpu.ts';
@@ -67,7 +69,7 @@ export const RESERVED_NAMES: readonly string[] = [
 ].map(({ name }) => name);
 
 /** Every kind that a fault of a plan can be of: what systems do themselves is a kind, too. */
-export const faultKinds: readonly Nemesis[] = [...nemeses, own];
+export const faultKinds: readonly Nemesis[] = [...nemeses, own, point];
 
 const kindByName = new Map(faultKinds.map((kind) => [kind.name, kind]));
 
@@ -86,6 +88,14 @@ export function filesOfFault(fault: {
 
 /** What systems do themselves. */
 export const OWN = own.name;
+
+/** The kind of a sweep's faults. */
+export const POINT = point.name;
+
+/** Undefined for a fault that is injected at a time. */
+export function pointOf(fault: PlannedFault): PointParams | undefined {
+  return kindNamed(fault.kind)?.atPoint?.(fault);
+}
 
 const byName = new Map(nemeses.map((nemesis) => [nemesis.name, nemesis]));
 

@@ -1,6 +1,7 @@
 // Operations that a run requests outside its regular load, to find out whether the system works:
 // in the rehearsal before the first fault, and while it waits for recovery.
 
+import type { JsonObject } from '../src/base/json.ts';
 import type { Generator } from '../src/generator/generator.ts';
 import type { OpTemplate } from '../src/generator/template.ts';
 import type { Op } from '../src/history/types.ts';
@@ -12,8 +13,12 @@ export interface ProbedRun extends WorkloadRun {
 }
 
 export interface Probes {
-  /** Returns a new request of one of the workload's `required` operations. */
-  request(f: string): OpTemplate;
+  /** Returns a new request of one of the workload's `required` operations, with the `values` that it allows. */
+  request(f: string, values?: JsonObject): OpTemplate;
+  /** Requests that together cover the declared values of all actions. */
+  variants(): readonly { readonly action: string; readonly values: JsonObject }[];
+  /** Returns a new reader for each check. */
+  readSymptoms(): readonly SymptomReader[];
   /** `limitMs` is how long an action may take to be acknowledged for the first time. */
   rehearse(limitMs: number): Rehearsal;
   /** Returns new watches of the work that the system does after it has acknowledged a request. */
@@ -49,4 +54,27 @@ export interface Stall {
   /** False if the observation may be at fault instead of the system. */
   readonly isCertain: boolean;
   readonly ops: readonly number[];
+}
+
+/** One thing that is wrong in an observation. */
+export interface Symptom {
+  /** The kind of anomaly that it would be. */
+  readonly kind: string;
+  /** The same in each observation that has it. */
+  readonly key: string;
+  /** The id of the request that it concerns. */
+  readonly request?: string;
+  /** A second violation of the check would look no different. */
+  readonly hidesOthers?: true;
+}
+
+export interface SymptomReader {
+  readonly check: string;
+  readonly withinMs: number;
+  readonly mustAlwaysHold: boolean;
+  readonly probe: OpTemplate;
+  /** Those of the latest observation. */
+  read(): readonly Symptom[];
+  /** Makes the observation that was read last the reference for later changes. */
+  accept(): void;
 }

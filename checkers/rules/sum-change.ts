@@ -64,16 +64,19 @@ function amountsIn({ rows }: Observation): readonly Json[] {
   return rows.length === 1 && rows[0] === null ? [] : rows;
 }
 
-function amountsOf(
+/** `since` is the index of the first event to consider. */
+export function amountsOf(
   terms: readonly SumTerm[],
   log: RuleLog,
   observation: Observation,
+  since = 0,
 ): { readonly acknowledged: readonly bigint[]; readonly open: readonly bigint[] } {
   const amounts = { acknowledged: [] as bigint[], open: [] as bigint[] };
   for (const { action: name, value, sign } of terms) {
     for (const action of log.actions(name)) {
       const { invocation, completion } = action;
       if (invocation.index > observation.completed) break;
+      if (invocation.index < since) continue;
       // While a request is in progress, it may have an effect that it undoes before it fails.
       if (completion?.type === 'fail' && completion.index < observation.invoked) continue;
       const amount = sumOf([value === undefined ? 1 : (objectIn(invocation.value)[value] ?? 0)]);
@@ -85,7 +88,7 @@ function amountsOf(
   return amounts;
 }
 
-function isSubsetSum(wanted: bigint, sizes: readonly bigint[]): boolean {
+export function isSubsetSum(wanted: bigint, sizes: readonly bigint[]): boolean {
   if (wanted <= 0n || wanted > total(sizes)) return wanted === 0n;
   const unit = sizes.reduce(greatestDivisor, 0n);
   if (wanted % unit !== 0n) return false;
@@ -98,6 +101,6 @@ function greatestDivisor(a: bigint, b: bigint): bigint {
   return b === 0n ? a : greatestDivisor(b, a % b);
 }
 
-function total(amounts: readonly bigint[]): bigint {
+export function total(amounts: readonly bigint[]): bigint {
   return amounts.reduce((sum, amount) => sum + amount, 0n);
 }

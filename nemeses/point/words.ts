@@ -13,7 +13,8 @@ import { CLIENT } from '../../src/runtime/abilities/points.ts';
 export function stepText(point: Point): string {
   if (point.kind === 'files') return fileText(point);
   const previous = point.path.findLast(({ from }) => from === point.call.from);
-  return `\`${point.call.name}\`${previous === undefined ? '' : ` after \`${previous.name}\``}`;
+  const step = `\`${point.call.name}\`${point.isEmpty ? ' (empty)' : ''}`;
+  return previous === undefined ? step : `${step} after \`${previous.name}\``;
 }
 
 function fileText({ operation, file, previous, isEmpty }: FilePoint): string {
@@ -36,7 +37,7 @@ export function contextText(point: Point): string {
   if (point.phase === 'restart') return 'in a restart';
   if (point.kind === 'files') return point.maintenance ? `in ${point.maintenance}` : 'under load';
   if (point.phase === 'session') return 'on any connection';
-  return point.phase === 'background' ? 'in the background' : `in ${point.action}`;
+  return point.phase === 'background' ? 'in the background' : `in ${point.action ?? 'any action'}`;
 }
 
 export function pointText(point: Point): string {

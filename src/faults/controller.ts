@@ -66,6 +66,11 @@ export class FaultController {
     });
   }
 
+  /** Also records the faults at points, which src/run/points injects. */
+  get log(): FaultLog {
+    return this.#parts.log;
+  }
+
   get records(): readonly FaultRecord[] {
     return this.#parts.log.records;
   }

@@ -99,6 +99,7 @@ export class LiveRun {
       hasVersions: run.versions.length > 1,
       onOp: (op) => {
         this.clients.op(op);
+        run.points?.op(op);
         this.encounters.op(op);
         this.reactions.op(op);
         this.attempts?.op(op);

@@ -10,7 +10,9 @@ import { placed } from './parts.ts';
 import { secretsOf } from './secrets/known-secrets.ts';
 import { withSecrets } from './secrets/redact-events.ts';
 import { Scrubber } from './secrets/scrubber.ts';
-import { concludeLostRun, concludeRun } from './stages/conclude.ts';
+import { concludeRun, concludeUnstartedRun } from './stages/conclude.ts';
+import { recordFailedStart } from './stages/failed-start.ts';
+import { lossOf } from './live/failures.ts';
 import { performRun } from './stages/perform.ts';
 import { type PreparedRun, prepareRun } from './stages/prepare.ts';
 import type { RunOutcome, RunSpec } from './types.ts';
@@ -43,7 +45,8 @@ async function runStages(run: PreparedRun, scrubber: Scrubber | null): Promise<R
     scrubber?.scrubLogs();
     return await concludeRun(run, live);
   } catch (error) {
-    if (!(error instanceof EngineLostError)) throw error;
-    return await concludeLostRun(run, error);
+    if (error instanceof EngineLostError) run.doubts.push(lossOf(error));
+    else if (!recordFailedStart(run, error)) throw error;
+    return await concludeUnstartedRun(run);
   }
 }

@@ -18,6 +18,7 @@ import type { NodeExit, RuntimeName } from '../runtime/types.ts';
 import type { NodeStatus } from '../system/system.ts';
 import type { Zones } from '../system/zones.ts';
 import type { MetricLine } from './metrics/metric-log.ts';
+import type { Exploration, Explored } from './points/types.ts';
 
 /** Everything that decides a run. Two simulated runs of one spec are identical, byte for byte. */
 export interface RunSpec {
@@ -67,6 +68,8 @@ export interface RunSpec {
    * one, or no simulation.
    */
   readonly profile: SimProfile | 'swarm' | null;
+  /** Set if the run is part of a sweep, and chooses its faults as it reaches their points. */
+  readonly exploration?: Exploration;
   /** Operations to perform instead of those that the workload would generate. */
   readonly script: { readonly main: Script; readonly final: Script } | null;
   /**
@@ -169,6 +172,8 @@ export interface RunObserver {
   op?(op: Op): void;
   faultInjected?(fault: PlannedFault, resolved: ResolvedFault): void;
   faultHealed?(record: FaultRecord): void;
+  /** The provisional results of an exploring run, once its faults are over. */
+  explored?(explored: Explored): void;
   nodeExit?(exit: NodeExit): void;
   /** A node's role or leader is another than before; null where it does not answer. */
   nodeStatus?(node: NodeId, status: NodeStatus | null): void;
@@ -262,6 +267,8 @@ export interface RunResults {
   readonly crashes?: readonly Crash[];
   /** The requested nemeses for which a generated plan had no time. Absent if there were none. */
   readonly omittedNemeses?: readonly string[];
+  /** Only if the spec has an `exploration`. */
+  readonly explored?: Explored;
   /** Last status seen of each node. */
   readonly nodes: Readonly<Record<NodeId, JsonObject | null>>;
   /** Milliseconds, by phase. */

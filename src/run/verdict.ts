@@ -3,7 +3,7 @@
 // makes the run `unknown`, never `valid`.
 
 import type { CheckResult, Verdict } from '../../checkers/checker.ts';
-import { filesOfFault, kindNamed } from '../../nemeses/index.ts';
+import { filesOfFault, kindNamed, pointOf } from '../../nemeses/index.ts';
 import { count } from '../base/text.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
 import {
@@ -98,7 +98,9 @@ export function doubtFaults(
       text: `${missing} of ${count(plan.length, 'planned fault')} ${missing === 1 ? 'was' : 'were'} not injected`,
     });
   }
-  if (!overlapped(history, counted)) {
+  // A point may lie in a start or a background job.
+  const isAtPoints = plan.some((fault) => pointOf(fault) !== undefined);
+  if (!isAtPoints && !overlapped(history, counted)) {
     doubts.push({
       code: 'no-operation-under-fault',
       text:

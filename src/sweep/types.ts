@@ -24,7 +24,7 @@ export interface SweepSettings {
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
   /** The directory of a sweep to continue, with its seed, `points`, `only` and `shard`. */
   readonly resume?: string | undefined;
-  /** How many clusters may run at once. Default: 2, or 1 in a simulation. */
+  /** How many clusters may run at once. Default: 4 if memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }
 
@@ -33,7 +33,7 @@ export interface SweepSettings {
  * - `violated`: it caused a violation.
  * - `inconclusive`: it was injected, but its run was `unknown`.
  * - `not-reached`: the point did not occur again, even on a fresh cluster.
- * - `skipped`: `only` or `shard` excludes it.
+ * - `skipped`: `only` or `shard` excludes it, or the fault that leads to its point has failed.
  * - `pending`: it is still to be tried.
  */
 export type TrialStatus =
@@ -102,6 +102,12 @@ export interface SweepResults {
   readonly runs: readonly SweepRun[];
   /** Including the parts before a resume. */
   readonly durationMs: number;
+  /** Internal state for `resume`. */
+  readonly resume?: {
+    readonly fingerprint: string;
+    readonly learned?: object | undefined;
+    readonly reasons: readonly string[];
+  };
 }
 
 export interface SweepOutcome {

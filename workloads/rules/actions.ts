@@ -1,6 +1,6 @@
 // Generates the values of a user's actions: a unique id, and whatever else their requests name.
 
-import type { Json, JsonObject } from '../../src/base/json.ts';
+import { canonicalJson, type Json, type JsonObject } from '../../src/base/json.ts';
 import type { Random } from '../../src/base/random.ts';
 
 /** One of a list, or an integer in a range that includes both ends. */
@@ -39,6 +39,20 @@ export function valuesOf(random: Random, action: ActionLoad, serial: number): Js
   ]);
   const id = action.id === 'integer' ? FIRST_INTEGER_ID + serial : uuidOf(random, serial);
   return { id, ...Object.fromEntries(values) };
+}
+
+/** The values that this action could have generated itself. */
+export function allowed(action: ActionLoad, values: JsonObject): JsonObject {
+  const isAmong = (choice: ValueChoice, value: Json): boolean =>
+    'min' in choice
+      ? Number.isInteger(value) && Number(value) >= choice.min && Number(value) <= choice.max
+      : choice.some((each) => canonicalJson(each) === canonicalJson(value));
+  return Object.fromEntries(
+    Object.entries(action.values).flatMap(([name, choice]) => {
+      const value = values[name];
+      return value !== undefined && isAmong(choice, value) ? [[name, value]] : [];
+    }),
+  );
 }
 
 /** Has the form of a version 4 UUID, and ends in `serial`. */

@@ -1,6 +1,6 @@
 // What a plan of the right shape can still be wrong in.
 
-import { nemeses, nemesisOf, OWN } from '../../../nemeses/index.ts';
+import { nemeses, nemesisOf, OWN, pointOf } from '../../../nemeses/index.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { FaultPlan, PlannedFault, Target } from '../../runtime/faults.ts';
 import type { DiskTolerance } from '../../runtime/types.ts';
@@ -35,6 +35,7 @@ export interface PlanLimits {
  */
 export function planProblems(plan: FaultPlan, limits: PlanLimits): readonly PlanProblem[] {
   const ids = new Set<string>();
+  const hasPoints = plan.some((fault) => pointOf(fault) !== undefined);
   let before = 0;
   return plan.flatMap((fault, index) => {
     const problems: FieldProblem[] = [];
@@ -58,6 +59,9 @@ export function planProblems(plan: FaultPlan, limits: PlanLimits): readonly Plan
     }
     if (fault.endsWhen?.condition === 'new-leader' && limits.roles?.length === 0) {
       complain('endsWhen/condition', 'is new-leader, but the system declares no roles');
+    }
+    if (pointOf(fault) === undefined && hasPoints) {
+      complain('kind', 'cannot be combined with faults at points, which replace the regular load');
     }
     const nemesis = nemesisOf(fault.kind);
     const { nodesMin = 1 } = nemesis;

@@ -11,6 +11,7 @@ import type { Ability, DiskTolerance, ExtraAbility } from '../../runtime/types.t
 import type { Asks, Deed, Rhythm } from './asks.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { EvidenceCollector, EvidenceContext, EvidenceRule, FileEvidence } from './evidence.ts';
+import type { PointParams } from './point.ts';
 import type { Procedure } from './procedure.ts';
 import type { Script } from './script.ts';
 
@@ -141,6 +142,9 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
 
   /** Carries the fault out in steps, in place of `asks` and `evidence`; see `defineProcedure`. */
   readonly procedure?: Procedure<Fields, Resolved>;
+
+  /** Its faults are injected when the system reaches a point, instead of at a time. */
+  atPoint?(fields: Fields): PointParams;
 
   /** What measures it. */
   evidence(resolved: Resolved, context: EvidenceContext): EvidenceCollector;

@@ -3,6 +3,7 @@
 import type { JsonObject } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { FileOperationName } from '../../runtime/abilities/points.ts';
+import type { ExtraAbility } from '../../runtime/types.ts';
 
 export type PointKind = 'calls' | 'files';
 export const pointKinds: readonly PointKind[] = ['calls', 'files'];
@@ -30,6 +31,8 @@ export interface CallPoint {
   readonly call: CallName;
   /** The calls before it, oldest first, without repeats. */
   readonly path: readonly CallName[];
+  /** Set for the reply to a poll that found no work. */
+  readonly isEmpty?: true;
 }
 
 /** An operation on the files that match a pattern. */
@@ -82,4 +85,22 @@ export interface TracedCall extends CallName {
   readonly isDelivery?: true;
   /** Set if another action made it while a call was held. */
   readonly isConcurrent?: true;
+}
+
+/** The `params` of a planned fault at a point. */
+export interface PointParams extends PointFault {
+  /** It is injected before the system has recovered from the previous fault. */
+  readonly follows?: true;
+  /** How long the cluster may take to come up after a fault in its first start. */
+  readonly startWithinMs?: number;
+}
+
+export const needsByKind: Readonly<Record<PointKind, readonly ExtraAbility[]>> = {
+  calls: ['break-exchanges', 'disturb-clients'],
+  files: ['file-faults', 'power-loss'],
+};
+
+/** The service that makes the call or the file operation. */
+export function serviceOf(point: Point): NodeId {
+  return point.kind === 'files' ? point.node : point.call.from;
 }

@@ -129,6 +129,19 @@ export class RecoveryWatch {
     return false;
   }
 
+  /** Ends the wait in progress, because a sweep has seen the system serve. */
+  confirm(): void {
+    if (this.#wait === null) return;
+    this.#record('recovered', this.#parts.clock.now());
+    this.#hasRecovered = true;
+    this.cancel();
+  }
+
+  /** Applies the full test to the latest faults, even if they were confirmed. */
+  reconsider(): void {
+    this.#begin((signal) => this.#awaitRecovery(signal));
+  }
+
   /** Ends the wait in progress without a result. */
   cancel(): void {
     if (this.#wait === null) return;

@@ -57,6 +57,7 @@ export function withSecrets(dependencies: RunDependencies, secrets: Secrets): Ru
       observer.op?.(secrets.isEmpty ? op : redactResults(secrets, redactMessages(secrets, op))),
     faultInjected: (fault, resolved) => observer.faultInjected?.(fault, clean(resolved)),
     faultHealed: (record) => observer.faultHealed?.(clean(record)),
+    explored: (explored) => observer.explored?.(clean(explored)),
     nodeExit: (exit) => observer.nodeExit?.(clean(exit)),
     nodeStatus: (node, status) => observer.nodeStatus?.(node, clean(status)),
     warning: (text) => observer.warning?.(clean(text)),

@@ -5,7 +5,7 @@ import { NODE_READS } from '../../../checkers/node-reads.ts';
 import { RECOVERY } from '../../../checkers/recovery.ts';
 import { RESTART } from '../../../checkers/restart.ts';
 import { hostMonotonicMs } from '../../base/clock.ts';
-import { type EngineLostError, messageOf } from '../../base/errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import { redactRecord } from '../../base/secrets/redact-json.ts';
 import { count } from '../../base/text.ts';
 import { reachedBy } from '../../coverage/reached.ts';
@@ -15,7 +15,7 @@ import { INSIDE } from '../../system/invariant.ts';
 import { linkAttempts } from '../attempt-results.ts';
 import { InterruptedRunError } from '../interruption.ts';
 import { concludeHistory, type JudgedRun, type Measurements, untallied } from '../judge.ts';
-import { hasRuntimeFailed, lossOf } from '../live/failures.ts';
+import { hasRuntimeFailed } from '../live/failures.ts';
 import type { LiveRun } from '../live-run.ts';
 import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from '../run-checkers.ts';
 import { serviceResults } from '../service-results.ts';
@@ -58,12 +58,8 @@ async function concludeInterruptedRun(run: PreparedRun, live: LiveRun): Promise<
   return finish(run, await concludeHistory(history, judged, INTERRUPTED_BUDGET));
 }
 
-/** The `unknown` outcome of a run that lost its container engine before it had a history. */
-export async function concludeLostRun(
-  run: PreparedRun,
-  error: EngineLostError,
-): Promise<RunOutcome> {
-  run.doubts.push(lossOf(error));
+/** The outcome of a run that ended before it had a history. Its doubts say why. */
+export async function concludeUnstartedRun(run: PreparedRun): Promise<RunOutcome> {
   return finish(run, await concludeHistory([], judgedRun(run, null), null));
 }
 
@@ -123,7 +119,10 @@ function attemptsOf(run: PreparedRun, { attempts, faults }: LiveRun): Pick<RunRe
 /** A field that is added here is stored, and `ordeal check` keeps it. */
 function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
   const { spec, dependencies, plan, phases, invariants, doubts } = run;
-  const { faults = [], stopped = null, moments = {} } = live ?? {};
+  const { stopped = null, moments = {} } = live ?? {};
+  // Faults in the first start precede the controller.
+  const faults = live?.faults.length ? live.faults : (run.points?.session.records ?? []);
+  const explored = run.points?.conclude();
   const history = live?.recording.recorder.history ?? [];
   const messages = live?.cluster.messages?.counts?.() ?? null;
   const services = live === null ? undefined : servicesOf(run, live);
@@ -141,6 +140,7 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
     ...(refusals.length === 0 ? {} : { refusals }),
     ...(run.crashes.length === 0 ? {} : { crashes: run.crashes }),
     ...(run.omittedNemeses.length === 0 ? {} : { omittedNemeses: run.omittedNemeses }),
+    ...(explored && { explored }),
     nodes: run.statuses,
     durationsMs: phases.durationsMs,
     phasesNs: phases.startsNs,

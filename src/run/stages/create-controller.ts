@@ -1,6 +1,6 @@
 // Connects a fault controller to a live run.
 
-import { nemesisOf } from '../../../nemeses/index.ts';
+import { nemesisOf, pointOf } from '../../../nemeses/index.ts';
 import { hook } from '../../base/hook.ts';
 import { createRandom } from '../../base/random.ts';
 import { borne } from '../../faults/assumptions.ts';
@@ -45,7 +45,7 @@ export function createController(
       },
     },
     capabilities: run.capabilities,
-    plan: run.plan,
+    plan: run.plan.filter((fault) => pointOf(fault) === undefined),
     // Of the seed itself: the faults stay as they are where the run branches.
     random: createRandom(run.spec.seed).fork('targets'),
     recorder: recording.recorder,

@@ -15,6 +15,7 @@ import type { LiveRun } from '../live-run.ts';
 import { leaveCoreAlone } from '../liveness-phase.ts';
 import { mainGenerator } from '../main-generator.ts';
 import { coreOf } from '../parts.ts';
+import type { PointRun } from '../points/point-run.ts';
 import { createController } from './create-controller.ts';
 import { finalPhase } from './final-phase.ts';
 import { readFromEachNode } from './node-reads.ts';
@@ -29,7 +30,7 @@ import {
 } from './recover.ts';
 import { rehearse } from './rehearse.ts';
 import { needsSupervision, superviseRestarts } from './restarts.ts';
-import { storeResolvedPlan } from './store.ts';
+import { storeExploredPlan, storeResolvedPlan } from './store.ts';
 
 /** How often the nodes are asked for their status while a run goes on. */
 const STATUS_INTERVAL_MS = 500;
@@ -53,12 +54,11 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     .catch((error) => failures.fail(error));
   const judging = live.watchViolations();
   const faults = createController(run, live);
-  const watch = watchRecovery(run, live, faults);
-  live.recovery = watch;
+  live.recovery = watchRecovery(run, live, faults);
   try {
-    let rest = await mainPhase(run, live, faults);
-    if (watch !== null) rest = await awaitLastRecovery(run, live, faults, watch, rest);
-    await livenessPhase(run, live, faults, rest);
+    if (run.points !== null && run.spec.script === null)
+      await pointPhase(run, run.points, live, faults);
+    else await loadPhases(run, live, faults);
   } finally {
     await healPhase(run, live, faults);
     run.doubts.push(...faults.doubts);
@@ -141,6 +141,28 @@ async function mainPhase(
   // A script may be over sooner; what comes after it still comes at its time.
   if (spec.script !== null) await sleep(clock, (end - clock.now()) / 1e6, signals.work);
   return worked.value.rest;
+}
+
+async function loadPhases(run: PreparedRun, live: LiveRun, faults: FaultController): Promise<void> {
+  // A shrunk run has faults at points, but takes its operations from a script.
+  run.points?.session.beginMain(faults);
+  let rest = await mainPhase(run, live, faults);
+  if (run.points !== null) await run.points.disarm();
+  if (live.recovery !== null)
+    rest = await awaitLastRecovery(run, live, faults, live.recovery, rest);
+  await livenessPhase(run, live, faults, rest);
+}
+
+/** Concurrent operations could fail by themselves, so this load is sequential to its end. */
+async function pointPhase(
+  run: PreparedRun,
+  points: PointRun,
+  live: LiveRun,
+  faults: FaultController,
+): Promise<void> {
+  run.phases.enter('main', 'one operation at a time', live.cluster.clock);
+  await points.drive(live, run.work, faults);
+  storeExploredPlan(run);
 }
 
 async function livenessPhase(

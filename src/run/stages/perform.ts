@@ -33,7 +33,10 @@ export async function performRun(run: PreparedRun, use: typeof drive = drive): P
   );
   const messages = openMessageLog(keepMessages === true ? directory : null, listenerOf(run));
   try {
-    const cluster = await runtime.start({ ...spec, ...messages.recorder }, signal);
+    const starting = run.points
+      ? AbortSignal.any([signal, run.points.session.start.signal])
+      : signal;
+    const cluster = await runtime.start({ ...spec, ...messages.recorder }, starting);
     const live = new LiveRun(run, cluster);
     try {
       storeTest(run, factsOf(run, cluster), startedAt);
@@ -48,6 +51,7 @@ export async function performRun(run: PreparedRun, use: typeof drive = drive): P
     if (live.failures.broken !== null) throw live.failures.broken;
     return live;
   } finally {
+    run.points?.end();
     const failure = messages.close();
     if (failure !== null) observer.warning?.(`the message log is incomplete: ${failure}`);
   }
@@ -85,6 +89,7 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
       [...plan, ...(run.withoutHttp?.plan ?? [])],
       [
         ...needs,
+        ...(run.points?.needs ?? []),
         ...(watchClients ? (['disturb-clients'] as const) : []),
         ...(countsRequests(run) ? (['break-exchanges'] as const) : []),
       ],
@@ -92,6 +97,7 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     onlyCopies: system.disks?.onlyCopies?.(nodes) ?? [],
     fileSystem: system.disks?.fileSystem,
     ...invariants.listener,
+    gate: run.points?.gate,
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,
   };
@@ -103,6 +109,7 @@ function factsOf({ dependencies }: PreparedRun, { facts }: Cluster): JsonObject 
 }
 
 async function stop(run: PreparedRun, live: LiveRun): Promise<void> {
+  run.points?.end();
   run.phases.enter('stop', 'stopping the cluster');
   const early = live.failures.doubts.filter(({ code }) => code === 'engine-lost');
   const left = await live.stop();

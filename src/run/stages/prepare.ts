@@ -21,6 +21,7 @@ import type { RunDependencies } from '../dependencies.ts';
 import { type InvariantWatch, watchInvariants } from '../invariants/watch.ts';
 import { ServiceUse } from '../live/service-use.ts';
 import { PhaseLog } from '../phase-log.ts';
+import { type PointRun, pointRunOf } from '../points/point-run.ts';
 import { memoryNotice } from '../soak/memory-need.ts';
 import type { Crash, Doubt, RunResults, RunSpec } from '../types.ts';
 import { onlineCheckers } from '../violation-watch.ts';
@@ -36,6 +37,7 @@ export interface PreparedRun {
   /** After the main phase, it has the times that its conditions resolved to. */
   plan: FaultPlan;
   readonly withoutHttp: PlanWithoutHttp | null;
+  readonly points: PointRun | null;
   /** Set after the rehearsal. */
   inapplicableNemeses: readonly string[];
   /** The nodes that the plan may add, and the versions that it may start. */
@@ -92,6 +94,7 @@ export async function prepareRun(
     capabilities,
     plan,
     withoutHttp,
+    points: pointRunOf(spec, dependencies, plan),
     inapplicableNemeses: [],
     spares: sparesFor(possible, system, nodeNames(spec)),
     versions: versionsFor(possible, system),

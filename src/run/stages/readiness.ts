@@ -15,7 +15,8 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
   const { monitor, signals, exits } = live;
   // A node that exits before any fault will not come back, unless it has a restart policy.
   const isFinal = system.explainStart !== undefined;
-  const signal = isFinal ? AbortSignal.any([signals.run, exits.signal]) : signals.run;
+  const overdue = run.points === null ? [] : [run.points.session.start.signal];
+  const signal = isFinal ? AbortSignal.any([signals.run, exits.signal, ...overdue]) : signals.run;
   const setUp = (): Promise<boolean> => monitor.setUp(START_TIMEOUT_MS, signal);
   const isSetUp = await setUp();
   const isUp = (statuses: Statuses): boolean =>
@@ -23,6 +24,7 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
   // A cluster that came up only during this second wait still needs its setup.
   if ((await monitor.until(isUp, START_TIMEOUT_MS, signal)) && (isSetUp || (await setUp()))) {
     live.failures.noteServed();
+    run.points?.noteReady();
     return true;
   }
   if (signals.run.aborted) return false;

@@ -184,7 +184,8 @@ export function recordRecovery(run: PreparedRun, live: LiveRun): void {
   run.recovery = result;
   run.doubts.push(...doubts);
   const isWritten = spec.plan !== null && spec.script === null && spec.profile === null;
-  if (isWritten && watch?.hasLoad) run.doubts.push(...doubtHurriedPlan(live.faults));
+  if (isWritten && watch?.hasLoad && run.points === null)
+    run.doubts.push(...doubtHurriedPlan(live.faults));
 }
 
 /** Why no system need recover from these faults; null if it must. */

@@ -4,6 +4,7 @@ import { messageOf } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { ownerName } from '../../base/owner.ts';
 import { buildCommit } from '../../base/package-root.ts';
+import { redactRecord } from '../../base/secrets/redact-json.ts';
 import { RUN_FORMAT, RunFile, type StoredTest, writeRunFile } from '../stored-run.ts';
 import type { RunResults } from '../types.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -41,6 +42,14 @@ export function storeResolvedPlan(run: PreparedRun): void {
   } catch (error) {
     run.dependencies.observer.warning?.(`the resolved plan was not saved: ${messageOf(error)}`);
   }
+}
+
+/** An exploring run knows its plan only afterwards. */
+export function storeExploredPlan(run: PreparedRun): void {
+  const plan = run.points?.session.table?.plan;
+  if (plan === undefined) return;
+  run.plan = redactRecord(run.dependencies.secrets, { plan }).plan;
+  storeResolvedPlan(run);
 }
 
 export function storeResults({ dependencies }: PreparedRun, results: RunResults): void {

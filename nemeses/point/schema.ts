@@ -1,0 +1,46 @@
+// The JSON Schemas of a point and of a fault at it.
+
+import type { JsonObject } from '../../src/base/json.ts';
+import { effectsByKind } from '../../src/faults/vocabulary/point.ts';
+import { nameSchema } from '../parts/schemas.ts';
+
+function objectOf(required: JsonObject, optional: JsonObject): JsonObject {
+  return {
+    type: 'object',
+    required: Object.keys(required),
+    properties: { ...required, ...optional },
+    additionalProperties: false,
+  };
+}
+
+const call = objectOf(
+  { from: nameSchema, to: nameSchema, name: nameSchema },
+  { shape: nameSchema },
+);
+
+export const pointSchema: JsonObject = objectOf(
+  {
+    kind: { enum: ['calls', 'files'] },
+    id: nameSchema,
+    phase: { enum: ['action', 'background', 'session', 'start', 'restart', 'serving'] },
+  },
+  {
+    call,
+    path: { type: 'array', items: call },
+    action: nameSchema,
+    values: { type: 'object' },
+    node: nameSchema,
+    operation: nameSchema,
+    file: nameSchema,
+    previous: nameSchema,
+    maintenance: nameSchema,
+    isEmpty: { const: true },
+  },
+);
+
+export const effectSchema: JsonObject = { enum: [...new Set(Object.values(effectsByKind).flat())] };
+
+export const paramsSchema: JsonObject = objectOf(
+  { point: pointSchema, effect: effectSchema },
+  { follows: { const: true }, startWithinMs: { type: 'integer', minimum: 1 } },
+);

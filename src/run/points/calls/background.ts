@@ -1,0 +1,106 @@
+// Follows the calls that services make by themselves, and divides them into jobs. A job begins with
+// a head: a delivery, a poll, or the first call after a pause.
+
+import type { CallName } from '../../../faults/vocabulary/point.ts';
+import type { NodeId } from '../../../node/types.ts';
+import type { HeldCall } from '../../../runtime/abilities/points.ts';
+import { pointId } from '../selection.ts';
+import type { Learned } from '../types.ts';
+import { callKey } from './call-names.ts';
+import { Strand } from './strand.ts';
+
+/** A service that has been silent for this long has finished its job. */
+const PAUSE_NS = 1e9;
+/** A call that an action also makes belongs to a job that was active this recently. */
+const RECENT_NS = 50e6;
+const JOBS_MAX = 1_000;
+
+export class Background {
+  readonly #calls: Set<string>;
+  readonly #heads: Set<string>;
+  /** By service: its latest job, and the head of that job. */
+  readonly #latest = new Map<NodeId, Strand>();
+  readonly #latestHead = new Map<NodeId, CallName>();
+  /** By service and request, because a worker may process several at once. */
+  readonly #jobs = new Map<string, Strand>();
+  readonly #polledAt = new Map<string, number>();
+  readonly #periods = new Map<string, number>();
+
+  constructor(learned: Pick<Learned, 'background' | 'heads'> | undefined) {
+    this.#calls = new Set(learned?.background);
+    this.#heads = new Set(learned?.heads);
+  }
+
+  get learned(): Pick<Learned, 'background' | 'heads' | 'periodMs'> {
+    const periodMs = Math.ceil(Math.max(0, ...this.#periods.values()) / 1e6);
+    return { background: [...this.#calls], heads: [...this.#heads], periodMs };
+  }
+
+  isKnown(name: CallName): boolean {
+    return this.#calls.has(hashOf(name));
+  }
+
+  isHead(name: CallName): boolean {
+    return this.#heads.has(hashOf(name));
+  }
+
+  /** Whether a call during an action belongs to a job instead. */
+  claims(name: CallName, now: number): boolean {
+    return this.isHead(name) || (this.isKnown(name) && this.#isBusy(name.from, now, RECENT_NS));
+  }
+
+  #isBusy(service: NodeId, now: number, withinNs: number): boolean {
+    return now - (this.#latest.get(service)?.activeAt ?? Number.NEGATIVE_INFINITY) < withinNs;
+  }
+
+  /** Whether this call begins a job. `request` is the only action whose id it contains. */
+  begins(call: HeldCall, name: CallName, request: string | undefined, now: number): boolean {
+    if (call.role === 'commit' || call.role === 'rollback') return false;
+    if (call.role === 'delivery' || this.isHead(name)) return true;
+    if (this.isKnown(name) || request !== undefined) return false;
+    return !this.#isBusy(call.from, now, PAUSE_NS);
+  }
+
+  learn(name: CallName, isHead: boolean, now: number): void {
+    const hash = hashOf(name);
+    this.#calls.add(hash);
+    if (!isHead) return;
+    this.#heads.add(hash);
+    const last = this.#polledAt.get(hash);
+    this.#polledAt.set(hash, now);
+    if (last === undefined) return;
+    this.#periods.set(hash, Math.min(now - last, this.#periods.get(hash) ?? now));
+  }
+
+  /** Returns the job of a call that is not a head. */
+  jobOf({ from }: HeldCall, request: string | undefined): Strand {
+    const latest = this.#latest.get(from) ?? new Strand('background');
+    if (request === undefined) return latest;
+    const known = this.#jobs.get(`${from} ${request}`);
+    if (known !== undefined) return known;
+    const job = new Strand('background');
+    const head = this.#latestHead.get(from);
+    if (head !== undefined) {
+      job.extend(head, 0)();
+      job.record({ ...head, reply: 'ok' });
+    }
+    this.#jobs.set(`${from} ${request}`, job);
+    if (this.#jobs.size > JOBS_MAX) this.#jobs.delete(this.#jobs.keys().next().value as string);
+    return job;
+  }
+
+  /** A head has found work, perhaps for requests that an earlier job left unfinished. */
+  begin(head: CallName, requests: readonly string[]): void {
+    this.#latestHead.set(head.from, head);
+    for (const request of requests) this.#jobs.delete(`${head.from} ${request}`);
+  }
+
+  /** The service's next call without an id probably continues this job. */
+  resume(service: NodeId, job: Strand): void {
+    this.#latest.set(service, job);
+  }
+}
+
+function hashOf(name: CallName): string {
+  return pointId(callKey(name));
+}

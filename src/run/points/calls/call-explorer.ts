@@ -1,0 +1,191 @@
+// Drives a system to its calls: first to find them all, and then to each one that lacks a fault.
+
+import { type CallPoint, serviceOf } from '../../../faults/vocabulary/point.ts';
+import type { Op } from '../../../history/types.ts';
+import type { Driving, Explorer } from '../explorer.ts';
+import type { PointSession } from '../session.ts';
+import type { Request, Stepper } from '../stepper.ts';
+import type { Target } from '../targets.ts';
+import type { Learned } from '../types.ts';
+import { CallGate } from './call-gate.ts';
+import { Race } from './race.ts';
+
+/** Long enough to see a job that runs every five seconds. */
+const IDLE_MS = 6_000;
+/** The search for points ends after this many actions without a new one. */
+const BARREN_ACTIONS = 100;
+/** Work that follows an action has ended after a pause this long. */
+const QUIET = { ns: 8e6, limitMs: 100 };
+/** How often a point is aimed at before it counts as not reached. */
+const ATTEMPTS = { alone: 8, afterFault: 2 };
+/** A branch may depend on an id or a counter, so this many actions must miss it too. */
+const MISSES_MIN = 200;
+const RESTART_MS = 5_000;
+const JOB_MARGIN_MS = 1_000;
+const LAG_SAMPLES = 2;
+
+interface Attempts {
+  count: number;
+  readonly since: number;
+  readonly actions: number;
+}
+
+export class CallExplorer implements Explorer {
+  readonly gate: Explorer['gate'];
+  readonly #session: PointSession;
+  readonly #calls: CallGate;
+  readonly #race = new Race();
+  readonly #attempts = new Map<string, Attempts>();
+  /** The actions that reached no wanted point. */
+  #misses = 0;
+
+  constructor(session: PointSession) {
+    this.#session = session;
+    this.#calls = new CallGate(session);
+    this.gate = { call: (call) => this.#calls.take(call) };
+  }
+
+  op(op: Op): void {
+    this.#calls.tracker.op(op);
+    if (this.#session.trial.length === 0) this.#race.op(op);
+  }
+
+  learned(): Partial<Learned> {
+    return { ...this.#calls.tracker.background.learned, merged: [...this.#calls.names.merged] };
+  }
+
+  async discover({ stepper, symptoms }: Driving): Promise<void> {
+    const { table } = this.#session;
+    const { probes, required } = stepper.work;
+    const actAll = async (): Promise<void> => {
+      for (const action of required) await stepper.next({ action });
+    };
+    await actAll();
+    await stepper.sleep(IDLE_MS);
+    let barren = 0;
+    const act = async (request?: Request): Promise<void> => {
+      const before = table?.size;
+      await this.#act(stepper, request);
+      barren = table?.size === before ? barren + 1 : 0;
+    };
+    for (const variant of probes?.variants() ?? []) if (!stepper.isOver) await act(variant);
+    while (barren < BARREN_ACTIONS && !stepper.isOver) await act();
+    await symptoms.settle();
+    // Right after a periodic job, an action has the longest wait.
+    for (let sample = 0; sample < LAG_SAMPLES; sample++) {
+      await actAll();
+      await symptoms.settle(true);
+      if (Object.values(symptoms.lagsMs).some((lagMs) => lagMs > JOB_MARGIN_MS)) return;
+    }
+    await stepper.sleep(this.#calls.tracker.background.learned.periodMs);
+  }
+
+  async explore(driving: Driving): Promise<void> {
+    const session = this.#session;
+    const { stepper } = driving;
+    this.#calls.race = (origin) => this.#race.run(stepper, origin);
+    await this.#awaitTrial(driving, null);
+    // A fault in the first start may have left damage that only some values reveal.
+    const hasStartFault = session.injections.some(({ point }) => point.phase === 'start');
+    while (!stepper.isOver) {
+      const target = this.#nextTarget(stepper.now);
+      if (target === undefined) break;
+      session.targets.aim(target);
+      await this.#attempt(stepper, target);
+      await this.#awaitTrial(driving, target);
+    }
+    session.isArmed = false;
+    await this.#awaitTrial(driving, null);
+    for (const variant of (hasStartFault && stepper.work.probes?.variants()) || [])
+      if (!stepper.isOver) await stepper.next(variant);
+    session.isArmed = true;
+  }
+
+  /** Points that were missed wait behind the others. */
+  #nextTarget(now: number): Target | undefined {
+    const { targets } = this.#session;
+    for (const target of targets.wanted('calls'))
+      if (this.#isOutOfReach(target, now)) targets.giveUp(target);
+    const countOf = ({ point }: Target): number => this.#attempts.get(point.id)?.count ?? 0;
+    return targets.wanted('calls').toSorted((a, b) => countOf(a) - countOf(b))[0];
+  }
+
+  #isOutOfReach({ point, cause, isEarly }: Target, now: number): boolean {
+    const first = (cause?.point ?? point).phase;
+    if (first === 'start' || point.phase === 'start') return true;
+    const attempts = this.#attempts.get(point.id);
+    if (attempts === undefined || attempts.count < ATTEMPTS.alone) return false;
+    const hasWaited = now - attempts.since > 2 * this.#jobMs * 1e6;
+    if (isEarly || (cause !== undefined && first !== 'background')) return true;
+    return first === 'action' ? this.#misses - attempts.actions >= MISSES_MIN : hasWaited;
+  }
+
+  /** How long a background job may take to pick up its work. */
+  get #jobMs(): number {
+    const { exploration, timeLimitMs } = this.#session.spec;
+    if (exploration?.learned === undefined) return timeLimitMs / 4;
+    const { periodMs, lagsMs } = exploration.learned;
+    return Math.max(periodMs, ...Object.values(lagsMs)) + JOB_MARGIN_MS;
+  }
+
+  async #attempt(stepper: Stepper, { point, cause }: Target): Promise<void> {
+    const session = this.#session;
+    const { action, values, phase } = (cause?.point ?? point) as CallPoint;
+    const attempts = this.#attempts.get(point.id) ?? {
+      count: 0,
+      since: stepper.now,
+      actions: this.#misses,
+    };
+    this.#attempts.set(point.id, attempts);
+    // The recorded values may be used up, like a coupon. Then each one is varied in turn.
+    const fields = Object.entries(values ?? {});
+    const varied = (attempts.count % (fields.length + 1)) - 1;
+    const kept = Object.fromEntries(fields.filter((_, index) => index !== varied));
+    await this.#act(stepper, { action, values: kept });
+    const hasFault = (): boolean => session.trial.length > 0;
+    if (phase !== 'action') await stepper.until(hasFault, this.#waitMs(attempts, cause));
+    if (!hasFault()) this.#misses++;
+    if (!hasFault()) attempts.count++;
+    else if (cause !== undefined) attempts.count += ATTEMPTS.alone / ATTEMPTS.afterFault;
+  }
+
+  /** The first attempts only give a job its work, and the other points are tried meanwhile. */
+  #waitMs({ count }: Attempts, cause: Target['cause']): number {
+    if (cause !== undefined || this.#session.table === null) return this.#jobMs;
+    return Math.min(this.#jobMs / ATTEMPTS.alone, QUIET.limitMs * count);
+  }
+
+  async #act(stepper: Stepper, request?: Request): Promise<void> {
+    await stepper.next(request);
+    await this.#awaitQuiet(stepper);
+  }
+
+  async #awaitQuiet(stepper: Stepper): Promise<void> {
+    const { tracker } = this.#calls;
+    await stepper.until(() => stepper.now - tracker.activeAt >= QUIET.ns, QUIET.limitMs);
+  }
+
+  /** Waits for the recovery from the trial in progress, if there is one. */
+  async #awaitTrial({ stepper, symptoms }: Driving, target: Target | null): Promise<void> {
+    const session = this.#session;
+    let served: Op | null = null;
+    if (session.trial.length === 0) return;
+    // A second fault may come during the recovery from the first.
+    for (let faults = 0; faults < session.trial.length; ) {
+      faults = session.trial.length;
+      await session.idle();
+      await this.#race.idle();
+      const { point } = session.trial[0] as Target;
+      served = await stepper.awaitService((target?.cause ? target.point : point) as Request);
+      await stepper.until(() => !this.#calls.tracker.isSilent(serviceOf(point)), RESTART_MS);
+      await this.#awaitQuiet(stepper);
+      if (target?.cause !== undefined && target.point.phase === 'background')
+        await stepper.until(() => session.trial.length > 1, this.#jobMs);
+    }
+    const [first, ...rest] = session.trial;
+    for (const fault of target?.cause ? rest : [first])
+      this.#attempts.delete(session.table ? (fault?.point.id ?? '') : (target?.point.id ?? ''));
+    session.targets.aim(null);
+    await symptoms.endTrial(served);
+  }
+}

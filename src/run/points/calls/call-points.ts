@@ -1,0 +1,94 @@
+// Decides which calls are the same point, and which faults apply to each.
+
+import type { CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
+import { CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
+import { keyOf, pointId } from '../selection.ts';
+import type { PointSession } from '../session.ts';
+import { callKey } from './call-names.ts';
+import { isSession, type TrackedCall } from './call-tracker.ts';
+
+/** How many paths to one call are separate points. */
+const PATHS_MAX = { action: 64, background: 16 };
+
+export interface LocatedCall {
+  readonly point: CallPoint;
+  readonly effects: readonly PointEffect[];
+  readonly isMinor: boolean;
+}
+
+export class CallPoints {
+  readonly #session: PointSession;
+  /** For each call that is made without a fault, the ids of its points. */
+  readonly #usual = new Map<string, Set<string>>();
+
+  constructor(session: PointSession) {
+    this.#session = session;
+    for (const { point, cause } of session.spec.exploration?.points ?? [])
+      if (point.kind === 'calls' && cause === undefined) this.#pathsOf(point).add(point.id);
+  }
+
+  locate(held: HeldCall, { name: call, path, strand }: TrackedCall): LocatedCall {
+    const { phase, origin, fault } = strand;
+    const base = { kind: 'calls', phase, ...origin, call } as const;
+    const context = contextOf(base);
+    const isMinor = held.role !== 'commit' && held.role !== 'write';
+    const effects = effectsOf(held, phase);
+    const cheap = effects.filter((effect) => effect !== 'hold' && effect !== 'kill');
+    const isStart = phase === 'start' || phase === 'restart';
+    if (isSession(held)) {
+      const point = { ...base, phase: isStart ? phase : ('session' as const), path: [] };
+      return { point: { ...point, id: pointId(contextOf(point)) }, effects: cheap, isMinor };
+    }
+    if (isStart) {
+      // A restart skips the migrations that are done, so the whole path would differ each time.
+      const previous = path.slice(-1);
+      const id = pointId(context, previous.map(callKey));
+      return { point: { ...base, id, path: previous }, effects, isMinor };
+    }
+    if (fault === null) return { point: this.#onPath(base, path), effects, isMinor };
+    if (!this.#usual.has(context) && held.role !== 'rollback') {
+      const id = pointId(context, keyOf(fault));
+      return { point: { ...base, id, path: path.slice(-1) }, effects, isMinor };
+    }
+    // A retry repeats known calls. What matters is whether the first attempt took effect.
+    const isSame = fault.point.kind === 'calls' && callKey(fault.point.call) === callKey(call);
+    const id = pointId(context, 'retry', isSame && fault.effect === 'lost-reply');
+    return { point: { ...base, id, path: [] }, effects: cheap, isMinor: isMinor || !isSame };
+  }
+
+  /** A path is a set, which collapses loops and ignores the order of parallel calls. */
+  #onPath(base: Omit<CallPoint, 'id' | 'path'>, path: CallPoint['path']): CallPoint {
+    const { phase, call } = base;
+    const id = pointId(contextOf(base), path.map(callKey).sort());
+    const paths = this.#pathsOf(base);
+    const pathsMax = phase === 'action' ? PATHS_MAX.action : PATHS_MAX.background;
+    if (paths.size < pathsMax || this.#session.table === null) paths.add(id);
+    if (paths.has(id)) return { ...base, id, path };
+    this.#session.notes.add(
+      `\`${call.name}\` from ${call.from} has more than ${pathsMax} paths; the others count as one point`,
+    );
+    return { ...base, id: pointId(contextOf(base), 'others'), path };
+  }
+
+  #pathsOf(point: Pick<CallPoint, 'phase' | 'action' | 'call'>): Set<string> {
+    const paths = this.#usual.get(contextOf(point)) ?? new Set();
+    this.#usual.set(contextOf(point), paths);
+    return paths;
+  }
+}
+
+function contextOf({ phase, action, call }: Pick<CallPoint, 'phase' | 'action' | 'call'>): string {
+  return `${phase} ${phase === 'action' ? action : ''} ${callKey(call)}`;
+}
+
+function effectsOf(call: HeldCall, phase: CallPoint['phase']): readonly PointEffect[] {
+  const applies: readonly (readonly [PointEffect, boolean])[] = [
+    ['lost-request', true],
+    // Without a reply, the connection breaks just after the delivery.
+    ['lost-reply', true],
+    ['error', call.canFail],
+    ['hold', phase === 'action' || phase === 'background'],
+    ['kill', call.from !== CLIENT],
+  ];
+  return applies.flatMap(([effect, isPossible]) => (isPossible ? effect : []));
+}

@@ -1,0 +1,251 @@
+// Attributes each call to the action, background job or start that makes it. Actions run one at a
+// time, so this needs no tracing headers.
+
+import { OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS } from '../../../../checkers/rules/rule.ts';
+import { objectIn } from '../../../base/json.ts';
+import type { CallName } from '../../../faults/vocabulary/point.ts';
+import type { Op } from '../../../history/types.ts';
+import type { NodeId } from '../../../node/types.ts';
+import { type CallReply, CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
+import type { PointSession } from '../session.ts';
+import { Background } from './background.ts';
+import { callKey } from './call-names.ts';
+import { type Origin, Strand, type Traced } from './strand.ts';
+
+const OBSERVATIONS: readonly string[] = [OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS];
+/** Once the cluster is ready, a service has finished its start after a pause this long. */
+const STARTED_NS = 1e9;
+/** The position that stands for all later ones in unknown traffic. */
+const POSITION_MAX = 40;
+
+export interface TrackedCall {
+  readonly name: CallName;
+  readonly path: readonly CallName[];
+  readonly strand: Strand;
+  readonly traced: Traced;
+  /** It may find no work to do. */
+  readonly isPoll: boolean;
+  finish(reply: CallReply | null): void;
+}
+
+interface OpenAction {
+  readonly strand: Strand;
+  readonly process: Op['process'];
+  readonly request: string;
+  /** The services that it has reached. */
+  readonly callers: Set<NodeId>;
+}
+
+export class CallTracker {
+  readonly background: Background;
+  action: OpenAction | null = null;
+  /** Whether any action has been invoked. Before that, the setup runs. */
+  hasActed = false;
+  /** When a call other than an empty poll last began or ended. */
+  activeAt = 0;
+  readonly #session: PointSession;
+  readonly #open = new Map<Op['process'], 'observation' | 'action'>();
+  /** The services that any action has reached. */
+  readonly #serving = new Set<NodeId>([CLIENT]);
+  /** Null once a service has started. */
+  readonly #starts = new Map<NodeId, Strand | null>();
+  /** By connection. Null after `BEGIN`, until the first statement. */
+  readonly #transactions = new Map<string, Strand | null>();
+  readonly #lastUsers = new Map<string, Strand | null>();
+  readonly #origins = new Map<string, Origin>();
+  #lastOrigin: Origin = {};
+
+  constructor(session: PointSession) {
+    this.#session = session;
+    this.background = new Background(session.spec.exploration?.learned);
+    session.onDown.push((service) => {
+      const isFirst = session.stage === 'start' || this.#starts.get(service)?.phase === 'start';
+      this.#starts.set(service, new Strand(isFirst ? 'start' : 'restart'));
+    });
+  }
+
+  op({ type, process, f, value }: Op): void {
+    if (process === 'nemesis') return;
+    if (type !== 'invoke') {
+      this.#open.delete(process);
+      if (this.action?.process === process) this.action = null;
+      return;
+    }
+    const isObservation = OBSERVATIONS.includes(f);
+    this.#open.set(process, isObservation ? 'observation' : 'action');
+    if (isObservation) return;
+    const { id, ...values } = objectIn(value);
+    const request = String(id);
+    const origin = { action: f, ...(id !== undefined && { values }) };
+    this.hasActed = true;
+    this.#origins.set(request, origin);
+    this.#lastOrigin = origin;
+    if (this.#open.size === 1) {
+      const strand = new Strand('action', origin);
+      this.action = { strand, process, request, callers: new Set([CLIENT]) };
+    }
+    this.action?.strand.noteRequests([request]);
+  }
+
+  /** Whether a restarted service has yet to make its first call. */
+  isSilent(service: NodeId): boolean {
+    return this.#starts.get(service)?.activeAt === null;
+  }
+
+  /** Null for the calls of observations and of concurrent actions. */
+  track(call: HeldCall, decoded: CallName): TrackedCall | null {
+    const now = this.#session.clock.now();
+    const requests = this.#known(call.requestIds);
+    const request = requests.length === 1 ? requests[0] : undefined;
+    const connection = `${call.from} ${call.connection}`;
+    const owner = this.#ownerOf(call, decoded, request, connection);
+    const isHead =
+      owner === 'background' &&
+      !isSession(call) &&
+      this.background.begins(call, decoded, request, now);
+    const strand =
+      owner !== 'background'
+        ? owner
+        : isHead || isSession(call)
+          ? new Strand('background')
+          : this.background.jobOf(call, request);
+    this.#noteUse(call, connection, strand);
+    if (strand === null) return null;
+    if (strand.phase === 'background' && !isSession(call)) {
+      this.#learn(call, decoded, isHead);
+      if (call.role !== 'commit' && call.protocol !== 'opaque' && strand.fault === null)
+        strand.rewind(decoded);
+    }
+    return this.#append(call, positioned(call, decoded, strand), strand, isHead);
+  }
+
+  #ownerOf(
+    call: HeldCall,
+    name: CallName,
+    request: string | undefined,
+    connection: string,
+  ): Strand | 'background' | null {
+    const { action } = this;
+    const { from, role, protocol } = call;
+    const isReached = action?.callers.has(from) === true;
+    const start = this.#startOf(call, name, isReached);
+    if (start !== null) return start;
+    if (role === 'delivery') return 'background';
+    // Without autocommit, a transaction has no `BEGIN`.
+    const ends = role === 'commit' || role === 'rollback';
+    const user = (ends ? this.#lastUsers : this.#transactions).get(connection);
+    if (user?.phase === 'background') return request === undefined ? user : 'background';
+    const isOwn = user === action?.strand || protocol === 'opaque';
+    const isOthers = request !== undefined && request !== action?.request;
+    const isClaimed =
+      this.background.claims(name, this.#session.clock.now()) ||
+      (isOthers && this.background.isKnown(name));
+    if (isClaimed && !(action !== null && isOwn)) return 'background';
+    if (this.#open.size === 0) return 'background';
+    if (this.#open.size === 1 && action !== null) return isReached ? action.strand : 'background';
+    if (isReached) action?.strand.record({ ...name, reply: 'ok', isConcurrent: true });
+    return this.#serving.has(from) || !this.hasActed ? null : 'background';
+  }
+
+  /** A service has started when it serves, polls, or falls silent. */
+  #startOf(call: HeldCall, name: CallName, isReached: boolean): Strand | null {
+    const { stage, clock } = this.#session;
+    const { from } = call;
+    const isFirst = stage === 'start' || (stage === 'rehearsal' && this.#open.size === 0);
+    if (!this.#starts.has(from))
+      this.#starts.set(from, isFirst && from !== CLIENT ? new Strand('start') : null);
+    const strand = this.#starts.get(from) ?? null;
+    if (strand === null || stage === 'start') return strand;
+    const hasPaused = clock.now() - (strand.activeAt ?? clock.now()) > STARTED_NS;
+    const isOver = strand.phase === 'start' && strand.activeAt !== null;
+    const isWorking = isReached || call.role === 'delivery' || this.background.isHead(name);
+    const isLooping = call.role !== 'commit' && strand.has(name);
+    if (!isWorking && !hasPaused && !isOver && !isLooping) return strand;
+    this.#starts.set(from, null);
+    if (isWorking) this.#session.forbidExit(from);
+    return null;
+  }
+
+  #noteUse({ role, to }: HeldCall, connection: string, strand: Strand | null): void {
+    if (role === 'begin') this.#transactions.set(connection, null);
+    else if (role === 'commit' || role === 'rollback') this.#transactions.delete(connection);
+    else if (role !== 'session') {
+      this.#lastUsers.set(connection, strand);
+      if (this.#transactions.has(connection)) this.#transactions.set(connection, strand);
+    }
+    if (strand === null || strand !== this.action?.strand) return;
+    this.action.callers.add(to);
+    this.#serving.add(to);
+  }
+
+  /** After a fault, an action's calls may outlast it, so they teach nothing. */
+  #learn({ role, protocol }: HeldCall, name: CallName, isHead: boolean): void {
+    const { trial, table, clock } = this.#session;
+    if (trial.length > 0 || role === 'commit' || role === 'rollback') return;
+    if (protocol === 'opaque') return;
+    if (!this.background.isKnown(name)) {
+      const key = callKey(name);
+      table?.forget(
+        (point) =>
+          point.kind === 'calls' &&
+          point.phase === 'action' &&
+          [point.call, ...point.path].some((each) => callKey(each) === key),
+        1,
+      );
+    }
+    this.background.learn(name, isHead, clock.now());
+  }
+
+  #append(call: HeldCall, name: CallName, strand: Strand, isHead: boolean): TrackedCall {
+    // A login must not give every later request of the action a second path.
+    if (call.from === CLIENT && call.protocol === 'http') strand.rewind();
+    const path = strand.pathTo(call);
+    const complete = isSession(call) ? null : strand.extend(name, call.connection);
+    const traced: Traced = {
+      ...name,
+      reply: 'none',
+      ...(call.role === 'delivery' && { isDelivery: true }),
+    };
+    strand.record(traced);
+    this.#noteActivity(call, strand, call.requestIds, !isHead && path.length > 0);
+    const finish = (reply: CallReply | null): void => {
+      complete?.();
+      if (reply !== null && call.hasReply) traced.reply = reply.status;
+      const isIdle = isHead && reply?.status === 'empty';
+      const isAfterIdle = !isHead && path.length === 0 && call.role !== 'write';
+      if (isIdle) strand.rewind();
+      this.#noteActivity(call, strand, reply?.requestIds ?? [], !isIdle && !isAfterIdle);
+      if (isHead && !isIdle) this.background.begin(name, [...strand.requests]);
+    };
+    return { name, path, strand, traced, finish, isPoll: isHead || strand.phase === 'restart' };
+  }
+
+  #noteActivity(call: HeldCall, strand: Strand, ids: readonly string[], isWork: boolean): void {
+    const now = this.#session.clock.now();
+    strand.activeAt = now;
+    if (isWork) this.activeAt = now;
+    if (strand.phase !== 'background') return;
+    strand.noteRequests(this.#known(ids));
+    const [request = ''] = strand.requests;
+    strand.origin = this.#origins.get(request) ?? this.#lastOrigin;
+    if (isWork) this.background.resume(call.from, strand);
+  }
+
+  #known(ids: readonly string[]): readonly string[] {
+    return [...new Set(ids)].filter((id) => this.#origins.has(id));
+  }
+}
+
+/** Such calls depend on the state of a connection pool, so they are not part of any path. */
+export function isSession({ role }: HeldCall): boolean {
+  return role === 'session' || role === 'begin';
+}
+
+/** Background traffic has no beginning to count from. */
+function positioned({ protocol }: HeldCall, call: CallName, strand: Strand): CallName {
+  if (protocol !== 'opaque' || strand.phase === 'background') return call;
+  const at = (position: number): CallName => ({ ...call, name: `${call.name} ${position}` });
+  let position = 1;
+  while (position < POSITION_MAX && strand.has(at(position))) position++;
+  return at(position);
+}

@@ -1,0 +1,43 @@
+// Runs other actions while a call is held. They get the held action's values, so that they work on
+// the same account or product.
+
+import { OVER, sleep } from '../../../base/clock.ts';
+import type { Op } from '../../../history/types.ts';
+import type { Stepper } from '../stepper.ts';
+import type { Origin } from './strand.ts';
+
+/** An action that takes this much longer than usual is waiting for a lock of the held one. */
+const BLOCKED = { factor: 4, marginMs: 150 };
+const SAMPLES = 9;
+
+export class Race {
+  readonly #invokedAt = new Map<Op['process'], number>();
+  readonly #latenciesMs = new Map<string, readonly number[]>();
+  #running: Promise<unknown>[] = [];
+
+  /** Takes the events that no fault has affected. */
+  op({ type, process, f, time }: Op): void {
+    const invokedAt = this.#invokedAt.get(process);
+    if (type === 'invoke') this.#invokedAt.set(process, time);
+    if (type !== 'ok' || invokedAt === undefined) return;
+    const earlier = this.#latenciesMs.get(f) ?? [];
+    this.#latenciesMs.set(f, [...earlier, (time - invokedAt) / 1e6].slice(-SAMPLES));
+  }
+
+  /** Resolves when each action has ended or is blocked. */
+  async run(stepper: Stepper, { action: held, values }: Origin): Promise<void> {
+    const { required } = stepper.work;
+    for (const action of new Set([held ?? (required[0] as string), ...required])) {
+      const ended = new AbortController();
+      const usualMs = Math.max(0, ...(this.#latenciesMs.get(action) ?? []));
+      const limitMs = Math.ceil(BLOCKED.factor * usualMs + BLOCKED.marginMs);
+      this.#running.push(stepper.next({ action, values }).finally(() => ended.abort(OVER)));
+      await sleep(stepper.live.cluster.clock, limitMs, ended.signal);
+    }
+  }
+
+  /** Resolves when the blocked actions have ended too. */
+  async idle(): Promise<void> {
+    await Promise.all(this.#running.splice(0));
+  }
+}

@@ -1,0 +1,82 @@
+// The faults at points in a written plan. Each is injected once, in the plan's order.
+
+import { pointOf } from '../../../nemeses/index.ts';
+import type {
+  CallName,
+  Point,
+  PointEffect,
+  PointKind,
+  PointParams,
+} from '../../faults/vocabulary/point.ts';
+import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
+import type { Target, Targets } from './targets.ts';
+import type { SeenPoint } from './types.ts';
+
+export class PlannedPoints implements Targets {
+  readonly #left: (PointParams & { readonly fault: PlannedFault })[];
+  readonly #mainMs: () => number;
+
+  /** `mainMs` returns the time since the start of the main phase, and 0 before it. */
+  constructor(plan: FaultPlan, mainMs: () => number) {
+    this.#mainMs = mainMs;
+    this.#left = plan.flatMap((fault) => {
+      const params = pointOf(fault);
+      return params === undefined ? [] : { ...params, fault };
+    });
+  }
+
+  see({ point, effects, cause }: SeenPoint): readonly PointEffect[] {
+    const [next] = this.#left;
+    if (next === undefined || (cause !== undefined && next.follows !== true)) return [];
+    const now = this.#mainMs();
+    const isArmed = point.phase === 'start' || (now >= next.fault.at && now <= next.fault.until);
+    return isArmed && matches(next.point, point)
+      ? effects.filter((effect) => effect === next.effect)
+      : [];
+  }
+
+  take(): PlannedFault {
+    return this.#left.shift()?.fault as PlannedFault;
+  }
+
+  wanted(kind: PointKind): readonly Target[] {
+    const [next, after] = this.#left;
+    if (next?.point.kind !== kind) return [];
+    return [after?.follows ? { ...after, cause: next } : next];
+  }
+
+  aim(): void {
+    // A plan lists each cause as a fault of its own.
+  }
+
+  giveUp(): void {
+    if (this.#mainMs() >= (this.#left[0]?.fault.at ?? 0)) this.#left.shift();
+  }
+}
+
+/** This run has not learned the background calls, so a path may contain more than the planned one. */
+function matches(planned: Point, seen: Point): boolean {
+  if (planned.id === seen.id) return true;
+  if (planned.isEmpty !== seen.isEmpty) return false;
+  if (planned.kind === 'files' && seen.kind === 'files') {
+    const fields = ['phase', 'node', 'operation', 'file', 'previous', 'maintenance'] as const;
+    return fields.every((name) => planned[name] === undefined || planned[name] === seen[name]);
+  }
+  if (planned.kind === 'files' || seen.kind === 'files') return false;
+  const { phase, action = seen.action, call, path } = planned;
+  return (
+    phase === seen.phase &&
+    (phase !== 'action' || action === seen.action) &&
+    isSameCall(call, seen.call) &&
+    path.every((earlier) => seen.path.some((each) => isSameCall(earlier, each)))
+  );
+}
+
+function isSameCall({ from, to, name, shape }: CallName, seen: CallName): boolean {
+  return (
+    from === seen.from &&
+    to === seen.to &&
+    name === seen.name &&
+    (shape ?? seen.shape) === seen.shape
+  );
+}

@@ -1,0 +1,158 @@
+// The part of a run that deals with points: the cluster's gate, the main phase and the results.
+
+import { pointOf } from '../../../nemeses/index.ts';
+import type { ProbedRun } from '../../../workloads/probes.ts';
+import type { FaultController } from '../../faults/controller.ts';
+import type { Need } from '../../faults/vocabulary/nemesis.ts';
+import { needsByKind, type PointKind } from '../../faults/vocabulary/point.ts';
+import type { Op } from '../../history/types.ts';
+import type { PointGate } from '../../runtime/abilities/points.ts';
+import type { FaultPlan } from '../../runtime/faults.ts';
+import type { NodeExit } from '../../runtime/types.ts';
+import type { RunDependencies } from '../dependencies.ts';
+import type { RunSpec } from '../types.ts';
+import { CallExplorer } from './calls/call-explorer.ts';
+import type { Driving, Explorer } from './explorer.ts';
+import { keyOf } from './selection.ts';
+import { PointSession } from './session.ts';
+import { type SteppedRun, Stepper } from './stepper.ts';
+import { SymptomWatch } from './symptom-watch.ts';
+import type { Explored, Learned } from './types.ts';
+
+const explorers: Partial<Record<PointKind, (session: PointSession) => Explorer>> = {
+  calls: (session) => new CallExplorer(session),
+};
+
+const NOTHING_LEARNED: Learned = {
+  background: [],
+  heads: [],
+  merged: [],
+  lagsMs: {},
+  periodMs: 0,
+  startMs: 0,
+};
+
+/** Null if the run neither explores points nor has a fault at one. */
+export function pointRunOf(
+  spec: RunSpec,
+  dependencies: RunDependencies,
+  plan: FaultPlan,
+): PointRun | null {
+  const kinds =
+    spec.exploration?.kinds ?? plan.flatMap((fault) => pointOf(fault)?.point.kind ?? []);
+  if (kinds.length === 0) return null;
+  return new PointRun(new PointSession(spec, dependencies, plan), [...new Set(kinds)]);
+}
+
+export class PointRun {
+  readonly session: PointSession;
+  readonly gate: PointGate<NodeExit>;
+  readonly needs: readonly Need[];
+  readonly #explorers: readonly Explorer[];
+  #symptoms: SymptomWatch | null = null;
+  #startMs = 0;
+  #isComplete = false;
+
+  constructor(session: PointSession, kinds: readonly PointKind[]) {
+    this.session = session;
+    this.needs = kinds.flatMap((kind) => needsByKind[kind]);
+    this.#explorers = kinds.flatMap((kind) => explorers[kind]?.(session) ?? []);
+    const common: PointGate<NodeExit> = {
+      attach: (control) => session.attach(control),
+      absorbs: (exit) => {
+        const isAbsorbed = session.absorbs(exit);
+        if (isAbsorbed && session.stage === 'start' && session.start.looping) this.#announce();
+        return isAbsorbed;
+      },
+    };
+    this.gate = Object.assign(common, ...this.#explorers.map(({ gate }) => gate));
+  }
+
+  op(op: Op): void {
+    for (const explorer of this.#explorers) explorer.op?.(op);
+  }
+
+  noteReady(): void {
+    this.session.start.stop();
+    this.session.stage = 'rehearsal';
+    this.#startMs = Math.ceil(this.session.clock.now() / 1e6);
+  }
+
+  /** Called before the cluster stops. */
+  end(): void {
+    this.session.start.stop();
+    this.session.stage = 'end';
+  }
+
+  /** The main phase, including the last recovery. */
+  async drive(live: SteppedRun, work: ProbedRun, faults: FaultController): Promise<void> {
+    const { session } = this;
+    const stepper = new Stepper(session.spec, session.dependencies.workload, work, live);
+    const driving = { stepper, symptoms: new SymptomWatch(session, stepper) };
+    this.#symptoms = driving.symptoms;
+    session.beginMain(faults);
+    await this.#explore(driving);
+    this.#isComplete = !stepper.isCutShort;
+    await this.disarm();
+    await stepper.next();
+    await driving.symptoms.endTrial();
+    this.#announce();
+    if (session.injections.length > 0) await stepper.awaitRecovery();
+    else live.recovery?.cancel();
+  }
+
+  /** Waits for the faults in progress, and allows no further one. */
+  async disarm(): Promise<void> {
+    this.session.isArmed = false;
+    await this.session.idle();
+    if (this.session.error !== null) throw this.session.error;
+  }
+
+  async #explore(driving: Driving): Promise<void> {
+    const isDiscovery = this.session.spec.exploration?.group === null;
+    for (const explorer of this.#explorers)
+      await (isDiscovery ? explorer.discover(driving) : explorer.explore(driving));
+  }
+
+  /** Lets the sweep begin its confirmations while this run waits for its verdict. */
+  #announce(): void {
+    const { observer } = this.session.dependencies;
+    const explored = this.#explored(false);
+    if (explored !== undefined) observer.explored?.(explored);
+  }
+
+  /** Undefined if the run has a written plan. */
+  conclude(): Explored | undefined {
+    this.#symptoms?.conclude();
+    return this.#explored(true);
+  }
+
+  #explored(isFinal: boolean): Explored | undefined {
+    const { table, spec, notes, injections, start } = this.session;
+    if (table === null) return undefined;
+    const symptoms = this.#symptoms;
+    // After a patient trial, the damage had its full time to disappear by itself.
+    const repaired = [...(symptoms?.repaired ?? [])].filter(
+      ({ point }) => !table.get(point.id)?.needsPatience,
+    );
+    const hurried = new Set(repaired.map(({ point }) => point.id));
+    const last = injections.slice(-1).map(keyOf);
+    const unstarted = start.looping ? [{ signature: 'recovery/crash-loop', faults: last }] : [];
+    return {
+      points: table.seen.map((seen) =>
+        hurried.has(seen.point.id) ? { ...seen, needsPatience: true } : seen,
+      ),
+      tried: Object.fromEntries(table.tried),
+      missed: [...table.missed],
+      hidden: [...repaired, ...(symptoms?.masked ?? [])].map(keyOf),
+      suspicions: symptoms?.suspicions(isFinal) ?? unstarted,
+      isComplete: this.#isComplete,
+      learned: Object.assign(
+        { ...NOTHING_LEARNED, startMs: this.#startMs, lagsMs: symptoms?.lagsMs ?? {} },
+        spec.exploration?.learned,
+        ...this.#explorers.map((explorer) => explorer.learned?.()),
+      ),
+      notes: [...notes],
+    };
+  }
+}

@@ -1,0 +1,128 @@
+// The points that an exploring run knows, and the faults that it has yet to try at each.
+
+import { POINT } from '../../../nemeses/index.ts';
+import type { Point, PointEffect, PointFault, PointKind } from '../../faults/vocabulary/point.ts';
+import type { PlannedFault } from '../../runtime/faults.ts';
+import { combined, groupOf, isSelected, keyOf } from './selection.ts';
+import type { Target, Targets } from './targets.ts';
+import type { Exploration, SeenPoint } from './types.ts';
+
+export class PointTable implements Targets {
+  /** By fault id. */
+  readonly tried = new Map<string, string>();
+  readonly missed = new Set<string>();
+  /** The faults so far, as a plan that reproduces them. */
+  readonly plan: PlannedFault[] = [];
+  /** Faults that have broken a check, and so are not repeated as causes. */
+  readonly harmful = new Set<string>();
+  readonly #exploration: Exploration;
+  readonly #timeLimitMs: number;
+  readonly #points: Map<string, SeenPoint>;
+  readonly #sightings = new Map<string, number>();
+  readonly #settled: Set<string>;
+  #aim: Target | null = null;
+
+  constructor(exploration: Exploration, timeLimitMs: number) {
+    this.#exploration = exploration;
+    this.#timeLimitMs = timeLimitMs;
+    this.#points = new Map(exploration.points.map((seen) => [seen.point.id, seen]));
+    this.#settled = new Set(exploration.settled);
+  }
+
+  get seen(): readonly SeenPoint[] {
+    return [...this.#sightings.keys()].flatMap((id) => this.#points.get(id) ?? []);
+  }
+
+  get size(): number {
+    return this.#points.size;
+  }
+
+  get(id: string): SeenPoint | undefined {
+    return this.#points.get(id);
+  }
+
+  see(seen: SeenPoint): readonly PointEffect[] {
+    const { point, cause, effects } = seen;
+    const known = combined(this.#points.get(point.id), seen);
+    this.#points.set(point.id, known);
+    this.#sightings.set(point.id, (this.#sightings.get(point.id) ?? 0) + 1);
+    const aim = this.#aim;
+    const wanted = effects.filter((effect) => this.#wants(known, effect));
+    if (point.phase === 'start') return wanted;
+    if (point.kind === 'files' && point.phase === 'restart') return wanted;
+    if (seen.isEarly) return known.isEarly && cause === undefined ? wanted : [];
+    if (aim?.cause !== undefined) {
+      if (aim.point.id === point.id) return wanted;
+      const isCause = cause === undefined && aim.cause.point.id === point.id;
+      return isCause ? effects.filter((effect) => effect === aim.cause?.effect) : [];
+    }
+    if (cause !== undefined) return [];
+    // A background job offers few chances, so none is passed up.
+    if (aim === null || point.phase === 'background') return wanted;
+    return wanted.filter((effect) => rankOf({ ...known, effect }) <= rankOf(aim));
+  }
+
+  #wants(seen: SeenPoint, effect: PointEffect): boolean {
+    const { group, selection, faultsMax } = this.#exploration;
+    return (
+      this.tried.size < faultsMax &&
+      groupOf(seen, effect) === group &&
+      !this.#settled.has(keyOf({ point: seen.point, effect })) &&
+      isSelected(seen, effect, selection)
+    );
+  }
+
+  take({ point, effect, cause, isEarly }: Target): PlannedFault {
+    const id = `f${this.plan.length + 1}`;
+    const key = keyOf({ point, effect });
+    if (this.#wants(this.#points.get(point.id) as SeenPoint, effect)) this.tried.set(id, key);
+    this.#settled.add(key);
+    this.missed.delete(key);
+    const params = { point, effect, ...(cause && { follows: true }) };
+    const fault = { id, kind: POINT, at: isEarly ? 0 : 1, until: this.#timeLimitMs, params };
+    this.plan.push(fault);
+    return fault;
+  }
+
+  wanted(kind: PointKind): readonly Target[] {
+    const isRepeatable = (cause: PointFault | undefined): boolean =>
+      cause === undefined || !this.harmful.has(keyOf(cause));
+    return [...this.#points.values()]
+      .filter(({ point, cause }) => point.kind === kind && isRepeatable(cause))
+      .flatMap((seen) =>
+        seen.effects.flatMap((effect) => (this.#wants(seen, effect) ? { ...seen, effect } : [])),
+      )
+      .filter((target) => !this.missed.has(keyOf(target)))
+      .sort((a, b) => rankOf(a) - rankOf(b));
+  }
+
+  aim(target: Target | null): void {
+    this.#aim = target;
+  }
+
+  giveUp({ point }: Target): void {
+    const seen = this.#points.get(point.id);
+    for (const effect of seen?.effects ?? []) {
+      if (this.#wants(seen as SeenPoint, effect)) this.missed.add(keyOf({ point, effect }));
+    }
+  }
+
+  /** Removes misnamed points that this run has seen at most so often, unless they had a fault. */
+  forget(isMisnamed: (point: Point) => boolean, sightingsMax = Number.POSITIVE_INFINITY): void {
+    for (const { point, effects } of this.seen) {
+      if ((this.#sightings.get(point.id) ?? 0) > sightingsMax || !isMisnamed(point)) continue;
+      if (effects.some((effect) => this.#settled.has(keyOf({ point, effect })))) continue;
+      if (this.#exploration.points.some((known) => known.point.id === point.id)) continue;
+      this.#points.delete(point.id);
+      this.#sightings.delete(point.id);
+    }
+  }
+}
+
+/** Cheap and promising faults come first. */
+function rankOf({ effect, cause, isMinor, needsPatience }: Target): number {
+  if (needsPatience) return 5;
+  if (cause !== undefined) return isMinor ? 4 : 2;
+  if (isMinor && effect === 'kill') return 3;
+  return effect === 'hold' ? 1 : 0;
+}

@@ -1,0 +1,46 @@
+// Identifies points and faults, and decides which of them a run tries.
+
+import { pointText } from '../../../nemeses/point/words.ts';
+import type { PointEffect, PointFault } from '../../faults/vocabulary/point.ts';
+import { shortHash } from '../../runtime/short-hash.ts';
+import type { FaultGroup, PointSelection, SeenPoint } from './types.ts';
+
+export function pointId(...parts: readonly unknown[]): string {
+  return shortHash(JSON.stringify(parts)).slice(0, 10);
+}
+
+export function keyOf({ point, effect }: PointFault): string {
+  return `${point.id}:${effect}`;
+}
+
+export function groupOf({ point, cause }: SeenPoint, effect: PointEffect): FaultGroup {
+  if (point.kind === 'files') return 'files';
+  if (point.phase === 'start' || cause?.point.phase === 'start') return 'first-start';
+  const restarts = point.phase === 'restart' || [effect, cause?.effect].includes('kill');
+  return restarts ? 'restarts' : 'calls';
+}
+
+export function isSelected(
+  { point, cause }: SeenPoint,
+  effect: PointEffect,
+  { only = [], shard }: PointSelection,
+): boolean {
+  const isNamed = (text: string): boolean =>
+    [point.id, keyOf({ point, effect })].includes(text) ||
+    pointText(point).replaceAll('`', '').includes(text.replaceAll('`', ''));
+  if (only.length > 0 && !only.some(isNamed)) return false;
+  // The other shards may never see a point that needs a fault.
+  if (shard === undefined || cause !== undefined) return true;
+  return Number.parseInt(point.id, 16) % shard.count === shard.index - 1;
+}
+
+/** Combines two sightings of a point, and keeps the simpler way to reach it. */
+export function combined(known: SeenPoint | undefined, seen: SeenPoint): SeenPoint {
+  if (known === undefined) return seen;
+  const difficulty = ({ cause, isEarly }: SeenPoint): number => (isEarly ? 2 : 0) + (cause ? 1 : 0);
+  return {
+    ...(difficulty(seen) < difficulty(known) ? seen : known),
+    effects: [...new Set([...known.effects, ...seen.effects])],
+    ...((known.needsPatience || seen.needsPatience) && { needsPatience: true }),
+  };
+}

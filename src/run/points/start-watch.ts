@@ -1,0 +1,73 @@
+// Limits how long a cluster may take to come up after a fault in its first start.
+
+import { pointOf } from '../../../nemeses/index.ts';
+import type { Clock, ClockTimer } from '../../base/clock.ts';
+import { count } from '../../base/text.ts';
+import type { NodeExit } from '../../runtime/types.ts';
+import type { System } from '../../system/system.ts';
+import { runDefaults } from '../defaults.ts';
+import type { Obstacle } from '../recovery/service.ts';
+import type { RunSpec } from '../types.ts';
+
+/** Fewer exits than this may be bad luck. */
+const LOOP_EXITS_MIN = 3;
+
+/** `startMs` is the time of a start without faults. Other clusters may slow this one down. */
+export function startLimitMs(startMs: number): number {
+  return Math.max(runDefaults.recoverWithinMs, 3 * Math.ceil(startMs));
+}
+
+export class StartWatch {
+  readonly limitMs: number;
+  readonly #overdue = new AbortController();
+  /** Since the latest fault. */
+  #exits: NodeExit[] = [];
+  #timer: ClockTimer | null = null;
+
+  constructor({ exploration, plan }: RunSpec, { recovery }: System) {
+    this.limitMs = Math.max(
+      recovery?.withinMs ?? 0,
+      startLimitMs(exploration?.learned?.startMs ?? 0),
+      ...(plan ?? []).map((fault) => pointOf(fault)?.startWithinMs ?? 0),
+    );
+  }
+
+  /** Aborted at the limit. */
+  get signal(): AbortSignal {
+    return this.#overdue.signal;
+  }
+
+  noteFault(clock: Clock): void {
+    this.stop();
+    this.#exits = [];
+    this.#timer = clock.setTimer(this.limitMs, () => this.#overdue.abort());
+  }
+
+  /** Returns how often this service has exited since the latest fault. */
+  noteExit(exit: NodeExit): number {
+    this.#exits.push(exit);
+    return this.#exitsOf(exit);
+  }
+
+  #exitsOf({ node }: NodeExit): number {
+    return this.#exits.filter((each) => each.node === node).length;
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+  }
+
+  /** The latest exit of a service that keeps exiting. */
+  get looping(): NodeExit | undefined {
+    return this.#exits.findLast((each) => this.#exitsOf(each) >= LOOP_EXITS_MIN);
+  }
+
+  /** Why the cluster did not come up. Only a crash loop cannot be a slow start. */
+  get obstacle(): Obstacle {
+    const exit = this.looping;
+    if (exit === undefined)
+      return { kind: 'not-recovered', text: 'it did not become ready', isCertain: false, ops: [] };
+    const text = `${exit.node} crashed ${count(this.#exitsOf(exit), 'time')} in a row: ${exit.reason}`;
+    return { kind: 'crash-loop', text, isCertain: true, ops: [], exit };
+  }
+}

@@ -1,0 +1,200 @@
+// Observes the business rules after each trial, and relates whatever stays wrong to its fault.
+
+import type { Symptom, SymptomReader } from '../../../workloads/probes.ts';
+import { objectIn } from '../../base/json.ts';
+import type { Op } from '../../history/types.ts';
+import { keyOf } from './selection.ts';
+import type { Injection, PointSession } from './session.ts';
+import type { Stepper } from './stepper.ts';
+import type { Suspicion } from './types.ts';
+
+/** A check that needs longer is not awaited after each trial, if its rows name their requests. */
+const PROMPT_MS = 700;
+const MARGIN_MS = 200;
+const PAUSE_MS = { minimum: 15, maximum: 500 };
+const CANDIDATES_MAX = 3;
+
+interface Lasting extends Symptom {
+  readonly since: number;
+  /** How many faults and restarts there had been when it appeared. */
+  readonly faults: number;
+  readonly restarts: number;
+}
+
+interface Check {
+  readonly reader: SymptomReader;
+  readonly lasting: Map<string, Lasting>;
+  lagMs: number;
+}
+
+export class SymptomWatch {
+  /** Faults whose damage disappeared after later faults, which may have repaired it. */
+  readonly repaired = new Set<Injection>();
+  readonly #session: PointSession;
+  readonly #stepper: Stepper;
+  readonly #checks: readonly Check[];
+  #restarts = 0;
+
+  constructor(session: PointSession, stepper: Stepper) {
+    this.#session = session;
+    this.#stepper = stepper;
+    const lags = session.spec.exploration?.learned?.lagsMs ?? {};
+    this.#checks = (stepper.work.probes?.readSymptoms() ?? []).map((reader) => ({
+      reader,
+      lasting: new Map(),
+      lagMs: Object.hasOwn(lags, reader.check) ? (lags[reader.check] as number) : 0,
+    }));
+    session.onDown.push(() => this.#restarts++);
+  }
+
+  get lagsMs(): Readonly<Record<string, number>> {
+    return Object.fromEntries(this.#checks.map(({ reader, lagMs }) => [reader.check, lagMs]));
+  }
+
+  /** Waits until all checks hold. With `learns`, that time counts as their usual lag. */
+  async settle(learns = false): Promise<void> {
+    const from = this.#stepper.now;
+    await this.#observe((check, _, elapsedMs) => {
+      if (learns) check.lagMs = Math.max(check.lagMs, Math.ceil((this.#stepper.now - from) / 1e6));
+      return elapsedMs < check.reader.withinMs;
+    });
+  }
+
+  /** Gives the checks their usual time to hold. `served` is a request that followed the faults. */
+  async endTrial(served: Op | null = null): Promise<void> {
+    const { trial, table } = this.#session;
+    const isPatient = trial.some(({ point }) => table?.get(point.id)?.needsPatience);
+    const request = String(objectIn(served?.value)['id']);
+    let stalledMs = 0;
+    await this.#observe(({ reader, lagMs }, symptom, elapsedMs) => {
+      if (elapsedMs >= reader.withinMs || table === null) return false;
+      if (isPatient) return true;
+      if (symptom.request !== undefined && lagMs > PROMPT_MS) return false;
+      // While a worker is not back, it cannot repair anything either.
+      if (symptom.request === request) stalledMs = elapsedMs;
+      return elapsedMs < stalledMs + patienceMs(lagMs);
+    });
+    await this.#session.idle();
+    this.#session.endTrial();
+    this.#review();
+  }
+
+  /** Repeats each observation while `waits` holds for a new symptom. */
+  async #observe(
+    waits: (check: Check, symptom: Symptom, elapsedMs: number) => boolean,
+  ): Promise<void> {
+    const stepper = this.#stepper;
+    const from = stepper.now;
+    const open = new Set(this.#checks);
+    while (open.size > 0 && !stepper.isStopped) {
+      const elapsedMs = (stepper.now - from) / 1e6;
+      for (const check of open) {
+        const { reader, lasting } = check;
+        const isObserved = (await stepper.perform(reader.probe))?.type === 'ok';
+        if (!isObserved && elapsedMs < reader.withinMs) continue;
+        // The remaining trials would go unobserved.
+        stepper.isEnded ||= !isObserved;
+        const symptoms = reader.read();
+        const awaited = symptoms.filter(
+          (each) =>
+            !reader.mustAlwaysHold && !lasting.has(each.key) && waits(check, each, elapsedMs),
+        );
+        if (awaited.length > 0 && isObserved) continue;
+        this.#update(check, symptoms);
+        open.delete(check);
+      }
+      const pauseMs = Math.max(PAUSE_MS.minimum, Math.round(elapsedMs / 4));
+      if (open.size > 0) await stepper.sleep(Math.min(PAUSE_MS.maximum, pauseMs));
+    }
+  }
+
+  #update(check: Check, symptoms: readonly Symptom[]): void {
+    const { reader, lasting } = check;
+    const present = new Set(symptoms.map(({ key }) => key));
+    reader.accept();
+    for (const symptom of lasting.values()) {
+      if (present.has(symptom.key) || reader.mustAlwaysHold) continue;
+      lasting.delete(symptom.key);
+      const [fault] = this.#candidates(symptom);
+      if (fault && this.#mayBeRepaired(check, symptom, fault)) this.repaired.add(fault);
+    }
+    const now = {
+      since: this.#stepper.now,
+      faults: this.#session.injections.length,
+      restarts: this.#restarts,
+    };
+    for (const symptom of symptoms)
+      if (!lasting.has(symptom.key)) lasting.set(symptom.key, { ...symptom, ...now });
+  }
+
+  #mayBeRepaired(check: Check, symptom: Lasting, fault: Injection): boolean {
+    if (this.#session.injections.at(-1) === fault) return false;
+    if (symptom.request === undefined || check.lagMs <= PROMPT_MS) return true;
+    // A kill has had its own restart, and further ones delay a periodic job.
+    if (fault.effect === 'kill' || !fault.requests.has(symptom.request)) return false;
+    return this.#restarts > symptom.restarts || this.#isUnusual(check, symptom);
+  }
+
+  #isUnusual({ lagMs }: Check, { since, request }: Lasting): boolean {
+    const wasAwaited = request === undefined || lagMs <= PROMPT_MS;
+    return wasAwaited || this.#stepper.now - since > patienceMs(lagMs) * 1e6;
+  }
+
+  /** Ends the run when it has a new violation to report, or one that hides all others. */
+  #review(): void {
+    const { table, spec } = this.#session;
+    table?.harmful.clear();
+    for (const check of this.#checks) {
+      for (const symptom of check.lasting.values()) {
+        const [fault] = this.#candidates(symptom);
+        if (fault && this.#isUnusual(check, symptom)) table?.harmful.add(keyOf(fault));
+        const isNew = !spec.exploration?.reported.includes(signatureOf(check, symptom));
+        const isOverdue = this.#stepper.now - symptom.since > check.reader.withinMs * 1e6;
+        if (table && isOverdue && (isNew || symptom.hidesOthers)) this.#stepper.isEnded = true;
+      }
+    }
+  }
+
+  /** The faults that touched its request come first, and then the ones just before it. */
+  #candidates({ request, faults }: Lasting): readonly Injection[] {
+    const { injections, table } = this.#session;
+    const before = injections.slice(0, faults).reverse();
+    const later = injections.slice(faults).filter(({ point }) => point.phase === 'background');
+    const touching = [...later, ...before].filter(({ requests }) => requests.has(request ?? ''));
+    const likely = [...touching, ...before.slice(0, 1), ...later.slice(0, 1), ...before];
+    return [...new Set(likely)].filter(({ id }) => table?.tried.has(id)).slice(0, CANDIDATES_MAX);
+  }
+
+  /** Takes in the final observations. */
+  conclude(): void {
+    for (const check of this.#checks) this.#update(check, check.reader.read());
+  }
+
+  /** Oldest first. Before the final observations, a symptom within the usual lag is left out. */
+  suspicions(isFinal: boolean): readonly Suspicion[] {
+    return this.#checks
+      .flatMap((check) => [...check.lasting.values()].map((symptom) => ({ check, symptom })))
+      .filter(({ check, symptom }) => isFinal || this.#isUnusual(check, symptom))
+      .sort((a, b) => a.symptom.since - b.symptom.since)
+      .map(({ check, symptom }) => ({
+        signature: signatureOf(check, symptom),
+        faults: this.#candidates(symptom).map(keyOf),
+      }));
+  }
+
+  /** The faults after a symptom that would look the same if they had broken its check too. */
+  get masked(): readonly Injection[] {
+    const masks = this.#checks.flatMap(({ lasting }) =>
+      [...lasting.values()].flatMap(({ hidesOthers, faults }) => (hidesOthers ? faults : [])),
+    );
+    return this.#session.injections.slice(Math.min(...masks));
+  }
+}
+
+function patienceMs(lagMs: number): number {
+  return 2 * lagMs + MARGIN_MS;
+}
+
+function signatureOf({ reader }: Check, { kind }: Symptom): string {
+  return `${reader.check}/${kind}`;
+}

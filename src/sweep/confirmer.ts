@@ -1,0 +1,159 @@
+// Tries suspected faults alone, each on a fresh cluster.
+
+import { POINT } from '../../nemeses/index.ts';
+import type { PointFault } from '../faults/vocabulary/point.ts';
+import { keyOf } from '../run/points/selection.ts';
+import { startLimitMs } from '../run/points/start-watch.ts';
+import type { Suspicion } from '../run/points/types.ts';
+import { violationsOf } from '../run/signature.ts';
+import type { RunSpec } from '../run/types.ts';
+import type { SweepState } from './state.ts';
+import { INCONCLUSIVE } from './suspicions.ts';
+import { areRelated, clausesOf } from './violations.ts';
+
+/** The least time that a run has to reach its points. */
+const REACH_MS = 30_000;
+/** A single fault may leave many symptoms, so only so many wrong guesses are followed up. */
+const REFUTED_MAX = 3;
+
+export interface Investigation {
+  /** The signatures that single faults reproduce. */
+  readonly explained: Set<string>;
+  /** Suspicions that no single fault explains. */
+  readonly open: Suspicion[];
+}
+
+export class Confirmer {
+  readonly #state: SweepState;
+  /** By fault, the signatures that it gives alone; null if it was not injected. */
+  readonly #results = new Map<string, Promise<readonly string[] | null>>();
+
+  constructor(state: SweepState) {
+    this.#state = state;
+  }
+
+  /** Starts the runs that `investigate` will probably need. */
+  anticipate(suspicions: readonly Suspicion[]): void {
+    for (const [first] of this.#bySignature(suspicions)) {
+      const [key] = first?.faults ?? [];
+      if (key === undefined || this.#isKnown(first?.signature ?? '', key)) continue;
+      this.#tryAlone(key).catch((error) => this.#state.fail(error));
+    }
+  }
+
+  /** With `isDirect`, a suspect that resembles a confirmed violation needs no run of its own. */
+  async investigate(suspicions: readonly Suspicion[], isDirect: boolean): Promise<Investigation> {
+    const found: Investigation = { explained: new Set(), open: [] };
+    const follow = async (series: readonly Suspicion[]): Promise<void> => {
+      let refuted = 0;
+      for (const suspicion of series) {
+        const signatures = await this.#explain(suspicion, isDirect, refuted < REFUTED_MAX);
+        for (const signature of signatures) found.explained.add(signature);
+        // Once a worker has stopped, all later requests have symptoms.
+        if (signatures.includes('recovery/stalled')) return;
+        if (signatures.length > 0) continue;
+        found.open.push(suspicion);
+        refuted++;
+      }
+    };
+    await Promise.all(this.#bySignature(suspicions).map(follow));
+    return found;
+  }
+
+  #bySignature(suspicions: readonly Suspicion[]): readonly (readonly Suspicion[])[] {
+    return [...new Set(suspicions.map(({ signature }) => signature))].map((signature) =>
+      suspicions.filter((each) => each.signature === signature),
+    );
+  }
+
+  #faultOf(key: string): PointFault {
+    return this.#state.ledger.chainOf(key).at(-1) as PointFault;
+  }
+
+  #isKnown(signature: string, key: string): boolean {
+    return this.#state.violations.hasSimilar(signature, this.#faultOf(key));
+  }
+
+  async #explain(
+    { signature, faults }: Suspicion,
+    isDirect: boolean,
+    mayRun: boolean,
+  ): Promise<readonly string[]> {
+    const state = this.#state;
+    for (const [index, key] of faults.entries()) {
+      const fault = this.#faultOf(key);
+      if (isDirect) await this.#awaitRelated(signature, fault);
+      const chain = state.ledger.chainOf(key).map(keyOf);
+      if (chain.slice(0, -1).some((cause) => state.ledger.statusOf(cause) === 'violated'))
+        return [signature];
+      const isTried = this.#results.has(key);
+      if (isDirect && index === 0 && !isTried && state.violations.addSimilar(signature, fault)) {
+        state.ledger.settle(key, 'violated');
+        return [signature];
+      }
+      // After the time limit, a new violation still gets its most likely fault.
+      const isUrgent = index === 0 && !state.violations.signatures.includes(signature);
+      if (!isTried && (!mayRun || (state.isLate && !isUrgent))) continue;
+      const signatures = (await this.#tryAlone(key)) ?? [];
+      const isDown = signatures.some((each) => each.startsWith('recovery/'));
+      if (signatures.includes(signature) || (signatures.length > 0 && (isDown || !isDirect)))
+        return [signature, ...signatures];
+    }
+    return [];
+  }
+
+  async #awaitRelated(signature: string, { point }: PointFault): Promise<void> {
+    for (const [key, result] of this.#results)
+      if (areRelated(signature, point, this.#faultOf(key).point)) await result;
+  }
+
+  #tryAlone(key: string): Promise<readonly string[] | null> {
+    const result = this.#results.get(key) ?? this.#run(key);
+    this.#results.set(key, result);
+    return result;
+  }
+
+  /** Whether this fault has been injected alone, without a violation. */
+  async isCleared(key: string): Promise<boolean> {
+    return (await this.#results.get(key))?.length === 0;
+  }
+
+  async #run(key: string): Promise<readonly string[] | null> {
+    const state = this.#state;
+    const faults = state.ledger.chainOf(key);
+    const run = await state.runs.run('confirm', () => {
+      state.report(`confirming: ${clausesOf(faults)}`);
+      return this.#specOf(faults);
+    });
+    if (run === null || run.results.faults.length < faults.length) return null;
+    const { verdict, doubts } = run.results;
+    if (verdict === 'valid') return [];
+    if (verdict === 'unknown') {
+      state.noteInconclusive(key, `${doubts[0]?.text} (${run.name})`);
+      return [INCONCLUSIVE];
+    }
+    state.ledger.settle(key, 'violated');
+    state.announce(state.violations.confirm(run, faults));
+    return violationsOf(run.results).map(({ signature }) => signature);
+  }
+
+  #specOf(faults: readonly PointFault[]): Partial<RunSpec> {
+    const { ledger, learned } = this.#state;
+    const { startMs = 0, periodMs = 0, lagsMs = {} } = learned ?? {};
+    const slowestMs = Math.max(startMs, periodMs, ...Object.values(lagsMs));
+    const timeLimitMs = Math.max(REACH_MS, Math.ceil(slowestMs / 1_000) * 6_000);
+    const at = ledger.isEarly(faults[0] as PointFault) ? 0 : 1;
+    const plan = faults.map((fault, index) => ({
+      id: `f${index + 1}`,
+      kind: POINT,
+      at,
+      until: timeLimitMs,
+      params: {
+        ...fault,
+        ...(index > 0 && { follows: true }),
+        ...(fault.point.phase === 'start' && { startWithinMs: startLimitMs(startMs) }),
+      },
+    }));
+    return { plan, timeLimitMs };
+  }
+}

@@ -1,0 +1,153 @@
+// Tries the faults of one group, run after run. If a run fails and no single fault explains it, the
+// following runs get half as many faults.
+
+import type { PointFault } from '../faults/vocabulary/point.ts';
+import type { Explored, FaultGroup } from '../run/points/types.ts';
+import { violationsOf } from '../run/signature.ts';
+import type { RunObserver, RunResults, RunSpec } from '../run/types.ts';
+import type { Confirmer } from './confirmer.ts';
+import type { SweepState } from './state.ts';
+import { directSuspicions, guessedSuspicions } from './suspicions.ts';
+import type { FinishedRun } from './sweep-runs.ts';
+
+const FAULTS_MAX = 400;
+/** Runs end now and then, so that their faults are checked and the other groups get a turn. */
+const RUN_MS = { minimum: 60_000, starts: 8 };
+/** The group is given up after this many runs in a row that settle nothing. */
+const FRUITLESS_MAX = 12;
+
+export class GroupSweep {
+  readonly #state: SweepState;
+  readonly #confirmer: Confirmer;
+  readonly #group: FaultGroup;
+  #faultsMax = FAULTS_MAX;
+  #fruitless = 0;
+  /** Grows if a run was too short to reach or give up any point. */
+  #stretch = 1;
+
+  constructor(state: SweepState, confirmer: Confirmer, group: FaultGroup) {
+    this.#state = state;
+    this.#confirmer = confirmer;
+    this.#group = group;
+  }
+
+  get hasWork(): boolean {
+    const state = this.#state;
+    const isPossible = !state.isLate && !state.signal.aborted && this.#fruitless < FRUITLESS_MAX;
+    return isPossible && state.ledger.pending(this.#group).length > 0;
+  }
+
+  async run(): Promise<void> {
+    const state = this.#state;
+    while (this.hasWork) {
+      const before = state.ledger.pending(this.#group);
+      const positions = new Map<string, number>();
+      const run = await state.runs.run('explore', () => this.#spec(), this.#observer(positions));
+      const explored = run?.results.explored;
+      if (run === null || explored === undefined) return;
+      await this.#assess(run, explored, positions);
+      const hasSettled = before.some((key) => state.ledger.statusOf(key) !== undefined);
+      this.#fruitless = hasSettled ? 0 : this.#fruitless + 1;
+      state.save();
+    }
+  }
+
+  #spec(): Partial<RunSpec> | null {
+    if (!this.hasWork) return null;
+    const state = this.#state;
+    const runMs = Math.max(RUN_MS.minimum, RUN_MS.starts * (state.learned?.startMs ?? 0));
+    return state.exploringSpec(this.#group, this.#faultsMax, runMs * this.#stretch);
+  }
+
+  #observer(positions: Map<string, number>): RunObserver {
+    const state = this.#state;
+    let events = 0;
+    return {
+      op: ({ index }) => {
+        events = index;
+      },
+      faultInjected: ({ id }, resolved) => {
+        positions.set(id, events);
+        state.noteInjected(resolved as unknown as PointFault);
+      },
+      explored: (explored) => {
+        state.ledger.add(explored);
+        if (state.jobs > 1) this.#confirmer.anticipate(explored.suspicions);
+      },
+    };
+  }
+
+  async #assess(
+    run: FinishedRun,
+    explored: Explored,
+    positions: ReadonlyMap<string, number>,
+  ): Promise<void> {
+    const { results } = run;
+    const tried = Object.values(explored.tried);
+    if (tried.length === 0) return this.#assessEmpty(run, explored);
+    const direct = await this.#confirmer.investigate(directSuspicions(results, explored), true);
+    const signatures = violationsOf(results).map(({ signature }) => signature);
+    const isExplained = signatures.every((signature) => direct.explained.has(signature));
+    if (isExplained && wasFullyChecked(results)) {
+      const unsure = direct.open.flatMap(({ faults }) => faults.slice(0, 1));
+      const retried = tried.length === 1 ? [] : await this.#uncleared(unsure);
+      const passed = tried.filter((key) => ![...explored.hidden, ...retried].includes(key));
+      for (const key of passed) this.#state.ledger.settle(key, 'passed');
+      return this.#resize(passed.length > 0 ? 2 * this.#faultsMax : tried.length / 2);
+    }
+    if (!(isExplained && signatures.length > 0)) {
+      const guesses = guessedSuspicions(results, explored, positions);
+      const unexplained = guesses.filter(({ signature }) => !direct.explained.has(signature));
+      await this.#confirmer.investigate(unexplained, false);
+    }
+    // The other faults of this run are tried again, because one failure may hide another.
+    if (!tried.some((key) => this.#state.ledger.statusOf(key))) this.#narrow(run, tried);
+  }
+
+  async #uncleared(keys: readonly string[]): Promise<readonly string[]> {
+    const cleared = await Promise.all(keys.map((key) => this.#confirmer.isCleared(key)));
+    return keys.filter((_, index) => !cleared[index]);
+  }
+
+  /** Other faults may use up what a point needs, so only a run without any gives it up. */
+  #assessEmpty({ name, results }: FinishedRun, { missed, isComplete }: Explored): void {
+    const state = this.#state;
+    if (results.phasesNs.main === undefined) {
+      state.reasons.add(`${results.doubts[0]?.text} (${name})`);
+      this.#fruitless = FRUITLESS_MAX;
+      return;
+    }
+    this.#noteUnexplained({ name, results });
+    for (const key of missed) state.ledger.settle(key, 'not-reached');
+    if (!isComplete) this.#stretch *= 2;
+  }
+
+  #narrow(run: FinishedRun, tried: readonly string[]): void {
+    const { verdict, doubts } = run.results;
+    const [only, ...others] = tried;
+    this.#resize(tried.length / 2);
+    if (only === undefined || others.length > 0) this.#noteUnexplained(run);
+    else if (verdict === 'invalid') this.#state.ledger.settle(only, 'violated');
+    else this.#state.noteInconclusive(only, `${doubts[0]?.text} (${run.name})`);
+  }
+
+  /** Smaller runs cure a lack of stock or of checking time, but they do not explain an outage. */
+  #noteUnexplained({ name, results }: FinishedRun): void {
+    for (const { code, text } of results.verdict === 'unknown' ? results.doubts : []) {
+      const isOfSize = code === 'checker-undecided' || text.includes('so it was no longer tested');
+      if (isOfSize)
+        this.#state.notes.add(`${name} was inconclusive, so it does not count: ${text}`);
+      else this.#state.reasons.add(`${text} (${name})`);
+    }
+  }
+
+  #resize(faults: number): void {
+    this.#faultsMax = Math.min(FAULTS_MAX, Math.ceil(faults));
+  }
+}
+
+function wasFullyChecked({ doubts, faults }: RunResults): boolean {
+  return (
+    doubts.length === 0 && faults.every(({ recovery }) => recovery?.outcome !== 'not-recovered')
+  );
+}

@@ -1,0 +1,100 @@
+// Every point that a sweep has seen, and the status of each fault at it.
+
+import type { PointEffect, PointFault } from '../faults/vocabulary/point.ts';
+import { combined, groupOf, isSelected, keyOf } from '../run/points/selection.ts';
+import type { Explored, FaultGroup, PointSelection, SeenPoint } from '../run/points/types.ts';
+import type { SweptPoint, TrialStatus } from './types.ts';
+
+export class Ledger {
+  readonly #selection: PointSelection;
+  readonly #points = new Map<string, SeenPoint>();
+  readonly #statuses = new Map<string, TrialStatus>();
+
+  constructor(selection: PointSelection, stored: readonly SweptPoint[] = []) {
+    this.#selection = selection;
+    for (const { trials, ...seen } of stored) {
+      const entries = Object.entries(trials) as [PointEffect, TrialStatus][];
+      this.#points.set(seen.point.id, { ...seen, effects: entries.map(([effect]) => effect) });
+      // A resumed sweep tries the inconclusive faults again.
+      for (const [effect, status] of entries)
+        if (['passed', 'violated', 'not-reached'].includes(status))
+          this.settle(keyOf({ point: seen.point, effect }), status);
+    }
+  }
+
+  get points(): readonly SeenPoint[] {
+    return [...this.#points.values()];
+  }
+
+  add({ points }: Pick<Explored, 'points'>): void {
+    for (const seen of points)
+      this.#points.set(seen.point.id, combined(this.#points.get(seen.point.id), seen));
+  }
+
+  /** Only a violation replaces an earlier status. */
+  settle(key: string, status: TrialStatus): void {
+    if (status === 'violated' || !this.#statuses.has(key)) this.#statuses.set(key, status);
+  }
+
+  statusOf(key: string): TrialStatus | undefined {
+    return this.#statuses.get(key);
+  }
+
+  /** The fault, after the one that leads to its point. */
+  chainOf(key: string): readonly PointFault[] {
+    const [id = '', effect] = key.split(':');
+    const { point, cause } = this.#points.get(id) as SeenPoint;
+    return [...(cause ? [cause] : []), { point, effect: effect as PointEffect }];
+  }
+
+  isEarly({ point }: PointFault): boolean {
+    return this.#points.get(point.id)?.isEarly === true;
+  }
+
+  #statusAt(seen: SeenPoint, effect: PointEffect): TrialStatus {
+    const known = this.#statuses.get(keyOf({ point: seen.point, effect }));
+    if (known !== undefined) return known;
+    const ofCause = seen.cause && this.#statuses.get(keyOf(seen.cause));
+    if (ofCause === 'violated' || ofCause === 'inconclusive') return 'skipped';
+    return isSelected(seen, effect, this.#selection) ? 'pending' : 'skipped';
+  }
+
+  #keys(matches: (seen: SeenPoint, effect: PointEffect) => boolean): readonly string[] {
+    return this.points.flatMap((seen) =>
+      seen.effects.flatMap((effect) => (matches(seen, effect) ? keyOf({ ...seen, effect }) : [])),
+    );
+  }
+
+  get settled(): readonly string[] {
+    return this.#keys((seen, effect) => this.#statusAt(seen, effect) !== 'pending');
+  }
+
+  pending(group: FaultGroup): readonly string[] {
+    return this.#keys(
+      (seen, effect) =>
+        groupOf(seen, effect) === group && this.#statusAt(seen, effect) === 'pending',
+    );
+  }
+
+  get swept(): readonly SweptPoint[] {
+    return this.points.map((seen) => {
+      const { effects, cause, ...rest } = seen;
+      const trials = effects.map((effect) => [effect, this.#statusAt(seen, effect)]);
+      return { ...rest, ...(cause && { cause }), trials: Object.fromEntries(trials) };
+    });
+  }
+
+  get counts(): Readonly<Record<TrialStatus, number>> {
+    const counts = {
+      passed: 0,
+      violated: 0,
+      inconclusive: 0,
+      'not-reached': 0,
+      skipped: 0,
+      pending: 0,
+    };
+    for (const seen of this.#points.values())
+      for (const effect of seen.effects) counts[this.#statusAt(seen, effect)]++;
+    return counts;
+  }
+}

@@ -1,0 +1,124 @@
+// Fills in a sweep's settings, refuses what is impossible, and creates or reopens its directory.
+
+import { freemem } from 'node:os';
+import { resolve } from 'node:path';
+import { hostTimestamp } from '../base/clock.ts';
+import { CapabilityError, UsageError } from '../base/errors.ts';
+import { canonicalJson, type Json } from '../base/json.ts';
+import { randomSeed } from '../base/random.ts';
+import { missingFor } from '../faults/capabilities.ts';
+import { needsByKind, type PointKind, pointKinds } from '../faults/vocabulary/point.ts';
+import { hasServers } from '../registry/node-kind.ts';
+import { runDefaults } from '../run/defaults.ts';
+import type { PointSelection } from '../run/points/types.ts';
+import { createRunDirectory } from '../run/stored-run.ts';
+import { shortHash } from '../runtime/short-hash.ts';
+import type { Capabilities, Runtime } from '../runtime/types.ts';
+import type { Chosen } from '../spec/choose-parts.ts';
+import { makeSpec, type PlannedRun } from '../spec/make-spec.ts';
+import { requireVariables } from '../system/variables.ts';
+import { readSweep } from './stored-sweep.ts';
+import type { SweepResults, SweepSettings } from './types.ts';
+
+export interface SweepRequest {
+  readonly chosen: Chosen;
+  readonly runtime: Runtime;
+  readonly settings: SweepSettings;
+  readonly signal: AbortSignal;
+  /** An existing directory to use instead of a new one. */
+  readonly directory?: string | undefined;
+}
+
+export interface PlannedSweep extends Pick<SweepRequest, 'chosen' | 'runtime' | 'signal'> {
+  /** What all of its runs have in common. */
+  readonly planned: PlannedRun;
+  readonly directory: string;
+  readonly kinds: readonly PointKind[];
+  readonly selection: PointSelection;
+  readonly notes: readonly string[];
+  readonly timeLimitMs: number;
+  readonly jobs: number;
+  readonly bail: boolean;
+  readonly fingerprint: string;
+  /** Set if the sweep is resumed. */
+  readonly stored: SweepResults | null;
+}
+
+const TIME_LIMIT_MS = 600_000;
+/** Runs mostly wait, so memory limits their number before the processors do. */
+const JOBS = { maximum: 4, bytesEach: 2 ** 31 };
+
+export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
+  const { chosen, runtime, settings, signal } = request;
+  const { system } = chosen;
+  if (!hasServers(system)) {
+    throw new CapabilityError({
+      message: `${system.name} cannot be swept: its nodes exchange messages through Ordeal, and have no connections or files of their own`,
+      hint: 'use ordeal hunt, which searches the schedules of such programs',
+    });
+  }
+  requireVariables(system.variables?.());
+  const stored = settings.resume === undefined ? null : readSweep(settings.resume);
+  const { points, only, shard } = stored?.selection ?? settings;
+  const capabilities = await runtime.capabilities(system.implementation);
+  const seed = stored?.seed ?? chosen.request.seed ?? randomSeed();
+  const planned = baseRun(chosen, runtime, seed);
+  const fingerprint = shortHash(canonicalJson([planned.spec, system.source?.sha256 ?? ''] as Json));
+  if (stored !== null && stored.resume?.fingerprint !== fingerprint) {
+    throw new UsageError({
+      message: `--resume: the sweep in ${settings.resume} had another config or other settings`,
+      hint: 'use the command that it printed, or start a new sweep',
+    });
+  }
+  const { kinds, notes } = chooseKinds(points, capabilities);
+  const { out = runDefaults.out } = chosen.request;
+  const directory =
+    settings.resume ??
+    request.directory ??
+    createRunDirectory(out, system.name, `sweep-${hostTimestamp()}`, seed);
+  const affordable = Math.max(1, Math.min(JOBS.maximum, Math.floor(freemem() / JOBS.bytesEach)));
+  return {
+    ...{ chosen, runtime, signal, planned, kinds, fingerprint, stored },
+    directory: resolve(directory),
+    selection: { points, only, shard },
+    notes: [...planned.notes, ...notes],
+    timeLimitMs: settings.timeLimitMs ?? TIME_LIMIT_MS,
+    jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? affordable),
+    bail: settings.bail === true,
+  };
+}
+
+function baseRun(chosen: Chosen, { name }: Runtime, seed: number): PlannedRun {
+  const request = { ...chosen.request, bail: undefined, seed };
+  const planned = makeSpec(
+    { ...chosen, request, nemeses: [] },
+    { runtime: name, capabilities: null, seed },
+  );
+  // A held call needs a second client.
+  const concurrency = Math.max(2, planned.spec.concurrency);
+  const spec = {
+    ...planned.spec,
+    concurrency,
+    plan: [],
+    timeLimitMs: 0,
+    liveness: 'none' as const,
+  };
+  return { ...planned, spec };
+}
+
+function chooseKinds(
+  requested: readonly PointKind[] | undefined,
+  capabilities: Capabilities,
+): Pick<PlannedSweep, 'kinds' | 'notes'> {
+  const wanted = pointKinds.filter((kind) => requested?.includes(kind) ?? true);
+  const lacks = wanted.flatMap((kind) => {
+    const [lack] = needsByKind[kind].flatMap((need) => missingFor(need, capabilities) ?? []);
+    return lack
+      ? { kind, message: `${kind} cannot be swept: ${lack.reason}`, hint: lack.remedy }
+      : [];
+  });
+  const kinds = wanted.filter((kind) => lacks.every((lack) => lack.kind !== kind));
+  if (lacks[0] && (requested !== undefined || kinds.length === 0))
+    throw new CapabilityError(lacks[0]);
+  return { kinds, notes: lacks.map(({ message, hint }) => `${message}; ${hint}`) };
+}

@@ -1,0 +1,110 @@
+// Executes the ordinary runs of a sweep, a few at a time.
+
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import pLimit, { type LimitFunction } from 'p-limit';
+import type { Verdict } from '../../checkers/checker.ts';
+import { InterruptedError } from '../base/errors.ts';
+import { createNewFolder } from '../base/new-folder.ts';
+import { executeRun } from '../launch/execute.ts';
+import { invalidOutcomeOf } from '../run/interruption.ts';
+import type { RunObserver, RunResults, RunSpec } from '../run/types.ts';
+import type { Runtime } from '../runtime/types.ts';
+import type { Chosen } from '../spec/choose-parts.ts';
+import type { PlannedRun } from '../spec/make-spec.ts';
+import type { SweepResults, SweepRun } from './types.ts';
+
+export interface SweepRunsParts {
+  readonly chosen: Chosen;
+  readonly planned: PlannedRun;
+  readonly runtime: Runtime;
+  readonly directory: string;
+  readonly jobs: number;
+  readonly signal: AbortSignal;
+  readonly onWarning: (text: string) => void;
+  readonly onFinished: (run: FinishedRun) => void;
+}
+
+export interface FinishedRun {
+  /** Its directory within the sweep's. */
+  readonly name: string;
+  readonly results: RunResults;
+}
+
+const SEVERITY: readonly Verdict[] = ['valid', 'unknown', 'invalid'];
+
+export class SweepRuns {
+  readonly finished: SweepRun[];
+  readonly #checkers: Map<string, Verdict>;
+  readonly #parts: SweepRunsParts;
+  readonly #limit: LimitFunction;
+  readonly #running = new Set<Promise<unknown>>();
+  #number = 0;
+
+  constructor(parts: SweepRunsParts, stored: SweepResults | null) {
+    this.#parts = parts;
+    this.#limit = pLimit(parts.jobs);
+    this.finished = [...(stored?.runs ?? [])];
+    this.#checkers = new Map(Object.entries(stored?.checkers ?? {}));
+  }
+
+  get checkers(): Readonly<Record<string, Verdict>> {
+    return Object.fromEntries(this.#checkers);
+  }
+
+  /** `changes` is called when the run has its turn. Null if that is null, or the sweep has ended. */
+  run(
+    purpose: SweepRun['purpose'],
+    changes: () => Partial<RunSpec> | null,
+    observer: RunObserver = {},
+  ): Promise<FinishedRun | null> {
+    const running = this.#limit(() => {
+      const spec = this.#parts.signal.aborted ? null : changes();
+      return spec && this.#execute(purpose, spec, observer);
+    }).finally(() => this.#running.delete(running));
+    this.#running.add(running);
+    return running;
+  }
+
+  async idle(): Promise<void> {
+    await Promise.allSettled(this.#running);
+  }
+
+  async #execute(
+    purpose: SweepRun['purpose'],
+    changes: Partial<RunSpec>,
+    observer: RunObserver,
+  ): Promise<FinishedRun | null> {
+    const { chosen, planned, runtime, signal, onWarning, onFinished } = this.#parts;
+    do this.#number++;
+    while (existsSync(join(this.#parts.directory, `run-${this.#number}`)));
+    const directory = createNewFolder(this.#parts.directory, `run-${this.#number}`);
+    const spec = { ...planned.spec, seed: (planned.spec.seed + this.#number) >>> 0, ...changes };
+    try {
+      const { results } = await executeRun(
+        { chosen, planned: { ...planned, spec }, runtime, directory, signal },
+        { ...observer, warning: onWarning },
+      ).catch(invalidOutcomeOf);
+      const name = basename(directory);
+      const { verdict, faults } = results;
+      this.finished.push({ directory: name, purpose, verdict, faults: faults.length });
+      this.#noteCheckers(purpose, results);
+      onFinished({ name, results });
+      return { name, results };
+    } catch (error) {
+      if (error instanceof InterruptedError && signal.aborted) return null;
+      throw error;
+    }
+  }
+
+  /** The faults of an inconclusive exploring run are tried again, so its `unknown` does not last. */
+  #noteCheckers(purpose: SweepRun['purpose'], { checkers }: RunResults): void {
+    for (const [name, { verdict }] of Object.entries(checkers)) {
+      const known = this.#checkers.get(name) ?? 'valid';
+      if (verdict === 'unknown' && purpose !== 'control') continue;
+      const isRechecked = known === 'unknown' && purpose === 'control';
+      if (isRechecked || SEVERITY.indexOf(verdict) >= SEVERITY.indexOf(known))
+        this.#checkers.set(name, verdict);
+    }
+  }
+}

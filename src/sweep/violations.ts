@@ -1,0 +1,133 @@
+// The distinct violations of a sweep. Each invalid run counts, even if no single fault explains it.
+
+import { faultText } from '../../nemeses/point/words.ts';
+import { objectIn } from '../base/json.ts';
+import { count } from '../base/text.ts';
+import {
+  type Point,
+  type PointFault,
+  serviceOf,
+  type TracedCall,
+} from '../faults/vocabulary/point.ts';
+import { callKey } from '../run/points/calls/call-names.ts';
+import { keyOf } from '../run/points/selection.ts';
+import { violationsOf } from '../run/signature.ts';
+import type { FinishedRun } from './sweep-runs.ts';
+import type { SweepViolation } from './types.ts';
+
+/** A service that lacks an error handler crashes at every call of a link. */
+const CRASHED = 'recovery/crashed';
+const FAULTS_LISTED_MAX = 3;
+
+export class Violations {
+  readonly #confirmed: SweepViolation[];
+  /** By signature, the invalid run with the fewest faults. */
+  readonly #observed = new Map<string, { violation: SweepViolation; faults: number }>();
+  readonly #elapsedMs: () => number;
+
+  constructor(stored: readonly SweepViolation[], elapsedMs: () => number) {
+    this.#elapsedMs = elapsedMs;
+    this.#confirmed = stored.filter(({ isConfirmed }) => isConfirmed);
+    for (const violation of stored.filter(({ isConfirmed }) => !isConfirmed))
+      this.#observed.set(violation.signature, { violation, faults: Number.POSITIVE_INFINITY });
+  }
+
+  get signatures(): readonly string[] {
+    return [...new Set(this.#confirmed.map(({ signature }) => signature))];
+  }
+
+  get all(): readonly SweepViolation[] {
+    const unexplained = [...this.#observed].filter(([each]) => !this.signatures.includes(each));
+    return [...this.#confirmed, ...unexplained.map(([, { violation }]) => violation)];
+  }
+
+  observe(run: FinishedRun): void {
+    const faults = faultsOf(run);
+    const condition =
+      faults.length === 0
+        ? 'without any fault'
+        : faults.length <= FAULTS_LISTED_MAX
+          ? `in a run in which ${clausesOf(faults)}`
+          : `in a run with ${count(faults.length, 'fault')}`;
+    for (const violation of this.#describe(run, faults, condition)) {
+      const known = this.#observed.get(violation.signature);
+      if (known === undefined || faults.length < known.faults)
+        this.#observed.set(violation.signature, { violation, faults: faults.length });
+    }
+  }
+
+  /** Records that these faults alone gave this run. Returns the violations that are new. */
+  confirm(run: FinishedRun, faults: readonly PointFault[]): readonly SweepViolation[] {
+    const fresh = this.#describe(run, faults, `if ${clausesOf(faults)}`)
+      .filter(({ signature }) => !this.addSimilar(signature, faults.at(-1) as PointFault))
+      .map((violation) => ({ ...violation, isConfirmed: true }));
+    this.#confirmed.push(...fresh);
+    return fresh;
+  }
+
+  /** The position of the confirmed violation that this fault would repeat; -1 if there is none. */
+  #indexOf(signature: string, { point }: PointFault): number {
+    return this.#confirmed.findIndex(
+      (known) =>
+        known.signature === signature &&
+        areRelated(signature, (known.faults.at(-1) as PointFault).point, point),
+    );
+  }
+
+  hasSimilar(signature: string, fault: PointFault): boolean {
+    return this.#indexOf(signature, fault) >= 0;
+  }
+
+  /** Returns false if no confirmed violation is similar. */
+  addSimilar(signature: string, fault: PointFault): boolean {
+    const index = this.#indexOf(signature, fault);
+    const known = this.#confirmed[index];
+    if (known === undefined) return false;
+    if (![...known.faults, ...known.similar].map(keyOf).includes(keyOf(fault)))
+      this.#confirmed[index] = { ...known, similar: [...known.similar, fault] };
+    return true;
+  }
+
+  #describe(
+    { name, results }: FinishedRun,
+    faults: readonly PointFault[],
+    condition: string,
+  ): readonly SweepViolation[] {
+    const { calls = [] } = objectIn(results.faults.at(-1)?.evidence.measurements);
+    return violationsOf(results).map(({ signature, summary }) => ({
+      signature,
+      text: `\`${signature.slice(0, signature.lastIndexOf('/'))}\` fails ${condition}`,
+      summary,
+      faults,
+      isConfirmed: false,
+      similar: [],
+      calls: faults.length <= FAULTS_LISTED_MAX ? (calls as unknown as TracedCall[]) : [],
+      run: name,
+      foundAfterMs: this.#elapsedMs(),
+    }));
+  }
+}
+
+export function clausesOf(faults: readonly PointFault[]): string {
+  return faults.map(faultText).join(', and then ');
+}
+
+function faultsOf({ results }: FinishedRun): readonly PointFault[] {
+  return results.faults.map(({ resolved: { kind, ...fault } }) => fault as unknown as PointFault);
+}
+
+/** Whether two points lie in one branch of one action or job, or concern one file. */
+export function areRelated(signature: string, one: Point, other: Point): boolean {
+  if (one.kind === 'files' && other.kind === 'files')
+    return one.file === other.file && (one.phase === 'start') === (other.phase === 'start');
+  if (one.kind === 'files' || other.kind === 'files') return false;
+  const isSameCaller = serviceOf(one) === serviceOf(other);
+  if (signature === CRASHED) return isSameCaller && one.call.to === other.call.to;
+  if (one.phase !== other.phase) return false;
+  if (one.phase === 'action' ? one.action !== other.action : !isSameCaller) return false;
+  if (one.phase === 'start' || one.phase === 'restart') return true;
+  const [shorter = [], longer = []] = [one, other]
+    .map(({ path, call }) => [...path, call].map(callKey))
+    .sort((a, b) => a.length - b.length);
+  return shorter.every((key) => longer.includes(key));
+}

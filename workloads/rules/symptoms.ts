@@ -1,0 +1,98 @@
+// Lists what is wrong in a rule's latest observation, item by item, so that a sweep can relate each
+// item to a fault. Symptoms only select the faults to try alone; verdicts come from the checkers.
+
+import { OBSERVE, type Observation, type Rule } from '../../checkers/rules/rule.ts';
+import { checkObservation } from '../../checkers/rules/rule-checker.ts';
+import type { RuleLog } from '../../checkers/rules/rule-log.ts';
+import { sumOf } from '../../checkers/rules/sum.ts';
+import { amountsOf, isSubsetSum, total } from '../../checkers/rules/sum-change.ts';
+import { type Json, objectIn } from '../../src/base/json.ts';
+import { requestIdsIn } from '../../src/base/request-ids.ts';
+import type { Symptom, SymptomReader } from '../probes.ts';
+
+export function symptomReader(rule: Rule, log: RuleLog): SymptomReader {
+  const { name, withinMs, condition } = rule;
+  const drift = ['sum', 'change'].includes(condition.kind) ? new Drift(rule, log) : null;
+  return {
+    check: name,
+    withinMs,
+    mustAlwaysHold: rule.everyMs !== null,
+    probe: { f: OBSERVE, key: name },
+    read() {
+      const observation = log.observed(name).observations.at(-1);
+      if (observation === undefined) return [];
+      return drift?.read(observation) ?? symptomsIn(rule, log, observation);
+    },
+    accept: () => drift?.accept(),
+  };
+}
+
+function symptomsIn(rule: Rule, log: RuleLog, observation: Observation): readonly Symptom[] {
+  const result = checkObservation(rule, log, observation);
+  if (result.verdict !== 'invalid') return [];
+  const ids = new Map(log.allActions().map(({ id, invocation }) => [invocation.index, id]));
+  const known = new Set(ids.values());
+  return result.anomalies.flatMap(({ kind, details }): readonly Symptom[] => {
+    const { actions } = objectIn(details);
+    const symptom = (request: string | undefined): Symptom =>
+      request === undefined
+        ? { kind, key: kind, hidesOthers: true }
+        : { kind, key: `${kind} ${request}`, request };
+    if (Array.isArray(actions))
+      return actions.map((each: Json) => symptom(ids.get(Number(objectIn(each)['operation']))));
+    if (rule.condition.kind !== 'noRows') return [symptom(undefined)];
+    return observation.rows.map((row) =>
+      symptom(requestIdsIn(JSON.stringify(row)).find((id) => known.has(id))),
+    );
+  });
+}
+
+/** The sum without the acknowledged amounts, and the indeterminate amounts since then. */
+interface Step {
+  readonly from: bigint;
+  readonly open: readonly bigint[];
+  readonly key: string;
+}
+
+/**
+ * Compares a sum with its previous value instead of its first. Otherwise the many indeterminate
+ * requests of a sweep would explain any total, and two errors could cancel each other.
+ */
+class Drift {
+  readonly #rule: Rule;
+  readonly #log: RuleLog;
+  #accepted: { readonly residue: bigint; readonly index: number } | null = null;
+  #unexplained: readonly Step[] = [];
+  accept: () => void = () => undefined;
+
+  constructor(rule: Rule, log: RuleLog) {
+    this.#rule = rule;
+    this.#log = log;
+  }
+
+  read(observation: Observation): readonly Symptom[] {
+    const { name, condition } = this.#rule;
+    const terms = condition.kind === 'change' ? condition.terms : [];
+    const first = this.#log.baseline(name) ?? observation;
+    const { residue: from, index } = this.#accepted ?? { residue: sumOf(first.rows), index: 0 };
+    const { acknowledged } = amountsOf(terms, this.#log, observation);
+    const { open } = amountsOf(terms, this.#log, observation, index);
+    const residue = sumOf(observation.rows) - total(acknowledged);
+    const steps = [...this.#unexplained, { from, open, key: String(index) }];
+    const explained = steps.findLastIndex((step) => explains(step, residue));
+    const unexplained = explained < 0 ? steps : steps.slice(0, explained);
+    this.accept = () => {
+      this.#accepted = { residue, index: observation.completed };
+      this.#unexplained = unexplained;
+    };
+    return unexplained.map(({ key }) => ({ kind: 'sum-not-conserved', key }));
+  }
+}
+
+function explains({ from, open }: Step, residue: bigint): boolean {
+  const lowest = from + total(open.filter((amount) => amount < 0n));
+  return isSubsetSum(
+    residue - lowest,
+    open.map((amount) => (amount < 0n ? -amount : amount)),
+  );
+}
