@@ -4,7 +4,7 @@ import type { CallRequest, ReplyStatus } from '../abilities/points.ts';
 
 /** How a request is made to fail without desynchronising its connection. */
 export interface Rejection {
-  /** Sent to the callee instead of the request. The callee's own error is then the reply. */
+  /** Sent to the callee instead of the request. The decoder turns its reply into the error. */
   readonly toCallee?: Buffer;
   /** Sent to the caller, after the replies to all earlier requests. */
   readonly toCaller?: Buffer;
@@ -17,7 +17,10 @@ export interface DecodedCall extends CallRequest {
   reject(): Rejection;
 }
 
-/** In each direction, the bytes of all pieces and then those of `flush` are exactly the input. */
+/**
+ * In each direction, the bytes of all pieces and then those of `flush` are exactly the input. The
+ * one exception is the reply to `toCallee`, which the decoder rewrites. A piece may have no bytes.
+ */
 export type Piece =
   /** The start of a request or a delivery. A request with `canFail` is complete. */
   | { readonly type: 'request'; readonly bytes: Buffer; readonly call: DecodedCall }

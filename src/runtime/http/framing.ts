@@ -139,3 +139,7 @@ export class HttpFramer {
 function isBlank(line: string): boolean {
   return line === '\r\n' || line === '\n';
 }
+
+export function closesAfter({ start, headers }: HttpHead): boolean {
+  return start.includes('HTTP/1.0') || /\bclose\b/i.test(headers.get('connection') ?? '');
+}

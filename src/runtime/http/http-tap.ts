@@ -4,7 +4,7 @@
 import type { HttpError } from '../abilities/exchanges.ts';
 import type { LinkExchanges } from '../link-exchanges.ts';
 import { CONTINUE, errorReply } from './error-reply.ts';
-import { type Frame, HttpFramer, type HttpHead } from './framing.ts';
+import { closesAfter, type Frame, HttpFramer, type HttpHead } from './framing.ts';
 
 export interface HttpTapParts {
   readonly exchanges: LinkExchanges;
@@ -147,8 +147,4 @@ function streamOf(framer: HttpFramer): Stream {
 
 function release({ held }: Stream): Buffer {
   return Buffer.concat(held.splice(0));
-}
-
-function closesAfter({ start, headers }: HttpHead): boolean {
-  return start.includes('HTTP/1.0') || /\bclose\b/i.test(headers.get('connection') ?? '');
 }

@@ -1,0 +1,96 @@
+// The interface of one protocol's parser. It only measures and labels messages: stream-decoder.ts
+// owns the bytes, so a parser cannot lose any.
+
+import type { CallRequest, Protocol, ReplyStatus } from '../../abilities/points.ts';
+import type { DecodedCall, Rejection } from '../decoder.ts';
+
+export type Side = 'caller' | 'callee';
+
+/** A parser sees at most this many bytes at once. A longer request is named by its start. */
+export const WINDOW_BYTES: number = 1024 * 1024;
+/** Appears in injected errors, and in the callee's log if it records the substitute request. */
+export const INJECTED = 'injected by Ordeal';
+export const NO_BYTES: Buffer = Buffer.alloc(0);
+
+const NAME_LENGTH_MAX = 120;
+const REMEMBERED_MAX = 10_000;
+
+export type Label = Pick<CallRequest, 'name' | 'shape' | 'role'>;
+
+export interface Call extends DecodedCall {
+  canFail: boolean;
+}
+
+/** The next `length` bytes, which need not all have arrived. */
+export type Span = {
+  readonly length: number;
+  /** Passed on instead of them. */
+  readonly replacement?: Buffer | undefined;
+} & (
+  | { readonly type: 'request'; readonly call: Call }
+  | { readonly type: 'reply'; readonly call: Call; readonly status?: ReplyStatus | undefined }
+  | { readonly type: 'other' }
+);
+
+/**
+ * Each method gets the bytes that no span has covered yet, and returns null if it needs more. If it
+ * throws, for example by reading past the end of a message, the rest of the connection is opaque.
+ */
+export type Parser = Readonly<Record<Side, (data: Buffer) => Span | readonly Span[] | null>>;
+
+export function giveUp(reason: string): never {
+  throw new Error(`cannot decode the connection: ${reason}`);
+}
+
+export function createCall(
+  protocol: Protocol,
+  { name, shape, role }: Label,
+  options: { readonly hasReply?: boolean; readonly reject?: (() => Rejection) | null } = {},
+): Call {
+  return {
+    protocol,
+    name: name.slice(0, NAME_LENGTH_MAX),
+    shape,
+    role,
+    hasReply: options.hasReply ?? role !== 'delivery',
+    canFail: typeof options.reject === 'function',
+    reject: options.reject ?? (() => ({ closes: true })),
+  };
+}
+
+export function label(role: Label['role'], ...words: readonly string[]): Label {
+  return { name: words.filter((word) => word !== '').join(' '), shape: '', role };
+}
+
+export const CONNECT: Label = label('session', 'connect');
+
+export function request(length: number, call: Call): Span {
+  return { type: 'request', length, call };
+}
+
+export function reply(length: number, call: Call | undefined, status?: ReplyStatus): Span {
+  return call === undefined ? other(length) : { type: 'reply', length, call, status };
+}
+
+export function other(length: number): Span {
+  return { type: 'other', length };
+}
+
+/** Whether the first `length` bytes have arrived, or as many of them as fit the window. */
+export function hasArrived(data: Buffer, length: number): boolean {
+  return data.length >= Math.min(length, WINDOW_BYTES);
+}
+
+/** The text up to a zero byte or the end, and the offset after it. */
+export function readCString(data: Buffer, start: number): [text: string, next: number] {
+  const zero = data.indexOf(0, start);
+  const end = zero < 0 ? data.length : zero;
+  return [data.toString('latin1', start, end), end + 1];
+}
+
+/** Like `map.set`, but forgets the oldest entry of a full map. */
+export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
+  map.delete(key);
+  map.set(key, value);
+  if (map.size > REMEMBERED_MAX) map.delete(map.keys().next().value as Key);
+}
