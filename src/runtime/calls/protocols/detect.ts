@@ -1,7 +1,10 @@
 // Recognises a connection's protocol from its first bytes.
 
 import type { Decoder } from '../decoder.ts';
+import { AmqpParser, startsAmqp } from './amqp.ts';
 import { HttpParser, startsHttp } from './http.ts';
+import { MongoParser, startsMongo } from './mongodb.ts';
+import { MysqlParser, startsMysql } from './mysql.ts';
 import { giveUp, type Parser, type Side } from './parser.ts';
 import { PostgresParser, startsPostgres } from './postgresql.ts';
 import { RedisParser, startsRedis } from './redis.ts';
@@ -18,6 +21,9 @@ const SIGNATURES: readonly Signature[] = [
   { firstSpeaker: 'caller', matches: startsPostgres, Parser: PostgresParser },
   { firstSpeaker: 'caller', matches: startsRedis, Parser: RedisParser },
   { firstSpeaker: 'caller', matches: startsHttp, Parser: HttpParser },
+  { firstSpeaker: 'caller', matches: startsAmqp, Parser: AmqpParser },
+  { firstSpeaker: 'caller', matches: startsMongo, Parser: MongoParser },
+  { firstSpeaker: 'callee', matches: startsMysql, Parser: MysqlParser },
 ];
 
 export function createDecoder(): Decoder {

@@ -106,7 +106,7 @@ export class StreamDecoder implements Decoder {
     const missing = span.length - stream.data.length;
     const isWhole = stream.flushed === 0 && span.length <= WINDOW_BYTES;
     const original = stream.take(span.length);
-    const bytes = span.replacement ?? original;
+    const bytes = (isWhole ? span.replacement : undefined) ?? original;
     if (missing > 0)
       stream.rest = span.type === 'reply' ? { ...span, length: missing } : other(missing);
     if (span.type === 'other') return { type: 'other', bytes };

@@ -1,0 +1,169 @@
+// Parses MongoDB's wire protocol: OP_MSG, and the OP_QUERY of a handshake.
+
+import type { Rejection } from '../decoder.ts';
+import {
+  BSON,
+  type BsonDocument,
+  type BsonValue,
+  int32,
+  numberOf,
+  readDocument,
+  writeDocument,
+} from './bson.ts';
+import { describeCommand, statusOf } from './mongodb-commands.ts';
+import {
+  type Call,
+  createCall,
+  giveUp,
+  hasArrived,
+  INJECTED,
+  other,
+  type Parser,
+  readCString,
+  reply,
+  request,
+  type Span,
+} from './parser.ts';
+
+const [OP_REPLY, OP_QUERY, OP_MSG] = [1, 2004, 2013];
+const [CHECKSUM_PRESENT, MORE_TO_COME] = [1, 2];
+const HEADER_BYTES = 16;
+const ERROR_CODES = {
+  LockTimeout: 24,
+  WriteConflict: 112,
+  NoSuchTransaction: 251,
+  ExceededTimeLimit: 262,
+  Interrupted: 11601,
+} as const;
+
+interface Message {
+  readonly length: number;
+  readonly id: number;
+  readonly responseTo: number;
+  readonly opcode: number;
+  readonly hasMoreToCome: boolean;
+  readonly document: BsonDocument;
+}
+
+interface Exchange {
+  readonly call: Call;
+  readonly isInTransaction: boolean;
+  isRejected: boolean;
+}
+
+export function startsMongo(data: Buffer): boolean | null {
+  // The first message is short, and responds to none.
+  if ([2, 3, 8, 9, 10, 11].some((index) => (data[index] ?? 0) !== 0)) return false;
+  return data.length < HEADER_BYTES ? null : [OP_QUERY, OP_MSG].includes(data.readInt32LE(12));
+}
+
+export class MongoParser implements Parser {
+  readonly #pending = new Map<number, Exchange>();
+
+  caller(data: Buffer): Span | null {
+    const message = readMessage(data);
+    if (message === null) return null;
+    const { length, id, opcode, document } = message;
+    const name = describeCommand(document);
+    if (name === null) return other(length);
+    if (message.hasMoreToCome)
+      return request(length, createCall('mongodb', name, { hasReply: false }));
+    const isInTransaction = document.has('autocommit');
+    const reject = (): Rejection => {
+      exchange.isRejected = true;
+      const [lsid, txnNumber, autocommit] = ['lsid', 'txnNumber', 'autocommit'].map((field) =>
+        document.get(field),
+      );
+      const substitute = isInTransaction
+        ? { abortTransaction: 1, lsid, txnNumber, autocommit }
+        : { ping: 1 };
+      return { toCallee: writeMessage(id, 0, writeDocument({ ...substitute, $db: 'admin' })) };
+    };
+    const canFail =
+      opcode === OP_MSG && /read|write|commit/.test(name.role) && !document.has('getMore');
+    const call = createCall('mongodb', name, { reject: canFail ? reject : null });
+    const exchange: Exchange = { call, isInTransaction, isRejected: false };
+    this.#pending.set(id, exchange);
+    return request(length, call);
+  }
+
+  callee(data: Buffer): Span | null {
+    const message = readMessage(data);
+    if (message === null) return null;
+    const { length, id, responseTo, document } = message;
+    const exchange = this.#pending.get(responseTo);
+    // A reply with moreToCome may be followed by others without end, so the first one counts.
+    if (exchange === undefined) return other(length);
+    this.#pending.delete(responseTo);
+    if (!exchange.isRejected) return reply(length, exchange.call, statusOf(document));
+    return {
+      ...reply(length, exchange.call, 'error'),
+      replacement: writeMessage(id, responseTo, errorFor(exchange, document)),
+    };
+  }
+}
+
+function errorFor({ call, isInTransaction }: Exchange, substituteReply: BsonDocument): Buffer {
+  const error = (codeName: keyof typeof ERROR_CODES, errorLabels?: readonly string[]): Buffer =>
+    writeDocument({
+      ok: 0,
+      errmsg: `${codeName} (${INJECTED})`,
+      code: ERROR_CODES[codeName],
+      codeName,
+      errorLabels,
+    });
+  if (!isInTransaction) return error('Interrupted');
+  const transient = ['TransientTransactionError'];
+  if (call.role !== 'commit')
+    return error(call.role === 'write' ? 'WriteConflict' : 'LockTimeout', transient);
+  // The abort fails if this commit repeats one that succeeded. The error must then leave that open.
+  const code = numberOf(substituteReply.get('code'));
+  return code === null || code === ERROR_CODES.NoSuchTransaction
+    ? error('NoSuchTransaction', transient)
+    : error('ExceededTimeLimit', ['RetryableWriteError']);
+}
+
+function readMessage(data: Buffer): Message | null {
+  if (data.length < HEADER_BYTES) return null;
+  const [length, opcode] = [data.readInt32LE(0), data.readInt32LE(12)];
+  if (length <= HEADER_BYTES || ![OP_REPLY, OP_QUERY, OP_MSG].includes(opcode))
+    giveUp('compressed or obsolete');
+  if (!hasArrived(data, length)) return null;
+  const flags = opcode === OP_MSG ? data.readUInt32LE(HEADER_BYTES) : 0;
+  const body = data.subarray(HEADER_BYTES + 4, flags & CHECKSUM_PRESENT ? length - 4 : length);
+  const document =
+    opcode === OP_MSG
+      ? readSections(body)
+      : readDocument(body.subarray(opcode === OP_QUERY ? readCString(body, 0)[1] + 8 : 16));
+  return {
+    length,
+    id: data.readInt32LE(4),
+    responseTo: data.readInt32LE(8),
+    opcode,
+    hasMoreToCome: (flags & MORE_TO_COME) !== 0,
+    document,
+  };
+}
+
+/** A document sequence becomes an array field that holds its first document. */
+function readSections(body: Buffer): BsonDocument {
+  let command: BsonDocument = new Map();
+  const sequences = new Map<string, BsonValue>();
+  for (let at = 0; at + 5 <= body.length; ) {
+    const section = body.subarray(at + 1, at + 1 + body.readUInt32LE(at + 1));
+    if (body[at] === 0) command = readDocument(section);
+    else {
+      const [name, start] = readCString(section, 4);
+      const size = start + 4 <= section.length ? section.readUInt32LE(start) : 0;
+      const first = { type: BSON.document, bytes: section.subarray(start, start + size) };
+      sequences.set(name, { type: BSON.array, bytes: writeDocument({ 0: first }) });
+    }
+    at += 1 + (section.length || giveUp('empty section'));
+  }
+  return new Map([...command, ...sequences]);
+}
+
+function writeMessage(id: number, responseTo: number, document: Buffer): Buffer {
+  const header = [HEADER_BYTES + 5 + document.length, id, responseTo, OP_MSG, 0].map(int32);
+  return Buffer.concat([...header, Buffer.of(0), document]);
+}

@@ -1,0 +1,265 @@
+// Parses the client/server protocol of MySQL and MariaDB.
+
+import type { Rejection } from '../decoder.ts';
+import {
+  DEADLOCK,
+  findBinding,
+  LOCK_WAIT_TIMEOUT,
+  packet,
+  skipAttributes,
+} from './mysql-packets.ts';
+import {
+  type MysqlSession,
+  type ReplyReader,
+  readAuthentication,
+  readOnePacket,
+  readPrepared,
+  readResults,
+  readRows,
+} from './mysql-replies.ts';
+import {
+  type Call,
+  CONNECT,
+  createCall,
+  giveUp,
+  hasArrived,
+  type Label,
+  label,
+  other,
+  type Parser,
+  readCString,
+  remember,
+  reply,
+  request,
+  type Side,
+  type Span,
+} from './parser.ts';
+import { combine, describeSql, isFallible, UNKNOWN_STATEMENT } from './sql.ts';
+
+const COMMAND = {
+  quit: 0x01,
+  query: 0x03,
+  fieldList: 0x04,
+  ping: 0x0e,
+  changeUser: 0x11,
+  prepare: 0x16,
+  execute: 0x17,
+  longData: 0x18,
+  close: 0x19,
+  reset: 0x1a,
+  fetch: 0x1c,
+  bulkExecute: 0xfa,
+} as const;
+/** The commands whose reply is one packet. */
+const SESSION_COMMANDS: ReadonlyMap<number, string> = new Map([
+  [0x02, 'USE'],
+  [0x09, 'statistics'],
+  [0x0c, 'kill'],
+  [COMMAND.ping, 'PING'],
+  [COMMAND.reset, 'reset'],
+  [0x1b, 'SET'],
+  [0x1f, 'reset'],
+]);
+const CAPABILITY = {
+  zlib: 1 << 5,
+  protocol41: 1 << 9,
+  tls: 1 << 11,
+  deprecateEof: 1 << 24,
+  zstd: 1 << 26,
+  queryAttributes: 1 << 27,
+} as const;
+const [IN_TRANSACTION, NO_BACKSLASH_ESCAPES] = [0x01, 0x200];
+/** A packet of this length continues in the next one. */
+const PACKET_BYTES_MAX = 4 + 0xffffff;
+/** MariaDB's id for the statement that was prepared last. */
+const LAST_STATEMENT = 0xffffffff;
+/** MariaDB reports progress as an error with code 0xffff. */
+const PROGRESS: Buffer = Buffer.of(0xff, 0xff, 0xff);
+
+interface Prepared {
+  readonly label: Label;
+  parameters: number;
+  /** The parameter types of a rejected execution. Many clients send them only once. */
+  unsentBinding: Buffer | null;
+}
+
+interface Exchange {
+  readonly call: Call;
+  readonly reader: ReplyReader;
+  error?: Buffer;
+}
+
+export function startsMysql(data: Buffer): boolean | null {
+  // A short packet with sequence number 0, protocol version 10, and then the server's version.
+  const isMatch = [0, 0, 0, 10].every((byte, index) => (data[index + 1] ?? byte) === byte);
+  return isMatch && (data.length < 6 ? null : /\d/.test(data.toString('latin1', 5, 6)));
+}
+
+export class MysqlParser implements Parser {
+  readonly #pending: Exchange[] = [];
+  readonly #statements = new Map<number, Prepared>();
+  readonly #session: MysqlSession = { omitsEof: false, flags: 0, isUploading: false };
+  readonly #isContinued: Record<Side, boolean> = { caller: false, callee: false };
+  #offered: number | null = null;
+  #hasNegotiated = false;
+  #hasAttributes = false;
+
+  caller(data: Buffer): Span | null {
+    const length = lengthOf(data);
+    if (length === null) return null;
+    if (this.#continues('caller', length)) return other(length);
+    const [body, session] = [data.subarray(4, length), this.#session];
+    if (!this.#hasNegotiated) this.#negotiate(body.readUInt32LE(0));
+    if (session.isUploading) {
+      if (body.length > 0) return other(length);
+      session.isUploading = false;
+      return this.#expect(length, label('write', 'LOAD (end)'), readResults(session, true));
+    }
+    if (data[3] !== 0 || body[0] === COMMAND.changeUser)
+      return this.#expect(length, CONNECT, readAuthentication(session));
+    return this.#readCommand(length, body);
+  }
+
+  callee(data: Buffer): Span | null {
+    const length = lengthOf(data);
+    if (length === null) return null;
+    const [body, exchange] = [data.subarray(4, length), this.#pending[0]];
+    if (this.#offered === null) {
+      const at = readCString(body, 1)[1] + 13;
+      this.#offered = body.readUInt16LE(at) | (body.readUInt16LE(at + 5) << 16);
+    }
+    if (
+      this.#continues('callee', length) ||
+      exchange === undefined ||
+      body.subarray(0, 3).equals(PROGRESS)
+    )
+      return reply(length, exchange?.call);
+    const { call, reader, error } = exchange;
+    const status = error === undefined ? reader.next(body).value : 'error';
+    if (!status) return reply(length, call);
+    this.#pending.shift();
+    if (error === DEADLOCK) this.#session.flags &= ~IN_TRANSACTION;
+    return { ...reply(length, call, status), replacement: error };
+  }
+
+  #continues(from: Side, length: number): boolean {
+    const isContinued = this.#isContinued[from];
+    this.#isContinued[from] = length === PACKET_BYTES_MAX;
+    return isContinued;
+  }
+
+  #negotiate(requested: number): void {
+    const agreed = requested & (this.#offered ?? 0);
+    if (agreed & (CAPABILITY.tls | CAPABILITY.zlib | CAPABILITY.zstd))
+      giveUp('encrypted or compressed');
+    if (!(agreed & CAPABILITY.protocol41)) giveUp('obsolete protocol');
+    this.#hasNegotiated = true;
+    this.#hasAttributes = (agreed & CAPABILITY.queryAttributes) !== 0;
+    this.#session.omitsEof = (agreed & CAPABILITY.deprecateEof) !== 0;
+  }
+
+  #readCommand(length: number, body: Buffer): Span {
+    const command = body.readUInt8(0);
+    switch (command) {
+      case COMMAND.query: {
+        const statements = this.#describe(body, this.#hasAttributes ? skipAttributes(body) : 1);
+        return this.#run(length, statements, () => Buffer.of(COMMAND.ping));
+      }
+      case COMMAND.prepare:
+        return this.#prepare(length, body);
+      case COMMAND.execute:
+      case COMMAND.bulkExecute:
+        return this.#execute(length, body);
+      case COMMAND.fetch:
+        return this.#expect(length, label('read', 'FETCH'), readRows(this.#session));
+      case COMMAND.fieldList:
+        return this.#expect(length, label('session', 'describe'), readRows(this.#session));
+      case COMMAND.close:
+        this.#statements.delete(body.readUInt32LE(1));
+        return request(length, createCall('mysql', label('session', 'close'), { hasReply: false }));
+      case COMMAND.quit:
+      case COMMAND.longData:
+        return other(length);
+      default: {
+        const name = SESSION_COMMANDS.get(command) ?? giveUp('unknown command, or replication');
+        return this.#expect(length, label('session', name), readOnePacket());
+      }
+    }
+  }
+
+  #describe(body: Buffer, start: number): Label[] {
+    const hasBackslashEscapes = !(this.#session.flags & NO_BACKSLASH_ESCAPES);
+    return describeSql(body.toString('latin1', start), { isMysql: true, hasBackslashEscapes });
+  }
+
+  #prepare(length: number, body: Buffer): Span {
+    const prepared: Prepared = {
+      label: combine(this.#describe(body, 1)),
+      parameters: 0,
+      unsentBinding: null,
+    };
+    remember(this.#statements, LAST_STATEMENT, prepared);
+    const reader = readPrepared(this.#session, (id, parameters) => {
+      prepared.parameters = parameters;
+      remember(this.#statements, id, prepared);
+    });
+    return this.#expect(length, label('session', 'prepare'), reader);
+  }
+
+  #execute(length: number, body: Buffer): Span {
+    const prepared = this.#statements.get(body.readUInt32LE(1));
+    // Like a failed execution, a reset discards the parameters that were sent as long data.
+    const reset = Buffer.of(COMMAND.reset, ...body.subarray(1, 5));
+    if (prepared === undefined || prepared.parameters === 0 || body[0] === COMMAND.bulkExecute)
+      return this.#run(length, [prepared?.label ?? UNKNOWN_STATEMENT], () => reset);
+    const [start, end] = findBinding(body, prepared.parameters, this.#hasAttributes);
+    const hasTypes = body[start] === 1;
+    const binding = hasTypes ? body.subarray(start, end) : prepared.unsentBinding;
+    prepared.unsentBinding = null;
+    const span = this.#run(length, [prepared.label], () => {
+      prepared.unsentBinding = binding;
+      return reset;
+    });
+    if (hasTypes || binding === null) return span;
+    return {
+      ...span,
+      replacement: packet(0, body.subarray(0, start), binding, body.subarray(end)),
+    };
+  }
+
+  /** `substitute` returns a command that has no effect, and a reply of one packet. */
+  #run(length: number, statements: readonly Label[], substitute: () => Buffer): Span {
+    const [name, first] = [combine(statements), statements[0]];
+    const isCommit = first?.role === 'commit';
+    const mayCommit = (this.#session.flags & IN_TRANSACTION) !== 0 || this.#pending.length > 0;
+    const canFail = first !== undefined && isFallible(first) && (!isCommit || mayCommit);
+    const reject = (exchange: Exchange): Rejection => {
+      exchange.error = isCommit ? DEADLOCK : LOCK_WAIT_TIMEOUT;
+      if (!isCommit) return { toCallee: packet(0, substitute()) };
+      const header = Buffer.of(COMMAND.query, ...(this.#hasAttributes ? [0, 1] : []));
+      return { toCallee: packet(0, header, Buffer.from('ROLLBACK')) };
+    };
+    const reader = readResults(this.#session, /^(INSERT|UPDATE|DELETE)/.test(name.name));
+    return this.#expect(length, name, reader, canFail ? reject : null);
+  }
+
+  #expect(
+    length: number,
+    name: Label,
+    reader: ReplyReader,
+    reject: ((exchange: Exchange) => Rejection) | null = null,
+  ): Span {
+    const call = createCall('mysql', name, { reject: reject && (() => reject(exchange)) });
+    const exchange: Exchange = { call, reader };
+    reader.next();
+    this.#pending.push(exchange);
+    return request(length, call);
+  }
+}
+
+/** Null until the packet has arrived. */
+function lengthOf(data: Buffer): number | null {
+  if (data.length < 4) return null;
+  const length = 4 + data.readUIntLE(0, 3);
+  return hasArrived(data, length) ? length : null;
+}
