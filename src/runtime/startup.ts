@@ -15,7 +15,6 @@ export interface StartingService {
   readonly after: readonly Dependency[];
   /** Whether the run waits for its health check, even if no service does. */
   readonly isChecked: boolean;
-  start(): Promise<void>;
   /** Why its health check fails; null if it passes. */
   illness(): Promise<string | null>;
   lastLines(): readonly string[];
@@ -25,6 +24,7 @@ export interface StartupParts {
   readonly implementation: Pick<ServerImplementation, 'helpers' | 'jobs' | 'restartPolicies'>;
   readonly clock: Clock;
   readonly pollMs: number;
+  start(id: NodeId): Promise<void>;
   /** True once the cluster is stopping or has failed, which its owner reports. */
   isAbandoned(): boolean;
 }
@@ -42,6 +42,8 @@ interface Progress {
   /** In nanoseconds; null before its first start. */
   startedAt: number | null;
   isCompleted: boolean;
+  /** It is down, and a gate will restart it. */
+  isSuspended: boolean;
   restarts: number;
   restarting: Promise<void> | null;
   crashLoop: InputError | null;
@@ -50,6 +52,8 @@ interface Progress {
 export class Startup {
   readonly #parts: StartupParts;
   readonly #services = new Map<NodeId, Progress>();
+  /** The services that were suspended, and so must be awaited again. */
+  readonly #interrupted = new Set<Progress>();
   /** Ends every wait. If nothing waits, the run reports the exit instead. */
   #fatalExit: InputError | null = null;
   #failure: { readonly error: unknown } | null = null;
@@ -64,6 +68,7 @@ export class Startup {
     const initial = {
       startedAt: null,
       isCompleted: false,
+      isSuspended: false,
       restarts: 0,
       restarting: null,
       crashLoop: null,
@@ -72,6 +77,10 @@ export class Startup {
     const all = [...this.#services.values()];
     try {
       await Promise.all(all.map((progress) => this.#bringUp(progress)));
+      for (const progress of this.#interrupted) {
+        this.#interrupted.delete(progress);
+        await this.#waitFor(progress, this.#goalOf(progress.service));
+      }
     } finally {
       this.#isOver = true;
     }
@@ -79,11 +88,29 @@ export class Startup {
     if (this.#failure !== null) throw this.#failure.error;
   }
 
+  /** A gate has killed the service or absorbed its exit. The startup waits for `resume`. */
+  suspend(id: NodeId): void {
+    const progress = this.#services.get(id);
+    if (progress === undefined) return;
+    progress.isSuspended = true;
+    progress.isCompleted = false;
+    this.#interrupted.add(progress);
+  }
+
+  /** The time limit of a suspended service begins again. */
+  resume(id: NodeId): void {
+    const progress = this.#services.get(id);
+    if (progress?.isSuspended !== true) return;
+    progress.isSuspended = false;
+    progress.startedAt = this.#parts.clock.now();
+  }
+
   /** Returns true if the exit is part of the startup, so that the cluster need not report it. */
   absorbs(exit: NodeExit): boolean {
     const { helpers = [], restartPolicies } = this.#parts.implementation;
     const progress = this.#services.get(exit.node);
-    if (this.#isOver || progress === undefined) return false;
+    if (progress === undefined) return false;
+    if (this.#isOver) return exit.code === 0 && this.#isJob(exit.node);
     const isDone = exit.code === 0 && helpers.includes(exit.node);
     const isCovered = shouldRestart(restartPolicies?.[exit.node], exit, progress.restarts);
     if (isDone && (!isCovered || this.#isJob(exit.node))) {
@@ -104,7 +131,7 @@ export class Startup {
 
   async #restart(progress: Progress): Promise<void> {
     await sleep(this.#parts.clock, restartDelayMs(progress.restarts++));
-    if (!this.#parts.isAbandoned()) await progress.service.start();
+    if (!this.#parts.isAbandoned()) await this.#parts.start(progress.service.id);
   }
 
   async #bringUp(progress: Progress): Promise<void> {
@@ -114,10 +141,15 @@ export class Startup {
       if (other !== undefined) await this.#waitFor(other, until);
     }
     if (this.#isOver || this.#parts.isAbandoned()) return;
-    await service.start();
+    await this.#parts.start(service.id);
     progress.startedAt = this.#parts.clock.now();
-    if (this.#isJob(service.id)) await this.#waitFor(progress, 'completed');
-    else if (service.isChecked) await this.#waitFor(progress, 'healthy');
+    const goal = this.#goalOf(service);
+    if (goal !== 'started') await this.#waitFor(progress, goal);
+  }
+
+  #goalOf({ id, isChecked }: StartingService): Dependency['until'] {
+    if (this.#isJob(id)) return 'completed';
+    return isChecked ? 'healthy' : 'started';
   }
 
   async #waitFor(progress: Progress, until: Dependency['until']): Promise<void> {
@@ -163,9 +195,10 @@ export class Startup {
 /** Why a condition does not hold yet; null if it does. */
 async function obstacleTo(
   until: Dependency['until'],
-  { service, startedAt, isCompleted }: Progress,
+  { service, startedAt, isCompleted, isSuspended }: Progress,
 ): Promise<string | null> {
   if (isCompleted) return null;
+  if (isSuspended) return 'it has not been restarted';
   if (startedAt === null) return 'it has not started';
   if (until === 'completed') return 'it is still running';
   return until === 'healthy' ? await service.illness() : null;

@@ -6,7 +6,6 @@ import { createRandom } from '../../base/random.ts';
 import { sanitize } from '../../base/text.ts';
 import type { HostConfig } from '../../node/host.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Disks } from '../abilities/disks.ts';
 import type { Remote } from '../abilities/remote.ts';
 import { ClientLinks } from '../client-links.ts';
 import { needsFileSystem } from '../disk/capabilities.ts';
@@ -59,7 +58,6 @@ type NewPlace = Omit<NodePlace, 'volumeName' | 'ports'>;
 
 /** Its abilities beyond processes and links depend on the kind of its nodes: see `./abilities/`. */
 export class DockerCluster extends SandboxedCluster<ClusterNode> implements Cluster {
-  disks?: Disks;
   remote?: Remote;
   readonly #engine: Engine;
   readonly #image: NodeImage;
@@ -196,8 +194,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       implementation,
       clock: this.clock,
       pollMs: STARTUP_POLL_MS,
+      start: (id) => this.control.start(id),
       isAbandoned: () => this.isStopping || this.hasFailed,
     });
+    this.control.attach();
     await this.startup.run(servers.filter(({ id }) => !this.#spec.spares?.includes(id)));
   }
 

@@ -9,7 +9,6 @@ import { createRandom } from '../../base/random.ts';
 import { sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Clocks } from '../abilities/clocks.ts';
-import type { Disks } from '../abilities/disks.ts';
 import type { Observation } from '../abilities/observation.ts';
 import type { Servers } from '../abilities/servers.ts';
 import type { ServiceTraffic } from '../abilities/traffic.ts';
@@ -27,12 +26,15 @@ import { nodeAddress } from '../sandbox/subnet.ts';
 import { TrafficObserver } from '../sandbox/traffic-observer.ts';
 import { stubIds } from '../server-capabilities.ts';
 import type { Cluster, ClusterSpec } from '../types.ts';
+import { withDeadline } from '../with-deadline.ts';
 import { createServerClocks } from './abilities/server-clocks.ts';
 import { type CommandNode, createCommandNode } from './command-node.ts';
 import { startLocalDisk } from './local-disk.ts';
 import type { LocalStorage } from './node-folder.ts';
 import { createServerNetwork, type ServerNetwork } from './server-network.ts';
 import { startStub } from './stubs.ts';
+
+const LAST_RESTART_MS = 10_000;
 
 export interface CommandClusterParts {
   readonly spec: ClusterSpec;
@@ -49,7 +51,6 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
   readonly #observer: TrafficObserver;
   readonly traffic: ServiceTraffic;
   readonly #parts: CommandClusterParts;
-  disks?: Disks;
   #storage: LocalStorage | null = null;
   #network: ServerNetwork | null = null;
   /** Null where no fault will hit the connections of clients. */
@@ -124,9 +125,10 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
         await links.prepare(peer.id, this.#parts.spec.needs ?? []);
       }),
     );
+    this.control.attach();
     await Promise.all(stubs.map((id) => startStub(id, this.member(id), this.clock)));
     await Promise.all([
-      ...initialNodes(this.#parts.spec).map((id) => this.member(id).start()),
+      ...initialNodes(this.#parts.spec).map((id) => this.control.start(id)),
       ...this.#parts.programs.map(async (path) => {
         this.#programs[path] = await this.#hashOf(path);
       }),
@@ -180,6 +182,8 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     const attempt = async (work: Promise<void> | undefined): Promise<void> => {
       await work?.catch((error: unknown) => void left.push(messageOf(error)));
     };
+    // A start in progress would leave its process behind.
+    await attempt(withDeadline(this.control.settled(), LAST_RESTART_MS, 'a restart'));
     await attempt(this.#clients?.close());
     await this.#storage?.disks.killAll();
     await attempt(this.#storage?.disk.release());

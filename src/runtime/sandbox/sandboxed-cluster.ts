@@ -5,12 +5,14 @@ import { type Clock, createRealClock } from '../../base/clock.ts';
 import { assert } from '../../base/errors.ts';
 import { clip, sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Disks } from '../abilities/disks.ts';
 import type { Launches } from '../abilities/launches.ts';
 import type { Links } from '../abilities/links.ts';
 import type { Processes } from '../abilities/processes.ts';
 import { type LaunchSpec, LaunchTable } from '../launch-table.ts';
 import { NodeEvents } from '../node-events.ts';
 import { type NodeLog, openNodeLog } from '../node-log.ts';
+import { ServiceControl } from '../service-control.ts';
 import type { Startup } from '../startup.ts';
 import type { ClusterSpec, NodeExit, NodeState } from '../types.ts';
 import { createSandboxedLinks } from './abilities/links.ts';
@@ -21,9 +23,14 @@ import type { NodeLinks } from './node-links.ts';
 export abstract class SandboxedCluster<Member extends SandboxedNode> {
   readonly nodes: readonly NodeId[];
   readonly clock: Clock = createRealClock();
-  readonly processes: Processes = createSandboxedProcesses((id) => this.member(id));
+  readonly processes: Processes = createSandboxedProcesses(
+    (id) => this.member(id),
+    (id) => this.control.start(id),
+  );
   readonly links: Links = createSandboxedLinks(() => this.#between());
   readonly launches: Launches;
+  disks?: Disks;
+  protected readonly control: ServiceControl;
   protected readonly launchTable: LaunchTable;
   protected readonly events = new NodeEvents();
   protected readonly members = new Map<NodeId, Member>();
@@ -44,13 +51,23 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   #failure: Error | null = null;
   #stopped: Promise<readonly string[]> | null = null;
 
-  constructor(spec: LaunchSpec & Pick<ClusterSpec, 'directory' | 'onAssertion' | 'secrets'>) {
+  constructor(
+    spec: LaunchSpec & Pick<ClusterSpec, 'directory' | 'onAssertion' | 'secrets' | 'gate'>,
+  ) {
     this.nodes = spec.nodes;
     this.#directory = spec.directory;
     this.#onAssertion = spec.onAssertion;
     this.#secrets = spec.secrets;
     this.launchTable = new LaunchTable(spec, (id) => this.nodeState(id));
     this.launches = this.launchTable.ability;
+    this.control = new ServiceControl({
+      gate: spec.gate,
+      clock: this.clock,
+      service: (id) => this.member(id),
+      disks: () => this.disks,
+      startup: () => this.startup,
+      isStopping: () => this.isStopping,
+    });
   }
 
   /** Ends and removes everything; resolves to what could not be removed. Asked once. */
@@ -89,7 +106,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
     const shown = (text: string): string => clip(sanitize(text), 400);
     const lastLines = this.#logs.get(node)?.lastLines().map(shown) ?? [];
     const exit = { node, reason: shown(reason), lastLines, ...(code !== undefined && { code }) };
-    if (this.startup?.absorbs(exit)) return;
+    if (this.control.absorbs(exit)) return;
     if (this.#exitCallbacks.length === 0) this.#unheard.push(exit);
     for (const callback of this.#exitCallbacks) callback(exit);
   }

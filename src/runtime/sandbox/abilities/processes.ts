@@ -16,7 +16,10 @@ export interface SandboxedNode {
   state(): Promise<NodeState>;
 }
 
-export function createSandboxedProcesses(nodeOf: (id: NodeId) => SandboxedNode): Processes {
+export function createSandboxedProcesses(
+  nodeOf: (id: NodeId) => SandboxedNode,
+  restart: Processes['restart'],
+): Processes {
   return {
     kill(id) {
       return nodeOf(id).kill();
@@ -24,9 +27,7 @@ export function createSandboxedProcesses(nodeOf: (id: NodeId) => SandboxedNode):
     terminate(id) {
       return nodeOf(id).terminate();
     },
-    restart(id) {
-      return nodeOf(id).start();
-    },
+    restart,
     pause(id) {
       return nodeOf(id).pause();
     },

@@ -8,13 +8,16 @@ import type { Machine, MachineParts } from './machine.ts';
 
 export type MachineOf = (id: NodeId) => Machine;
 
-export function createMachineProcesses(machineOf: MachineOf): Processes {
+export function createMachineProcesses(
+  machineOf: MachineOf,
+  restart: Processes['restart'],
+): Processes {
   return {
     async kill(id) {
       machineOf(id).kill();
     },
     terminate: (id) => machineOf(id).terminate(),
-    restart: (id) => machineOf(id).start(),
+    restart,
     async pause(id) {
       machineOf(id).hold('pause', true);
     },

@@ -8,6 +8,7 @@ import { createRandom } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { ServerImplementation } from '../../implementation.ts';
 import { LaunchTable } from '../../launch-table.ts';
+import { ServiceControl } from '../../service-control.ts';
 import { Startup } from '../../startup.ts';
 import type { Cluster, ClusterAbilities, ClusterSpec, NodeExit, NodeState } from '../../types.ts';
 import { createSimClocks } from '../abilities/clocks.ts';
@@ -56,6 +57,7 @@ export class SimServerCluster implements Cluster {
   readonly #exits: Notices<NodeExit>;
   readonly #failures: Notices<Error>;
   readonly #startup: Startup;
+  readonly #control: ServiceControl;
   readonly #clients: RunningProcess[] = [];
   #isStopped = false;
 
@@ -73,7 +75,16 @@ export class SimServerCluster implements Cluster {
       implementation,
       clock: this.clock,
       pollMs: STARTUP_POLL_MS,
+      start: (id) => this.#control.start(id),
       isAbandoned: () => this.#isStopped || this.#failures.hasPending,
+    });
+    this.#control = new ServiceControl({
+      gate: spec.gate,
+      clock: this.clock,
+      service: (id) => this.#machine(id),
+      disks: () => this.disks,
+      startup: () => this.#startup,
+      isStopping: () => this.#isStopped,
     });
     this.#logs = options.keepLogs === true ? new SimLogs(spec.directory, spec.secrets) : null;
 
@@ -91,7 +102,8 @@ export class SimServerCluster implements Cluster {
       launches: new LaunchTable(spec, (id) => this.nodeState(id)),
       refusals: new RefusalLog(),
       exited: (exit) => {
-        if (!this.#startup.absorbs(exit)) this.#exits.send(exit);
+        if (spec.gate === undefined) this.#exited(exit);
+        else scheduleForHarness(scheduler, 0, () => this.#exited(exit));
       },
       fail: (error) => this.#failures.send(error),
     };
@@ -104,7 +116,7 @@ export class SimServerCluster implements Cluster {
     }
 
     const machineOf = (id: NodeId): Machine => this.#machine(id);
-    this.processes = createMachineProcesses(machineOf);
+    this.processes = createMachineProcesses(machineOf, (id) => this.#control.start(id));
     this.servers = {
       ...createMachineServers(machineOf, host, parts),
       async relocate(id) {
@@ -147,6 +159,7 @@ export class SimServerCluster implements Cluster {
   async start(): Promise<void> {
     const { world, network } = this.#parts;
     world.scheduler.run();
+    this.#control.attach();
     const machines = this.#machines.filter(({ id }) => !this.#spec.spares?.includes(id));
     try {
       await this.#startup.run(machines.map((machine) => startingMachine(machine, network)));
@@ -198,6 +211,10 @@ export class SimServerCluster implements Cluster {
         ? `stopping the simulation failed: ${messageOf(result.reason)}`
         : [],
     );
+  }
+
+  #exited(exit: NodeExit): void {
+    if (!this.#control.absorbs(exit)) this.#exits.send(exit);
   }
 
   #machine(id: NodeId): Machine {

@@ -11,7 +11,6 @@ export function startingMachine(machine: Machine, network: TcpNetwork): Starting
     id,
     after: described.after ?? [],
     isChecked: false,
-    start: () => machine.start(),
     lastLines: () => machine.lastLines(),
     async illness() {
       if (machine.state().status === 'down') return 'it is down';
