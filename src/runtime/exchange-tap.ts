@@ -2,6 +2,7 @@
 
 import type { Clock } from '../base/clock.ts';
 import { unreachable } from '../base/errors.ts';
+import type { CallTap } from './calls/call-tap.ts';
 import { HttpTap } from './http/http-tap.ts';
 import type { ExchangeHit, LinkExchanges } from './link-exchanges.ts';
 
@@ -18,6 +19,8 @@ export interface TapParts {
   readonly sever: (gone: End) => void;
   /** Resets both ends. */
   readonly abort: () => void;
+  /** With a gate: takes all data that the faults let pass, and delivers it itself. */
+  readonly calls?: CallTap | undefined;
 }
 
 export class ExchangeTap {
@@ -41,8 +44,17 @@ export class ExchangeTap {
     this.#http = new HttpTap({ exchanges, abort, answer });
   }
 
-  /** One end sent data, which `forward` passes on. An HTTP fault may change it, or leave it empty. */
-  data(from: End, bytes: Uint8Array, forward: (bytes: Uint8Array) => void): void {
+  /** Whether a gate may hold data back. */
+  get isGated(): boolean {
+    return this.#parts.calls !== undefined;
+  }
+
+  /** One end sent data, which `pass` passes on. An HTTP fault or a gate may change it or take it. */
+  data(from: End, bytes: Uint8Array, pass: (bytes: Uint8Array) => void): void {
+    const forward = (passed: Uint8Array): void => {
+      this.#parts.calls?.data(from, passed);
+      pass(this.isGated ? passed.subarray(0, 0) : passed);
+    };
     if (from === 'caller') this.#exchange(from, () => forward(this.#http.filter(from, bytes)));
     else {
       const passed = this.#http.filter(from, bytes);
@@ -62,7 +74,7 @@ export class ExchangeTap {
 
   /** One end closed its side or broke, which `forward` reports to the other. */
   ended(from: End, forward: () => void): void {
-    const { sockets } = this.#parts;
+    const { sockets, calls } = this.#parts;
     const effect = this.#hit?.effect;
     const isGone =
       effect?.type === 'reset' || (effect?.type === 'half-open' && effect.gone === from);
@@ -71,12 +83,13 @@ export class ExchangeTap {
       this.#hit?.abandon();
     }
     if (effect?.type === 'half-open') sockets?.[from].destroy();
-    this.#carry(from, forward);
+    this.#carry(from, calls === undefined ? forward : () => calls.ended(from, forward));
   }
 
   /** The connection is over. */
   close(): void {
     this.#cancel();
+    this.#parts.calls?.close();
   }
 
   #carry(from: End, forward: () => void): void {

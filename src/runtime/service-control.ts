@@ -16,6 +16,8 @@ export interface ServiceControlParts {
   disks(): Disks | undefined;
   startup(): Startup | null;
   isStopping(): boolean;
+  /** Brings the relays up to date with the listening ports of these services, or of all. */
+  refreshPorts?(services?: readonly NodeId[]): Promise<void> | undefined;
 }
 
 export class ServiceControl {
@@ -43,10 +45,11 @@ export class ServiceControl {
   start(id: NodeId): Promise<void> {
     const { gate, service, startup } = this.#parts;
     if (gate === undefined) return service(id).start();
-    return this.#inTurn(id, () => {
+    return this.#inTurn(id, async () => {
+      await this.#parts.refreshPorts?.();
       this.#killed.delete(id);
       startup()?.resume(id);
-      return service(id).start();
+      await service(id).start();
     });
   }
 
@@ -74,10 +77,13 @@ export class ServiceControl {
     return this.#inTurn(id, async () => {
       // A start that was queued earlier has removed the mark.
       markKilled();
-      if (power === undefined) return await service(id).kill();
-      const cutPower = disks()?.cutPower;
-      assert(cutPower !== undefined, 'a run that cuts the power needs power-loss');
-      await cutPower(id, power);
+      if (power === undefined) await service(id).kill();
+      else {
+        const cutPower = disks()?.cutPower;
+        assert(cutPower !== undefined, 'a run that cuts the power needs power-loss');
+        await cutPower(id, power);
+      }
+      await this.#parts.refreshPorts?.([id]);
     });
   }
 

@@ -96,7 +96,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       Object.assign(this, createProgramAbilities(nodeOf, this.#clients, this.events));
     } else {
       const mayMove = spec.needs?.includes('change-address') === true;
-      this.#clients = disturbed || mayMove ? new ClientForwards(this.clock, random, mayMove) : null;
+      this.#clients = disturbed || mayMove ? new ClientForwards(this.clock, random, mayMove, spec.gate?.call) : null;
       const relocate = (id: NodeId): Promise<void> => this.#relocate(id);
       Object.assign(this, createServerAbilities(nodeOf, this.#clients, this.events, relocate));
       Object.assign(this, { traffic: this.#observer.ability });
@@ -130,7 +130,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     if (needsFileSystem(this.#spec)) await this.#startStorage(this.#prepared);
     const { network, addresses } = this.#prepared;
     if (!network.isHere) await this.#startTunnel(network);
-    this.#peers = [...this.nodes, ...stubIds(implementation)].map((id, index) => ({
+    const onCall = this.#spec.gate?.call;
+    const tapsHelpers = onCall !== undefined && implementation.kind === 'server';
+    const helpers = tapsHelpers ? (implementation.helpers ?? []) : stubIds(implementation);
+    this.#peers = [...this.nodes, ...helpers].map((id, index) => ({
       id,
       address: nodeAddress(network.subnet, index),
       fixedAddresses: addresses.members[index]?.fixedAddresses ?? [],
@@ -142,6 +145,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       peers: this.#peers,
       clients: this.#clients,
       endOf: (id) => this.member(id).sandbox,
+      onCall,
     });
     if (implementation.kind === 'server') await this.#startServers(implementation, network);
     else await Promise.all(this.nodes.map((id) => this.#startProgram(id, network)));

@@ -67,7 +67,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     this.traffic = this.#observer.ability;
     const isDisturbed = parts.spec.needs?.includes('disturb-clients') === true;
     const random = createRandom(parts.spec.seed).fork('clients');
-    this.#clients = isDisturbed ? new ClientForwards(this.clock, random) : null;
+    this.#clients = isDisturbed ? new ClientForwards(this.clock, random, false, parts.spec.gate?.call) : null;
     this.servers = createSandboxedServers((id) => this.member(id), this.#clients);
   }
 
@@ -107,6 +107,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
       peers,
       clients: this.#clients,
       endOf: (id) => this.member(id).end,
+      onCall: this.#parts.spec.gate?.call,
     });
     this.nodeLinks = links;
     const made = await Promise.allSettled(peers.map(({ id }) => this.#makeNode(id, links)));

@@ -18,6 +18,7 @@ import type { ExchangeFault } from '../abilities/exchanges.ts';
 import type { Address } from '../abilities/servers.ts';
 import { AssertionFiles } from '../assertion-files.ts';
 import type { AssertionOutput } from '../assertion-output.ts';
+import { type CallCommand, type CallEvent, CallReporter } from '../calls/remote-calls.ts';
 import { acceptsConnection } from './accepts-connection.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';
@@ -57,6 +58,8 @@ export type AgentRequest =
       readonly fault: ExchangeFault;
     }
   | { readonly id: number; readonly op: 'count-calls' }
+  /** From now on, the relay reports each call in a `CallsNotice`, and awaits `CallCommands`. */
+  | { readonly id: number; readonly op: 'tap-calls' }
   /** From the first of these on, every change is reported as a `PortsNotice`. */
   | { readonly id: number; readonly op: 'check-ports' }
   | { readonly id: number; readonly op: 'set-relay'; readonly states: readonly RelayState[] }
@@ -101,6 +104,19 @@ export interface AssertionNotice {
   readonly assertion: AssertionOutput;
 }
 
+/** Sent without a request. */
+export interface CallsNotice {
+  readonly calls: readonly CallEvent[];
+}
+
+/** Sent by the harness, and not answered. */
+export interface CallCommands {
+  readonly commands: readonly CallCommand[];
+}
+
+const callReporter = new CallReporter((calls) => {
+  process.stdout.write(`${JSON.stringify({ calls } satisfies CallsNotice)}\n`);
+});
 const assertions = new AssertionFiles(createRealClock(), (assertion) => {
   process.stdout.write(Buffer.from(`${JSON.stringify({ assertion } satisfies AssertionNotice)}\n`));
 });
@@ -134,7 +150,11 @@ function serveRequests(): void {
   process.stdout.write(`${JSON.stringify({ id: 0, ok: true, output: 'ready' })}\n`);
   const requests = createInterface({ input: process.stdin });
   requests.on('line', (line) => {
-    const request = JSON.parse(line) as AgentRequest;
+    const request = JSON.parse(line) as AgentRequest | CallCommands;
+    if ('commands' in request) {
+      for (const command of request.commands) callReporter.perform(command);
+      return;
+    }
     const answer = (ok: boolean, output: string): void => {
       process.stdout.write(`${JSON.stringify({ id: request.id, ok, output })}\n`);
     };
@@ -188,6 +208,9 @@ async function perform(request: AgentRequest): Promise<string> {
       return JSON.stringify(relay.counts(request.host, request.fault));
     case 'count-calls':
       return JSON.stringify(relay.calls());
+    case 'tap-calls':
+      relay.tapCalls(callReporter);
+      return '';
     case 'check-ports':
       checkPorts ??= watchListeningPorts(createRealClock(), (listening) => {
         process.stdout.write(`${JSON.stringify({ listening } satisfies PortsNotice)}\n`);

@@ -6,7 +6,8 @@ import type { CallCounts, ExchangeCounts, ExchangeFault } from '../abilities/exc
 import type { Transit } from '../abilities/links.ts';
 import type { Address } from '../abilities/servers.ts';
 import type { ReportAssertion } from '../assertion-output.ts';
-import type { AgentRequest, AssertionNotice, PortsNotice } from './agent-main.ts';
+import { type RelayedCall, RemoteCalls } from '../calls/remote-calls.ts';
+import type { AgentRequest, AssertionNotice, CallCommands, CallsNotice, PortsNotice } from './agent-main.ts';
 import { type AgentLine, Channel } from './channel.ts';
 import type { InboundAddresses } from './inbound-addresses.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';
@@ -34,6 +35,8 @@ export interface Agent {
   /** Makes the relay listen on these routes and no others. */
   routeRelay(routes: readonly RelayRoute[]): Promise<void>;
   countExchanges(host: string, fault: ExchangeFault): Promise<ExchangeCounts>;
+  /** Makes the relay stop at each call; to be called once. */
+  tapCalls(onCall: (call: RelayedCall) => void): Promise<void>;
   /** The relay's totals, by the callee's address. */
   countCalls(): Promise<Readonly<Record<string, CallCounts>>>;
   /**
@@ -68,15 +71,17 @@ export function talkTo(line: AgentLine, where: string): Agent {
   return new DistantAgent(line, where);
 }
 
-class DistantAgent extends Channel<PortsNotice | AssertionNotice> implements Agent {
+class DistantAgent extends Channel<PortsNotice | AssertionNotice | CallsNotice> implements Agent {
   readonly #portWatchers = new Set<(ports: readonly number[]) => void>();
   #listening: readonly number[] | null = null;
   #reportAssertion: ReportAssertion | null = null;
+  #calls: RemoteCalls | null = null;
 
   constructor(line: AgentLine, where: string) {
     super(line, where);
     this.onNotice((notice) => {
       if ('assertion' in notice) this.#reportAssertion?.(notice.assertion);
+      else if ('calls' in notice) for (const event of notice.calls) this.#calls?.receive(event);
       else {
         this.#listening = notice.listening;
         for (const report of this.#portWatchers) report(notice.listening);
@@ -117,6 +122,11 @@ class DistantAgent extends Channel<PortsNotice | AssertionNotice> implements Age
   async countExchanges(host: string, fault: ExchangeFault): Promise<ExchangeCounts> {
     const output = await this.#ask({ op: 'count-exchanges', host, fault }, 'counting exchanges');
     return JSON.parse(output) as ExchangeCounts;
+  }
+
+  async tapCalls(onCall: (call: RelayedCall) => void): Promise<void> {
+    this.#calls = new RemoteCalls(onCall, (commands) => this.notify({ commands } satisfies CallCommands));
+    await this.#ask({ op: 'tap-calls' }, 'tapping calls');
   }
 
   async countCalls(): Promise<Readonly<Record<string, CallCounts>>> {
@@ -176,6 +186,11 @@ class DistantAgent extends Channel<PortsNotice | AssertionNotice> implements Age
   async neighbours(): Promise<readonly Neighbour[]> {
     const output = await this.#ask({ op: 'neighbours' }, 'listing processes');
     return JSON.parse(output) as readonly Neighbour[];
+  }
+
+  override close(): void {
+    super.close();
+    this.#calls?.close();
   }
 
   #ask(request: WithoutId<AgentRequest>, what: string): Promise<string> {

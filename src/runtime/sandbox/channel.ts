@@ -75,6 +75,11 @@ export class Channel<Notice extends object> {
     this.#line.close();
   }
 
+  /** Sends a message that has no answer. */
+  protected notify(message: object): void {
+    if (!this.#closed && this.#lost === null) this.#line.write(`${JSON.stringify(message)}\n`);
+  }
+
   protected async ask(
     request: object,
     what: string,

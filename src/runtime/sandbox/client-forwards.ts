@@ -9,6 +9,7 @@ import type { NodeId } from '../../node/types.ts';
 import { ALL_CLIENTS } from '../../system/node-names.ts';
 import type { ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { LinkActivity, LinkState } from '../abilities/links.ts';
+import { CLIENT, type HeldCall } from '../abilities/points.ts';
 import type { Address } from '../abilities/servers.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
@@ -43,6 +44,7 @@ export class ClientForwards {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #mayMove: boolean;
+  readonly #onCall: ((call: HeldCall) => void) | undefined;
   readonly #forwarders = new Map<string, Forwarder>();
   readonly #followed = new Map<NodeId, Followed>();
   readonly #exchanges = new Map<NodeId, LinkExchanges>();
@@ -50,9 +52,11 @@ export class ClientForwards {
   /** The sockets to the nodes; a half-open one outlives that of its client. */
   readonly #upstream = new Set<Socket>();
   #states: readonly LinkState[] = [];
+  #connections = 0;
 
   /** If nodes `mayMove`, hooks and observations use forwarders too, which no fault affects. */
-  constructor(clock: Clock, random: Random, mayMove = false) {
+  constructor(clock: Clock, random: Random, mayMove = false, onCall?: (call: HeldCall) => void) {
+    this.#onCall = onCall;
     this.#mayMove = mayMove;
     this.#clock = clock;
     this.#random = random;
@@ -122,6 +126,7 @@ export class ClientForwards {
     near.once('close', () => {
       if ([out, back].some((link) => this.#stateOf(link)?.resetEveryMs)) forwarder.uses++;
     });
+    const call = isClient ? this.#onCall : undefined;
     joinSockets(
       this.gate,
       [
@@ -132,6 +137,7 @@ export class ClientForwards {
         clock: this.#clock,
         exchanges: isClient ? this.#exchangesWith(out.to) : new LinkExchanges(this.#random),
       },
+      call && { from: CLIENT, to: out.to, connection: ++this.#connections, call },
     );
   }
 

@@ -2,6 +2,7 @@
 // slow it down, or break it off. Works for any protocol over TCP.
 
 import type { Socket } from 'node:net';
+import { type CallLink, CallTap, type TappedEnd } from '../calls/call-tap.ts';
 import { type End, ExchangeTap, type TapParts } from '../exchange-tap.ts';
 import type { Link } from '../faults.ts';
 import type { LinkGate } from '../link-gate.ts';
@@ -29,10 +30,11 @@ export function joinSockets(
   gate: LinkGate,
   ways: readonly [Way, Way],
   { clock, exchanges }: Pick<TapParts, 'clock' | 'exchanges'>,
+  link?: CallLink,
 ): () => void {
   const [{ source: caller }, { source: callee }] = ways;
   const abort = (): void => {
-    for (const { link } of ways) gate.offReset(link, abort);
+    for (const way of ways) gate.offReset(way.link, abort);
     tap.close();
     reset(caller);
     reset(callee);
@@ -40,7 +42,15 @@ export function joinSockets(
   const sockets = { caller, callee };
   const sever = (gone: End): void => reset(sockets[gone]);
   const [toCallee, toCaller] = [outletOf(gate, ways[0]), outletOf(gate, ways[1])];
-  const tap = new ExchangeTap({ clock, exchanges, sockets, sever, abort, toCaller });
+  const calls =
+    link &&
+    new CallTap({
+      clock,
+      link,
+      caller: { ...toCaller, reset: () => reset(caller), setPaused: toCallee.pauseSource },
+      callee: { ...toCallee, reset: () => reset(callee), setPaused: toCaller.pauseSource },
+    });
+  const tap = new ExchangeTap({ clock, exchanges, sockets, sever, abort, toCaller, calls });
   for (const way of ways) {
     const end = way.source === caller ? 'caller' : 'callee';
     gate.onReset(way.link, abort);
@@ -54,7 +64,7 @@ export function joinSockets(
   return abort;
 }
 
-type Outlet = TapParts['toCaller'];
+type Outlet = TapParts['toCaller'] & { readonly pauseSource: TappedEnd['setPaused'] };
 
 /** Carries bytes one way, and the end of them. */
 function pass(source: Socket, outlet: Outlet, tap: ExchangeTap, from: End): void {
@@ -67,6 +77,16 @@ function pass(source: Socket, outlet: Outlet, tap: ExchangeTap, from: End): void
 /** Writes to a way's target through the gate, and pauses its source while too much is waiting. */
 function outletOf(gate: LinkGate, { source, target, link, speed }: Way): Outlet {
   let waiting = 0;
+  let isPaused = false;
+  const isFull = (): boolean => Math.max(waiting, target.writableLength) > WAITING_BYTES_MAX;
+  const resume = (): void => {
+    if (!isPaused) source.resume();
+  };
+  const pauseSource = (isOn: boolean): void => {
+    isPaused = isOn;
+    if (isOn) source.pause();
+    else if (!isFull()) resume();
+  };
   const write = (chunk: Uint8Array): void => {
     if (chunk.length === 0) return;
     for (const piece of piecesOf(chunk, speed()?.bytesPerSecond)) {
@@ -74,13 +94,13 @@ function outletOf(gate: LinkGate, { source, target, link, speed }: Way): Outlet 
       gate.send(link, piece.length, () => {
         waiting -= piece.length;
         if (target.writable) target.write(piece);
-        if (waiting <= WAITING_BYTES_MAX) source.resume();
+        if (waiting <= WAITING_BYTES_MAX) resume();
       });
     }
-    if (waiting > WAITING_BYTES_MAX || target.writableLength > WAITING_BYTES_MAX) source.pause();
+    if (isFull()) source.pause();
   };
-  target.on('drain', () => source.resume());
-  return { write, end: () => gate.send(link, 0, () => target.end()) };
+  target.on('drain', resume);
+  return { write, pauseSource, end: () => gate.send(link, 0, () => target.end()) };
 }
 
 function piecesOf(chunk: Uint8Array, bytesPerSecond: number | undefined): readonly Uint8Array[] {

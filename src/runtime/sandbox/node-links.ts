@@ -17,6 +17,7 @@ import type {
   ProbeOptions,
   Transit,
 } from '../abilities/links.ts';
+import type { HeldCall } from '../abilities/points.ts';
 import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
 import type { LinkGate } from '../link-gate.ts';
@@ -45,6 +46,8 @@ export interface NodeLinksParts {
   readonly endOf: (node: NodeId) => NetworkEnd;
   /** Null where no fault will hit the connections of clients. */
   readonly clients: ClientLinks | ClientForwards | null;
+  /** See `PointGate.call`. */
+  readonly onCall?: ((call: HeldCall) => void) | undefined;
 }
 
 export class NodeLinks {
@@ -67,7 +70,25 @@ export class NodeLinks {
   async prepare(id: NodeId, needs: readonly (Ability | ExtraAbility)[]): Promise<void> {
     const { peers, endOf } = this.#parts;
     await endOf(id).packets.prepare(this.peer(id), peers, needs);
+    await this.#tapCalls(id);
     await this.#mirror.add(this.peer(id), endOf(id));
+  }
+
+  async #tapCalls(from: NodeId): Promise<void> {
+    const { peers, endOf, onCall } = this.#parts;
+    if (onCall === undefined) return;
+    const { agent, packets } = endOf(from);
+    assert(packets.hasRelay, 'a run that stops at calls needs break-exchanges');
+    await packets.deferConnections();
+    await agent.tapCalls((call) => {
+      const callee = peers.find(({ id }) => this.#addressesOf(id).includes(call.to));
+      onCall({ ...call, from, to: callee?.id ?? call.to });
+    });
+  }
+
+  /** Resolves when the relays know the ports on which these nodes listen. Default: all nodes. */
+  refreshPorts(nodes?: readonly NodeId[]): Promise<void> {
+    return this.#mirror.refresh(nodes);
   }
 
   peer(id: NodeId): LinkPeer {

@@ -10,7 +10,7 @@ import { type Facilities, restore, TC_BATCH } from './facilities.ts';
 import type { LinkPeer } from './links.ts';
 import { meansFor, packetAbilities, UNTRANSLATED_COPIES } from './mechanisms.ts';
 import { PROBE_PORT } from './prober.ts';
-import { type ListeningPorts, REDIRECT_SET_UP, RelayRoutes, relayStates } from './relay-routes.ts';
+import { DEFERRAL_SET_UP, type ListeningPorts, REDIRECT_SET_UP, RelayRoutes, relayStates } from './relay-routes.ts';
 import { SentPackets } from './sent-packets.ts';
 import { SHAPING_SET_UP, SHAPING_TEAR_DOWN, shapingOf } from './shaping.ts';
 
@@ -21,6 +21,7 @@ export class PacketFaults {
   #prepared = false;
   /** Null where no connection goes through the relay. */
   #routes: RelayRoutes | null = null;
+  #defersConnections = false;
   #redirectText = '';
   /** Peers at new addresses, to which attempts are not counted yet. */
   readonly #moved: LinkPeer[] = [];
@@ -64,6 +65,14 @@ export class PacketFaults {
     this.#prepared = true;
   }
 
+  /** See `RelayRoutes.deferralRules`. On a kernel without the raw table, callers are refused. */
+  async deferConnections(): Promise<void> {
+    this.#defersConnections = await this.#restore(DEFERRAL_SET_UP).then(
+      () => true,
+      () => false,
+    );
+  }
+
   get hasRelay(): boolean {
     return this.#routes !== null;
   }
@@ -91,8 +100,10 @@ export class PacketFaults {
     const apply = async (): Promise<void> => {
       if (this.#routes === null) return;
       if (this.#moved.length > 0) await this.#restore(attemptRules(this.#moved.splice(0)));
-      await this.#agent.routeRelay(this.#routes.update(listening));
-      const rules = this.#routes.rules();
+      const open = this.#routes.update(listening);
+      await this.#agent.routeRelay(open);
+      const deferral = this.#defersConnections ? this.#routes.deferralRules(open) : '';
+      const rules = `${this.#routes.rules()}${deferral}`;
       if (rules !== this.#redirectText) await this.#restore(rules);
       this.#redirectText = rules;
     };

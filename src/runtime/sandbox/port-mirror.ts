@@ -10,6 +10,7 @@ export class PortMirror {
   readonly #forwards: ClientForwards | null;
   readonly #ends = new Map<NodeId, NetworkEnd>();
   readonly #listening = new Map<NodeId, readonly number[]>();
+  readonly #refreshers = new Map<NodeId, () => Promise<void>>();
   #mirroring: Promise<unknown> = Promise.resolve();
   #failure: { readonly error: unknown } | null = null;
 
@@ -29,7 +30,14 @@ export class PortMirror {
       await this.#mirroring;
     };
     this.#forwards?.follow(peer.id, { refresh, portBehind: (way) => end.portBehind(way) });
+    this.#refreshers.set(peer.id, refresh);
     await refresh();
+  }
+
+  /** Resolves when the current ports of these nodes are mirrored. */
+  async refresh(nodes: Iterable<NodeId> = this.#refreshers.keys()): Promise<void> {
+    await Promise.all([...nodes].map((id) => this.#refreshers.get(id)?.()));
+    this.check();
   }
 
   /** Follows a node to its new address. */

@@ -15,7 +15,9 @@ const FIRST_PORT = 61_100;
 const LAST_PORT = 65_535;
 /** Nothing listens here. */
 const REFUSING_PORT = 61_099;
+const SOURCE_PORTS = `${RELAY_SOURCE_PORTS.minimum}:${RELAY_SOURCE_PORTS.maximum}`;
 const CHAIN = 'ordeal-relay';
+const CHAINS = { syn: 'ordeal-syn', synAck: 'ordeal-syn-ack' };
 
 /**
  * Makes the chain that `RelayRoutes.rules` fills; needed once. It comes before the rules that
@@ -25,23 +27,38 @@ export const REDIRECT_SET_UP = ['*nat', `:${CHAIN} - [0:0]`, `-I OUTPUT -p tcp -
   .concat('COMMIT', '')
   .join('\n');
 
+/** Makes the chains that `RelayRoutes.deferralRules` fills. Fails if the kernel lacks a part. */
+export const DEFERRAL_SET_UP = [
+  '*raw',
+  `:${CHAINS.syn} - [0:0]`,
+  `:${CHAINS.synAck} - [0:0]`,
+  `-A ${CHAINS.syn} -p tcp --dport ${REFUSING_PORT} -j CT --notrack`,
+  `-A OUTPUT -p tcp --syn ! --sport ${SOURCE_PORTS} -j ${CHAINS.syn}`,
+  `-A PREROUTING ! -i lo -p tcp --tcp-flags SYN,ACK SYN,ACK ! --dport ${SOURCE_PORTS} -j ${CHAINS.synAck}`,
+  'COMMIT',
+  '',
+].join('\n');
+
 /** The ports on which each server listens. */
 export type ListeningPorts = ReadonlyMap<NodeId, readonly number[]>;
 
 /** The routes from one node to the others. */
 export class RelayRoutes {
+  #own: LinkPeer;
   #others: readonly LinkPeer[];
   readonly #probePort: number;
   /** Closed routes are kept, so that a restart of a server needs no new firewall rules. */
   readonly #known = new Map<string, RelayRoute>();
 
   constructor(own: LinkPeer, peers: readonly LinkPeer[], probePort: number) {
+    this.#own = own;
     this.#others = peers.filter((peer) => peer.id !== own.id);
     this.#probePort = probePort;
   }
 
   /** Its old address is no longer redirected, and so is as unreachable as without a relay. */
   move(moved: LinkPeer): void {
+    if (moved.id === this.#own.id) this.#own = moved;
     this.#others = this.#others.map((peer) => (peer.id === moved.id ? moved : peer));
   }
 
@@ -65,7 +82,6 @@ export class RelayRoutes {
 
   /** Rules for `iptables-restore --noflush` that redirect all but the relay's own connections. */
   rules(): string {
-    const { minimum, maximum } = RELAY_SOURCE_PORTS;
     const redirect = (match: string, port: number): string =>
       `-A ${CHAIN} -p tcp ${match} -j REDIRECT --to-ports ${port}`;
     const current = [...this.#known.values()].filter(({ host }) =>
@@ -74,7 +90,7 @@ export class RelayRoutes {
     return [
       '*nat',
       `:${CHAIN} - [0:0]`,
-      `-A ${CHAIN} -p tcp --sport ${minimum}:${maximum} -j RETURN`,
+      `-A ${CHAIN} -p tcp --sport ${SOURCE_PORTS} -j RETURN`,
       ...current.map(({ host, toPort, port }) =>
         redirect(`-d ${this.#addressesOf(host)} --dport ${toPort}`, port),
       ),
@@ -82,6 +98,28 @@ export class RelayRoutes {
       ...this.#others
         .filter(({ port }) => port === null)
         .map(({ address }) => redirect(`-d ${this.#addressesOf(address)}`, REFUSING_PORT)),
+      'COMMIT',
+      '',
+    ].join('\n');
+  }
+
+  /**
+   * Rules that defer a connection to a port that has just opened, instead of refusing it. A SYN
+   * without an open route goes to the server itself, untracked and so not redirected. A closed port
+   * refuses it. An open port's answer is dropped, and TCP's next SYN finds the route in place. Fixed
+   * addresses are left out, because their translation needs tracking.
+   */
+  deferralRules(open: readonly RelayRoute[]): string {
+    const { syn, synAck } = CHAINS;
+    return [
+      '*raw',
+      `:${syn} - [0:0]`,
+      `:${synAck} - [0:0]`,
+      ...open.map(({ host, toPort }) => `-A ${syn} -p tcp -d ${host} --dport ${toPort} -j RETURN`),
+      ...this.#others.flatMap(({ address }) => [
+        `-A ${syn} -s ${this.#own.address} -d ${address} -j CT --notrack`,
+        `-A ${synAck} -s ${address} -j DROP`,
+      ]),
       'COMMIT',
       '',
     ].join('\n');

@@ -7,6 +7,7 @@ import { createRealClock } from '../../base/clock.ts';
 import { createRandom, randomSeed } from '../../base/random.ts';
 import type { CallCounts, ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { LinkState } from '../abilities/links.ts';
+import type { CallReporter } from '../calls/remote-calls.ts';
 import type { Link } from '../faults.ts';
 import { LinkExchanges } from '../link-exchanges.ts';
 import { LinkGate } from '../link-gate.ts';
@@ -45,6 +46,8 @@ export const RELAY_SOURCE_PORTS = { minimum: 10_000, maximum: 19_999 };
  * a heal.
  */
 const CONNECT_TIMEOUT_MS = 600;
+/** With a gate, a server with a full backlog must not look like a fault, so TCP gets to retry. */
+const GATED_CONNECT_TIMEOUT_MS = 60_000;
 
 /** A source port may be in use by the node itself. */
 const SOURCE_PORT_TRIES = 20;
@@ -60,6 +63,12 @@ export class Relay {
   #routes: readonly RelayRoute[] = [];
   #states: readonly RelayState[] = [];
   #nextSourcePort = RELAY_SOURCE_PORTS.minimum;
+  #reporter: CallReporter | null = null;
+
+  /** Stops all later connections at each call. */
+  tapCalls(reporter: CallReporter): void {
+    this.#reporter = reporter;
+  }
 
   /** Listens on these routes and no others. Connections that are open stay so. */
   async route(routes: readonly RelayRoute[]): Promise<void> {
@@ -119,8 +128,9 @@ export class Relay {
       if (isTaken && tries > 1) this.#dial(near, route, tries - 1);
       else reset(near);
     };
+    const timeoutMs = this.#reporter === null ? CONNECT_TIMEOUT_MS : GATED_CONNECT_TIMEOUT_MS;
     // On a busy machine the timer can fire before a connection that is already made is noticed.
-    const timer = clock.setTimer(CONNECT_TIMEOUT_MS, () => {
+    const timer = clock.setTimer(timeoutMs, () => {
       clock.setTimer(1, () => far.connecting && failed());
     });
     far.once('error', failed);
@@ -128,11 +138,11 @@ export class Relay {
       timer.cancel();
       far.off('error', failed);
       if (route.toPort !== PROBE_PORT) this.#exchangesWith(route.host).calls.connections++;
-      this.#join(near, far, route.host);
+      this.#join(near, far, route);
     });
   }
 
-  #join(near: Socket, far: Socket, host: string): void {
+  #join(near: Socket, far: Socket, { host, toPort }: RelayRoute): void {
     const abort = joinSockets(
       this.#gate,
       [
@@ -145,6 +155,7 @@ export class Relay {
         },
       ],
       { clock, exchanges: this.#exchangesWith(host) },
+      toPort === PROBE_PORT ? undefined : this.#reporter?.linkTo(host),
     );
     if (near.destroyed) abort();
   }

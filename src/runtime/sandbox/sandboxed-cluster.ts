@@ -67,6 +67,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
       disks: () => this.disks,
       startup: () => this.startup,
       isStopping: () => this.isStopping,
+      refreshPorts: (ids) => this.nodeLinks?.refreshPorts(ids),
     });
   }
 

@@ -27,6 +27,7 @@ const registries = [
   'src/registry/node-kind.ts',
   'nemeses/index.ts',
 ];
+const callTaps = ['src/runtime/abilities/points.ts', 'src/runtime/calls/'];
 const runtimeTypes = [
   'src/runtime/abilities/',
   'src/runtime/faults.ts',
@@ -308,7 +309,7 @@ export const layers: readonly Layer[] = [
   {
     // What disturbs and measures the network of a node, wherever that is: no engine is known here.
     files: 'src/runtime/sandbox/',
-    values: [...base, 'src/node/', 'src/runtime/*'],
+    values: [...base, 'src/node/', 'src/runtime/*', ...callTaps],
     types: runtimeTypes,
     packages: [],
     builtins: 'all',
@@ -360,6 +361,7 @@ export const layers: readonly Layer[] = [
       'src/runtime/*',
       'src/runtime/disk/',
       'src/runtime/stdio/',
+      ...callTaps,
       // Maelstrom programs and stepped databases are programs of this machine.
       'src/runtime/process/account.ts',
       'src/runtime/process/leftovers.ts',

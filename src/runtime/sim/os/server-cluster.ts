@@ -89,7 +89,7 @@ export class SimServerCluster implements Cluster {
     this.#logs = options.keepLogs === true ? new SimLogs(spec.directory, spec.secrets) : null;
 
     const world = createWorld(scheduler, spec, options, this.#logs);
-    const network = new TcpNetwork(world, random.fork('network'));
+    const network = new TcpNetwork(world, random.fork('network'), spec.gate?.call);
     const ids = [...spec.nodes, ...(implementation.helpers ?? [])];
     const addresses = new Map(ids.map((id) => [id, network.addHost(id)]));
     const host = (id: NodeId): string => addresses.get(id) ?? id;

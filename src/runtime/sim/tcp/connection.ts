@@ -1,6 +1,7 @@
 // A TCP connection: two sockets, the links between them, and the faults that affect both ends.
 
 import type { CallCounts } from '../../abilities/exchanges.ts';
+import { type CallLink, CallTap } from '../../calls/call-tap.ts';
 import { type End, ExchangeTap } from '../../exchange-tap.ts';
 import type { LinkExchanges } from '../../link-exchanges.ts';
 import { createVirtualClock } from '../scheduler.ts';
@@ -13,15 +14,19 @@ export class TcpConnection implements SocketPair {
   readonly tap: ExchangeTap;
   isSevered = false;
   readonly calls: CallCounts;
+  readonly #callTap: CallTap | undefined;
   readonly #sides: Readonly<Record<End, Side>>;
 
-  constructor(world: World, sides: Readonly<Record<End, Side>>, exchanges: LinkExchanges) {
+  constructor(world: World, sides: Readonly<Record<End, Side>>, exchanges: LinkExchanges, link?: CallLink) {
     this.#sides = sides;
     this.calls = exchanges.calls;
     this.caller = new SimSocket(world, this, 'caller', sides.caller);
     this.callee = new SimSocket(world, this, 'callee', sides.callee);
+    const clock = createVirtualClock(world.scheduler);
+    this.#callTap = link && new CallTap({ clock, link, ...this.callee.tappedEnds() });
     this.tap = new ExchangeTap({
-      clock: createVirtualClock(world.scheduler),
+      clock,
+      calls: this.#callTap,
       exchanges,
       toCaller: { write: (bytes) => this.callee.send(bytes), end: () => this.callee.shutdown() },
       abort: () => this.abort(),
@@ -45,5 +50,6 @@ export class TcpConnection implements SocketPair {
       else link.connections.delete(this);
     }
     if (!isOpen) this.tap.close();
+    else if (this.callee.isOver) this.#callTap?.close();
   }
 }

@@ -4,11 +4,13 @@ import { assert } from '../../../base/errors.ts';
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { Links } from '../../abilities/links.ts';
+import type { HeldCall } from '../../abilities/points.ts';
 import type { Address } from '../../abilities/servers.ts';
 import type { ServiceTraffic } from '../../abilities/traffic.ts';
 import { ClientLinks } from '../../client-links.ts';
 import type { UsedLink } from '../../faults.ts';
 import type { World } from '../world.ts';
+import { createCallLinks, type OpenCallLink } from './call-links.ts';
 import { TcpConnection } from './connection.ts';
 import { Host } from './host.ts';
 import { HARNESS, LinkTable } from './link-table.ts';
@@ -32,6 +34,7 @@ export class TcpNetwork {
   };
   readonly #world: World;
   readonly #table: LinkTable;
+  readonly #openCallLink: OpenCallLink | undefined;
   readonly #hosts = new Map<NodeId, Host>();
   readonly #clients = new Host(HARNESS, addressIn(SUBNETS.clients, 0));
   readonly #names: Record<string, string> = Object.create(null);
@@ -40,7 +43,8 @@ export class TcpNetwork {
   #endpointsIssued = 0;
   #moves = 0;
 
-  constructor(world: World, random: Random) {
+  constructor(world: World, random: Random, onCall?: (call: HeldCall) => void) {
+    this.#openCallLink = onCall && createCallLinks(world.scheduler, onCall);
     this.#world = world;
     this.#table = new LinkTable(world, random);
     this.links = this.#table;
@@ -153,7 +157,7 @@ export class TcpNetwork {
       callee: { host: target, link: back, local: destination, remote: source },
     };
     this.#table.noteAttempt(out);
-    return new TcpConnection(this.#world, sides, this.#table.exchangesOf(out));
+    return new TcpConnection(this.#world, sides, this.#table.exchangesOf(out), this.#openCallLink?.(out));
   }
 
   #usedLinks(): readonly UsedLink[] {

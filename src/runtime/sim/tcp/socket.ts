@@ -2,6 +2,7 @@
 
 import { unreachable } from '../../../base/errors.ts';
 import type { CallCounts } from '../../abilities/exchanges.ts';
+import type { TappedEnd } from '../../calls/call-tap.ts';
 import type { End, ExchangeTap } from '../../exchange-tap.ts';
 import type { World } from '../world.ts';
 import type { Host, HostSocket, Listener } from './host.ts';
@@ -55,6 +56,9 @@ export class SimSocket implements HostSocket {
   #isDetached = false;
   /** A fault holds the next segment. It is acknowledged, but the process cannot read it yet. */
   #isHeld = false;
+  /** At the callee: the ends from which the call tap takes no more data for now. */
+  readonly #isPaused: Record<End, boolean> = { caller: false, callee: false };
+  #hasDeliveredFin = false;
   #expected = 0;
   #unreadBytes = 0;
   #freedBytes = 0;
@@ -73,7 +77,7 @@ export class SimSocket implements HostSocket {
     const timedOut = (): void => this.fail('ETIMEDOUT');
     this.#sender = new Sender(world.scheduler, {
       transmit: (segment, isRetransmission) => this.#transmit(segment, isRetransmission),
-      drained: () => this.#inbox.add((handler) => handler.drained?.()),
+      drained: () => this.#reportDrained(),
       timedOut,
     });
     this.#keepAlive = new KeepAlive(world.scheduler, {
@@ -88,7 +92,7 @@ export class SimSocket implements HostSocket {
     return this.#state === 'open';
   }
 
-  get #isOver(): boolean {
+  get isOver(): boolean {
     return this.#state === 'finished' || this.#state === 'gone';
   }
 
@@ -104,36 +108,91 @@ export class SimSocket implements HostSocket {
 
   write(bytes: Uint8Array): boolean {
     this.#host.lastWrites.set(this.#link.from, this.#world.scheduler.now);
-    if (this.#isOver || this.#fin !== 'none' || this.#pair.isSevered) return true;
+    if (this.isOver || this.#fin !== 'none' || this.#pair.isSevered) return true;
     if (this.#end === 'caller' || bytes.length === 0) this.send(bytes);
     else this.#pair.tap.data('callee', bytes, (passed) => this.send(passed));
-    return !this.#sender.isFull;
+    return !this.#isFull;
+  }
+
+  get #isFull(): boolean {
+    return this.#sender.isFull || this.#isPaused.callee;
+  }
+
+  #reportDrained(): void {
+    if (!this.#isFull) this.#inbox.add((handler) => handler.drained?.());
+  }
+
+  /** Of the callee's socket: a call tap is between it and its process. */
+  tappedEnds(): Record<End, TappedEnd> {
+    return {
+      caller: {
+        write: (bytes) => this.send(bytes),
+        end: () => this.#queueFin(),
+        reset: () => this.#peer.fail('ECONNRESET'),
+        setPaused: (isPaused) => {
+          this.#isPaused.caller = isPaused;
+          this.consumed(0);
+        },
+      },
+      callee: {
+        write: (bytes) => {
+          // These bytes left the window when the tap took them.
+          this.#freedBytes -= bytes.length;
+          this.#deliver(bytes, null);
+        },
+        end: () => this.#deliverFin(),
+        reset: () => this.fail('ECONNRESET'),
+        setPaused: (isPaused) => {
+          this.#isPaused.callee = isPaused;
+          this.#reportDrained();
+        },
+      },
+    };
   }
 
   /** Sends data that has passed the tap. */
   send(bytes: Uint8Array): void {
-    if (!this.#isOver && this.#fin !== 'queued') this.#sender.write(bytes);
+    if (!this.isOver && this.#fin !== 'queued') this.#sender.write(bytes);
   }
 
   consumed(bytes: number): void {
     this.#unreadBytes -= bytes;
     this.#freedBytes += bytes;
-    if (!this.isOpen || this.#freedBytes < WINDOW_UPDATE_BYTES) return;
+    if (!this.isOpen || this.#isPaused.caller || this.#freedBytes < WINDOW_UPDATE_BYTES) return;
     this.#sender.sendNow({ kind: 'window', freedBytes: this.#freedBytes });
     this.#freedBytes = 0;
   }
 
   setKeepAlive(idleMs: number | null): void {
-    if (!this.#isOver) this.#keepAlive.set(idleMs);
+    if (!this.isOver) this.#keepAlive.set(idleMs);
   }
 
   shutdown(): void {
-    if (this.#isOver || this.#fin !== 'none') return;
+    if (this.isOver || this.#fin !== 'none') return;
     this.#fin = 'requested';
-    this.#pair.tap.ended(this.#end, () => {
-      this.#fin = 'queued';
-      if (!this.#isOver) this.#sender.finish();
-    });
+    this.#sendEnd(() => this.#queueFin());
+  }
+
+  #queueFin(): void {
+    if (this.#fin === 'queued') return;
+    this.#fin = 'queued';
+    if (!this.isOver) this.#sender.finish();
+  }
+
+  #deliverFin(): void {
+    if (!this.#hasDeliveredFin) this.#inbox.add((handler) => handler.ended());
+    this.#hasDeliveredFin = true;
+  }
+
+  /** With a gate, the caller's FIN or RST passes the tap on arrival, behind the data held there. */
+  #sendEnd(send: () => void): void {
+    if (this.#end === 'caller' && this.#pair.tap.isGated) send();
+    else this.#pair.tap.ended(this.#end, send);
+  }
+
+  #receiveEnd(receive: () => void): void {
+    if (this.#end === 'callee' && this.#pair.tap.isGated) this.#pair.tap.ended('caller', receive);
+    else receive();
   }
 
   close(): void {
@@ -148,9 +207,9 @@ export class SimSocket implements HostSocket {
 
   reset(): void {
     this.#detach();
-    if (this.isOpen) this.#pair.tap.ended(this.#end, () => this.#abort());
+    if (this.isOpen) this.#sendEnd(() => this.#abort());
     if (this.#state === 'opening' || this.#pair.isSevered) this.#enter('gone');
-    if (this.#isOver) this.#host.sockets.delete(this);
+    if (this.isOver) this.#host.sockets.delete(this);
   }
 
   vanish(): void {
@@ -174,7 +233,7 @@ export class SimSocket implements HostSocket {
 
   #enter(state: State): void {
     this.#state = state;
-    if (this.#isOver) {
+    if (this.isOver) {
       this.#sender.stop();
       this.#keepAlive.set(null);
       for (const { trace } of this.#early.values()) trace?.report('lost', 'reset');
@@ -221,10 +280,8 @@ export class SimSocket implements HostSocket {
 
   #sendReset(lost: () => void): void {
     const peer = this.#peer;
-    this.#sendControl(
-      () => peer.fail(peer.#state === 'opening' ? 'ECONNREFUSED' : 'ECONNRESET'),
-      lost,
-    );
+    const fail = (): void => peer.fail(peer.#state === 'opening' ? 'ECONNREFUSED' : 'ECONNRESET');
+    this.#sendControl(() => peer.#receiveEnd(fail), lost);
   }
 
   #has(sequence: number): boolean {
@@ -270,7 +327,7 @@ export class SimSocket implements HostSocket {
   }
 
   #acknowledged(next: number): void {
-    if (this.#isOver) return;
+    if (this.isOver) return;
     this.#keepAlive.heard();
     this.#sender.acknowledge(next);
     if (this.#state === 'opening') {
@@ -321,7 +378,7 @@ export class SimSocket implements HostSocket {
         this.#sender.widenWindow(content.freedBytes);
         break;
       case 'fin':
-        this.#inbox.add((handler) => handler.ended());
+        this.#receiveEnd(() => this.#deliverFin());
         break;
       case 'probe':
         break;
@@ -343,7 +400,7 @@ export class SimSocket implements HostSocket {
 
   #deliverRequest(bytes: Uint8Array, trace: SegmentTrace | null): void {
     this.#pair.tap.data('caller', bytes, (passed) => {
-      // Bytes that an HTTP fault keeps from the process must not fill the window.
+      // Bytes that an HTTP fault or a gate keeps from the process must not fill the window.
       const withheld = bytes.length - passed.length;
       this.#unreadBytes += withheld;
       if (withheld !== 0) this.consumed(withheld);

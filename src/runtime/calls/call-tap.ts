@@ -1,0 +1,341 @@
+// Stops one TCP connection at each call, and carries out what a gate decides.
+
+import type { Clock, ClockTimer } from '../../base/clock.ts';
+import { requestIdsIn } from '../../base/request-ids.ts';
+import type { CallReply, HeldCall, ReplyStatus } from '../abilities/points.ts';
+import type { DecodedCall, Decoder, Piece } from './decoder.ts';
+import { PieceQueue } from './piece-queue.ts';
+import { createDecoder } from './protocols/detect.ts';
+
+type End = 'caller' | 'callee';
+type OnReply = (reply: CallReply | null) => void;
+
+/** Identifies a connection, and receives its calls. */
+export interface CallLink extends Pick<HeldCall, 'from' | 'to' | 'connection'> {
+  call(call: HeldCall): void;
+  /** No more calls or replies will be reported. */
+  closed?(): void;
+}
+
+/** One end of the connection, as the tap sees it. */
+export interface TappedEnd {
+  /** Sends data to this end. */
+  write(bytes: Uint8Array): void;
+  /** Sends the end of the stream, after all data. */
+  end(): void;
+  reset(): void;
+  /** Stops or resumes reading from this end. */
+  setPaused(isPaused: boolean): void;
+}
+
+export interface CallTapParts extends Readonly<Record<End, TappedEnd>> {
+  readonly clock: Clock;
+  readonly link: CallLink;
+}
+
+interface Call {
+  readonly decoded: DecodedCall;
+  /** The end that sent it: the callee for a delivery. */
+  readonly from: End;
+  state: 'queued' | 'held' | 'decided';
+  /** What is delivered. */
+  bytes: Buffer;
+  holdsReply: boolean;
+  onReply: OnReply | null;
+  replyPrefix: string;
+  status: ReplyStatus | null;
+  /** Queues the errors that must follow its reply. */
+  readonly afterReply: (() => void)[];
+}
+
+/** A decoder that receives nothing for this long gives up the rest of its message. */
+export const FLUSH_MS = 500;
+/** How long an end may take to read its last data and close, before it is reset. */
+export const LINGER_MS = 5_000;
+const PREFIX_BYTES = 16 * 1024;
+const REQUEST_IDS_MAX = 20;
+/** Bounds a connection whose requests are never answered. */
+const AWAITED_MAX = 10_000;
+const ENDS: readonly End[] = ['caller', 'callee'];
+const NOTHING = Buffer.alloc(0);
+
+export class CallTap {
+  readonly #parts: CallTapParts;
+  readonly #decoder: Decoder;
+  /** By the sending end. */
+  readonly #queues: Readonly<Record<End, PieceQueue>>;
+  readonly #calls = new WeakMap<DecodedCall, Call>();
+  /** Delivered requests whose replies have not ended, oldest first. */
+  readonly #awaited = new Set<Call>();
+  /** Calls of the gate. They run in order, and only while the tap's state is consistent. */
+  readonly #reports: (() => void)[] = [];
+  readonly #timers = new Map<End | 'linger', ClockTimer>();
+  /** The ends that were sent a message without a reply, which a reset could destroy unread. */
+  readonly #unconfirmed = new Set<End>();
+  /** `lingering`: the tap has ended the connection, and discards what still arrives. */
+  #state: 'open' | 'lingering' | 'closed' = 'open';
+  #hasCalleeEnded = false;
+  #isAdvancing = false;
+
+  constructor(parts: CallTapParts, decoder: Decoder = createDecoder()) {
+    this.#parts = parts;
+    this.#decoder = decoder;
+    const queueOf = (from: End): PieceQueue =>
+      new PieceQueue((isPaused) => {
+        parts[from].setPaused(isPaused);
+        this.#watchDecoder(from);
+      });
+    this.#queues = { caller: queueOf('caller'), callee: queueOf('callee') };
+  }
+
+  get #isOver(): boolean {
+    return this.#state === 'lingering' || this.#state === 'closed';
+  }
+
+  data(from: End, bytes: Uint8Array): void {
+    if (this.#isOver || bytes.length === 0) return;
+    const chunk = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    this.#take(from, this.#decoder.push(from, chunk));
+    this.#watchDecoder(from);
+    this.#advance();
+  }
+
+  /** One end closed its side or broke. `forward` reports that to the other, after all its data. */
+  ended(from: End, forward: () => void): void {
+    if (this.#state === 'closed') forward();
+    if (this.#isOver) return;
+    this.#timers.get(from)?.cancel();
+    this.#take(from, this.#decoder.flush(from));
+    this.#queues[from].add({ size: 0, pass: forward });
+    if (from === 'callee') {
+      this.#hasCalleeEnded = true;
+      this.#abandonReplies();
+    }
+    this.#advance();
+  }
+
+  /** The connection is over. */
+  close(): void {
+    this.#stop('closed');
+    this.#advance();
+  }
+
+  #watchDecoder(from: End): void {
+    this.#timers.get(from)?.cancel();
+    if (this.#isOver || this.#queues[from].isFull || !this.#decoder.isWaiting(from)) return;
+    const after = (delayMs: number, callback: () => void): void =>
+      void this.#timers.set(from, this.#parts.clock.setTimer(delayMs, callback));
+    // On a busy machine, the first timer can fire before data that has arrived is read.
+    after(FLUSH_MS, () =>
+      after(1, () => {
+        this.#take(from, this.#decoder.flush(from));
+        this.#advance();
+      }),
+    );
+  }
+
+  #take(from: End, pieces: readonly Piece[]): void {
+    for (const piece of pieces) {
+      const call = piece.type === 'reply' ? this.#calls.get(piece.call) : undefined;
+      if (piece.type === 'request') this.#queueRequest(from, piece.call, piece.bytes);
+      else this.#queueBytes(from, piece.bytes, call);
+      if (piece.type !== 'reply' || call === undefined) continue;
+      call.replyPrefix += piece.bytes.toString('latin1', 0, PREFIX_BYTES - call.replyPrefix.length);
+      if (piece.status !== undefined) this.#finishReply(call, piece.status);
+    }
+  }
+
+  #queueBytes(from: End, bytes: Buffer, replyTo?: Call): void {
+    this.#queues[from].add({
+      size: bytes.length,
+      isHeld: () => replyTo?.holdsReply === true,
+      pass: () => this.#write(from, bytes),
+    });
+  }
+
+  #queueRequest(from: End, decoded: DecodedCall, bytes: Buffer): void {
+    const call: Call = {
+      decoded,
+      from,
+      bytes,
+      state: 'queued',
+      holdsReply: false,
+      onReply: null,
+      replyPrefix: '',
+      status: null,
+      afterReply: [],
+    };
+    this.#calls.set(decoded, call);
+    this.#queues[from].add({
+      size: bytes.length,
+      isHeld: () => {
+        if (call.state === 'queued') this.#offer(call);
+        return call.state === 'held';
+      },
+      pass: () => {
+        this.#write(from, call.bytes);
+        call.bytes = NOTHING;
+      },
+    });
+  }
+
+  #write(from: End, bytes: Buffer): void {
+    if (bytes.length > 0) this.#parts[opposite(from)].write(bytes);
+  }
+
+  #offer(call: Call): void {
+    const { link } = this.#parts;
+    const { from, to, connection } = link;
+    const { protocol, name, shape, role, hasReply, canFail } = call.decoded;
+    const act = (action: () => void): void => {
+      action();
+      this.#advance();
+    };
+    const held: HeldCall = {
+      ...{ from, to, connection, protocol, name, shape, role, hasReply, canFail },
+      requestIds: idsIn(call.bytes.toString('latin1', 0, PREFIX_BYTES)),
+      send: (holdsReply, onReply) => act(() => this.#send(call, holdsReply, onReply)),
+      release: () => {
+        call.holdsReply = false;
+        this.#advance();
+      },
+      reset: () => act(() => this.#reset()),
+      fail: () => act(() => this.#fail(call)),
+    };
+    call.state = 'held';
+    this.#reports.push(() => {
+      if (!this.#isOver) link.call(held);
+    });
+  }
+
+  #send(call: Call, holdsReply: boolean, onReply: OnReply): void {
+    if (this.#isOver || call.state !== 'held') {
+      this.#reports.push(() => onReply(null));
+      return;
+    }
+    call.state = 'decided';
+    call.onReply = onReply;
+    call.holdsReply = holdsReply;
+    if (this.#hasCalleeEnded && call.from === 'caller') this.#report(call, null);
+    else if (!call.decoded.hasReply) {
+      this.#unconfirmed.add(opposite(call.from));
+      this.#report(call, 'ok');
+    } else if (call.status === null) this.#await(call);
+    else {
+      // In an unknown protocol, unrelated data can pass for the reply. The real one comes later.
+      this.#queueBytes('callee', NOTHING, call);
+      this.#report(call, call.status);
+    }
+  }
+
+  #await(call: Call): void {
+    this.#awaited.add(call);
+    if (this.#awaited.size <= AWAITED_MAX) return;
+    const [oldest = call] = this.#awaited;
+    this.#finishReply(oldest, null);
+  }
+
+  #finishReply(call: Call, status: ReplyStatus | null): void {
+    call.status = status;
+    this.#awaited.delete(call);
+    this.#report(call, status);
+    for (const queueError of call.afterReply.splice(0)) queueError();
+  }
+
+  #report(call: Call, status: ReplyStatus | null): void {
+    const { onReply } = call;
+    if (onReply === null) return;
+    call.onReply = null;
+    // Without a reply to release, the end of the stream must not wait behind a part of one.
+    if (status === null) call.holdsReply = false;
+    const reply = status === null ? null : { status, requestIds: idsIn(call.replyPrefix) };
+    this.#reports.push(() => onReply(reply));
+  }
+
+  #abandonReplies(): void {
+    for (const call of this.#awaited) this.#report(call, null);
+    this.#awaited.clear();
+  }
+
+  #fail(call: Call): void {
+    if (this.#isOver || call.state !== 'held') return;
+    if (!call.decoded.canFail) {
+      this.#reset();
+      return;
+    }
+    const { toCallee, toCaller = NOTHING, closes = false } = call.decoded.reject();
+    call.state = 'decided';
+    call.bytes = toCallee ?? NOTHING;
+    if (toCallee !== undefined && toCaller.length === 0) this.#await(call);
+    if (closes) {
+      this.#write('caller', call.bytes);
+      this.#queues.caller.clear();
+      this.#queues.caller.add({ size: 0, isHeld: () => true, pass: () => undefined });
+    }
+    const queueError = (): void => {
+      this.#queueBytes('callee', toCaller);
+      if (closes) this.#queues.callee.add({ size: 0, pass: () => this.#hangUp(ENDS) });
+    };
+    const previous = [...this.#awaited].at(-1);
+    if (previous === undefined) queueError();
+    else previous.afterReply.push(queueError);
+  }
+
+  #reset(): void {
+    if (this.#isOver) return;
+    // A simulated callee that is reset would stop sending what the caller has yet to receive.
+    this.#hangUp(this.#unconfirmed.has('caller') ? ENDS : [...this.#unconfirmed]);
+  }
+
+  /** Ends the connection: with FIN at the `graceful` ends, and with a reset at the others. */
+  #hangUp(graceful: readonly End[]): void {
+    const parts = this.#parts;
+    this.#stop('lingering');
+    if (graceful.length > 0) {
+      this.#timers.set(
+        'linger',
+        parts.clock.setTimer(LINGER_MS, () => this.#hangUp([])),
+      );
+    }
+    for (const end of ENDS) {
+      if (graceful.includes(end)) parts[end].end();
+      else parts[end].reset();
+    }
+  }
+
+  #stop(state: 'lingering' | 'closed'): void {
+    const wasOver = this.#isOver;
+    this.#state = state;
+    for (const timer of this.#timers.values()) timer.cancel();
+    if (wasOver) return;
+    for (const end of ENDS) this.#queues[end].clear();
+    this.#abandonReplies();
+    this.#reports.push(() => this.#parts.link.closed?.());
+  }
+
+  /** Passes on all data that may pass, and then calls the gate, which may come back here. */
+  #advance(): void {
+    for (const end of ENDS) this.#queues[end].drain();
+    // The end of a held reply that fills the queue would never be read.
+    if (this.#queues.callee.isFull) {
+      for (const call of this.#awaited) {
+        if (call.holdsReply && call.replyPrefix !== '') this.#report(call, 'ok');
+      }
+    }
+    if (this.#isAdvancing) return;
+    this.#isAdvancing = true;
+    try {
+      while (this.#reports.length > 0) this.#reports.shift()?.();
+    } finally {
+      this.#isAdvancing = false;
+    }
+  }
+}
+
+function opposite(end: End): End {
+  return end === 'caller' ? 'callee' : 'caller';
+}
+
+function idsIn(text: string): readonly string[] {
+  return [...new Set(requestIdsIn(text))].slice(0, REQUEST_IDS_MAX);
+}
