@@ -6,7 +6,6 @@ import { createRandom } from '../../base/random.ts';
 import { sanitize } from '../../base/text.ts';
 import type { HostConfig } from '../../node/host.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Disks } from '../abilities/disks.ts';
 import type { Remote } from '../abilities/remote.ts';
 import { ClientLinks } from '../client-links.ts';
 import { needsFileSystem } from '../disk/capabilities.ts';
@@ -59,7 +58,6 @@ type NewPlace = Omit<NodePlace, 'volumeName' | 'ports'>;
 
 /** Its abilities beyond processes and links depend on the kind of its nodes: see `./abilities/`. */
 export class DockerCluster extends SandboxedCluster<ClusterNode> implements Cluster {
-  disks?: Disks;
   remote?: Remote;
   readonly #engine: Engine;
   readonly #image: NodeImage;
@@ -98,7 +96,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       Object.assign(this, createProgramAbilities(nodeOf, this.#clients, this.events));
     } else {
       const mayMove = spec.needs?.includes('change-address') === true;
-      this.#clients = disturbed || mayMove ? new ClientForwards(this.clock, random, mayMove) : null;
+      this.#clients = disturbed || mayMove ? new ClientForwards(this.clock, random, mayMove, spec.gate?.call) : null;
       const relocate = (id: NodeId): Promise<void> => this.#relocate(id);
       Object.assign(this, createServerAbilities(nodeOf, this.#clients, this.events, relocate));
       Object.assign(this, { traffic: this.#observer.ability });
@@ -132,7 +130,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     if (needsFileSystem(this.#spec)) await this.#startStorage(this.#prepared);
     const { network, addresses } = this.#prepared;
     if (!network.isHere) await this.#startTunnel(network);
-    this.#peers = [...this.nodes, ...stubIds(implementation)].map((id, index) => ({
+    const onCall = this.#spec.gate?.call;
+    const tapsHelpers = onCall !== undefined && implementation.kind === 'server';
+    const helpers = tapsHelpers ? (implementation.helpers ?? []) : stubIds(implementation);
+    this.#peers = [...this.nodes, ...helpers].map((id, index) => ({
       id,
       address: nodeAddress(network.subnet, index),
       fixedAddresses: addresses.members[index]?.fixedAddresses ?? [],
@@ -144,6 +145,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       peers: this.#peers,
       clients: this.#clients,
       endOf: (id) => this.member(id).sandbox,
+      onCall,
     });
     if (implementation.kind === 'server') await this.#startServers(implementation, network);
     else await Promise.all(this.nodes.map((id) => this.#startProgram(id, network)));
@@ -196,8 +198,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       implementation,
       clock: this.clock,
       pollMs: STARTUP_POLL_MS,
+      start: (id) => this.control.start(id),
       isAbandoned: () => this.isStopping || this.hasFailed,
     });
+    this.control.attach();
     await this.startup.run(servers.filter(({ id }) => !this.#spec.spares?.includes(id)));
   }
 
