@@ -83,6 +83,10 @@ export interface FileOperation {
   readonly target?: string;
   /** Whether the file has any content. */
   readonly hasData: boolean;
+  /** Whether a power loss could undo anything on the node's volumes. */
+  readonly hasUnsynced: boolean;
+  /** Whether another service can write to this volume. */
+  readonly isShared?: boolean;
 }
 
 /**

@@ -1,6 +1,7 @@
 // The requests that the harness sends to the file system's process.
 
 import type { DataLoss, DiskDamage, DiskState, FailedSyncs, LostFile } from '../abilities/disks.ts';
+import type { FileDecision, FileOperation } from '../abilities/points.ts';
 import type { CrashModel, PowerFate } from '../faults.ts';
 
 /** Each volume occupies one thread of the process. */
@@ -34,6 +35,10 @@ export interface DiskApi {
   /** The next sync starts `holdSyncs` and sends a notice. With `keepsData`, it takes effect first. */
   arm(paths: Paths, node: string, keepsData: boolean): Promise<void>;
   disarm(paths: Paths): Promise<void>;
+  /** Sends a notice before each change that the processes beside this agent make to a volume. */
+  watch(path: string, node: string, agentPid: number): Promise<void>;
+  /** Answers an `OperationNotice`. */
+  decide(ticket: number, decision: FileDecision): Promise<void>;
   /** All processes that use these volumes must have ended. */
   cutPower(paths: Paths, fate: PowerFate): Promise<VolumeLoss>;
   /** Describes the damage; null if no file was suitable. */
@@ -51,9 +56,17 @@ export interface DiskRequest {
 }
 
 /** An armed node has begun a sync. */
-export interface SyncNotice {
+interface SyncNotice {
   readonly syncing: string;
 }
+
+/** A watched node waits for `decide`. */
+export interface OperationNotice {
+  readonly ticket: number;
+  readonly operation: FileOperation;
+}
+
+export type DiskNotice = SyncNotice | OperationNotice;
 
 export interface VolumeLoss extends Omit<DataLoss, 'time' | 'files'> {
   readonly files: readonly (Omit<LostFile, 'syncedAt'> & { readonly syncedAgoMs: number | null })[];

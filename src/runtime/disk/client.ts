@@ -2,7 +2,7 @@
 
 import { type AgentLine, Channel } from '../sandbox/channel.ts';
 import { shortHash } from '../short-hash.ts';
-import { type DiskApi, type SyncNotice, VOLUMES_MAX } from './api.ts';
+import { type DiskApi, type DiskNotice, VOLUMES_MAX } from './api.ts';
 
 /** Reads from /dev/fuse block, and must not go through io_uring. Four threads remain for tracefs. */
 export const DAEMON_ENVIRONMENT = {
@@ -15,7 +15,7 @@ export function mountLabel(runId: string): string {
   return `ordeal-${shortHash(runId)}`;
 }
 
-export class DiskClient extends Channel<SyncNotice> {
+export class DiskClient extends Channel<DiskNotice> {
   constructor(line: AgentLine) {
     super(line, 'the file system for storage faults');
   }

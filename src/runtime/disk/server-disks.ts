@@ -10,7 +10,7 @@ import type { DataLoss, DiskDamage, DiskStatistics, Disks } from '../abilities/d
 import { damageLimit } from '../damage-limit.ts';
 import type { CrashModel, PowerFate } from '../faults.ts';
 import type { ClusterSpec } from '../types.ts';
-import type { Paths, VolumePlace } from './api.ts';
+import type { OperationNotice, Paths, VolumePlace } from './api.ts';
 import type { DiskClient } from './client.ts';
 import { toDataLoss, toStatistics } from './statistics.ts';
 
@@ -36,6 +36,8 @@ interface Member extends DiskUser {
   armed: PowerFate;
   /** Settles when its latest power loss is complete. */
   crash: Promise<void>;
+  /** Whether the gate has stopped its current incarnation. */
+  isStopped: boolean;
 }
 
 export class ServerDisks {
@@ -53,9 +55,10 @@ export class ServerDisks {
     this.#spec = spec;
     this.#clock = clock;
     this.#random = createRandom(spec.seed).fork('disks');
-    client.onNotice(
-      ({ syncing: id }) => void this.#cutPower(id, this.#member(id).armed).catch(fail),
-    );
+    client.onNotice((notice) => {
+      if ('ticket' in notice) void this.#decide(notice).catch(fail);
+      else void this.#cutPower(notice.syncing, this.#member(notice.syncing).armed).catch(fail);
+    });
     client.onLost((reason) => fail(lostError(reason)));
     const { replicas, minority } = damageLimit(spec);
     this.ability = {
@@ -84,6 +87,7 @@ export class ServerDisks {
       random: this.#random.fork(id),
       armed: 'lost',
       crash: Promise.resolve(),
+      isStopped: false,
     });
   }
 
@@ -99,8 +103,11 @@ export class ServerDisks {
   }
 
   /** Records that a service may write to a directory, if that is mounted. */
-  assign(id: NodeId, { path, label }: DataDirectory): void {
-    if (this.#mounted.has(path)) this.#member(id).volumes.set(path, label);
+  async assign(id: NodeId, { path, label }: DataDirectory): Promise<void> {
+    if (!this.#mounted.has(path)) return;
+    const { volumes, agentPid } = this.#member(id);
+    volumes.set(path, label);
+    if (this.#spec.gate?.file !== undefined) await this.#client.call('watch', path, id, agentPid);
   }
 
   /** Cancels a kill at the next sync, and waits for a power loss in progress. */
@@ -112,6 +119,7 @@ export class ServerDisks {
       [...volumes.keys()].some((path) => one.volumes.has(path)),
     );
     await Promise.all([this.#member(id), ...sharing].map(({ crash }) => crash));
+    if (!this.#member(id).isUp()) this.#member(id).isStopped = false;
   }
 
   /** Exempts Ordeal's own writes to the volumes of a stopped node from faults. */
@@ -132,6 +140,13 @@ export class ServerDisks {
 
   get #model(): CrashModel {
     return this.#spec.fileSystem?.model ?? 'ext4';
+  }
+
+  async #decide({ ticket, operation }: OperationNotice): Promise<void> {
+    const member = this.#member(operation.node);
+    const decision = member.isStopped ? 'stop' : (this.#spec.gate?.file?.(operation) ?? 'pass');
+    member.isStopped = decision === 'stop';
+    await this.#client.call('decide', ticket, decision);
   }
 
   #cutPower(id: NodeId, fate: PowerFate): Promise<void> {

@@ -37,7 +37,7 @@ export class ContainerVolumes {
         const copyOf = process.container?.mounts.find(({ target }) => target === label)?.copyOf;
         const path = copy.directories.get(copyOf ?? '')?.path ?? Source;
         if (Name && Name !== copy.volume) await this.disks.mount(id, [{ path, label }]);
-        if (RW) this.disks.assign(id, { path, label });
+        if (RW) await this.disks.assign(id, { path, label });
       }
       return container;
     });

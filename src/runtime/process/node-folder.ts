@@ -51,7 +51,7 @@ export class NodeFolder {
       await disks.mount(this.#id, [directory]).catch((error: unknown) => {
         throw cannotMount(error, MOUNT_REMEDY);
       });
-      disks.assign(this.#id, directory);
+      await disks.assign(this.#id, directory);
     }
     await disks.setUp(this.#id, write);
   }

@@ -41,12 +41,12 @@ type SyncWrites = Map<number, { readonly inodeId: number; readonly range: Range 
 
 export function dataHandlers(volume: Volume): Handlers {
   const syncWrites: SyncWrites = new Map();
-  const sync = ({ inodeId, pid, body }: Request): Reply | Promise<Reply> => {
+  const sync = ({ inodeId, pid, body, mustFail }: Request): Reply | Promise<Reply> => {
     const written = syncWrites.get(pid);
     syncWrites.delete(pid);
     const range = written?.inodeId === inodeId ? written.range : undefined;
     const isDataOnly = (body.readUInt32LE(8) & DATA_ONLY) !== 0;
-    return volume.sync(volume.inode(inodeId), { isDataOnly, range }, pid);
+    return volume.sync(volume.inode(inodeId), { isDataOnly, range }, pid, mustFail);
   };
   return {
     init: ({ body }) => encodeInit(body),
@@ -138,6 +138,11 @@ function allocate(volume: Volume, { inodeId, body }: Request): Reply {
   if (!(mode & PUNCH_HOLE)) volume.tree.preallocate(file, [start, end]);
   if (!(mode & KEEP_SIZE) && end > file.content.size) volume.tree.resize(file, end);
   return 0;
+}
+
+/** Whether a `setattr` changes the size. */
+export function isResize({ body }: Request): boolean {
+  return (body.readUInt32LE(0) & SET.size) !== 0;
 }
 
 /** Whether a write is the writeback of a mapped page. Its pid is then often a kernel thread's. */

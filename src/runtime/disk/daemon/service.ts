@@ -5,13 +5,14 @@ import { hostMonotonicMs, hostWallMs } from '../../../base/clock.ts';
 import { assert } from '../../../base/errors.ts';
 import { createRandom } from '../../../base/random.ts';
 import type { DiskDamage, DiskState, FailedSyncs } from '../../abilities/disks.ts';
+import type { FileDecision } from '../../abilities/points.ts';
 import type { CrashModel, PowerFate } from '../../faults.ts';
 import { runTool } from '../../sandbox/run-tool.ts';
 import {
   type DiskApi,
+  type DiskNotice,
   type IoCounts,
   type Paths,
-  type SyncNotice,
   VOLUMES_MAX,
   type VolumeLoss,
   type VolumePlace,
@@ -31,6 +32,7 @@ import {
 import { dataHandlers } from './data-handlers.ts';
 import { abortHungDaemons } from './hung-daemons.ts';
 import { nameHandlers } from './name-handlers.ts';
+import { OperationGate } from './operation-gate.ts';
 import { findOutsideFiles } from './processes.ts';
 import { TracedSyncs } from './traced-syncs.ts';
 import { Volume } from './volume.ts';
@@ -42,15 +44,16 @@ const REOPEN = `for (const path of JSON.parse(fs.readFileSync(0)))
 
 export class DiskService implements DiskApi {
   readonly #source: string;
-  readonly #notify: (notice: SyncNotice) => void;
+  readonly #notify: (notice: DiskNotice) => void;
   readonly #volumes = new Map<string, Volume>();
   readonly #mounting: Promise<unknown>[] = [];
   readonly #traced = new TracedSyncs();
+  readonly #gate = new OperationGate((notice) => this.#notify(notice));
   #checkpointEpochMs = hostWallMs();
   #isClosing = false;
 
   /** `source` labels the mounts. */
-  constructor(source: string, notify: (notice: SyncNotice) => void) {
+  constructor(source: string, notify: (notice: DiskNotice) => void) {
     this.#source = source;
     this.#notify = notify;
   }
@@ -71,7 +74,8 @@ export class DiskService implements DiskApi {
         ...dataHandlers(volume),
         ...xattrHandlers(volume),
       };
-      serve(await mounting, this.#traced.observe(volume, handlers), (cause) => {
+      const device = await mounting;
+      serve(device, this.#gate.guard(volume, this.#traced.observe(volume, handlers)), (cause) => {
         if (!this.#isClosing) throw new Error(`${volume.place.path} was unmounted`, { cause });
       });
     }
@@ -79,6 +83,7 @@ export class DiskService implements DiskApi {
 
   async unmount(): Promise<void> {
     this.#isClosing = true;
+    this.#gate.close();
     await Promise.allSettled(this.#mounting);
     await Promise.all([unmountAll(this.#source), this.#traced.close()]);
   }
@@ -120,6 +125,14 @@ export class DiskService implements DiskApi {
 
   async disarm(paths: Paths): Promise<void> {
     for (const volume of this.#select(paths)) volume.onSync = null;
+  }
+
+  async watch(path: string, node: string, agentPid: number): Promise<void> {
+    for (const volume of this.#select([path])) this.#gate.watch(volume, node, agentPid);
+  }
+
+  async decide(ticket: number, decision: FileDecision): Promise<void> {
+    this.#gate.decide(ticket, decision);
   }
 
   async cutPower(paths: Paths, fate: PowerFate): Promise<VolumeLoss> {

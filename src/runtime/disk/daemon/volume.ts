@@ -62,8 +62,9 @@ export class Volume extends FaultyVolume {
   }
 
   /** Returns the error number of a sync, or 0. */
-  sync(inode: Inode, scope: SyncScope, pid: number): number | Promise<number> {
+  sync(inode: Inode, scope: SyncScope, pid: number, mustFail = false): number | Promise<number> {
     const syncDelayMs = this.beginSync(inode);
+    if (mustFail) return this.failSync(inode, scope, true);
     this.onSync?.(inode, scope);
     if (syncDelayMs <= 0 && this.power !== 'failing') return this.completeSync(inode, scope);
     return this.#syncLater(inode, scope, pid, syncDelayMs);

@@ -49,6 +49,8 @@ export interface Request {
   readonly pid: number;
   /** Valid only until the handler returns. */
   readonly body: Buffer;
+  /** Set by Ordeal on a sync that a sweep fails. */
+  readonly mustFail?: boolean;
 }
 
 /** A body, or an error number; 0 is success without a body. */

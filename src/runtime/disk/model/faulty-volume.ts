@@ -125,11 +125,7 @@ export class FaultyVolume {
   completeSync(inode: Inode, scope: SyncScope): number {
     if (this.power === 'off') return EIO;
     const { syncFailPercent, syncLiePercent, dropsPages } = this.#stateOf(inode);
-    if (this.#happens(syncFailPercent)) {
-      this.#countFailedSync(this.shown(inode));
-      if (dropsPages === true && inode instanceof File) inode.content.dropDirty(scope.range);
-      return EIO;
-    }
+    if (this.#happens(syncFailPercent)) return this.failSync(inode, scope, dropsPages === true);
     if (this.#happens(syncLiePercent)) {
       this.counts.lied++;
       return 0;
@@ -138,6 +134,13 @@ export class FaultyVolume {
     const isComplete = inode instanceof File && inode.content.dirty.all.length === 0;
     if (isComplete) inode.syncedAtMs = this.tree.medium.monotonicMs();
     return 0;
+  }
+
+  /** Returns the error number. With `dropsPages`, the dirty pages count as clean, as in Linux. */
+  failSync(inode: Inode, scope: SyncScope, dropsPages: boolean): number {
+    this.#countFailedSync(this.shown(inode));
+    if (dropsPages && inode instanceof File) inode.content.dropDirty(scope.range);
+    return EIO;
   }
 
   /** A `sync` or `syncfs` that has already returned, so that no fault applies to it. */

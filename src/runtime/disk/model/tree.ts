@@ -62,6 +62,11 @@ export class Tree {
     return [...this.inodes.values()].filter((inode) => inode instanceof File);
   }
 
+  hasUnsynced(): boolean {
+    if (this.journal.pending.length > 0) return true;
+    return this.files().some(({ links, content }) => links > 0 && content.unsyncedBytes > 0);
+  }
+
   /** Creates an inode without a name. `durable` is the existing data of a file. */
   create(attributes: Attributes, durable?: BackingFile): Inode {
     const id = ++this.#lastId;

@@ -51,11 +51,7 @@ export class SimServerDisks {
   }
 
   hasUnsynced(node: NodeId): boolean {
-    return (this.#disks.get(node)?.volumes ?? []).some(
-      ({ tree }) =>
-        tree.journal.pending.length > 0 ||
-        tree.files().some(({ links, content }) => links > 0 && content.unsyncedBytes > 0),
-    );
+    return (this.#disks.get(node)?.volumes ?? []).some(({ tree }) => tree.hasUnsynced());
   }
 
   isDamaged(node: NodeId): boolean {
@@ -82,6 +78,7 @@ export class SimServerDisks {
         world,
         model: spec.fileSystem?.model ?? 'ext4',
         random: random.fork(`node:${node}`),
+        gate: spec.gate,
         powerOff: (reason, isRequested) => this.#options.powerOff(node, reason, isRequested),
       });
     this.#disks.set(node, disk);

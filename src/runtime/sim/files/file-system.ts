@@ -2,7 +2,10 @@
 
 import { constants } from 'node:fs';
 import { constants as system } from 'node:os';
-import { Directory, File, type Inode } from '../../disk/model/inodes.ts';
+import type { FileDecision } from '../../abilities/points.ts';
+import type { Change, FaultyVolume } from '../../disk/model/faulty-volume.ts';
+import type { FileChange } from '../../disk/model/file-change.ts';
+import { Directory, File, type Inode, pathOf } from '../../disk/model/inodes.ts';
 import type { Range } from '../../disk/model/ranges.ts';
 import {
   type AttributeChange,
@@ -10,7 +13,6 @@ import {
   type FileCalls,
   type FileStatus,
   fail,
-  fromRaw,
   isWithin,
   OWNER,
   type Target,
@@ -23,6 +25,8 @@ export interface OpenFile extends Found {
   /** The bytes of its latest write. */
   written?: Range;
 }
+
+type Decide = (volume: FaultyVolume, change: FileChange) => FileDecision;
 
 const { O_APPEND, O_CREAT, O_DIRECT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDWR, O_TRUNC, O_WRONLY } =
   constants;
@@ -39,8 +43,10 @@ export function isWritable(flags: number): boolean {
 export class FileSystem implements FileCalls {
   readonly descriptors = new Map<number, OpenFile>();
   readonly #names: Namespace;
+  readonly #decide: Decide;
 
-  constructor(names: Namespace) {
+  constructor(names: Namespace, decide: Decide) {
+    this.#decide = decide;
     this.#names = names;
   }
 
@@ -52,12 +58,12 @@ export class FileSystem implements FileCalls {
     if (creates && path.endsWith('/')) fail('EISDIR');
     const { volume, inode: existing } = location;
     if (existing !== undefined && isExclusive) fail('EEXIST');
-    const inode = existing ?? create(location, S_IFREG | (mode & PERMISSIONS));
+    const inode = existing ?? this.#create(location, S_IFREG | (mode & PERMISSIONS));
     if (isSymbolicLink(inode)) fail('ELOOP');
     if (inode instanceof Directory && (creates || isWritable(flags))) fail('EISDIR');
     if (inode instanceof File && flags & O_DIRECTORY) fail('ENOTDIR');
     if (existing instanceof File && flags & O_TRUNC) {
-      check(volume.admit('metadata', existing));
+      this.#admit(volume, 'metadata', { name: 'truncate', path: inode.path, inode });
       volume.tree.resize(existing, 0);
     }
     inode.lookups++;
@@ -91,7 +97,7 @@ export class FileSystem implements FileCalls {
     const requested = position < 0 ? open.position : position;
     const offset = flags & O_APPEND ? inode.content.size : requested;
     if (offset + bytes.length > FILE_BYTES_MAX) fail('EFBIG');
-    check(volume.admit('data', inode));
+    this.#admit(volume, 'data', { name: 'write', path: inode.path, inode });
     volume.tree.write(inode, Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length), offset);
     open.written = [offset, offset + bytes.length];
     if (flags & O_DIRECT) volume.tree.writeBack(inode, open.written);
@@ -102,7 +108,7 @@ export class FileSystem implements FileCalls {
     const { volume, inode, flags } = this.#opened(fd);
     if (!(inode instanceof File && isWritable(flags))) fail('EINVAL');
     if (size > FILE_BYTES_MAX) fail('EFBIG');
-    check(volume.admit('metadata', inode));
+    this.#admit(volume, 'metadata', { name: 'truncate', path: inode.path, inode });
     volume.tree.resize(inode, size);
   }
 
@@ -150,12 +156,12 @@ export class FileSystem implements FileCalls {
   mkdir(path: string, mode: number): void {
     const location = this.#names.locate(path, false);
     if (location.inode !== undefined) fail('EEXIST');
-    create(location, S_IFDIR | (mode & PERMISSIONS));
+    this.#create(location, S_IFDIR | (mode & PERMISSIONS));
   }
 
   symlink(path: string, target: string): void {
     if (target === '') fail('ENOENT');
-    create(this.#vacant(path), S_IFLNK | 0o777).target = target;
+    this.#create(this.#vacant(path), S_IFLNK | 0o777).target = target;
   }
 
   link(from: string, to: string): void {
@@ -163,7 +169,8 @@ export class FileSystem implements FileCalls {
     const { directory, name, volume: other } = this.#vacant(to);
     if (other !== volume) fail('EXDEV');
     if (inode instanceof Directory) fail('EPERM');
-    check(volume.admit('metadata', inode));
+    const target = pathOf({ directory, name });
+    this.#admit(volume, 'metadata', { name: 'link', path: inode.path, target, inode });
     volume.tree.setNames({ directory, name, inode });
   }
 
@@ -178,7 +185,8 @@ export class FileSystem implements FileCalls {
     if (isWithin(target.path, source.path)) fail('EINVAL');
     if (isWithin(source.path, target.path)) fail('ENOTEMPTY');
     if (target.inode !== undefined) checkRemovable(target.inode, isDirectory);
-    check(volume.admit('metadata', inode));
+    const paths = { path: pathOf(source), target: pathOf(target) };
+    this.#admit(volume, 'metadata', { name: 'rename', ...paths, inode });
     volume.tree.setNames(
       { directory: source.directory, name: source.name, inode: null },
       { directory: target.directory, name: target.name, inode },
@@ -198,8 +206,23 @@ export class FileSystem implements FileCalls {
     const { volume, inode, directory, name } = location;
     checkRemovable(inode, isDirectory);
     if (this.#names.holdsMount(location)) fail('EBUSY');
-    check(volume.admit('metadata', inode));
+    const operation = isDirectory ? 'rmdir' : 'remove';
+    this.#admit(volume, 'metadata', { name: operation, path: pathOf(location), inode });
     volume.tree.setNames({ directory, name, inode: null });
+  }
+
+  #create({ volume, directory, name }: Location, mode: number): Inode {
+    const operation = (mode & S_IFMT) === S_IFDIR ? 'mkdir' : 'create';
+    this.#admit(volume, 'allocation', { name: operation, path: pathOf({ directory, name }) });
+    const inode = volume.tree.create({ mode, ...OWNER });
+    volume.tree.setNames({ directory, name, inode });
+    return inode;
+  }
+
+  /** Throws if a fault prevents the change. A stopped process never receives that error. */
+  #admit(volume: FaultyVolume, kind: Change, change: FileChange): void {
+    if (this.#decide(volume, change) === 'stop') fail('EIO');
+    check(volume.admit(kind, change.inode ?? change));
   }
 
   #vacant(path: string): Location {
@@ -216,13 +239,6 @@ export class FileSystem implements FileCalls {
   #opened(fd: number): OpenFile {
     return this.descriptors.get(fd) ?? fail('EBADF');
   }
-}
-
-function create({ volume, directory, name }: Location, mode: number): Inode {
-  check(volume.admit('allocation', { path: `${directory.path}/${fromRaw(name)}` }));
-  const inode = volume.tree.create({ mode, ...OWNER });
-  volume.tree.setNames({ directory, name, inode });
-  return inode;
 }
 
 function checkRemovable(inode: Inode, asDirectory: boolean): void {

@@ -4,8 +4,11 @@ import { constants } from 'node:fs';
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { DataLoss, DiskDamage, DiskState, DiskStatistics } from '../../abilities/disks.ts';
+import type { FileDecision } from '../../abilities/points.ts';
 import type { Medium } from '../../disk/model/backing-file.ts';
 import { FaultyVolume } from '../../disk/model/faulty-volume.ts';
+import { describeChange, type FileChange } from '../../disk/model/file-change.ts';
+import { File } from '../../disk/model/inodes.ts';
 import { type SyncScope, Tree } from '../../disk/model/tree.ts';
 import {
   damageOneFile,
@@ -16,6 +19,7 @@ import {
 } from '../../disk/model/volume-group.ts';
 import { toDataLoss, toStatistics } from '../../disk/statistics.ts';
 import type { CrashModel, PowerFate, UnsyncedFate } from '../../faults.ts';
+import type { ClusterSpec } from '../../types.ts';
 import { drawLatencyNs } from '../latency.ts';
 import { durationNs } from '../scheduler.ts';
 import type { World } from '../world.ts';
@@ -28,6 +32,7 @@ export interface NodeDiskOptions {
   readonly world: World;
   readonly model: CrashModel;
   readonly random: Random;
+  readonly gate?: ClusterSpec['gate'];
   powerOff(reason: string, isRequested: boolean): void;
 }
 
@@ -35,6 +40,8 @@ export interface DiskProcess {
   /** The data files that it is writing outside the volumes. */
   outsideFiles(): string[];
   checkpoint(): void;
+  /** No system call takes effect or returns from now on. */
+  freeze(): void;
   close(): void;
 }
 
@@ -112,6 +119,16 @@ export class NodeDisk {
     for (const process of this.processes) process.checkpoint();
   }
 
+  /** Submits a change to the gate, if the run has one. */
+  decide(volume: FaultyVolume, change: FileChange): FileDecision {
+    const { node, gate } = this.#options;
+    if (gate?.file === undefined || volume.isInSetup || !this.volumes.includes(volume))
+      return 'pass';
+    const decision = gate.file({ ...describeChange(change, volume, this.volumes), node });
+    if (decision === 'stop') for (const process of this.processes) process.freeze();
+    return decision;
+  }
+
   beginSync({ volume, inode }: Found, scope: SyncScope): PendingSync {
     const { node, world } = this.#options;
     const { syncLatency, slowSyncPpm, slowSyncLatency } = world.profile.disk;
@@ -126,6 +143,10 @@ export class NodeDisk {
       beforeNs,
       afterNs: delayNs - beforeNs,
       flush: () => {
+        const name = inode instanceof File ? 'sync' : 'sync-directory';
+        const decision = this.decide(volume, { name, path: inode.path, inode });
+        if (decision === 'fail') volume.failSync(inode, scope, true);
+        if (decision !== 'pass') return false;
         const fate = wasArmed ? this.armed : null;
         if (fate === null) return volume.completeSync(inode, scope) === 0;
         if (fate === 'kept') volume.tree.sync(inode, scope);

@@ -25,6 +25,7 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
   readonly #scheduler: Scheduler;
   readonly #scratch: FaultyVolume;
   readonly #calls: FileSystem;
+  #isFrozen = false;
 
   constructor(disk: NodeDisk, scheduler: Scheduler, layout: FileLayout) {
     const normalize = (path: string): string => posix.resolve('/', path);
@@ -37,7 +38,7 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     this.#scheduler = scheduler;
     this.#scratch = disk.createScratch();
     const names = new Namespace(this.#scratch, this.roots.map(toRaw));
-    this.#calls = new FileSystem(names);
+    this.#calls = new FileSystem(names, (volume, change) => disk.decide(volume, change));
     this.#makeDirectories(this.temporary);
     for (const volume of volumes) {
       volume.setSetup(true);
@@ -54,6 +55,7 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     this.#after(CALL_NS, () => {
       this.#disk.wallMs = wallMs();
       const result = perform(this.#calls, call);
+      if (this.#isFrozen) return;
       // This frees removed temporary files.
       this.#scratch.tree.journal.commit();
       const synced = 'value' in result ? this.#syncOf(call) : undefined;
@@ -78,6 +80,10 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     this.#scratch.checkpoint(false);
   }
 
+  freeze(): void {
+    this.#isFrozen = true;
+  }
+
   close(): void {
     this.#disk.processes.delete(this);
     for (const fd of this.#calls.descriptors.keys()) this.#calls.close(fd);
@@ -94,7 +100,7 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
 
   #after(delayNs: number, callback: () => void): void {
     scheduleForHarness(this.#scheduler, delayNs, () => {
-      if (this.#disk.processes.has(this)) callback();
+      if (this.#disk.processes.has(this) && !this.#isFrozen) callback();
     });
   }
 
