@@ -16,8 +16,10 @@ export function stepText(point: Point): string {
   return `\`${point.call.name}\`${previous === undefined ? '' : ` after \`${previous.name}\``}`;
 }
 
-function fileText({ operation, file, previous, isEmpty }: FilePoint): string {
-  const step = `\`${operation} ${file}\`${isEmpty ? ' (empty)' : ''}`;
+function fileText({ operation, file, target, previous, syncs, isEmpty }: FilePoint): string {
+  const details = [...(isEmpty ? ['empty'] : []), ...(syncs ? [`commit ${syncs + 1}`] : [])];
+  const paths = target === undefined ? file : `${file} to ${target}`;
+  const step = `\`${operation} ${paths}\`${details.length > 0 ? ` (${details.join(', ')})` : ''}`;
   return previous === undefined ? step : `${step} after \`${previous}\``;
 }
 
@@ -34,6 +36,7 @@ function callerOf({ call }: CallPoint): string {
 export function contextText(point: Point): string {
   if (point.phase === 'start') return 'in the first start';
   if (point.phase === 'restart') return 'in a restart';
+  if (point.kind === 'files' && point.isLoaded) return `in ${point.maintenance} under load`;
   if (point.kind === 'files') return point.maintenance ? `in ${point.maintenance}` : 'under load';
   if (point.phase === 'session') return 'on any connection';
   return point.phase === 'background' ? 'in the background' : `in ${point.action}`;

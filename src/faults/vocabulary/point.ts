@@ -39,9 +39,15 @@ export interface FilePoint {
   readonly phase: 'start' | 'restart' | 'serving';
   /** The maintenance command that reaches it. */
   readonly maintenance?: string;
+  /** Set if clients work during that command. */
+  readonly isLoaded?: true;
+  /** How often that command has synced the file so far. */
+  readonly syncs?: number;
   readonly node: NodeId;
   readonly operation: FileOperationName;
   readonly file: string;
+  /** The new name of a rename or link. */
+  readonly target?: string;
   /** The previous operation on that file. */
   readonly previous?: string;
   /** Set if the file had no content. */
