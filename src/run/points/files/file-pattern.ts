@@ -39,7 +39,8 @@ export class FilePatterns {
 
   of(path: string): string {
     let directory = '';
-    for (const name of path.split('/')) directory += `${this.#admit(directory, namePattern(name))}/`;
+    for (const name of path.split('/'))
+      directory += `${this.#admit(directory, namePattern(name))}/`;
     return directory.slice(0, -1);
   }
 
