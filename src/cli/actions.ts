@@ -25,5 +25,6 @@ export * as selftestAction from './actions/selftest.ts';
 export * as serveAction from './actions/serve.ts';
 export * as shrinkAction from './actions/shrink.ts';
 export * as submitAction from './actions/submit.ts';
+export * as sweepAction from './actions/sweep.ts';
 export * as validateAction from './actions/validate.ts';
 export { planRunCheck } from './check/check-run.ts';

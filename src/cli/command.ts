@@ -28,6 +28,8 @@ export interface ValueRow<T> extends RowBase {
   readonly parse: (text: string) => Parsed<T>;
   /** The value where the flag is not given. */
   readonly initial: T;
+  /** Makes the flag repeatable: combines the value so far with the next one. */
+  readonly combine?: (before: T, next: T) => T;
   /** The default in words, where there is one to show. */
   readonly shown?: string;
   /** Words that completion may offer. */
@@ -122,19 +124,23 @@ export function flagUsage(key: string, row: OptionRow): string {
   return row.kind === 'flag' ? flagName(key) : `${flagName(key)} <${row.placeholder}>`;
 }
 
+/** What the command line has for each key. A repeatable flag has a list. */
+export type OptionTexts = Readonly<
+  Record<string, string | readonly string[] | boolean | undefined>
+>;
+
 /**
  * Option values from the texts on the command line, by key. Throws a `UsageError` that names the
  * flag.
  */
-export function readOptions<T extends OptionTable>(
-  table: T,
-  texts: Readonly<Record<string, string | boolean | undefined>>,
-): OptionValues<T> {
+export function readOptions<T extends OptionTable>(table: T, texts: OptionTexts): OptionValues<T> {
   const values: Record<string, unknown> = {};
   for (const [key, row] of Object.entries(table)) {
     const text = texts[key];
     if (row.kind === 'flag') values[key] = text === true;
-    else values[key] = typeof text === 'string' ? readValue(key, row, text) : row.initial;
+    else if (typeof text === 'object' && row.combine !== undefined) {
+      values[key] = text.map((each) => readValue(key, row, each)).reduce(row.combine);
+    } else values[key] = typeof text === 'string' ? readValue(key, row, text) : row.initial;
   }
   return values as OptionValues<T>;
 }

@@ -13,6 +13,8 @@ export interface Standing {
   readonly done: string;
   /** Of the whole work, from 0 to 1; what is left is reckoned from it. */
   readonly share: number;
+  /** Set if `share` does not predict the remaining time. */
+  readonly isUnpredictable?: boolean;
   /** What has come of it so far. */
   readonly detail?: string;
   /** What a terminal shows below. */
@@ -63,11 +65,11 @@ export function barOf(share: number): Line {
 
 function lineOf(
   word: string,
-  { done, share, detail = '' }: Standing,
+  { done, share, detail = '', isUnpredictable = false }: Standing,
   bar: Line,
   elapsedMs: number,
 ): Line {
-  const isReckoned = share > 0 && share < 1 && elapsedMs >= RECKONED_FROM_MS;
+  const isReckoned = !isUnpredictable && share > 0 && share < 1 && elapsedMs >= RECKONED_FROM_MS;
   const left = isReckoned ? `, about ${roughly((elapsedMs * (1 - share)) / share)} left` : '';
   return [
     span('dim', `${word.padEnd(6)} `),

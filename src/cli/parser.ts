@@ -5,11 +5,9 @@ import { UsageError } from '../base/errors.ts';
 import { sanitize } from '../base/text.ts';
 import { plainText } from '../report/line.ts';
 import { wrapLine } from '../report/wrap.ts';
-import type { Command, CommandContext, CommandGroup } from './command.ts';
+import type { Command, CommandContext, CommandGroup, OptionTexts } from './command.ts';
 import { flagUsage, readOptions } from './command.ts';
 import { type ExitCode, exitCodeMeanings, exitCodes } from './exit-codes.ts';
-
-type Texts = Readonly<Record<string, string | boolean | undefined>>;
 
 /** Builds the program. `onDone` is told the exit code of the command that ran. */
 export function createParser(
@@ -90,7 +88,8 @@ function addCommand(
     const short = row.short === undefined ? '' : `-${row.short}, `;
     const option = new Option(`${short}${flagUsage(key, row)}`, `${row.summary}${shown}`);
     if (row.group !== undefined) option.helpGroup(`${row.group}:`);
-    if (row.kind === 'value') option.argParser(onlyOnce(flagUsage(key, row)));
+    if (row.kind === 'value' && row.combine !== undefined) option.argParser(collect);
+    else if (row.kind === 'value') option.argParser(onlyOnce(flagUsage(key, row)));
     sub.addOption(option);
   }
   for (const [flags, hint] of Object.entries(command.refusedFlags ?? {})) {
@@ -100,7 +99,7 @@ function addCommand(
     });
   }
   sub.action(async (...received: unknown[]) => {
-    const texts = sub.opts<Texts>();
+    const texts = sub.opts<OptionTexts>();
     const operands = received
       .slice(0, command.operands.length)
       .flat()
@@ -109,6 +108,10 @@ function addCommand(
     const { run } = await command.load();
     onDone(await run(context, operands, options));
   });
+}
+
+function collect(text: string, before: readonly string[] = []): readonly string[] {
+  return [...before, text];
 }
 
 /** A flag that is given twice is a mistake: which of the two was meant? */

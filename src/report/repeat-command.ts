@@ -65,6 +65,7 @@ function escapeCharacter(character: string): string {
   return bytes.map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
 }
 
-function commandLine(words: readonly string[]): string {
+/** The shell command that runs `ordeal` with these arguments. */
+export function commandLine(words: readonly string[]): string {
   return ['npx', '--no', 'ordeal', ...words].map(shellQuote).join(' ');
 }

@@ -121,13 +121,20 @@ function rateSpans({ spec, results }: ReportedRun): Line {
   return [span('unknown', `; reached ${reached}/s of the requested ${spec.rate}/s`)];
 }
 
+/** Each checker's verdict. Internal invariants are listed only if they did not hold. */
+export function checkersLine(verdicts: readonly (readonly [string, Verdict])[]): Line {
+  return verdicts
+    .filter(([name, verdict]) => name !== INSIDE || verdict !== 'valid')
+    .flatMap(([name, verdict], position) => [
+      position === 0 ? 'checkers: ' : ', ',
+      `${name} `,
+      span(verdict, verdict),
+    ]);
+}
+
 function countLines(run: ReportedRun): Line[] {
   const { results } = run;
   const { invoked, ok, fail, info } = results.operations;
-  // That a system is right inside too is no answer to what was asked.
-  const checkers = Object.entries(results.checkers).filter(
-    ([name, { verdict }]) => name !== INSIDE || verdict !== 'valid',
-  );
   const latency = latencyLine(results);
   return [
     [
@@ -137,11 +144,7 @@ function countLines(run: ReportedRun): Line[] {
       ...rateSpans(run),
     ],
     ...trafficLines(results),
-    checkers.flatMap(([name, result], position) => [
-      position === 0 ? 'checkers: ' : ', ',
-      `${name} `,
-      span(result.verdict, result.verdict),
-    ]),
+    checkersLine(Object.entries(results.checkers).map(([name, { verdict }]) => [name, verdict])),
     ...checkNotes(results).map(
       ({ text, isWarning }): Line =>
         isWarning ? [span('unknown', 'warning: '), text] : [`checked: ${text}`],

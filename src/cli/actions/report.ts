@@ -2,8 +2,11 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { span } from '../../report/line.ts';
+import { writeSweepReport } from '../../report/stored/sweep-report.ts';
 import { writeReport } from '../../report/stored/write-report.ts';
 import { findRun, RunFile } from '../../run/stored-run.ts';
+import { findSweep } from '../../sweep/find-sweep.ts';
+import { readSweep } from '../../sweep/stored-sweep.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { requireMemory } from '../run/require-memory.ts';
@@ -19,8 +22,25 @@ interface ReportFlags {
 export async function run(
   { output }: CommandContext,
   [name = '']: readonly string[],
-  { at, full, out }: ReportFlags,
+  flags: ReportFlags,
 ): Promise<ExitCode> {
+  const sweep = findSweep(flags.out, name);
+  const path = sweep === null ? reportRun(name, flags) : reportSweep(sweep, flags);
+  output.result([[span('heading', 'Report'), `  ${shownPath(path)}`]]);
+  return exitCodes.valid;
+}
+
+function reportSweep(directory: string, { at, full }: ReportFlags): string {
+  if (full || at !== null) {
+    throw new UsageError({
+      message: `${full ? '--full' : '--at'}: expected a run, got a sweep`,
+      hint: `pass one of its runs, such as ${shownPath(directory)}/run-1`,
+    });
+  }
+  return writeSweepReport({ directory, results: readSweep(directory) }, shownPath(directory));
+}
+
+function reportRun(name: string, { at, full, out }: ReportFlags): string {
   if (full && at !== null) {
     throw new UsageError({
       message: '--at cannot be combined with --full',
@@ -41,7 +61,5 @@ export async function run(
     });
   }
   const options = at === null ? { full } : { atNs: at * 1e6 };
-  const path = writeReport(directory, shownPath(directory), options);
-  output.result([[span('heading', 'Report'), `  ${shownPath(path)}`]]);
-  return exitCodes.valid;
+  return writeReport(directory, shownPath(directory), options);
 }

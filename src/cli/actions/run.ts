@@ -5,21 +5,19 @@ import { isYaml } from '../../config/find-config.ts';
 import { attemptSeeds } from '../../launch/attempts.ts';
 import { reserveRun } from '../../launch/preparing.ts';
 import { registryOfSystem } from '../../registry/open.ts';
-import { BUNDLED, isBundled } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { readShownEvents } from '../../report/stored/shown-events.ts';
 import { invalidOutcomeOf } from '../../run/interruption.ts';
 import type { RunOutcome } from '../../run/types.ts';
-import { type ChosenRuntime, chooseRuntime } from '../../runtime/choose-runtime.ts';
+import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import type { RecordMessage } from '../../runtime/message-trace.ts';
-import { versionNotes } from '../../runtime/sim/nodejs/versions.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
-import { settingArguments } from '../../spec/settings.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { holdAgainst } from '../finding.ts';
 import type { Output } from '../output.ts';
+import { announcements } from '../run/announcements.ts';
 import type { RunOptions } from '../run/options.ts';
 import { performCoveredRun, performRun } from '../run/perform.ts';
 import { printRun } from '../run/report.ts';
@@ -83,26 +81,4 @@ export async function runChosen(
   const history = () => readShownEvents(outcome.directory, outcome.results);
   const config = request.config ?? null;
   return { exitCode: printRun(output, outcome, history, { json, verbose, config }), outcome };
-}
-
-/** The choices that Ordeal made for the user. */
-function announcements(
-  { system: { name, source, implementation, notes = [] }, finding, bugs, inherited }: Chosen,
-  { runtime, why }: ChosenRuntime,
-): readonly string[] {
-  const texts: string[] = [];
-  if (source !== undefined && isBundled(name)) {
-    const other = `${BUNDLED}${name}`;
-    texts.push(`using ${name} from ${source.file}; the bundled system is ${other}`);
-  }
-  texts.push(...notes);
-  if (runtime.name === 'sim') texts.push(...versionNotes(implementation));
-  if (why !== null) texts.push(`runtime ${runtime.name}: ${why}`);
-  if (finding !== null) texts.push(`${finding.name}: ${finding.shows} (${finding.source})`);
-  const taken = settingArguments(inherited);
-  if (taken.length > 0) {
-    const origin = finding?.name ?? `planted bug ${bugs.map((bug) => bug.name).join(', ')}`;
-    texts.push(`${origin} sets ${taken.join(' ')}`);
-  }
-  return texts;
 }

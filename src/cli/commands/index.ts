@@ -29,6 +29,7 @@ import { selftestCommand } from './selftest.ts';
 import { serveCommand } from './serve.ts';
 import { shrinkCommand } from './shrink.ts';
 import { submitCommand } from './submit.ts';
+import { sweepCommand } from './sweep.ts';
 import { validateCommand } from './validate.ts';
 
 /** The workload names are added here, so that `ordeal check` can start without the workloads. */
@@ -45,7 +46,7 @@ export const commandGroups: readonly CommandGroup[] = [
   },
   {
     heading: 'Find and reproduce bugs',
-    commands: [huntCommand, replayCommand, shrinkCommand, bisectCommand],
+    commands: [sweepCommand, huntCommand, replayCommand, shrinkCommand, bisectCommand],
   },
   {
     heading: 'Other tests',

@@ -6,7 +6,7 @@ import { runOperand } from './report.ts';
 
 export const openCommand = defineCommand({
   name: 'open',
-  summary: 'open the HTML report of a stored run in the browser',
+  summary: 'open the HTML report of a run or sweep in the browser',
   operands: [runOperand],
   options: { out: outRow },
   examples: [{ line: 'open latest', what: 'the most recent run' }],

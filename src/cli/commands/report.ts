@@ -13,7 +13,7 @@ export const runOperand = {
 
 export const reportCommand = defineCommand({
   name: 'report',
-  summary: 'regenerate report.html for a stored run',
+  summary: 'regenerate report.html for a stored run or sweep',
   operands: [runOperand],
   options: {
     at: valueRow<number | null>({

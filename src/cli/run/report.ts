@@ -19,8 +19,13 @@ import { shownPath } from '../shown-path.ts';
 /** Writes a run's page; a failure is only a note. Passing `results` avoids reading them again. */
 export function storeReport(output: Output, directory: string, results?: RunResults): void {
   if (!existsSync(join(directory, RunFile.test))) return;
+  tryReport(output, () => writeReport(directory, shownPath(directory), { results }));
+}
+
+/** Returns the path that `write` returns, or prints a note and returns null if it fails. */
+export function tryReport(output: Output, write: () => string): string | null {
   try {
-    writeReport(directory, shownPath(directory), { results });
+    return write();
   } catch (thrown) {
     const error = expectedError(thrown);
     if (error === null) throw thrown;
@@ -28,6 +33,7 @@ export function storeReport(output: Output, directory: string, results?: RunResu
       span('unknown', 'note  '),
       ` cannot write ${RunFile.report}: ${error.message}`,
     ]);
+    return null;
   }
 }
 

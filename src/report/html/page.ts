@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { faultStyles } from '../fault-styles.ts';
 import { anomaliesSection } from './anomalies.ts';
 import { attemptsSection } from './attempts-section.ts';
+import { callsSection } from './calls-section.ts';
 import { faultsSection } from './faults-section.ts';
 import { figuresSection } from './figures.ts';
 import { storySection } from './first-screen.ts';
@@ -34,7 +35,7 @@ export function reportPage(data: ReportData, assets: PageAssets): string {
 ${headerSection(data)}
 <main>
 ${storySection(data)}
-${anomaliesSection(data)}
+${callsSection(data)}${anomaliesSection(data)}
 ${originSection(data)}${overviewSection(data)}
 ${panel(data, 'timeline', 'Timeline', 'Operations of every client, and the state of every node.')}
 ${faultsSection(data)}${servicesSection(data)}${attemptsSection(data)}

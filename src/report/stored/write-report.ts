@@ -30,6 +30,11 @@ export function readServeAssets(): PageAssets {
   return { script: readBuilt('serve-app.js'), style: readBuilt('report-app.css') };
 }
 
+/** Those of a sweep's report. */
+export function readSweepAssets(): PageAssets {
+  return { script: readBuilt('sweep-app.js'), style: readBuilt('report-app.css') };
+}
+
 /** The styles alone, for a page that has no script. */
 export function readPageStyle(): string {
   return readBuilt('report-app.css');

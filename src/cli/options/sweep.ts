@@ -1,0 +1,90 @@
+// The options of `ordeal sweep`.
+
+import { hintFor } from '../../base/suggest.ts';
+import { type PointKind, pointKinds } from '../../faults/vocabulary/point.ts';
+import { campaignOptions } from '../campaign/options.ts';
+import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
+import { anyText, names, wholeNumber } from '../option-values.ts';
+import { runOptions } from '../run/options.ts';
+
+const group = 'Sweep';
+
+function kinds(text: string): Parsed<readonly PointKind[]> {
+  const parsed = names(text);
+  if (!parsed.ok) return parsed;
+  const unknown = parsed.value.find((name) => !pointKinds.some((kind) => kind === name));
+  if (unknown !== undefined) {
+    return { ok: false, problem: 'is not a valid value', hint: hintFor(unknown, pointKinds) };
+  }
+  return { ok: true, value: pointKinds.filter((kind) => parsed.value.includes(kind)) };
+}
+
+/** Not split at commas, because the description of a point may contain them. */
+function filter(text: string): Parsed<readonly string[]> {
+  const parsed = anyText(text);
+  return parsed.ok ? { ok: true, value: [text] } : parsed;
+}
+
+const { runtime, nodes, image, binary, option, config, out, json } = runOptions;
+const { workload, keys, opTimeout, consistency, negativeBalances, atLeastOnce } = runOptions;
+
+export const sweepOptions = {
+  points: valueRow<readonly PointKind[] | undefined>({
+    group,
+    placeholder: 'calls,files',
+    summary: 'kinds of points: calls between services, file operations, or both',
+    parse: kinds,
+    initial: undefined,
+    shown: 'those that apply',
+    choices: () => pointKinds,
+  }),
+  timeLimit: {
+    ...runOptions.timeLimit,
+    group,
+    summary: 'time limit of the whole sweep; runs in progress are completed',
+    shown: '10m',
+  },
+  bail: flagRow('stop after the first violation', group),
+  only: valueRow<readonly string[] | undefined>({
+    group,
+    placeholder: 'id|text',
+    summary: 'only points with this id, or with this text in their description; repeatable',
+    parse: filter,
+    combine: (before = [], next = []) => [...before, ...next],
+    initial: undefined,
+  }),
+  shard: { ...campaignOptions.shard, group },
+  resume: valueRow<string | undefined>({
+    group,
+    placeholder: 'dir',
+    summary: 'continue the sweep in this directory, or latest',
+    parse: anyText,
+    initial: undefined,
+  }),
+  jobs: valueRow<number | undefined>({
+    group,
+    placeholder: 'n',
+    summary: 'parallel clusters',
+    parse: wholeNumber(1, 64),
+    initial: undefined,
+    shown: '2; 1 in a simulation',
+  }),
+  seed: { ...runOptions.seed, group },
+  runtime,
+  nodes,
+  image,
+  binary,
+  option,
+  config,
+  workload,
+  keys,
+  opTimeout,
+  consistency,
+  negativeBalances,
+  atLeastOnce,
+  out,
+  verbose: { ...runOptions.verbose, summary: 'list every point and every similar fault' },
+  json,
+};
+
+export type SweepOptions = OptionValues<typeof sweepOptions>;

@@ -1,0 +1,44 @@
+// The progress of a sweep, and its violations as they are found.
+
+import { type Clock, createRealClock } from '../../base/clock.ts';
+import { count, formatNumber } from '../../base/text.ts';
+import { span } from '../../report/line.ts';
+import type { SweepObserver, SweepProgress } from '../../sweep/types.ts';
+import { type Standing, showWork } from '../long-work.ts';
+import type { Output } from '../output.ts';
+
+export interface SweepView {
+  readonly observer: SweepObserver;
+  close(): void;
+}
+
+export function startSweepView(output: Output, clock: Clock = createRealClock()): SweepView {
+  let latest: SweepProgress = {
+    points: 0,
+    tried: 0,
+    total: 0,
+    violations: 0,
+    activity: 'starting',
+  };
+  const standing = (): Standing => {
+    const { points, tried, total, violations, activity } = latest;
+    const found = violations === 0 ? '' : `, ${count(violations, 'violation')}`;
+    return {
+      done: `${formatNumber(tried)} of ${count(total, 'fault')} at ${count(points, 'point')}${found}`,
+      share: total === 0 ? 0 : tried / total,
+      // Faults reveal new points, and the slowest faults come last.
+      isUnpredictable: true,
+      ...(output.live === null
+        ? { detail: activity }
+        : { below: [[span('dim', `       ${activity}`)]] }),
+    };
+  };
+  const observer: SweepObserver = {
+    progress: (progress) => {
+      latest = progress;
+    },
+    violation: ({ text }) => output.progress([span('invalid', 'found '), ` ${text}`]),
+    warning: (text) => output.progress([span('unknown', 'note  '), ` ${text}`]),
+  };
+  return { observer, close: showWork(output, 'sweep', standing, clock).close };
+}

@@ -1,0 +1,127 @@
+// A sequence diagram of the calls around a fault. The calls' names have their own column, so that
+// long statements never cross the lifelines.
+
+import { clipToWidth, displayWidth } from '../../../base/display-width.ts';
+import { count, sanitize } from '../../../base/text.ts';
+import type { PointEffect, TracedCall } from '../../../faults/vocabulary/point.ts';
+import { CLIENT } from '../../../runtime/abilities/points.ts';
+import { type Content, type Markup, markup, nothing } from '../markup.ts';
+
+const LANE_WIDTH = 124;
+const HEAD_HEIGHT = 34;
+const ROW_HEIGHT = 30;
+const CHARACTER_WIDTH = 7.3;
+const NODE_COLUMNS_MAX = 15;
+const NAME_COLUMNS_MAX = 60;
+/** Calls further than this from a fault and from both ends are left out. */
+const CONTEXT_CALLS = 12;
+
+/** A call, or the number of calls that are left out. */
+type Row = TracedCall | number;
+
+export function sequenceDiagram(calls: readonly TracedCall[], caption: Content): Markup {
+  if (calls.length === 0) return nothing;
+  const rows = rowsOf(calls);
+  const shown = rows.filter((row) => typeof row !== 'number');
+  const nodes = [...new Set(shown.flatMap(({ from, to }) => [from, to]))].sort(
+    (a, b) => Number(b === CLIENT) - Number(a === CLIENT),
+  );
+  const xOf = (node: string): number => (nodes.indexOf(node) + 0.5) * LANE_WIDTH;
+  const labelX = (nodes.length - 0.25) * LANE_WIDTH;
+  const columns = Math.max(...rows.map((row) => displayWidth(labelOf(row))));
+  const width = Math.ceil(labelX + columns * CHARACTER_WIDTH + 32);
+  const height = HEAD_HEIGHT + rows.length * ROW_HEIGHT;
+  const top = (index: number): number => HEAD_HEIGHT + index * ROW_HEIGHT;
+  const highlights = rows.map(
+    (row, index) =>
+      styleOf(row) === 'faulted' &&
+      markup`<rect class="highlight" y="${top(index)}" width="${width}" height="${ROW_HEIGHT}" rx="4"/>`,
+  );
+  const drawn = rows.map(
+    (row, index) => markup`
+<g class="call ${styleOf(row)}" transform="translate(0 ${top(index)})">${typeof row !== 'number' && markup`<title>${row.name}</title>${arrows(row, xOf(row.from), xOf(row.to))}`}<text class="label" x="${labelX}" y="19">${labelOf(row)}</text></g>`,
+  );
+  const description = shown.map((call) => `${nodeText(call.from)} to ${call.to}: ${labelOf(call)}`);
+  return markup`<figure><div class="scroll" tabindex="0" role="group" aria-label="Sequence diagram">
+<svg class="sequence" width="${width}" height="${height}" role="img" aria-label="${description.join('; ')}">${highlights}${nodes.map((node) => lifeline(node, xOf(node), height))}${drawn}</svg></div>
+<figcaption>${caption} A solid arrow is a request, and the dashed arrow below it is its eventual reply.</figcaption></figure>`;
+}
+
+function rowsOf(calls: readonly TracedCall[]): readonly Row[] {
+  const faulted = calls.flatMap(({ fault }, index) => (fault === undefined ? [] : [index]));
+  const anchors = [0, ...faulted, calls.length - 1];
+  const rows: Row[] = [];
+  for (const [index, call] of calls.entries()) {
+    const last = rows.at(-1);
+    if (anchors.some((anchor) => Math.abs(anchor - index) <= CONTEXT_CALLS)) rows.push(call);
+    else if (typeof last === 'number') rows[rows.length - 1] = last + 1;
+    else rows.push(1);
+  }
+  return rows;
+}
+
+function nodeText(node: string): string {
+  return node === CLIENT ? 'client' : node;
+}
+
+function styleOf(row: Row): string {
+  if (typeof row === 'number') return '';
+  if (row.fault !== undefined) return 'faulted';
+  return row.isConcurrent ? 'concurrent' : '';
+}
+
+function labelOf(row: Row): string {
+  if (typeof row === 'number') return `… ${count(row, 'more call')}`;
+  const { name, from, fault, reply, isConcurrent } = row;
+  const effects: Partial<Record<PointEffect, string>> = {
+    'lost-request': 'request lost',
+    'lost-reply': 'reply lost',
+    error: 'error injected',
+    hold: 'held',
+    kill: `${nodeText(from)} killed`,
+  };
+  const remarks = [
+    ...(fault === undefined ? [] : [effects[fault] ?? fault]),
+    ...(isConcurrent ? ['other action'] : []),
+    ...(fault !== 'error' && (reply === 'error' || reply === 'empty') ? [`${reply} reply`] : []),
+  ];
+  const text = clipToWidth(sanitize(name), NAME_COLUMNS_MAX);
+  return remarks.length === 0 ? text : `${text} (${remarks.join(', ')})`;
+}
+
+function lifeline(node: string, x: number, height: number): Markup {
+  const name = nodeText(node);
+  return markup`
+<g><title>${name}</title><path class="rule" d="M${x} 26V${height}"/><rect class="frame" x="${x - LANE_WIDTH / 2 + 4}" y="1" width="${LANE_WIDTH - 8}" height="25" rx="5"/><text class="label" x="${x}" y="18" text-anchor="middle">${clipToWidth(sanitize(name), NODE_COLUMNS_MAX)}</text></g>`;
+}
+
+function arrows({ fault, reply, isDelivery }: TracedCall, caller: number, callee: number): Content {
+  const peer = callee === caller ? caller + 24 : callee;
+  const [from, to] = isDelivery ? [peer, caller] : [caller, peer];
+  // Off the centre, which may be the lifeline of another node.
+  const between = from + (to - from) * 0.4;
+  const request = (end: number): Markup => markup`<path class="arrow" d="M${from} 10H${end}"/>`;
+  const response = (start: number, end: number): Markup =>
+    markup`<path class="arrow reply" d="M${start} 20H${end}"/>`;
+  const sent = [request(to), arrowhead(to, 10, from)];
+  const received = arrowhead(from, 20, to);
+  if (fault === 'lost-request') return [request(between), cross(between, 10)];
+  if (fault === 'lost-reply') return [sent, response(to, between), cross(between, 20)];
+  if (fault === 'error')
+    return [request(between), cross(between, 15), response(between, from), received];
+  if (fault === 'kill') return [sent, cross(caller, 20)];
+  return [
+    sent,
+    fault === 'hold' && markup`<path class="arrow" d="M${between - 2} 4v12m5 0v-12"/>`,
+    reply !== 'none' && !isDelivery && [response(to, from), received],
+  ];
+}
+
+function arrowhead(x: number, y: number, origin: number): Markup {
+  const back = x + Math.sign(origin - x) * 7;
+  return markup`<path class="arrow" d="M${back} ${y - 4}L${x} ${y}L${back} ${y + 4}"/>`;
+}
+
+function cross(x: number, y: number): Markup {
+  return markup`<path class="arrow" d="M${x - 5} ${y - 5}l10 10m0 -10l-10 10"/>`;
+}

@@ -1,0 +1,58 @@
+// Writes `report.html` into the directory of a sweep.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { InputError } from '../../base/errors.ts';
+import { RunFile, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
+import type { SweepOutcome } from '../../sweep/types.ts';
+import { repeatCommand } from '../repeat-command.ts';
+import { sweepPage } from '../sweep/html.ts';
+import { readSweepAssets, writeReport } from './write-report.ts';
+
+/**
+ * Returns the path of the report. Also writes the reports of the runs that show a violation or were
+ * inconclusive. The other runs can be hundreds, so they are linked only if they have a report.
+ */
+export function writeSweepReport(outcome: SweepOutcome, shownDirectory: string): string {
+  const { results, directory } = outcome;
+  const notable = new Set([
+    ...results.violations.map(({ run }) => run),
+    ...results.runs.filter(({ verdict }) => verdict === 'unknown').map((run) => run.directory),
+  ]);
+  for (const run of notable) {
+    ifReadable(() => writeReport(join(directory, run), join(shownDirectory, run)));
+  }
+  const linkOf = (run: string): string | null =>
+    existsSync(join(directory, run, RunFile.report))
+      ? `${encodeURIComponent(run)}/${RunFile.report}`
+      : null;
+  const repeats = repeatCommands(outcome, shownDirectory);
+  const path = join(directory, RunFile.report);
+  writeWholeFile(
+    path,
+    sweepPage({ results, directory: shownDirectory, repeats, linkOf }, readSweepAssets()),
+  );
+  return path;
+}
+
+/** The command that reproduces each violation; null if its run was removed or is corrupt. */
+export function repeatCommands(
+  { results, directory }: SweepOutcome,
+  shownDirectory: string,
+): readonly (string | null)[] {
+  return results.violations.map(({ run }) =>
+    ifReadable(() => {
+      const { spec, source } = readStoredTest(join(directory, run));
+      return repeatCommand(spec, join(shownDirectory, run, RunFile.plan), source?.config);
+    }),
+  );
+}
+
+function ifReadable<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,70 @@
+// Results of a sweep, for tests of the code that presents them.
+
+import { faultText } from '../../nemeses/point/words.ts';
+import type { CallPoint, PointFault } from '../../src/faults/vocabulary/point.ts';
+import { CLIENT } from '../../src/runtime/abilities/points.ts';
+import type { SweepResults } from '../../src/sweep/types.ts';
+
+const link = { from: 'app', to: 'db' };
+
+function callPoint(id: string, name: string, action: string): CallPoint {
+  const path = [{ ...link, name: 'INSERT INTO charges' }];
+  return { kind: 'calls', id, phase: 'action', action, call: { ...link, name }, path };
+}
+
+/** One violation at the call `name`, and `others` more points, each with a fault left to try. */
+export function sampleSweep(others = 5, name = 'COMMIT'): SweepResults {
+  const point = callPoint('c0ffee', name, 'order');
+  const fault: PointFault = { point, effect: 'lost-reply' };
+  return {
+    verdict: 'invalid',
+    system: 'shop',
+    runtime: 'sim',
+    seed: 1,
+    selection: {},
+    ending: 'time-limit',
+    reasons: ['the time limit was reached'],
+    notes: ['app → mail is encrypted'],
+    checkers: { 'charged-once': 'invalid', stats: 'valid' },
+    violations: [
+      {
+        signature: 'charged-once/duplicate-effect',
+        text: `\`charged-once\` fails if ${faultText(fault)}`,
+        summary: 'order 7 has 2 rows',
+        faults: [fault],
+        isConfirmed: true,
+        similar: [{ point, effect: 'kill' }],
+        calls: [
+          { from: CLIENT, to: 'app', name: 'POST /orders', reply: 'ok' },
+          { ...link, name: 'SELECT FROM charges', reply: 'empty', isConcurrent: true },
+          { ...link, name: 'INSERT INTO charges', reply: 'ok' },
+          { ...link, name, reply: 'ok', fault: 'lost-reply' },
+          { from: 'app', to: 'queue', name: 'basic.deliver', reply: 'none', isDelivery: true },
+        ],
+        run: 'run-2',
+        foundAfterMs: 4_000,
+      },
+    ],
+    points: [
+      { point, trials: { 'lost-reply': 'violated', kill: 'violated', hold: 'not-reached' } },
+      ...Array.from({ length: others }, (_, index) => ({
+        point: callPoint(`p${index}`, `UPDATE t${index}`, `refund-${Math.floor(index / 200)}`),
+        cause: fault,
+        trials: { error: 'passed', kill: 'pending' } as const,
+      })),
+    ],
+    counts: {
+      passed: others,
+      violated: 2,
+      inconclusive: 0,
+      'not-reached': 1,
+      skipped: 0,
+      pending: others,
+    },
+    runs: [
+      { directory: 'run-1', purpose: 'explore', verdict: 'invalid', faults: others + 2 },
+      { directory: 'run-2', purpose: 'confirm', verdict: 'invalid', faults: 1 },
+    ],
+    durationMs: 12_000,
+  };
+}
