@@ -42,6 +42,7 @@ const OTHER_FORMS: Readonly<Record<string, string>> = {
   progress: '`progressCore`',
   alerts: '`[{ name, rule }]`',
   'metrics.port': 'a name; with Compose, such as `port-9090`',
+  'maintenance[].run': 'same, or a function',
   'membership.environment': '`membership.env`',
   'membership.memberFormat': '`membership.env`',
   'versions[].program': '`run: nodeProgram(…)`',

@@ -146,6 +146,20 @@ const version: JsonObject = {
   additionalProperties: false,
 };
 
+const maintenance: JsonObject = {
+  ...object(
+    { name },
+    {
+      run: either(name, { ...listOf(string), minItems: 1 }, callable),
+      post: name,
+      port: either(port, name),
+      services: someNames,
+      workloads: someNames,
+    },
+  ),
+  additionalProperties: false,
+};
+
 const hookOrRequest = either(callable, { type: 'object' });
 
 /** `name`, `node` and `client` are checked separately, and shared fields by the YAML schema. */
@@ -180,6 +194,7 @@ export const systemSchema = object(
     stubs: stubsSchema,
     membership,
     versions: listOf(version),
+    maintenance: listOf(maintenance),
     usualNemeses: names,
     nemeses: listOf(nemesis),
     workloads: names,

@@ -152,7 +152,28 @@ export interface ClusterDefinition {
   readonly membership?: MembershipDefinition;
   /** At least two, oldest first. Nodes start in the first. Required by the `upgrade` nemesis. */
   readonly versions?: readonly VersionDefinition[];
+  /** Commands that a sweep triggers to reach more file operations, such as a compaction. */
+  readonly maintenance?: readonly MaintenanceDefinition[];
 }
+
+/** A maintenance command. It has either `run` or `post`, and must not change what clients read. */
+export interface MaintenanceDefinition {
+  /** The name in plans and reports. */
+  readonly name: string;
+  /** A shell command or a list of arguments to run in the node, or a function. */
+  readonly run?: string | readonly string[] | MaintenanceHook;
+  /** The path of an HTTP POST request to the node, such as `/compact`. */
+  readonly post?: string;
+  /** The name of the port for `post`; with Compose, its number. Default: the first port. */
+  readonly port?: number | string;
+  /** Compose only: the services that have this command. Default: all nodes. */
+  readonly services?: readonly string[];
+  /** The workloads with which the command may run. Default: all. */
+  readonly workloads?: readonly string[];
+}
+
+/** Resolves when the work on `node.home` is done. It may reject if a fault interrupts it. */
+export type MaintenanceHook = (node: HookLinks, signal: AbortSignal) => unknown;
 
 /** The hooks that change a cluster's members. A new member has a new name and an empty disk. */
 export interface MembershipDefinition {

@@ -17,6 +17,7 @@ import type { HookLinks, NemesisDefinition, StatusAnswer, SystemDefinition } fro
 import { toleranceOf } from './disks.ts';
 import { explainStart } from './explain-start.ts';
 import { hookLinksOf, MESSAGE_MS } from './hook-links.ts';
+import { maintenanceOf } from './maintenance.ts';
 import { openClient } from './open-client.ts';
 import type { OwnSystem } from './own.ts';
 import { isSlip } from './own-client.ts';
@@ -56,6 +57,7 @@ export function systemOf(own: OwnSystem): System {
     disks: toleranceOf(own.definition.disks ?? {}, own.implementation.kind === 'server'),
     ...(membership && { membership: membershipOf(own, membership) }),
     ...(versions && { versions: versionsOf(own, versions) }),
+    maintenance: maintenanceOf(own),
     bugs: own.definition.bugs ?? [],
     findings: own.definition.findings ?? [],
     faults: faultsOf(own),

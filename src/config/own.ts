@@ -23,6 +23,8 @@ export interface OwnSystem {
   readonly clientNodes?: readonly NodeId[];
   /** Compose only: the instances of the spare services. */
   readonly spares?: readonly NodeId[];
+  /** Compose only: the instances of each service that is a node. */
+  readonly instances?: ReadonlyMap<string, readonly NodeId[]>;
   /** Compose only: the names and aliases of all services. */
   readonly hostNames?: readonly string[];
   /** Compose only: whether a node differs between two versions. */
@@ -48,6 +50,7 @@ export type OwnNodes = Pick<
   | 'shapeOf'
   | 'clientNodes'
   | 'spares'
+  | 'instances'
   | 'differs'
   | 'hostNames'
   | 'variables'

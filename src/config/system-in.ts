@@ -12,6 +12,7 @@ import { withVersions } from './changes/versions.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
 import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
+import { checkMaintenance } from './maintenance.ts';
 import { withProgramPaths } from './node-programs.ts';
 import { type NodeShape, nodeCount, type OwnNodes, type OwnSystem, settled } from './own.ts';
 import { describeNode } from './own-node.ts';
@@ -36,7 +37,7 @@ export function systemIn(
   checkNode: CheckNode = unchecked,
 ): System {
   const { path, text } = file;
-  return systemOf({
+  const own: OwnSystem = {
     definition,
     workloads,
     source,
@@ -45,7 +46,9 @@ export function systemIn(
     ...withStubs(file, definition, nodesOf(file, definition, checkNode)),
     placeOf: (error) => placeIn(path, error),
     placeOfField: (field) => placeOfField(path, text, field),
-  });
+  };
+  checkMaintenance(file, own);
+  return systemOf(own);
 }
 
 /** Ready clients load theirs from here, what the definition names is loaded by the user's files. */

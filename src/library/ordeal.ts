@@ -83,6 +83,8 @@ export type {
   FaultCall,
   HookLinks,
   Links,
+  MaintenanceDefinition,
+  MaintenanceHook,
   MembershipDefinition,
   MembershipHook,
   NemesisDefinition,

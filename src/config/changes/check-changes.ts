@@ -8,8 +8,8 @@ import { type FoundFile, placeOfPath } from '../place-in.ts';
 export type Problem = (words: readonly string[], text: string, hint: string) => InputError;
 
 /** Names become parts of file names, host names and printed commands. */
-const NAME = /^[A-Za-z0-9][\w.-]*$/;
-const NAME_HINT = 'use letters, digits, dots, hyphens and underscores';
+export const NAME = /^[A-Za-z0-9][\w.-]*$/;
+export const NAME_HINT = 'use letters, digits, dots, hyphens and underscores';
 
 export function problemsOf(file: FoundFile, system: string): Problem {
   return (words, text, hint) => {

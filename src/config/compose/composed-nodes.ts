@@ -92,6 +92,7 @@ export function composedNodes(
     hostNames: [...members].flatMap(([id, { node }]) => [id, ...(node.aliases ?? [])]),
     variables: [project, ...upgrades.values()].flatMap(({ variables }) => variables),
     spares: withSpares.slice(names.length),
+    instances: new Map(nodeServices.map((service) => [service.name, instancesOf(service)])),
     differs: (id, from, to) => !isDeepStrictEqual(nodeIn(id, from), nodeIn(id, to)),
     ...(clientNodes === undefined ? {} : { clientNodes }),
     shapeOf(id) {

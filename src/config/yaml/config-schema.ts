@@ -71,6 +71,20 @@ const membership: JsonObject = {
   },
 };
 
+const maintenance: JsonObject = {
+  type: 'object',
+  additionalProperties: false,
+  required: ['name'],
+  properties: {
+    name: text('the name of the command in plans and reports'),
+    run: command('runs in the node, and exits when the work is done'),
+    post: text('instead of run: the path of an HTTP POST request, such as /compact'),
+    port: port('port number or name for post; default: the first port'),
+    services: texts('the services that have this command; default: all nodes'),
+    workloads: texts('the workloads with which the command may run; default: all'),
+  },
+};
+
 const serviceOverride: JsonObject = {
   type: 'object',
   additionalProperties: false,
@@ -223,6 +237,12 @@ const system: JsonObject = {
     nemesis: texts('default fault kinds, used without --nemesis'),
     disks: disksSchema,
     stubs: stubsSchema,
+    maintenance: {
+      type: 'array',
+      items: maintenance,
+      description:
+        'commands that a sweep triggers to reach more file operations, such as a compaction',
+    },
     membership,
     versions: {
       type: 'array',

@@ -79,6 +79,11 @@ function ask(
   node: HookLinks,
   signal: AbortSignal,
 ): Promise<HttpResponse> {
+  return get(urlOf(node, port) + http, signal);
+}
+
+/** The default is the node's first port. */
+export function urlOf(node: HookLinks, port: YamlPort | undefined): string {
   const [first = ''] = Object.keys(node.addresses[node.home] ?? {});
-  return get(node.url(port === undefined ? first : portOf(port)) + http, signal);
+  return node.url(port === undefined ? first : portOf(port));
 }

@@ -146,10 +146,12 @@ function readChanges(
   system: LocatedValue,
   file: LocatedFile,
   folder: string,
-): Pick<SystemDefinition, 'membership' | 'versions'> {
+): Pick<SystemDefinition, 'maintenance' | 'membership' | 'versions'> {
+  const { maintenance } = system.value as Pick<SystemDefinition, 'maintenance'>;
   const membership = system.field('membership');
   const versions = readVersions(system, file, folder);
   return {
+    ...(maintenance && { maintenance }),
     ...(membership && { membership: readMembership(membership) }),
     ...(versions && { versions }),
   };

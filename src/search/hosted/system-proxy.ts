@@ -38,7 +38,7 @@ export class SystemProxy {
 
   /** Without `hasStatus`, status checks run no code of the user's, and stay in the harness. */
   wrap(system: System, hasStatus: boolean): System {
-    const { membership, faults = [] } = system;
+    const { membership, maintenance = [], faults = [] } = system;
     const status = hasStatus ? (['status'] as const) : [];
     return {
       ...this.#withHooks(system, [], ['setup', 'metrics', 'wallClock', ...status]),
@@ -51,6 +51,9 @@ export class SystemProxy {
           ['members', 'add', 'promote', 'remove', 'replace'],
         ),
       }),
+      maintenance: maintenance.map((command, index) =>
+        this.#withHooks(command, ['maintenance', index], ['run']),
+      ),
       faults: faults.map((fault, index) =>
         this.#withHooks(fault, ['faults', index], ['inject', 'heal', 'evidence']),
       ),

@@ -1,12 +1,17 @@
-// The `membership` and `versions` fields, in TypeScript and in YAML.
+// The `maintenance`, `membership` and `versions` fields, in TypeScript and in YAML.
 
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { changeTrials } from '../../../src/cli/run/change-trials.ts';
 import { registryOf } from '../../../src/config/load-config.ts';
 import { readYamlConfig } from '../../../src/config/yaml/read-config.ts';
 import { image } from '../../../src/library/ordeal.ts';
 import { withProgram } from '../../../src/registry/given-program.ts';
+import { SystemProxy } from '../../../src/search/hosted/system-proxy.ts';
+import { SystemServer } from '../../../src/search/hosted/system-server.ts';
+import { appliesTo } from '../../../src/system/maintenance.ts';
 import { root } from '../../support/imports.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
@@ -109,6 +114,85 @@ describe('versions', () => {
     ['{proxy: {tag: x}}', /:3: .*b changes proxy, which is not a node/],
   ])('reject the services %s', (services, message) => {
     expect(() => upgradeTo(services)).toThrow(message);
+  });
+});
+
+describe('maintenance', () => {
+  it('runs commands in the instances of their services', async () => {
+    const { maintenance } = fromYaml(
+      'maintenance: [{name: a, run: x | y, services: [kv]}, {name: b, run: [x, y]}]',
+    );
+    const access = accessTo(['kv-2'], 'app');
+    for (const command of maintenance) await command.run(access, signal);
+    expect(access.commands).toEqual([
+      ['kv-2', 'sh', '-c', 'x | y'],
+      ['kv-2', 'x', 'y'],
+    ]);
+    expect(
+      maintenance.map((each) => ['kv-1', 'kv-2', 'app'].filter((id) => appliesTo(each, id, 'set'))),
+    ).toEqual([
+      ['kv-1', 'kv-2'],
+      ['kv-1', 'kv-2', 'app'],
+    ]);
+  });
+
+  it('applies only with the listed workloads', () => {
+    const workloads = ['set', 'watch'];
+    const maintenance = [{ name: 'a', run: 'x', workloads: ['set'] }];
+    const [command] = defined({ maintenance, workloads, client: () => ({}) }).maintenance;
+    expect(workloads.filter((each) => appliesTo(command, 'n1', each))).toEqual(['set']);
+  });
+
+  it('posts a request, and rejects an error status', async () => {
+    const server = createServer(({ method, url }, response) => {
+      response.writeHead(`${method} ${url}` === 'POST /compact' ? 204 : 404).end();
+    }).listen(0, '127.0.0.1');
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const endpoint = async () => ({ host: '127.0.0.1', port: server.address().port });
+    const access = { ...accessTo(NODES, 'n4'), endpoint };
+    const post = (path: string) =>
+      defined({ maintenance: [{ name: 'a', post: path }] }).maintenance[0].run(access, signal);
+    await post('/compact');
+    await expect(post('/other')).rejects.toThrow('POST /other returned status 404');
+  });
+
+  it('calls a function in the client process of a simulation', async () => {
+    const seen = [];
+    const load = (side: string) =>
+      defined({ maintenance: [{ name: 'a', run: (node) => seen.push(side, node.url('client')) }] });
+    const server = new SystemServer(
+      async () => load('client'),
+      (message) => queueMicrotask(() => proxy.channel.receive(message)),
+    );
+    const proxy = new SystemProxy(
+      (message) => queueMicrotask(() => server.channel.receive(message)),
+      () => undefined,
+    );
+    await server.load({}, 'set');
+    await proxy.wrap(load('harness'), false).maintenance[0].run(accessTo(NODES, 'n4'), signal);
+    expect(seen).toEqual(['client', 'http://n1:80']);
+  });
+
+  it.each([
+    ['{name: b}', 'b: expected either run or post'],
+    ['{name: b, run: x, post: /x}', 'b: expected either run or post'],
+    ['{name: a, run: x}', "two commands are named 'a'"],
+    ['{name: b c, run: x}', "'b c' is not a valid name"],
+    ['{name: b, command: x}', 'unknown field'],
+    ['{name: b, run: x, services: [proxy]}', 'proxy is not one of the nodes'],
+    ['{name: b, run: x, workloads: [set]}', "no workload 'set'"],
+    ['{name: b, run: x, port: 80}', 'port applies only to post'],
+    ['{name: b, post: x}', 'expected a path'],
+    ['{name: b, post: /x, port: 81}', 'kv-1 has no port 81'],
+  ])('rejects %s', (command, message) => {
+    const field = `maintenance:\n    - {name: a, run: a b}\n    - ${command}`;
+    expect(() => fromYaml(field)).toThrow(new RegExp(`yaml:5:.*${message}`));
+  });
+
+  it('rejects services without Compose', () => {
+    const maintenance = [{ name: 'a', run: 'x', services: ['kv'] }];
+    expect(() => defined({ maintenance })).toThrow('services applies only to Compose');
   });
 });
 

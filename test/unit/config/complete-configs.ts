@@ -172,6 +172,7 @@ export const otherSystems = [
       sidecars: { helper: process },
     }),
     clock: returns('0'),
+    maintenance: [{ name: "'compact'", post: "'/compact'", port: "'client'" }],
     membership: { members: '() => []', remove: '() => {}', minimum: '2', spares: ["'n9'"] },
     versions: [{ name: "'a'" }, { name: "'b'", run: process.run, rollback: 'false' }],
     metrics: { port: "'client'", path: "'/metrics'", only: ["'store_'"] },
@@ -252,6 +253,9 @@ export const yamlConfig = {
       options: [{ name: 'reads', summary: 'a mode', default: 'fresh', choices: ['fresh'] }],
       nemesis: ['kill'],
       versions: [{ name: 'a' }, { name: 'b', services: { kv: { tag: 'b', command: ['run'] } } }],
+      maintenance: [
+        { name: 'compact', run: ['compact'], services: ['kv'], workloads: ['counter'] },
+      ],
       membership: { spares: ['spare'], members: 'list', remove: ['drop', '"{node}"'] },
       progress: 'majority',
       metrics: { port: '8080', path: '/metrics', only: ['store_'] },

@@ -98,6 +98,8 @@ export const ordealNames: Names = {
     'LookAtStatuses',
     'LookInside',
     'MaelstromSettings',
+    'MaintenanceDefinition',
+    'MaintenanceHook',
     'Members',
     'MembershipDefinition',
     'MembershipHook',

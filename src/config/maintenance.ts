@@ -1,0 +1,130 @@
+// Checks the `maintenance` commands of a definition, and turns them into those of a system.
+
+import type { InputError } from '../base/errors.ts';
+import { hintFor } from '../base/suggest.ts';
+import type { NodeId } from '../node/types.ts';
+import type { Maintenance } from '../system/maintenance.ts';
+import { usualNodes } from '../system/node-names.ts';
+import { NAME, NAME_HINT, problemsOf } from './changes/check-changes.ts';
+import type { MaintenanceDefinition, MaintenanceHook } from './definition.ts';
+import { hookLinksOf, MESSAGE_MS } from './hook-links.ts';
+import { send } from './http/send.ts';
+import type { OwnSystem } from './own.ts';
+import type { FoundFile } from './place-in.ts';
+import { portOf, urlOf } from './yaml/http-status.ts';
+
+/** `word` leads to the position within one command. */
+type Problem = (word: string, text: string, hint: string) => InputError;
+
+export function maintenanceOf(own: OwnSystem): readonly Maintenance[] {
+  return (own.definition.maintenance ?? []).map((command) => {
+    const { name, workloads } = command;
+    const nodes = nodesOf(own, command);
+    const hook = hookOf(command);
+    return {
+      name,
+      ...(nodes && { nodes }),
+      ...(workloads && { workloads }),
+      async run(access, signal) {
+        await hook(await hookLinksOf(own, access, MESSAGE_MS, signal), signal);
+      },
+    };
+  });
+}
+
+function nodesOf(
+  { instances }: OwnSystem,
+  { services }: MaintenanceDefinition,
+): readonly NodeId[] | undefined {
+  return services?.flatMap((service) => instances?.get(service) ?? []);
+}
+
+function hookOf({ run, post, port }: MaintenanceDefinition): MaintenanceHook {
+  if (typeof run === 'function') return run;
+  if (run !== undefined)
+    return ({ exec }) => exec(typeof run === 'string' ? ['sh', '-c', run] : run);
+  return async (node, signal) => {
+    const { ok, status } = await send({ url: urlOf(node, port) + post, method: 'POST' }, signal);
+    if (!ok) throw new Error(`POST ${post} returned status ${status}`);
+  };
+}
+
+/** The definition must match its schema. Throws an `InputError` that names the line. */
+export function checkMaintenance(file: FoundFile, own: OwnSystem): void {
+  const inSystem = problemsOf(file, own.definition.name);
+  const seen = new Set<string>();
+  // Each command is searched for after the previous one, which may contain the same words.
+  const path = ['maintenance'];
+  for (const command of own.definition.maintenance ?? []) {
+    const { name, run, post } = command;
+    path.push('name', name);
+    if (!NAME.test(name)) throw inSystem(path, `'${name}' is not a valid name`, NAME_HINT);
+    if (seen.has(name)) {
+      throw inSystem(path, `two commands are named '${name}'`, 'give each command a unique name');
+    }
+    seen.add(name);
+    if ((run === undefined) === (post === undefined)) {
+      throw inSystem(path, `${name}: expected either run or post`, 'set exactly one of the two');
+    }
+    const problem: Problem = (word, text, hint) =>
+      inSystem([...path, word], `${name}: ${text}`, hint);
+    if (typeof run !== 'function' && own.implementation.kind !== 'server') {
+      const field = run === undefined ? 'post' : 'run';
+      throw problem(
+        field,
+        'commands and HTTP requests apply only to servers',
+        'set run to a function',
+      );
+    }
+    checkScope(own, command, problem);
+    checkRequest(own, command, problem);
+  }
+}
+
+function checkScope(
+  { instances, definition }: OwnSystem,
+  { services = [], workloads = [] }: MaintenanceDefinition,
+  problem: Problem,
+): void {
+  for (const service of services) {
+    if (instances === undefined)
+      throw problem('services', 'services applies only to Compose', 'remove it');
+    if (instances.has(service)) continue;
+    throw problem(
+      'services',
+      `${service} is not one of the nodes`,
+      hintFor(service, [...instances.keys()]),
+    );
+  }
+  const supported = definition.workloads ?? [];
+  const unknown = workloads.find((workload) => !supported.includes(workload));
+  if (unknown === undefined) return;
+  throw problem(
+    'workloads',
+    `the system has no workload '${unknown}'`,
+    hintFor(unknown, supported),
+  );
+}
+
+function checkRequest(own: OwnSystem, command: MaintenanceDefinition, problem: Problem): void {
+  const { post, port } = command;
+  if (post === undefined) {
+    if (port !== undefined) throw problem('port', 'port applies only to post', 'remove it');
+    return;
+  }
+  if (!post.startsWith('/'))
+    throw problem('post', `expected a path, got "${post}"`, 'start it with a slash');
+  const all = usualNodes(own.nodes);
+  for (const node of nodesOf(own, command) ?? all) {
+    const { ports } = own.shapeOf(node, all);
+    if (ports.length === 0) {
+      throw problem(
+        'post',
+        `${node} declares no port`,
+        "declare one, or list the command's services",
+      );
+    }
+    if (port === undefined || ports.includes(portOf(port))) continue;
+    throw problem('port', `${node} has no port ${port}`, hintFor(portOf(port), ports));
+  }
+}
