@@ -25,7 +25,7 @@ export interface Reply {
   readonly header: { readonly member_id: string; readonly revision: string };
   readonly leader?: string;
   readonly version?: string;
-  readonly kvs?: readonly [Pair];
+  readonly kvs?: readonly [Pair, ...Pair[]];
   readonly succeeded?: boolean;
   readonly responses?: readonly { readonly response_range?: { readonly kvs?: readonly [Pair] } }[];
   /** Of a lease. */

@@ -5,6 +5,7 @@ import { findings } from './findings.ts';
 import { base64, post, put, valueIn } from './gateway.ts';
 import { appendTo } from './lists.ts';
 import { Locks } from './locks.ts';
+import { maintenance } from './maintenance.ts';
 import { membership, peerUrl } from './membership.ts';
 import { watch } from './watches.ts';
 
@@ -20,6 +21,8 @@ const etcd = defineSystem({
       `--snapshot-count=${options['snapshot-count']}`,
       ...(options['fsync'] === 'off' ? ['--unsafe-no-fsync'] : []),
       `--strict-reconfig-check=${options['reconfig-check'] === 'on'}`,
+      // A single node also waits for an election at every start.
+      ...(nodes.length === 1 ? ['--heartbeat-interval=20', '--election-timeout=200'] : []),
       '--listen-client-urls=http://0.0.0.0:2379',
       `--advertise-client-urls=http://${host(id)}:2379`,
       '--listen-peer-urls=http://0.0.0.0:2380',
@@ -84,16 +87,17 @@ const etcd = defineSystem({
     { name: 'slow-fsync', rule: 'average(etcd_disk_wal_fsync_duration_seconds) > 0.05' },
   ],
   membership,
+  maintenance,
   findings,
-  workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch'],
+  workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch', 'set'],
   client(links) {
+    const serializable = links.options['reads'] === 'serializable';
     const isTrusting = links.options['locks'] === 'trusted';
     const leased = new Locks(links, { isRenewed: false });
     const locks = isTrusting ? new Locks(links, { isRenewed: true }) : leased;
     return {
       register: {
         async read(key, { signal }) {
-          const serializable = links.options['reads'] === 'serializable';
           const request = { key: base64(key), serializable };
           const { kvs } = await post(links, 'kv/range', request, signal);
           return kvs === undefined ? null : valueIn<number>(kvs[0]);
@@ -139,6 +143,18 @@ const etcd = defineSystem({
             await post(links, 'kv/put', put(key, value), signal);
           }),
         watch: (key, place, { signal }) => watch(links, key, place, signal),
+      },
+      set: {
+        add: (set, element, { signal }) =>
+          attempt(async () => {
+            await post(links, 'kv/put', put(`sets/${set}/${element}`, element), signal);
+          }),
+        async read(set, { signal }) {
+          // '0' is the character after '/'.
+          const range = { key: base64(`sets/${set}/`), range_end: base64(`sets/${set}0`) };
+          const { kvs = [] } = await post(links, 'kv/range', { ...range, serializable }, signal);
+          return kvs.map((pair) => valueIn<number>(pair));
+        },
       },
       close: () => locks.close(),
     };

@@ -10,6 +10,7 @@ import {
   type Finding,
   fail,
   type Links,
+  type MaintenanceHook,
   ok,
   type Read,
   type Write,
@@ -19,17 +20,21 @@ const JEPSEN = 'https://jepsen.io/blog/2026-03-16-mariadb-galera-cluster-12.1.2'
 
 /**
  * The first node makes the system's tables, the others copy its state. After a crash each says how
- * far it had come.
+ * far it had come. The data directory appears by a rename, so a crash cannot leave half of one.
  */
-const START = `data=$1/data; shift
+const START = `folder=$1; data=$1/data; copy=$1/copy; shift
 [ -d "$data/mysql" ] || {
-  mkdir -p "$data/mysql"
+  rm -rf "$copy" "$data" && mkdir -p "$copy/mysql" &&
   { echo 'USE mysql;'; cat /usr/share/mysql/mysql_system_tables.sql; } |
-    mariadbd --no-defaults --datadir="$data" --bootstrap || exit 1
+    mariadbd --no-defaults --datadir="$copy" --bootstrap &&
+  find "$copy" -exec sync {} + && mv "$copy" "$data" || exit 1
 }
+sync "$folder" || exit 1
 set -- --no-defaults --datadir="$data" --socket="$data/socket" \\
   --skip-grant-tables --skip-name-resolve "$@"
-position=$(mariadbd "$@" --wsrep-recover 2>&1 | sed -n 's/.*Recovered position: *//p')
+case "$*" in *--wsrep-on=ON*)
+  position=$(mariadbd "$@" --wsrep-recover 2>&1 | sed -n 's/.*Recovered position: *//p')
+esac
 exec mariadbd "$@" \${position:+--wsrep-start-position="$position"}`;
 
 const findings: readonly Finding[] = [
@@ -111,6 +116,17 @@ async function connect({ address }: Pick<Links, 'address'>, database?: string) {
   // A connection that breaks while nothing is asked of it is noticed by the next query.
   connection.on('error', () => undefined);
   return connection;
+}
+
+function running(statement: string): MaintenanceHook {
+  return async (node) => {
+    const connection = await connect(node, 'ordeal');
+    try {
+      await connection.query(statement);
+    } finally {
+      connection.destroy();
+    }
+  };
 }
 
 const APPEND = `INSERT INTO lists VALUES (?, ?)
@@ -232,13 +248,13 @@ const mariadb = defineSystem({
   },
   async setup(cluster) {
     const connection = await connect(cluster);
-    await connection.query('CREATE DATABASE ordeal');
+    await connection.query('CREATE DATABASE IF NOT EXISTS ordeal');
     for (const table of [
       'lists (name VARCHAR(20) PRIMARY KEY, value TEXT NOT NULL)',
       'registers (name VARCHAR(20) PRIMARY KEY, value INT NOT NULL)',
       'elements (name VARCHAR(20), value INT, PRIMARY KEY (name, value))',
     ]) {
-      await connection.query(`CREATE TABLE ordeal.${table}`);
+      await connection.query(`CREATE TABLE IF NOT EXISTS ordeal.${table}`);
     }
     connection.destroy();
   },
@@ -264,6 +280,11 @@ const mariadb = defineSystem({
       default: 'off',
       choices: ['off', 'synced'],
     },
+  ],
+  maintenance: [
+    { name: 'flush-tables', run: running('FLUSH TABLES lists, registers, elements FOR EXPORT') },
+    { name: 'flush-logs', run: running('FLUSH LOCAL LOGS') },
+    { name: 'optimize', run: running('OPTIMIZE TABLE lists, registers, elements') },
   ],
   findings,
   workloads: ['list-append', 'rw-register', 'register', 'set'],

@@ -1,6 +1,6 @@
 // MongoDB: a replica set, in which each set or register is one document.
 
-import type { Collection, Db, ReadConcernLevel } from 'mongodb';
+import type { Collection, Db, Document, ReadConcernLevel } from 'mongodb';
 import {
   type Call,
   command,
@@ -9,10 +9,11 @@ import {
   fail,
   image,
   type Links,
+  type MaintenanceHook,
   ok,
 } from 'ordeal';
 import { withAdmin } from './admin.ts';
-import { Primary } from './connection.ts';
+import { connect, DATABASE, Primary } from './connection.ts';
 import { findings } from './findings.ts';
 import { COLLECTION, initiate, REPLICA_SET } from './replica-set.ts';
 
@@ -31,6 +32,17 @@ function collectionOf(database: Db, options: Links['options']): Collection<Store
     writeConcern: { w: w === 'majority' ? w : Number(w), journal: journal === 'true' },
     readConcern: { level: level as ReadConcernLevel },
   });
+}
+
+function running(database: string, request: Document): MaintenanceHook {
+  return async (node, signal) => {
+    const client = await connect(node);
+    try {
+      await client.db(database).command(request, { signal });
+    } finally {
+      await client.close();
+    }
+  };
 }
 
 const mongodb = defineSystem({
@@ -101,6 +113,10 @@ const mongodb = defineSystem({
       default: 10_000,
       minimum: 500,
     },
+  ],
+  maintenance: [
+    { name: 'checkpoint', run: running('admin', { fsync: 1 }) },
+    { name: 'compact', run: running(DATABASE, { compact: COLLECTION, force: true }) },
   ],
   findings,
   workloads: ['set', 'register'],

@@ -24,7 +24,10 @@ export async function initiate(cluster: HookLinks, signal: AbortSignal): Promise
       members: hosts.map((host, _id) => ({ _id, host })),
       settings: { electionTimeoutMillis, heartbeatIntervalMillis },
     };
-    await admin.command({ replSetInitiate }, { signal });
+    await admin.command({ replSetInitiate }, { signal }).catch((error: MongoServerError) => {
+      // A setup that a crash has interrupted may run again.
+      if (error.codeName !== 'AlreadyInitialized') throw error;
+    });
     await becomePrimary(admin, signal);
     await client.db(DATABASE).command({ create: COLLECTION }, { signal });
   } finally {

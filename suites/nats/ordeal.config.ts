@@ -11,6 +11,7 @@ import {
   defineSystem,
   info,
   type Links,
+  type MaintenanceDefinition,
   ok,
 } from 'ordeal';
 import { findings } from './findings.ts';
@@ -112,6 +113,22 @@ const transferLeader = defineNemesis({
   },
 });
 
+/** Removes a message that belongs to no set from the files that hold the sets. */
+const purge: MaintenanceDefinition = {
+  name: 'purge',
+  async run(node) {
+    const connection = await connect(node);
+    try {
+      const filter = `${STREAM}.purged`;
+      await connection.jetstream().publish(filter, 'unused');
+      const manager = await connection.jetstreamManager({ checkAPI: false });
+      await manager.streams.purge(STREAM, { filter });
+    } finally {
+      await connection.close();
+    }
+  },
+};
+
 const nats = defineSystem({
   name: 'nats',
   summary: 'a messaging system; JetStream stores its messages, replicated by Raft',
@@ -122,13 +139,18 @@ const nats = defineSystem({
     args: [
       ...['--name', id, '--jetstream', '--store_dir', data('jetstream')],
       ...['--port', '4222', '--http_port', '8222'],
-      ...['--cluster_name', 'ordeal', '--cluster', 'nats://0.0.0.0:6222'],
-      ...['--cluster_advertise', `${host(id)}:6222`],
-      ...['--routes', nodes.map((node) => `nats://${host(node)}:6222`).join()],
+      // JetStream refuses to form a cluster of one node.
+      ...(nodes.length === 1
+        ? []
+        : [
+            ...['--cluster_name', 'ordeal', '--cluster', 'nats://0.0.0.0:6222'],
+            ...['--cluster_advertise', `${host(id)}:6222`],
+            ...['--routes', nodes.map((node) => `nats://${host(node)}:6222`).join()],
+          ]),
     ],
     ports: { client: 4222, monitor: 8222, peers: 6222 },
   }),
-  async status({ url, home }, signal) {
+  async status({ url, home, nodes }, signal) {
     const ask = async (path: string) =>
       (await fetch(`${url('monitor')}/${path}`, { signal })).json();
     const { version } = (await ask('varz')) as { readonly version: string };
@@ -136,17 +158,19 @@ const nats = defineSystem({
     const [stream] = account.account_details?.[0]?.stream_detail ?? [];
     const { leader } = (stream ?? { cluster: account.meta_cluster }).cluster ?? {};
     const { messages = 0, last_seq: last = 0 } = stream?.state ?? {};
-    return { role: leader === home ? 'leader' : 'follower', details: { version, messages, last } };
+    const role = leader === home || nodes.length === 1 ? 'leader' : 'follower';
+    return { role, details: { version, messages, last } };
   },
   async setup(cluster, signal) {
     const { StorageType } = await import('nats');
-    const { storage, replicas, window } = cluster.options;
+    const { storage, window } = cluster.options;
+    const replicas = Math.min(Number(cluster.options['replicas']), cluster.nodes.length);
     const add = async () => {
       const connection = await connect(cluster);
       try {
         const manager = await connection.jetstreamManager();
         await manager.streams.add({
-          ...{ name: STREAM, subjects: [`${STREAM}.*`], num_replicas: Number(replicas) },
+          ...{ name: STREAM, subjects: [`${STREAM}.*`], num_replicas: replicas },
           storage: storage === 'memory' ? StorageType.Memory : StorageType.File,
           duplicate_window: Number(window) * 1_000_000,
         });
@@ -171,7 +195,7 @@ const nats = defineSystem({
       default: 'file',
       choices: ['file', 'memory'],
     },
-    { name: 'replicas', summary: 'replicas per message', default: 3 },
+    { name: 'replicas', summary: 'replicas per message, at most one per node', default: 3 },
     {
       name: 'window',
       summary: 'deduplication window, in milliseconds',
@@ -193,6 +217,7 @@ const nats = defineSystem({
   // Messages have checksums, and JetStream is documented to heal itself.
   disks: { damaged: 'minority', files: ['*.blk'] },
   nemeses: [transferLeader],
+  maintenance: [purge],
   findings,
   workloads: ['set'],
   client(links) {

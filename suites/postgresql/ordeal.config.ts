@@ -3,6 +3,7 @@
 
 import { type Append, defineConfig, defineNemesis, defineSystem, type Write } from 'ordeal';
 import { findings } from './findings.ts';
+import { maintenance } from './maintenance.ts';
 import { server, simulatedServer } from './server.ts';
 import { connect, readFrom, roleOf, Session } from './session.ts';
 
@@ -98,6 +99,7 @@ const postgresql = defineSystem({
     },
   ],
   nemeses: [promote],
+  maintenance,
   findings,
   workloads: ['list-append', 'rw-register', 'set', 'register', 'append'],
   client(links) {

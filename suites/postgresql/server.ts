@@ -8,8 +8,9 @@ import { command, debian, image, type ProcessDefinition } from 'ordeal';
  * before.
  *
  * The data directory is replaced by renames, so a crash cannot leave half of one to start from.
- * `--no-sync` is safe here: `initdb` runs before any fault, and PostgreSQL syncs a base backup when
- * it starts from it.
+ * PostgreSQL syncs a base backup when it starts from it. The script syncs the output of `initdb`
+ * itself, because old versions ignore a failed sync. A crash during a start can leave an empty lock
+ * file, which PostgreSQL expects its operator to remove.
  */
 const START = `data=$1/data
 leads() {
@@ -26,14 +27,17 @@ while :; do
     break 2
   done
   [ -s "$data/PG_VERSION" ] && [ ! -e "$data/standby.signal" ] && break
-  [ "$3" = first ] &&
-  initdb --pgdata="$data" --username=ordeal --auth=trust --no-locale --encoding=UTF8 --no-sync &&
-  printf 'host %s all all trust\\n' all replication >> "$data/pg_hba.conf" &&
+  [ "$3" = first ] && [ ! -d "$data" ] && rm -rf "$1/copy" &&
+  initdb --pgdata="$1/copy" --username=ordeal --auth=trust --no-locale --encoding=UTF8 --no-sync &&
+  printf 'host %s all all trust\\n' all replication >> "$1/copy/pg_hba.conf" &&
+  find "$1/copy" -print0 | xargs -0 -n 128 -P 8 sync && mv "$1/copy" "$data" &&
   break
   sleep 0.2
 done
+sync "$1" || exit 1
+[ -s "$data/postmaster.pid" ] || rm -f "$data/postmaster.pid"
 exec postgres -D "$data" -c listen_addresses='*' -c port=5432 -c unix_socket_directories= \\
-  -c deadlock_timeout=20ms -c synchronous_standby_names="$4" -c primary_conninfo="$5"`;
+  -c deadlock_timeout=20ms -c synchronous_standby_names="$4" \${5:+-c "primary_conninfo=$5"}`;
 
 /** Without `words` it is a primary, and alone. */
 export const server = (

@@ -11,13 +11,13 @@ import {
   type Links,
 } from 'ordeal';
 
-const PROGRAM = '/usr/lib/rabbitmq/lib/rabbitmq_server-*/sbin/rabbitmq-server';
+const PROGRAMS = '/usr/lib/rabbitmq/lib/rabbitmq_server-*/sbin';
 
-/** Nodes trust whoever has the same cookie, which nobody else may read. */
+/** The cookie must be private. Every start writes these files, so they need no sync. */
 const START = `umask 077
-[ -e "$HOME/.erlang.cookie" ] || printf ordeal > "$HOME/.erlang.cookie"
+printf ordeal > "$HOME/.erlang.cookie" &&
 printf '%s' "$1" > "$HOME/rabbitmq.conf" && printf '%s' "$2" > "$HOME/definitions.json" || exit 1
-exec ${PROGRAM}`;
+exec ${PROGRAMS}/rabbitmq-server`;
 
 /** What a cluster begins with. A policy mirrors all queues that are not replicated otherwise. */
 const DEFINITIONS = {
@@ -159,6 +159,14 @@ const rabbitmq = defineSystem({
       default: 'quorum',
       choices: ['quorum', 'mirrored'],
     },
+  ],
+  maintenance: [
+    // Moves the messages of quorum queues from the write-ahead log to segment files.
+    {
+      name: 'roll-wal',
+      run: `${PROGRAMS}/rabbitmqctl eval 'ra_log_wal:force_roll_over(ra_log_wal).'`,
+    },
+    { name: 'dump-metadata', run: `${PROGRAMS}/rabbitmqctl eval 'mnesia:dump_log().'` },
   ],
   findings,
   workloads: ['total-queue'],

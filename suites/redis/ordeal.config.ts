@@ -5,6 +5,7 @@ import type { Redis } from 'ioredis';
 import { defineConfig, defineSystem, fail, info, type NodeId, ok } from 'ordeal';
 import { Connections, connect } from './connections.ts';
 import { findings } from './findings.ts';
+import { maintenance } from './maintenance.ts';
 import { Redirects } from './redirects.ts';
 import { Redlock } from './redlock.ts';
 import { FIRST_PORT, PROGRAM, server } from './server.ts';
@@ -14,7 +15,10 @@ import { programOf, upgrade } from './upgrade.ts';
 const portOf = (node: NodeId): number => FIRST_PORT + Number(node.slice(1)) - 1;
 
 /** A sentinel keeps what it learns in the file that it is started with. */
-const SENTINEL = `[ -f "$1/sentinel.conf" ] || printf "$2" > "$1/sentinel.conf"
+const SENTINEL = `[ -f "$1/sentinel.conf" ] || {
+  printf "$2" > "$1/initial.conf" && sync "$1/initial.conf" &&
+  mv "$1/initial.conf" "$1/sentinel.conf" || exit 1
+}
 exec "$3" "$1/sentinel.conf" --sentinel`;
 
 const COMPARE_AND_SET = `local held = redis.call('GET', KEYS[1])
@@ -123,6 +127,7 @@ const redis = defineSystem({
     },
   ],
   ...upgrade,
+  maintenance,
   findings,
   workloads: ['set', 'register', 'lock'],
   client(links) {

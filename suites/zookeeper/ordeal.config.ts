@@ -1,4 +1,4 @@
-// ZooKeeper: registers are znodes, which clients read and write at the node that they prefer.
+// ZooKeeper: a register is a znode, and a set is a znode's children. Each client uses its home node.
 
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
@@ -22,11 +22,13 @@ const JAVA = ['amd64', 'arm64', 'armhf', 'ppc64el', 's390x']
   .map((architecture) => `/usr/lib/jvm/java-17-openjdk-${architecture}/bin`)
   .join(':');
 
-/** A node reads its number from a file. Without slf4j-simple first, it may log nothing. */
-const START = `echo "$2" > "$1/myid" && printf "$3" > "$1/zoo.cfg" || exit 1
-exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m \\
-  -cp '/usr/share/java/slf4j-simple.jar:/usr/share/java/*' \\
-  org.apache.zookeeper.server.quorum.QuorumPeerMain "$1/zoo.cfg"`;
+/** Without slf4j-simple first, a node may log nothing. */
+const RUN_CLASS = `exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m \\
+  -cp '/usr/share/java/slf4j-simple.jar:/usr/share/java/*'`;
+
+/** A node reads its number from a file. Every start writes both files, so they need no sync. */
+const START = `echo "$1" > "$DATA/myid" && printf "$2" > "$DATA/zoo.cfg" || exit 1
+${RUN_CLASS} org.apache.zookeeper.server.quorum.QuorumPeerMain "$DATA/zoo.cfg"`;
 
 /**
  * Four times the same. It lasts until the others have gone on without the node, and clients still
@@ -77,16 +79,17 @@ const zookeeper = defineSystem({
   name: 'zookeeper',
   summary: 'a coordination service: a tree of small files, replicated by Zab',
   roles: ['leader', 'follower'],
-  node({ id, nodes, host, data }) {
+  node({ id, nodes, host, data, options }) {
     const configuration = [
       ...['tickTime=500', 'initLimit=20', 'syncLimit=4', 'admin.enableServer=false'],
       ...['clientPort=2181', `dataDir=${data('zookeeper')}`],
+      `snapCount=${options['snapshot-count']}`,
       ...nodes.map((node) => `server.${node.slice(1)}=${host(node)}:2888:3888`),
     ].join('\\n');
     return {
       run: [debian(['libzookeeper-java', 'openjdk-17-jre-headless'], '/bin/sh'), command('sh')],
-      args: ['-c', START, 'sh', data('zookeeper'), id.slice(1), configuration],
-      env: { PATH: `${JAVA}:/usr/local/bin:/usr/bin:/bin` },
+      args: ['-c', START, 'sh', id.slice(1), configuration],
+      env: { PATH: `${JAVA}:/usr/local/bin:/usr/bin:/bin`, DATA: data('zookeeper') },
       ports: { client: 2181, peers: [2888, 3888] },
     };
   },
@@ -95,7 +98,8 @@ const zookeeper = defineSystem({
     const socket = connect({ host, port, signal });
     socket.write('srvr');
     const said = await text(socket);
-    const [, role] = /^Mode: (leader|follower)/m.exec(said) ?? [];
+    const [, mode] = /^Mode: (leader|follower|standalone)/m.exec(said) ?? [];
+    const role = mode === 'standalone' ? 'leader' : mode;
     const [, version = ''] = /version: ([\d.]+)/.exec(said) ?? [];
     return role === undefined ? null : { role, details: { version } };
   },
@@ -109,9 +113,19 @@ const zookeeper = defineSystem({
       default: 'written',
       choices: ['written', 'synced', 'local'],
     },
+    {
+      name: 'snapshot-count',
+      summary: 'the most transactions between snapshots: snapCount',
+      default: 100_000,
+      minimum: 2,
+    },
+  ],
+  // Version 3.8 has no command that takes a snapshot; lower `snapshot-count` instead.
+  maintenance: [
+    { name: 'purge', run: `${RUN_CLASS} org.apache.zookeeper.server.PurgeTxnLog "$DATA" -n 3` },
   ],
   findings,
-  workloads: ['register'],
+  workloads: ['register', 'set'],
   client({ address, options }) {
     let last: Session | null = null;
     const session = () => {
@@ -119,9 +133,12 @@ const zookeeper = defineSystem({
       return last;
     };
     /** A node answers a client in order, and a write only once it has all that came before. */
-    const find = async (key: string) => {
+    const catchUp = async (): Promise<void> => {
       if (options.reads === 'written') await session().set('/', '');
       if (options.reads === 'synced') await session().sync('/');
+    };
+    const find = async (key: string) => {
+      await catchUp();
       return session().find(`/${key}`);
     };
     const definite = (error: unknown) => error instanceof Refusal;
@@ -143,6 +160,16 @@ const zookeeper = defineSystem({
             },
             { definite },
           ),
+      },
+      set: {
+        add: (set, element) =>
+          attempt(() => session().addChild(`/${set}`, String(element)), { definite }),
+        async read(set, { signal }) {
+          await catchUp();
+          const children = await session().children(`/${set}`);
+          signal.throwIfAborted();
+          return children.map(Number);
+        },
       },
       close: () => last?.close(),
     };

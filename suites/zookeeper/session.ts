@@ -7,7 +7,7 @@ import type { Links } from 'ordeal';
 
 type Address = ReturnType<Links['address']>;
 
-const OPERATIONS = { create: 1, getData: 4, setData: 5, sync: 9 } as const;
+const OPERATIONS = { create: 1, getData: 4, setData: 5, getChildren: 8, sync: 9 } as const;
 
 /** The server's word for why it did nothing. */
 const REFUSALS: Readonly<Record<number, string>> = {
@@ -72,6 +72,33 @@ export class Session {
     } catch (error) {
       throwUnless('node-exists', error);
       await this.set(path, data);
+    }
+  }
+
+  /** Also creates the parent if it is missing. */
+  async addChild(parent: string, name: string): Promise<void> {
+    try {
+      await this.create(`${parent}/${name}`, '');
+    } catch (error) {
+      throwUnless('no-node', error);
+      await this.put(parent, '');
+      await this.create(`${parent}/${name}`, '');
+    }
+  }
+
+  /** Empty if the znode does not exist. */
+  async children(path: string): Promise<string[]> {
+    try {
+      const answer = await this.#ask('getChildren', text(path), Buffer.alloc(1));
+      let end = 4;
+      return Array.from({ length: answer.readInt32BE(0) }, () => {
+        const start = end + 4;
+        end = start + answer.readInt32BE(end);
+        return answer.toString('utf8', start, end);
+      });
+    } catch (error) {
+      throwUnless('no-node', error);
+      return [];
     }
   }
 

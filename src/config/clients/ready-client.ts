@@ -27,7 +27,7 @@ export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
   [
     'etcd',
     {
-      workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch'],
+      workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch', 'set'],
       packages: [],
       roles: ['leader', 'follower'],
     },
