@@ -34,6 +34,9 @@ export const pointSchema: JsonObject = objectOf(
     file: nameSchema,
     previous: nameSchema,
     maintenance: nameSchema,
+    target: nameSchema,
+    syncs: { type: 'integer', minimum: 1 },
+    isLoaded: { const: true },
     isEmpty: { const: true },
   },
 );

@@ -38,3 +38,8 @@ export function isHelper({ implementation }: System, node: string): boolean {
 export function isPossibleJob({ implementation }: System, node: string): boolean {
   return implementation.kind === 'server' && implementation.possibleJobs?.includes(node) === true;
 }
+
+/** See `ServerImplementation.stockServers`. */
+export function isStockServer({ implementation }: System, node: string): boolean {
+  return implementation.kind === 'server' && implementation.stockServers?.includes(node) === true;
+}

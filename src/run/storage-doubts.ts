@@ -11,15 +11,8 @@ export function doubtStorage(faults: readonly FaultRecord[]): readonly Doubt[] {
   const targets = faults.flatMap(filesOfFault);
   const doubts: Doubt[] = [];
   for (const name of new Set(targets.map(({ node }) => node))) {
-    const [first, ...rest] = new Set(
-      targets.flatMap(({ node, outside }) => (node === name ? outside : [])),
-    );
-    if (first === undefined) continue;
-    const others = rest.length === 0 ? '' : ` and ${count(rest.length, 'other file')}`;
-    doubts.push({
-      code: 'data-outside-volumes',
-      text: `${name} writes to ${first}${others}, which storage faults cannot reach: put its data ${PLACES}`,
-    });
+    const paths = targets.flatMap(({ node, outside }) => (node === name ? outside : []));
+    doubts.push(...doubtOutsideFiles(name, paths));
   }
   if (targets.length > 0 && targets.every((files) => whyUnreached(files) !== null)) {
     const reasons = new Set(targets.map((files) => `${files.node} ${whyUnreached(files)}`));
@@ -29,4 +22,12 @@ export function doubtStorage(faults: readonly FaultRecord[]): readonly Doubt[] {
     });
   }
   return doubts;
+}
+
+export function doubtOutsideFiles(node: string, paths: readonly string[]): readonly Doubt[] {
+  const [first, ...rest] = new Set(paths);
+  if (first === undefined) return [];
+  const others = rest.length === 0 ? '' : ` and ${count(rest.length, 'other file')}`;
+  const text = `${node} writes to ${first}${others}, which storage faults cannot reach: put its data ${PLACES}`;
+  return [{ code: 'data-outside-volumes', text }];
 }

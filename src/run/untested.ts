@@ -54,7 +54,7 @@ function doubtTransactions(history: Iterable<Op>): readonly Doubt[] {
   return [untested('no transaction with a write committed', last.error?.text)];
 }
 
-export function isWritingTransaction({ f, value }: Op): boolean {
+export function isWritingTransaction({ f, value }: Pick<Op, 'f' | 'value'>): boolean {
   if (f !== 'txn' || !Array.isArray(value)) return false;
   return value.some((step) => Array.isArray(step) && (step[0] === 'w' || step[0] === 'append'));
 }

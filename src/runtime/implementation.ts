@@ -71,6 +71,8 @@ export interface ServerImplementation {
   readonly jobs?: Readonly<Record<NodeId, { readonly timeoutMs?: number }>>;
   /** Helpers that could be either jobs or workers. The start does not wait for them. */
   readonly possibleJobs?: readonly NodeId[];
+  /** The nodes that run the image of a well-known database, broker or proxy. */
+  readonly stockServers?: readonly NodeId[];
   /** For nodes and helpers. A service without an entry has no policy. */
   readonly restartPolicies?: Readonly<Record<NodeId, RestartPolicy>>;
   /** The IPv4 subnets, in CIDR notation, that the definition expects its nodes to be in. */

@@ -101,7 +101,15 @@ export class GroupSweep {
       await this.#confirmer.investigate(unexplained, false);
     }
     // The other faults of this run are tried again, because one failure may hide another.
-    if (!tried.some((key) => this.#state.ledger.statusOf(key))) this.#narrow(run, tried);
+    if (!tried.some((key) => this.#state.ledger.statusOf(key))) return this.#narrow(run, tried);
+    this.#passCleared(explored);
+  }
+
+  /** Only if a later fault explains the run's failure. */
+  #passCleared({ tried, cleared = [] }: Explored): void {
+    const { ledger } = this.#state;
+    if (!Object.values(tried).some((key) => !cleared.includes(key) && ledger.statusOf(key))) return;
+    for (const key of cleared) ledger.settle(key, 'passed');
   }
 
   async #uncleared(keys: readonly string[]): Promise<readonly string[]> {

@@ -100,7 +100,8 @@ export class SweepState {
     const { kinds: all, selection, runtime } = this.#sweep;
     const { ledger, learned, violations } = this;
     const kinds = all.filter(
-      (kind) => group === null || (kind === 'files') === (group === 'files'),
+      (kind) =>
+        group === null || (kind === 'files') === (group === 'files' || group === 'first-files'),
     );
     const leftMs = runtime.name === 'sim' ? runMs : this.#leftMs - (learned?.startMs ?? 0);
     const points = ledger.points.filter(({ point }) => kinds.includes(point.kind));

@@ -11,7 +11,7 @@ import { SweepState } from './state.ts';
 import type { SweepObserver, SweepOutcome } from './types.ts';
 
 /** Cheapest first. */
-const GROUPS: readonly FaultGroup[] = ['calls', 'restarts', 'first-start', 'files'];
+const GROUPS: readonly FaultGroup[] = ['calls', 'restarts', 'first-start', 'files', 'first-files'];
 const DISCOVERY_MS = 3_600_000;
 
 /** Resolves also after an interruption. An error does not hide the violations before it. */

@@ -19,7 +19,7 @@ import { type OwnNodes, settled } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
 import { checkSpares, checkVersion } from './changing-services.ts';
 import { type Lifetime, lifetimeOf, longRunning } from './jobs.ts';
-import { knownServer, portName } from './known-images.ts';
+import { imageNameOf, knownServer, portName } from './known-images.ts';
 import { projectOf } from './open-project.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
@@ -84,6 +84,9 @@ export function composedNodes(
         ),
       helpers: [...members.keys()].filter((id) => !withSpares.includes(id)),
       ...jobsIn(project, nodeServices),
+      stockServers: nodeServices
+        .filter((service) => knownServer(imageNameOf(service) ?? ''))
+        .flatMap(instancesOf),
       restartPolicies: restartPoliciesIn(project, nodeServices, definition.restartPolicy),
       ...(subnets === undefined ? {} : { subnets }),
     },

@@ -31,6 +31,8 @@ export interface Streak {
 export class Supervisor {
   /** Set once there is a fault controller, because a fault may hold the node down. */
   restart: ((node: NodeId) => Promise<void>) | null = null;
+  /** Selects nodes that are restarted even without a policy. An application's always are. */
+  keepsUp: ((node: NodeId) => boolean) | null = null;
   firstFaultAt = Number.POSITIVE_INFINITY;
   /** The services that exited before any fault. */
   readonly #exitingAnyway = new Set<NodeId>();
@@ -84,6 +86,7 @@ export class Supervisor {
   }
 
   #isCovered(exit: NodeExit): boolean {
+    if (!this.#system.recovery?.isApplication && this.keepsUp?.(exit.node)) return true;
     return shouldRestart(this.#policyOf(exit.node), exit, this.#restarts.get(exit.node) ?? 0);
   }
 

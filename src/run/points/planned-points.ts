@@ -59,7 +59,19 @@ function matches(planned: Point, seen: Point): boolean {
   if (planned.id === seen.id) return true;
   if (planned.isEmpty !== seen.isEmpty) return false;
   if (planned.kind === 'files' && seen.kind === 'files') {
-    const fields = ['phase', 'node', 'operation', 'file', 'previous', 'maintenance'] as const;
+    // A sweep's point lacks a field only if the operation does, so its id must match.
+    if (/^[\da-f]{10}$/.test(planned.id)) return false;
+    const fields = [
+      'phase',
+      'node',
+      'operation',
+      'file',
+      'target',
+      'previous',
+      'maintenance',
+      'isLoaded',
+      'syncs',
+    ] as const;
     return fields.every((name) => planned[name] === undefined || planned[name] === seen[name]);
   }
   if (planned.kind === 'files' || seen.kind === 'files') return false;

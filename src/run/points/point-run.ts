@@ -13,14 +13,16 @@ import type { RunDependencies } from '../dependencies.ts';
 import type { RunSpec } from '../types.ts';
 import { CallExplorer } from './calls/call-explorer.ts';
 import type { Driving, Explorer } from './explorer.ts';
+import { FileExplorer } from './files/file-explorer.ts';
 import { keyOf } from './selection.ts';
 import { PointSession } from './session.ts';
 import { type SteppedRun, Stepper } from './stepper.ts';
 import { SymptomWatch } from './symptom-watch.ts';
 import type { Explored, Learned } from './types.ts';
 
-const explorers: Partial<Record<PointKind, (session: PointSession) => Explorer>> = {
+const explorers: Record<PointKind, (session: PointSession) => Explorer> = {
   calls: (session) => new CallExplorer(session),
+  files: (session) => new FileExplorer(session),
 };
 
 const NOTHING_LEARNED: Learned = {
@@ -56,7 +58,7 @@ export class PointRun {
   constructor(session: PointSession, kinds: readonly PointKind[]) {
     this.session = session;
     this.needs = kinds.flatMap((kind) => needsByKind[kind]);
-    this.#explorers = kinds.flatMap((kind) => explorers[kind]?.(session) ?? []);
+    this.#explorers = kinds.map((kind) => explorers[kind](session));
     const common: PointGate<NodeExit> = {
       attach: (control) => session.attach(control),
       absorbs: (exit) => {
@@ -143,6 +145,7 @@ export class PointRun {
         hurried.has(seen.point.id) ? { ...seen, needsPatience: true } : seen,
       ),
       tried: Object.fromEntries(table.tried),
+      cleared: this.session.cleared.map(keyOf),
       missed: [...table.missed],
       hidden: [...repaired, ...(symptoms?.masked ?? [])].map(keyOf),
       suspicions: symptoms?.suspicions(isFinal) ?? unstarted,

@@ -49,7 +49,11 @@ export class PointTable implements Targets {
     const aim = this.#aim;
     const wanted = effects.filter((effect) => this.#wants(known, effect));
     if (point.phase === 'start') return wanted;
-    if (point.kind === 'files' && point.phase === 'restart') return wanted;
+    if (point.kind === 'files' && point.phase === 'restart') {
+      // A confirmation repeats the recorded cause, so no other one may precede the fault.
+      const isAimed = aim?.cause && known.cause && keyOf(aim.cause) === keyOf(known.cause);
+      return isAimed ? wanted : [];
+    }
     if (seen.isEarly) return known.isEarly && cause === undefined ? wanted : [];
     if (aim?.cause !== undefined) {
       if (aim.point.id === point.id) return wanted;
@@ -100,9 +104,10 @@ export class PointTable implements Targets {
     this.#aim = target;
   }
 
-  giveUp({ point }: Target): void {
+  giveUp({ point, effect: aimed }: Target): void {
     const seen = this.#points.get(point.id);
-    for (const effect of seen?.effects ?? []) {
+    // The faults that are possible at a file operation differ between its occurrences.
+    for (const effect of point.kind === 'files' ? [aimed] : (seen?.effects ?? [])) {
       if (this.#wants(seen as SeenPoint, effect)) this.missed.add(keyOf({ point, effect }));
     }
   }
@@ -119,10 +124,15 @@ export class PointTable implements Targets {
   }
 }
 
+/** There are few syncs, and their errors are rarely tested. */
+const FILE_ORDER: readonly PointEffect[] = ['sync-error', 'kill', 'power-lost', 'power-torn'];
+
 /** Cheap and promising faults come first. */
-function rankOf({ effect, cause, isMinor, needsPatience }: Target): number {
+function rankOf({ point, effect, cause, isMinor, needsPatience }: Target): number {
   if (needsPatience) return 5;
   if (cause !== undefined) return isMinor ? 4 : 2;
+  if (point.kind === 'files')
+    return FILE_ORDER.indexOf(effect) / FILE_ORDER.length + (point.isLoaded ? 1 : 0);
   if (isMinor && effect === 'kill') return 3;
   return effect === 'hold' ? 1 : 0;
 }

@@ -14,7 +14,7 @@ export function keyOf({ point, effect }: PointFault): string {
 }
 
 export function groupOf({ point, cause }: SeenPoint, effect: PointEffect): FaultGroup {
-  if (point.kind === 'files') return 'files';
+  if (point.kind === 'files') return point.phase === 'start' ? 'first-files' : 'files';
   if (point.phase === 'start' || cause?.point.phase === 'start') return 'first-start';
   const restarts = point.phase === 'restart' || [effect, cause?.effect].includes('kill');
   return restarts ? 'restarts' : 'calls';

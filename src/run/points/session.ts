@@ -12,7 +12,7 @@ import type { FaultPlan, PowerFate } from '../../runtime/faults.ts';
 import { restartDelayMs } from '../../runtime/restart-policy.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { RunDependencies } from '../dependencies.ts';
-import type { FaultRecord, RunSpec } from '../types.ts';
+import type { Doubt, FaultRecord, RunSpec } from '../types.ts';
 import { PlannedPoints } from './planned-points.ts';
 import { PointTable } from './point-table.ts';
 import { StartWatch } from './start-watch.ts';
@@ -22,6 +22,8 @@ import type { SeenPoint } from './types.ts';
 export interface Injection extends PointFault {
   readonly id: string;
   readonly time: number;
+  /** It preceded the main phase. */
+  readonly isEarly: boolean;
   /** The ids of the requests that it may have affected. */
   readonly requests: ReadonlySet<string>;
 }
@@ -45,6 +47,9 @@ export class PointSession {
   readonly start: StartWatch;
   readonly notes = new Set<string>();
   readonly injections: Injection[] = [];
+  /** The faults after which the checkers accepted a read of all data. */
+  readonly cleared: Injection[] = [];
+  readonly doubts: Doubt[] = [];
   readonly records: FaultRecord[] = [];
   /** The faults of the trial in progress. */
   trial: readonly Injection[] = [];
@@ -60,7 +65,7 @@ export class PointSession {
   faults: FaultController | null = null;
   readonly #waiting: ((faults: FaultController) => void)[] = [];
   readonly #work = new Set<Promise<unknown>>();
-  readonly #mayExit = new Set<NodeId>();
+  readonly #mayExit = new Map<NodeId, PowerFate | undefined>();
   #control: PointControl | null = null;
   #mainAt = 0;
 
@@ -117,7 +122,7 @@ export class PointSession {
     const planned = this.targets.take({ point, effect, ...this.#circumstances });
     const { id, kind } = planned;
     const time = this.clock.now();
-    const injection = { id, point, effect, time, requests };
+    const injection = { id, point, effect, time, requests, isEarly: this.faults === null };
     const resolved = { kind, point, effect };
     this.injections.push(injection);
     this.trial = [...this.trial, injection];
@@ -132,6 +137,22 @@ export class PointSession {
       this.records.push(record);
       this.withController(({ log }) => log.healed(record));
     });
+  }
+
+  /** Whether a fault or a restart is in progress. */
+  get isBusy(): boolean {
+    return this.#work.size > 0;
+  }
+
+  /** Tries a step of the setup once more if a fault may have made it fail. */
+  async repeatIfInterrupted<Result>(step: () => Promise<Result>): Promise<Result> {
+    try {
+      return await step();
+    } catch (error) {
+      if (this.injections.length === 0) throw error;
+      await this.idle();
+      return await step();
+    }
   }
 
   /** Resolves when all faults so far are healed. */
@@ -153,14 +174,27 @@ export class PointSession {
     for (const listener of this.onDown) listener(service);
   }
 
+  async crash(service: NodeId, power?: PowerFate): Promise<void> {
+    await this.kill(service, power);
+    await this.restart(service);
+  }
+
   /** Leaves a service down if the controller holds it down. */
   async restart(service: NodeId): Promise<void> {
     await (this.faults?.retry(service) ?? this.#control?.restart(service));
   }
 
   /** Giving up is a proper reaction to a failed sync or start, so its next exit is not a crash. */
-  allowExit(service: NodeId): void {
-    this.#mayExit.add(service);
+  allowExit(service: NodeId, powerAtExit?: PowerFate): void {
+    this.#mayExit.set(service, powerAtExit);
+  }
+
+  mayExit(service: NodeId): boolean {
+    return this.#mayExit.has(service);
+  }
+
+  hasFileFault(service: NodeId): boolean {
+    return this.injections.some(({ point }) => point.kind === 'files' && point.node === service);
   }
 
   endTrial(): void {
@@ -176,11 +210,13 @@ export class PointSession {
   absorbs(exit: NodeExit): boolean {
     for (const listener of this.onDown) listener(exit.node);
     const isStarting = this.stage === 'start' && this.injections.length > 0;
+    const power = this.#mayExit.get(exit.node);
     const isAllowed = this.#mayExit.delete(exit.node);
     if (isStarting ? exit.code === 0 : !isAllowed || this.stage === 'end') return false;
     const exits = isStarting ? this.start.noteExit(exit) : 1;
     this.#track(async () => {
       await sleep(this.clock, exits > 1 ? restartDelayMs(Math.min(exits, BACK_OFFS_MAX)) : 0);
+      if (power !== undefined) await this.kill(exit.node, power);
       if (this.stage !== 'end' && !this.start.signal.aborted) await this.restart(exit.node);
     });
     return true;

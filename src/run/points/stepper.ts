@@ -11,10 +11,12 @@ import type { Op } from '../../history/types.ts';
 import type { Cluster } from '../../runtime/types.ts';
 import type { RunClients } from '../clients/run-clients.ts';
 import type { NodeExits } from '../live/node-exits.ts';
+import type { Recording } from '../live/recording.ts';
 import type { RunSignals } from '../live/run-signals.ts';
+import type { Supervisor } from '../live/supervisor.ts';
 import type { Monitor } from '../monitor.ts';
-import type { RecoveryWatch } from '../recovery/watch.ts';
 import { isRegularRefusal } from '../recovery/service.ts';
+import type { RecoveryWatch } from '../recovery/watch.ts';
 import type { RunSpec } from '../types.ts';
 
 /** The parts of a live run that explorers use. */
@@ -23,6 +25,8 @@ export interface SteppedRun {
   readonly clients: RunClients;
   readonly monitor: Monitor;
   readonly signals: RunSignals;
+  readonly supervisor: Supervisor;
+  readonly recording: Recording;
   readonly exits: NodeExits;
   readonly recovery: RecoveryWatch | null;
 }

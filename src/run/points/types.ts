@@ -3,7 +3,7 @@
 import type { Point, PointEffect, PointFault, PointKind } from '../../faults/vocabulary/point.ts';
 
 /** Restarts can repair the damage of other faults, so each group has its own runs. */
-export type FaultGroup = 'calls' | 'restarts' | 'first-start' | 'files';
+export type FaultGroup = 'calls' | 'restarts' | 'first-start' | 'files' | 'first-files';
 
 /** A point that a run has seen. */
 export interface SeenPoint {
@@ -71,6 +71,8 @@ export interface Explored {
   readonly tried: Readonly<Record<string, string>>;
   /** Faults whose points the run tried to reach, without success. */
   readonly missed: readonly string[];
+  /** Faults that were checked before the next one, so that a later violation is not theirs. */
+  readonly cleared?: readonly string[];
   /** Faults whose outcome another fault may have hidden. */
   readonly hidden: readonly string[];
   readonly suspicions: readonly Suspicion[];

@@ -162,6 +162,7 @@ async function pointPhase(
 ): Promise<void> {
   run.phases.enter('main', 'one operation at a time', live.cluster.clock);
   await points.drive(live, run.work, faults);
+  run.doubts.push(...points.session.doubts);
   storeExploredPlan(run);
 }
 

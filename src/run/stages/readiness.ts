@@ -18,9 +18,10 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
   const overdue = run.points === null ? [] : [run.points.session.start.signal];
   const signal = isFinal ? AbortSignal.any([signals.run, exits.signal, ...overdue]) : signals.run;
   const setUp = (): Promise<boolean> => monitor.setUp(START_TIMEOUT_MS, signal);
-  const isSetUp = await setUp();
+  const session = run.points?.session;
+  const isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
   const isUp = (statuses: Statuses): boolean =>
-    monitor.isReady(statuses) && live.supervisor.unstable === null;
+    monitor.isReady(statuses) && live.supervisor.unstable === null && !session?.isBusy;
   // A cluster that came up only during this second wait still needs its setup.
   if ((await monitor.until(isUp, START_TIMEOUT_MS, signal)) && (isSetUp || (await setUp()))) {
     live.failures.noteServed();

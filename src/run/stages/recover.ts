@@ -77,6 +77,12 @@ function isGuaranteed({ dependencies }: PreparedRun): boolean {
   return isApplication || withinMs !== undefined || dependencies.workload.needsNoClient === true;
 }
 
+/** Every system must start on the files that one crash or failed sync has left. */
+function cannotRestart({ points }: PreparedRun, { recovery }: LiveRun): boolean {
+  const exit = recovery?.failure?.obstacle.exit;
+  return exit !== undefined && points?.session.hasFileFault(exit.node) === true;
+}
+
 function crashLoop({ supervisor }: LiveRun): Obstacle | null {
   const { unstable, firstFaultAt } = supervisor;
   if (unstable === null) return null;
@@ -177,7 +183,7 @@ export function recordRecovery(run: PreparedRun, live: LiveRun): void {
   const { result, doubts } = recoveryResult({
     ...{ limitMs, faults: live.faults, crashes: run.crashes },
     failure: watch?.failure ?? null,
-    isGuaranteed: isGuaranteed(run),
+    isGuaranteed: isGuaranteed(run) || cannotRestart(run, live),
     isOnlyCheck: dependencies.workload.needsNoClient === true,
     exemption: hasRuntimeFailed(run.doubts) ? 'the runtime failed' : run.exemption,
   });

@@ -83,7 +83,8 @@ export class FileExplorer implements Explorer {
   async #reviewCoverage({ live }: Stepper, node: NodeId): Promise<void> {
     const { spec, dependencies, doubts, notes } = this.#session;
     const isRequired =
-      spec.exploration?.selection.points !== undefined || !dependencies.system.recovery?.isApplication;
+      spec.exploration?.selection.points !== undefined ||
+      !dependencies.system.recovery?.isApplication;
     const statistics = await live.cluster.disks?.diskStatistics(node, false);
     for (const doubt of doubtOutsideFiles(node, statistics?.files?.outside ?? [])) {
       if (isRequired) doubts.push(doubt);

@@ -9,7 +9,10 @@ import { effectsAt, type FileContext, FileNamer } from './file-namer.ts';
 import { FilePatterns } from './file-pattern.ts';
 import { sweptNodes } from './swept-nodes.ts';
 
-const POWER: Partial<Record<PointEffect, PowerFate>> = { 'power-lost': 'lost', 'power-torn': 'torn' };
+const POWER: Partial<Record<PointEffect, PowerFate>> = {
+  'power-lost': 'lost',
+  'power-torn': 'torn',
+};
 
 export class FileGate {
   readonly nodes: readonly NodeId[];
@@ -48,7 +51,8 @@ export class FileGate {
     if (this.context === null || session.stage === 'rehearsal') return 'pass';
     const [cause] = session.trial;
     if (cause && (cause.point.kind !== 'files' || cause.point.node !== node)) return 'pass';
-    if (operation.isShared) session.notes.add(`${node} shares a volume, where only kills are tried`);
+    if (operation.isShared)
+      session.notes.add(`${node} shares a volume, where only kills are tried`);
     const namer = this.#namers.get(node) ?? new FileNamer(this.#patterns, this.context);
     this.#namers.set(node, namer);
     const point = namer.name(operation);
@@ -70,7 +74,10 @@ export class FileGate {
 
   /** A second fault could hide the damage of a cause that has not been tried alone. */
   #mayInject(effect: PointEffect): boolean {
-    const { trial: [cause], table } = this.#session;
+    const {
+      trial: [cause],
+      table,
+    } = this.#session;
     return cause ? table?.tried.has(cause.id) !== true : effect === (this.effect ?? effect);
   }
 

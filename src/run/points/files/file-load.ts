@@ -18,6 +18,8 @@ const COMMAND_MS = 60_000;
 const QUIET = { ns: 30e6, limitMs: 300 };
 
 export class FileLoad {
+  /** Whether the latest command did not complete. */
+  hasCommandFailed = false;
   readonly #session: PointSession;
   readonly #gate: FileGate;
   readonly #stepper: Stepper;
@@ -34,7 +36,9 @@ export class FileLoad {
 
   commandsOf(node: NodeId): readonly Maintenance[] {
     const { spec, dependencies } = this.#session;
-    return (dependencies.system.maintenance ?? []).filter((one) => appliesTo(one, node, spec.workload));
+    return (dependencies.system.maintenance ?? []).filter((one) =>
+      appliesTo(one, node, spec.workload),
+    );
   }
 
   /** Stops at a fault. */
@@ -84,6 +88,7 @@ export class FileLoad {
     abort();
     onDown.splice(onDown.indexOf(abortIfDown), 1);
     signals.work.removeEventListener('abort', abort);
+    this.hasCommandFailed = error !== null;
     if (error === null) this.#gate.completed.add(name);
     return error;
   }

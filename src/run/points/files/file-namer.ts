@@ -1,9 +1,9 @@
-// Names the file operations of one incarnation of a node as points.
+// Names the file operations of one node as points, within one start, recovery or command.
 
 import { posix } from 'node:path';
 import type { FilePoint, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { FileOperation, FileOperationName } from '../../../runtime/abilities/points.ts';
-import { shortHash } from '../../../runtime/short-hash.ts';
+import { pointId } from '../selection.ts';
 import type { FilePatterns } from './file-pattern.ts';
 
 export type FileContext = Pick<FilePoint, 'phase' | 'maintenance' | 'isLoaded'>;
@@ -19,16 +19,11 @@ export class FileNamer {
   readonly #previous = new Map<string, string>();
   /** The number of syncs of each file in the current maintenance command. */
   readonly #syncs = new Map<string, number>();
-  #context: FileContext;
+  readonly #context: FileContext;
 
   constructor(patterns: FilePatterns, context: FileContext) {
     this.#patterns = patterns;
     this.#context = context;
-  }
-
-  enter(context: FileContext): void {
-    this.#context = context;
-    this.#syncs.clear();
   }
 
   /** Must be called for every operation, in order. */
@@ -48,7 +43,7 @@ export class FileNamer {
       ...(!hasData && ON_CONTENT.includes(name) && { isEmpty: true }),
     };
     this.#record(operation, file);
-    return { kind: 'files', id: shortHash(JSON.stringify(fields)).slice(0, 10), ...fields };
+    return { kind: 'files', id: pointId(fields), ...fields };
   }
 
   #record({ name, path, target }: FileOperation, file: string): void {
@@ -74,8 +69,11 @@ function remember<Value>(byPath: Map<string, Value>, path: string, value: Value)
  * kill. A shared volume counts as network storage. The sync of a directory never fails alone: ext4
  * then aborts its journal and refuses all further changes.
  */
-export function effectsAt({ name, hasData, hasUnsynced, isShared }: FileOperation): PointEffect[] {
+export function effectsAt(operation: FileOperation): PointEffect[] {
+  const { name, hasData, hasUnsynced, isAtomic, isShared } = operation;
   if (isShared === true || !hasUnsynced) return ['kill'];
-  const crashes: PointEffect[] = ['kill', 'power-lost', 'power-torn'];
+  const crashes: PointEffect[] = ['kill', 'power-lost'];
+  // A small record tears only when it crosses a sector, so the fault waits for such a one.
+  if (name !== 'sync' || isAtomic !== true) crashes.unshift('power-torn');
   return name === 'sync' && hasData ? [...crashes, 'sync-error'] : crashes;
 }

@@ -108,7 +108,8 @@ export class FileTrial {
     // A poll in progress may contain the answer of the previous incarnation.
     await monitor.poll();
     const { withinMs = Number.POSITIVE_INFINITY } = session.dependencies.system.recovery ?? {};
-    if (await monitor.until(isDone, Math.min(QUIET_RECOVERY_MS, withinMs / 3), signals.work)) return;
+    if (await monitor.until(isDone, Math.min(QUIET_RECOVERY_MS, withinMs / 3), signals.work))
+      return;
     await this.#stepper.awaitRecovery();
     if (!(await monitor.until(isDone, session.start.limitMs, signals.work)))
       this.#fail(`${nodes.join(', ')} did not respond after a restart`);
@@ -138,7 +139,10 @@ export class FileTrial {
 
   /** The recovery watch cannot decide this, because it expects all nodes to be up. */
   async #awaitWrite(): Promise<boolean> {
-    const { start, dependencies: { workload } } = this.#session;
+    const {
+      start,
+      dependencies: { workload },
+    } = this.#session;
     const stepper = this.#stepper;
     const end = stepper.now + start.limitMs * 1e6;
     while (stepper.now < end && this.#isAlive) {

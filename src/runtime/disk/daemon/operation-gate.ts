@@ -33,6 +33,7 @@ export class OperationGate {
   }
 
   watch(volume: Volume, node: string, agentPid: number): void {
+    volume.tree.tearsInHalf = true;
     const volumes = this.#writers.get(node)?.volumes ?? new Set<Volume>();
     this.#writers.set(node, { node, network: networkOf(agentPid), volumes: volumes.add(volume) });
   }

@@ -3,6 +3,7 @@
 import type { FileOperation, FileOperationName } from '../../abilities/points.ts';
 import type { FaultyVolume } from './faulty-volume.ts';
 import { File, type Inode } from './inodes.ts';
+import { isAtomicAppend } from './power-loss.ts';
 
 /** Its paths are relative to the volume, as in `Inode.path`. */
 export interface FileChange {
@@ -24,6 +25,7 @@ export function describeChange(
     path: volume.shown({ path }),
     ...(target !== undefined && { target: volume.shown({ path: target }) }),
     hasData: inode instanceof File && inode.content.size > 0,
+    isAtomic: inode instanceof File && isAtomicAppend(inode.content),
     hasUnsynced: all.some(({ tree }) => tree.hasUnsynced()),
   };
 }

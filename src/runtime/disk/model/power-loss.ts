@@ -1,7 +1,7 @@
 // Decides which unsynced changes survive a power loss, and discards the rest.
 
 import type { Random } from '../../../base/random.ts';
-import type { CrashModel, PowerFate } from '../../faults.ts';
+import type { PowerFate } from '../../faults.ts';
 import type { Content } from './content.ts';
 import type { File } from './inodes.ts';
 import type { OperationLabel } from './journal.ts';
@@ -59,7 +59,7 @@ function keepSome(tree: Tree, fate: 'partial' | 'torn', random: Random): Map<Fil
     journal.commit(journalled.reduce((last, { position }) => Math.max(last, position), prefix));
   }
   const keep = ({ content }: File): number =>
-    content.persist(fate === 'torn' ? tear(content, model, random) : content.dirty.all);
+    content.persist(fate === 'torn' ? tear(content, tree, random) : content.dirty.all);
   return new Map(files.map((file) => [file, keep(file)]));
 }
 
@@ -67,9 +67,11 @@ function keepSome(tree: Tree, fate: 'partial' | 'torn', random: Random): Map<Fil
  * The sectors that reached the disk. Overwritten ones do so in any order. ext4 extends a file only
  * over written data, so a prefix of an append survives; POSIX also allows zeros within it.
  */
-function* tear(content: Content, model: CrashModel, random: Random): Iterable<Range> {
+function* tear(content: Content, { model, tearsInHalf }: Tree, random: Random): Iterable<Range> {
   const oldSize = content.durable.size;
-  const cut = oldSize + random.float() * (content.size - oldSize + SECTOR_BYTES);
+  const cut = tearsInHalf
+    ? middleOfAppend(content)
+    : oldSize + random.float() * (content.size - oldSize + SECTOR_BYTES);
   const newSize = Math.max(oldSize, sectorStart(cut));
   // The old last sector is written whole if the file grows.
   const appendStart = newSize > oldSize ? sectorStart(oldSize) : oldSize;
@@ -83,6 +85,17 @@ function* tear(content: Content, model: CrashModel, random: Random): Iterable<Ra
     }
   }
   yield* content.dirty.within(unorderedEnd, newSize);
+}
+
+/** Rounds down to a sector boundary within the append, if it has one. */
+function middleOfAppend({ durable, size }: Content): number {
+  return Math.min(size - 1, Math.max((durable.size + size) / 2, durable.size + SECTOR_BYTES));
+}
+
+/** Whether all unsynced data extends a file that has durable data, within one sector. */
+export function isAtomicAppend({ dirty, stableSize, size }: Content): boolean {
+  const isAppend = stableSize > 0 && dirty.all[0]?.[0] === stableSize;
+  return isAppend && sectorStart(stableSize) === sectorStart(size - 1);
 }
 
 function sectorStart(offset: number): number {

@@ -43,6 +43,8 @@ export class Tree {
   readonly inodes = new Map<number, Inode>();
   /** Whether a file's durable data is saved before it first changes. */
   savesOlder = false;
+  /** A sweep tears an append only once, so it must not keep all or none of it by chance. */
+  tearsInHalf = false;
   #lastId = 0;
   /** The files that have a writeback in the journal, with the pages that its commit writes. */
   readonly #writtenBack = new Map<File, Ranges>();

@@ -99,6 +99,7 @@ export class NodeDisk {
     const volume = this.#createVolume(path, this.#options.model);
     volume.setState(this.#state);
     volume.tree.savesOlder = this.#savesOlder;
+    volume.tree.tearsInHalf = this.#options.gate?.file !== undefined;
     this.volumes.push(volume);
     return volume;
   }

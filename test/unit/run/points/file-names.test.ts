@@ -80,8 +80,10 @@ test('an empty file has its own points', () => {
 });
 
 test('the first commits of a maintenance command are distinct', () => {
-  const namer = createNamer();
-  namer.enter({ phase: 'serving', maintenance: 'compact' });
+  const namer = new FileNamer(new FilePatterns(expect.fail), {
+    phase: 'serving',
+    maintenance: 'compact',
+  });
   const ids = Array.from({ length: 50 }, () => namer.name(operation('sync db')).id);
   expect(new Set(ids).size).toBe(5);
 });
