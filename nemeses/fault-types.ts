@@ -192,4 +192,45 @@ export type Fault = {
       readonly targets: Target | string | readonly string[];
       readonly params: { readonly name: string; readonly value: unknown };
     }
+  | {
+      readonly kind: 'point';
+      readonly params: {
+        readonly point: {
+          readonly kind: 'calls' | 'files';
+          readonly id: string;
+          readonly phase: 'action' | 'background' | 'session' | 'start' | 'restart' | 'serving';
+          readonly call?: {
+            readonly from: string;
+            readonly to: string;
+            readonly name: string;
+            readonly shape?: string;
+          };
+          readonly path?: readonly {
+            readonly from: string;
+            readonly to: string;
+            readonly name: string;
+            readonly shape?: string;
+          }[];
+          readonly action?: string;
+          readonly values?: {};
+          readonly node?: string;
+          readonly operation?: string;
+          readonly file?: string;
+          readonly previous?: string;
+          readonly maintenance?: string;
+          readonly isEmpty?: true;
+        };
+        readonly effect:
+          | 'lost-request'
+          | 'lost-reply'
+          | 'error'
+          | 'hold'
+          | 'kill'
+          | 'power-lost'
+          | 'power-torn'
+          | 'sync-error';
+        readonly follows?: true;
+        readonly startWithinMs?: number;
+      };
+    }
 );

@@ -14,6 +14,7 @@ import {
 import { effectSchema, paramsSchema, pointSchema } from './schema.ts';
 import { faultText } from './words.ts';
 
+const MEASURED = 'the call or file operation at which the system was stopped';
 const FIELDS = { calls: ['call', 'path'], files: ['node', 'operation', 'file'] };
 
 export const point = defineNemesis<{ readonly params: PointParams }, PointFault>({
@@ -41,7 +42,7 @@ export const point = defineNemesis<{ readonly params: PointParams }, PointFault>
   evidenceRules: [
     {
       fault: 'point',
-      measured: 'the call or file operation at which the system was stopped',
+      measured: { docker: MEASURED, process: MEASURED, sim: MEASURED },
       threshold: 'the system reached the point',
       otherwise: '`1 of 1 planned fault was not injected`',
     },

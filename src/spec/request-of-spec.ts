@@ -41,6 +41,8 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     seed,
     // They follow from the config and the environment.
     variables: _variables,
+    // An exploring run stores the faults that it chose as its plan.
+    exploration: _exploration,
     ...unhandled
   } = spec;
   // A new field of `RunSpec` fails to compile here until it is handled above.

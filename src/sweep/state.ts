@@ -15,6 +15,9 @@ import { SweepRuns } from './sweep-runs.ts';
 import type { SweepObserver, SweepResults, SweepViolation } from './types.ts';
 import { clausesOf, Violations } from './violations.ts';
 
+/** The time limit applies only between simulated runs, so they are kept short. */
+const SIMULATED_FAULTS_MAX = 100;
+
 export class SweepState {
   readonly ledger: Ledger;
   readonly runs: SweepRuns;
@@ -107,7 +110,8 @@ export class SweepState {
     return {
       timeLimitMs: Math.max(1, Math.ceil(Math.min(runMs, leftMs) / 1_000)) * 1_000,
       exploration: {
-        ...{ kinds, group, selection, faultsMax, points, learned },
+        ...{ kinds, group, selection, points, learned },
+        faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,
         settled: ledger.settled,
         reported: violations.signatures,
       },

@@ -120,7 +120,7 @@ function warnAboutCheckers(
   { checkers }: WorkloadRun,
   { directory, observer }: RunDependencies,
 ): void {
-  const notice = directory === null ? null : memoryNotice(spec, checkers);
+  const notice = directory === null || spec.exploration ? null : memoryNotice(spec, checkers);
   if (notice !== null) observer.warning?.(notice);
   if (spec.stopOnViolation && onlineCheckers(checkers).length === 0) {
     observer.warning?.('--stop-on-violation has no effect: this model is checked only at the end');

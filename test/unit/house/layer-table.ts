@@ -233,6 +233,25 @@ export const layers: readonly Layer[] = [
     builtins: ['node:fs', 'node:path'],
   },
   {
+    // A series of runs that fails every step once.
+    files: 'src/sweep/',
+    values: [
+      ...base,
+      'nemeses/index.ts',
+      'nemeses/point/words.ts',
+      'src/faults/',
+      'src/launch/execute.ts',
+      'src/registry/node-kind.ts',
+      'src/run/',
+      'src/runtime/short-hash.ts',
+      'src/spec/',
+      'src/system/variables.ts',
+    ],
+    types: ['checkers/checker.ts', 'src/runtime/*'],
+    packages: ['p-limit'],
+    builtins: ['node:fs', 'node:os', 'node:path'],
+  },
+  {
     // Looks up systems, workloads and nemeses by name. A config file is loaded only on demand.
     files: 'src/registry/',
     values: [
@@ -400,6 +419,9 @@ export const layers: readonly Layer[] = [
       'checkers/recovery.ts',
       'checkers/restart.ts',
       'checkers/result-names.ts',
+      'checkers/rules/rule.ts',
+      'src/runtime/abilities/points.ts',
+      'src/runtime/short-hash.ts',
       'workloads/workload.ts',
       'checkers/stats.ts',
       'checkers/windows/windowed-check.ts',
