@@ -62,6 +62,7 @@ async function newBuild() {
       'yaml',
       './src/library/run.ts',
       './src/library/start.ts',
+      './src/library/sweep.ts',
       ...Object.keys(peerDependencies),
     ],
     logLevel: 'warning',

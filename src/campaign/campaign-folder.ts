@@ -15,6 +15,7 @@ import {
 import { createNewFolder } from '../base/new-folder.ts';
 import { createRunDirectory, hasBegun, RunFile } from '../run/stored-run.ts';
 import type { RunResults } from '../run/types.ts';
+import { isSweep } from '../sweep/find-sweep.ts';
 import { type CarriedOver, carryOver } from './carry-over.ts';
 import {
   Journal,
@@ -68,6 +69,8 @@ export class CampaignFolder implements CellStore {
   readonly predecessor: Predecessor | null;
   readonly #options: FolderOptions;
   readonly #journal: Journal;
+  /** Each cell's last directory in earlier sessions, in which a sweep continues. */
+  readonly #started = new Map<string, string>();
 
   private constructor(
     path: string,
@@ -143,14 +146,16 @@ export class CampaignFolder implements CellStore {
   }
 
   begin({ id, spec }: PlannedCell): string {
-    const directory = this.#createDirectory(spec);
+    const started = this.#started.get(id);
+    const directory =
+      started !== undefined && isSweep(started) ? started : this.#createDirectory(spec);
     this.#journal.add({ type: 'start', cell: id, directory: this.#below(directory) }, 'soon');
     return directory;
   }
 
   end(cell: PlannedCell, directory: string, end: Attempt['end'], durationMs: number): Attempt {
     // Refused before anything was started: there is nothing to keep.
-    const isStored = hasBegun(directory) && this.#isWanted(cell, end);
+    const isStored = isSweep(directory) || (hasBegun(directory) && this.#isWanted(cell, end));
     if (!isStored) rmSync(directory, { recursive: true, force: true });
     const attempt = { end, durationMs, directory: isStored ? this.#below(directory) : null };
     // A simulation that a power failure takes back runs again, to the same end.
@@ -177,7 +182,12 @@ export class CampaignFolder implements CellStore {
     const { attempts, adopted } = attemptsBefore(read, options.out);
     const journal = Journal.reopen(file, read);
     for (const { cell, attempt } of adopted) journal.add({ type: 'end', cell, attempt }, 'now');
-    return new CampaignFolder(path, options, journal, attempts);
+    const folder = new CampaignFolder(path, options, journal, attempts);
+    for (const line of read.lines) {
+      if (line.type === 'start')
+        folder.#started.set(line.cell, resolve(options.out, line.directory));
+    }
+    return folder;
   }
 
   #createDirectory({ system, seed }: PlannedCell['spec']): string {

@@ -35,9 +35,18 @@ export function carryOver(
  * Covers everything that decides what a cell runs. `expect` and `known` only decide how its result
  * counts, and the gate always takes them from the current plan.
  */
-function fingerprint({ id, spec, hunt }: PlannedCell, { definitions }: CampaignPlan): string {
+function fingerprint(
+  { id, spec, hunt, sweep }: PlannedCell,
+  { definitions }: CampaignPlan,
+): string {
   // Older versions stored aliases of consistency models, such as `sequential`.
   const consistency = spec.settings?.consistency?.map((name) => modelNamed(name) ?? name);
   const settings = { ...spec.settings, consistency };
-  return hashOf({ id, spec: { ...spec, settings }, hunt, definition: definitions?.[spec.system] });
+  return hashOf({
+    id,
+    spec: { ...spec, settings },
+    hunt,
+    sweep,
+    definition: definitions?.[spec.system],
+  });
 }

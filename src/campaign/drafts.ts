@@ -12,6 +12,7 @@ import type { System } from '../system/system.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
 import { type FileMatrix, type FileSettings, listOf } from './file-types.ts';
 import type { SettingsTable } from './settings.ts';
+import type { Sweep } from './types.ts';
 
 /** No gate waits for more. */
 export const CELLS_MAX = 100_000;
@@ -35,6 +36,7 @@ export interface CellDraft {
   readonly label: string | null;
   /** How long to hunt; null for one run. */
   readonly huntMs: number | null;
+  readonly sweep?: Omit<Sweep, 'request'> | undefined;
   readonly settings: FileSettings;
   /** Its matrix in the file. */
   readonly path: FilePath;
@@ -42,6 +44,9 @@ export interface CellDraft {
 
 /** In the place of workloads and nemeses that each run of a hunt draws. */
 export const DRAWN = 'all';
+
+/** Stands in the place of the nemeses of a sweep. */
+export const SWEEP = 'sweep';
 
 /** Ordeal 0.1.0 gave these to every system that tolerates them, whatever its own defaults. */
 const FORMER_DEFAULT_NEMESES = ['partition', 'kill', 'pause'];
@@ -63,9 +68,10 @@ export function draftCells(
   path: FilePath,
   context: DraftContext,
 ): readonly CellDraft[] {
-  const { use, label, hunt: _, ...inline } = matrix;
+  const { use, label, hunt: _hunt, sweep: _sweep, points: _points, ...inline } = matrix;
   const settings = { ...context.settings.use(use, [...path, 'use']), ...ownSettings(inline) };
   const bugs = listOf(settings.bugs);
+  const sweep = sweepOf(matrix, path, context.file);
   const huntMs = huntMsOf(matrix, path, context.file);
   const drafts: CellDraft[] = [];
   const seeds = seedsOf(matrix, path, context.file);
@@ -85,7 +91,7 @@ export function draftCells(
         for (const runtime of listOf(matrix.runtimes)) {
           for (const seed of seeds) {
             const shared = { system: name, workload, runtime, seed, bugs, settings, path };
-            drafts.push({ ...shared, ...nemesisSet, label: label ?? null, huntMs });
+            drafts.push({ ...shared, ...nemesisSet, label: label ?? null, huntMs, sweep });
           }
         }
       }
@@ -99,7 +105,9 @@ export function draftCells(
 }
 
 /** The fields of a matrix that are settings of its runs. */
-function ownSettings(matrix: Omit<FileMatrix, 'use' | 'label' | 'hunt'>): FileSettings {
+function ownSettings(
+  matrix: Omit<FileMatrix, 'use' | 'label' | 'hunt' | 'sweep' | 'points'>,
+): FileSettings {
   const {
     systems: _systems,
     workloads: _workloads,
@@ -132,13 +140,28 @@ function huntMsOf({ hunt, runtimes }: FileMatrix, path: FilePath, file: LocatedF
       'move the hunt to a matrix with runtimes: sim',
     );
   }
-  const ms = parseDuration(hunt);
+  return positiveMs(hunt, [...path, 'hunt'], file);
+}
+
+function sweepOf(matrix: FileMatrix, path: FilePath, file: LocatedFile): CellDraft['sweep'] {
+  const { sweep, points } = matrix;
+  if (sweep === undefined) {
+    if (points === undefined) return undefined;
+    throw file.problem([...path, 'points'], 'points requires sweep', 'example: sweep: 10m');
+  }
+  for (const field of ['hunt', 'nemeses'] as const) {
+    if (matrix[field] === undefined) continue;
+    const hint = 'move the sweep to a separate matrix in include';
+    throw file.problem([...path, field], `${field} cannot be combined with sweep`, hint);
+  }
+  const timeMs = positiveMs(sweep, [...path, 'sweep'], file);
+  return { timeMs, ...(points && { points: listOf(points) }) };
+}
+
+function positiveMs(text: string, path: FilePath, file: LocatedFile): number {
+  const ms = parseDuration(text);
   if (ms !== null && ms > 0) return ms;
-  throw file.problem(
-    [...path, 'hunt'],
-    `expected a positive duration, got '${hunt}'`,
-    'example: 10m',
-  );
+  throw file.problem(path, `expected a positive duration, got '${text}'`, 'example: 10m');
 }
 
 function seedsOf({ seeds }: FileMatrix, path: FilePath, file: LocatedFile): readonly number[] {
@@ -208,13 +231,14 @@ function servedBy(
 }
 
 function nemesisSetsOf(
-  { nemeses: written, hunt }: FileMatrix,
+  { nemeses: written, hunt, sweep }: FileMatrix,
   system: System,
   bugs: readonly string[],
   path: FilePath,
   { file, defaultNemesis }: DraftContext,
 ): readonly Pick<CellDraft, 'nemesis' | 'formerNemesis' | 'hasDefaultNemesis'>[] {
   if (written === undefined) {
+    if (sweep !== undefined) return [{ nemesis: [SWEEP] }];
     if (hunt !== undefined) return [{ nemesis: [DRAWN] }];
     const entries = system.bugs.filter((bug) => bugs.includes(bug.name));
     if (entries.length > 0) {

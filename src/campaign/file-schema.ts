@@ -3,6 +3,7 @@
 // registries.
 
 import type { JsonObject } from '../base/json.ts';
+import { pointKinds } from '../faults/vocabulary/point.ts';
 
 const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 const duration = (description: string): JsonObject => ({
@@ -100,6 +101,14 @@ const matrix: JsonObject = {
       ],
     },
     hunt: duration('sim only: replaces each run with a hunt of this duration'),
+    sweep: duration('replaces each run with a sweep that has this time limit'),
+    points: {
+      description: 'with sweep: the kinds of points; default: those that apply',
+      oneOf: [
+        { enum: pointKinds },
+        { type: 'array', items: { enum: pointKinds }, minItems: 1, uniqueItems: true },
+      ],
+    },
     bugs,
     use,
     ...settings,

@@ -1,6 +1,8 @@
 // A campaign file as it is written, once the schema has accepted it (file-schema.ts says what each
 // field means).
 
+import type { PointKind } from '../faults/vocabulary/point.ts';
+
 export type OneOrMore<T> = T | readonly T[];
 
 /** Settings of runs, as texts and numbers of the file. */
@@ -29,6 +31,8 @@ export interface FileMatrix extends FileSettings {
   readonly runtimes: OneOrMore<'sim' | 'process' | 'docker'>;
   readonly seeds: OneOrMore<number> | string;
   readonly hunt?: string;
+  readonly sweep?: string;
+  readonly points?: OneOrMore<PointKind>;
   readonly use?: OneOrMore<string>;
 }
 

@@ -3,13 +3,14 @@
 // run is unknown.
 
 import { unreachable } from '../base/errors.ts';
-import type {
-  Attempt,
-  CellResult,
-  KnownFailure,
-  NotRunReason,
-  PlannedCell,
-  RunEnd,
+import {
+  type Attempt,
+  type CellResult,
+  type KnownFailure,
+  type NotRunReason,
+  type PlannedCell,
+  type RunEnd,
+  SweepDoubt,
 } from './types.ts';
 
 export const cellStatuses = [
@@ -77,7 +78,9 @@ export function gateCell(cell: PlannedCell, result: CellResult, today: string): 
     const judged = { status: 'not-run', signature: `not run: ${result.reason}`, text } as const;
     return { id, ...judged, ...none, ways: [{ ...judged, ...none }] };
   }
-  const judged = tellingOf(result.attempts).map((attempt) => judge(cell, attempt, today));
+  const judged = tellingOf(withoutContinued(result.attempts)).map((attempt) =>
+    judge(cell, attempt, today),
+  );
   const [worst] = [...judged].sort((a, b) => severity(a.status) - severity(b.status));
   if (worst === undefined) throw new Error(`cell ${id} ran without an attempt`);
   const failed = judged.filter(({ status }) => gateOf(status) !== 'valid').length;
@@ -92,6 +95,23 @@ export function gateCell(cell: PlannedCell, result: CellResult, today: string): 
 /** Whether a hunt need not go on: it came to its end, or the harness failed. */
 export function isEndOfHunt({ end }: Attempt): boolean {
   return end.kind !== 'judged' || end.hunt !== undefined;
+}
+
+export function isUnfinishedSweep({ end }: Attempt): boolean {
+  return end.kind === 'judged' && end.doubts.includes(SweepDoubt.unfinished);
+}
+
+/**
+ * A resumed sweep includes the results of its earlier parts. If it had to restart in another
+ * directory, the earlier violations still count.
+ */
+function withoutContinued(attempts: readonly Attempt[]): readonly Attempt[] {
+  const last = attempts.findLast(({ end }) => end.kind === 'judged');
+  return attempts.filter((attempt) => {
+    if (attempt === last || !isUnfinishedSweep(attempt)) return true;
+    const { end, directory } = attempt;
+    return end.kind === 'judged' && end.verdict === 'invalid' && directory !== last?.directory;
+  });
 }
 
 /** A hunt speaks for itself where it has found nothing. */
@@ -199,6 +219,11 @@ function judgeInvalid(
       text: unsaid,
       known: null,
     };
+  }
+  const gap = Object.values(SweepDoubt).find((code) => doubts.includes(code));
+  if (gap !== undefined) {
+    const unsaid = `${excuse?.issue ?? ''} is a known failure, but the sweep is incomplete`;
+    return { status: 'unknown', signature: `unknown: ${gap}`, text: unsaid, known: null };
   }
   const shown = [signature, ...others.map((other) => other.signature)];
   const gone = known.find(

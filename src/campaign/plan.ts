@@ -34,7 +34,7 @@ export interface PlanContext {
 }
 
 /** What a cell does. */
-export type CellWork = Pick<PlannedCell, 'spec' | 'hunt'>;
+export type CellWork = Pick<PlannedCell, 'spec' | 'hunt' | 'sweep'>;
 
 export interface PlannedCampaign {
   readonly plan: CampaignPlan;
@@ -272,8 +272,8 @@ function budgetOf({ content, file }: ReadCampaign, { cells }: CampaignPlan): Cam
 
 function longestRealTime(cells: readonly PlannedCell[]) {
   return cells.reduce(
-    (longest, { id, spec }) =>
-      spec.runtime !== 'sim' && spec.timeLimitMs > longest.timeMs
+    (longest, { id, spec, sweep }) =>
+      sweep === undefined && spec.runtime !== 'sim' && spec.timeLimitMs > longest.timeMs
         ? { id, timeMs: spec.timeLimitMs }
         : longest,
     { id: '', timeMs: 0 },

@@ -9,7 +9,9 @@ import { sightingsOf } from '../coverage/sightings.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
 import { nondeterminismOf } from '../search/confirm.ts';
-import type { RunEnd } from './types.ts';
+import { isResumable } from '../sweep/resumable.ts';
+import type { SweepResults } from '../sweep/types.ts';
+import { type RunEnd, SweepDoubt } from './types.ts';
 
 /**
  * Texts of anomalies and errors are cut here: a journal line is for a table, the run's folder has
@@ -35,6 +37,25 @@ export function endOfResults(results: RunResults): RunEnd {
     operations: results.operations.invoked,
     latencyMs: latencyOf(results),
     sightings: sightingsOf(results),
+  };
+}
+
+export function endOfSweep(results: SweepResults): RunEnd {
+  const { verdict, violations, reasons } = results;
+  const [first, ...others] = violations.map(({ signature, text }) => ({
+    signature,
+    summary: clip(text, TEXT_MAX),
+  }));
+  const doubts = reasons.length === 0 ? [] : [SweepDoubt.inconclusive];
+  return {
+    kind: 'judged',
+    verdict,
+    signature: first?.signature ?? null,
+    ...(others.length === 0 ? {} : { others }),
+    text: first?.summary ?? clip(reasons[0] ?? '', TEXT_MAX),
+    doubts: isResumable(results) ? [SweepDoubt.unfinished] : doubts,
+    operations: 0,
+    latencyMs: null,
   };
 }
 

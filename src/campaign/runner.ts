@@ -5,7 +5,7 @@ import pLimit from 'p-limit';
 import { createRealClock, hostMonotonicMs } from '../base/clock.ts';
 import { InterruptedError } from '../base/errors.ts';
 import type { RunSpec } from '../run/types.ts';
-import { gateCell, gateOf, isEndOfHunt } from './gate.ts';
+import { gateCell, gateOf, isEndOfHunt, isUnfinishedSweep } from './gate.ts';
 import type {
   Attempt,
   CampaignBudget,
@@ -153,6 +153,10 @@ class Runner {
   #needsMore(cell: PlannedCell, attempts: readonly Attempt[]): boolean {
     if (attempts.length === 0) return true;
     if (cell.hunt !== undefined) return !attempts.some(isEndOfHunt);
+    if (cell.sweep !== undefined) {
+      const isFirstInSession = attempts.length === this.#options.before.get(cell.id)?.length;
+      return isFirstInSession && attempts.every(isUnfinishedSweep);
+    }
     if (cell.spec.runtime === 'sim' || attempts.length > this.#options.retries) return false;
     return !this.#passes(cell, { id: cell.id, ran: true, attempts });
   }
@@ -162,13 +166,13 @@ class Runner {
   }
 
   /** Why a cell may not start now, or null. */
-  #refuse({ spec }: PlannedCell): NotRunReason | null {
+  #refuse({ spec, sweep }: PlannedCell): NotRunReason | null {
     const { budget, signal } = this.#options;
     if (signal.aborted) return 'interrupted';
     if (this.#stopped !== null) return this.#stopped;
     if (budget.runs !== null && this.#runs >= budget.runs) return 'run-budget';
     // What cannot come to its end in time is not begun.
-    const needsMs = spec.runtime === 'sim' ? 0 : spec.timeLimitMs;
+    const needsMs = spec.runtime === 'sim' || sweep !== undefined ? 0 : spec.timeLimitMs;
     return hostMonotonicMs() + needsMs > this.#deadline ? 'time-budget' : null;
   }
 

@@ -4,7 +4,7 @@ import { Coverage } from '../coverage/coverage.ts';
 import { overviewsOf, type SystemOverview } from '../coverage/overview.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
-import { DRAWN } from './drafts.ts';
+import { DRAWN, SWEEP } from './drafts.ts';
 import { type CellStatus, cellStatuses, gateCell, gateOf, type Judged } from './gate.ts';
 import type { CampaignPlan, CellResult, PlannedCell, RunEnd } from './types.ts';
 
@@ -199,11 +199,12 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     const repeat = parts.repeatOf(asRun(cell, telling?.end), directory);
     return { status, gate: gateOf(status), text, issue, directory, repeat };
   };
+  const nemesis = cell.sweep === undefined ? asRun(cell, end).spec.nemesis : [SWEEP];
   const summary: SummaryCell = {
     id,
     system: spec.system,
     workload: open.includes('workload') ? DRAWN : spec.workload,
-    nemesis: open.includes('nemesis') ? [DRAWN] : asRun(cell, end).spec.nemesis,
+    nemesis: open.includes('nemesis') ? [DRAWN] : nemesis,
     runtime: spec.runtime,
     seed: spec.seed,
     bugs: spec.bugs,

@@ -4,10 +4,12 @@
 import type { Verdict } from '../../checkers/checker.ts';
 import type { StoredCoverage } from '../coverage/coverage.ts';
 import type { Sightings } from '../coverage/sightings.ts';
+import type { PointKind } from '../faults/vocabulary/point.ts';
 import type { Violation } from '../run/signature.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
 import type { DrawnSetting } from '../search/load.ts';
+import type { TestRequest } from '../spec/request.ts';
 
 /** Raised when the meaning of a stored campaign file (journal, blob) changes. */
 export const CAMPAIGN_FORMAT = 1;
@@ -42,7 +44,24 @@ export interface Hunted {
   readonly corpus: FolderCounts | null;
 }
 
-/** One cell of the plan: one run, or one hunt. */
+/** The settings of a cell that is a sweep. */
+export interface Sweep {
+  /** The time limit in each session of the campaign. */
+  readonly timeMs: number;
+  /** Default: those that apply. */
+  readonly points?: readonly PointKind[];
+  /** Only what the campaign file sets, because a sweep has its own defaults. */
+  readonly request: TestRequest;
+}
+
+/** The reason codes of a sweep cell. */
+export const SweepDoubt = {
+  /** `--resume` continues it. */
+  unfinished: 'sweep-unfinished',
+  inconclusive: 'sweep-inconclusive',
+} as const;
+
+/** One cell of the plan: one run, one hunt or one sweep. */
 export interface PlannedCell {
   /** `raft-kv/register/partition+kill/sim/7`; made of what the cell is, never of its place. */
   readonly id: string;
@@ -50,6 +69,8 @@ export interface PlannedCell {
   readonly spec: RunSpec;
   /** Absent for a cell that is one run. */
   readonly hunt?: Hunt;
+  /** If present, `spec` only describes the cell, and is never run. */
+  readonly sweep?: Sweep;
   /** What the gate wants: `invalid` for planted bugs. */
   readonly expect: 'valid' | 'invalid';
   readonly known: readonly KnownFailure[];

@@ -201,4 +201,5 @@ export type { UsedVariable } from '../system/variables.ts';
 export type { Zones } from '../system/zones.ts';
 export type { RunReport, RunRequest } from './run-request.ts';
 export type { ComposeStackRequest, StackRequest, SystemStackRequest } from './stack-request.ts';
-export { run, start } from './start-run.ts';
+export { run, start, sweep } from './start-run.ts';
+export type { SweepReport, SweepRequest } from './sweep-request.ts';

@@ -1,8 +1,9 @@
-// `run` and `start` load their implementations on demand, because config files do not need them.
+// These functions load their implementations on demand, because config files do not need them.
 
 import type { Stack } from '../stack/types.ts';
 import type { RunReport, RunRequest } from './run-request.ts';
 import type { StackRequest } from './stack-request.ts';
+import type { SweepReport, SweepRequest } from './sweep-request.ts';
 
 /**
  * Runs a test exactly as `ordeal run` does. Installs no signal handlers and never exits the process.
@@ -15,6 +16,18 @@ export async function run(
 ): Promise<RunReport> {
   const { runRequest } = await import('./run.ts');
   return runRequest(request, signal);
+}
+
+/**
+ * Fails every call and file operation of a system once, as `ordeal sweep` does. If `signal` or the
+ * time limit ends it early, it resolves with the results so far, which are never `valid`.
+ */
+export async function sweep(
+  request: SweepRequest,
+  { signal = new AbortController().signal }: { readonly signal?: AbortSignal } = {},
+): Promise<SweepReport> {
+  const { sweepRequest } = await import('./sweep.ts');
+  return sweepRequest(request, signal);
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../base/duration.ts';
 import { sanitize } from '../base/text.ts';
-import type { Hunt } from '../campaign/types.ts';
+import type { Hunt, Sweep } from '../campaign/types.ts';
 import type { RunSpec } from '../run/types.ts';
 import { settingsOfSpec } from '../spec/request-of-spec.ts';
 import { settingArguments } from '../spec/settings.ts';
@@ -46,6 +46,13 @@ export function huntCommand(spec: RunSpec, { timeMs, open }: Hunt): string {
   return (
     needsPrefix(spec) + commandLine(['hunt', system, '--time', formatDuration(timeMs), ...words])
   );
+}
+
+/** The command that starts the same sweep as a campaign's cell. */
+export function sweepCommand(spec: RunSpec, { timeMs, points, request }: Sweep): string {
+  const words = settingArguments({ ...request, timeLimitMs: timeMs });
+  const kinds = points === undefined ? [] : ['--points', points.join(',')];
+  return needsPrefix(spec) + commandLine(['sweep', spec.system, ...words, ...kinds]);
 }
 
 /**

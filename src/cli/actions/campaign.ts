@@ -4,6 +4,7 @@ import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
 import { UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
 import { CampaignFolder, type Predecessor } from '../../campaign/campaign-folder.ts';
+import { isUnfinishedSweep } from '../../campaign/gate.ts';
 import { type PlannedCampaign, planCampaign, systemsIn } from '../../campaign/plan.ts';
 import { failingRuns, frameRuns } from '../../campaign/run-frames.ts';
 import { runCells } from '../../campaign/runner.ts';
@@ -136,7 +137,9 @@ async function perform(
     { plan, cells, results, shard, startedAt, wallMs, codes },
     { ...options, folder: folder.path },
   );
-  const isPartial = results.some((result) => !result.ran);
+  const isPartial = results.some(
+    (result) => !result.ran || result.attempts.every(isUnfinishedSweep),
+  );
   output.progress([span('dim', 'files  '), shownPath(folder.path)]);
   if (isPartial) note('use --resume to run the remaining cells');
   const isStored = isReported && codes.length === 0;
@@ -158,7 +161,9 @@ async function prepare(
   if (resumed?.predecessor) {
     for (const text of predecessorNotes(resumed.predecessor, cells.length)) note(text);
   } else if (resumed !== null) {
-    const done = cells.filter(({ id }) => resumed.before.has(id)).length;
+    const done = cells.filter(({ id }) =>
+      resumed.before.get(id)?.some((each) => !isUnfinishedSweep(each)),
+    ).length;
     note(`resuming ${shownPath(resumed.path)}: ${done} of ${count(cells.length, 'cell')} done`);
   }
   return { maker, folder: resumed ?? CampaignFolder.create(place) };

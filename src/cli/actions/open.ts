@@ -3,14 +3,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { span } from '../../report/line.ts';
-import { writeSweepReport } from '../../report/stored/sweep-report.ts';
-import { writeReport } from '../../report/stored/write-report.ts';
 import { findRun, RunFile } from '../../run/stored-run.ts';
 import { findSweep } from '../../sweep/find-sweep.ts';
-import { readSweep } from '../../sweep/stored-sweep.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
-import { shownPath } from '../shown-path.ts';
+import { writeStoredReport } from '../stored-report.ts';
 
 export async function run(
   { output }: CommandContext,
@@ -20,10 +17,8 @@ export async function run(
   const sweep = findSweep(out, name);
   const directory = sweep ?? findRun(out, name);
   const path = join(directory, RunFile.report);
-  if (!existsSync(path)) {
-    if (sweep === null) writeReport(directory, shownPath(directory));
-    else writeSweepReport({ directory, results: readSweep(directory) }, shownPath(directory));
-  }
+  // A sweep may have been resumed since its report was written.
+  if (sweep !== null || !existsSync(path)) writeStoredReport(directory);
   const { execa } = await import('execa');
   const [program, ...words] = opener();
   const { failed } = await execa(program, [...words, path], {

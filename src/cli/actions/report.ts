@@ -2,15 +2,14 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { span } from '../../report/line.ts';
-import { writeSweepReport } from '../../report/stored/sweep-report.ts';
 import { writeReport } from '../../report/stored/write-report.ts';
 import { findRun, RunFile } from '../../run/stored-run.ts';
 import { findSweep } from '../../sweep/find-sweep.ts';
-import { readSweep } from '../../sweep/stored-sweep.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { requireMemory } from '../run/require-memory.ts';
 import { shownPath } from '../shown-path.ts';
+import { writeStoredReport } from '../stored-report.ts';
 
 interface ReportFlags {
   /** Milliseconds since the start of the run. */
@@ -37,7 +36,7 @@ function reportSweep(directory: string, { at, full }: ReportFlags): string {
       hint: `pass one of its runs, such as ${shownPath(directory)}/run-1`,
     });
   }
-  return writeSweepReport({ directory, results: readSweep(directory) }, shownPath(directory));
+  return writeStoredReport(directory);
 }
 
 function reportRun(name: string, { at, full, out }: ReportFlags): string {

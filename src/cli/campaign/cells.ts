@@ -1,11 +1,13 @@
 // How a campaign does what is in a cell: simulations and hunts in threads of their own, anything
 // else right here, by the code of `ordeal run`.
 
+import pLimit from 'p-limit';
 import { InterruptedError } from '../../base/errors.ts';
 import { hunt } from '../../campaign/hunt.ts';
 import { endOfError, endOfResults } from '../../campaign/run-end.ts';
 import type { RunnerOptions } from '../../campaign/runner.ts';
 import { SimPool } from '../../campaign/sim-pool.ts';
+import { sweepCell } from '../../campaign/sweep.ts';
 import type { PlannedCell } from '../../campaign/types.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { availableDefaults } from '../../run/defaults.ts';
@@ -55,8 +57,17 @@ export async function createCellMaker(
   const pool = new SimPool(registry);
   /** The runner stores a failure of a hunt by performing its spec as a cell. */
   const hunted = new WeakMap<RunSpec, Found>();
+  // Simulated sweeps run in this thread, where each would use up the others' time limits.
+  const oneAtATime = pLimit(1);
   return {
-    async perform({ id, spec, hunt: planned }, directory, signal, keep) {
+    async perform({ id, spec, hunt: planned, sweep }, directory, signal, keep) {
+      const runtime = runtimes.get(spec.runtime);
+      if (sweep !== undefined) {
+        const place = { registry, directory, signal };
+        if (runtime !== undefined) return sweepCell(sweep, { ...place, runtime });
+        const simulator = await chooseRuntime('sim', [], { progress: note });
+        return oneAtATime(() => sweepCell(sweep, { ...place, runtime: simulator.runtime }));
+      }
       if (planned !== undefined) {
         const found = (failed: RunSpec, result: Found): void => {
           hunted.set(failed, result);
@@ -64,7 +75,6 @@ export async function createCellMaker(
         };
         return hunt({ ...planned, spec }, { registry, version, corpus, found, signal });
       }
-      const runtime = runtimes.get(spec.runtime);
       if (runtime === undefined)
         return pool.simulate({ spec, directory, found: hunted.get(spec) }, signal);
       const nemesis = reduced.get(id);

@@ -26,7 +26,9 @@ export async function keepFoundRuns(
   { out, version, includeCells = false }: KeepOptions,
 ): Promise<readonly CellResult[]> {
   const kept = new Set<string>();
-  const simulated = plan.cells.filter(({ spec, hunt }) => spec.runtime === 'sim' && !hunt);
+  const simulated = plan.cells.filter(
+    ({ spec, hunt, sweep }) => spec.runtime === 'sim' && !hunt && !sweep,
+  );
   const cells = new Map(includeCells ? simulated.map((cell) => [cell.id, cell]) : []);
   const keep = async (attempt: Attempt, cell?: PlannedCell): Promise<Attempt> => {
     const { end, directory } = attempt;

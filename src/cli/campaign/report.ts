@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { hostTimestamp } from '../../base/clock.ts';
 import { messageOf, OrdealError } from '../../base/errors.ts';
 import { makeBlob } from '../../campaign/blob.ts';
+import { SWEEP } from '../../campaign/drafts.ts';
 import { type CampaignSummary, summarize } from '../../campaign/summary.ts';
 import type { CampaignPlan, CellResult, PlannedCell } from '../../campaign/types.ts';
 import { span } from '../../report/line.ts';
@@ -13,9 +14,10 @@ import {
   needsPrefix,
   repeatCommand,
   shellQuote,
+  sweepCommand,
 } from '../../report/repeat-command.ts';
-import { writeReport } from '../../report/stored/write-report.ts';
 import { RunFile } from '../../run/stored-run.ts';
+import { isSweep } from '../../sweep/find-sweep.ts';
 import {
   type ExitCode,
   exitCodeOfError,
@@ -25,6 +27,7 @@ import {
 } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
+import { writeStoredReport } from '../stored-report.ts';
 import { type ReporterChoice, report } from './reporters.ts';
 
 export interface CampaignOutcome {
@@ -86,7 +89,8 @@ export function reportCampaign(
     today: today(),
     startedAt,
     wallMs,
-    repeatOf: ({ spec, hunt }, directory) => {
+    repeatOf: ({ spec, hunt, sweep }, directory) => {
+      if (sweep !== undefined) return sweepCommand(spec, sweep);
       if (hunt === undefined) return repeatCommand(spec, null);
       // What a hunt finds is in no command line, but in the run's folder.
       if (directory === null) return huntCommand(spec, hunt);
@@ -123,7 +127,10 @@ export function reportCampaign(
  */
 function writeRunReports(output: Output, { cells, groups }: CampaignSummary, out: string): void {
   const wanted = [
-    ...cells.filter(({ gate, runtime }) => gate !== 'valid' || runtime !== 'sim'),
+    ...cells.filter(
+      ({ gate, runtime, nemesis }) =>
+        gate !== 'valid' || runtime !== 'sim' || nemesis.includes(SWEEP),
+    ),
     // One hunt can find several failures, and its cell names only the first.
     ...groups
       .filter(({ gate }) => gate !== 'valid')
@@ -132,9 +139,11 @@ function writeRunReports(output: Output, { cells, groups }: CampaignSummary, out
   for (const { id, directory } of wanted) {
     if (directory === null) continue;
     const path = join(resolve(out), directory);
-    if (!existsSync(path) || existsSync(join(path, RunFile.report))) continue;
+    // A sweep may have been resumed since its report was written.
+    const isCurrent = existsSync(join(path, RunFile.report)) && !isSweep(path);
+    if (!existsSync(path) || isCurrent) continue;
     try {
-      writeReport(path, shownPath(path));
+      writeStoredReport(path);
     } catch (error) {
       // A page that cannot be made changes no verdict, and is not passed over in silence.
       output.progress([

@@ -1,4 +1,4 @@
-// Turns a cell of a campaign into a request, and that into the spec of its run or its hunt.
+// Turns a cell of a campaign into a request, and that into the spec of its run, hunt or sweep.
 
 import { UsageError } from '../../base/errors.ts';
 import { type CellDraft, DRAWN } from '../../campaign/drafts.ts';
@@ -32,7 +32,8 @@ function defaultNemesis(system: System): readonly string[] {
 }
 
 function workOfCell(draft: CellDraft, registry: Registry): CellWork {
-  const { runtime, seed, settings, huntMs } = draft;
+  const { runtime, seed, settings, huntMs, sweep } = draft;
+  if (sweep !== undefined) return workOfSweep(draft, sweep, registry);
   if (runtime !== 'sim' && settings.world === 'swarm') {
     const hint = 'set it only for simulated cells, with an override or a separate matrix';
     throw new UsageError({ message: `world swarm requires runtime sim, got ${runtime}`, hint });
@@ -54,6 +55,29 @@ function workOfCell(draft: CellDraft, registry: Registry): CellWork {
   }
   const { spec, open } = planHunt(request, registry, seed).first;
   return { spec, hunt: { timeMs: huntMs, open } };
+}
+
+/** A sweep chooses its own load and faults, so only these settings apply to it. */
+const SWEEP_SETTINGS: readonly string[] = ['nodes', 'keys', 'opTimeout', 'expect'];
+
+function workOfSweep(
+  draft: CellDraft,
+  sweep: NonNullable<CellDraft['sweep']>,
+  registry: Registry,
+): CellWork {
+  const { system, workload, runtime, seed, settings } = draft;
+  const refused = Object.keys(settings).filter((name) => !SWEEP_SETTINGS.includes(name));
+  if (refused.length > 0) {
+    throw new UsageError({
+      message: `a sweep does not support ${refused.join(', ')}`,
+      hint: `valid settings: ${SWEEP_SETTINGS.join(', ')}`,
+    });
+  }
+  const { nodes, keys, operationTimeoutMs } = requestOfCell(draft);
+  const request = { system, workload, runtime, seed, nodes, keys, operationTimeoutMs };
+  const chosen = chooseParts({ ...request, nemesis: [] }, registry);
+  const { spec } = makeSpec(chosen, { runtime, capabilities: null, seed });
+  return { spec, sweep: { ...sweep, request } };
 }
 
 function requestOfCell(draft: CellDraft): TestRequest {

@@ -64,7 +64,7 @@ class View implements CampaignObserver {
     this.#counts.set(status, (this.#counts.get(status) ?? 0) + 1);
     const gate = gateOf(status);
     // Thousands of simulations that pass are a number; what takes its time or fails is a line.
-    const isLong = cell.spec.runtime !== 'sim' || cell.hunt !== undefined;
+    const isLong = cell.spec.runtime !== 'sim' || (cell.hunt ?? cell.sweep) !== undefined;
     const isTold = result.ran && (gate !== 'valid' || isLong);
     if (isTold) {
       const style: Style = gate === 'harness' ? 'invalid' : gate;
@@ -81,9 +81,10 @@ class View implements CampaignObserver {
     else this.#doneMs += this.#costMs(cell);
   }
 
-  #costMs({ spec: { runtime, timeLimitMs }, hunt }: PlannedCell): number {
+  #costMs({ spec: { runtime, timeLimitMs }, hunt, sweep }: PlannedCell): number {
     const { jobs } = this.#expected;
     if (hunt !== undefined) return hunt.timeMs / jobs.sim;
+    if (sweep !== undefined) return sweep.timeMs / (runtime === 'sim' ? 1 : jobs.cluster);
     if (runtime === 'sim') return timeLimitMs / SIMULATION_SPEED / jobs.sim;
     return (timeLimitMs + CLUSTER_MS) / jobs.cluster;
   }

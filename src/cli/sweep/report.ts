@@ -3,9 +3,9 @@
 import { commandLine } from '../../report/repeat-command.ts';
 import { repeatCommands, writeSweepReport } from '../../report/stored/sweep-report.ts';
 import { terminalSweep } from '../../report/sweep/terminal.ts';
-import { isResumable } from '../../report/sweep/words.ts';
 import type { TestRequest } from '../../spec/request.ts';
 import { settingArguments } from '../../spec/settings.ts';
+import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { Output } from '../output.ts';

@@ -3,6 +3,7 @@
 import { faultText } from '../../../nemeses/point/words.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
+import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { sequenceDiagram } from '../html/drawings/sequence.ts';
@@ -15,7 +16,6 @@ import {
   confirmationText,
   coverageText,
   factTexts,
-  isResumable,
   type ReportedSweep,
   restrictionText,
   verdictText,

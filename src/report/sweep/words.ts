@@ -84,7 +84,3 @@ export function effectsWith(
 ): readonly PointEffect[] {
   return effectsByKind[point.kind].filter((effect) => trials[effect] === status);
 }
-
-export function isResumable({ ending, counts }: SweepResults): boolean {
-  return counts.pending > 0 || ending === 'time-limit' || ending === 'interrupted';
-}

@@ -30,6 +30,7 @@ export const ordealNames: Names = {
     'readyClients',
     'run',
     'start',
+    'sweep',
   ],
   types: [
     'ActionDefinition',
@@ -171,6 +172,8 @@ export const ordealNames: Names = {
     'Storage',
     'StubDefinition',
     'StubReply',
+    'SweepReport',
+    'SweepRequest',
     'SystemConfig',
     'SystemDefinition',
     'SystemOption',

@@ -1,0 +1,13 @@
+// Writes the report of a directory that holds a run or a sweep.
+
+import { writeSweepReport } from '../report/stored/sweep-report.ts';
+import { writeReport } from '../report/stored/write-report.ts';
+import { isSweep } from '../sweep/find-sweep.ts';
+import { readSweep } from '../sweep/stored-sweep.ts';
+import { shownPath } from './shown-path.ts';
+
+/** Returns the path of the report. */
+export function writeStoredReport(directory: string): string {
+  if (!isSweep(directory)) return writeReport(directory, shownPath(directory));
+  return writeSweepReport({ directory, results: readSweep(directory) }, shownPath(directory));
+}

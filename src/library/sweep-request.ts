@@ -1,0 +1,55 @@
+// The argument and the result of `sweep()`.
+
+import type { Verdict } from '../../checkers/checker.ts';
+import type { JsonObject } from '../base/json.ts';
+import type { RunRequest } from './run-request.ts';
+
+/** What to sweep. Every setting matches a flag of `ordeal sweep` and has the same default. */
+export interface SweepRequest
+  extends Pick<
+    RunRequest,
+    | 'system'
+    | 'runtime'
+    | 'nodes'
+    | 'image'
+    | 'binary'
+    | 'options'
+    | 'config'
+    | 'workload'
+    | 'keys'
+    | 'operationTimeoutMs'
+    | 'consistency'
+    | 'negativeBalances'
+    | 'atLeastOnce'
+    | 'seed'
+    | 'out'
+  > {
+  /** The kinds of points. Default: those that apply. */
+  readonly points?: readonly ('calls' | 'files')[] | undefined;
+  /** Limits the whole sweep. Runs in progress are completed. Default: 10 minutes. */
+  readonly timeLimitMs?: number | undefined;
+  /** Stops after the first violation. */
+  readonly bail?: boolean | undefined;
+  /** Only the points with one of these ids, or with one of these texts in their description. */
+  readonly only?: readonly string[] | undefined;
+  /** Only this share of the points. `index` counts from 1. */
+  readonly shard?: { readonly index: number; readonly count: number } | undefined;
+  /** The directory of a sweep to continue. */
+  readonly resume?: string | undefined;
+  /** Parallel clusters. Default: 2, or 1 in a simulation. */
+  readonly jobs?: number | undefined;
+}
+
+/** The result of a sweep. */
+export interface SweepReport {
+  readonly verdict: Verdict;
+  /** One sentence for each distinct violation, which names the check, the step and the fault. */
+  readonly violations: readonly string[];
+  /** Why the sweep is not `valid`, apart from violations. */
+  readonly reasons: readonly string[];
+  /** The content of the sweep's `sweep.json`. */
+  readonly results: JsonObject;
+  readonly seed: number;
+  /** The sweep's directory, which `resume` and `ordeal open` accept. */
+  readonly directory: string;
+}

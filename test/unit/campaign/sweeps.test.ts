@@ -1,0 +1,71 @@
+// Sweeps as cells of a campaign: their plan, and how the gate counts unfinished ones.
+
+import { describe, expect, it } from 'vitest';
+import { gateCell } from '../../../src/campaign/gate.ts';
+import { endOfSweep } from '../../../src/campaign/run-end.ts';
+import type { Attempt } from '../../../src/campaign/types.ts';
+import { sweepCommand } from '../../../src/report/repeat-command.ts';
+import type { SweepResults } from '../../../src/sweep/types.ts';
+import { sampleSweep } from '../../support/sweep-results.ts';
+import { planOf } from './support/campaigns.ts';
+
+const campaign = (fields: string): string =>
+  `name: x\nmatrix: { systems: raft-kv, workloads: register, runtimes: sim, seeds: 1, ${fields} }`;
+
+describe('a sweep in a campaign file', () => {
+  it('is one cell, whose command has its settings', () => {
+    const [cell] = planOf(campaign('sweep: 2m, points: files, nodes: 3, opTimeout: 2s')).plan.cells;
+    expect(cell?.id).toBe('raft-kv/register/sweep/sim/1');
+    expect(cell?.sweep && sweepCommand(cell.spec, cell.sweep)).toBe(
+      'npx --no ordeal sweep raft-kv --runtime sim --nodes 3 --workload register --time-limit 2m --op-timeout 2s --seed 1 --points files',
+    );
+  });
+
+  it.each([
+    ['sweep: 0s', /2:\d+: expected a positive duration/],
+    ['points: calls', /points requires sweep/],
+    ['sweep: 1m, points: call', /points.*calls/],
+    ['sweep: 1m, hunt: 1m', /hunt cannot be combined with sweep/],
+    ['sweep: 1m, nemeses: kill', /nemeses cannot be combined with sweep/],
+    ['sweep: 1m, timeLimit: 5s, rate: 9', /does not support timeLimit, rate/],
+  ])('refuses %s', (fields, problem) => {
+    expect(() => planOf(campaign(fields))).toThrow(problem);
+  });
+});
+
+describe('the gate', () => {
+  const attempt = (changes: Partial<SweepResults>, directory = 'a'): Attempt => ({
+    end: endOfSweep({ ...sampleSweep(0), ...changes }),
+    durationMs: 1,
+    directory,
+  });
+  const complete = { ending: 'complete', reasons: [] } as const;
+  const valid = { ...complete, verdict: 'valid', violations: [] } as const;
+  const unfinished = attempt({ verdict: 'unknown', violations: [] });
+  const failed = attempt({});
+  const crashed: Attempt = {
+    ...failed,
+    end: { kind: 'harness', code: 'bug', text: '', site: null },
+  };
+  const known =
+    '\nknown: [{ match: { nemesis: sweep }, issue: "https://example.org/1", expires: "2030-01-01" }]';
+
+  it.each([
+    ['an unfinished sweep', 'unknown', '', [unfinished]],
+    ['a sweep that was resumed to its end', 'valid', '', [unfinished, attempt(valid)]],
+    ['a violation before a restart', 'invalid', '', [failed, attempt(valid, 'b')]],
+    ['a violation before a crash', 'invalid', '', [failed, crashed]],
+    ['a known failure with faults left', 'unknown', known, [failed]],
+    [
+      'a known failure with inconclusive faults',
+      'unknown',
+      known,
+      [attempt({ ending: 'complete' })],
+    ],
+    ['a known failure in a complete sweep', 'known', known, [failed, attempt(complete)]],
+  ])('counts %s as %s', (_, status, more, attempts) => {
+    const [cell] = planOf(campaign('sweep: 1m') + more).plan.cells;
+    const gated = cell && gateCell(cell, { id: cell.id, ran: true, attempts }, '2026-01-01');
+    expect(gated?.status).toBe(status);
+  });
+});

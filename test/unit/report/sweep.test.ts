@@ -1,0 +1,37 @@
+// The result of a sweep in a terminal, and its sequence diagram.
+
+import { expect, it } from 'vitest';
+import type { TracedCall } from '../../../src/faults/vocabulary/point.ts';
+import { sequenceDiagram } from '../../../src/report/html/drawings/sequence.ts';
+import { plainText } from '../../../src/report/line.ts';
+import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
+import type { SweepResults } from '../../../src/sweep/types.ts';
+import { sampleSweep } from '../../support/sweep-results.ts';
+
+function printed(results: SweepResults, isVerbose = false): string {
+  const sweep = { results, directory: 'D', page: null, repeats: ['REPEAT'], resume: 'RESUME' };
+  return terminalSweep(sweep, isVerbose).map(plainText).join('\n');
+}
+
+it('names the violations and the gaps in coverage', () => {
+  expect(printed(sampleSweep(2_000))).toMatchInlineSnapshot();
+});
+
+it('lists every point with --verbose', () => {
+  expect(printed(sampleSweep(9), true).match(/^ {2}p\d /gm)).toHaveLength(18);
+});
+
+it('states a restriction next to the verdict', () => {
+  const selection = { only: ['INSERT INTO'], shard: { index: 2, count: 3 } };
+  expect(printed({ ...sampleSweep(), verdict: 'valid', selection })).toMatch(
+    /^valid .*, restricted to --shard 2\/3 --only 'INSERT INTO'/,
+  );
+});
+
+it('keeps the faulted call in the diagram of a long request', () => {
+  const calls = Array<TracedCall>(1_000).fill({ from: 'a', to: 'b', name: 'GET', reply: 'ok' });
+  const faulted: TracedCall = { from: 'a', to: 'b', name: 'SET', reply: 'ok', fault: 'kill' };
+  const { markup } = sequenceDiagram([...calls, faulted, ...calls], '');
+  expect(markup).toMatch(/class="call faulted".*>SET \(a killed\)</);
+  expect(markup.match(/975 more calls/g)).toHaveLength(2);
+});
