@@ -61,7 +61,7 @@ const findings: readonly Finding[] = [
 ];
 
 async function connect({ address }: Pick<Links, 'address'>): Promise<ChannelModel> {
-  const { default: amqp } = await import('amqplib');
+  const amqp = await import('amqplib');
   const { host: hostname, port } = address('amqp');
   const login = { username: 'ordeal', password: 'ordeal' };
   const connection = await amqp.connect({ hostname, port, ...login }, { timeout: 1_000 });
