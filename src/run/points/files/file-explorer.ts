@@ -18,6 +18,8 @@ import { FileTrial } from './file-trial.ts';
 const BARREN_OPERATIONS = 500;
 /** Three such waits cover a job that runs every five seconds. */
 const IDLE_MS = 2_000;
+/** Each trial reads and checks all data, and simulated restarts take real time. */
+const TRIALS_MAX = 30;
 /** How often a route is taken in vain before its points count as not reached. */
 const ATTEMPTS = { alone: 4, afterFault: 2, planned: 12 };
 
@@ -103,14 +105,14 @@ export class FileExplorer implements Explorer {
     // A node that exits in its recovery gets further attempts, as it would from an operator.
     stepper.live.supervisor.keepsUp = (node) => session.hasFileFault(node);
     await load.operate(BATCH);
-    if (session.trial.length === 0) files.enter(null);
+    load.enter(null);
     await trial.complete();
-    while (!stepper.isOver) {
+    while (!stepper.isOver && (session.table?.tried.size ?? 0) < TRIALS_MAX) {
       const target = this.#nextTarget();
       if (target === undefined) break;
       const before = this.#progress;
       await this.#attempt(stepper, load, target);
-      if (session.trial.length === 0) files.enter(null);
+      load.enter(null);
       await trial.complete();
       const misses = this.#progress === before ? this.#missesOf(target) + 1 : 0;
       if (!stepper.isOver) this.#misses.set(routeOf(target), misses);
@@ -147,7 +149,7 @@ export class FileExplorer implements Explorer {
       await load.maintain(point as FilePoint);
       return;
     }
-    load.serve();
+    load.enter({ phase: 'serving' });
     for (const variant of (hasMissed && stepper.work.probes?.variants()) || [])
       if (session.trial.length === 0 && !stepper.isOver) await stepper.next(variant);
     await load.operate(BARREN_OPERATIONS);

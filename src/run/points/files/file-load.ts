@@ -8,6 +8,7 @@ import { appliesTo, type Maintenance } from '../../../system/maintenance.ts';
 import type { PointSession } from '../session.ts';
 import type { Stepper } from '../stepper.ts';
 import type { FileGate } from './file-gate.ts';
+import type { FileContext } from './file-namer.ts';
 
 export type Activity = Pick<FilePoint, 'node' | 'maintenance' | 'isLoaded'>;
 
@@ -47,13 +48,13 @@ export class FileLoad {
   }
 
   /** Leaves the context of a trial in progress alone. */
-  serve(): void {
-    if (this.#session.trial.length === 0) this.#gate.enter({ phase: 'serving' });
+  enter(context: FileContext | null): void {
+    if (this.#session.trial.length === 0) this.#gate.enter(context);
   }
 
   /** Gives a command new data, and executes it in its own context. Resolves to its error. */
   async maintain({ node, maintenance = '', isLoaded }: Activity): Promise<string | null> {
-    this.serve();
+    this.enter(null);
     await this.operate(BATCH);
     await this.awaitQuiet();
     if (!this.#mayContinue) return null;
@@ -66,7 +67,7 @@ export class FileLoad {
     const error = await running;
     if (isLoaded) await this.operate(BATCH);
     await this.awaitQuiet();
-    this.serve();
+    this.enter(null);
     return error;
   }
 
