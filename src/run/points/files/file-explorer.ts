@@ -134,9 +134,11 @@ export class FileExplorer implements Explorer {
       const attempts = ATTEMPTS[table === null ? 'planned' : target.cause ? 'afterFault' : 'alone'];
       return target.point.phase === 'start' || this.#missesOf(target) >= attempts;
     };
-    for (const target of targets.wanted('files')) if (isOutOfReach(target)) targets.giveUp(target);
+    const wanted = (): readonly Target[] =>
+      targets.wanted('files').filter(({ point }) => !this.#files.postponed.has(point.id));
+    for (const target of wanted()) if (isOutOfReach(target)) targets.giveUp(target);
     const delayOf = (target: Target): number => Math.floor(this.#missesOf(target) / 2);
-    return targets.wanted('files').toSorted((a, b) => delayOf(a) - delayOf(b))[0];
+    return wanted().toSorted((a, b) => delayOf(a) - delayOf(b))[0];
   }
 
   async #attempt(stepper: Stepper, load: FileLoad, target: Target): Promise<void> {

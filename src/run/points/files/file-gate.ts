@@ -26,6 +26,8 @@ export class FileGate {
   effect: PointEffect | null = null;
   /** Null while operations are not points. */
   context: FileContext | null = { phase: 'start' };
+  /** The ids of the points that are left to later runs. */
+  readonly postponed: ReadonlySet<string>;
   readonly #session: PointSession;
   readonly #patterns: FilePatterns;
   readonly #namers = new Map<NodeId, FileNamer>();
@@ -33,6 +35,7 @@ export class FileGate {
   constructor(session: PointSession) {
     this.#session = session;
     this.nodes = sweptNodes(session);
+    this.postponed = postponedPoints(session);
     this.#patterns = new FilePatterns((text) => session.notes.add(text));
   }
 
@@ -58,7 +61,7 @@ export class FileGate {
     const point = namer.name(operation);
     const effects = effectsAt(operation).filter((each) => !this.#isPremature(point, each));
     const effect = session.see({ point, effects }).find((each) => this.#mayInject(each));
-    if (effect === undefined) return 'pass';
+    if (effect === undefined || this.postponed.has(point.id)) return 'pass';
     this.#inject(point, effect);
     return effect === 'sync-error' ? 'fail' : 'stop';
   }
@@ -98,4 +101,16 @@ export class FileGate {
       },
     );
   }
+}
+
+/** Each fault in the first start costs a cluster, so the files that the load changes come first. */
+function postponedPoints({ spec, targets }: PointSession): ReadonlySet<string> {
+  const used = new Set(
+    spec.exploration?.points.flatMap(({ point }) =>
+      point.kind === 'files' && point.phase === 'serving' && !point.maintenance ? point.file : [],
+    ),
+  );
+  const wanted = targets.wanted('files').map(({ point }) => point as FilePoint);
+  const others = wanted.filter(({ phase, file }) => phase === 'start' && !used.has(file));
+  return new Set(others.length < wanted.length ? others.map(({ id }) => id) : []);
 }

@@ -74,6 +74,6 @@ export function effectsAt(operation: FileOperation): PointEffect[] {
   if (isShared === true || !hasUnsynced) return ['kill'];
   const crashes: PointEffect[] = ['kill', 'power-lost'];
   // A small record tears only when it crosses a sector, so the fault waits for such a one.
-  if (name !== 'sync' || isAtomic !== true) crashes.unshift('power-torn');
+  if (isAtomic !== true) crashes.unshift('power-torn');
   return name === 'sync' && hasData ? [...crashes, 'sync-error'] : crashes;
 }

@@ -3,6 +3,8 @@
 const UUID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/gi;
 /** `tmpk3_x9aqz` of Python, `tmp.Xk3abQ` of mktemp, `.tmpXk3abQ` of Rust. */
 const TEMPORARY = /(?<![a-z])(tmp[.-]?)\w{6,}/g;
+/** `app.conf.XXXXXX` of mkstemp, which may look like a word by chance. */
+const TEMPLATE_SUFFIX = /(\.\w+\.)[a-z\d]{6}$/i;
 /** A hexadecimal counter may have no digit, as in `log.ff`. */
 const COUNTER_SUFFIX = /\.(?!dbf?$|cf$|def$)[a-f]{1,4}$/;
 const HEXADECIMAL = /^(?=.*\d|.{8})([\da-f]+|[\dA-F]+)$/;
@@ -18,6 +20,7 @@ export function namePattern(name: string): string {
   return name
     .replace(UUID, '*')
     .replace(TEMPORARY, '$1*')
+    .replace(TEMPLATE_SUFFIX, '$1*')
     .replace(COUNTER_SUFFIX, '.*')
     .replace(/[a-z\d]+/gi, (word) => (isGenerated(word) ? '*' : word.replace(/\d+/g, '*')))
     .replace(/\*([-_.]?\*)+/g, '*');

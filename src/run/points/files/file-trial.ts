@@ -13,11 +13,12 @@ import type { Driving } from '../explorer.ts';
 import type { Injection, PointSession } from '../session.ts';
 import type { Stepper } from '../stepper.ts';
 import type { FileGate } from './file-gate.ts';
-import { BATCH, type FileLoad } from './file-load.ts';
+import type { FileLoad } from './file-load.ts';
 import { checkSoFar, isWrite, readBack } from './read-back.ts';
 
 /** After this long, the recovery watch needs operations to decide. */
 const QUIET_RECOVERY_MS = 12_000;
+const OPERATIONS_BETWEEN_CRASHES = 5;
 const RETRY_MS = 20;
 
 export class FileTrial {
@@ -73,7 +74,8 @@ export class FileTrial {
     const session = this.#session;
     const stepper = this.#stepper;
     if (maintenance !== undefined && this.#isAlive) await this.#load.execute(node, maintenance);
-    for (let done = 0; done < BATCH && this.#isAlive; done++) await stepper.next();
+    for (let done = 0; done < OPERATIONS_BETWEEN_CRASHES && this.#isAlive; done++)
+      await stepper.next();
     await this.#load.awaitQuiet();
     await this.#crash(node, last.effect === 'kill' ? undefined : 'lost');
     await this.#recover(node);

@@ -25,7 +25,9 @@ export function describeChange(
     path: volume.shown({ path }),
     ...(target !== undefined && { target: volume.shown({ path: target }) }),
     hasData: inode instanceof File && inode.content.size > 0,
-    isAtomic: inode instanceof File && isAtomicAppend(inode.content),
+    isAtomic:
+      (name === 'sync' && inode instanceof File && isAtomicAppend(inode.content)) ||
+      !all.some(({ tree }) => tree.hasUnsyncedData()),
     hasUnsynced: all.some(({ tree }) => tree.hasUnsynced()),
   };
 }

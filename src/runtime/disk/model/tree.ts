@@ -65,8 +65,13 @@ export class Tree {
   }
 
   hasUnsynced(): boolean {
-    if (this.journal.pending.length > 0) return true;
-    return this.files().some(({ links, content }) => links > 0 && content.unsyncedBytes > 0);
+    return this.journal.pending.length > 0 || this.hasUnsyncedData();
+  }
+
+  hasUnsyncedData(): boolean {
+    for (const inode of this.inodes.values())
+      if (inode instanceof File && inode.links > 0 && inode.content.unsyncedBytes > 0) return true;
+    return false;
   }
 
   /** Creates an inode without a name. `durable` is the existing data of a file. */

@@ -34,6 +34,7 @@ test.each([
   ['state.x7Kq2b', 'state.*'],
   ['abcdefab-abcd-4bcd-abcd-0123456789ab.json', '*.json'],
   ['currentEpoch.tmp', 'currentEpoch.tmp'],
+  ['sentinel.conf.jqsru7', 'sentinel.conf.*'],
   ['MANIFEST', 'MANIFEST'],
   ['app.db', 'app.db'],
 ])('%s has the pattern %s', (name, pattern) => {
@@ -90,6 +91,7 @@ test('the first commits of a maintenance command are distinct', () => {
 
 test('only faults that are possible and distinct apply', () => {
   expect(effectsAt(operation('sync log'))).toHaveLength(4);
+  expect(effectsAt(operation('sync log', { isAtomic: true }))).not.toContain('power-torn');
   expect(effectsAt(operation('sync-directory .'))).not.toContain('sync-error');
   expect(effectsAt(operation('write log', { hasUnsynced: false }))).toEqual(['kill']);
   expect(effectsAt(operation('sync log', { isShared: true }))).toEqual(['kill']);
