@@ -151,7 +151,7 @@ export class Confirmer {
       params: {
         ...fault,
         ...(index > 0 && { follows: true }),
-        ...(fault.point.phase === 'start' && { startWithinMs: startLimitMs(startMs) }),
+        ...(at === 0 && { startWithinMs: startLimitMs(startMs) }),
       },
     }));
     return { plan, timeLimitMs };

@@ -12,6 +12,9 @@ import type { RunSpec } from '../types.ts';
 /** Fewer exits than this may be bad luck. */
 const LOOP_EXITS_MIN = 3;
 
+/** One start gets faults for this long, which keeps it within the runtime's own limits. */
+const FAULTS_NS = 45e9;
+
 /** `startMs` is the time of a start without faults. Other clusters may slow this one down. */
 export function startLimitMs(startMs: number): number {
   return Math.max(runDefaults.recoverWithinMs, 3 * Math.ceil(startMs));
@@ -19,16 +22,22 @@ export function startLimitMs(startMs: number): number {
 
 export class StartWatch {
   readonly limitMs: number;
+  /** A sweep sets `startWithinMs` after it has seen the system start and serve without faults. */
+  readonly mustServe: boolean;
+  #firstFaultAt = Number.POSITIVE_INFINITY;
   readonly #overdue = new AbortController();
   /** Since the latest fault. */
   #exits: NodeExit[] = [];
   #timer: ClockTimer | null = null;
 
   constructor({ exploration, plan }: RunSpec, { recovery }: System) {
+    const limits = (plan ?? []).flatMap((fault) => pointOf(fault)?.startWithinMs ?? []);
+    const isGuaranteed = recovery?.isApplication === true || recovery?.withinMs !== undefined;
+    this.mustServe = isGuaranteed && limits.length > 0;
     this.limitMs = Math.max(
       recovery?.withinMs ?? 0,
       startLimitMs(exploration?.learned?.startMs ?? 0),
-      ...(plan ?? []).map((fault) => pointOf(fault)?.startWithinMs ?? 0),
+      ...limits,
     );
   }
 
@@ -37,7 +46,12 @@ export class StartWatch {
     return this.#overdue.signal;
   }
 
+  allowsFault(clock: Clock): boolean {
+    return clock.now() - this.#firstFaultAt < FAULTS_NS;
+  }
+
   noteFault(clock: Clock): void {
+    this.#firstFaultAt = Math.min(this.#firstFaultAt, clock.now());
     this.stop();
     this.#exits = [];
     this.#timer = clock.setTimer(this.limitMs, () => this.#overdue.abort());
@@ -62,11 +76,16 @@ export class StartWatch {
     return this.#exits.findLast((each) => this.#exitsOf(each) >= LOOP_EXITS_MIN);
   }
 
-  /** Why the cluster did not come up. Only a crash loop cannot be a slow start. */
+  /** Why the cluster did not come up. */
   get obstacle(): Obstacle {
     const exit = this.looping;
     if (exit === undefined)
-      return { kind: 'not-recovered', text: 'it did not become ready', isCertain: false, ops: [] };
+      return {
+        kind: 'not-recovered',
+        text: 'it did not become ready',
+        isCertain: this.mustServe,
+        ops: [],
+      };
     const text = `${exit.node} crashed ${count(this.#exitsOf(exit), 'time')} in a row: ${exit.reason}`;
     return { kind: 'crash-loop', text, isCertain: true, ops: [], exit };
   }

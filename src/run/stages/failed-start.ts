@@ -2,27 +2,51 @@
 
 import { HarnessError, messageOf, NodeError, OrdealError } from '../../base/errors.ts';
 import { recoveryResult } from '../recovery/result.ts';
+import { hasRuntimeFailed } from '../live/failures.ts';
+import type { PointSession } from '../points/session.ts';
+import type { Obstacle } from '../recovery/service.ts';
 import type { PreparedRun } from './prepare.ts';
 import { storeExploredPlan } from './store.ts';
 
 /** Returns false if no fault explains the error. */
 export function recordFailedStart(run: PreparedRun, error: unknown): boolean {
   if (run.points === null || run.dependencies.signal.aborted) return false;
-  const { records: faults, start, faults: controller, error: failure } = run.points.session;
+  const { records: faults, start, faults: controller } = run.points.session;
   if (faults.length === 0 || controller !== null) return false;
   const isOfSystem =
     error instanceof NodeError ||
     (error instanceof OrdealError && !(error instanceof HarnessError));
   if (!start.signal.aborted && !isOfSystem) return false;
-  storeExploredPlan(run);
-  const { limitMs, obstacle } = start;
-  const why = start.signal.aborted ? obstacle.text : messageOf(error);
+  const why = start.signal.aborted ? start.obstacle.text : messageOf(error);
   run.doubts.push({ code: 'no-recovery', text: `the cluster did not start: ${why}` });
-  if (!start.signal.aborted) return true;
+  const obstacle = start.signal.aborted ? start.obstacle : unserved(run.points.session, why);
+  recordObstacle(run, run.points.session, obstacle);
+  return true;
+}
+
+/** A service may come up with half of its schema. */
+export function recordFailedRehearsal(run: PreparedRun): void {
+  const doubt = run.doubts.find(({ code }) => code === 'rehearsal-failed');
+  const session = run.points?.session;
+  if (doubt === undefined || session === undefined || session.records.length === 0) return;
+  recordObstacle(
+    run,
+    session,
+    unserved(session, doubt.text.replace(' before the first fault', '')),
+  );
+}
+
+function unserved({ start }: PointSession, text: string): Obstacle {
+  return { kind: 'not-recovered', text, isCertain: start.mustServe, ops: [] };
+}
+
+function recordObstacle(run: PreparedRun, session: PointSession, obstacle: Obstacle): void {
+  const { records: faults, start, error } = session;
+  const { limitMs } = start;
+  storeExploredPlan(run);
   run.recovery = recoveryResult({
     ...{ faults, limitMs, crashes: [], isGuaranteed: true, isOnlyCheck: false },
     failure: { faults: faults.slice(-1), obstacle, waitedMs: limitMs, starvation: null },
-    exemption: failure === null ? null : messageOf(failure),
+    exemption: error !== null || hasRuntimeFailed(run.doubts) ? 'the runtime failed' : null,
   }).result;
-  return true;
 }

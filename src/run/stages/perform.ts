@@ -15,6 +15,7 @@ import { pointLatest } from '../stored-run.ts';
 import { assessStalls } from '../tunnel-stalls.ts';
 import type { Doubt } from '../types.ts';
 import { drive } from './drive.ts';
+import { recordFailedRehearsal } from './failed-start.ts';
 import type { PreparedRun } from './prepare.ts';
 import { recordRecovery } from './recover.ts';
 import { storePlan, storeTest } from './store.ts';
@@ -119,6 +120,7 @@ async function stop(run: PreparedRun, live: LiveRun): Promise<void> {
   run.doubts.push(...live.allDoubts.map(mark));
   if (early.length === 0) recordStalls(run, live);
   recordRecovery(run, live);
+  recordFailedRehearsal(run);
   const { doubts, warning } = run.assertions;
   // A lost engine already explains why the last assertions could not be read.
   if (!run.doubts.some(({ code }) => code === 'engine-lost')) run.doubts.push(...doubts);

@@ -15,6 +15,15 @@ const PAUSE_NS = 1e9;
 const RECENT_NS = 50e6;
 const JOBS_MAX = 1_000;
 
+/** The latest call of a head. */
+interface Poll {
+  readonly time: number;
+  readonly isIdle: boolean;
+  readonly wasEverIdle: boolean;
+  readonly namesRequests: boolean;
+  readonly periodNs: number | undefined;
+}
+
 export class Background {
   readonly #calls: Set<string>;
   readonly #heads: Set<string>;
@@ -23,8 +32,7 @@ export class Background {
   readonly #latestHead = new Map<NodeId, CallName>();
   /** By service and request, because a worker may process several at once. */
   readonly #jobs = new Map<string, Strand>();
-  readonly #polledAt = new Map<string, number>();
-  readonly #periods = new Map<string, number>();
+  readonly #polls = new Map<string, Poll>();
 
   constructor(learned: Pick<Learned, 'background' | 'heads'> | undefined) {
     this.#calls = new Set(learned?.background);
@@ -32,7 +40,8 @@ export class Background {
   }
 
   get learned(): Pick<Learned, 'background' | 'heads' | 'periodMs'> {
-    const periodMs = Math.ceil(Math.max(0, ...this.#periods.values()) / 1e6);
+    const periods = [...this.#polls.values()].map(({ periodNs = 0 }) => periodNs);
+    const periodMs = Math.ceil(Math.max(0, ...periods) / 1e6);
     return { background: [...this.#calls], heads: [...this.#heads], periodMs };
   }
 
@@ -61,15 +70,24 @@ export class Background {
     return !this.#isBusy(call.from, now, PAUSE_NS);
   }
 
-  learn(name: CallName, isHead: boolean, now: number): void {
-    const hash = hashOf(name);
-    this.#calls.add(hash);
-    if (!isHead) return;
-    this.#heads.add(hash);
-    const last = this.#polledAt.get(hash);
-    this.#polledAt.set(hash, now);
-    if (last === undefined) return;
-    this.#periods.set(hash, Math.min(now - last, this.#periods.get(hash) ?? now));
+  learn(name: CallName, isHead: boolean): void {
+    this.#calls.add(hashOf(name));
+    if (isHead) this.#heads.add(hashOf(name));
+  }
+
+  /** Returns whether a head has found no work. If its work has ids, an empty list has none. */
+  notePoll(head: CallName, isEmpty: boolean, hasRequests: boolean, now: number): boolean {
+    const key = callKey(head);
+    const last = this.#polls.get(key);
+    const namesRequests = hasRequests || last?.namesRequests === true;
+    const isIdle = !hasRequests && (isEmpty || namesRequests);
+    // After work, a loop polls again at once.
+    const isPause = last !== undefined && (last.isIdle || !(last.wasEverIdle || isIdle));
+    const known = isIdle && !last?.wasEverIdle ? undefined : last?.periodNs;
+    const periodNs = isPause ? Math.min(now - last.time, known ?? now) : known;
+    const wasEverIdle = isIdle || last?.wasEverIdle === true;
+    this.#polls.set(key, { time: now, isIdle, wasEverIdle, namesRequests, periodNs });
+    return isIdle;
   }
 
   /** Returns the job of a call that is not a head. */

@@ -5,7 +5,7 @@ import { sleep } from '../../../base/clock.ts';
 import type { Json } from '../../../base/json.ts';
 import type { CallName, CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
-import type { CallReply, HeldCall } from '../../../runtime/abilities/points.ts';
+import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import { CallNames, callKey } from './call-names.ts';
@@ -70,8 +70,8 @@ export class CallGate {
       return void this.#inject(call, tracked, located.point, effect);
     const holdsReply = effect !== undefined || tracked.isPoll;
     call.send(holdsReply, (reply) => {
-      tracked.finish(reply);
-      if (holdsReply && reply !== null) this.#takeReply(call, tracked, located, reply);
+      const isEmpty = tracked.finish(reply);
+      if (holdsReply && reply !== null) this.#takeReply(call, tracked, located, isEmpty);
     });
   }
 
@@ -82,9 +82,8 @@ export class CallGate {
     return stage === 'end' || trial.length > 1 || (strand.fault !== null && trial.length === 0);
   }
 
-  #takeReply(call: HeldCall, tracked: TrackedCall, located: LocatedCall, reply: CallReply): void {
+  #takeReply(call: HeldCall, tracked: TrackedCall, located: LocatedCall, isEmpty: boolean): void {
     if (this.#doomed.has(call.from)) return void this.#doomed.get(call.from)?.push(call);
-    const isEmpty = tracked.isPoll && reply.status === 'empty';
     const found = { ...located.point, ...tracked.strand.origin };
     const point = isEmpty ? { ...found, id: pointId(found.id, 'empty'), isEmpty } : found;
     const effects = located.effects.filter((each) => ON_REPLY.includes(each));
@@ -140,7 +139,7 @@ export class CallGate {
       await session.restart(call.from);
     } else if (effect === 'error') {
       call.fail();
-      tracked.finish({ status: 'error', requestIds: [] });
+      tracked.finish(null);
     } else {
       call.reset();
       if (effect === 'lost-request') tracked.finish(null);

@@ -45,7 +45,8 @@ export class CallPoints {
       const id = pointId(context, previous.map(callKey));
       return { point: { ...base, id, path: previous }, effects, isMinor };
     }
-    if (fault === null) return { point: this.#onPath(base, path), effects, isMinor };
+    const isUsual = fault === null || (fault.effect === 'hold' && this.#usual.has(context));
+    if (isUsual) return { point: this.#onPath(base, path), effects, isMinor };
     if (!this.#usual.has(context) && held.role !== 'rollback') {
       const id = pointId(context, keyOf(fault));
       return { point: { ...base, id, path: path.slice(-1) }, effects, isMinor };

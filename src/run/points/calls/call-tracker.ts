@@ -3,7 +3,7 @@
 
 import { OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS } from '../../../../checkers/rules/rule.ts';
 import { objectIn } from '../../../base/json.ts';
-import type { CallName } from '../../../faults/vocabulary/point.ts';
+import type { CallName, Point } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
 import { type CallReply, CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
@@ -25,7 +25,8 @@ export interface TrackedCall {
   readonly traced: Traced;
   /** It may find no work to do. */
   readonly isPoll: boolean;
-  finish(reply: CallReply | null): void;
+  /** Returns whether it has found no work. */
+  finish(reply: CallReply | null): boolean;
 }
 
 interface OpenAction {
@@ -155,7 +156,7 @@ export class CallTracker {
     if (!this.#starts.has(from))
       this.#starts.set(from, isFirst && from !== CLIENT ? new Strand('start') : null);
     const strand = this.#starts.get(from) ?? null;
-    if (strand === null || stage === 'start') return strand;
+    if (strand === null || stage === 'start') return this.background.isHead(name) ? null : strand;
     const hasPaused = clock.now() - (strand.activeAt ?? clock.now()) > STARTED_NS;
     const isOver = strand.phase === 'start' && strand.activeAt !== null;
     const isWorking = isReached || call.role === 'delivery' || this.background.isHead(name);
@@ -180,20 +181,19 @@ export class CallTracker {
 
   /** After a fault, an action's calls may outlast it, so they teach nothing. */
   #learn({ role, protocol }: HeldCall, name: CallName, isHead: boolean): void {
-    const { trial, table, clock } = this.#session;
+    const { trial, table } = this.#session;
     if (trial.length > 0 || role === 'commit' || role === 'rollback') return;
     if (protocol === 'opaque') return;
     if (!this.background.isKnown(name)) {
       const key = callKey(name);
-      table?.forget(
-        (point) =>
-          point.kind === 'calls' &&
-          point.phase === 'action' &&
-          [point.call, ...point.path].some((each) => callKey(each) === key),
-        1,
-      );
+      const contains = (phase: string) => (point: Point) =>
+        point.kind === 'calls' &&
+        point.phase === phase &&
+        [point.call, ...point.path].some((each) => callKey(each) === key);
+      table?.forget(contains('action'), 1);
+      if (isHead) table?.forget(contains('start'));
     }
-    this.background.learn(name, isHead, clock.now());
+    this.background.learn(name, isHead);
   }
 
   #append(call: HeldCall, name: CallName, strand: Strand, isHead: boolean): TrackedCall {
@@ -208,14 +208,19 @@ export class CallTracker {
     };
     strand.record(traced);
     this.#noteActivity(call, strand, call.requestIds, !isHead && path.length > 0);
-    const finish = (reply: CallReply | null): void => {
+    const finish = (reply: CallReply | null): boolean => {
       complete?.();
-      if (reply !== null && call.hasReply) traced.reply = reply.status;
-      const isIdle = isHead && reply?.status === 'empty';
+      if (reply === null) return false;
+      if (call.hasReply) traced.reply = reply.status;
+      const isEmpty = reply.status === 'empty';
+      const hasRequests = this.#known([...call.requestIds, ...reply.requestIds]).length > 0;
+      const now = this.#session.clock.now();
+      const isIdle = isHead && this.background.notePoll(name, isEmpty, hasRequests, now);
       const isAfterIdle = !isHead && path.length === 0 && call.role !== 'write';
       if (isIdle) strand.rewind();
-      this.#noteActivity(call, strand, reply?.requestIds ?? [], !isIdle && !isAfterIdle);
+      this.#noteActivity(call, strand, reply.requestIds, !isIdle && !isAfterIdle);
       if (isHead && !isIdle) this.background.begin(name, [...strand.requests]);
+      return isIdle || (isEmpty && strand.phase === 'restart');
     };
     return { name, path, strand, traced, finish, isPoll: isHead || strand.phase === 'restart' };
   }
