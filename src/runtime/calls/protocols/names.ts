@@ -35,7 +35,7 @@ export function keyPattern(key: string): string {
   return parts
     .map((part, index) => {
       if (index % 2 === 1 || isPlain(part, parts[index - 2])) return part;
-      const prefix = /^([a-z_-]+)[-_](?=\d[\d_-]*$)/.exec(part);
+      const prefix = /^([a-z_-]{3,})[-_](?=[a-z]*\d[a-z\d_-]*$)/.exec(part);
       return prefix !== null && isPlain(prefix[1]!, parts[index - 2]) ? prefix[0] + ID : ID;
     })
     .join('')

@@ -235,7 +235,9 @@ export class PostgresParser implements Parser {
     }
     if (type === 'E') {
       exchange.status = 'error';
-      const isInjected = rejected !== null && body.includes(INJECTED);
+      // A pipelined COMMIT may find its transaction aborted, where only its substitute is refused.
+      const isRefusedCommit = rejected?.role === 'commit' && body.includes('C25P02\0');
+      const isInjected = rejected !== null && (body.includes(INJECTED) || isRefusedCommit);
       const replacement = isInjected ? errorResponse(rejected) : undefined;
       if (ending !== 'H' && !body.includes('FATAL\0')) return { ...part, replacement };
       const spans = this.#finish(end, replacement);

@@ -82,15 +82,12 @@ export function collapseLists(tokens: readonly string[]): string {
 /** Spaces and comments are the empty token. */
 function readToken(text: string, at: number, dialect: SqlDialect): [token: string, end: number] {
   const { isMysql, hasBackslashEscapes } = dialect;
-  const match = (pattern: RegExp): string | undefined => {
-    pattern.lastIndex = at;
-    return pattern.exec(text)?.[0];
-  };
   const first = text.charAt(at);
-  const space = match(isMysql ? MYSQL_SPACE : POSTGRES_SPACE);
+  if ('(),;='.includes(first)) return [first, at + 1];
+  const space = matchAt(isMysql ? MYSQL_SPACE : POSTGRES_SPACE, text, at);
   if (space !== undefined) return ['', at + space.length];
   if (text.startsWith('/*', at)) return ['', endOfComment(text, at, !isMysql)];
-  const opening = isMysql && first === '"' ? first : match(STRING_START);
+  const opening = isMysql && first === '"' ? first : matchAt(STRING_START, text, at);
   if (opening !== undefined)
     return [
       '?',
@@ -100,14 +97,19 @@ function readToken(text: string, at: number, dialect: SqlDialect): [token: strin
     const end = endOfQuote(text, at, false);
     return [`"${text.slice(at + 1, end - 1)}`, end];
   }
-  const word = match(WORD)?.toLowerCase();
+  const word = matchAt(WORD, text, at)?.toLowerCase();
   if (word !== undefined) return [/^(null|true|false)$/.test(word) ? '?' : word, at + word.length];
-  const number = match(NUMBER);
+  const number = matchAt(NUMBER, text, at);
   if (number !== undefined) return ['?', at + number.length];
-  const tag = isMysql ? undefined : match(DOLLAR_QUOTE);
+  const tag = isMysql ? undefined : matchAt(DOLLAR_QUOTE, text, at);
   if (tag === undefined) return [first, at + 1];
   const closing = text.indexOf(tag, at + tag.length);
   return ['?', closing < 0 ? text.length : closing + tag.length];
+}
+
+function matchAt(pattern: RegExp, text: string, at: number): string | undefined {
+  pattern.lastIndex = at;
+  return pattern.exec(text)?.[0];
 }
 
 function endOfQuote(text: string, start: number, hasEscapes: boolean): number {

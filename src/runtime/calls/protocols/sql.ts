@@ -31,9 +31,9 @@ const OBJECT_KINDS =
   /^(table|index|view|schema|database|sequence|type|function|procedure|trigger|extension|user|role)$/;
 const MODIFIERS =
   /^(into|from|only|ignore|low_priority|high_priority|delayed|quick|tables?|if|not|exists|concurrently|on|lateral)$/;
-/** Functions without an effect, and keywords that a parenthesis may follow. */
+/** Functions that change no data, and keywords that a parenthesis may follow. */
 const HARMLESS =
-  /^(select|exists|in|and|or|not|as|cast|coalesce|count|version|now|database|schema|user|current_\w+|set_config|connection_id|convert_tz|pg_backend_pid|pg_is_in_recovery|unnest|generate_series)$/;
+  /^(select|exists|in|and|or|not|as|cast|coalesce|count|version|now|database|schema|user|current_\w+|set_config|connection_id|convert_tz|pg_backend_pid|pg_advisory_unlock_all|pg_is_in_recovery|unnest|generate_series)$/;
 /** These wait for nothing, so a real server has no transient error for them. */
 const INFALLIBLE =
   /^(SAVEPOINT|RELEASE|ROLLBACK|UNLOCK|XA|PREPARE|COMMIT PREPARED|SELECT (pg_advisory_unlock|release_(all_)?lock|last_insert_id|row_count|found_rows))/;

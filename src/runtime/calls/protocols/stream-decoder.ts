@@ -71,6 +71,11 @@ export class StreamDecoder implements Decoder {
       const spans = stream.rest ?? this.#parse(from, stream.data.subarray(0, WINDOW_BYTES));
       if (spans === null) break;
       stream.rest = null;
+      if (from === 'callee' && this.#substituted.size > 0 && this.#parser instanceof OpaqueParser) {
+        // The substitute's reply can no longer be found, and would pass for a success.
+        stream.take(stream.data.length);
+        break;
+      }
       for (const span of 'type' in spans ? [spans] : spans) pieces.push(this.#cut(stream, span));
     }
     return pieces;
