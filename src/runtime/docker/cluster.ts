@@ -96,7 +96,10 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       Object.assign(this, createProgramAbilities(nodeOf, this.#clients, this.events));
     } else {
       const mayMove = spec.needs?.includes('change-address') === true;
-      this.#clients = disturbed || mayMove ? new ClientForwards(this.clock, random, mayMove, spec.gate?.call) : null;
+      this.#clients =
+        disturbed || mayMove
+          ? new ClientForwards(this.clock, random, mayMove, spec.gate?.call)
+          : null;
       const relocate = (id: NodeId): Promise<void> => this.#relocate(id);
       Object.assign(this, createServerAbilities(nodeOf, this.#clients, this.events, relocate));
       Object.assign(this, { traffic: this.#observer.ability });

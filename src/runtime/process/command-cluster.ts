@@ -67,7 +67,9 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     this.traffic = this.#observer.ability;
     const isDisturbed = parts.spec.needs?.includes('disturb-clients') === true;
     const random = createRandom(parts.spec.seed).fork('clients');
-    this.#clients = isDisturbed ? new ClientForwards(this.clock, random, false, parts.spec.gate?.call) : null;
+    this.#clients = isDisturbed
+      ? new ClientForwards(this.clock, random, false, parts.spec.gate?.call)
+      : null;
     this.servers = createSandboxedServers((id) => this.member(id), this.#clients);
   }
 

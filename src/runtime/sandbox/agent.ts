@@ -7,7 +7,13 @@ import type { Transit } from '../abilities/links.ts';
 import type { Address } from '../abilities/servers.ts';
 import type { ReportAssertion } from '../assertion-output.ts';
 import { type RelayedCall, RemoteCalls } from '../calls/remote-calls.ts';
-import type { AgentRequest, AssertionNotice, CallCommands, CallsNotice, PortsNotice } from './agent-main.ts';
+import type {
+  AgentRequest,
+  AssertionNotice,
+  CallCommands,
+  CallsNotice,
+  PortsNotice,
+} from './agent-main.ts';
 import { type AgentLine, Channel } from './channel.ts';
 import type { InboundAddresses } from './inbound-addresses.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';
@@ -125,7 +131,9 @@ class DistantAgent extends Channel<PortsNotice | AssertionNotice | CallsNotice> 
   }
 
   async tapCalls(onCall: (call: RelayedCall) => void): Promise<void> {
-    this.#calls = new RemoteCalls(onCall, (commands) => this.notify({ commands } satisfies CallCommands));
+    this.#calls = new RemoteCalls(onCall, (commands) =>
+      this.notify({ commands } satisfies CallCommands),
+    );
     await this.#ask({ op: 'tap-calls' }, 'tapping calls');
   }
 

@@ -10,7 +10,13 @@ import { type Facilities, restore, TC_BATCH } from './facilities.ts';
 import type { LinkPeer } from './links.ts';
 import { meansFor, packetAbilities, UNTRANSLATED_COPIES } from './mechanisms.ts';
 import { PROBE_PORT } from './prober.ts';
-import { DEFERRAL_SET_UP, type ListeningPorts, REDIRECT_SET_UP, RelayRoutes, relayStates } from './relay-routes.ts';
+import {
+  DEFERRAL_SET_UP,
+  type ListeningPorts,
+  REDIRECT_SET_UP,
+  RelayRoutes,
+  relayStates,
+} from './relay-routes.ts';
 import { SentPackets } from './sent-packets.ts';
 import { SHAPING_SET_UP, SHAPING_TEAR_DOWN, shapingOf } from './shaping.ts';
 

@@ -17,7 +17,12 @@ export class TcpConnection implements SocketPair {
   readonly #callTap: CallTap | undefined;
   readonly #sides: Readonly<Record<End, Side>>;
 
-  constructor(world: World, sides: Readonly<Record<End, Side>>, exchanges: LinkExchanges, link?: CallLink) {
+  constructor(
+    world: World,
+    sides: Readonly<Record<End, Side>>,
+    exchanges: LinkExchanges,
+    link?: CallLink,
+  ) {
     this.#sides = sides;
     this.calls = exchanges.calls;
     this.caller = new SimSocket(world, this, 'caller', sides.caller);

@@ -157,7 +157,12 @@ export class TcpNetwork {
       callee: { host: target, link: back, local: destination, remote: source },
     };
     this.#table.noteAttempt(out);
-    return new TcpConnection(this.#world, sides, this.#table.exchangesOf(out), this.#openCallLink?.(out));
+    return new TcpConnection(
+      this.#world,
+      sides,
+      this.#table.exchangesOf(out),
+      this.#openCallLink?.(out),
+    );
   }
 
   #usedLinks(): readonly UsedLink[] {
