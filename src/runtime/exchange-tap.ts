@@ -73,7 +73,7 @@ export class ExchangeTap {
   }
 
   /** One end closed its side or broke, which `forward` reports to the other. */
-  ended(from: End, forward: () => void): void {
+  ended(from: End, forward: () => void, isReset = false): void {
     const { sockets, calls } = this.#parts;
     const effect = this.#hit?.effect;
     const isGone =
@@ -83,7 +83,7 @@ export class ExchangeTap {
       this.#hit?.abandon();
     }
     if (effect?.type === 'half-open') sockets?.[from].destroy();
-    this.#carry(from, calls === undefined ? forward : () => calls.ended(from, forward));
+    this.#carry(from, calls === undefined ? forward : () => calls.ended(from, forward, isReset));
   }
 
   /** The connection is over. */

@@ -74,7 +74,7 @@ export class CallTap {
   readonly #unconfirmed = new Set<End>();
   /** `lingering`: the tap has ended the connection, and discards what still arrives. */
   #state: 'open' | 'lingering' | 'closed' = 'open';
-  #hasCalleeEnded = false;
+  readonly #ended = new Set<End>();
   #isAdvancing = false;
 
   constructor(parts: CallTapParts, decoder: Decoder = createDecoder()) {
@@ -101,16 +101,17 @@ export class CallTap {
   }
 
   /** One end closed its side or broke. `forward` reports that to the other, after all its data. */
-  ended(from: End, forward: () => void): void {
+  ended(from: End, forward: () => void, isReset = false): void {
     if (this.#state === 'closed') forward();
     if (this.#isOver) return;
     this.#timers.get(from)?.cancel();
     this.#take(from, this.#decoder.flush(from));
-    this.#queues[from].add({ size: 0, pass: forward });
-    if (from === 'callee') {
-      this.#hasCalleeEnded = true;
-      this.#abandonReplies();
-    }
+    // The tap has delayed the last data, so a reset right behind it could destroy it unread.
+    const isTooSoon = isReset && (this.#ended.has(from) || !this.#queues[from].isEmpty);
+    const pass = isTooSoon && from === 'caller' ? () => this.#hangUp(['callee']) : forward;
+    this.#queues[from].add({ size: 0, pass });
+    this.#ended.add(from);
+    if (from === 'callee') this.#abandonReplies();
     this.#advance();
   }
 
@@ -216,7 +217,7 @@ export class CallTap {
     call.state = 'decided';
     call.onReply = onReply;
     call.holdsReply = holdsReply;
-    if (this.#hasCalleeEnded && call.from === 'caller') this.#report(call, null);
+    if (this.#ended.has('callee') && call.from === 'caller') this.#report(call, null);
     else if (!call.decoded.hasReply) {
       this.#unconfirmed.add(opposite(call.from));
       this.#report(call, 'ok');

@@ -27,6 +27,10 @@ export class PieceQueue {
     return this.#isFull;
   }
 
+  get isEmpty(): boolean {
+    return this.#entries.length === 0;
+  }
+
   add(entry: QueueEntry): void {
     this.#entries.push(entry);
     this.#bytes += entry.size + ENTRY_BYTES;

@@ -55,7 +55,7 @@ export function joinSockets(
     const end = way.source === caller ? 'caller' : 'callee';
     gate.onReset(way.link, abort);
     pass(way.source, end === 'caller' ? toCallee : toCaller, tap, end);
-    way.source.on('error', () => tap.ended(end, abort));
+    way.source.on('error', () => tap.ended(end, abort, true));
     way.source.on('close', () => {
       // One end that is gone has been told to the other by then, or never will be.
       if (caller.destroyed && callee.destroyed) abort();

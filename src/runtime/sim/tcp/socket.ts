@@ -190,8 +190,8 @@ export class SimSocket implements HostSocket {
     else this.#pair.tap.ended(this.#end, send);
   }
 
-  #receiveEnd(receive: () => void): void {
-    if (this.#end === 'callee' && this.#pair.tap.isGated) this.#pair.tap.ended('caller', receive);
+  #receiveEnd(receive: () => void, isReset = false): void {
+    if (this.#end === 'callee' && this.#pair.tap.isGated) this.#pair.tap.ended('caller', receive, isReset);
     else receive();
   }
 
@@ -281,7 +281,7 @@ export class SimSocket implements HostSocket {
   #sendReset(lost: () => void): void {
     const peer = this.#peer;
     const fail = (): void => peer.fail(peer.#state === 'opening' ? 'ECONNREFUSED' : 'ECONNRESET');
-    this.#sendControl(() => peer.#receiveEnd(fail), lost);
+    this.#sendControl(() => peer.#receiveEnd(fail, true), lost);
   }
 
   #has(sequence: number): boolean {
