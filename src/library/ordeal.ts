@@ -83,6 +83,8 @@ export type {
   FaultCall,
   HookLinks,
   Links,
+  MaintenanceDefinition,
+  MaintenanceHook,
   MembershipDefinition,
   MembershipHook,
   NemesisDefinition,
@@ -201,4 +203,5 @@ export type { UsedVariable } from '../system/variables.ts';
 export type { Zones } from '../system/zones.ts';
 export type { RunReport, RunRequest } from './run-request.ts';
 export type { ComposeStackRequest, StackRequest, SystemStackRequest } from './stack-request.ts';
-export { run, start } from './start-run.ts';
+export { run, start, sweep } from './start-run.ts';
+export type { SweepReport, SweepRequest } from './sweep-request.ts';
