@@ -77,7 +77,10 @@ function isGuaranteed({ dependencies }: PreparedRun): boolean {
   return isApplication || withinMs !== undefined || dependencies.workload.needsNoClient === true;
 }
 
-/** Every system must start on the files that one crash or failed sync has left. */
+/**
+ * Every system must start on the files that a crash or a failed sync has left. As for the `restart`
+ * checker, a busy host does not excuse repeated exits.
+ */
 function cannotRestart({ points }: PreparedRun, { recovery }: LiveRun): boolean {
   const exit = recovery?.failure?.obstacle.exit;
   return exit !== undefined && points?.session.hasFileFault(exit.node) === true;
@@ -180,10 +183,12 @@ export function recordRecovery(run: PreparedRun, live: LiveRun): void {
     return recovery === undefined ? fault : { ...fault, recovery };
   });
   run.crashes = crashesOf(live.exits.unexpected, live.faults, limitMs);
+  const failure = watch?.failure ?? null;
+  const isUnstartable = cannotRestart(run, live);
   const { result, doubts } = recoveryResult({
     ...{ limitMs, faults: live.faults, crashes: run.crashes },
-    failure: watch?.failure ?? null,
-    isGuaranteed: isGuaranteed(run) || cannotRestart(run, live),
+    failure: failure && isUnstartable ? { ...failure, starvation: null } : failure,
+    isGuaranteed: isGuaranteed(run) || isUnstartable,
     isOnlyCheck: dependencies.workload.needsNoClient === true,
     exemption: hasRuntimeFailed(run.doubts) ? 'the runtime failed' : run.exemption,
   });
