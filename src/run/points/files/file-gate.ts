@@ -51,7 +51,7 @@ export class FileGate {
     if (!this.nodes.includes(node)) return 'pass';
     this.writers.add(node);
     this.activeAt = session.clock.now();
-    if (this.context === null || session.stage === 'rehearsal') return 'pass';
+    if (this.context === null) return 'pass';
     const [cause] = session.trial;
     if (cause && (cause.point.kind !== 'files' || cause.point.node !== node)) return 'pass';
     if (operation.isShared)
@@ -59,6 +59,7 @@ export class FileGate {
     const namer = this.#namers.get(node) ?? new FileNamer(this.#patterns, this.context);
     this.#namers.set(node, namer);
     const point = namer.name(operation);
+    if (session.stage === 'rehearsal') return 'pass';
     const effects = effectsAt(operation).filter((each) => !this.#isPremature(point, each));
     const effect = session.see({ point, effects }).find((each) => this.#mayInject(each));
     if (effect === undefined || this.postponed.has(point.id)) return 'pass';
