@@ -8,6 +8,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageRoot } from '../src/base/package-root.ts';
+import { sweepSchema } from '../src/sweep/sweep-schema.ts';
 import { campaignSchemaText } from './campaign-schema-text.ts';
 import { configSchemaText } from './config-schema-text.ts';
 import { faultTypesText } from './fault-types-text.ts';
@@ -35,6 +36,10 @@ const faultsSchema = join(packageRoot(), 'schemas/faults.schema.json');
 writeFileSync(faultsSchema, faultsSchemaText(readFileSync(faultsSchema, 'utf8')));
 writeFileSync(join(packageRoot(), 'schemas/campaign.schema.json'), campaignSchemaText());
 writeFileSync(join(packageRoot(), 'schemas/config.schema.json'), configSchemaText());
+writeFileSync(
+  join(packageRoot(), 'schemas/sweep.schema.json'),
+  JSON.stringify(sweepSchema, null, 2),
+);
 const faultTypes = 'nemeses/fault-types.ts';
 writeFileSync(join(packageRoot(), faultTypes), faultTypesText());
 // As the rest of the tree is formatted, so that checks of style have nothing to say.

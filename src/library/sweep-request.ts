@@ -36,7 +36,7 @@ export interface SweepRequest
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
   /** The directory of a sweep to continue. */
   readonly resume?: string | undefined;
-  /** Parallel clusters. Default: 2, or 1 in a simulation. */
+  /** Parallel clusters. Default: up to 4, as memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }
 

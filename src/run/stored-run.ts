@@ -12,7 +12,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { basename, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { hostWallMs } from '../base/clock.ts';
 import { HarnessError, InputError, messageOf, UsageError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
@@ -75,6 +75,9 @@ export const RunFile = {
   report: 'report.html',
 } as const;
 
+/** The results of a sweep, whose directory holds its runs as `run-1`, `run-2` and so on. */
+export const SWEEP_FILE = 'sweep.json';
+
 /**
  * Makes `<out>/<system>/<time>-<seed>/`. Returns its path. Throws a `UsageError` where that cannot
  * be made.
@@ -101,9 +104,11 @@ export function createRunDirectory(
 
 /**
  * Lets `<out>/latest` point to a run's folder. Replaces the link in one step, so that there always
- * is one.
+ * is one. The first run of a sweep points it to the sweep.
  */
-export function pointLatest(directory: string): void {
+export function pointLatest(run: string): void {
+  if (existsSync(join(dirname(run), SWEEP_FILE))) return;
+  const directory = basename(run) === 'run-1' ? dirname(run) : run;
   const out = resolve(directory, '..', '..');
   const temporary = join(out, `.latest-${basename(directory)}`);
   try {
@@ -174,6 +179,11 @@ export interface StoredRun {
 export function findRun(out: string, name: string): string {
   for (const candidate of [resolve(name), resolve(out, name)]) {
     if (isRun(candidate)) return realpathSync(candidate);
+    if (!existsSync(join(candidate, SWEEP_FILE))) continue;
+    throw new InputError({
+      message: `${name}: expected a run, got a sweep`,
+      hint: `pass one of its runs, such as ${join(name, 'run-1')}; \`ordeal open\` shows the run of each violation`,
+    });
   }
   const found = listRuns(out).filter((directory) => directory.endsWith(name));
   const [only] = found;

@@ -1,11 +1,77 @@
-// Reads the results that a sweep has stored.
+// Reads and validates the results that a sweep has stored.
 
 import { join } from 'node:path';
+import { problemsOf } from '../../nemeses/point/point.ts';
+import { InputError } from '../base/errors.ts';
+import { effectsByKind, type PointEffect, type PointFault } from '../faults/vocabulary/point.ts';
 import { parseStoredJson } from '../run/stored-json.ts';
+import { SWEEP_FILE } from '../run/stored-run.ts';
+import { problemIn, type SchemaProblem, withPointer } from '../schema/problem.ts';
+import { sweepSchema } from './sweep-schema.ts';
 import type { SweepResults } from './types.ts';
 
-export const SWEEP_FILE = 'sweep.json';
+export { SWEEP_FILE };
 
+/** Throws an `InputError` that names the file and the place in it. Ignores unknown fields. */
 export function readSweep(directory: string): SweepResults {
-  return parseStoredJson(join(directory, SWEEP_FILE)) as SweepResults;
+  const path = join(directory, SWEEP_FILE);
+  const results = parseStoredJson(path) as SweepResults;
+  const problem =
+    problemIn(results, sweepSchema, { strict: false }) ??
+    faultProblem(results) ??
+    contradiction(results);
+  if (problem === null) return results;
+  throw new InputError({
+    message: `${path}: ${withPointer(problem)}`,
+    hint: 'the file is corrupt, was edited, or is from a newer Ordeal; start a new sweep',
+  });
+}
+
+/** Applies the rules for the faults of a plan. */
+function faultProblem({ points, violations }: SweepResults): SchemaProblem | null {
+  const problemsAt = (path: string, faults: readonly PointFault[]): readonly SchemaProblem[] =>
+    faults
+      .flatMap(problemsOf)
+      .map(({ field, message }) => ({
+        path,
+        message: `${field.replace('params/', '')} ${message}`,
+      }));
+  const [first = null] = [
+    ...points.flatMap(({ point, cause, trials }, index) => {
+      // The kind's effects are added so that a point without trials is checked too.
+      const effects = [...effectsByKind[point.kind], ...(Object.keys(trials) as PointEffect[])];
+      const faults = effects.map((effect) => ({ point, effect }));
+      return problemsAt(`/points/${index}`, cause === undefined ? faults : [cause, ...faults]);
+    }),
+    ...violations.flatMap(({ faults, similar }, index) =>
+      problemsAt(`/violations/${index}`, [...faults, ...similar]),
+    ),
+  ];
+  return first;
+}
+
+/** A file that has lost points or violations must not be shown or resumed as `valid`. */
+function contradiction({
+  verdict,
+  violations,
+  points,
+  counts,
+}: SweepResults): SchemaProblem | null {
+  const statuses = points.flatMap(({ trials }) => Object.values(trials));
+  for (const [status, stated] of Object.entries(counts)) {
+    const listed = statuses.filter((each) => each === status).length;
+    if (listed !== stated) {
+      return { path: '/points', message: `expected ${stated} ${status} faults, got ${listed}` };
+    }
+  }
+  const isViolated = violations.length > 0;
+  if (isViolated !== (verdict === 'invalid')) {
+    const expected = isViolated ? 'none' : 'at least one';
+    return { path: '/violations', message: `expected ${expected} for the verdict ${verdict}` };
+  }
+  const index = violations.findIndex(
+    ({ isConfirmed, faults }) => isConfirmed && faults.length === 0,
+  );
+  if (index < 0) return null;
+  return { path: `/violations/${index}/faults`, message: 'expected the faults that confirmed it' };
 }

@@ -4,7 +4,6 @@ import { isYaml } from '../../config/find-config.ts';
 import { openResumed } from '../../launch/resumed-sweep.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
-import { pointLatest } from '../../run/stored-run.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { chooseParts } from '../../spec/choose-parts.ts';
 import { runSweep } from '../../sweep/sweep.ts';
@@ -61,6 +60,5 @@ export async function run(
     (signal) => runSweep({ chosen, runtime: choice.runtime, settings, signal }, view.observer),
     { doing: 'stopping nodes and saving the partial sweep' },
   ).finally(view.close);
-  if (resumed === null) pointLatest(outcome.directory);
   return printSweep(output, outcome, chosen.request, options);
 }

@@ -23,7 +23,9 @@ export function printSweep(
   const directory = shownPath(outcome.directory);
   const path = tryReport(output, () => writeSweepReport(outcome, directory));
   const repeats = repeatCommands(outcome, directory);
-  const resume = isResumable(results) ? resumeCommand(request, directory) : null;
+  // A resumed sweep also tries the inconclusive faults again.
+  const hasWork = isResumable(results) || results.counts.inconclusive > 0;
+  const resume = hasWork ? resumeCommand(request, directory) : null;
   const exitCode = worstExitCode([
     exitCodeOfVerdict(verdict),
     ending === 'interrupted' ? exitCodes.interrupted : exitCodes.valid,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { InputError } from '../../base/errors.ts';
 import { RunFile, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
-import { repeatCommand } from '../repeat-command.ts';
+import { commandLine, needsPrefix, repeatCommand } from '../repeat-command.ts';
 import { sweepPage } from '../sweep/html.ts';
 import { readSweepAssets, writeReport } from './write-report.ts';
 
@@ -43,6 +43,10 @@ export function repeatCommands(
   return results.violations.map(({ run }) =>
     ifReadable(() => {
       const { spec, source } = readStoredTest(join(directory, run));
+      // No flag of `ordeal run` expresses an exploring run.
+      if (spec.exploration !== undefined) {
+        return needsPrefix(spec) + commandLine(['replay', join(shownDirectory, run)]);
+      }
       return repeatCommand(spec, join(shownDirectory, run, RunFile.plan), source?.config);
     }),
   );

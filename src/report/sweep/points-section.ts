@@ -23,8 +23,10 @@ const EXPANDED_POINTS_MAX = 150;
 export function pointsSection({ points, violations, counts }: SweepResults): Markup {
   if (points.length === 0) return nothing;
   const numbers: ViolationNumbers = new Map(
-    violations.flatMap(({ faults, similar }, index) =>
-      [...faults.slice(-1), ...similar].map((fault) => [faultKey(fault), index + 1] as const),
+    violations.flatMap(({ faults, similar, isConfirmed }, index) =>
+      (isConfirmed ? [...faults.slice(-1), ...similar] : []).map(
+        (fault) => [faultKey(fault), index + 1] as const,
+      ),
     ),
   );
   const options = statuses

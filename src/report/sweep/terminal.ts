@@ -31,7 +31,7 @@ const gaps: readonly TrialStatus[] = ['inconclusive', 'pending', 'not-reached'];
 export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
   const { results, directory, page, repeats, resume } = sweep;
   const blocks: Line[][] = [
-    headLines(results),
+    headLines(results, isVerbose),
     ...results.violations.map((violation, index) =>
       violationLines(violation, index + 1, repeats[index] ?? null, isVerbose),
     ),
@@ -45,12 +45,15 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
   ];
 }
 
-function headLines(results: SweepResults): Line[] {
+function headLines(results: SweepResults, isVerbose: boolean): Line[] {
   const { verdict, checkers, reasons, notes } = results;
   const details: Line[] = [
     [coverageText(results)],
     checkersLine(Object.entries(checkers)),
-    ...reasons.map((text) => [span('unknown', 'incomplete: '), text]),
+    ...abridge(
+      reasons.map((text) => [span('unknown', 'incomplete: '), text]),
+      isVerbose,
+    ),
     ...notes.map((text) => [span('dim', 'note: '), text]),
   ];
   return [

@@ -21,7 +21,7 @@ export const statusTexts: Readonly<Record<TrialStatus, string>> = {
   pending: 'left to try',
   'not-reached': 'not reached again',
   passed: 'passed',
-  skipped: 'excluded',
+  skipped: 'skipped',
 };
 
 export const statuses = Object.keys(statusTexts) as readonly TrialStatus[];
@@ -69,13 +69,11 @@ export function coverageText({ counts, points }: SweepResults): string {
 }
 
 export function confirmationText({ isConfirmed, faults }: SweepViolation): string {
-  if (faults.length === 0) {
-    return isConfirmed ? 'confirmed without a fault on a fresh cluster' : 'not traced to a fault';
-  }
+  if (faults.length === 0) return 'observed without a fault';
   const alone = faults.length === 1 ? 'this fault alone' : `these ${faults.length} faults alone`;
   return isConfirmed
     ? `confirmed with ${alone} on a fresh cluster`
-    : `not confirmed: ${alone} did not reproduce it on a fresh cluster`;
+    : 'observed, but not confirmed with a single fault';
 }
 
 export function effectsWith(

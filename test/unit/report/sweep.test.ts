@@ -14,7 +14,31 @@ function printed(results: SweepResults, isVerbose = false): string {
 }
 
 it('names the violations and the gaps in coverage', () => {
-  expect(printed(sampleSweep(2_000))).toMatchInlineSnapshot();
+  expect(printed(sampleSweep(2_000))).toMatchInlineSnapshot(`
+    "invalid  1 violation found in shop (sweep of calls on sim, 2 runs, 12.0s, seed 1)
+      4,003 faults at 2,001 points: 2 violated, 2,000 left to try, 1 not reached again, 2,000 passed
+      checkers: charged-once invalid, stats valid
+      incomplete: the time limit was reached
+      note: app → mail is encrypted
+
+    1. \`charged-once\` fails if the reply to \`COMMIT\` after \`INSERT INTO charges\` is lost (app → db, in order)
+       order 7 has 2 rows
+       confirmed with this fault alone on a fresh cluster (run-2)
+       also if app is killed on completing \`COMMIT\` after \`INSERT INTO charges\` (app → db, in order)
+       Repeat  REPEAT
+
+    Left to try
+      p0  \`UPDATE t0\` after \`INSERT INTO charges\` (app → db, in refund-0): kill
+      p1  \`UPDATE t1\` after \`INSERT INTO charges\` (app → db, in refund-0): kill
+      p2  \`UPDATE t2\` after \`INSERT INTO charges\` (app → db, in refund-0): kill
+      and 1,997 more, listed in the report
+
+    Not reached again
+      c0ffee  \`COMMIT\` after \`INSERT INTO charges\` (app → db, in order): hold
+
+    Files   D
+    Resume  RESUME"
+  `);
 });
 
 it('lists every point with --verbose', () => {
