@@ -99,6 +99,8 @@ export const ordealNames: Names = {
     'LookAtStatuses',
     'LookInside',
     'MaelstromSettings',
+    'MaintenanceDefinition',
+    'MaintenanceHook',
     'Members',
     'MembershipDefinition',
     'MembershipHook',
