@@ -20,7 +20,7 @@ import { own, ownNemesis } from './own.ts';
 import { packet } from './packet/packet.ts';
 import { partition } from './partition/partition.ts';
 import { pause } from './pause.ts';
-import { point } from './point/point.ts';
+import { point } from './point.ts';
 import { power } from './power/power.ts';
 import { powerAfterSend } from './power-after-send/power-after-send.ts';
 import { cpu } from './pressure/cpu.ts';

@@ -8,7 +8,8 @@ import type { RunObserver, RunResults, RunSpec } from '../run/types.ts';
 import type { Confirmer } from './confirmer.ts';
 import type { SweepState } from './state.ts';
 import { directSuspicions, guessedSuspicions } from './suspicions.ts';
-import type { FinishedRun } from './sweep-runs.ts';
+import { ALL_REFUSED } from '../run/recovery/service.ts';
+import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
 
 const FAULTS_MAX = 400;
 /** Runs end now and then, so that their faults are checked and the other groups get a turn. */
@@ -134,15 +135,17 @@ export class GroupSweep {
     const { verdict, doubts } = run.results;
     const [only, ...others] = tried;
     this.#resize(tried.length / 2);
-    if (only === undefined || others.length > 0) this.#noteUnexplained(run);
+    if (only === undefined || others.length > 0 || wasOverloaded(run.results))
+      this.#noteUnexplained(run);
     else if (verdict === 'invalid') this.#state.ledger.settle(only, 'violated');
     else this.#state.noteInconclusive(only, `${doubts[0]?.text} (${run.name})`);
   }
 
-  /** Smaller runs cure a lack of stock or of checking time, but they do not explain an outage. */
+  /** Smaller runs cure a lack of stock or of processor time, but they do not explain an outage. */
   #noteUnexplained({ name, results }: FinishedRun): void {
     for (const { code, text } of results.verdict === 'unknown' ? results.doubts : []) {
-      const isOfSize = code === 'checker-undecided' || text.includes('so it was no longer tested');
+      const isOfSize =
+        code === 'checker-undecided' || text.includes(ALL_REFUSED) || wasOverloaded(results);
       if (isOfSize)
         this.#state.notes.add(`${name} was inconclusive, so it does not count: ${text}`);
       else this.#state.reasons.add(`${text} (${name})`);

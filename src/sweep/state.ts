@@ -1,6 +1,6 @@
 // The state that the parts of a sweep share, and its results so far.
 
-import { faultText } from '../../nemeses/point/words.ts';
+import { faultText } from '../../nemeses/parts/point-words.ts';
 import { hostMonotonicMs } from '../base/clock.ts';
 import { count } from '../base/text.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';

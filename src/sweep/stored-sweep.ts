@@ -1,7 +1,7 @@
 // Reads and validates the results that a sweep has stored.
 
 import { join } from 'node:path';
-import { problemsOf } from '../../nemeses/point/point.ts';
+import { nemesisOf, POINT } from '../../nemeses/index.ts';
 import { InputError } from '../base/errors.ts';
 import { effectsByKind, type PointEffect, type PointFault } from '../faults/vocabulary/point.ts';
 import { parseStoredJson } from '../run/stored-json.ts';
@@ -30,12 +30,10 @@ export function readSweep(directory: string): SweepResults {
 /** Applies the rules for the faults of a plan. */
 function faultProblem({ points, violations }: SweepResults): SchemaProblem | null {
   const problemsAt = (path: string, faults: readonly PointFault[]): readonly SchemaProblem[] =>
-    faults
-      .flatMap(problemsOf)
-      .map(({ field, message }) => ({
-        path,
-        message: `${field.replace('params/', '')} ${message}`,
-      }));
+    faults.flatMap(problemsOf).map(({ field, message }) => ({
+      path,
+      message: `${field.replace('params/', '')} ${message}`,
+    }));
   const [first = null] = [
     ...points.flatMap(({ point, cause, trials }, index) => {
       // The kind's effects are added so that a point without trials is checked too.

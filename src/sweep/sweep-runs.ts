@@ -8,6 +8,7 @@ import { InterruptedError } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import { executeRun } from '../launch/execute.ts';
 import { invalidOutcomeOf } from '../run/interruption.ts';
+import { OVERLOADED } from '../run/recovery/result.ts';
 import type { RunObserver, RunResults, RunSpec } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
@@ -89,6 +90,7 @@ export class SweepRuns {
       const { verdict, faults } = results;
       this.finished.push({ directory: name, purpose, verdict, faults: faults.length });
       this.#noteCheckers(purpose, results);
+      if (wasOverloaded(results)) this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
       onFinished({ name, results });
       return { name, results };
     } catch (error) {
@@ -107,4 +109,9 @@ export class SweepRuns {
         this.#checkers.set(name, verdict);
     }
   }
+}
+
+/** The sweep's other clusters may be the reason. */
+export function wasOverloaded({ doubts }: RunResults): boolean {
+  return doubts.some(({ text }) => text.includes(OVERLOADED));
 }

@@ -1,6 +1,6 @@
 // The JSON Schema of `sweep.json`, which is published as schemas/sweep.schema.json.
 
-import { effectSchema, pointSchema } from '../../nemeses/point/schema.ts';
+import { effectSchema, pointSchema } from '../../nemeses/parts/point-schema.ts';
 import type { JsonObject } from '../base/json.ts';
 import { pointKinds } from '../faults/vocabulary/point.ts';
 import type { TrialStatus } from './types.ts';

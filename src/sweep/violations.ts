@@ -1,6 +1,6 @@
 // The distinct violations of a sweep. Each invalid run counts, even if no single fault explains it.
 
-import { faultText } from '../../nemeses/point/words.ts';
+import { faultText } from '../../nemeses/parts/point-words.ts';
 import { objectIn } from '../base/json.ts';
 import { count } from '../base/text.ts';
 import {

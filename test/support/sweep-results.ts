@@ -1,6 +1,6 @@
 // Results of a sweep, for tests of the code that presents them.
 
-import { faultText } from '../../nemeses/point/words.ts';
+import { faultText } from '../../nemeses/parts/point-words.ts';
 import type { CallPoint, PointFault } from '../../src/faults/vocabulary/point.ts';
 import { CLIENT } from '../../src/runtime/abilities/points.ts';
 import type { SweepResults } from '../../src/sweep/types.ts';

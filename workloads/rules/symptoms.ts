@@ -54,6 +54,12 @@ interface Step {
   readonly key: string;
 }
 
+interface Reading {
+  readonly residue: bigint;
+  readonly index: number;
+  readonly unexplained: readonly Step[];
+}
+
 /**
  * Compares a sum with its previous value instead of its first. Otherwise the many indeterminate
  * requests of a sweep would explain any total, and two errors could cancel each other.
@@ -61,13 +67,16 @@ interface Step {
 class Drift {
   readonly #rule: Rule;
   readonly #log: RuleLog;
-  #accepted: { readonly residue: bigint; readonly index: number } | null = null;
-  #unexplained: readonly Step[] = [];
-  accept: () => void = () => undefined;
+  #accepted: Reading | null = null;
+  #latest: Reading | null = null;
 
   constructor(rule: Rule, log: RuleLog) {
     this.#rule = rule;
     this.#log = log;
+  }
+
+  accept(): void {
+    this.#accepted = this.#latest;
   }
 
   read(observation: Observation): readonly Symptom[] {
@@ -78,13 +87,10 @@ class Drift {
     const { acknowledged } = amountsOf(terms, this.#log, observation);
     const { open } = amountsOf(terms, this.#log, observation, index);
     const residue = sumOf(observation.rows) - total(acknowledged);
-    const steps = [...this.#unexplained, { from, open, key: String(index) }];
+    const steps = [...(this.#accepted?.unexplained ?? []), { from, open, key: String(index) }];
     const explained = steps.findLastIndex((step) => explains(step, residue));
     const unexplained = explained < 0 ? steps : steps.slice(0, explained);
-    this.accept = () => {
-      this.#accepted = { residue, index: observation.completed };
-      this.#unexplained = unexplained;
-    };
+    this.#latest = { residue, index: observation.completed, unexplained };
     return unexplained.map(({ key }) => ({ kind: 'sum-not-conserved', key }));
   }
 }

@@ -1,6 +1,6 @@
 // The result of a sweep as one self-contained page.
 
-import { faultText } from '../../../nemeses/point/words.ts';
+import { faultText } from '../../../nemeses/parts/point-words.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { isResumable } from '../../sweep/resumable.ts';

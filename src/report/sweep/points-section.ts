@@ -1,6 +1,6 @@
 // The table of points against faults, with one group for each action or phase.
 
-import { contextText, faultText, placeText, stepText } from '../../../nemeses/point/words.ts';
+import { contextText, faultText, placeText, stepText } from '../../../nemeses/parts/point-words.ts';
 import { count } from '../../base/text.ts';
 import { effectsByKind, type PointFault, type PointKind } from '../../faults/vocabulary/point.ts';
 import type { SweepResults, SweptPoint } from '../../sweep/types.ts';

@@ -1,6 +1,6 @@
 // The result of a sweep for a terminal.
 
-import { faultText, pointText } from '../../../nemeses/point/words.ts';
+import { faultText, pointText } from '../../../nemeses/parts/point-words.ts';
 import { formatNumber } from '../../base/text.ts';
 import type { SweepResults, SweepViolation, TrialStatus } from '../../sweep/types.ts';
 import { indent, type Line, span } from '../line.ts';

@@ -1,7 +1,7 @@
 // Injects and records the faults at points in one run. A trial is one fault, or a cause and the
 // faults that follow it, together with the system's recovery.
 
-import { faultText } from '../../../nemeses/point/words.ts';
+import { faultText } from '../../../nemeses/parts/point-words.ts';
 import { type Clock, sleep } from '../../base/clock.ts';
 import type { Json } from '../../base/json.ts';
 import type { FaultController } from '../../faults/controller.ts';

@@ -8,6 +8,8 @@ import type { Crash, Doubt, FaultRecord } from '../types.ts';
 import { wasStoppedWithOthers } from './crashes.ts';
 import type { FailedRecovery } from './watch.ts';
 
+export const OVERLOADED = 'the host was overloaded';
+
 const NAMED_MAX = 4;
 /** Faults that follow each other more closely are meant to act together. */
 const GAP_MS_MIN = 500;
@@ -69,8 +71,7 @@ function failureFinding(
     faults.length === 0
       ? `the system did not serve for ${waited}, although no fault had been injected: ${text}`
       : `the system did not recover from ${faultNames(faults)} within ${waited}: ${text}`;
-  const excuse =
-    starvation === null ? (stall ?? exemption) : `the host was overloaded: ${starvation}`;
+  const excuse = starvation === null ? (stall ?? exemption) : `${OVERLOADED}: ${starvation}`;
   if (!isGuaranteed || !isCertain || faults.length === 0 || excuse !== null) {
     return { code: 'no-recovery', text: excuse === null ? summary : `${summary} (${excuse})` };
   }

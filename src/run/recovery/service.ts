@@ -21,6 +21,8 @@ const REFUSALS_MIN = 20;
 const ERRORS_MIN = 5;
 const FAILURES_KEPT = 40;
 
+export const ALL_REFUSED = 'was refused, so it was no longer tested';
+
 /** What must work. */
 export interface ServiceNeeds {
   readonly operations: Workload['operations'];
@@ -175,9 +177,7 @@ export class Service {
       const { kind, invocation, completion } = shown;
       if (kind === 'refused' && this.#acceptsRefusals(subject)) return null;
       const what =
-        kind === 'error'
-          ? `no ${name} succeeded; the last error`
-          : `every ${name} was refused, so it was no longer tested`;
+        kind === 'error' ? `no ${name} succeeded; the last error` : `every ${name} ${ALL_REFUSED}`;
       const isCertain = errors.length >= Math.min(ERRORS_MIN, late.length);
       return obstacle(isCertain, `${what}: ${errorOf(completion)}`, [invocation, completion]);
     }

@@ -88,7 +88,7 @@ export const layers: readonly Layer[] = [
   {
     files: 'nemeses/',
     // A record is written in the fault vocabulary; who carries faults out is nothing to it.
-    values: [...base, 'src/faults/vocabulary/'],
+    values: [...base, 'src/faults/vocabulary/', 'src/runtime/abilities/points.ts'],
     types: [...runtimeTypes, 'src/node/types.ts'],
     packages: [],
     builtins: [],
@@ -253,7 +253,7 @@ export const layers: readonly Layer[] = [
     values: [
       ...base,
       'nemeses/index.ts',
-      'nemeses/point/words.ts',
+      'nemeses/parts/',
       'src/faults/',
       'src/launch/execute.ts',
       'src/registry/node-kind.ts',
@@ -589,7 +589,7 @@ export const layers: readonly Layer[] = [
     files: 'src/report/sweep/',
     values: [
       ...base,
-      'nemeses/point/words.ts',
+      'nemeses/parts/point-words.ts',
       'src/faults/vocabulary/point.ts',
       'src/report/*',
       'src/report/html/',

@@ -1,5 +1,6 @@
 // Drives a system to its calls: first to find them all, and then to each one that lacks a fault.
 
+import { hook } from '../../../base/hook.ts';
 import { type CallPoint, serviceOf } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { Driving, Explorer } from '../explorer.ts';
@@ -83,7 +84,7 @@ export class CallExplorer implements Explorer {
   async explore(driving: Driving): Promise<void> {
     const session = this.#session;
     const { stepper } = driving;
-    this.#calls.race = (origin) => this.#race.run(stepper, origin);
+    hook(this.#calls, 'race', (origin) => this.#race.run(stepper, origin));
     await this.#awaitTrial(driving, null);
     // A fault in the first start may have left damage that only some values reveal.
     const hasStartFault = session.injections.some(({ point }) => point.phase === 'start');

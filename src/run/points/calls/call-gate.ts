@@ -1,5 +1,6 @@
 // Takes each stopped call, and either lets it pass or injects a fault that its point has not had.
 
+import { hook } from '../../../base/hook.ts';
 import { pointOf } from '../../../../nemeses/index.ts';
 import { sleep } from '../../../base/clock.ts';
 import type { Json } from '../../../base/json.ts';
@@ -45,7 +46,8 @@ export class CallGate {
           [point.call, ...point.path].some((call) => members.has(callKey(call))),
       );
     });
-    if (session.spec.script !== null) this.race = () => sleep(session.clock, SCRIPTED_HOLD_MS);
+    if (session.spec.script !== null)
+      hook(this as CallGate, 'race', () => sleep(session.clock, SCRIPTED_HOLD_MS));
     session.onDown.push((service) => {
       if (this.#unanswered?.from === service) this.#unanswered = null;
     });

@@ -1,6 +1,7 @@
 // Drives a system to its file operations: first to find them all, and then to each one that lacks
 // a fault.
 
+import { hook } from '../../../base/hook.ts';
 import type { FilePoint } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
@@ -103,7 +104,7 @@ export class FileExplorer implements Explorer {
     const load = new FileLoad(session, files, stepper);
     const trial = new FileTrial(session, files, load, driving);
     // A node that exits in its recovery gets further attempts, as it would from an operator.
-    stepper.live.supervisor.keepsUp = (node) => session.hasFileFault(node);
+    hook(stepper.live.supervisor, 'keepsUp', (node) => session.hasFileFault(node));
     await load.operate(BATCH);
     load.enter(null);
     await trial.complete();

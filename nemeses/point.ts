@@ -1,18 +1,18 @@
 // One fault at one call or file operation. A sweep finds the points, and src/run/points injects the
 // fault when the system reaches its point.
 
-import { assert } from '../../src/base/errors.ts';
-import type { Asks } from '../../src/faults/vocabulary/asks.ts';
-import { defineNemesis, type FieldProblem } from '../../src/faults/vocabulary/nemesis.ts';
+import { assert } from '../src/base/errors.ts';
+import type { Asks } from '../src/faults/vocabulary/asks.ts';
+import { defineNemesis, type FieldProblem } from '../src/faults/vocabulary/nemesis.ts';
 import {
   effectsByKind,
   needsByKind,
   type PointFault,
   type PointParams,
   serviceOf,
-} from '../../src/faults/vocabulary/point.ts';
-import { effectSchema, paramsSchema, pointSchema } from './schema.ts';
-import { faultText } from './words.ts';
+} from '../src/faults/vocabulary/point.ts';
+import { effectSchema, paramsSchema, pointSchema } from './parts/point-schema.ts';
+import { faultText } from './parts/point-words.ts';
 
 const MEASURED = 'the call or file operation at which the system was stopped';
 const FIELDS = { calls: ['call', 'path'], files: ['node', 'operation', 'file'] };

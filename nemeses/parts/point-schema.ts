@@ -2,7 +2,7 @@
 
 import type { JsonObject } from '../../src/base/json.ts';
 import { effectsByKind } from '../../src/faults/vocabulary/point.ts';
-import { nameSchema } from '../parts/schemas.ts';
+import { nameSchema } from './schemas.ts';
 
 function objectOf(required: JsonObject, optional: JsonObject): JsonObject {
   return {

@@ -1,0 +1,107 @@
+// Sweeps the calls of a simulated application, from its config to the step that it names.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { sweptApp } from '../support/swept-app.ts';
+import { nightlyTest } from '../support/tiers.ts';
+import { startOrdeal } from './support/ordeal.ts';
+
+const LONG = { timeout: 600_000 };
+
+async function sweep(folder, ...flags) {
+  const words = ['sweep', '--runtime', 'sim', '--seed', '1', ...flags];
+  const { exitCode, stdout } = await startOrdeal(words, {}, folder);
+  const directory = join(folder, 'runs', 'latest');
+  const results = JSON.parse(readFileSync(join(directory, 'sweep.json'), 'utf8'));
+  return { ...results, exitCode, stdout, directory };
+}
+
+const FLAWS = {
+  handler: [
+    'pay',
+    '`refunded` fails if the reply to `POST /append/charges` is lost (app → store, in pay), and then `POST /remove/charges` after `POST /append/charges` is lost (app → store, in pay)',
+  ],
+  race: ['sell', '`stock` fails if `POST /sell` after `POST /stock` is held'],
+  'early-ack': [
+    'order',
+    'fails if the reply to `POST /remove/jobs` after `POST /peek/jobs` is lost (app → store, in the background)',
+  ],
+  // The indeterminate requests of the whole run would explain the surplus.
+  sum: [
+    'tip',
+    '`tips` fails if the reply to `POST /append/tips` after `POST /read/limits` is lost',
+  ],
+  'ignored-error': ['pay', '`charged-once` fails if `POST /append/charges` returns an error'],
+  gap: ['order', '`billed` fails if app is killed on completing `POST /add/orders`'],
+  wedge: ['sell', '`recovery` fails if `POST /stock` is lost'],
+  crash: ['pay', '`recovery` fails if `POST /append/charges` is lost'],
+  migration: [
+    'tip',
+    '`recovery` fails if the reply to `POST /create/table` after `POST /read/migrations` is lost (app → store, in the first start)',
+  ],
+};
+
+describe('a violation', () => {
+  it('in a rare branch is named, confirmed alone, and reproduced', LONG, async () => {
+    const folder = sweptApp('rare-retry', ['pay']);
+    const { exitCode, violations, stdout, directory } = await sweep(folder, '--bail');
+    const text =
+      '`charged-once` fails if the reply to `POST /append/charges` after `POST /read/discounts` is lost (app → store, in pay)';
+    expect([exitCode, violations]).toMatchObject([1, [{ text, isConfirmed: true }]]);
+    expect(violations[0].calls.map(({ name, fault }) => fault ?? name)).toEqual([
+      'POST /pay',
+      'POST /read/discounts',
+      'lost-reply',
+      'POST /append/charges',
+    ]);
+    const files = readdirSync(`${directory}/`, { recursive: true }).filter((name) =>
+      /\.\w+$/.test(name),
+    );
+    const hasValue = (name) => readFileSync(join(directory, name), 'utf8').includes('wire-only');
+    expect(files.filter(hasValue)).toEqual([]);
+    const replayed = await startOrdeal(['replay', join(directory, violations[0].run)], {}, folder);
+    expect(replayed.stdout + replayed.stderr).toContain('identical');
+    const [, command] = /npx --no ordeal (run .*)/.exec(stdout);
+    expect((await startOrdeal(command.split(' '), {}, folder)).exitCode).toBe(1);
+  });
+
+  for (const [flaw, [action, sentence]] of Object.entries(FLAWS)) {
+    const test = ['race', 'sum'].includes(flaw) ? it : nightlyTest;
+    test(`names the step of the flaw ${flaw}`, LONG, async () => {
+      const { violations } = await sweep(sweptApp(flaw, [action]), '--bail');
+      const text = expect.stringContaining(sentence);
+      expect(violations[0]).toMatchObject({ text, isConfirmed: true });
+    });
+  }
+
+  it('that needs no fault is not blamed on a step', LONG, async () => {
+    const { violations, counts } = await sweep(sweptApp('always', ['pay']));
+    expect(violations).toMatchObject([{ text: '`charged-once` fails without any fault' }]);
+    expect(counts.passed).toBe(0);
+  });
+});
+
+describe('coverage', () => {
+  nightlyTest('is complete for a correct application', LONG, async () => {
+    const { verdict, counts } = await sweep(sweptApp('none', ['order', 'pay', 'sell', 'tip']));
+    expect([verdict, counts.pending, counts.skipped]).toEqual(['valid', 0, 0]);
+  });
+
+  it('is missing if an action never works', LONG, async () => {
+    const system = { actions: { tip: { post: '/tpi' } } };
+    const { exitCode, reasons } = await sweep(sweptApp('none', ['tip'], { system }));
+    expect([exitCode, reasons]).toEqual([2, [expect.stringContaining('not acknowledged')]]);
+  });
+
+  it('is missing if a planned point does not occur', LONG, async () => {
+    const call = { from: 'app', to: 'store', name: 'POST /removed' };
+    const point = { kind: 'calls', id: 'p', phase: 'action', call, path: [] };
+    const plan = [
+      { id: 'f1', kind: 'point', at: 1, until: 500, params: { point, effect: 'kill' } },
+    ];
+    const words = ['run', '--runtime', 'sim', '--time-limit', '1s', '--plan', JSON.stringify(plan)];
+    const { exitCode, stdout } = await startOrdeal(words, {}, sweptApp('none', ['tip']));
+    expect([exitCode, stdout]).toEqual([2, expect.stringContaining('was not injected')]);
+  });
+});
