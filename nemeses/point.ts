@@ -60,7 +60,7 @@ function scopeOf({ point, effect }: PointFault): Asks {
   return { links: [{ from: node, to: point.call.to }] };
 }
 
-export function problemsOf({ point, effect }: PointFault): readonly FieldProblem[] {
+function problemsOf({ point, effect }: PointFault): readonly FieldProblem[] {
   const effects = effectsByKind[point.kind];
   const missing = FIELDS[point.kind]
     .filter((name) => !(name in point))

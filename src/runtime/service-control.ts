@@ -34,11 +34,8 @@ export class ServiceControl {
   /** To be called before the first service starts. */
   attach(): void {
     const { gate, clock } = this.#parts;
-    gate?.attach({
-      clock,
-      kill: (id, power) => this.#kill(id, power),
-      restart: (id) => this.start(id),
-    });
+    const kill = this.#kill.bind(this);
+    gate?.attach({ clock, kill, restart: (id) => this.start(id) });
   }
 
   /** Every start goes through here, because a service can reach a point before its start returns. */

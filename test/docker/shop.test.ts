@@ -36,6 +36,8 @@ const MORE_CHECKS = `      by-command:
         command: cat /data/idz | sort
 `;
 
+const isSweep = ({ words }) => words[0] === 'sweep';
+
 describeWithEngine('the shop', () => {
   let folder = '';
   let config = '';
@@ -89,7 +91,7 @@ describeWithEngine('the shop', () => {
     const [rule] = /^ {6}never-oversold:[^`]*/m.exec(text);
     const [session] = /^ {4}session:[^`]*/m.exec(text);
     const outputs = [];
-    for (const { words, env, exitCode } of commandsOf(page)) {
+    for (const { words, env, exitCode } of commandsOf(page).filter((each) => !isSweep(each))) {
       writeFileSync(
         join(folder, 'ordeal.yaml'),
         config + rule + (env.SHOP_PASSWORD ? session : ''),
@@ -104,6 +106,13 @@ describeWithEngine('the shop', () => {
       expect.stringMatching(/charged-once\s+valid/),
     ]);
     expect(outputs[2]).not.toContain('open-sesame');
+  });
+
+  nightlyTest('is swept as its tutorial says', { timeout: 600_000 }, async () => {
+    const { words, env } = commandsOf('docs/your-application.md').find(isSweep);
+    writeFileSync(join(folder, 'ordeal.yaml'), config);
+    const { stdout } = await startOrdeal(words, { DOCKER_HOST: engine().address, ...env }, folder);
+    expect(stdout).toMatch(/`charged-once` fails if .*`COMMIT` after `INSERT INTO outbox`/);
   });
 
   nightlyTest('charges twice during an upgrade with the bad migration', async () => {
