@@ -191,7 +191,8 @@ export class SimSocket implements HostSocket {
   }
 
   #receiveEnd(receive: () => void, isReset = false): void {
-    if (this.#end === 'callee' && this.#pair.tap.isGated) this.#pair.tap.ended('caller', receive, isReset);
+    if (this.#end === 'callee' && this.#pair.tap.isGated)
+      this.#pair.tap.ended('caller', receive, isReset);
     else receive();
   }
 
