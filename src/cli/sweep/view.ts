@@ -22,6 +22,7 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
   };
   const standing = (): Standing => {
     const { points, tried, total, violations, activity } = latest;
+    if (total === 0) return { done: activity, share: 0 };
     const found = violations === 0 ? '' : `, ${count(violations, 'violation')}`;
     return {
       done: `${formatNumber(tried)} of ${count(total, 'fault')} at ${count(points, 'point')}${found}`,

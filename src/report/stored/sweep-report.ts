@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { InputError } from '../../base/errors.ts';
 import { RunFile, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
-import { commandLine, needsPrefix, repeatCommand } from '../repeat-command.ts';
 import { sweepPage } from '../sweep/html.ts';
+import { storedRepeat } from './read-run.ts';
 import { readSweepAssets, writeReport } from './write-report.ts';
 
 /**
@@ -41,14 +41,7 @@ export function repeatCommands(
   shownDirectory: string,
 ): readonly (string | null)[] {
   return results.violations.map(({ run }) =>
-    ifReadable(() => {
-      const { spec, source } = readStoredTest(join(directory, run));
-      // No flag of `ordeal run` expresses an exploring run.
-      if (spec.exploration !== undefined) {
-        return needsPrefix(spec) + commandLine(['replay', join(shownDirectory, run)]);
-      }
-      return repeatCommand(spec, join(shownDirectory, run, RunFile.plan), source?.config);
-    }),
+    ifReadable(() => storedRepeat(readStoredTest(join(directory, run)), join(shownDirectory, run))),
   );
 }
 
