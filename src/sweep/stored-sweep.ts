@@ -30,10 +30,12 @@ export function readSweep(directory: string): SweepResults {
 /** Applies the rules for the faults of a plan. */
 function faultProblem({ points, violations }: SweepResults): SchemaProblem | null {
   const problemsAt = (path: string, faults: readonly PointFault[]): readonly SchemaProblem[] =>
-    faults.flatMap(problemsOf).map(({ field, message }) => ({
-      path,
-      message: `${field.replace('params/', '')} ${message}`,
-    }));
+    faults
+      .flatMap((params) => nemesisOf(POINT).problems?.({ params }, []) ?? [])
+      .map(({ field, message }) => ({
+        path,
+        message: `${field.replace('params/', '')} ${message}`,
+      }));
   const [first = null] = [
     ...points.flatMap(({ point, cause, trials }, index) => {
       // The kind's effects are added so that a point without trials is checked too.

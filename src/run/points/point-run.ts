@@ -138,7 +138,7 @@ export class PointRun {
       ({ point }) => !table.get(point.id)?.needsPatience,
     );
     const hurried = new Set(repaired.map(({ point }) => point.id));
-    const last = injections.slice(-1).map(keyOf);
+    const last = injections.slice(-2).reverse().map(keyOf);
     const unstarted = start.looping ? [{ signature: 'recovery/crash-loop', faults: last }] : [];
     return {
       points: table.seen.map((seen) =>

@@ -1,5 +1,6 @@
 // Connects the recovery watch to a live run of a user's system or a suite.
 
+import type { Probes } from '../../../workloads/probes.ts';
 import { OVER, sleep } from '../../base/clock.ts';
 import { count } from '../../base/text.ts';
 import type { Pacing } from '../../faults/control/pacing.ts';
@@ -57,7 +58,7 @@ export function watchRecovery(
     ...{ baseline, limitMs, isRealTime },
     clock: live.cluster.clock,
     stalls: live.cluster.remote?.stalls,
-    probes: work.probes,
+    probes: work.probes && (run.points === null ? work.probes : withoutBacklogs(work.probes)),
     signal: live.signals.work,
     nodesObstacle: (since) => crashLoop(live) ?? unready(live, faults, since),
     isFutile: () => !isGuaranteed(run) && live.exits.hasAbandonedNode,
@@ -70,6 +71,14 @@ export function watchRecovery(
   });
   if (!baseline.hasServed) watch.verify();
   return watch;
+}
+
+/** A row that one fault has left behind is no outage, and its rule reports it in any case. */
+function withoutBacklogs(probes: Probes): Probes {
+  return {
+    ...probes,
+    watchBackground: () => probes.watchBackground().filter(({ needsRequests }) => needsRequests),
+  };
 }
 
 function isGuaranteed({ dependencies }: PreparedRun): boolean {

@@ -4,14 +4,15 @@ import { hook } from '../../../base/hook.ts';
 import { pointOf } from '../../../../nemeses/index.ts';
 import { sleep } from '../../../base/clock.ts';
 import type { Json } from '../../../base/json.ts';
-import type { CallName, CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
+import type { CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import { CallNames, callKey } from './call-names.ts';
-import { CallPoints, type LocatedCall } from './call-points.ts';
+import { CallPoints, type LocatedCall, ON_REPLY } from './call-points.ts';
 import { CallTracker, type TrackedCall } from './call-tracker.ts';
+import { StartChain } from './start-chain.ts';
 import type { Origin } from './strand.ts';
 
 const LOOK_MS = 5;
@@ -19,8 +20,6 @@ const LOOK_MS = 5;
 const SCRIPTED_HOLD_MS = 1_000;
 /** Time for the callee to process a request that has no reply. */
 const DELIVERY_MS = 20;
-
-const ON_REPLY: readonly PointEffect[] = ['lost-reply', 'kill'];
 
 export class CallGate {
   readonly tracker: CallTracker;
@@ -31,8 +30,7 @@ export class CallGate {
   readonly #points: CallPoints;
   /** The calls of services that are being killed. */
   readonly #doomed = new Map<NodeId, HeldCall[]>();
-  /** In the first start: the latest fault's call, until its service exits. */
-  #unanswered: CallName | null = null;
+  readonly #chain = new StartChain();
 
   constructor(session: PointSession) {
     this.#session = session;
@@ -48,9 +46,7 @@ export class CallGate {
     });
     if (session.spec.script !== null)
       hook(this as CallGate, 'race', () => sleep(session.clock, SCRIPTED_HOLD_MS));
-    session.onDown.push((service) => {
-      if (this.#unanswered?.from === service) this.#unanswered = null;
-    });
+    session.onDown.push((service) => this.#chain.noteExit(service));
   }
 
   take(call: HeldCall): void {
@@ -97,17 +93,13 @@ export class CallGate {
   }
 
   #wanted(located: LocatedCall): readonly PointEffect[] {
-    const { phase, call } = located.point;
+    const { phase } = located.point;
     const wanted = this.#session.see(located);
     if (phase !== 'start') {
       if (!this.tracker.hasActed) return [];
       return wanted.filter((effect) => effect !== 'hold' || this.race !== null);
     }
-    // If a service has ignored a fault, another restart could repair the damage.
-    const last = this.#session.table === null ? null : this.#unanswered;
-    if (last !== null && callKey(last) === callKey(call)) this.#unanswered = null;
-    else if (last !== null) return [];
-    return wanted;
+    return this.#session.table === null ? wanted : this.#chain.allowed(located, wanted);
   }
 
   #inject(call: HeldCall, tracked: TrackedCall, point: CallPoint, effect: PointEffect): void {
@@ -117,7 +109,8 @@ export class CallGate {
     strand.fault = { point, effect };
     if (effect === 'kill') this.#doomed.set(call.from, [call]);
     else if (point.phase === 'start' || point.phase === 'restart') session.allowExit(call.from);
-    if (point.phase === 'start') this.#unanswered = point.call;
+    if (point.phase === 'start')
+      this.#chain.noteFault(point.call, effect, ['write', 'commit'].includes(call.role));
     const perform = async (): Promise<Json> => {
       await this.#apply(call, tracked, effect);
       // The evidence shows how the action went on.

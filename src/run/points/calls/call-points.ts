@@ -10,6 +10,9 @@ import { isSession, type TrackedCall } from './call-tracker.ts';
 /** How many paths to one call are separate points. */
 const PATHS_MAX = { action: 64, background: 16 };
 
+/** The faults that come after the callee's effect. */
+export const ON_REPLY: readonly PointEffect[] = ['lost-reply', 'kill'];
+
 export interface LocatedCall {
   readonly point: CallPoint;
   readonly effects: readonly PointEffect[];
