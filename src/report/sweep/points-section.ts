@@ -1,6 +1,6 @@
 // The table of points against faults, with one group for each action or phase.
 
-import { contextText, faultText, placeText, stepText } from '../../../nemeses/point/words.ts';
+import { contextText, faultText, placeText, stepText } from '../../../nemeses/parts/point-words.ts';
 import { count } from '../../base/text.ts';
 import { effectsByKind, type PointFault, type PointKind } from '../../faults/vocabulary/point.ts';
 import type { SweepResults, SweptPoint } from '../../sweep/types.ts';
@@ -23,8 +23,10 @@ const EXPANDED_POINTS_MAX = 150;
 export function pointsSection({ points, violations, counts }: SweepResults): Markup {
   if (points.length === 0) return nothing;
   const numbers: ViolationNumbers = new Map(
-    violations.flatMap(({ faults, similar }, index) =>
-      [...faults.slice(-1), ...similar].map((fault) => [faultKey(fault), index + 1] as const),
+    violations.flatMap(({ faults, similar, isConfirmed }, index) =>
+      (isConfirmed ? [...faults.slice(-1), ...similar] : []).map(
+        (fault) => [faultKey(fault), index + 1] as const,
+      ),
     ),
   );
   const options = statuses
