@@ -19,6 +19,8 @@ import { checkSoFar, isWrite, readBack } from './read-back.ts';
 /** After this long, the recovery watch needs operations to decide. */
 const QUIET_RECOVERY_MS = 12_000;
 const OPERATIONS_BETWEEN_CRASHES = 5;
+const SECOND_CRASH =
+  'after each file fault and a few writes, the idle node is crashed once more; a violation may need that crash too';
 const RETRY_MS = 20;
 
 export class FileTrial {
@@ -74,10 +76,15 @@ export class FileTrial {
     const session = this.#session;
     const stepper = this.#stepper;
     if (maintenance !== undefined && this.#isAlive) await this.#load.execute(node, maintenance);
+    const from = stepper.now;
     for (let done = 0; done < OPERATIONS_BETWEEN_CRASHES && this.#isAlive; done++)
       await stepper.next();
     await this.#load.awaitQuiet();
-    await this.#crash(node, last.effect === 'kill' ? undefined : 'lost');
+    // A loss of these writes would be blamed on this fault, so it is left to their own points.
+    const isUncovered = maintenance !== undefined || this.#gate.activeAt < from;
+    const losesPower = last.effect === 'sync-error' || (last.effect !== 'kill' && isUncovered);
+    session.notes.add(SECOND_CRASH);
+    await this.#crash(node, losesPower ? 'lost' : undefined);
     await this.#recover(node);
     await this.#dependOn(node);
     if (!this.#isAlive || session.table === null) return;
