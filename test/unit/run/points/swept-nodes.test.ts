@@ -15,7 +15,7 @@ test.each([
     recovery: { isApplication },
     implementation: { kind: 'server', stockServers: ['db'] },
   };
-  const spec = { nodes: NAMES.length, nodeNames: NAMES, exploration: { selection: { points } } };
+  const spec = { nodes: NAMES.length, names: NAMES, exploration: { selection: { points } } };
   const notes = new Set<string>();
   const session = { spec, dependencies: { system }, notes } as unknown as PointSession;
   expect(sweptNodes(session)).toEqual(expected);
