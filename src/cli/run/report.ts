@@ -6,7 +6,7 @@ import { InputError } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
 import type { History } from '../../history/types.ts';
 import { span } from '../../report/line.ts';
-import { repeatCommand } from '../../report/repeat-command.ts';
+import { storedRepeat } from '../../report/stored/stored-repeat.ts';
 import { writeReport } from '../../report/stored/write-report.ts';
 import { terminalReport } from '../../report/terminal.ts';
 import { RunFile } from '../../run/stored-run.ts';
@@ -44,8 +44,7 @@ export function runDocument(
 ) {
   const { verdict } = results;
   const shown = shownPath(directory);
-  // The copy of the plan in the run's folder: the file that it came from may change.
-  const repeat = repeatCommand(spec, join(shown, RunFile.plan), config);
+  const repeat = storedRepeat(spec, shown, config);
   const exitCode = exitCodeOfVerdict(verdict);
   return { verdict, exitCode, directory: shown, repeat, spec, results };
 }

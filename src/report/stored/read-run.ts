@@ -18,7 +18,7 @@ import { spanText } from '../html/overview-section.ts';
 import type { ReportData } from '../html/report-data.ts';
 import { allMetrics, movedMost } from '../metrics.ts';
 import { overTimeOf, overTimeWithin } from '../over-time.ts';
-import { commandLine, needsPrefix, repeatCommand, shellQuote } from '../repeat-command.ts';
+import { shellQuote } from '../repeat-command.ts';
 import { violationSpan, violationWithin } from '../violation-time.ts';
 import { isLongRun, REPORT_LIMITS, type ReportLimits } from './long-run.ts';
 import {
@@ -32,6 +32,7 @@ import { packWithin } from './pack-operations.ts';
 import { readMessages } from './read-messages.ts';
 import { type Operations, readAllOperations, readSomeOperations } from './read-operations.ts';
 import { lastEvent } from './stored-events.ts';
+import { storedRepeat } from './stored-repeat.ts';
 
 /** The detailed part of a long run keeps its values whole up to this compressed size. */
 const DETAIL_BYTES = 1e6;
@@ -72,7 +73,7 @@ export function readReportData(
     plan: readStoredPlan(directory) ?? [],
     origin: readStoredOrigin(directory),
     bugs: bugsOf(run),
-    repeat: storedRepeat(test, shownDirectory),
+    repeat: storedRepeat(test.spec, shownDirectory, test.source?.config),
     history: operations.history,
     nodes: [...nodeNames(test.spec), ...(test.spares ?? [])],
     ...(operations.overview && { overview: { ...operations.overview, command } }),
@@ -143,12 +144,4 @@ function unread(file: string, lines: number): string[] {
 function bugsOf({ test }: StoredRun): ReportData['bugs'] {
   const known = systems.get(test.spec.system)?.bugs ?? [];
   return known.filter((bug) => test.spec.bugs.includes(bug.name));
-}
-
-/** The command that reproduces a stored run. */
-export function storedRepeat({ spec, source }: StoredRun['test'], shownDirectory: string): string {
-  // No flag of `ordeal run` expresses a sweep's exploring run.
-  if (spec.exploration !== undefined)
-    return needsPrefix(spec) + commandLine(['replay', shownDirectory]);
-  return repeatCommand(spec, join(shownDirectory, RunFile.plan), source?.config);
 }

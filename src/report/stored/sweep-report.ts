@@ -6,7 +6,7 @@ import { InputError } from '../../base/errors.ts';
 import { RunFile, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import { sweepPage } from '../sweep/html.ts';
-import { storedRepeat } from './read-run.ts';
+import { storedRepeat } from './stored-repeat.ts';
 import { readSweepAssets, writeReport } from './write-report.ts';
 
 /**
@@ -41,7 +41,10 @@ export function repeatCommands(
   shownDirectory: string,
 ): readonly (string | null)[] {
   return results.violations.map(({ run }) =>
-    ifReadable(() => storedRepeat(readStoredTest(join(directory, run)), join(shownDirectory, run))),
+    ifReadable(() => {
+      const { spec, source } = readStoredTest(join(directory, run));
+      return storedRepeat(spec, join(shownDirectory, run), source?.config);
+    }),
   );
 }
 

@@ -1,0 +1,13 @@
+// The command that reproduces a stored run.
+
+import { join } from 'node:path';
+import { RunFile } from '../../run/stored-run.ts';
+import type { RunSpec } from '../../run/types.ts';
+import { commandLine, needsPrefix, repeatCommand } from '../repeat-command.ts';
+
+/** It uses the run's copy of the plan, because the original file may change. */
+export function storedRepeat(spec: RunSpec, directory: string, config?: string | null): string {
+  // No flag of `ordeal run` expresses a sweep's exploring run.
+  if (spec.exploration !== undefined) return needsPrefix(spec) + commandLine(['replay', directory]);
+  return repeatCommand(spec, join(directory, RunFile.plan), config);
+}
