@@ -218,6 +218,9 @@ export type Fault = {
           readonly file?: string;
           readonly previous?: string;
           readonly maintenance?: string;
+          readonly target?: string;
+          readonly syncs?: number;
+          readonly isLoaded?: true;
           readonly isEmpty?: true;
         };
         readonly effect:

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sweep } from '../../src/library/ordeal.ts';
 import { findEngine } from '../../src/runtime/docker/engine.ts';
+import { readSweep } from '../../src/sweep/stored-sweep.ts';
 import { copyShop } from '../../test/docker/support/shop.ts';
 
 const search = await findEngine();
@@ -17,11 +18,11 @@ await copyShop(search.engine, folder);
 process.chdir(folder);
 
 for (let seed = 1; seed <= Number(process.argv[2] ?? 3); seed++) {
-  const { directory, results } = await sweep({ system: 'shop', seed, jobs: 1, only: ['in order'] });
+  const { directory, verdict } = await sweep({ system: 'shop', seed, jobs: 1, only: ['in order'] });
   const read = (run: string, file: string) =>
     JSON.parse(readFileSync(join(directory, run, file), 'utf8'));
-  const runs = results.runs
-    .filter((run) => read(run.directory, 'test.json').spec.exploration?.group === 'calls')
+  const runs = readSweep(directory)
+    .runs.filter((run) => read(run.directory, 'test.json').spec.exploration?.group === 'calls')
     .map((run) => read(run.directory, 'results.json').faults)
     .filter((faults) => faults.length > 0);
   const faults = runs.flat().length;
@@ -29,5 +30,5 @@ for (let seed = 1; seed <= Number(process.argv[2] ?? 3); seed++) {
   globalThis.gc?.();
   const heap = Math.round(process.memoryUsage().heapUsed / 2 ** 20);
   const rate = (faults / seconds).toFixed(1);
-  console.log(`${results.verdict}  ${faults} faults  ${rate} per second  heap ${heap} MiB`);
+  console.log(`${verdict}  ${faults} faults  ${rate} per second  heap ${heap} MiB`);
 }
