@@ -43,3 +43,8 @@ export function isPossibleJob({ implementation }: System, node: string): boolean
 export function isStockServer({ implementation }: System, node: string): boolean {
   return implementation.kind === 'server' && implementation.stockServers?.includes(node) === true;
 }
+
+/** See `ServerImplementation.withoutVolumes`. */
+export function lacksVolumes({ implementation }: System, node: string): boolean {
+  return implementation.kind === 'server' && implementation.withoutVolumes?.includes(node) === true;
+}

@@ -73,6 +73,8 @@ export interface ServerImplementation {
   readonly possibleJobs?: readonly NodeId[];
   /** The nodes that run the image of a well-known database, broker or proxy. */
   readonly stockServers?: readonly NodeId[];
+  /** The services for which a Compose file declares no writable mount. */
+  readonly withoutVolumes?: readonly NodeId[];
   /** For nodes and helpers. A service without an entry has no policy. */
   readonly restartPolicies?: Readonly<Record<NodeId, RestartPolicy>>;
   /** The IPv4 subnets, in CIDR notation, that the definition expects its nodes to be in. */

@@ -8,7 +8,7 @@ import { canonicalJson, type Json } from '../base/json.ts';
 import { randomSeed } from '../base/random.ts';
 import { missingFor } from '../faults/capabilities.ts';
 import { needsByKind, type PointKind, pointKinds } from '../faults/vocabulary/point.ts';
-import { hasServers } from '../registry/node-kind.ts';
+import { hasServers, isStockServer, lacksVolumes } from '../registry/node-kind.ts';
 import { runDefaults } from '../run/defaults.ts';
 import type { PointSelection } from '../run/points/types.ts';
 import { createRunDirectory } from '../run/stored-run.ts';
@@ -16,6 +16,7 @@ import { shortHash } from '../runtime/short-hash.ts';
 import type { Capabilities, Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, type PlannedRun } from '../spec/make-spec.ts';
+import { nodeNames } from '../system/node-names.ts';
 import { requireVariables } from '../system/variables.ts';
 import { readSweep } from './stored-sweep.ts';
 import type { SweepResults, SweepSettings } from './types.ts';
@@ -44,6 +45,8 @@ export interface PlannedSweep extends Pick<SweepRequest, 'chosen' | 'runtime' | 
   readonly stored: SweepResults | null;
 }
 
+const NO_FILES =
+  'files were not swept, because no service but a stock database has a volume; add --points calls,files to sweep them';
 const TIME_LIMIT_MS = 600_000;
 /** Runs mostly wait, so memory limits their number before the processors do. */
 const JOBS = { maximum: 4, bytesEach: 2 ** 31 };
@@ -70,7 +73,12 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
       hint: 'use the command that it printed, or start a new sweep',
     });
   }
-  const { kinds, notes } = chooseKinds(points, capabilities);
+  // The file system for storage faults would only slow such a stack down.
+  const skipsFiles =
+    points === undefined &&
+    system.recovery?.isApplication === true &&
+    nodeNames(planned.spec).every((id) => isStockServer(system, id) || lacksVolumes(system, id));
+  const { kinds, notes } = chooseKinds(skipsFiles ? ['calls'] : points, capabilities);
   const { out = runDefaults.out } = chosen.request;
   const directory =
     settings.resume ??
@@ -81,7 +89,7 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     ...{ chosen, runtime, signal, planned, kinds, fingerprint, stored },
     directory: resolve(directory),
     selection: { points, only, shard },
-    notes: [...planned.notes, ...notes],
+    notes: [...planned.notes, ...notes, ...(skipsFiles ? [NO_FILES] : [])],
     timeLimitMs: settings.timeLimitMs ?? TIME_LIMIT_MS,
     jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? affordable),
     bail: settings.bail === true,

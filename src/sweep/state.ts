@@ -106,7 +106,10 @@ export class SweepState {
       (kind) =>
         group === null || (kind === 'files') === (group === 'files' || group === 'first-files'),
     );
-    const leftMs = runtime.name === 'sim' ? runMs : this.#leftMs - (learned?.startMs ?? 0);
+    const leftMs =
+      runtime.name === 'sim'
+        ? runMs
+        : Math.max(this.#leftMs / 2, this.#leftMs - (learned?.startMs ?? 0));
     const points = ledger.points.filter(({ point }) => kinds.includes(point.kind));
     return {
       timeLimitMs: Math.max(1, Math.ceil(Math.min(runMs, leftMs) / 1_000)) * 1_000,

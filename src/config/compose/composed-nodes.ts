@@ -87,6 +87,9 @@ export function composedNodes(
       stockServers: nodeServices
         .filter((service) => knownServer(imageNameOf(service) ?? ''))
         .flatMap(instancesOf),
+      withoutVolumes: [...members].flatMap(([id, { node }]) =>
+        node.processes[0]?.container?.mounts.some(({ isReadOnly }) => !isReadOnly) ? [] : id,
+      ),
       restartPolicies: restartPoliciesIn(project, nodeServices, definition.restartPolicy),
       ...(subnets === undefined ? {} : { subnets }),
     },

@@ -15,7 +15,7 @@ export interface Driving {
 /** It is created with the run's `PointSession`, before the cluster starts. */
 export interface Explorer {
   /** Reports each point with `session.see`, and injects one of the faults that this returns. */
-  readonly gate: Pick<PointGate<NodeExit>, 'call' | 'file'>;
+  readonly gate: Pick<PointGate<NodeExit>, 'call' | 'file' | 'fileServices'>;
   /** Takes each event of the history. */
   op?(op: Op): void;
   /** Drives the system without faults, until no new point is to be expected. */

@@ -117,4 +117,6 @@ export interface PointGate<Exit> {
   readonly call?: ((call: HeldCall) => void) | undefined;
   /** Needs `file-faults`. Called before each operation that changes a volume. */
   readonly file?: ((operation: FileOperation) => FileDecision) | undefined;
+  /** `file` need not be called for other services than these. Default: all. */
+  readonly fileServices?: readonly NodeId[];
 }

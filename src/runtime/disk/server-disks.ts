@@ -107,7 +107,9 @@ export class ServerDisks {
     if (!this.#mounted.has(path)) return;
     const { volumes, agentPid } = this.#member(id);
     volumes.set(path, label);
-    if (this.#spec.gate?.file !== undefined) await this.#client.call('watch', path, id, agentPid);
+    const { file, fileServices = [id] } = this.#spec.gate ?? {};
+    if (file !== undefined && fileServices.includes(id))
+      await this.#client.call('watch', path, id, agentPid);
   }
 
   /** Cancels a kill at the next sync, and waits for a power loss in progress. */

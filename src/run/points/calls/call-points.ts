@@ -44,7 +44,7 @@ export class CallPoints {
     }
     if (isStart) {
       // A restart skips the migrations that are done, so the whole path would differ each time.
-      const previous = path.slice(-1);
+      const previous = path.filter((each) => callKey(each) !== callKey(call)).slice(-1);
       const id = pointId(context, previous.map(callKey));
       return { point: { ...base, id, path: previous }, effects, isMinor };
     }

@@ -35,7 +35,10 @@ export class FileExplorer implements Explorer {
   constructor(session: PointSession) {
     this.#session = session;
     this.#files = new FileGate(session);
-    this.gate = { file: (operation) => this.#files.take(operation) };
+    this.gate = {
+      file: (operation) => this.#files.take(operation),
+      fileServices: this.#files.nodes,
+    };
   }
 
   /** Many files are created on demand, so the first operations still belong to the first start. */
