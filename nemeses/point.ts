@@ -47,7 +47,7 @@ export const point = defineNemesis<{ readonly params: PointParams }, PointFault>
       otherwise: '`1 of 1 planned fault was not injected`',
     },
   ],
-  text: faultText,
+  text: (fault) => `at which ${faultText(fault)}`,
   narrower: () => [],
   among: (fields, names) => ([...names].every(([old, name]) => old === name) ? fields : null),
 });

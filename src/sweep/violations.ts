@@ -10,7 +10,6 @@ import {
   type TracedCall,
 } from '../faults/vocabulary/point.ts';
 import { callKey } from '../run/points/calls/call-names.ts';
-import { keyOf } from '../run/points/selection.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import type { SweepViolation } from './types.ts';
@@ -83,7 +82,7 @@ export class Violations {
     const index = this.#indexOf(signature, fault);
     const known = this.#confirmed[index];
     if (known === undefined) return false;
-    if (![...known.faults, ...known.similar].map(keyOf).includes(keyOf(fault)))
+    if (![...known.faults, ...known.similar].map(faultText).includes(faultText(fault)))
       this.#confirmed[index] = { ...known, similar: [...known.similar, fault] };
     return true;
   }
@@ -126,6 +125,9 @@ export function areRelated(signature: string, one: Point, other: Point): boolean
   if (one.phase !== other.phase) return false;
   if (one.phase === 'action' ? one.action !== other.action : !isSameCaller) return false;
   if (one.phase === 'start' || one.phase === 'restart') return true;
+  // An error handler has the failed call as its path.
+  const isShort = one.path.length <= 1 && other.path.length <= 1;
+  if (isShort && callKey(one.call) === callKey(other.call)) return true;
   const [shorter = [], longer = []] = [one, other]
     .map(({ path, call }) => [...path, call].map(callKey))
     .sort((a, b) => a.length - b.length);

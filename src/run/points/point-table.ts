@@ -61,8 +61,8 @@ export class PointTable implements Targets {
       return isCause ? effects.filter((effect) => effect === aim.cause?.effect) : [];
     }
     if (cause !== undefined) return [];
-    // A background job offers few chances, so none is passed up.
-    if (aim === null || point.phase === 'background') return wanted;
+    // A background job offers few chances, so the actions' turn does not pass one up.
+    if (aim === null || (point.phase === 'background' && !known.isMinor)) return wanted;
     return wanted.filter((effect) => rankOf({ ...known, effect }) <= rankOf(aim));
   }
 
@@ -134,5 +134,7 @@ function rankOf({ point, effect, cause, isMinor, needsPatience }: Target): numbe
   if (point.kind === 'files')
     return FILE_ORDER.indexOf(effect) / FILE_ORDER.length + (point.isLoaded ? 1 : 0);
   if (isMinor && effect === 'kill') return 3;
+  if (point.phase === 'background' && effect !== 'kill')
+    return isMinor || effect === 'hold' ? 2.5 : 1.5;
   return effect === 'hold' ? 1 : 0;
 }

@@ -32,6 +32,8 @@ export class Background {
   readonly #latestHead = new Map<NodeId, CallName>();
   /** By service and request, because a worker may process several at once. */
   readonly #jobs = new Map<string, Strand>();
+  /** The services whose latest call was a poll without work. */
+  readonly #idle = new Set<NodeId>();
   readonly #polls = new Map<string, Poll>();
 
   constructor(learned: Pick<Learned, 'background' | 'heads'> | undefined) {
@@ -66,7 +68,12 @@ export class Background {
   begins(call: HeldCall, name: CallName, request: string | undefined, now: number): boolean {
     if (call.role === 'commit' || call.role === 'rollback') return false;
     if (call.role === 'delivery' || this.isHead(name)) return true;
-    if (this.isKnown(name) || request !== undefined) return false;
+    if (request !== undefined) return false;
+    // A loop may poll several sources in turn.
+    const isRepeated = this.#latest.get(call.from)?.has(name) ?? true;
+    if (this.#idle.has(call.from) && isRepeated && !this.#isBusy(call.from, now, RECENT_NS))
+      return true;
+    if (this.isKnown(name)) return false;
     return !this.#isBusy(call.from, now, PAUSE_NS);
   }
 
@@ -87,6 +94,7 @@ export class Background {
     const periodNs = isPause ? Math.min(now - last.time, known ?? now) : known;
     const wasEverIdle = isIdle || last?.wasEverIdle === true;
     this.#polls.set(key, { time: now, isIdle, wasEverIdle, namesRequests, periodNs });
+    if (isIdle) this.#idle.add(head.from);
     return isIdle;
   }
 
@@ -116,6 +124,7 @@ export class Background {
   /** The service's next call without an id probably continues this job. */
   resume(service: NodeId, job: Strand): void {
     this.#latest.set(service, job);
+    this.#idle.delete(service);
   }
 }
 

@@ -18,7 +18,7 @@ const BARREN_ACTIONS = 100;
 /** Work that follows an action has ended after a pause this long. */
 const QUIET = { ns: 8e6, limitMs: 100 };
 /** How often a point is aimed at before it counts as not reached. */
-const ATTEMPTS = { alone: 8, afterFault: 2 };
+const ATTEMPTS = { alone: 8, afterFault: 2, ofJob: 3 };
 /** A branch may depend on an id or a counter, so this many actions must miss it too. */
 const MISSES_MIN = 200;
 const RESTART_MS = 5_000;
@@ -27,7 +27,6 @@ const LAG_SAMPLES = 2;
 
 interface Attempts {
   count: number;
-  readonly since: number;
   readonly actions: number;
 }
 
@@ -89,7 +88,7 @@ export class CallExplorer implements Explorer {
     // A fault in the first start may have left damage that only some values reveal.
     const hasStartFault = session.injections.some(({ point }) => point.phase === 'start');
     while (!stepper.isOver) {
-      const target = this.#nextTarget(stepper.now);
+      const target = this.#nextTarget();
       if (target === undefined) break;
       session.targets.aim(target);
       await this.#attempt(stepper, target);
@@ -103,22 +102,23 @@ export class CallExplorer implements Explorer {
   }
 
   /** Points that were missed wait behind the others. */
-  #nextTarget(now: number): Target | undefined {
+  #nextTarget(): Target | undefined {
     const { targets } = this.#session;
     for (const target of targets.wanted('calls'))
-      if (this.#isOutOfReach(target, now)) targets.giveUp(target);
-    const countOf = ({ point }: Target): number => this.#attempts.get(point.id)?.count ?? 0;
+      if (this.#isOutOfReach(target)) targets.giveUp(target);
+    // With replicas, a few misses are usual.
+    const countOf = ({ point }: Target): number =>
+      Math.floor((this.#attempts.get(point.id)?.count ?? 0) / 3);
     return targets.wanted('calls').toSorted((a, b) => countOf(a) - countOf(b))[0];
   }
 
-  #isOutOfReach({ point, cause, isEarly }: Target, now: number): boolean {
+  #isOutOfReach({ point, cause, isEarly }: Target): boolean {
     const first = (cause?.point ?? point).phase;
     if (first === 'start' || point.phase === 'start') return true;
     const attempts = this.#attempts.get(point.id);
     if (attempts === undefined || attempts.count < ATTEMPTS.alone) return false;
-    const hasWaited = now - attempts.since > 2 * this.#jobMs * 1e6;
-    if (isEarly || (cause !== undefined && first !== 'background')) return true;
-    return first === 'action' ? this.#misses - attempts.actions >= MISSES_MIN : hasWaited;
+    if (isEarly || cause !== undefined || first !== 'action') return true;
+    return this.#misses - attempts.actions >= MISSES_MIN;
   }
 
   /** How long a background job may take to pick up its work. */
@@ -134,7 +134,6 @@ export class CallExplorer implements Explorer {
     const { action, values, phase } = (cause?.point ?? point) as CallPoint;
     const attempts = this.#attempts.get(point.id) ?? {
       count: 0,
-      since: stepper.now,
       actions: this.#misses,
     };
     this.#attempts.set(point.id, attempts);
@@ -144,16 +143,14 @@ export class CallExplorer implements Explorer {
     const kept = Object.fromEntries(fields.filter((_, index) => index !== varied));
     await this.#act(stepper, { action, values: kept });
     const hasFault = (): boolean => session.trial.length > 0;
-    if (phase !== 'action') await stepper.until(hasFault, this.#waitMs(attempts, cause));
-    if (!hasFault()) this.#misses++;
-    if (!hasFault()) attempts.count++;
-    else if (cause !== undefined) attempts.count += ATTEMPTS.alone / ATTEMPTS.afterFault;
-  }
-
-  /** The first attempts only give a job its work, and the other points are tried meanwhile. */
-  #waitMs({ count }: Attempts, cause: Target['cause']): number {
-    if (cause !== undefined || this.#session.table === null) return this.#jobMs;
-    return Math.min(this.#jobMs / ATTEMPTS.alone, QUIET.limitMs * count);
+    const awaitsJob = phase === 'background' || (phase === 'session' && attempts.count > 0);
+    if (awaitsJob) await stepper.until(hasFault, this.#jobMs);
+    if (hasFault()) {
+      if (cause !== undefined) attempts.count += ATTEMPTS.alone / ATTEMPTS.afterFault;
+      return;
+    }
+    this.#misses++;
+    attempts.count += awaitsJob ? ATTEMPTS.alone / ATTEMPTS.ofJob : 1;
   }
 
   async #act(stepper: Stepper, request?: Request): Promise<void> {

@@ -4,7 +4,7 @@ import { hook } from '../../../base/hook.ts';
 import { pointOf } from '../../../../nemeses/index.ts';
 import { sleep } from '../../../base/clock.ts';
 import type { Json } from '../../../base/json.ts';
-import type { CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
+import type { CallPoint, PointEffect, PointFault } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { pointId } from '../selection.ts';
@@ -13,7 +13,7 @@ import { CallNames, callKey } from './call-names.ts';
 import { CallPoints, type LocatedCall, ON_REPLY } from './call-points.ts';
 import { CallTracker, type TrackedCall } from './call-tracker.ts';
 import { StartChain } from './start-chain.ts';
-import type { Origin } from './strand.ts';
+import type { Origin, Strand } from './strand.ts';
 
 const LOOK_MS = 5;
 /** The hold of a run whose operations come from a script. */
@@ -63,7 +63,7 @@ export class CallGate {
     const located = this.#points.locate(call, tracked);
     // Only the reply shows whether a poll has found work.
     const effects = located.effects.filter((each) => !(tracked.isPoll && ON_REPLY.includes(each)));
-    const [effect] = this.#wanted({ ...located, effects });
+    const [effect] = this.#wanted({ ...located, effects }, tracked);
     if (effect !== undefined && !ON_REPLY.includes(effect))
       return void this.#inject(call, tracked, located.point, effect);
     const holdsReply = effect !== undefined || tracked.isPoll;
@@ -77,7 +77,11 @@ export class CallGate {
   #isIgnored({ strand }: TrackedCall): boolean {
     const { trial, stage, table } = this.#session;
     if (strand.phase === 'start' || table === null) return false;
-    return stage === 'end' || trial.length > 1 || (strand.fault !== null && trial.length === 0);
+    return (
+      stage === 'end' ||
+      trial.length > 1 ||
+      (strand.fault !== null && strand.fault.point !== trial[0]?.point)
+    );
   }
 
   #takeReply(call: HeldCall, tracked: TrackedCall, located: LocatedCall, isEmpty: boolean): void {
@@ -87,19 +91,29 @@ export class CallGate {
     const effects = located.effects.filter((each) => ON_REPLY.includes(each));
     const [effect] = this.#isIgnored(tracked)
       ? []
-      : this.#wanted({ point, effects, isMinor: located.isMinor || isEmpty });
+      : this.#wanted({ point, effects, isMinor: located.isMinor || isEmpty }, tracked);
     if (effect === undefined) call.release();
     else this.#inject(call, tracked, point, effect);
   }
 
-  #wanted(located: LocatedCall): readonly PointEffect[] {
+  #wanted(located: LocatedCall, { strand }: TrackedCall): readonly PointEffect[] {
     const { phase } = located.point;
-    const wanted = this.#session.see(located);
+    const wanted = this.#session.see({ ...located, ...this.#causeOf(strand) });
     if (phase !== 'start') {
       if (!this.tracker.hasActed) return [];
       return wanted.filter((effect) => effect !== 'hold' || this.race !== null);
     }
     return this.#session.table === null ? wanted : this.#chain.allowed(located, wanted);
+  }
+
+  /** A job may deal with a failed request long after the trial of its fault. */
+  #causeOf({ phase, requests, fault }: Strand): { readonly cause?: PointFault } {
+    const { injections, table } = this.#session;
+    const [request] = requests;
+    if (phase !== 'background' || requests.size !== 1 || fault !== null || table === null)
+      return {};
+    const cause = injections.find((each) => each.requests.has(request as string));
+    return cause ? { cause: { point: cause.point, effect: cause.effect } } : {};
   }
 
   #inject(call: HeldCall, tracked: TrackedCall, point: CallPoint, effect: PointEffect): void {

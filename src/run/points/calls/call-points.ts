@@ -10,6 +10,9 @@ import { isSession, type TrackedCall } from './call-tracker.ts';
 /** How many paths to one call are separate points. */
 const PATHS_MAX = { action: 64, background: 16 };
 
+/** Such a statement is the same step wherever it occurs. */
+const SCHEMA_CHANGE = /^(CREATE|ALTER|DROP) /;
+
 /** The faults that come after the callee's effect. */
 export const ON_REPLY: readonly PointEffect[] = ['lost-reply', 'kill'];
 
@@ -45,7 +48,7 @@ export class CallPoints {
     if (isStart) {
       // A restart skips the migrations that are done, so the whole path would differ each time.
       const previous = path.filter((each) => callKey(each) !== callKey(call)).slice(-1);
-      const id = pointId(context, previous.map(callKey));
+      const id = pointId(context, SCHEMA_CHANGE.test(call.name) ? [] : previous.map(callKey));
       return { point: { ...base, id, path: previous }, effects, isMinor };
     }
     const isUsual = fault === null || (fault.effect === 'hold' && this.#usual.has(context));

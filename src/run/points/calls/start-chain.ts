@@ -13,7 +13,7 @@ export class StartChain {
   /** The latest fault's call, until its service repeats it or exits. */
   #unanswered: CallName | null = null;
 
-  /** Those of the wanted faults that may come next. Faults that leave no effect come first. */
+  /** Those of the wanted faults that may come next. */
   allowed(located: LocatedCall, wanted: readonly PointEffect[]): readonly PointEffect[] {
     const { call, id } = located.point;
     this.#seen.add(id);
@@ -21,6 +21,8 @@ export class StartChain {
     if (this.#unanswered !== null && callKey(this.#unanswered) !== callKey(call)) return [];
     this.#unanswered = null;
     if (this.#closed.has(id)) return [];
+    // Most bugs of migrations need a crash after a write, so the first start tries those.
+    if (!located.isMinor && wanted.includes('kill')) return ['kill'];
     return wanted.toSorted((a, b) => Number(ON_REPLY.includes(a)) - Number(ON_REPLY.includes(b)));
   }
 
