@@ -15,6 +15,8 @@ import { Race } from './race.ts';
 const IDLE_MS = 6_000;
 /** The search for points ends after this many actions without a new one. */
 const BARREN_ACTIONS = 100;
+/** Slow actions would use up the time limit, so fewer suffice after this long. */
+const SLOW_SEARCH = { actions: 20, ns: 20e9 };
 /** Work that follows an action has ended after a pause this long. */
 const QUIET = { ns: 8e6, limitMs: 100 };
 /** How often a point is aimed at before it counts as not reached. */
@@ -63,13 +65,22 @@ export class CallExplorer implements Explorer {
     await actAll();
     await stepper.sleep(IDLE_MS);
     let barren = 0;
+    let foundAt = stepper.now;
     const act = async (request?: Request): Promise<void> => {
       const before = table?.size;
       await this.#act(stepper, request);
       barren = table?.size === before ? barren + 1 : 0;
+      if (barren === 0) foundAt = stepper.now;
     };
     for (const variant of probes?.variants() ?? []) if (!stepper.isOver) await act(variant);
-    while (barren < BARREN_ACTIONS && !stepper.isOver) await act();
+    const isSlow = (): boolean =>
+      barren >= SLOW_SEARCH.actions && stepper.now - foundAt > SLOW_SEARCH.ns;
+    while (barren < BARREN_ACTIONS && !isSlow() && !stepper.isOver) await act();
+    if (barren < BARREN_ACTIONS && isSlow()) {
+      this.#session.notes.add(
+        `actions are slow, so the search ended after ${barren} of them without a new point, instead of ${BARREN_ACTIONS}`,
+      );
+    }
     await symptoms.settle();
     // Right after a periodic job, an action has the longest wait.
     for (let sample = 0; sample < LAG_SAMPLES; sample++) {
