@@ -1,9 +1,9 @@
 // Gives a user's function access to the nodes that no fault on clients disturbs.
 
 import type { NodeAccess } from '../system/node-access.ts';
-import type { HookLinks } from './definition.ts';
 import { type OwnSystem, settled } from './own.ts';
 import { openHookLinks } from './own-links.ts';
+import { BEGIN_PREPARATION, type PreparingLinks } from './preparation.ts';
 
 /** The time limit of a message from a hook that has no shorter one. */
 export const MESSAGE_MS = 60_000;
@@ -14,9 +14,9 @@ export async function hookLinksOf(
   { node: home, nodes, allNodes = nodes, options, ...access }: NodeAccess,
   timeoutMs: number,
   signal: AbortSignal,
-): Promise<HookLinks> {
+): Promise<PreparingLinks> {
   const { helpers = [], jobs = {} } = implementation.kind === 'server' ? implementation : {};
-  return openHookLinks({
+  const links = await openHookLinks({
     ...{ home, nodes, allNodes, timeoutMs, options: settled(definition, options) },
     helpers: helpers.filter((id) => !Object.hasOwn(jobs, id)),
     portsOf: (node) => shapeOf(node, nodes).ports,
@@ -27,4 +27,5 @@ export async function hookLinksOf(
     secrets: () => access.secrets,
     asks: () => undefined,
   });
+  return { ...links, [BEGIN_PREPARATION]: access.beginPreparation };
 }

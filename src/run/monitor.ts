@@ -31,6 +31,8 @@ export class Monitor {
   readonly #connections = new Map<NodeId, Connection>();
   /** Told of the answers of every poll. */
   onPoll: ((statuses: Statuses) => void) | null = null;
+  /** Set in a run with points. */
+  beginPreparation: NodeAccess['beginPreparation'];
   #polling: Promise<Statuses> | null = null;
   #last: Statuses = new Map();
   /** What each node said last, or that it did not; a poll that goes on has its part in it. */
@@ -143,6 +145,7 @@ export class Monitor {
       clock,
       options: this.#options,
       secrets: this.#secrets,
+      beginPreparation: this.beginPreparation,
       connect: (other = node) => this.#connect(other),
       endpoint: (port, other = node) => endpointOf(this.#cluster, MONITOR, other, port),
       host: (other) => this.#cluster.servers?.host(other) ?? other,

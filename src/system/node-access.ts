@@ -20,6 +20,8 @@ export interface NodeAccess {
   readonly options: JsonObject;
   /** The secrets of the run. */
   readonly secrets?: Secrets | undefined;
+  /** Until its result is called, these services work for a setup step or a login. */
+  readonly beginPreparation?: ((services: readonly NodeId[]) => () => void) | undefined;
   /** Where nodes speak in messages: one connection for as long as the node answers. */
   connect(node?: NodeId): Promise<Connection>;
   /** Where nodes have ports of their own. */

@@ -88,6 +88,23 @@ describe('coverage', () => {
     expect([verdict, counts.pending, counts.skipped]).toEqual(['valid', 0, 0]);
   });
 
+  it('excludes the calls of the setup and of logins', LONG, async () => {
+    const system = {
+      setup: [{ post: '/pay', body: { id: 'first' } }],
+      session: { steps: [{ post: '/sell', body: { id: 'login' } }] },
+    };
+    const { points } = await sweep(sweptApp('none', ['tip'], { system }), '--only', 'nothing');
+    expect(points.map(({ point }) => `${point.phase} ${point.call.name}`)).toEqual([
+      'start POST /read/migrations',
+      'start POST /create/table',
+      'start POST /add/migrations',
+      'action POST /tip',
+      'action POST /read/rates',
+      'action POST /read/limits',
+      'action POST /append/tips',
+    ]);
+  });
+
   it('is missing if an action never works', LONG, async () => {
     const system = { actions: { tip: { post: '/tpi' } } };
     const { exitCode, reasons } = await sweep(sweptApp('none', ['tip'], { system }));

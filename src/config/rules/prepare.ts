@@ -4,6 +4,7 @@
 import { createRealClock, sleep } from '../../base/clock.ts';
 import { InputError, messageOf } from '../../base/errors.ts';
 import type { HookLinks } from '../definition.ts';
+import { asPreparation } from '../preparation.ts';
 import { Flow, type FlowParts } from '../steps/flow.ts';
 import { LoginError, type Session } from '../steps/session.ts';
 import type { Step, StepResult } from '../steps/step.ts';
@@ -47,7 +48,7 @@ export async function prepare(
   const flow = new Flow({ ...partsFor(SETUP_STEP_MS), isSecret: () => true });
   for (const step of setup) {
     if (step.usesSession && session !== null) await tryLogin(session, cluster, signal);
-    await performSetup(flow, step, signal);
+    await performSetup(flow, step, cluster, signal);
     state.scope = { ...state.scope, ...flow.captures };
   }
   if (session !== null) await tryLogin(session, cluster, signal);
@@ -64,12 +65,17 @@ function isStarting({ kind, code, text }: StepResult): boolean {
   );
 }
 
-async function performSetup(flow: Flow, step: Step, signal: AbortSignal): Promise<void> {
+async function performSetup(
+  flow: Flow,
+  step: Step,
+  cluster: HookLinks,
+  signal: AbortSignal,
+): Promise<void> {
   const clock = createRealClock();
   const once = { ...step, retries: 0, timeoutMs: step.timeoutMs ?? SETUP_STEP_MS };
   let { retries } = step;
   while (!signal.aborted) {
-    const result = await flow.perform(once);
+    const result = await asPreparation(cluster, [step], () => flow.perform(once));
     if (result.kind === 'ok') return;
     const isEarly = isStarting(result) && clock.now() < once.timeoutMs * 1e6;
     if (!isEarly && (result.kind === 'refused' || retries-- === 0)) {

@@ -6,6 +6,7 @@ import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { Scope } from '../clients/template.ts';
 import { matches } from '../http/match.ts';
 import { fillHeaders } from '../http/request.ts';
+import { asPreparation } from '../preparation.ts';
 import type { SessionDefinition } from '../rules/definition.ts';
 import { readMatches } from './conditions.ts';
 import type { ResponseMatch, StepDefinition } from './definition.ts';
@@ -151,7 +152,8 @@ export class Session implements Logins {
       headers: fillHeaders({ headers: loginHeaders }, scope),
       isSecret: () => true,
     });
-    const result = steps.length === 0 ? null : await flow.run(steps);
+    const result =
+      steps.length === 0 ? null : await asPreparation(links, steps, () => flow.run(steps));
     if (result !== null && result.kind !== 'ok') throw new LoginError(result);
     const { cookies, captures } = flow;
     this.#rejected.clear();

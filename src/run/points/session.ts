@@ -59,6 +59,8 @@ export class PointSession {
   stage: 'start' | 'rehearsal' | 'main' | 'end' = 'start';
   /** Called when a service has exited or was killed. */
   readonly onDown: ((service: NodeId) => void)[] = [];
+  /** For each setup step or login in progress, the services that it has reached. */
+  readonly preparations = new Set<Set<NodeId>>();
   /** The first failure of the runtime during an injection. */
   error: unknown = null;
   /** Set for the main phase. */
@@ -94,6 +96,13 @@ export class PointSession {
     this.faults = faults;
     this.#mainAt = this.clock.now();
     for (const use of this.#waiting.splice(0)) use(faults);
+  }
+
+  /** Returns a function that ends it. */
+  beginPreparation(services: readonly NodeId[]): () => void {
+    const reached = new Set(services);
+    this.preparations.add(reached);
+    return () => void this.preparations.delete(reached);
   }
 
   /** Calls back as soon as the run has a controller. */

@@ -1,6 +1,7 @@
 // Waits until the cluster serves: after it has started, and again after healing.
 
 import { CapabilityError } from '../../base/errors.ts';
+import { hook } from '../../base/hook.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -19,6 +20,7 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
   const signal = isFinal ? AbortSignal.any([signals.run, exits.signal, ...overdue]) : signals.run;
   const setUp = (): Promise<boolean> => monitor.setUp(START_TIMEOUT_MS, signal);
   const session = run.points?.session;
+  if (session) hook(monitor, 'beginPreparation', (services) => session.beginPreparation(services));
   const isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
   const isUp = (statuses: Statuses): boolean =>
     monitor.isReady(statuses) && live.supervisor.unstable === null && !session?.isBusy;

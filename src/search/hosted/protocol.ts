@@ -13,6 +13,8 @@ export interface SentAccess
   readonly hosts: Readonly<Record<NodeId, string>>;
   /** Sent once, with the first access. */
   readonly secrets?: KnownSecrets;
+  /** Set if it has `beginPreparation`. */
+  readonly tracksPreparations?: true;
 }
 
 export interface SentContext
@@ -55,6 +57,8 @@ export interface HarnessProcedures {
     signal: AbortSignal,
   ): Promise<string>;
   setProcess(home: NodeId, name: string, isUp: boolean): Promise<void>;
+  beginPreparation(home: NodeId, services: readonly NodeId[], id: number): void;
+  endPreparation(id: number): void;
   conceal(value: string): void;
   /** Reports an uncaught exception or an unhandled rejection. */
   crashed(error: SentError): void;

@@ -15,6 +15,7 @@ export class SystemProxy {
   /** Includes closed clients, which may still report a late answer. */
   readonly #contexts: ClientContext[] = [];
   readonly #accesses = new Map<NodeId, NodeAccess>();
+  readonly #preparations = new Map<number, (() => void) | undefined>();
   #secrets: Secrets | undefined;
 
   constructor(post: (message: unknown) => void, onCrash: (error: Error) => void) {
@@ -30,6 +31,13 @@ export class SystemProxy {
       isListening: (home, port, timeoutMs) => access(home).isListening(port, timeoutMs),
       execute: (home, node, argv, signal) => access(home).execute(argv, signal, node),
       setProcess: (home, name, isUp) => access(home).setProcess(name, isUp),
+      beginPreparation: (home, services, id) => {
+        this.#preparations.set(id, access(home).beginPreparation?.(services));
+      },
+      endPreparation: (id) => {
+        this.#preparations.get(id)?.();
+        this.#preparations.delete(id);
+      },
       conceal: (value) => this.#secrets?.conceal(value),
       crashed: (error) => onCrash(decodeError(error)),
     };
@@ -108,6 +116,14 @@ export class SystemProxy {
     const hosts = Object.fromEntries(allNodes.map((each) => [each, access.host(each)]));
     const secrets = this.#secrets === undefined ? access.secrets?.known : undefined;
     this.#secrets ??= access.secrets;
-    return { node, nodes, allNodes, options, hosts, ...(secrets && { secrets }) };
+    return {
+      node,
+      nodes,
+      allNodes,
+      options,
+      hosts,
+      ...(secrets && { secrets }),
+      ...(access.beginPreparation && { tracksPreparations: true }),
+    };
   }
 }

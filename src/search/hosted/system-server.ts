@@ -30,6 +30,7 @@ export class SystemServer implements ClientProcedures {
   readonly #clients = new Map<number, Client>();
   readonly #hookEndpoints = new Map<string, Promise<Address>>();
   #loading: Promise<System> | null = null;
+  #preparations = 0;
   #secrets: Secrets | undefined;
   #run: ClientRun | null = null;
 
@@ -103,7 +104,7 @@ export class SystemServer implements ClientProcedures {
     return this.#loading;
   }
 
-  #accessOf({ hosts, ...fields }: SentAccess): NodeAccess {
+  #accessOf({ hosts, tracksPreparations, ...fields }: SentAccess): NodeAccess {
     const { channel } = this;
     const home = fields.node;
     return {
@@ -116,7 +117,15 @@ export class SystemServer implements ClientProcedures {
       isListening: (port, timeoutMs) => channel.call('isListening', home, port, timeoutMs),
       execute: (argv, signal, node = home) => channel.call('execute', home, node, argv, signal),
       setProcess: (name, isUp) => channel.call('setProcess', home, name, isUp),
+      beginPreparation:
+        tracksPreparations && ((services) => this.#beginPreparation(home, services)),
     };
+  }
+
+  #beginPreparation(home: NodeId, services: readonly NodeId[]): () => void {
+    const id = this.#preparations++;
+    this.channel.notify('beginPreparation', home, services, id);
+    return () => this.channel.notify('endPreparation', id);
   }
 
   /** All hooks share their endpoints, which stay the same throughout a run. */

@@ -93,7 +93,7 @@ export class CallTracker {
     return this.#starts.get(service)?.activeAt === null;
   }
 
-  /** Null for the calls of observations and of concurrent actions. */
+  /** Null for the calls of the setup, logins, observations and concurrent actions. */
   track(call: HeldCall, decoded: CallName): TrackedCall | null {
     const now = this.#session.clock.now();
     const requests = this.#known(call.requestIds);
@@ -128,6 +128,7 @@ export class CallTracker {
   ): Strand | 'background' | null {
     const { action } = this;
     const { from, role, protocol } = call;
+    if (this.#isPreparing(call, name)) return null;
     const isReached = action?.callers.has(from) === true;
     const start = this.#startOf(call, name, isReached);
     if (start !== null) return start;
@@ -146,6 +147,15 @@ export class CallTracker {
     if (this.#open.size === 1 && action !== null) return isReached ? action.strand : 'background';
     if (isReached) action?.strand.record({ ...name, reply: 'ok', isConcurrent: true });
     return this.#serving.has(from) || !this.hasActed ? null : 'background';
+  }
+
+  #isPreparing({ from, to, role }: HeldCall, name: CallName): boolean {
+    // Clients try to log in while a service is still recovering.
+    const isRecovering = this.#starts.get(from)?.phase === 'restart';
+    if (isRecovering || role === 'delivery' || this.background.isKnown(name)) return false;
+    const reached = [...this.#session.preparations].find((services) => services.has(from));
+    reached?.add(to);
+    return reached !== undefined;
   }
 
   /** A service has started when it serves, polls, or falls silent. */
