@@ -7,7 +7,8 @@ import type { CallName, Point } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
 import { type CallReply, CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
-import type { PointSession } from '../session.ts';
+import type { Injection, PointSession } from '../session.ts';
+import type { SeenPoint } from '../types.ts';
 import { Background } from './background.ts';
 import { callKey } from './call-names.ts';
 import { type Origin, Strand, type Traced } from './strand.ts';
@@ -50,6 +51,9 @@ export class CallTracker {
   readonly #serving = new Set<NodeId>([CLIENT]);
   /** Null once a service has started. */
   readonly #starts = new Map<NodeId, Strand | null>();
+  /** The latest restart of each service, and the fault that preceded it. */
+  readonly #restarts = new Map<NodeId, { strand: Strand; fault: Injection | undefined }>();
+  readonly #startCalls: ReadonlySet<string>;
   /** By connection. Null after `BEGIN`, until the first statement. */
   readonly #transactions = new Map<string, Strand | null>();
   readonly #lastUsers = new Map<string, Strand | null>();
@@ -59,9 +63,12 @@ export class CallTracker {
   constructor(session: PointSession) {
     this.#session = session;
     this.background = new Background(session.spec.exploration?.learned);
+    this.#startCalls = startOnlyCalls(session.spec.exploration?.points ?? []);
     session.onDown.push((service) => {
       const isFirst = session.stage === 'start' || this.#starts.get(service)?.phase === 'start';
-      this.#starts.set(service, new Strand(isFirst ? 'start' : 'restart'));
+      const strand = new Strand(isFirst ? 'start' : 'restart');
+      this.#starts.set(service, strand);
+      if (!isFirst) this.#restarts.set(service, { strand, fault: session.trial[0] });
     });
   }
 
@@ -130,7 +137,7 @@ export class CallTracker {
     const { from, role, protocol } = call;
     if (this.#isPreparing(call, name)) return null;
     const isReached = action?.callers.has(from) === true;
-    const start = this.#startOf(call, name, isReached);
+    const start = this.#startOf(call, name, isReached) ?? this.#lateStartOf(name);
     if (start !== null) return start;
     if (role === 'delivery') return 'background';
     // Without autocommit, a transaction has no `BEGIN`.
@@ -175,6 +182,13 @@ export class CallTracker {
     this.#starts.set(from, null);
     if (isWorking) this.#session.forbidExit(from);
     return null;
+  }
+
+  /** A restarted service may already serve while it still creates its indexes. */
+  #lateStartOf(name: CallName): Strand | null {
+    const restart = this.#restarts.get(name.from);
+    if (restart?.fault === undefined || restart.fault !== this.#session.trial[0]) return null;
+    return this.#startCalls.has(callKey(name)) ? restart.strand : null;
   }
 
   #noteUse({ role, to }: HeldCall, connection: string, strand: Strand | null): void {
@@ -249,6 +263,18 @@ export class CallTracker {
   #known(ids: readonly string[]): readonly string[] {
     return [...new Set(ids)].filter((id) => this.#origins.has(id));
   }
+}
+
+/** The calls that, without a fault, only the first start makes. */
+function startOnlyCalls(points: readonly SeenPoint[]): ReadonlySet<string> {
+  const keysOf = (isStart: boolean): readonly string[] =>
+    points.flatMap(({ point, cause }) =>
+      point.kind === 'calls' && cause === undefined && (point.phase === 'start') === isStart
+        ? callKey(point.call)
+        : [],
+    );
+  const later = new Set(keysOf(false));
+  return new Set(keysOf(true).filter((key) => !later.has(key)));
 }
 
 /** Such calls depend on the state of a connection pool, so they are not part of any path. */
