@@ -172,7 +172,7 @@ export interface RunObserver {
   op?(op: Op): void;
   faultInjected?(fault: PlannedFault, resolved: ResolvedFault): void;
   faultHealed?(record: FaultRecord): void;
-  /** The provisional results of an exploring run, once its faults are over. */
+  /** The provisional results of an exploring run, whenever it has a new suspect. */
   explored?(explored: Explored): void;
   nodeExit?(exit: NodeExit): void;
   /** A node's role or leader is another than before; null where it does not answer. */

@@ -13,7 +13,7 @@ import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
 
 const FAULTS_MAX = 400;
 /** Runs end now and then, so that their faults are checked and the other groups get a turn. */
-const RUN_MS = { minimum: 60_000, starts: 8 };
+const RUN_MS = { minimum: 90_000, starts: 8 };
 /** The group is given up after this many runs in a row that settle nothing. */
 const FRUITLESS_MAX = 12;
 

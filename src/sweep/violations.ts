@@ -122,6 +122,7 @@ export function areRelated(signature: string, one: Point, other: Point): boolean
   if (one.kind === 'files' || other.kind === 'files') return false;
   const isSameCaller = serviceOf(one) === serviceOf(other);
   if (signature === CRASHED) return isSameCaller && one.call.to === other.call.to;
+  if (one.phase === 'session' || other.phase === 'session') return isSameCaller;
   if (one.phase !== other.phase) return false;
   if (one.phase === 'action' ? one.action !== other.action : !isSameCaller) return false;
   if (one.phase === 'start' || one.phase === 'restart') return true;

@@ -90,7 +90,10 @@ export class PointRun {
   async drive(live: SteppedRun, work: ProbedRun, faults: FaultController): Promise<void> {
     const { session } = this;
     const stepper = new Stepper(session.spec, session.dependencies.workload, work, live);
-    const driving = { stepper, symptoms: new SymptomWatch(session, stepper) };
+    const driving = {
+      stepper,
+      symptoms: new SymptomWatch(session, stepper, () => this.#announce()),
+    };
     this.#symptoms = driving.symptoms;
     session.beginMain(faults);
     await this.#explore(driving);
@@ -116,7 +119,7 @@ export class PointRun {
       await (isDiscovery ? explorer.discover(driving) : explorer.explore(driving));
   }
 
-  /** Lets the sweep begin its confirmations while this run waits for its verdict. */
+  /** Lets the sweep begin its confirmations while this run continues. */
   #announce(): void {
     const { observer } = this.session.dependencies;
     const explored = this.#explored(false);

@@ -2,6 +2,7 @@
 
 import { POINT } from '../../../nemeses/index.ts';
 import type { Point, PointEffect, PointFault, PointKind } from '../../faults/vocabulary/point.ts';
+import { CLIENT } from '../../runtime/abilities/points.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { combined, groupOf, isSelected, keyOf } from './selection.ts';
 import type { Target, Targets } from './targets.ts';
@@ -133,8 +134,8 @@ function rankOf({ point, effect, cause, isMinor, needsPatience }: Target): numbe
   if (cause !== undefined) return isMinor ? 4 : 2;
   if (point.kind === 'files')
     return FILE_ORDER.indexOf(effect) / FILE_ORDER.length + (point.isLoaded ? 1 : 0);
-  if (isMinor && effect === 'kill') return 3;
-  if (point.phase === 'background' && effect !== 'kill')
-    return isMinor || effect === 'hold' ? 2.5 : 1.5;
-  return effect === 'hold' ? 1 : 0;
+  const isWaitedFor = point.phase === 'background' || point.phase === 'session';
+  if (isMinor || point.call.from === CLIENT) return isWaitedFor || effect === 'kill' ? 3 : 1.5;
+  if (effect === 'hold') return isWaitedFor ? 3 : 1;
+  return isWaitedFor ? 0.5 : 0;
 }

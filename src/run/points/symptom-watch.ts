@@ -12,6 +12,7 @@ import type { Suspicion } from './types.ts';
 const PROMPT_MS = 700;
 const MARGIN_MS = 200;
 const PAUSE_MS = { minimum: 15, maximum: 500 };
+const SUSPECTED_MS = 2_000;
 const CANDIDATES_MAX = 3;
 
 interface Lasting extends Symptom {
@@ -33,9 +34,13 @@ export class SymptomWatch {
   readonly #session: PointSession;
   readonly #stepper: Stepper;
   readonly #checks: readonly Check[];
+  readonly #onSuspicion: (() => void) | undefined;
+  readonly #suspected = new Set<string>();
   #restarts = 0;
 
-  constructor(session: PointSession, stepper: Stepper) {
+  /** `onSuspicion` is called when a check has first stayed broken for a while. */
+  constructor(session: PointSession, stepper: Stepper, onSuspicion?: () => void) {
+    this.#onSuspicion = onSuspicion;
     this.#session = session;
     this.#stepper = stepper;
     const lags = session.spec.exploration?.learned?.lagsMs ?? {};
@@ -140,19 +145,33 @@ export class SymptomWatch {
     return wasAwaited || this.#stepper.now - since > patienceMs(lagMs) * 1e6;
   }
 
-  /** Ends the run when it has a new violation to report, or one that hides all others. */
   #review(): void {
-    const { table, spec } = this.#session;
-    table?.harmful.clear();
+    const { table } = this.#session;
+    if (table === null) return;
+    const suspected = this.#suspected.size;
+    table.harmful.clear();
     for (const check of this.#checks) {
       for (const symptom of check.lasting.values()) {
         const [fault] = this.#candidates(symptom);
-        if (fault && this.#isUnusual(check, symptom)) table?.harmful.add(keyOf(fault));
-        const isNew = !spec.exploration?.reported.includes(signatureOf(check, symptom));
-        const isOverdue = this.#stepper.now - symptom.since > check.reader.withinMs * 1e6;
-        if (table && isOverdue && (isNew || symptom.hidesOthers)) this.#stepper.isEnded = true;
+        const ageMs = (this.#stepper.now - symptom.since) / 1e6;
+        if (ageMs > check.reader.withinMs && this.#endsRun(check, symptom, fault))
+          this.#stepper.isEnded = true;
+        if (fault === undefined || !this.#isUnusual(check, symptom)) continue;
+        table.harmful.add(keyOf(fault));
+        if (ageMs > SUSPECTED_MS) this.#suspected.add(signatureOf(check, symptom));
       }
     }
+    if (this.#suspected.size > suspected) this.#onSuspicion?.();
+  }
+
+  /** Whether it spoils further trials, or its confirmation has to wait for this run. */
+  #endsRun(check: Check, symptom: Lasting, fault: Injection | undefined): boolean {
+    const { exploration, runtime } = this.#session.spec;
+    if (symptom.hidesOthers) return true;
+    if (exploration?.reported.includes(signatureOf(check, symptom))) return false;
+    // If a request without a fault has failed too, a worker has probably stopped.
+    const hasSpread = symptom.request !== undefined && !fault?.requests.has(symptom.request);
+    return hasSpread || runtime === 'sim';
   }
 
   /** The faults that touched its request come first, and then the ones just before it. */

@@ -14,7 +14,7 @@ export interface SeenPoint {
   readonly cause?: PointFault | undefined;
   /** It has only been seen before the main phase. */
   readonly isEarly?: boolean;
-  /** It has no effect that a kill could separate from the rest, so its kill comes last. */
+  /** It is a read or a repeated call, so its faults come after those of the writes. */
   readonly isMinor?: boolean;
   /** No further fault may follow one of its faults until the checks hold again. */
   readonly needsPatience?: boolean;

@@ -60,7 +60,7 @@ export class CallPoints {
     // A retry repeats known calls. What matters is whether the first attempt took effect.
     const isSame = fault.point.kind === 'calls' && callKey(fault.point.call) === callKey(call);
     const id = pointId(context, 'retry', isSame && fault.effect === 'lost-reply');
-    return { point: { ...base, id, path: [] }, effects: cheap, isMinor: isMinor || !isSame };
+    return { point: { ...base, id, path: [] }, effects: cheap, isMinor: true };
   }
 
   /** A path is a set, which collapses loops and ignores the order of parallel calls. */
