@@ -15,6 +15,7 @@ const CHECKS = {
     'charged-once': { exactlyOnce: 'pay', ...rows('/read/charges') },
     refunded: { notIfFailed: 'pay', ...rows('/read/charges') },
   },
+  rename: { copied: { noRows: 'eventually', ...rows('/stale') } },
   sell: { stock: { sum: 'unchanged', ...rows('/stock') } },
   tip: { tips: { sum: 'tip', ...rows('/count/tips') } },
 };
