@@ -212,7 +212,7 @@ export type Fault = {
             readonly shape?: string;
           }[];
           readonly action?: string;
-          readonly values?: {};
+          readonly values?: object;
           readonly node?: string;
           readonly operation?: string;
           readonly file?: string;

@@ -43,6 +43,7 @@ function typeOf(schema: Schema): string {
   if (schema === targetSchema) return 'Target';
   if (schema.const !== undefined) return JSON.stringify(schema.const);
   if (schema.enum !== undefined) return schema.enum.map((one) => JSON.stringify(one)).join(' | ');
+  if (schema.type === 'object' && Object.keys(schema).length === 1) return 'object';
   if (schema.type === 'object') return objectType(schema);
   if (schema.type === 'array') return `readonly (${typeOf(schema.items ?? {})})[]`;
   if (schema.type !== undefined) return schema.type === 'integer' ? 'number' : schema.type;

@@ -56,6 +56,7 @@ export class SweepState {
       {
         ...sweep,
         signal: this.signal,
+        startMs: () => this.learned?.startMs ?? 0,
         onWarning: (text) => {
           if (!warnings.has(text)) observer.warning?.(text);
           warnings.add(text);

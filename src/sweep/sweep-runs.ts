@@ -9,10 +9,11 @@ import { createNewFolder } from '../base/new-folder.ts';
 import { executeRun } from '../launch/execute.ts';
 import { invalidOutcomeOf } from '../run/interruption.ts';
 import { OVERLOADED } from '../run/recovery/result.ts';
-import type { RunObserver, RunResults, RunSpec } from '../run/types.ts';
+import type { RunObserver, RunPhase, RunResults, RunSpec } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
+import { StartQueue } from './start-queue.ts';
 import type { SweepResults, SweepRun } from './types.ts';
 
 export interface SweepRunsParts {
@@ -22,6 +23,8 @@ export interface SweepRunsParts {
   readonly directory: string;
   readonly jobs: number;
   readonly signal: AbortSignal;
+  /** How long a start usually takes. */
+  readonly startMs: () => number;
   readonly onWarning: (text: string) => void;
   readonly onFinished: (run: FinishedRun) => void;
 }
@@ -40,6 +43,7 @@ export class SweepRuns {
   readonly #parts: SweepRunsParts;
   readonly #limit: LimitFunction;
   readonly #running = new Set<Promise<unknown>>();
+  readonly #starts = new StartQueue();
   #number = 0;
 
   constructor(parts: SweepRunsParts, stored: SweepResults | null) {
@@ -59,10 +63,18 @@ export class SweepRuns {
     changes: () => Partial<RunSpec> | null,
     observer: RunObserver = {},
   ): Promise<FinishedRun | null> {
-    const running = this.#limit(() => {
+    const started = new AbortController();
+    const phase = (name: RunPhase): void => {
+      if (name !== 'start') started.abort();
+    };
+    const running = this.#limit(async () => {
+      await this.#starts.turn(started.signal, this.#parts.startMs());
       const spec = this.#parts.signal.aborted ? null : changes();
-      return spec && this.#execute(purpose, spec, observer);
-    }).finally(() => this.#running.delete(running));
+      return spec && this.#execute(purpose, spec, { ...observer, phase });
+    }).finally(() => {
+      started.abort();
+      this.#running.delete(running);
+    });
     this.#running.add(running);
     return running;
   }

@@ -102,8 +102,10 @@ export class Background {
   jobOf({ from }: HeldCall, request: string | undefined): Strand {
     const latest = this.#latest.get(from) ?? new Strand('background');
     if (request === undefined) return latest;
-    const known = this.#jobs.get(`${from} ${request}`);
-    if (known !== undefined) return known;
+    return this.#jobs.get(`${from} ${request}`) ?? this.#newJob(from, request);
+  }
+
+  #newJob(from: NodeId, request: string): Strand {
     const job = new Strand('background');
     const head = this.#latestHead.get(from);
     if (head !== undefined) {
@@ -118,7 +120,7 @@ export class Background {
   /** A head has found work, perhaps for requests that an earlier job left unfinished. */
   begin(head: CallName, requests: readonly string[]): void {
     this.#latestHead.set(head.from, head);
-    for (const request of requests) this.#jobs.delete(`${head.from} ${request}`);
+    for (const request of requests) this.#newJob(head.from, request);
   }
 
   /** The service's next call without an id probably continues this job. */
