@@ -72,11 +72,12 @@ nightlyTest(
   'an interrupted sweep exits with 130, and its printed command completes it',
   async () => {
     const out = temporaryFolder('sweep');
-    const running = startOrdeal(sweepWords('fixed --op-timeout 3s', out));
+    const running = startOrdeal(sweepWords('fixed --op-timeout 3s --jobs 2', out));
     await expect.poll(() => existsSync(join(out, 'latest')), { timeout: SWEEP_MS }).toBe(true);
     running.kill('SIGINT');
     const { exitCode, stdout, stderr } = await running;
     expect(exitCode, stdout + stderr).toBe(130);
+    expect(printed('Resume', stdout).join(' ')).toContain('--jobs 2');
     const resumed = await ordeal([...printed('Resume', stdout), '--json']);
     expect(JSON.parse(resumed.stdout), resumed.stderr).toMatchObject({
       exitCode: 0,

@@ -60,5 +60,5 @@ export async function run(
     (signal) => runSweep({ chosen, runtime: choice.runtime, settings, signal }, view.observer),
     { doing: 'stopping nodes and saving the partial sweep' },
   ).finally(view.close);
-  return printSweep(output, outcome, chosen.request, options);
+  return printSweep(output, outcome, chosen.request, { ...options, jobs });
 }

@@ -6,17 +6,22 @@ import { terminalSweep } from '../../report/sweep/terminal.ts';
 import type { TestRequest } from '../../spec/request.ts';
 import { settingArguments } from '../../spec/settings.ts';
 import { isResumable } from '../../sweep/resumable.ts';
-import type { SweepOutcome } from '../../sweep/types.ts';
+import type { SweepOutcome, SweepSettings } from '../../sweep/types.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { tryReport } from '../run/report.ts';
 import { shownPath } from '../shown-path.ts';
 
+interface PrintOptions extends Pick<SweepSettings, 'jobs'> {
+  readonly json: boolean;
+  readonly verbose: boolean;
+}
+
 export function printSweep(
   output: Output,
   outcome: SweepOutcome,
   request: TestRequest,
-  { json, verbose }: { readonly json: boolean; readonly verbose: boolean },
+  { json, verbose, jobs }: PrintOptions,
 ): ExitCode {
   const { results } = outcome;
   const { verdict, ending } = results;
@@ -25,7 +30,7 @@ export function printSweep(
   const repeats = repeatCommands(outcome, directory);
   // A resumed sweep also tries the inconclusive faults again.
   const hasWork = isResumable(results) || results.counts.inconclusive > 0;
-  const resume = hasWork ? resumeCommand(request, directory) : null;
+  const resume = hasWork ? resumeCommand(request, directory, jobs) : null;
   const exitCode = worstExitCode([
     exitCodeOfVerdict(verdict),
     ending === 'interrupted' ? exitCodes.interrupted : exitCodes.valid,
@@ -36,7 +41,7 @@ export function printSweep(
   return exitCode;
 }
 
-function resumeCommand(request: TestRequest, directory: string): string {
+function resumeCommand(request: TestRequest, directory: string, jobs: number | undefined): string {
   const words = settingArguments({
     ...request,
     runtime: undefined,
@@ -44,5 +49,7 @@ function resumeCommand(request: TestRequest, directory: string): string {
     out: undefined,
     config: request.config === request.system ? undefined : request.config,
   });
-  return commandLine(['sweep', request.system, ...words, '--resume', directory]);
+  // A stack that uses something outside its project must not get parallel clusters.
+  const limit = jobs === undefined ? [] : ['--jobs', String(jobs)];
+  return commandLine(['sweep', request.system, ...words, ...limit, '--resume', directory]);
 }
