@@ -188,7 +188,7 @@ export class CallExplorer implements Explorer {
       served = await stepper.awaitService((target?.cause ? target.point : point) as Request);
       await stepper.until(() => !this.#calls.tracker.isSilent(serviceOf(point)), RESTART_MS);
       await this.#awaitQuiet(stepper);
-      if (target?.cause !== undefined && target.point.phase === 'background')
+      if (target?.cause !== undefined && target.point.phase !== 'action')
         await stepper.until(() => session.trial.length > 1, this.#jobMs);
     }
     const [first, ...rest] = session.trial;

@@ -144,6 +144,8 @@ export class CallTracker {
     const ends = role === 'commit' || role === 'rollback';
     const user = (ends ? this.#lastUsers : this.#transactions).get(connection);
     if (user?.phase === 'background') return request === undefined ? user : 'background';
+    // An action that has timed out may still be in its transaction.
+    if (action !== null && user?.phase === 'action' && user !== action.strand && !ends) return null;
     const isOwn = user === action?.strand || protocol === 'opaque';
     const isOthers = request !== undefined && request !== action?.request;
     const isClaimed =
