@@ -105,6 +105,14 @@ describe('coverage', () => {
     ]);
   });
 
+  nightlyTest('has no new paths if a restart overlaps with an action', LONG, async () => {
+    const { points } = await sweep(sweptApp('late-index', ['tip']), '--only', '/append/tips');
+    const phases = points
+      .filter(({ point }) => JSON.stringify(point).includes('/add/indexes'))
+      .map(({ point }) => point.phase);
+    expect(new Set(phases)).toEqual(new Set(['start', 'restart']));
+  });
+
   it('is missing if an action never works', LONG, async () => {
     const system = { actions: { tip: { post: '/tpi' } } };
     const { exitCode, reasons } = await sweep(sweptApp('none', ['tip'], { system }));
