@@ -27,6 +27,8 @@ export interface Learned {
   readonly heads: readonly string[];
   /** The names that stand for many, such as `GET /users/*`. */
   readonly merged: readonly string[];
+  /** The services whose paths ignore reads. */
+  readonly interleaved?: readonly string[];
   /** By check, how long it takes to hold again after an action. */
   readonly lagsMs: Readonly<Record<string, number>>;
   /** The longest wait for a background job. */

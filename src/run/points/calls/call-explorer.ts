@@ -53,7 +53,8 @@ export class CallExplorer implements Explorer {
   }
 
   learned(): Partial<Learned> {
-    return { ...this.#calls.tracker.background.learned, merged: [...this.#calls.names.merged] };
+    const { tracker, names, interleaved } = this.#calls;
+    return { ...tracker.background.learned, merged: [...names.merged], interleaved };
   }
 
   async discover({ stepper, symptoms }: Driving): Promise<void> {
@@ -72,10 +73,15 @@ export class CallExplorer implements Explorer {
       barren = table?.size === before ? barren + 1 : 0;
       if (barren === 0) foundAt = stepper.now;
     };
-    for (const variant of probes?.variants() ?? []) if (!stepper.isOver) await act(variant);
     const isSlow = (): boolean =>
       barren >= SLOW_SEARCH.actions && stepper.now - foundAt > SLOW_SEARCH.ns;
-    while (barren < BARREN_ACTIONS && !isSlow() && !stepper.isOver) await act();
+    // A service that gets coarse paths loses its points, so the search is repeated.
+    for (let coarse = -1; coarse < this.#calls.interleaved.length; ) {
+      coarse = this.#calls.interleaved.length;
+      for (const variant of probes?.variants() ?? []) if (!stepper.isOver) await act(variant);
+      while (barren < BARREN_ACTIONS && !isSlow() && !stepper.isOver) await act();
+    }
+    if (stepper.isCutShort) return;
     if (barren < BARREN_ACTIONS && isSlow()) {
       this.#session.notes.add(
         `actions are slow, so the search ended after ${barren} of them without a new point, instead of ${BARREN_ACTIONS}`,

@@ -1,8 +1,8 @@
 // Takes each stopped call, and either lets it pass or injects a fault that its point has not had.
 
-import { hook } from '../../../base/hook.ts';
 import { pointOf } from '../../../../nemeses/index.ts';
 import { sleep } from '../../../base/clock.ts';
+import { hook } from '../../../base/hook.ts';
 import type { Json } from '../../../base/json.ts';
 import type { CallPoint, PointEffect, PointFault } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
@@ -47,6 +47,11 @@ export class CallGate {
     if (session.spec.script !== null)
       hook(this as CallGate, 'race', () => sleep(session.clock, SCRIPTED_HOLD_MS));
     session.onDown.push((service) => this.#chain.noteExit(service));
+  }
+
+  /** The services with coarse paths. */
+  get interleaved(): readonly NodeId[] {
+    return [...this.#points.interleaving.services];
   }
 
   take(call: HeldCall): void {

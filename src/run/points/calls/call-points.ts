@@ -1,11 +1,13 @@
 // Decides which calls are the same point, and which faults apply to each.
 
-import type { CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
+import type { CallPoint, Point, PointEffect } from '../../../faults/vocabulary/point.ts';
+import type { NodeId } from '../../../node/types.ts';
 import { CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
 import { keyOf, pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import { callKey } from './call-names.ts';
 import { isSession, type TrackedCall } from './call-tracker.ts';
+import { Interleaving } from './interleaving.ts';
 
 /** How many paths to one call are separate points. */
 const PATHS_MAX = { action: 64, background: 16 };
@@ -23,12 +25,14 @@ export interface LocatedCall {
 }
 
 export class CallPoints {
+  readonly interleaving: Interleaving;
   readonly #session: PointSession;
   /** For each call that is made without a fault, the ids of its points. */
   readonly #usual = new Map<string, Set<string>>();
 
   constructor(session: PointSession) {
     this.#session = session;
+    this.interleaving = new Interleaving(session.spec.exploration?.learned?.interleaved);
     for (const { point, cause } of session.spec.exploration?.points ?? [])
       if (point.kind === 'calls' && cause === undefined) this.#pathsOf(point).add(point.id);
   }
@@ -52,7 +56,7 @@ export class CallPoints {
       return { point: { ...base, id, path: previous }, effects, isMinor };
     }
     const isUsual = fault === null || (fault.effect === 'hold' && this.#usual.has(context));
-    if (isUsual) return { point: this.#onPath(base, path), effects, isMinor };
+    if (isUsual) return { point: this.#usualPoint(held, base, path), effects, isMinor };
     if (!this.#usual.has(context) && held.role !== 'rollback') {
       const id = pointId(context, keyOf(fault));
       return { point: { ...base, id, path: path.slice(-1) }, effects, isMinor };
@@ -61,6 +65,31 @@ export class CallPoints {
     const isSame = fault.point.kind === 'calls' && callKey(fault.point.call) === callKey(call);
     const id = pointId(context, 'retry', isSame && fault.effect === 'lost-reply');
     return { point: { ...base, id, path: [] }, effects: cheap, isMinor: true };
+  }
+
+  #usualPoint(
+    held: HeldCall,
+    base: Omit<CallPoint, 'id' | 'path'>,
+    path: CallPoint['path'],
+  ): CallPoint {
+    const point = this.#onPath(base, this.interleaving.pathOf(base.call, held.role, path));
+    const isSearch = this.#session.spec.exploration?.group === null;
+    if (!isSearch || !this.interleaving.note(point)) return point;
+    this.#forgetPaths(held.from);
+    return this.#usualPoint(held, base, path);
+  }
+
+  #forgetPaths(service: NodeId): void {
+    const { table, notes } = this.#session;
+    const isAffected = (point: Point): point is CallPoint =>
+      point.kind === 'calls' &&
+      point.call.from === service &&
+      ['action', 'background'].includes(point.phase);
+    for (const { point } of table?.seen ?? []) if (isAffected(point)) this.#pathsOf(point).clear();
+    table?.forget(isAffected);
+    notes.add(
+      `${service} has too many paths, probably because its jobs overlap with its requests; branches that differ only in their reads count as one`,
+    );
   }
 
   /** A path is a set, which collapses loops and ignores the order of parallel calls. */
