@@ -56,14 +56,17 @@ const violation = object({
   foundAfterMs: time,
 });
 
-const learned = object({
-  background: list(text),
-  heads: list(text),
-  merged: list(text),
-  lagsMs: record(time),
-  periodMs: time,
-  startMs: time,
-});
+const learned = object(
+  {
+    background: list(text),
+    heads: list(text),
+    merged: list(text),
+    lagsMs: record(time),
+    periodMs: time,
+    startMs: time,
+  },
+  { interleaved: list(text) },
+);
 
 export const sweepSchema: JsonObject = {
   $schema: 'http://json-schema.org/draft-07/schema#',
