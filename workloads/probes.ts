@@ -72,6 +72,8 @@ export interface SymptomReader {
   readonly check: string;
   readonly withinMs: number;
   readonly mustAlwaysHold: boolean;
+  /** The check describes a state, which a later request may overwrite. */
+  readonly isOverwritable: boolean;
   readonly probe: OpTemplate;
   /** Those of the latest observation. */
   read(): readonly Symptom[];

@@ -27,6 +27,8 @@ export class Confirmer {
   readonly #state: SweepState;
   /** By fault, the signatures that it gives alone; null if it was not injected. */
   readonly #results = new Map<string, Promise<readonly string[] | null>>();
+  /** Faults that passed alone, but with further requests that may have overwritten their damage. */
+  readonly #hurried = new Set<string>();
 
   constructor(state: SweepState) {
     this.#state = state;
@@ -86,6 +88,7 @@ export class Confirmer {
       const chain = state.ledger.chainOf(key).map(keyOf);
       if (chain.slice(0, -1).some((cause) => state.ledger.statusOf(cause) === 'violated'))
         return [signature];
+      if (state.ledger.needsPatience(key) && this.#hurried.delete(key)) this.#results.delete(key);
       const isTried = this.#results.has(key);
       if (isDirect && index === 0 && !isTried && state.violations.addSimilar(signature, fault)) {
         state.ledger.settle(key, 'violated');
@@ -121,13 +124,17 @@ export class Confirmer {
   async #run(key: string): Promise<readonly string[] | null> {
     const state = this.#state;
     const faults = state.ledger.chainOf(key);
+    const isQuiet = state.ledger.needsPatience(key);
     const run = await state.runs.run('confirm', () => {
       state.report(`confirming: ${clausesOf(faults)}`);
-      return this.#specOf(faults);
+      return this.#specOf(faults, isQuiet);
     });
     if (run === null || run.results.faults.length < faults.length) return null;
     const { verdict, doubts } = run.results;
-    if (verdict === 'valid') return [];
+    if (verdict === 'valid') {
+      if (!isQuiet) this.#hurried.add(key);
+      return [];
+    }
     if (verdict === 'unknown') {
       state.noteInconclusive(key, `${doubts[0]?.text} (${run.name})`);
       return [INCONCLUSIVE];
@@ -137,7 +144,7 @@ export class Confirmer {
     return violationsOf(run.results).map(({ signature }) => signature);
   }
 
-  #specOf(faults: readonly PointFault[]): Partial<RunSpec> {
+  #specOf(faults: readonly PointFault[], isQuiet: boolean): Partial<RunSpec> {
     const { ledger, learned } = this.#state;
     const { startMs = 0, periodMs = 0, lagsMs = {} } = learned ?? {};
     const slowestMs = Math.max(startMs, periodMs, ...Object.values(lagsMs));
@@ -151,6 +158,7 @@ export class Confirmer {
       params: {
         ...fault,
         ...(index > 0 && { follows: true }),
+        ...(isQuiet && index === faults.length - 1 && { quiet: true }),
         ...(at === 0 && { startWithinMs: startLimitMs(startMs) }),
       },
     }));

@@ -51,6 +51,10 @@ export class Ledger {
     return this.#points.get(point.id)?.isEarly === true;
   }
 
+  needsPatience(key: string): boolean {
+    return this.#points.get(key.split(':')[0] ?? '')?.needsPatience === true;
+  }
+
   #statusAt(seen: SeenPoint, effect: PointEffect): TrialStatus {
     const known = this.#statuses.get(keyOf({ point: seen.point, effect }));
     if (known !== undefined) return known;

@@ -17,6 +17,7 @@ export function symptomReader(rule: Rule, log: RuleLog): SymptomReader {
     check: name,
     withinMs,
     mustAlwaysHold: rule.everyMs !== null,
+    isOverwritable: ['noRows', 'passes'].includes(condition.kind),
     probe: { f: OBSERVE, key: name },
     read() {
       const observation = log.observed(name).observations.at(-1);

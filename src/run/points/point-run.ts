@@ -96,6 +96,7 @@ export class PointRun {
     await this.#explore(driving);
     this.#isComplete = !stepper.isCutShort;
     await this.disarm();
+    if (stepper.isFrozen) return live.recovery?.cancel();
     await stepper.next();
     await driving.symptoms.endTrial();
     this.#announce();
@@ -133,10 +134,7 @@ export class PointRun {
     const { table, spec, notes, injections, start } = this.session;
     if (table === null) return undefined;
     const symptoms = this.#symptoms;
-    // After a patient trial, the damage had its full time to disappear by itself.
-    const repaired = [...(symptoms?.repaired ?? [])].filter(
-      ({ point }) => !table.get(point.id)?.needsPatience,
-    );
+    const repaired = [...(symptoms?.repaired ?? [])];
     const hurried = new Set(repaired.map(({ point }) => point.id));
     const last = injections.slice(-2).reverse().map(keyOf);
     const unstarted = start.looping ? [{ signature: 'recovery/crash-loop', faults: last }] : [];

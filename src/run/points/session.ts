@@ -1,6 +1,7 @@
 // Injects and records the faults at points in one run. A trial is one fault, or a cause and the
 // faults that follow it, together with the system's recovery.
 
+import { pointOf } from '../../../nemeses/index.ts';
 import { faultText } from '../../../nemeses/parts/point-words.ts';
 import { type Clock, sleep } from '../../base/clock.ts';
 import type { Json } from '../../base/json.ts';
@@ -24,6 +25,8 @@ export interface Injection extends PointFault {
   readonly time: number;
   /** It preceded the main phase. */
   readonly isEarly: boolean;
+  /** Its plan forbids requests until the checks hold again. */
+  readonly isQuiet: boolean;
   /** The ids of the requests that it may have affected. */
   readonly requests: ReadonlySet<string>;
 }
@@ -123,7 +126,8 @@ export class PointSession {
     const planned = this.targets.take({ point, effect, ...this.#circumstances });
     const { id, kind } = planned;
     const time = this.clock.now();
-    const injection = { id, point, effect, time, requests, isEarly: this.faults === null };
+    const isQuiet = pointOf(planned)?.quiet === true;
+    const injection = { id, point, effect, time, requests, isQuiet, isEarly: this.faults === null };
     const resolved = { kind, point, effect };
     this.injections.push(injection);
     this.trial = [...this.trial, injection];

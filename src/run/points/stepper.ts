@@ -53,6 +53,8 @@ export class Stepper {
   load: Generator;
   /** Set to end the main phase. */
   isEnded = false;
+  /** Set to go straight to the final observations, without another request. */
+  isFrozen = false;
   readonly #operations: Workload['operations'];
   readonly #busy = new Set<number>();
   readonly #deadline: number;
@@ -76,9 +78,10 @@ export class Stepper {
     return this.now >= this.#deadline || this.#size > SIZE_MAX;
   }
 
-  /** Whether the run was aborted, or the system is down for good. */
+  /** Whether the run was aborted or frozen, or the system is down for good. */
   get isStopped(): boolean {
     const { signals, recovery, exits } = this.live;
+    if (this.isFrozen) return true;
     return signals.work.aborted || recovery?.failure != null || exits.hasAbandonedNode;
   }
 

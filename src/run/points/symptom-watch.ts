@@ -13,6 +13,8 @@ const PROMPT_MS = 700;
 const MARGIN_MS = 200;
 const PAUSE_MS = { minimum: 15, maximum: 500 };
 const CANDIDATES_MAX = 3;
+/** How long a restarted service may take to answer an observation before the next request. */
+const INSPECTION_MS = 5_000;
 
 interface Lasting extends Symptom {
   readonly since: number;
@@ -24,12 +26,16 @@ interface Lasting extends Symptom {
 interface Check {
   readonly reader: SymptomReader;
   readonly lasting: Map<string, Lasting>;
+  /** The symptoms of the trial in progress, before any further request. */
+  early: readonly Symptom[];
   lagMs: number;
 }
 
 export class SymptomWatch {
-  /** Faults whose damage disappeared after later faults, which may have repaired it. */
+  /** Faults whose damage disappeared after later faults or requests, which may have repaired it. */
   readonly repaired = new Set<Injection>();
+  /** Damage that had its full time to disappear by itself, and only did so afterwards. */
+  readonly #overwritten: Suspicion[] = [];
   readonly #session: PointSession;
   readonly #stepper: Stepper;
   readonly #checks: readonly Check[];
@@ -42,6 +48,7 @@ export class SymptomWatch {
     this.#checks = (stepper.work.probes?.readSymptoms() ?? []).map((reader) => ({
       reader,
       lasting: new Map(),
+      early: [],
       lagMs: Object.hasOwn(lags, reader.check) ? (lags[reader.check] as number) : 0,
     }));
     session.onDown.push(() => this.#restarts++);
@@ -60,10 +67,47 @@ export class SymptomWatch {
     });
   }
 
+  /** Observes the damage of a fault before another request can overwrite it. */
+  async inspect(): Promise<void> {
+    const stepper = this.#stepper;
+    const isQuiet = this.#session.trial.at(-1)?.isQuiet === true;
+    const from = stepper.now;
+    for (const check of this.#checks) {
+      const { reader, lasting, lagMs } = check;
+      while ((reader.isOverwritable || reader.mustAlwaysHold) && !stepper.isStopped) {
+        const elapsedMs = (stepper.now - from) / 1e6;
+        const limitMs = isQuiet ? this.#session.start.limitMs : this.#inspectionMs(check);
+        if ((await stepper.perform(reader.probe))?.type === 'ok') {
+          const isPrompt = this.#isPatient || lagMs <= PROMPT_MS || reader.mustAlwaysHold;
+          check.early = reader
+            .read()
+            .filter(({ key, request }) => !lasting.has(key) && (isPrompt || request === undefined));
+          if (reader.mustAlwaysHold || check.early.length === 0) break;
+          stepper.isFrozen = isQuiet && elapsedMs >= limitMs;
+          if (elapsedMs >= limitMs) break;
+        } else if (elapsedMs >= Math.max(limitMs, INSPECTION_MS)) break;
+        await stepper.sleep(pauseMs(elapsedMs));
+      }
+    }
+  }
+
+  #inspectionMs({ reader, lagMs }: Check): number {
+    if (this.#session.table === null) return 0;
+    return this.#isPatient ? reader.withinMs : Math.min(reader.withinMs, patienceMs(lagMs));
+  }
+
+  get #isPatient(): boolean {
+    return this.#session.trial.some((fault) => this.#needsPatience(fault));
+  }
+
+  #needsPatience({ point }: Injection): boolean {
+    return this.#session.table?.get(point.id)?.needsPatience === true;
+  }
+
   /** Gives the checks their usual time to hold. `served` is a request that followed the faults. */
   async endTrial(served: Op | null = null): Promise<void> {
-    const { trial, table } = this.#session;
-    const isPatient = trial.some(({ point }) => table?.get(point.id)?.needsPatience);
+    const { table } = this.#session;
+    const isPatient = this.#isPatient;
     const request = String(objectIn(served?.value)['id']);
     let stalledMs = 0;
     await this.#observe(({ reader, lagMs }, symptom, elapsedMs) => {
@@ -103,32 +147,34 @@ export class SymptomWatch {
         this.#update(check, symptoms);
         open.delete(check);
       }
-      const pauseMs = Math.max(PAUSE_MS.minimum, Math.round(elapsedMs / 4));
-      if (open.size > 0) await stepper.sleep(Math.min(PAUSE_MS.maximum, pauseMs));
+      if (open.size > 0) await stepper.sleep(pauseMs(elapsedMs));
     }
   }
 
   #update(check: Check, symptoms: readonly Symptom[]): void {
     const { reader, lasting } = check;
     const present = new Set(symptoms.map(({ key }) => key));
-    reader.accept();
-    for (const symptom of lasting.values()) {
-      if (present.has(symptom.key) || reader.mustAlwaysHold) continue;
-      lasting.delete(symptom.key);
-      const [fault] = this.#candidates(symptom);
-      if (fault && this.#mayBeRepaired(check, symptom, fault)) this.repaired.add(fault);
-    }
     const now = {
       since: this.#stepper.now,
       faults: this.#session.injections.length,
       restarts: this.#restarts,
     };
-    for (const symptom of symptoms)
+    reader.accept();
+    for (const symptom of [...check.early, ...symptoms])
       if (!lasting.has(symptom.key)) lasting.set(symptom.key, { ...symptom, ...now });
+    check.early = [];
+    for (const symptom of lasting.values()) {
+      if (present.has(symptom.key) || reader.mustAlwaysHold) continue;
+      lasting.delete(symptom.key);
+      const [fault] = this.#candidates(symptom);
+      if (fault === undefined || !this.#mayBeRepaired(check, symptom, fault)) continue;
+      if (!this.#needsPatience(fault)) this.repaired.add(fault);
+      else this.#overwritten.push({ signature: signatureOf(check, symptom), faults: [keyOf(fault)] });
+    }
   }
 
   #mayBeRepaired(check: Check, symptom: Lasting, fault: Injection): boolean {
-    if (this.#session.injections.at(-1) === fault) return false;
+    if (this.#session.injections.at(-1) === fault && !check.reader.isOverwritable) return false;
     if (symptom.request === undefined || check.lagMs <= PROMPT_MS) return true;
     // A kill has had its own restart, and further ones delay a periodic job.
     if (fault.effect === 'kill' || !fault.requests.has(symptom.request)) return false;
@@ -172,7 +218,7 @@ export class SymptomWatch {
 
   /** Oldest first. Before the final observations, a symptom within the usual lag is left out. */
   suspicions(isFinal: boolean): readonly Suspicion[] {
-    return this.#checks
+    const lasting = this.#checks
       .flatMap((check) => [...check.lasting.values()].map((symptom) => ({ check, symptom })))
       .filter(({ check, symptom }) => isFinal || this.#isUnusual(check, symptom))
       .sort((a, b) => a.symptom.since - b.symptom.since)
@@ -180,6 +226,7 @@ export class SymptomWatch {
         signature: signatureOf(check, symptom),
         faults: this.#candidates(symptom).map(keyOf),
       }));
+    return [...lasting, ...this.#overwritten];
   }
 
   /** The faults after a symptom that would look the same if they had broken its check too. */
@@ -189,6 +236,10 @@ export class SymptomWatch {
     );
     return this.#session.injections.slice(Math.min(...masks));
   }
+}
+
+function pauseMs(elapsedMs: number): number {
+  return Math.min(PAUSE_MS.maximum, Math.max(PAUSE_MS.minimum, Math.round(elapsedMs / 4)));
 }
 
 function patienceMs(lagMs: number): number {

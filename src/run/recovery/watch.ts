@@ -142,6 +142,16 @@ export class RecoveryWatch {
     this.#begin((signal) => this.#awaitRecovery(signal));
   }
 
+  /** A system without requests cannot show that it serves, so a wait starts again after `work`. */
+  async suspendDuring(work: () => Promise<void>): Promise<void> {
+    const wait = this.#wait;
+    this.#wait = null;
+    this.round = null;
+    wait?.abort(OVER);
+    await work();
+    if (wait !== null) this.reconsider();
+  }
+
   /** Ends the wait in progress without a result. */
   cancel(): void {
     if (this.#wait === null) return;

@@ -4,6 +4,7 @@ import { hook } from '../../../base/hook.ts';
 import { type CallPoint, serviceOf } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { Driving, Explorer } from '../explorer.ts';
+import { readBack } from '../files/read-back.ts';
 import type { PointSession } from '../session.ts';
 import type { Request, Stepper } from '../stepper.ts';
 import type { Target } from '../targets.ts';
@@ -163,6 +164,18 @@ export class CallExplorer implements Explorer {
     await stepper.until(() => stepper.now - tracker.activeAt >= QUIET.ns, QUIET.limitMs);
   }
 
+  /** Reads the system's data before the next write can hide a fault's damage. */
+  async #inspect({ stepper, symptoms }: Driving): Promise<void> {
+    const { workload } = this.#session.dependencies;
+    const read = async (): Promise<void> => {
+      this.#calls.tracker.isReadingBack = true;
+      if (!workload.needsNoClient) await readBack(stepper, workload);
+      this.#calls.tracker.isReadingBack = false;
+      await symptoms.inspect();
+    };
+    await (stepper.live.recovery?.suspendDuring(read) ?? read());
+  }
+
   /** Waits for the recovery from the trial in progress, if there is one. */
   async #awaitTrial({ stepper, symptoms }: Driving, target: Target | null): Promise<void> {
     const session = this.#session;
@@ -173,6 +186,7 @@ export class CallExplorer implements Explorer {
       faults = session.trial.length;
       await session.idle();
       await this.#race.idle();
+      if (target?.cause === undefined || faults > 1) await this.#inspect({ stepper, symptoms });
       const { point } = session.trial[0] as Target;
       served = await stepper.awaitService((target?.cause ? target.point : point) as Request);
       await stepper.until(() => !this.#calls.tracker.isSilent(serviceOf(point)), RESTART_MS);

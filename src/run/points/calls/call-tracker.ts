@@ -44,10 +44,14 @@ export class CallTracker {
   hasActed = false;
   /** When a call other than an empty poll last began or ended. */
   activeAt = 0;
+  /** While set, the workload's reads count as observations. */
+  isReadingBack = false;
   readonly #session: PointSession;
   readonly #open = new Map<Op['process'], 'observation' | 'action'>();
   /** The services that any action has reached. */
   readonly #serving = new Set<NodeId>([CLIENT]);
+  /** The services that the observations in progress have reached. */
+  readonly #observed = new Set<NodeId>();
   /** Null once a service has started. */
   readonly #starts = new Map<NodeId, Strand | null>();
   /** By connection. Null after `BEGIN`, until the first statement. */
@@ -69,10 +73,11 @@ export class CallTracker {
     if (process === 'nemesis') return;
     if (type !== 'invoke') {
       this.#open.delete(process);
+      if (this.#open.size === 0) this.#observed.clear();
       if (this.action?.process === process) this.action = null;
       return;
     }
-    const isObservation = OBSERVATIONS.includes(f);
+    const isObservation = this.isReadingBack || OBSERVATIONS.includes(f);
     this.#open.set(process, isObservation ? 'observation' : 'action');
     if (isObservation) return;
     const { id, ...values } = objectIn(value);
@@ -129,7 +134,10 @@ export class CallTracker {
     const { action } = this;
     const { from, role, protocol } = call;
     const isReached = action?.callers.has(from) === true;
-    const start = this.#startOf(call, name, isReached);
+    const isObserved = this.#observed.has(from);
+    if (action === null && this.#open.size > 0 && (from === CLIENT || isObserved))
+      this.#observed.add(call.to);
+    const start = this.#startOf(call, name, isReached || isObserved);
     if (start !== null) return start;
     if (role === 'delivery') return 'background';
     // Without autocommit, a transaction has no `BEGIN`.
