@@ -8,6 +8,7 @@ import { canonicalJson, type Json } from '../base/json.ts';
 import { randomSeed } from '../base/random.ts';
 import { missingFor } from '../faults/capabilities.ts';
 import { needsByKind, type PointKind, pointKinds } from '../faults/vocabulary/point.ts';
+import { executeRun } from '../launch/execute.ts';
 import { hasServers, isStockServer, lacksVolumes } from '../registry/node-kind.ts';
 import { runDefaults } from '../run/defaults.ts';
 import type { PointSelection } from '../run/points/types.ts';
@@ -31,6 +32,7 @@ export interface SweepRequest {
 }
 
 export interface PlannedSweep extends Pick<SweepRequest, 'chosen' | 'runtime' | 'signal'> {
+  readonly execute: typeof executeRun;
   /** What all of its runs have in common. */
   readonly planned: PlannedRun;
   readonly directory: string;
@@ -87,6 +89,7 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
   const affordable = Math.max(1, Math.min(JOBS.maximum, Math.floor(freemem() / JOBS.bytesEach)));
   return {
     ...{ chosen, runtime, signal, planned, kinds, fingerprint, stored },
+    execute: executeRun,
     directory: resolve(directory),
     selection: { points, only, shard },
     notes: [...planned.notes, ...notes, ...(skipsFiles ? [NO_FILES] : [])],

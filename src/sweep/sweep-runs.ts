@@ -6,7 +6,7 @@ import pLimit, { type LimitFunction } from 'p-limit';
 import type { Verdict } from '../../checkers/checker.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
-import { executeRun } from '../launch/execute.ts';
+import type { executeRun } from '../launch/execute.ts';
 import { invalidOutcomeOf } from '../run/interruption.ts';
 import { OVERLOADED } from '../run/recovery/result.ts';
 import type { RunObserver, RunResults, RunSpec } from '../run/types.ts';
@@ -16,6 +16,7 @@ import type { PlannedRun } from '../spec/make-spec.ts';
 import type { SweepResults, SweepRun } from './types.ts';
 
 export interface SweepRunsParts {
+  readonly execute: typeof executeRun;
   readonly chosen: Chosen;
   readonly planned: PlannedRun;
   readonly runtime: Runtime;
@@ -76,13 +77,13 @@ export class SweepRuns {
     changes: Partial<RunSpec>,
     observer: RunObserver,
   ): Promise<FinishedRun | null> {
-    const { chosen, planned, runtime, signal, onWarning, onFinished } = this.#parts;
+    const { execute, chosen, planned, runtime, signal, onWarning, onFinished } = this.#parts;
     do this.#number++;
     while (existsSync(join(this.#parts.directory, `run-${this.#number}`)));
     const directory = createNewFolder(this.#parts.directory, `run-${this.#number}`);
     const spec = { ...planned.spec, seed: (planned.spec.seed + this.#number) >>> 0, ...changes };
     try {
-      const { results } = await executeRun(
+      const { results } = await execute(
         { chosen, planned: { ...planned, spec }, runtime, directory, signal },
         { ...observer, warning: onWarning },
       ).catch(invalidOutcomeOf);

@@ -22,9 +22,7 @@ export async function runSweep(
   const sweep = await planSweep(request);
   const { directory } = sweep;
   const state = new SweepState(sweep, observer);
-  if (state.learned === undefined) await discover(state).catch((error) => state.fail(error));
-  if (state.learned !== undefined) await tryFaults(state);
-  await state.runs.idle();
+  await performRuns(state);
   if (state.failure !== null) {
     const { error } = state.failure;
     if (request.directory === undefined && readdirSync(directory).length === 0)
@@ -33,6 +31,13 @@ export async function runSweep(
     state.obstacles = [messageOf(error)];
   }
   return { results: state.save(true), directory };
+}
+
+/** Leaves an error in `state.failure`. */
+export async function performRuns(state: SweepState): Promise<void> {
+  if (state.learned === undefined) await discover(state).catch((error) => state.fail(error));
+  if (state.learned !== undefined) await tryFaults(state);
+  await state.runs.idle();
 }
 
 /** This run is also the control: if it fails, no later failure can be blamed on a fault. */
