@@ -173,6 +173,8 @@ export class SymptomWatch {
       lasting.delete(symptom.key);
       const [fault] = this.#candidates(symptom);
       if (fault === undefined || !this.#mayBeRepaired(check, symptom, fault)) continue;
+      const masked = symptom.hidesOthers ? this.#session.injections.slice(symptom.faults) : [];
+      for (const each of masked) this.repaired.add(each);
       if (!this.#needsPatience(fault)) this.repaired.add(fault);
       else this.#overwritten.push({ signature: signatureOf(check, symptom), faults: [keyOf(fault)] });
     }
