@@ -16,6 +16,8 @@ export class PointTable implements Targets {
   readonly plan: PlannedFault[] = [];
   /** Faults that have broken a check, and so are not repeated as causes. */
   readonly harmful = new Set<string>();
+  /** The points that `forget` has removed, and that must be found again under their new names. */
+  readonly forgotten: Point[] = [];
   readonly #exploration: Exploration;
   readonly #timeLimitMs: number;
   readonly #points: Map<string, SeenPoint>;
@@ -119,6 +121,7 @@ export class PointTable implements Targets {
       if ((this.#sightings.get(point.id) ?? 0) > sightingsMax || !isMisnamed(point)) continue;
       if (effects.some((effect) => this.#settled.has(keyOf({ point, effect })))) continue;
       if (this.#exploration.points.some((known) => known.point.id === point.id)) continue;
+      this.forgotten.push(point);
       this.#points.delete(point.id);
       this.#sightings.delete(point.id);
     }

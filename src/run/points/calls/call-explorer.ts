@@ -70,7 +70,9 @@ export class CallExplorer implements Explorer {
       barren = table?.size === before ? barren + 1 : 0;
     };
     for (const variant of probes?.variants() ?? []) if (!stepper.isOver) await act(variant);
-    while (barren < BARREN_ACTIONS && !stepper.isOver) await act();
+    const forgotten = table?.forgotten ?? [];
+    while ((barren < BARREN_ACTIONS || forgotten.length > 0) && !stepper.isOver)
+      await act(forgotten.pop() as Request | undefined);
     await symptoms.settle();
     // Right after a periodic job, an action has the longest wait.
     for (let sample = 0; sample < LAG_SAMPLES; sample++) {

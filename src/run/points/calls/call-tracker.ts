@@ -144,7 +144,9 @@ export class CallTracker {
     const ends = role === 'commit' || role === 'rollback';
     const user = (ends ? this.#lastUsers : this.#transactions).get(connection);
     if (user?.phase === 'background') return request === undefined ? user : 'background';
-    const isOwn = user === action?.strand || protocol === 'opaque';
+    // A job begins before it knows any request.
+    const isLikeHead = isReached && request === action?.request && this.background.isHead(name);
+    const isOwn = user === action?.strand || isLikeHead || protocol === 'opaque';
     const isOthers = request !== undefined && request !== action?.request;
     const isClaimed =
       this.background.claims(name, this.#session.clock.now()) ||
@@ -164,6 +166,7 @@ export class CallTracker {
     if (!this.#starts.has(from))
       this.#starts.set(from, isFirst && from !== CLIENT ? new Strand('start') : null);
     const strand = this.#starts.get(from) ?? null;
+    if (strand === null && isReached) this.#session.forbidExit(from);
     if (strand === null || stage === 'start') return this.background.isHead(name) ? null : strand;
     const hasPaused = clock.now() - (strand.activeAt ?? clock.now()) > STARTED_NS;
     const isOver = strand.phase === 'start' && strand.activeAt !== null;

@@ -1,0 +1,119 @@
+// The points that the gate makes of a series of calls.
+
+import { describe, expect, it } from 'vitest';
+import { sleep } from '../../../src/base/clock.ts';
+import { CallExplorer } from '../../../src/run/points/calls/call-explorer.ts';
+import { PointSession } from '../../../src/run/points/session.ts';
+import { CLIENT } from '../../../src/runtime/abilities/points.ts';
+import { createVirtualClock } from '../../support/virtual-clock.ts';
+
+function application() {
+  const clock = createVirtualClock();
+  const exploration = { group: null, selection: {}, faultsMax: 0, points: [], settled: [] };
+  const session = new PointSession({ exploration, script: null }, { system: {} }, []);
+  const explorer = new CallExplorer(session);
+  session.attach({ clock, kill: async () => undefined, restart: async () => undefined });
+  session.beginMain({ retry: () => undefined });
+  /** Returns a function that completes the call. */
+  const begin = (name, fields) => {
+    let reply;
+    explorer.gate.call({
+      ...{ from: 'app', to: 'db', connection: 1, protocol: 'http', name, shape: '', role: 'write' },
+      ...{ hasReply: true, canFail: true, requestIds: [], release: () => undefined, ...fields },
+      send(_, onReply) {
+        reply = onReply;
+      },
+    });
+    return () => reply({ status: 'ok', requestIds: [] });
+  };
+  const call = (...names) => names.map((name) => begin(name)());
+  let serial = 0;
+  const act = (handle, values = {}, f = 'order') => {
+    const op = { process: 0, f, value: { id: `r${serial++}`, ...values } };
+    explorer.op({ ...op, type: 'invoke' });
+    const end = begin('POST /', { from: CLIENT, to: 'app' });
+    handle(op.value.id);
+    end();
+    explorer.op({ ...op, type: 'ok' });
+  };
+  const paths = (phase = 'action') =>
+    session.table.seen
+      .filter(({ point }) => point.phase === phase && point.call.from === 'app')
+      .map(({ point }) => [...point.path, point.call].filter(({ from }) => from === 'app'))
+      .map((calls) => calls.map(({ name }) => name).join(', '));
+  const wait = (ms) => clock.runUntilSettled(sleep(clock, ms));
+  return { session, explorer, begin, call, act, paths, wait };
+}
+
+describe('the points of an action', () => {
+  it('differ by their whole path', () => {
+    const { act, call, paths } = application();
+    for (const first of ['A', 'B', 'A']) act(() => call(first, 'C'));
+    expect(paths()).toEqual(['A', 'A, C', 'B', 'B, C']);
+  });
+
+  it('cover two iterations of a loop', () => {
+    const { act, call, paths } = application();
+    act(() => call('A', 'A', 'A', 'A', 'B'));
+    expect(paths()).toEqual(['A', 'A, A', 'A, B']);
+  });
+
+  it('ignore the order of parallel calls', () => {
+    const { act, begin, call, paths } = application();
+    for (const names of ['AB', 'BA']) {
+      act(() => {
+        for (const end of [...names].map((name, connection) => begin(name, { connection }))) end();
+        call('C');
+      });
+    }
+    expect(paths()).toEqual(['A', 'B', 'A, B, C']);
+  });
+
+  it('exclude a poll that falls into it', () => {
+    const { act, call, paths } = application();
+    call('POLL');
+    act(() => call('A', 'POLL', 'B'));
+    expect(paths()).toEqual(['A', 'A, B']);
+  });
+
+  it('include a call with its id, even if a job begins with the same call', async () => {
+    const { act, begin, call, paths, wait } = application();
+    call('PUBLISH');
+    await wait(500);
+    act((id) => begin('PUBLISH', { requestIds: [id] })());
+    expect(paths()).toEqual(['PUBLISH']);
+  });
+
+  it('keep a rare branch behind a name that is merged later', async () => {
+    const { explorer, act, call, paths } = application();
+    const variants = Array.from({ length: 30 }, (_, sku) => ({ action: 'order', values: { sku } }));
+    const idle = async () => undefined;
+    const stepper = {
+      ...{ sleep: idle, until: idle },
+      work: { required: ['order'], probes: { variants: () => variants } },
+      next: async ({ values = { sku: 0 } } = {}) =>
+        act(() => call(`GET /${values.sku}`, values.sku === 3 ? 'RARE' : 'USUAL'), values),
+    };
+    await explorer.discover({ stepper, symptoms: { settle: idle, lagsMs: {} } });
+    expect(paths().sort()).toEqual(['GET /*', 'GET /*, RARE', 'GET /*, USUAL']);
+  });
+});
+
+describe('a restart', () => {
+  it('excludes the calls of an observation', async () => {
+    const { session, act, call, paths } = application();
+    await session.kill('app');
+    call('RECOVER');
+    act(() => call('LIST'), {}, 'observe');
+    expect(paths('restart')).toEqual(['RECOVER']);
+  });
+
+  it('excuses no exit once the service has retried its call and serves', async () => {
+    const { session, act, call } = application();
+    await session.kill('app');
+    session.allowExit('app');
+    call('RECOVER', 'RECOVER');
+    act(() => call('A'));
+    expect(session.absorbs({ node: 'app', code: 1 })).toBe(false);
+  });
+});
