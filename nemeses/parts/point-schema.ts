@@ -45,5 +45,9 @@ export const effectSchema: JsonObject = { enum: [...new Set(Object.values(effect
 
 export const paramsSchema: JsonObject = objectOf(
   { point: pointSchema, effect: effectSchema },
-  { follows: { const: true }, quiet: { const: true }, startWithinMs: { type: 'integer', minimum: 1 } },
+  {
+    follows: { const: true },
+    quiet: { const: true },
+    startWithinMs: { type: 'integer', minimum: 1 },
+  },
 );

@@ -3,12 +3,12 @@
 
 import type { PointFault } from '../faults/vocabulary/point.ts';
 import type { Explored, FaultGroup } from '../run/points/types.ts';
+import { ALL_REFUSED } from '../run/recovery/service.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { RunObserver, RunResults, RunSpec } from '../run/types.ts';
 import type { Confirmer } from './confirmer.ts';
 import type { SweepState } from './state.ts';
 import { directSuspicions, guessedSuspicions } from './suspicions.ts';
-import { ALL_REFUSED } from '../run/recovery/service.ts';
 import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
 
 const FAULTS_MAX = 400;
@@ -91,7 +91,8 @@ export class GroupSweep {
     const isExplained = signatures.every((signature) => direct.explained.has(signature));
     if (isExplained && wasFullyChecked(results)) {
       const unsure = direct.open.flatMap(({ faults }) => faults.slice(0, 1));
-      const retried = tried.length === 1 ? [] : await this.#uncleared(unsure);
+      const retried = await this.#uncleared(unsure);
+      if (tried.length === 1) this.#giveUpSuspect(run, retried);
       const passed = tried.filter((key) => ![...explored.hidden, ...retried].includes(key));
       for (const key of passed) this.#state.ledger.settle(key, 'passed');
       return this.#resize(passed.length > 0 ? 2 * this.#faultsMax : tried.length / 2);
@@ -113,6 +114,13 @@ export class GroupSweep {
     for (const key of cleared) ledger.settle(key, 'passed');
   }
 
+  /** A smaller run is not possible. A sweep that has ended leaves the fault to its resumption. */
+  #giveUpSuspect({ name }: FinishedRun, [key]: readonly string[]): void {
+    if (key === undefined || !this.hasWork || this.#state.ledger.statusOf(key)) return;
+    const why = `a check failed after it, but a fresh cluster did not reach its point (${name})`;
+    this.#state.noteInconclusive(key, why);
+  }
+
   async #uncleared(keys: readonly string[]): Promise<readonly string[]> {
     const cleared = await Promise.all(keys.map((key) => this.#confirmer.isCleared(key)));
     return keys.filter((_, index) => !cleared[index]);
@@ -127,6 +135,7 @@ export class GroupSweep {
       return;
     }
     this.#noteUnexplained({ name, results });
+    if (wasOverloaded(results)) return;
     for (const key of missed) state.ledger.settle(key, 'not-reached');
     if (!isComplete) this.#stretch *= 2;
   }

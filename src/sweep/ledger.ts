@@ -31,9 +31,11 @@ export class Ledger {
       this.#points.set(seen.point.id, combined(this.#points.get(seen.point.id), seen));
   }
 
-  /** Only a violation replaces an earlier status. */
+  /** A confirmation may end after its exploring run, so a worse status replaces an earlier one. */
   settle(key: string, status: TrialStatus): void {
-    if (status === 'violated' || !this.#statuses.has(key)) this.#statuses.set(key, status);
+    const known = this.#statuses.get(key);
+    const isWorse = status === 'violated' || (status === 'inconclusive' && known === 'passed');
+    if (known === undefined || isWorse) this.#statuses.set(key, status);
   }
 
   statusOf(key: string): TrialStatus | undefined {
@@ -67,6 +69,20 @@ export class Ledger {
     return this.points.flatMap((seen) =>
       seen.effects.flatMap((effect) => (matches(seen, effect) ? keyOf({ ...seen, effect }) : [])),
     );
+  }
+
+  /** The parts of the selection that match no point, as flags. */
+  get unmatched(): readonly string[] {
+    const { points: kinds = [], only = [], shard } = this.#selection;
+    const lacks = (text: string): boolean =>
+      this.#keys((seen, effect) => isSelected(seen, effect, { only: [text] })).length === 0;
+    // Only one shard may see an error handler.
+    const texts = shard === undefined ? only.filter(lacks) : [];
+    const unseen = kinds.filter((kind) => this.points.every(({ point }) => point.kind !== kind));
+    return [
+      ...unseen.map((kind) => `--points ${kind}`),
+      ...texts.map((text) => `--only ${JSON.stringify(text)}`),
+    ];
   }
 
   get settled(): readonly string[] {

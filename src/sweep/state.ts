@@ -202,7 +202,8 @@ export class SweepState {
         : 'before it had found all points';
       return [`the sweep ${ENDINGS[ending]} ${left}`];
     }
-    if (passed + violated + inconclusive > 0) return [];
+    if (passed + violated + inconclusive > 0)
+      return this.ledger.unmatched.map((flag) => `no point matches ${flag}`);
     if (this.ledger.points.length === 0) return ['no point was seen, so nothing was tested'];
     const why = skipped > 0 ? 'no selected point was reached' : 'no point was reached again';
     return [`${why}, so nothing was tested`];

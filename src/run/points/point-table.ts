@@ -46,7 +46,11 @@ export class PointTable implements Targets {
 
   see(seen: SeenPoint): readonly PointEffect[] {
     const { point, cause, effects } = seen;
-    const known = combined(this.#points.get(point.id), seen);
+    const { group, selection } = this.#exploration;
+    const isUnsharded = group !== null && selection.shard && !this.#points.has(point.id);
+    const known = isUnsharded
+      ? { ...seen, isUnsharded }
+      : combined(this.#points.get(point.id), seen);
     this.#points.set(point.id, known);
     this.#sightings.set(point.id, (this.#sightings.get(point.id) ?? 0) + 1);
     const aim = this.#aim;

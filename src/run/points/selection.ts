@@ -21,7 +21,7 @@ export function groupOf({ point, cause }: SeenPoint, effect: PointEffect): Fault
 }
 
 export function isSelected(
-  { point, cause }: SeenPoint,
+  { point, isUnsharded }: SeenPoint,
   effect: PointEffect,
   { only = [], shard }: PointSelection,
 ): boolean {
@@ -29,8 +29,7 @@ export function isSelected(
     [point.id, keyOf({ point, effect })].includes(text) ||
     pointText(point).replaceAll('`', '').includes(text.replaceAll('`', ''));
   if (only.length > 0 && !only.some(isNamed)) return false;
-  // The other shards may never see a point that needs a fault.
-  if (shard === undefined || cause !== undefined) return true;
+  if (shard === undefined || isUnsharded) return true;
   return Number.parseInt(point.id, 16) % shard.count === shard.index - 1;
 }
 
@@ -41,6 +40,7 @@ export function combined(known: SeenPoint | undefined, seen: SeenPoint): SeenPoi
   return {
     ...(difficulty(seen) < difficulty(known) ? seen : known),
     effects: [...new Set([...known.effects, ...seen.effects])],
+    ...(known.isUnsharded && { isUnsharded: true }),
     ...((known.needsPatience || seen.needsPatience) && { needsPatience: true }),
   };
 }

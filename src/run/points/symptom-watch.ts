@@ -176,7 +176,8 @@ export class SymptomWatch {
       const masked = symptom.hidesOthers ? this.#session.injections.slice(symptom.faults) : [];
       for (const each of masked) this.repaired.add(each);
       if (!this.#needsPatience(fault)) this.repaired.add(fault);
-      else this.#overwritten.push({ signature: signatureOf(check, symptom), faults: [keyOf(fault)] });
+      else
+        this.#overwritten.push({ signature: signatureOf(check, symptom), faults: [keyOf(fault)] });
     }
   }
 

@@ -14,6 +14,8 @@ export interface SeenPoint {
   readonly cause?: PointFault | undefined;
   /** It has only been seen before the main phase. */
   readonly isEarly?: boolean;
+  /** The run without faults missed it, so the other shards may never see it. */
+  readonly isUnsharded?: boolean;
   /** It is a read or a repeated call, so its faults come after those of the writes. */
   readonly isMinor?: boolean;
   /** No further fault may follow one of its faults until the checks hold again. */

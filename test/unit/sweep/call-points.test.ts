@@ -16,7 +16,7 @@ function application() {
   session.beginMain({ retry: () => undefined });
   /** Returns a function that completes the call. */
   const begin = (name, fields) => {
-    let reply;
+    let reply = null;
     explorer.gate.call({
       ...{ from: 'app', to: 'db', connection: 1, protocol: 'http', name, shape: '', role: 'write' },
       ...{ hasReply: true, canFail: true, requestIds: [], release: () => undefined, ...fields },

@@ -12,7 +12,8 @@ function ruleWith(condition, everyMs = null) {
   const reader = symptomReader({ name: 'rule', condition, everyMs, withinMs: 2_000 }, log);
   let index = 0;
   const record = (op, type) => {
-    for (const each of ['invoke', type]) log.push({ ...op, type: each, process: 0, time: index, index: index++ });
+    for (const each of ['invoke', type])
+      log.push({ ...op, type: each, process: 0, time: index, index: index++ });
   };
   const act = (id, type = 'ok') => record({ f: 'pay', value: { id } }, type);
   const observe = (rows) => {
@@ -30,7 +31,10 @@ describe('a symptom', () => {
   });
 
   it('of a sum is not explained by an earlier indeterminate request', () => {
-    const { reader, act, observe } = ruleWith({ kind: 'change', terms: [{ action: 'pay', sign: 1 }] });
+    const { reader, act, observe } = ruleWith({
+      kind: 'change',
+      terms: [{ action: 'pay', sign: 1 }],
+    });
     observe([0]);
     act('a', 'info');
     expect(observe([0])).toEqual([]);
@@ -48,7 +52,7 @@ function watching({ needsPatience = false, isQuiet = false, everyMs = null } = {
     ...{ table: isQuiet ? null : table, idle: async () => undefined },
     endTrial: () => session.trial.pop(),
   };
-  let rows;
+  let rows = intact;
   const stepper = {
     now: 0,
     work: { probes: { readSymptoms: () => [reader] } },
@@ -85,7 +89,14 @@ describe('the damage of a fault', () => {
     ['heals promptly', {}, brokenFor(50), intact, [], []],
     ['is overwritten', {}, broken, intact, ['a'], []],
     ['heals in a patient trial', { needsPatience: true }, brokenFor(1_500), intact, [], []],
-    ['is overwritten after a patient trial', { needsPatience: true }, broken, intact, [], ['a:error']],
+    [
+      'is overwritten after a patient trial',
+      { needsPatience: true },
+      broken,
+      intact,
+      [],
+      ['a:error'],
+    ],
     ['is overwritten, but must never exist', { everyMs: 1 }, broken, intact, [], ['a:error']],
   ])('%s', async (_, settings, before, after, retried, suspected) => {
     const { trial, findings } = watching(settings);
