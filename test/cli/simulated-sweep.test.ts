@@ -33,6 +33,8 @@ const FLAWS = {
     '`tips` fails if the reply to `POST /append/tips` after `POST /read/limits` is lost',
   ],
   'ignored-error': ['pay', '`charged-once` fails if `POST /append/charges` returns an error'],
+  // The next request with the same values repairs the copy.
+  'stale-copy': ['rename', '`copied` fails if `POST /put/copies` after `POST /put/names`'],
   gap: ['order', '`billed` fails if app is killed on completing `POST /add/orders`'],
   wedge: ['sell', '`recovery` fails if `POST /stock` is lost'],
   crash: ['pay', '`recovery` fails if `POST /append/charges` is lost'],
@@ -74,6 +76,17 @@ describe('a violation', () => {
       expect(violations[0]).toMatchObject({ text, isConfirmed: true });
     });
   }
+
+  nightlyTest('of a register is read before the next write', LONG, async () => {
+    const register = {
+      read: { post: '/load', body: { key: '{key}' }, value: '$.value' },
+      write: { post: '/save', body: { key: '{key}', value: '{value}' } },
+    };
+    const system = { actions: undefined, checks: undefined, client: { http: { register } } };
+    const folder = sweptApp('ignored-error', [], { system });
+    const { violations } = await sweep(folder, '--bail', '--points', 'calls');
+    expect(violations[0].text).toContain('`POST /put/values` returns an error');
+  });
 
   it('that needs no fault is not blamed on a step', LONG, async () => {
     const { violations, counts } = await sweep(sweptApp('always', ['pay']));

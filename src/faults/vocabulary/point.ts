@@ -97,7 +97,7 @@ export interface TracedCall extends CallName {
 export interface PointParams extends PointFault {
   /** It is injected before the system has recovered from the previous fault. */
   readonly follows?: true;
-  /** While a `noRows` or `passes` check fails after it, no request is sent. */
+  /** While a `noRows` or script check fails after it, no request is sent. */
   readonly quiet?: true;
   /** How long the cluster may take to come up after a fault in its first start. */
   readonly startWithinMs?: number;
