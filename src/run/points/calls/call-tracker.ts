@@ -7,7 +7,8 @@ import type { CallName, Point } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
 import { type CallReply, CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
-import type { PointSession } from '../session.ts';
+import type { Injection, PointSession } from '../session.ts';
+import type { SeenPoint } from '../types.ts';
 import { Background } from './background.ts';
 import { callKey } from './call-names.ts';
 import { type Origin, Strand, type Traced } from './strand.ts';
@@ -54,6 +55,9 @@ export class CallTracker {
   readonly #observed = new Set<NodeId>();
   /** Null once a service has started. */
   readonly #starts = new Map<NodeId, Strand | null>();
+  /** The latest restart of each service, and the fault that preceded it. */
+  readonly #restarts = new Map<NodeId, { strand: Strand; fault: Injection | undefined }>();
+  readonly #startCalls: ReadonlySet<string>;
   /** By connection. Null after `BEGIN`, until the first statement. */
   readonly #transactions = new Map<string, Strand | null>();
   readonly #lastUsers = new Map<string, Strand | null>();
@@ -63,9 +67,12 @@ export class CallTracker {
   constructor(session: PointSession) {
     this.#session = session;
     this.background = new Background(session.spec.exploration?.learned);
+    this.#startCalls = startOnlyCalls(session.spec.exploration?.points ?? []);
     session.onDown.push((service) => {
       const isFirst = session.stage === 'start' || this.#starts.get(service)?.phase === 'start';
-      this.#starts.set(service, new Strand(isFirst ? 'start' : 'restart'));
+      const strand = new Strand(isFirst ? 'start' : 'restart');
+      this.#starts.set(service, strand);
+      if (!isFirst) this.#restarts.set(service, { strand, fault: session.trial[0] });
     });
   }
 
@@ -98,7 +105,7 @@ export class CallTracker {
     return this.#starts.get(service)?.activeAt === null;
   }
 
-  /** Null for the calls of observations and of concurrent actions. */
+  /** Null for the calls of the setup, logins, observations and concurrent actions. */
   track(call: HeldCall, decoded: CallName): TrackedCall | null {
     const now = this.#session.clock.now();
     const requests = this.#known(call.requestIds);
@@ -133,17 +140,20 @@ export class CallTracker {
   ): Strand | 'background' | null {
     const { action } = this;
     const { from, role, protocol } = call;
+    if (this.#isPreparing(call, name)) return null;
     const isReached = action?.callers.has(from) === true;
     const isObserved = this.#observed.has(from);
     if (action === null && this.#open.size > 0 && (from === CLIENT || isObserved))
       this.#observed.add(call.to);
-    const start = this.#startOf(call, name, isReached || isObserved);
+    const start = this.#startOf(call, name, isReached || isObserved) ?? this.#lateStartOf(name);
     if (start !== null) return start;
     if (role === 'delivery') return 'background';
     // Without autocommit, a transaction has no `BEGIN`.
     const ends = role === 'commit' || role === 'rollback';
     const user = (ends ? this.#lastUsers : this.#transactions).get(connection);
     if (user?.phase === 'background') return request === undefined ? user : 'background';
+    // An action that has timed out may still be in its transaction.
+    if (action !== null && user?.phase === 'action' && user !== action.strand && !ends) return null;
     // A job begins before it knows any request.
     const isLikeHead = isReached && request === action?.request && this.background.isHead(name);
     const isOwn = user === action?.strand || isLikeHead || protocol === 'opaque';
@@ -156,6 +166,15 @@ export class CallTracker {
     if (this.#open.size === 1 && action !== null) return isReached ? action.strand : 'background';
     if (isReached) action?.strand.record({ ...name, reply: 'ok', isConcurrent: true });
     return this.#serving.has(from) || !this.hasActed ? null : 'background';
+  }
+
+  #isPreparing({ from, to, role }: HeldCall, name: CallName): boolean {
+    // Clients try to log in while a service is still recovering.
+    const isRecovering = this.#starts.get(from)?.phase === 'restart';
+    if (isRecovering || role === 'delivery' || this.background.isKnown(name)) return false;
+    const reached = [...this.#session.preparations].find((services) => services.has(from));
+    reached?.add(to);
+    return reached !== undefined;
   }
 
   /** A service has started when it serves, polls, or falls silent. */
@@ -176,6 +195,13 @@ export class CallTracker {
     this.#starts.set(from, null);
     if (isWorking) this.#session.forbidExit(from);
     return null;
+  }
+
+  /** A restarted service may already serve while it still creates its indexes. */
+  #lateStartOf(name: CallName): Strand | null {
+    const restart = this.#restarts.get(name.from);
+    if (restart?.fault === undefined || restart.fault !== this.#session.trial[0]) return null;
+    return this.#startCalls.has(callKey(name)) ? restart.strand : null;
   }
 
   #noteUse({ role, to }: HeldCall, connection: string, strand: Strand | null): void {
@@ -250,6 +276,18 @@ export class CallTracker {
   #known(ids: readonly string[]): readonly string[] {
     return [...new Set(ids)].filter((id) => this.#origins.has(id));
   }
+}
+
+/** The calls that, without a fault, only the first start makes. */
+function startOnlyCalls(points: readonly SeenPoint[]): ReadonlySet<string> {
+  const keysOf = (isStart: boolean): readonly string[] =>
+    points.flatMap(({ point, cause }) =>
+      point.kind === 'calls' && cause === undefined && (point.phase === 'start') === isStart
+        ? callKey(point.call)
+        : [],
+    );
+  const later = new Set(keysOf(false));
+  return new Set(keysOf(true).filter((key) => !later.has(key)));
 }
 
 /** Such calls depend on the state of a connection pool, so they are not part of any path. */
