@@ -233,6 +233,7 @@ export type Fault = {
           | 'power-torn'
           | 'sync-error';
         readonly follows?: true;
+        readonly quiet?: true;
         readonly startWithinMs?: number;
       };
     }

@@ -31,7 +31,7 @@ function application() {
   const act = (handle, values = {}, f = 'order') => {
     const op = { process: 0, f, value: { id: `r${serial++}`, ...values } };
     explorer.op({ ...op, type: 'invoke' });
-    const end = begin('POST /', { from: CLIENT, to: 'app' });
+    const end = f === 'observe' ? () => undefined : begin('POST /', { from: CLIENT, to: 'app' });
     handle(op.value.id);
     end();
     explorer.op({ ...op, type: 'ok' });
@@ -102,6 +102,8 @@ describe('the points of an action', () => {
 describe('a restart', () => {
   it('excludes the calls of an observation', async () => {
     const { session, act, call, paths } = application();
+    act(() => call('A'));
+    act(() => call('LIST'), {}, 'observe');
     await session.kill('app');
     call('RECOVER');
     act(() => call('LIST'), {}, 'observe');

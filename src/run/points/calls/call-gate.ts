@@ -1,8 +1,8 @@
 // Takes each stopped call, and either lets it pass or injects a fault that its point has not had.
 
-import { hook } from '../../../base/hook.ts';
 import { pointOf } from '../../../../nemeses/index.ts';
 import { sleep } from '../../../base/clock.ts';
+import { hook } from '../../../base/hook.ts';
 import type { Json } from '../../../base/json.ts';
 import type { CallPoint, PointEffect, PointFault } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';

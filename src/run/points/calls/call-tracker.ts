@@ -51,8 +51,8 @@ export class CallTracker {
   readonly #open = new Map<Op['process'], 'observation' | 'action'>();
   /** The services that any action has reached. */
   readonly #serving = new Set<NodeId>([CLIENT]);
-  /** The services that the observations in progress have reached. */
-  readonly #observed = new Set<NodeId>();
+  /** The calls that services make for observations, or for reads that `isReadingBack` repeats. */
+  readonly #observed = new Set<string>();
   /** Null once a service has started. */
   readonly #starts = new Map<NodeId, Strand | null>();
   /** The latest restart of each service, and the fault that preceded it. */
@@ -80,7 +80,6 @@ export class CallTracker {
     if (process === 'nemesis') return;
     if (type !== 'invoke') {
       this.#open.delete(process);
-      if (this.#open.size === 0) this.#observed.clear();
       if (this.action?.process === process) this.action = null;
       return;
     }
@@ -142,10 +141,8 @@ export class CallTracker {
     const { from, role, protocol } = call;
     if (this.#isPreparing(call, name)) return null;
     const isReached = action?.callers.has(from) === true;
-    const isObserved = this.#observed.has(from);
-    if (action === null && this.#open.size > 0 && (from === CLIENT || isObserved))
-      this.#observed.add(call.to);
-    const start = this.#startOf(call, name, isReached || isObserved) ?? this.#lateStartOf(name);
+    if (this.#isOfObservation(name)) return null;
+    const start = this.#startOf(call, name, isReached) ?? this.#lateStartOf(name);
     if (start !== null) return start;
     if (role === 'delivery') return 'background';
     // Without autocommit, a transaction has no `BEGIN`.
@@ -163,9 +160,13 @@ export class CallTracker {
       (isOthers && this.background.isKnown(name));
     if (isClaimed && !(action !== null && isOwn)) return 'background';
     if (this.#open.size === 0) return 'background';
+    const isServing = this.#serving.has(from) || !this.hasActed;
+    const mayObserve = action?.strand.origin.values === undefined && !isSession(call) && !ends;
+    if (isServing && mayObserve && this.#session.trial.length === 0)
+      this.#observed.add(callKey(name));
     if (this.#open.size === 1 && action !== null) return isReached ? action.strand : 'background';
     if (isReached) action?.strand.record({ ...name, reply: 'ok', isConcurrent: true });
-    return this.#serving.has(from) || !this.hasActed ? null : 'background';
+    return isServing ? null : 'background';
   }
 
   #isPreparing({ from, to, role }: HeldCall, name: CallName): boolean {
@@ -175,6 +176,13 @@ export class CallTracker {
     const reached = [...this.#session.preparations].find((services) => services.has(from));
     reached?.add(to);
     return reached !== undefined;
+  }
+
+  /** An observation may be the first request that a restarted service answers. */
+  #isOfObservation(name: CallName): boolean {
+    if (this.action !== null || this.#open.size === 0 || this.background.isKnown(name))
+      return false;
+    return this.#starts.get(name.from)?.phase === 'restart' && this.#observed.has(callKey(name));
   }
 
   /** A service has started when it serves, polls, or falls silent. */
