@@ -63,7 +63,7 @@ describe('a violation', () => {
     const hasValue = (name) => readFileSync(join(directory, name), 'utf8').includes('wire-only');
     expect(files.filter(hasValue)).toEqual([]);
     const replayed = await startOrdeal(['replay', join(directory, violations[0].run)], {}, folder);
-    expect(replayed.stdout + replayed.stderr).toContain('identical');
+    expect(replayed.stdout + replayed.stderr).toContain('byte for byte');
     const [, command] = /npx --no ordeal (run .*)/.exec(stdout);
     expect((await startOrdeal(command.split(' '), {}, folder)).exitCode).toBe(1);
   });

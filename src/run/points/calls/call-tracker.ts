@@ -182,7 +182,7 @@ export class CallTracker {
   #isOfObservation(name: CallName): boolean {
     if (this.action !== null || this.#open.size === 0 || this.background.isKnown(name))
       return false;
-    return this.#starts.get(name.from)?.phase === 'restart' && this.#observed.has(callKey(name));
+    return this.#restarts.has(name.from) && this.#observed.has(callKey(name));
   }
 
   /** A service has started when it serves, polls, or falls silent. */
