@@ -49,6 +49,11 @@ export class CallGate {
     session.onDown.push((service) => this.#chain.noteExit(service));
   }
 
+  /** The services with coarse paths. */
+  get interleaved(): readonly NodeId[] {
+    return [...this.#points.interleaving.services];
+  }
+
   take(call: HeldCall): void {
     const doomed = this.#doomed.get(call.from);
     if (doomed !== undefined) return void doomed.push(call);
