@@ -79,9 +79,12 @@ export class CallGate {
   }
 
   /** A sweep goes two faults deep. */
-  #isIgnored({ strand }: TrackedCall): boolean {
+  #isIgnored(tracked: TrackedCall): boolean {
+    const { strand } = tracked;
     const { trial, stage, table } = this.#session;
     if (strand.phase === 'start' || table === null) return false;
+    // A held request may overlap with its own retry, which would mix their paths.
+    if (trial[0]?.effect === 'hold' && this.#points.isUsual(tracked)) return true;
     return (
       stage === 'end' ||
       trial.length > 1 ||

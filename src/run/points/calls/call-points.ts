@@ -37,6 +37,11 @@ export class CallPoints {
       if (point.kind === 'calls' && cause === undefined) this.#pathsOf(point).add(point.id);
   }
 
+  /** Whether the call is also made without a fault. */
+  isUsual({ name: call, strand: { phase, origin } }: TrackedCall): boolean {
+    return this.#usual.has(contextOf({ phase, ...origin, call }));
+  }
+
   locate(held: HeldCall, { name: call, path, strand }: TrackedCall): LocatedCall {
     const { phase, origin, fault } = strand;
     const base = { kind: 'calls', phase, ...origin, call } as const;
@@ -55,8 +60,7 @@ export class CallPoints {
       const id = pointId(context, SCHEMA_CHANGE.test(call.name) ? [] : previous.map(callKey));
       return { point: { ...base, id, path: previous }, effects, isMinor };
     }
-    const isUsual = fault === null || (fault.effect === 'hold' && this.#usual.has(context));
-    if (isUsual) return { point: this.#usualPoint(held, base, path), effects, isMinor };
+    if (fault === null) return { point: this.#usualPoint(held, base, path), effects, isMinor };
     if (!this.#usual.has(context) && held.role !== 'rollback') {
       const id = pointId(context, keyOf(fault));
       return { point: { ...base, id, path: path.slice(-1) }, effects, isMinor };
