@@ -16,6 +16,8 @@ export class PointTable implements Targets {
   readonly plan: PlannedFault[] = [];
   /** Faults that have broken a check, and so are not repeated as causes. */
   readonly harmful = new Set<string>();
+  /** The points that `forget` has removed, and that must be found again under their new names. */
+  readonly forgotten: Point[] = [];
   readonly #exploration: Exploration;
   readonly #timeLimitMs: number;
   readonly #points: Map<string, SeenPoint>;
@@ -44,7 +46,11 @@ export class PointTable implements Targets {
 
   see(seen: SeenPoint): readonly PointEffect[] {
     const { point, cause, effects } = seen;
-    const known = combined(this.#points.get(point.id), seen);
+    const { group, selection } = this.#exploration;
+    const isUnsharded = group !== null && selection.shard && !this.#points.has(point.id);
+    const known = isUnsharded
+      ? { ...seen, isUnsharded }
+      : combined(this.#points.get(point.id), seen);
     this.#points.set(point.id, known);
     this.#sightings.set(point.id, (this.#sightings.get(point.id) ?? 0) + 1);
     const aim = this.#aim;
@@ -119,6 +125,7 @@ export class PointTable implements Targets {
       if ((this.#sightings.get(point.id) ?? 0) > sightingsMax || !isMisnamed(point)) continue;
       if (effects.some((effect) => this.#settled.has(keyOf({ point, effect })))) continue;
       if (this.#exploration.points.some((known) => known.point.id === point.id)) continue;
+      this.forgotten.push(point);
       this.#points.delete(point.id);
       this.#sightings.delete(point.id);
     }

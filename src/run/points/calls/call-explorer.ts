@@ -4,6 +4,7 @@ import { hook } from '../../../base/hook.ts';
 import { type CallPoint, serviceOf } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { Driving, Explorer } from '../explorer.ts';
+import { readBack } from '../files/read-back.ts';
 import type { PointSession } from '../session.ts';
 import type { Request, Stepper } from '../stepper.ts';
 import type { Target } from '../targets.ts';
@@ -75,11 +76,13 @@ export class CallExplorer implements Explorer {
     };
     const isSlow = (): boolean =>
       barren >= SLOW_SEARCH.actions && stepper.now - foundAt > SLOW_SEARCH.ns;
+    const forgotten = table?.forgotten ?? [];
     // A service that gets coarse paths loses its points, so the search is repeated.
     for (let coarse = -1; coarse < this.#calls.interleaved.length; ) {
       coarse = this.#calls.interleaved.length;
       for (const variant of probes?.variants() ?? []) if (!stepper.isOver) await act(variant);
-      while (barren < BARREN_ACTIONS && !isSlow() && !stepper.isOver) await act();
+      while (((barren < BARREN_ACTIONS && !isSlow()) || forgotten.length > 0) && !stepper.isOver)
+        await act(forgotten.pop() as Request | undefined);
     }
     if (stepper.isCutShort) return;
     if (barren < BARREN_ACTIONS && isSlow()) {
@@ -180,6 +183,18 @@ export class CallExplorer implements Explorer {
     await stepper.until(() => stepper.now - tracker.activeAt >= QUIET.ns, QUIET.limitMs);
   }
 
+  /** Reads the system's data before the next write can hide a fault's damage. */
+  async #inspect({ stepper, symptoms }: Driving): Promise<void> {
+    const { workload } = this.#session.dependencies;
+    const read = async (): Promise<void> => {
+      this.#calls.tracker.isReadingBack = true;
+      if (!workload.needsNoClient) await readBack(stepper, workload);
+      this.#calls.tracker.isReadingBack = false;
+      await symptoms.inspect();
+    };
+    await (stepper.live.recovery?.suspendDuring(read) ?? read());
+  }
+
   /** Waits for the recovery from the trial in progress, if there is one. */
   async #awaitTrial({ stepper, symptoms }: Driving, target: Target | null): Promise<void> {
     const session = this.#session;
@@ -190,6 +205,7 @@ export class CallExplorer implements Explorer {
       faults = session.trial.length;
       await session.idle();
       await this.#race.idle();
+      if (target?.cause === undefined || faults > 1) await this.#inspect({ stepper, symptoms });
       const { point } = session.trial[0] as Target;
       served = await stepper.awaitService((target?.cause ? target.point : point) as Request);
       await stepper.until(() => !this.#calls.tracker.isSilent(serviceOf(point)), RESTART_MS);

@@ -45,10 +45,14 @@ export class CallTracker {
   hasActed = false;
   /** When a call other than an empty poll last began or ended. */
   activeAt = 0;
+  /** While set, the workload's reads count as observations. */
+  isReadingBack = false;
   readonly #session: PointSession;
   readonly #open = new Map<Op['process'], 'observation' | 'action'>();
   /** The services that any action has reached. */
   readonly #serving = new Set<NodeId>([CLIENT]);
+  /** The calls that services make for observations, or for reads that `isReadingBack` repeats. */
+  readonly #observed = new Set<string>();
   /** Null once a service has started. */
   readonly #starts = new Map<NodeId, Strand | null>();
   /** The latest restart of each service, and the fault that preceded it. */
@@ -79,7 +83,7 @@ export class CallTracker {
       if (this.action?.process === process) this.action = null;
       return;
     }
-    const isObservation = OBSERVATIONS.includes(f);
+    const isObservation = this.isReadingBack || OBSERVATIONS.includes(f);
     this.#open.set(process, isObservation ? 'observation' : 'action');
     if (isObservation) return;
     const { id, ...values } = objectIn(value);
@@ -137,6 +141,7 @@ export class CallTracker {
     const { from, role, protocol } = call;
     if (this.#isPreparing(call, name)) return null;
     const isReached = action?.callers.has(from) === true;
+    if (this.#isOfObservation(name)) return null;
     const start = this.#startOf(call, name, isReached) ?? this.#lateStartOf(name);
     if (start !== null) return start;
     if (role === 'delivery') return 'background';
@@ -146,16 +151,22 @@ export class CallTracker {
     if (user?.phase === 'background') return request === undefined ? user : 'background';
     // An action that has timed out may still be in its transaction.
     if (action !== null && user?.phase === 'action' && user !== action.strand && !ends) return null;
-    const isOwn = user === action?.strand || protocol === 'opaque';
+    // A job begins before it knows any request.
+    const isLikeHead = isReached && request === action?.request && this.background.isHead(name);
+    const isOwn = user === action?.strand || isLikeHead || protocol === 'opaque';
     const isOthers = request !== undefined && request !== action?.request;
     const isClaimed =
       this.background.claims(name, this.#session.clock.now()) ||
       (isOthers && this.background.isKnown(name));
     if (isClaimed && !(action !== null && isOwn)) return 'background';
     if (this.#open.size === 0) return 'background';
+    const isServing = this.#serving.has(from) || !this.hasActed;
+    const mayObserve = action?.strand.origin.values === undefined && !isSession(call) && !ends;
+    if (isServing && mayObserve && this.#session.trial.length === 0)
+      this.#observed.add(callKey(name));
     if (this.#open.size === 1 && action !== null) return isReached ? action.strand : 'background';
     if (isReached) action?.strand.record({ ...name, reply: 'ok', isConcurrent: true });
-    return this.#serving.has(from) || !this.hasActed ? null : 'background';
+    return isServing ? null : 'background';
   }
 
   #isPreparing({ from, to, role }: HeldCall, name: CallName): boolean {
@@ -167,6 +178,13 @@ export class CallTracker {
     return reached !== undefined;
   }
 
+  /** An observation may be the first request that a restarted service answers. */
+  #isOfObservation(name: CallName): boolean {
+    if (this.action !== null || this.#open.size === 0 || this.background.isKnown(name))
+      return false;
+    return this.#restarts.has(name.from) && this.#observed.has(callKey(name));
+  }
+
   /** A service has started when it serves, polls, or falls silent. */
   #startOf(call: HeldCall, name: CallName, isReached: boolean): Strand | null {
     const { stage, clock } = this.#session;
@@ -175,6 +193,7 @@ export class CallTracker {
     if (!this.#starts.has(from))
       this.#starts.set(from, isFirst && from !== CLIENT ? new Strand('start') : null);
     const strand = this.#starts.get(from) ?? null;
+    if (strand === null && isReached) this.#session.forbidExit(from);
     if (strand === null || stage === 'start') return this.background.isHead(name) ? null : strand;
     const hasPaused = clock.now() - (strand.activeAt ?? clock.now()) > STARTED_NS;
     const isOver = strand.phase === 'start' && strand.activeAt !== null;
