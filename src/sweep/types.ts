@@ -16,7 +16,7 @@ export interface SweepSettings {
   readonly points?: readonly PointKind[] | undefined;
   /** Limits the whole sweep. Runs in progress are completed and checked. Default: 10 minutes. */
   readonly timeLimitMs?: number | undefined;
-  /** Stops after the first violation. */
+  /** Stops after the first confirmed violation. */
   readonly bail?: boolean | undefined;
   /** Only the points with one of these ids, or with one of these texts in their description. */
   readonly only?: readonly string[] | undefined;

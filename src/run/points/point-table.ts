@@ -125,7 +125,8 @@ export class PointTable implements Targets {
       if ((this.#sightings.get(point.id) ?? 0) > sightingsMax || !isMisnamed(point)) continue;
       if (effects.some((effect) => this.#settled.has(keyOf({ point, effect })))) continue;
       if (this.#exploration.points.some((known) => known.point.id === point.id)) continue;
-      this.forgotten.push(point);
+      if (this.forgotten.every((other) => requestOf(other) !== requestOf(point)))
+        this.forgotten.push(point);
       this.#points.delete(point.id);
       this.#sightings.delete(point.id);
     }
@@ -134,6 +135,11 @@ export class PointTable implements Targets {
 
 /** There are few syncs, and their errors are rarely tested. */
 const FILE_ORDER: readonly PointEffect[] = ['sync-error', 'kill', 'power-lost', 'power-torn'];
+
+/** One request finds all of its points again. */
+function requestOf(point: Point): string {
+  return point.kind === 'calls' ? JSON.stringify([point.action, point.values]) : '';
+}
 
 /** Cheap and promising faults come first. */
 function rankOf({ point, effect, cause, isMinor, needsPatience }: Target): number {

@@ -1,9 +1,9 @@
 // A run whose cluster did not come up after a fault in its first start has a result, not an error.
 
 import { HarnessError, messageOf, NodeError, OrdealError } from '../../base/errors.ts';
-import { recoveryResult } from '../recovery/result.ts';
 import { hasRuntimeFailed } from '../live/failures.ts';
 import type { PointSession } from '../points/session.ts';
+import { recoveryResult } from '../recovery/result.ts';
 import type { Obstacle } from '../recovery/service.ts';
 import type { PreparedRun } from './prepare.ts';
 import { storeExploredPlan } from './store.ts';
