@@ -37,8 +37,11 @@ export function isSelected(
 export function combined(known: SeenPoint | undefined, seen: SeenPoint): SeenPoint {
   if (known === undefined) return seen;
   const difficulty = ({ cause, isEarly }: SeenPoint): number => (isEarly ? 2 : 0) + (cause ? 1 : 0);
+  // The sighting of a poll that found work has the action that creates such work.
+  const addsFaults = seen.effects.some((effect) => !known.effects.includes(effect));
+  const isBetter = difficulty(seen) < difficulty(known) + Number(addsFaults);
   return {
-    ...(difficulty(seen) < difficulty(known) ? seen : known),
+    ...(isBetter ? seen : known),
     effects: [...new Set([...known.effects, ...seen.effects])],
     ...(known.isUnsharded && { isUnsharded: true }),
     ...((known.needsPatience || seen.needsPatience) && { needsPatience: true }),

@@ -164,6 +164,9 @@ export class CallExplorer implements Explorer {
     await this.#act(stepper, { action, values: kept });
     const hasFault = (): boolean => session.trial.length > 0;
     const awaitsJob = phase === 'background' || (phase === 'session' && attempts.count > 0);
+    // Without a request's id in its calls, a job may be attributed to the wrong action.
+    for (const other of awaitsJob && attempts.count > 0 ? stepper.work.required : [])
+      if (!hasFault()) await this.#act(stepper, { action: other });
     if (awaitsJob) await stepper.until(hasFault, this.#jobMs);
     if (hasFault()) {
       if (cause !== undefined) attempts.count += ATTEMPTS.alone / ATTEMPTS.afterFault;
