@@ -88,7 +88,8 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     createRunDirectory(out, system.name, `sweep-${hostTimestamp()}`, seed);
   const affordable = Math.max(1, Math.min(JOBS.maximum, Math.floor(freemem() / JOBS.bytesEach)));
   return {
-    ...{ chosen, runtime, signal, planned, kinds, fingerprint, stored },
+    chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
+    ...{ runtime, signal, planned, kinds, fingerprint, stored },
     execute: executeRun,
     directory: resolve(directory),
     selection: { points, only, shard },

@@ -39,6 +39,7 @@ export interface Request {
 
 /** How long a workload may take to offer its next operation. */
 const OFFER_MS = 1_000;
+const POLL_NS = 500e6;
 const RETRY_MS = { minimum: 10, maximum: 100 };
 /** After this long or this many refusals, the recovery watch decides. */
 const QUICK_RECOVERY = { ns: 8e9, refusals: 50 };
@@ -187,7 +188,12 @@ export class Stepper {
     if (watch !== null && this.#isExhausted) watch.hasLoad = false;
     watch?.reconsider();
     const from = this.now;
+    let polledAt = Number.NEGATIVE_INFINITY;
     while (watch?.isWaiting && !this.live.signals.work.aborted) {
+      if (this.now - polledAt >= POLL_NS) {
+        await this.live.monitor.poll();
+        polledAt = this.now;
+      }
       if (this.work.probes === undefined) await this.next();
       else await this.#one((context) => this.#probe(context));
       await this.sleep(this.#pauseMs(from));

@@ -34,6 +34,8 @@ import { storeExploredPlan, storeResolvedPlan } from './store.ts';
 
 /** How often the nodes are asked for their status while a run goes on. */
 const STATUS_INTERVAL_MS = 500;
+/** Health checks in containers are costly, and a run with points polls whenever it must know. */
+const POINT_STATUS_INTERVAL_MS = 10_000;
 
 export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   const { signals, failures, recording, attempts } = live;
@@ -49,8 +51,9 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   void attempts?.run(signals.watch);
   const { disks } = live.cluster;
   if (disks?.checkpoint !== undefined) await disks.checkpoint();
+  const pollsRarely = run.points !== null && run.spec.runtime === 'docker' && !run.spec.script;
   const watching = recording
-    .watch(STATUS_INTERVAL_MS, signals.watch)
+    .watch(pollsRarely ? POINT_STATUS_INTERVAL_MS : STATUS_INTERVAL_MS, signals.watch)
     .catch((error) => failures.fail(error));
   const judging = live.watchViolations();
   const faults = createController(run, live);
