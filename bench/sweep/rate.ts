@@ -1,9 +1,11 @@
 // How many call faults a sweep injects per second in Docker where nothing restarts, and its heap
 // after each of several sweeps in one process.
 //
-//   npm run build && node --expose-gc --import tsx bench/sweep/rate.ts [SWEEPS]
+//   npm run build && node --expose-gc --import tsx bench/sweep/rate.ts [SWEEPS] [--no-mail]
+//
+// `--no-mail` removes the check that makes each trial wait for the shop's background job.
 
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sweep } from '../../src/library/ordeal.ts';
@@ -16,9 +18,14 @@ if (!search.found) throw new Error(search.reason);
 const folder = mkdtempSync(join(tmpdir(), 'sweep-'));
 await copyShop(search.engine, folder);
 process.chdir(folder);
+if (process.argv.includes('--no-mail')) {
+  const config = readFileSync('ordeal.yaml', 'utf8');
+  writeFileSync('ordeal.yaml', config.replace(/ +confirmed-by-mail:\n.*\n.*\n/, ''));
+}
 
-for (let seed = 1; seed <= Number(process.argv[2] ?? 3); seed++) {
-  const { directory, verdict } = await sweep({ system: 'shop', seed, jobs: 1, only: ['in order'] });
+for (let seed = 1; seed <= (Number(process.argv[2]) || 3); seed++) {
+  const settings = { seed, jobs: 1, only: ['in order'], timeLimitMs: 50_000 };
+  const { directory } = await sweep({ system: 'shop', ...settings });
   const read = (run: string, file: string) =>
     JSON.parse(readFileSync(join(directory, run, file), 'utf8'));
   const runs = readSweep(directory)
@@ -30,5 +37,5 @@ for (let seed = 1; seed <= Number(process.argv[2] ?? 3); seed++) {
   globalThis.gc?.();
   const heap = Math.round(process.memoryUsage().heapUsed / 2 ** 20);
   const rate = (faults / seconds).toFixed(1);
-  console.log(`${verdict}  ${faults} faults  ${rate} per second  heap ${heap} MiB`);
+  console.log(`${faults} faults  ${rate} per second  heap ${heap} MiB`);
 }

@@ -8,6 +8,7 @@ import type {
   PointKind,
   PointParams,
 } from '../../faults/vocabulary/point.ts';
+import { CLIENT } from '../../runtime/abilities/points.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import type { Target, Targets } from './targets.ts';
 import type { SeenPoint } from './types.ts';
@@ -76,6 +77,12 @@ function matches(planned: Point, seen: Point): boolean {
   }
   if (planned.kind === 'files' || seen.kind === 'files') return false;
   const { phase, action = seen.action, call, path } = planned;
+  // A request that an action does not await may arrive before or after the action's response.
+  const isUnawaited =
+    [phase, seen.phase].sort().join() === 'action,background' &&
+    action === seen.action &&
+    [...path, ...seen.path].every(({ from }) => from === CLIENT);
+  if (isUnawaited) return isSameCall(call, seen.call);
   return (
     phase === seen.phase &&
     (phase !== 'action' || action === seen.action) &&

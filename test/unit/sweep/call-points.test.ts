@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { sleep } from '../../../src/base/clock.ts';
 import { CallExplorer } from '../../../src/run/points/calls/call-explorer.ts';
+import { PlannedPoints } from '../../../src/run/points/planned-points.ts';
 import { PointSession } from '../../../src/run/points/session.ts';
 import { CLIENT } from '../../../src/runtime/abilities/points.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
@@ -117,5 +118,27 @@ describe('a restart', () => {
     call('RECOVER', 'RECOVER');
     act(() => call('A'));
     expect(session.absorbs({ node: 'app', code: 1 })).toBe(false);
+  });
+});
+
+describe('a request that its action does not await', () => {
+  it('does not have an earlier reconnection in its path', () => {
+    const { session, act, begin, call, paths } = application();
+    session.trial = [{ point: { id: 'p', phase: 'action' }, effect: 'lost-reply' }];
+    call('DECLARE');
+    session.endTrial();
+    act(() => undefined);
+    begin('PUBLISH', { requestIds: ['r0'] })();
+    expect(paths('background')).toEqual(['DECLARE', 'PUBLISH']);
+  });
+
+  it('matches its plan before and after the response, but not in another action', () => {
+    const call = { from: 'app', to: 'mq', name: 'PUBLISH' };
+    const point = { kind: 'calls', id: 'p', phase: 'background', action: 'ship', call, path: [] };
+    const fault = { kind: 'point', at: 1, until: 9, params: { point, effect: 'kill' } };
+    const planned = new PlannedPoints([fault], () => 1);
+    const during = (action) =>
+      planned.see({ point: { ...point, id: 'q', phase: 'action', action }, effects: ['kill'] });
+    expect([during('ship'), during('pay')]).toEqual([['kill'], []]);
   });
 });

@@ -119,7 +119,8 @@ export class Background {
 
   /** A head has found work, perhaps for requests that an earlier job left unfinished. */
   begin(head: CallName, requests: readonly string[]): void {
-    this.#latestHead.set(head.from, head);
+    // A call that only follows a fault, as in a reconnection, does not precede later jobs.
+    if (this.isHead(head) || requests.length > 0) this.#latestHead.set(head.from, head);
     for (const request of requests) this.#newJob(head.from, request);
   }
 
