@@ -23,7 +23,8 @@ const RUN_ELSEWHERE = {
   '.ci/run': /^npm ci( && npm test)? +#/,
   'readme.test.ts, with a time limit': /^npm ci && npx ordeal run raft-kv +#/,
   'package.test.ts': /^npm install --save-dev (git\+|\S+\.tgz)|npm ci && npm pack/,
-  'test/docker/compose.test.ts': /^npx --no ordeal (init|run)$/,
+  'test/docker/compose.test.ts': /^npx --no ordeal (init|run)( +#|$)/,
+  'simulated-sweep.test.ts': /^npx --no ordeal sweep +#/,
 };
 
 it.each(SEQUENCES)('$pages exit as documented', { timeout: 600_000 }, async ({ pages, count }) => {
