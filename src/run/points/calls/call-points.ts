@@ -61,7 +61,11 @@ export class CallPoints {
       return { point: { ...base, id, path: previous }, effects, isMinor };
     }
     if (fault === null) return { point: this.#usualPoint(held, base, path), effects, isMinor };
-    if (!this.#usual.has(context) && held.role !== 'rollback') {
+    // A reconnection repeats calls of the start, such as the declaration of a queue.
+    const isKnown = [context, contextOf({ phase: 'start', call })].some((each) =>
+      this.#usual.has(each),
+    );
+    if (!isKnown && held.role !== 'rollback') {
       const id = pointId(context, keyOf(fault));
       return { point: { ...base, id, path: path.slice(-1) }, effects, isMinor };
     }
