@@ -13,7 +13,6 @@ const PROMPT_MS = 700;
 const MARGIN_MS = 200;
 const PAUSE_MS = { minimum: 15, maximum: 500 };
 const SUSPECTED_MS = 2_000;
-const PARALLEL = 4;
 const CANDIDATES_MAX = 3;
 /** How long a restarted service may take to answer an observation before the next request. */
 const INSPECTION_MS = 5_000;
@@ -138,10 +137,9 @@ export class SymptomWatch {
     const open = new Set(this.#checks);
     while (open.size > 0 && !stepper.isStopped) {
       const elapsedMs = (stepper.now - from) / 1e6;
-      const observed = await this.#probe([...open]);
       for (const check of open) {
         const { reader, lasting } = check;
-        const isObserved = observed.has(check);
+        const isObserved = (await stepper.perform(reader.probe))?.type === 'ok';
         if (!isObserved && elapsedMs < reader.withinMs) continue;
         // The remaining trials would go unobserved.
         stepper.isEnded ||= !isObserved;
@@ -156,18 +154,6 @@ export class SymptomWatch {
       }
       if (open.size > 0) await stepper.sleep(pauseMs(elapsedMs));
     }
-  }
-
-  /** Observes a few checks at a time, and returns those that answered. */
-  async #probe(waiting: Check[]): Promise<ReadonlySet<Check>> {
-    const observed = new Set<Check>();
-    const work = async (): Promise<void> => {
-      for (let check = waiting.shift(); check !== undefined; check = waiting.shift())
-        if ((await this.#stepper.perform(check.reader.probe))?.type === 'ok') observed.add(check);
-    };
-    const length = this.#session.spec.concurrency < PARALLEL ? 1 : PARALLEL;
-    await Promise.all(Array.from({ length }, work));
-    return observed;
   }
 
   #update(check: Check, symptoms: readonly Symptom[]): void {
