@@ -40,7 +40,7 @@ const FLAWS = {
   crash: ['pay', '`recovery` fails if `POST /append/charges` is lost'],
   migration: [
     'tip',
-    '`recovery` fails if the reply to `POST /create/table` after `POST /read/migrations` is lost (app → store, in the first start)',
+    '`recovery` fails if app is killed on completing `POST /create/table` after `POST /read/migrations` (app → store, in the first start)',
   ],
 };
 
