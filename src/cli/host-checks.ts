@@ -1,7 +1,7 @@
 // What `ordeal doctor` looks at on this machine, besides the Docker engine.
 
 import { statfsSync } from 'node:fs';
-import type { DoctorCheck } from '../runtime/doctor-check.ts';
+import type { DoctorCheck } from '../runtime/host/doctor-check.ts';
 import { createProcessRuntime } from '../runtime/process/runtime.ts';
 
 const NODE_MINIMUM = [20, 19] as const;

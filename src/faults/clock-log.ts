@@ -5,7 +5,7 @@ import { sleep } from '../base/clock.ts';
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
 import type { ClockOffset } from '../runtime/abilities/clocks.ts';
-import { measureClock } from '../runtime/measure-clock.ts';
+import { measureClock } from '../runtime/clocks/measure-clock.ts';
 import type { Cluster } from '../runtime/types.ts';
 import type { Roster } from './roster.ts';
 

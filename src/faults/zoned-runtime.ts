@@ -4,8 +4,8 @@
 
 import { CapabilityError } from '../base/errors.ts';
 import type { LinkState, Links } from '../runtime/abilities/links.ts';
+import { wrapCluster } from '../runtime/abilities/wrap-cluster.ts';
 import type { Cluster, ClusterSpec, Runtime } from '../runtime/types.ts';
-import { wrapCluster } from '../runtime/wrap-cluster.ts';
 import { linksBetween, withSpares, type Zones } from '../system/zones.ts';
 import { abilityOf } from './vocabulary/ability-of.ts';
 import { linksOf } from './wanted.ts';

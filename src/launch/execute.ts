@@ -9,7 +9,7 @@ import type { MetricLine } from '../run/metrics/metric-log.ts';
 import { runTest } from '../run/run.ts';
 import { hasBegun } from '../run/stored-run.ts';
 import type { RunObserver, RunOutcome } from '../run/types.ts';
-import type { RecordMessage } from '../runtime/message-trace.ts';
+import type { RecordMessage } from '../runtime/observation/message-trace.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { simulateAndConfirm } from '../search/confirm.ts';
 import type { Chosen } from '../spec/choose-parts.ts';

@@ -11,7 +11,7 @@ import { type Operation, operationsOf } from '../../checkers/operations.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import type { History, Op } from '../history/types.ts';
 import type { FaultRecord } from '../run/types.ts';
-import type { MessageEvent } from '../runtime/message-trace.ts';
+import type { MessageEvent } from '../runtime/observation/message-trace.ts';
 import { faultText } from './faults.ts';
 
 export interface Traced {

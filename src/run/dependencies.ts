@@ -6,7 +6,7 @@ import type { Random } from '../base/random.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import type { FaultIntensity } from '../faults/plan/intensity.ts';
 import type { Need, Nemesis } from '../faults/vocabulary/nemesis.ts';
-import type { RecordMessage } from '../runtime/message-trace.ts';
+import type { RecordMessage } from '../runtime/observation/message-trace.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { System } from '../system/system.ts';
 import type { RunObserver } from './types.ts';

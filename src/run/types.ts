@@ -12,7 +12,7 @@ import type { Op } from '../history/types.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Evidence, FaultPlan, Hit, PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 import type { GivenProgram } from '../runtime/implementation.ts';
-import type { MessageFate } from '../runtime/message-trace.ts';
+import type { MessageFate } from '../runtime/observation/message-trace.ts';
 import type { SimProfile } from '../runtime/sim/profile.ts';
 import type { NodeExit, RuntimeName } from '../runtime/types.ts';
 import type { NodeStatus } from '../system/system.ts';

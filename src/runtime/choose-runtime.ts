@@ -1,15 +1,15 @@
 // Which runtime a run gets, and why.
 
 import { CapabilityError, HarnessError, InputError } from '../base/errors.ts';
+import { exampleOf, isLocalOnly } from './deployment/server-capabilities.ts';
 import { describeBaseImage, ensureBaseImage, isBaseDownloaded } from './docker/base-image.ts';
 import { type Engine, findEngine } from './docker/engine.ts';
 import { createDockerRuntime } from './docker/runtime.ts';
 import { ServerImages } from './docker/server-image.ts';
-import { findCommand } from './host-tools.ts';
+import { findCommand } from './host/host-tools.ts';
 import type { NodeKind, ServerProcess } from './implementation.ts';
 import { findPrivilege, prefixFor } from './process/privilege.ts';
 import { createProcessRuntime } from './process/runtime.ts';
-import { exampleOf, isLocalOnly } from './server-capabilities.ts';
 import { createSimRuntime } from './sim/sim-runtime.ts';
 import type { Runtime, RuntimeName } from './types.ts';
 

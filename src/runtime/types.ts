@@ -21,10 +21,10 @@ import type { Refusals } from './abilities/refusals.ts';
 import type { Remote } from './abilities/remote.ts';
 import type { Servers } from './abilities/servers.ts';
 import type { ServiceTraffic } from './abilities/traffic.ts';
-import type { RecordAssertion } from './assertion-output.ts';
 import type { CrashModel } from './faults.ts';
 import type { Implementation, NodeKind } from './implementation.ts';
-import type { RecordMessage } from './message-trace.ts';
+import type { RecordAssertion } from './observation/assertion-output.ts';
+import type { RecordMessage } from './observation/message-trace.ts';
 
 // Systems and config files use these two, and do not depend on the abilities.
 export type { Connection } from './abilities/messages.ts';

@@ -5,8 +5,8 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 
 import { join } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
 import { randomSeed } from '../base/random.ts';
+import { shortHash } from '../base/short-hash.ts';
 import type { RunSpec } from '../run/types.ts';
-import { shortHash } from '../runtime/short-hash.ts';
 import type { SeedJob } from './seed-job.ts';
 
 /** Inclusive. */

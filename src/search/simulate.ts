@@ -10,7 +10,7 @@ import { readsMetrics } from '../run/dependencies.ts';
 import { partsOf } from '../run/parts.ts';
 import { runTest } from '../run/run.ts';
 import type { Branch, RunObserver, RunOutcome, RunSpec } from '../run/types.ts';
-import type { RecordMessage } from '../runtime/message-trace.ts';
+import type { RecordMessage } from '../runtime/observation/message-trace.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../runtime/sim/profile.ts';
 import type { SimOptions } from '../runtime/sim/sim-options.ts';
 import { createSimRuntime } from '../runtime/sim/sim-runtime.ts';

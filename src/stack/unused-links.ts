@@ -3,8 +3,8 @@
 import { reachOf } from '../run/service-results.ts';
 import type { FaultRecord } from '../run/types.ts';
 import type { LinkActivity } from '../runtime/abilities/links.ts';
-import { ClientLinks } from '../runtime/client-links.ts';
 import type { Evidence, Link } from '../runtime/faults.ts';
+import { ClientLinks } from '../runtime/links/client-links.ts';
 
 /** The fault's evidence, or a miss if nothing was sent over its links while it was active. */
 export function unlessUnused(

@@ -6,6 +6,7 @@ import { hostTimestamp } from '../base/clock.ts';
 import { CapabilityError, UsageError } from '../base/errors.ts';
 import { canonicalJson, type Json } from '../base/json.ts';
 import { randomSeed } from '../base/random.ts';
+import { shortHash } from '../base/short-hash.ts';
 import { missingFor } from '../faults/capabilities.ts';
 import { needsByKind, type PointKind, pointKinds } from '../faults/vocabulary/point.ts';
 import { executeRun } from '../launch/execute.ts';
@@ -13,7 +14,6 @@ import { hasServers, isStockServer, lacksVolumes } from '../registry/node-kind.t
 import { runDefaults } from '../run/defaults.ts';
 import type { PointSelection } from '../run/points/types.ts';
 import { createRunDirectory } from '../run/stored-run.ts';
-import { shortHash } from '../runtime/short-hash.ts';
 import type { Capabilities, Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, type PlannedRun } from '../spec/make-spec.ts';

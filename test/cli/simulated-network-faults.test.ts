@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { MessageEvent } from '../../src/runtime/message-trace.ts';
+import type { MessageEvent } from '../../src/runtime/observation/message-trace.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { ordeal } from './support/ordeal.ts';
 

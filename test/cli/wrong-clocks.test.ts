@@ -4,8 +4,8 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
+import { serverClock } from '../../src/runtime/deployment/server-capabilities.ts';
 import { ClockKeeper } from '../../src/runtime/sandbox/clock/clock-keeper.ts';
-import { serverClock } from '../../src/runtime/server-capabilities.ts';
 import { isThere } from './support/is-there.ts';
 
 /** For each line that it is given: all its clocks, in milliseconds. */

@@ -5,7 +5,7 @@ import { describe, expect, it, test } from 'vitest';
 import { createBranchingRandom, createRandom } from '../../src/base/random.ts';
 import { formatOp } from '../../src/history/jsonl.ts';
 import type { Branch, RunSpec } from '../../src/run/types.ts';
-import type { MessageEvent, MessageFate } from '../../src/runtime/message-trace.ts';
+import type { MessageEvent, MessageFate } from '../../src/runtime/observation/message-trace.ts';
 import { systems } from '../../systems/index.ts';
 import { simulate } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';

@@ -8,7 +8,7 @@ import { MaelstromError } from '../../src/node/errors.ts';
 import type { CreateProgram } from '../../src/node/types.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import type { HoldRule } from '../../src/runtime/abilities/holds.ts';
-import type { MessageEvent } from '../../src/runtime/message-trace.ts';
+import type { MessageEvent } from '../../src/runtime/observation/message-trace.ts';
 import { SimHolds } from '../../src/runtime/sim/hold/holds.ts';
 import { simCapabilities } from '../../src/runtime/sim/sim-runtime.ts';
 import { simulate } from '../../src/search/simulate.ts';

@@ -10,7 +10,7 @@ import { createThreads, interpret } from '../../src/run/interpreter.ts';
 import { watchStatuses } from '../../src/run/live/status-watch.ts';
 import { sufficient } from '../../src/run/liveness-phase.ts';
 import { Monitor } from '../../src/run/monitor.ts';
-import { damageLimit } from '../../src/runtime/damage-limit.ts';
+import { damageLimit } from '../../src/runtime/disk/damage-limit.ts';
 import { createSimRuntime } from '../../src/runtime/sim/sim-runtime.ts';
 import { lock } from '../../workloads/lock.ts';
 import { checkProgramLaunches, launchSpec } from '../support/launches.ts';

@@ -2,8 +2,8 @@
 
 import { createRandom } from '../../src/base/random.ts';
 import type { LinkState } from '../../src/runtime/abilities/links.ts';
-import type { MessageEvent } from '../../src/runtime/message-trace.ts';
-import { NodeEvents } from '../../src/runtime/node-events.ts';
+import type { MessageEvent } from '../../src/runtime/observation/message-trace.ts';
+import { NodeEvents } from '../../src/runtime/observation/node-events.ts';
 import { DEFAULT_SIM_PROFILE } from '../../src/runtime/sim/profile.ts';
 import { durationNs, Scheduler, scheduleForHarness } from '../../src/runtime/sim/scheduler.ts';
 import { TcpNetwork } from '../../src/runtime/sim/tcp/network.ts';

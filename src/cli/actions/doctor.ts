@@ -8,7 +8,7 @@ import { span } from '../../report/line.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
 import { checkDocker } from '../../runtime/docker/doctor.ts';
-import type { DoctorCheck } from '../../runtime/doctor-check.ts';
+import type { DoctorCheck } from '../../runtime/host/doctor-check.ts';
 import { checkServerStorage, checkServers } from '../../runtime/process/doctor.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';

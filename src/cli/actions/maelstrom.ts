@@ -12,7 +12,7 @@ import { openRegistry, registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
 import { readJsonLines } from '../../report/stored/read-lines.ts';
 import type { RunOutcome } from '../../run/types.ts';
-import type { RecordMessage } from '../../runtime/message-trace.ts';
+import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import { chooseParts } from '../../spec/choose-parts.ts';
 import { type CommandContext, readOptions } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';

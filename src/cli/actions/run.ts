@@ -10,7 +10,7 @@ import { readShownEvents } from '../../report/stored/shown-events.ts';
 import { invalidOutcomeOf } from '../../run/interruption.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
-import type { RecordMessage } from '../../runtime/message-trace.ts';
+import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';

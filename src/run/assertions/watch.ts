@@ -5,7 +5,10 @@ import type { Anomaly, CheckResult } from '../../../checkers/checker.ts';
 import type { Json } from '../../base/json.ts';
 import { clip, count, formatNumber, sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
-import { ASSERTION_VARIABLE, type RecordAssertion } from '../../runtime/assertion-output.ts';
+import {
+  ASSERTION_VARIABLE,
+  type RecordAssertion,
+} from '../../runtime/observation/assertion-output.ts';
 import type { InsideDetails } from '../../system/invariant.ts';
 import type { Doubt, Reached } from '../types.ts';
 import { type Assertion, parseAssertionLine } from './parse.ts';

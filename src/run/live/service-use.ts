@@ -2,7 +2,7 @@
 // reaches a service, so it cannot affect such nodes.
 
 import type { NodeId } from '../../node/types.ts';
-import type { RecordMessage } from '../../runtime/message-trace.ts';
+import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 
 const SERVICES: ReadonlySet<string> = new Set(['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso']);
 

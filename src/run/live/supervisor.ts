@@ -6,7 +6,7 @@ import { NodeError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import { restartPolicyOf } from '../../registry/node-kind.ts';
 import type { RestartPolicy } from '../../runtime/implementation.ts';
-import { restartDelayMs, shouldRestart } from '../../runtime/restart-policy.ts';
+import { restartDelayMs, shouldRestart } from '../../runtime/lifecycle/restart-policy.ts';
 import type { Cluster, NodeExit } from '../../runtime/types.ts';
 import type { System } from '../../system/system.ts';
 import type { Crash } from '../types.ts';

@@ -1,8 +1,8 @@
 // Identifies points and faults, and decides which of them a run tries.
 
 import { pointText } from '../../../nemeses/parts/point-words.ts';
+import { shortHash } from '../../base/short-hash.ts';
 import type { PointEffect, PointFault } from '../../faults/vocabulary/point.ts';
-import { shortHash } from '../../runtime/short-hash.ts';
 import type { FaultGroup, PointSelection, SeenPoint } from './types.ts';
 
 export function pointId(...parts: readonly unknown[]): string {

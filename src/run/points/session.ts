@@ -10,7 +10,7 @@ import type { PointEffect, PointFault } from '../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { PointControl } from '../../runtime/abilities/points.ts';
 import type { FaultPlan, PowerFate } from '../../runtime/faults.ts';
-import { restartDelayMs } from '../../runtime/restart-policy.ts';
+import { restartDelayMs } from '../../runtime/lifecycle/restart-policy.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { RunDependencies } from '../dependencies.ts';
 import type { Doubt, FaultRecord, RunSpec } from '../types.ts';

@@ -5,7 +5,7 @@ import type { JsonObject } from '../../base/json.ts';
 import { count } from '../../base/text.ts';
 import { needsOf } from '../../faults/capabilities.ts';
 import { changesNodes } from '../../faults/plan/changes.ts';
-import type { RecordMessage } from '../../runtime/message-trace.ts';
+import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import type { Cluster, ClusterSpec } from '../../runtime/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { asksForLiveness } from '../judge.ts';

@@ -1,7 +1,7 @@
 // The ability to hold messages, and to deliver them after their receiver has changed.
 
 import type { NodeId } from '../../node/types.ts';
-import type { ReceiverChange } from '../message-trace.ts';
+import type { ReceiverChange } from '../observation/message-trace.ts';
 
 export interface Holds {
   /** Sets the active rules. A rule that is no longer listed delivers what it still withholds. */

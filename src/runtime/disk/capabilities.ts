@@ -1,7 +1,7 @@
 // The faults that need Ordeal's file system under a server.
 
 import { CapabilityError, messageOf } from '../../base/errors.ts';
-import type { DoctorCheck } from '../doctor-check.ts';
+import type { DoctorCheck } from '../host/doctor-check.ts';
 import type { NodeKind } from '../implementation.ts';
 import type { Capabilities, Capability, ClusterSpec, Runtime } from '../types.ts';
 

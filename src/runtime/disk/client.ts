@@ -1,7 +1,7 @@
 // The harness's end of the connection to the file system's process.
 
+import { shortHash } from '../../base/short-hash.ts';
 import { type AgentLine, Channel } from '../sandbox/channel.ts';
-import { shortHash } from '../short-hash.ts';
 import { type DiskApi, type DiskNotice, VOLUMES_MAX } from './api.ts';
 
 /** Reads from /dev/fuse block, and must not go through io_uring. Four threads remain for tracefs. */

@@ -7,11 +7,11 @@ import { createRandom, type Random } from '../../base/random.ts';
 import { sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { DataLoss, DiskDamage, DiskStatistics, Disks } from '../abilities/disks.ts';
-import { damageLimit } from '../damage-limit.ts';
 import type { CrashModel, PowerFate } from '../faults.ts';
 import type { ClusterSpec } from '../types.ts';
 import type { OperationNotice, Paths, VolumePlace } from './api.ts';
 import type { DiskClient } from './client.ts';
+import { damageLimit } from './damage-limit.ts';
 import { toDataLoss, toStatistics } from './statistics.ts';
 
 export type DataDirectory = Omit<VolumePlace, 'seed'>;

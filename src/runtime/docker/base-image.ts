@@ -4,8 +4,8 @@
 
 import type { Readable } from 'node:stream';
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import { shortHash } from '../../base/short-hash.ts';
 import { sanitize } from '../../base/text.ts';
-import { shortHash } from '../short-hash.ts';
 import { afterBuildScript } from './build-script.ts';
 import { commitImage } from './commit-image.ts';
 import { call, type Engine } from './engine.ts';

@@ -2,7 +2,7 @@
 
 import { createRealClock } from '../../base/clock.ts';
 import { randomSeed } from '../../base/random.ts';
-import type { DoctorCheck } from '../doctor-check.ts';
+import type { DoctorCheck } from '../host/doctor-check.ts';
 import { PROBE_PORT, sendProbe } from '../sandbox/prober.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
 import { type Engine, TUNNEL_VARIABLE } from './engine.ts';

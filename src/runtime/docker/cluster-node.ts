@@ -1,9 +1,9 @@
 // What a cluster in containers asks of each of its nodes, whatever runs in them.
 
 import type { JsonObject } from '../../base/json.ts';
-import type { NodeLog } from '../node-log.ts';
+import type { ControlGroup } from '../host/with-pressure.ts';
+import type { NodeLog } from '../observation/node-log.ts';
 import type { SandboxedNode } from '../sandbox/abilities/processes.ts';
-import type { ControlGroup } from '../with-pressure.ts';
 import type { Sandbox } from './sandbox.ts';
 
 export interface ClusterNode extends SandboxedNode {

@@ -1,7 +1,7 @@
 // The control group of a container, through the engine's API.
 
 import type Docker from 'dockerode';
-import { type ControlGroup, CPU_PERIOD_MICROSECONDS } from '../with-pressure.ts';
+import { type ControlGroup, CPU_PERIOD_MICROSECONDS } from '../host/with-pressure.ts';
 import { statsOf } from './container-metrics.ts';
 import { call } from './engine.ts';
 import { statusOf } from './engine-errors.ts';

@@ -5,7 +5,7 @@
 import type Docker from 'dockerode';
 import type { HostConfig } from '../../node/host.ts';
 import type { NodeId } from '../../node/types.ts';
-import { ASSERTION_DIRECTORY } from '../assertion-output.ts';
+import { ASSERTION_DIRECTORY } from '../observation/assertion-output.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { tunnelAddress } from '../sandbox/subnet.ts';
 import type { Tunnel } from '../sandbox/tunnel/tunnel.ts';

@@ -3,8 +3,8 @@
 import type Docker from 'dockerode';
 import pLimit from 'p-limit';
 import type { NodeId } from '../../node/types.ts';
-import { ASSERTION_DIRECTORY } from '../assertion-output.ts';
 import type { ServerDisks } from '../disk/server-disks.ts';
+import { ASSERTION_DIRECTORY } from '../observation/assertion-output.ts';
 import { call } from './engine.ts';
 import type { ProjectCopy } from './project-copy.ts';
 import type { ServerContainer } from './server-specs.ts';

@@ -5,7 +5,7 @@ import { hostname } from 'node:os';
 import { messageOf, OrdealError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
 import { checkMount } from '../disk/capabilities.ts';
-import type { DoctorCheck } from '../doctor-check.ts';
+import type { DoctorCheck } from '../host/doctor-check.ts';
 import type { Facilities, FacilityName } from '../sandbox/facilities.ts';
 import { describeMechanisms, packetAbilities, packetCapability } from '../sandbox/mechanisms.ts';
 import { findLeftovers } from './clean.ts';

@@ -3,7 +3,7 @@
 
 import { createInterface } from 'node:readline';
 import { clip } from '../../base/text.ts';
-import { withDeadline } from '../with-deadline.ts';
+import { withDeadline } from '../host/with-deadline.ts';
 
 /** A large image over a slow line. */
 export const IMAGE_DEADLINE_MS = 30 * 60_000;

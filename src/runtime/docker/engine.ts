@@ -4,7 +4,7 @@
 import { homedir } from 'node:os';
 import type Docker from 'dockerode';
 import { EngineLostError, HarnessError, messageOf } from '../../base/errors.ts';
-import { withDeadline } from '../with-deadline.ts';
+import { withDeadline } from '../host/with-deadline.ts';
 import { describeAddress, type EngineAddress, listEngineAddresses } from './engine-address.ts';
 import { connectionHint, hintFor } from './engine-errors.ts';
 import { certificateProblem } from './engine-tls.ts';

@@ -7,7 +7,7 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { promisify } from 'node:util';
 import { HarnessError } from '../../base/errors.ts';
-import { findCommand } from '../host-tools.ts';
+import { findCommand } from '../host/host-tools.ts';
 import type { TarEntry } from './tar.ts';
 
 /** Folder in the image with a link to each tool, first in its PATH. */

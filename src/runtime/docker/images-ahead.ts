@@ -1,8 +1,8 @@
 // The images of a system's nodes without the nodes.
 
 import type { NodeId } from '../../node/types.ts';
+import { exampleOf } from '../deployment/server-capabilities.ts';
 import type { Implementation } from '../implementation.ts';
-import { exampleOf } from '../server-capabilities.ts';
 import type { Engine } from './engine.ts';
 import { type ServerImage, ServerImages } from './server-image.ts';
 

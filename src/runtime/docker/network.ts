@@ -2,8 +2,8 @@
 
 import { networkInterfaces } from 'node:os';
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import { withDeadline } from '../host/with-deadline.ts';
 import { candidateSubnets, overlaps, type Subnet, tunnelAddress } from '../sandbox/subnet.ts';
-import { withDeadline } from '../with-deadline.ts';
 import { call, type Engine } from './engine.ts';
 import { runLabels } from './labels.ts';
 import type { Resources } from './resources.ts';

@@ -6,9 +6,9 @@ import type { Clock } from '../../base/clock.ts';
 import { HarnessError } from '../../base/errors.ts';
 import type { Body } from '../../node/types.ts';
 import type { ClockOffset, ClockSetting, ClockState } from '../abilities/clocks.ts';
-import { measureClock } from '../measure-clock.ts';
+import { measureClock } from '../clocks/measure-clock.ts';
+import { isRight } from '../clocks/wrong-clocks.ts';
 import type { Agent } from '../sandbox/agent.ts';
-import { isRight } from '../wrong-clocks.ts';
 import { clockFileText, correctedStart, isDrifting, offsetAt } from './clock-file.ts';
 import { CLOCK_PATH } from './node-image.ts';
 

@@ -4,8 +4,8 @@
 
 import { readFileSync } from 'node:fs';
 import type Docker from 'dockerode';
+import { shortHash } from '../../base/short-hash.ts';
 import { type Facilities, WHAT_IS_TRIED } from '../sandbox/facilities.ts';
-import { shortHash } from '../short-hash.ts';
 import { attachAgent } from './attach-agent.ts';
 import { describeBaseImage, ensureBaseImage } from './base-image.ts';
 import { commitImage } from './commit-image.ts';

@@ -3,13 +3,13 @@
 
 import { CapabilityError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
+import { disturbsClocks } from '../clocks/wrong-clocks.ts';
+import { type LaunchSpec, possibleLaunches } from '../deployment/launch-table.ts';
+import { withPlace } from '../deployment/server-capabilities.ts';
+import { inVersion } from '../deployment/server-versions.ts';
 import type { ServerProcess } from '../implementation.ts';
-import { type LaunchSpec, possibleLaunches } from '../launch-table.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
-import { withPlace } from '../server-capabilities.ts';
-import { inVersion } from '../server-versions.ts';
 import type { ClusterSpec } from '../types.ts';
-import { disturbsClocks } from '../wrong-clocks.ts';
 import { hostnameOf } from './container-specs.ts';
 import { type AddressPlan, fixedRanges, planAddresses } from './fixed-addresses.ts';
 import { runLabels } from './labels.ts';

@@ -12,13 +12,12 @@ import type { Body, MetricValues } from '../../node/types.ts';
 import type { ClockOffset, ClockState } from '../abilities/clocks.ts';
 import type { Launch } from '../abilities/launches.ts';
 import type { Connection } from '../abilities/messages.ts';
-import type { LaunchTable } from '../launch-table.ts';
-import type { NodeLog } from '../node-log.ts';
-import type { MessageIds } from '../pending-requests.ts';
+import type { LaunchTable } from '../deployment/launch-table.ts';
+import type { ControlGroup } from '../host/with-pressure.ts';
+import type { MessageIds } from '../links/pending-requests.ts';
+import type { NodeLog } from '../observation/node-log.ts';
 import { wallMsOf } from '../sandbox/tunnel/tunnel.ts';
-import { openTcpConnection } from '../tcp-connection.ts';
 import type { NodeState } from '../types.ts';
-import type { ControlGroup } from '../with-pressure.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import { NODE_MEMORY_BYTES, NODE_PORT, type NodePlace, nodeSpec } from './container-specs.ts';
 import { createContainer } from './create-container.ts';
@@ -29,6 +28,7 @@ import { PROGRAM_PATH, STORAGE_PATH } from './node-image.ts';
 import type { Resources } from './resources.ts';
 import { createSandbox, type Sandbox } from './sandbox.ts';
 import { packTar } from './tar.ts';
+import { openTcpConnection } from './tcp-connection.ts';
 
 export interface ProgramNodeParts {
   readonly engine: Engine;

@@ -3,7 +3,7 @@
 
 import { createRealClock, sleep } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
-import { withDeadline } from '../with-deadline.ts';
+import { withDeadline } from '../host/with-deadline.ts';
 import type { Engine } from './engine.ts';
 import { statusOf } from './engine-errors.ts';
 

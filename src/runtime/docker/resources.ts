@@ -2,7 +2,7 @@
 // or an interruption at any moment leaves a list of what may exist; removing what does not exist is
 // success.
 
-import { withDeadline } from '../with-deadline.ts';
+import { withDeadline } from '../host/with-deadline.ts';
 import type { Engine } from './engine.ts';
 import { type ResourceKind, type ResourceName, removeAll } from './removal.ts';
 

@@ -3,8 +3,16 @@
 
 import { CapabilityError, HarnessError, InterruptedError } from '../../base/errors.ts';
 import { untilAborted } from '../../base/until-aborted.ts';
-import { addressObstacle, checkAddressChanges } from '../address-changes.ts';
+import { addressObstacle, checkAddressChanges } from '../deployment/address-changes.ts';
+import {
+  exampleOf,
+  serverCapabilities,
+  serverClock,
+  serverOf,
+  withPlace,
+} from '../deployment/server-capabilities.ts';
 import { FUSE, storageCapabilities } from '../disk/capabilities.ts';
+import { needsControlGroups, withPressure } from '../host/with-pressure.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import {
   fromFacility,
@@ -13,15 +21,7 @@ import {
   UNTRANSLATED_COPIES,
 } from '../sandbox/mechanisms.ts';
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
-import {
-  exampleOf,
-  serverCapabilities,
-  serverClock,
-  serverOf,
-  withPlace,
-} from '../server-capabilities.ts';
 import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '../types.ts';
-import { needsControlGroups, withPressure } from '../with-pressure.ts';
 import { DockerCluster } from './cluster.ts';
 import { tryEngineMount } from './disk-container.ts';
 import { call, type Engine, engineLost, findEngine, pingEngine } from './engine.ts';

@@ -9,25 +9,25 @@ import type { MetricValues, NodeId } from '../../node/types.ts';
 import type { ClockState } from '../abilities/clocks.ts';
 import type { Launch } from '../abilities/launches.ts';
 import type { Address } from '../abilities/servers.ts';
-import { reportRedirection } from '../assertion-output.ts';
-import type {
-  Dependency,
-  ServerNode as ServerDescription,
-  ServerImplementation,
-} from '../implementation.ts';
+import { disturbsClocks } from '../clocks/wrong-clocks.ts';
 import {
   firstLaunch,
   initialNodes,
   type LaunchSpec,
   type LaunchTable,
   possibleLaunches,
-} from '../launch-table.ts';
-import type { NodeLog } from '../node-log.ts';
-import { fingerprintOf, programDigest } from '../server-versions.ts';
-import type { StartingService } from '../startup.ts';
+} from '../deployment/launch-table.ts';
+import { fingerprintOf, programDigest } from '../deployment/server-versions.ts';
+import type { ControlGroup } from '../host/with-pressure.ts';
+import type {
+  Dependency,
+  ServerNode as ServerDescription,
+  ServerImplementation,
+} from '../implementation.ts';
+import type { StartingService } from '../lifecycle/startup.ts';
+import { reportRedirection } from '../observation/assertion-output.ts';
+import type { NodeLog } from '../observation/node-log.ts';
 import type { ClusterSpec, NodeState } from '../types.ts';
-import type { ControlGroup } from '../with-pressure.ts';
-import { disturbsClocks } from '../wrong-clocks.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import type { NodePlace } from './container-specs.ts';
 import type { ContainerVolumes } from './container-volumes.ts';

@@ -3,9 +3,9 @@
 // it could get past a partition.
 
 import type Docker from 'dockerode';
-import { ASSERTION_DIRECTORY, ASSERTION_VARIABLE } from '../assertion-output.ts';
+import { shortHash } from '../../base/short-hash.ts';
 import type { ContainerSettings, ServerMount, ServerProcess } from '../implementation.ts';
-import { shortHash } from '../short-hash.ts';
+import { ASSERTION_DIRECTORY, ASSERTION_VARIABLE } from '../observation/assertion-output.ts';
 import { assertionMount, NODE_CPU_SHARES, type NodePlace } from './container-specs.ts';
 import { type Labels, NODE_LABEL, PART_LABEL } from './labels.ts';
 import { isNetworkSysctl } from './network-settings.ts';

@@ -2,7 +2,7 @@
 // pass unchanged.
 
 import type { HttpError } from '../abilities/exchanges.ts';
-import type { LinkExchanges } from '../link-exchanges.ts';
+import type { LinkExchanges } from '../links/link-exchanges.ts';
 import { CONTINUE, errorReply } from './error-reply.ts';
 import { closesAfter, type Frame, HttpFramer, type HttpHead } from './framing.ts';
 

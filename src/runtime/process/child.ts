@@ -6,7 +6,7 @@ import { createRealClock } from '../../base/clock.ts';
 import { NodeError } from '../../base/errors.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { NodeLog } from '../node-log.ts';
+import type { NodeLog } from '../observation/node-log.ts';
 import type { NodeState } from '../types.ts';
 import { markOf } from './leftovers.ts';
 

@@ -8,12 +8,17 @@ import type { NodeId } from '../../node/types.ts';
 import { CommandExitError, explainCommand } from '../../system/explain-command.ts';
 import type { Launch } from '../abilities/launches.ts';
 import type { Address } from '../abilities/servers.ts';
+import {
+  firstLaunch,
+  initialNodes,
+  type LaunchSpec,
+  type LaunchTable,
+} from '../deployment/launch-table.ts';
+import { fingerprintOf, programDigest } from '../deployment/server-versions.ts';
 import type { ServerImplementation, ServerNode } from '../implementation.ts';
-import { firstLaunch, initialNodes, type LaunchSpec, type LaunchTable } from '../launch-table.ts';
-import type { NodeLog } from '../node-log.ts';
+import type { NodeLog } from '../observation/node-log.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
-import { fingerprintOf, programDigest } from '../server-versions.ts';
 import type { ClusterSpec, NodeState } from '../types.ts';
 import { findAccount, startAs } from './account.ts';
 import { CommandLife } from './command-life.ts';

@@ -3,7 +3,9 @@
 import { join } from 'node:path';
 import { CapabilityError, InputError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
-import { findCommand } from '../host-tools.ts';
+import { initialNodes, possibleLaunches } from '../deployment/launch-table.ts';
+import { inVersion } from '../deployment/server-versions.ts';
+import { findCommand } from '../host/host-tools.ts';
 import type {
   ServerImplementation,
   ServerNode,
@@ -11,8 +13,6 @@ import type {
   ServerProcess,
   ServerSource,
 } from '../implementation.ts';
-import { initialNodes, possibleLaunches } from '../launch-table.ts';
-import { inVersion } from '../server-versions.ts';
 import type { ClusterSpec } from '../types.ts';
 
 /**

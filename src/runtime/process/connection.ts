@@ -2,9 +2,9 @@
 
 import type { Body, Message, NodeId } from '../../node/types.ts';
 import type { Reply } from '../abilities/messages.ts';
-import type { TraceableConnection } from '../client-links.ts';
-import type { TracedMessage } from '../message-trace.ts';
-import type { PendingRequests } from '../pending-requests.ts';
+import type { TraceableConnection } from '../links/client-links.ts';
+import type { PendingRequests } from '../links/pending-requests.ts';
+import type { TracedMessage } from '../observation/message-trace.ts';
 
 interface ConnectionParts {
   readonly pending: PendingRequests;

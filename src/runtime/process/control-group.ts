@@ -4,8 +4,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Throttling } from '../abilities/pressure.ts';
+import { type ControlGroup, CPU_PERIOD_MICROSECONDS } from '../host/with-pressure.ts';
 import { runTool } from '../sandbox/run-tool.ts';
-import { type ControlGroup, CPU_PERIOD_MICROSECONDS } from '../with-pressure.ts';
 
 /** With cgroup v2, both are the same directory. */
 export type GroupDirectories = Readonly<Record<'cpu' | 'memory', string>>;

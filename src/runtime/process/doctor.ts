@@ -2,7 +2,7 @@
 
 import { messageOf } from '../../base/errors.ts';
 import { checkMount } from '../disk/capabilities.ts';
-import type { DoctorCheck } from '../doctor-check.ts';
+import type { DoctorCheck } from '../host/doctor-check.ts';
 import { probeFacilities } from '../sandbox/facilities.ts';
 import { runTool } from '../sandbox/run-tool.ts';
 import { tryLocalMount } from './local-disk.ts';

@@ -3,9 +3,9 @@
 import { rmSync } from 'node:fs';
 import { messageOf } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
+import { wrapCluster } from '../abilities/wrap-cluster.ts';
+import { withPressure } from '../host/with-pressure.ts';
 import type { Capability, Cluster, ClusterSpec } from '../types.ts';
-import { withPressure } from '../with-pressure.ts';
-import { wrapCluster } from '../wrap-cluster.ts';
 import { LocalGroup } from './control-group.ts';
 import { createGroups, findGroupParents, removeGroups } from './group-directories.ts';
 import { makeFolder } from './leftovers.ts';

@@ -3,7 +3,7 @@
 import { isMessage } from '../../node/transport.ts';
 import type { Message, NodeId } from '../../node/types.ts';
 import type { Misspoken } from '../abilities/messages.ts';
-import type { NodeLog } from '../node-log.ts';
+import type { NodeLog } from '../observation/node-log.ts';
 import type { NodeHost } from './node-host.ts';
 
 /** A node that floods its stdout must not fill the disk too. */

@@ -3,13 +3,13 @@
 import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createRealClock } from '../../base/clock.ts';
-import { AssertionFiles } from '../assertion-files.ts';
+import { shortHash } from '../../base/short-hash.ts';
+import { AssertionFiles } from '../observation/assertion-files.ts';
 import {
   ASSERTION_VARIABLE,
   type ReportAssertion,
   reportRedirection,
-} from '../assertion-output.ts';
-import { shortHash } from '../short-hash.ts';
+} from '../observation/assertion-output.ts';
 
 type Environment = Readonly<Record<string, string>>;
 

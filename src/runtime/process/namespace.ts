@@ -4,13 +4,13 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { builtFile } from '../../base/built-files.ts';
-import { toolEnvironment } from '../host-tools.ts';
+import { toolEnvironment } from '../host/host-tools.ts';
+import { withDeadline } from '../host/with-deadline.ts';
 import { type Agent, talkTo } from '../sandbox/agent.ts';
 import type { AgentEars, AgentLine } from '../sandbox/channel.ts';
 import { Household } from '../sandbox/household.ts';
 import { networkOf } from '../sandbox/neighbours.ts';
 import { runTool } from '../sandbox/run-tool.ts';
-import { withDeadline } from '../with-deadline.ts';
 import { type Marks, markOf } from './leftovers.ts';
 
 /** Ends what is around it first, which takes its time on a busy disk. */

@@ -9,7 +9,7 @@ import type { Body, Message, MetricValues, NodeId } from '../../node/types.ts';
 import type { Clocks } from '../abilities/clocks.ts';
 import type { Launch } from '../abilities/launches.ts';
 import type { Observation } from '../abilities/observation.ts';
-import { initialNodes } from '../launch-table.ts';
+import { initialNodes } from '../deployment/launch-table.ts';
 import { HostClocks } from './abilities/host-clocks.ts';
 import type { HostParts, NodeHost } from './node-host.ts';
 

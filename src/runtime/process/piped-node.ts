@@ -1,7 +1,7 @@
 // A node whose stdin and stdout carry all its messages.
 
 import type { NodeId } from '../../node/types.ts';
-import type { NodeLog } from '../node-log.ts';
+import type { NodeLog } from '../observation/node-log.ts';
 import type { NodeState } from '../types.ts';
 import type { Child } from './child.ts';
 import type { ProcessConnection } from './connection.ts';

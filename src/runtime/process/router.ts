@@ -5,8 +5,8 @@ import type { Clock } from '../../base/clock.ts';
 import type { Random } from '../../base/random.ts';
 import type { Message } from '../../node/types.ts';
 import type { MessageCounts } from '../abilities/messages.ts';
-import { LinkGate, type LossReason } from '../link-gate.ts';
-import type { TracedMessage } from '../message-trace.ts';
+import { LinkGate, type LossReason } from '../links/link-gate.ts';
+import type { TracedMessage } from '../observation/message-trace.ts';
 import { MessageCounter } from '../stdio/message-counter.ts';
 
 /** Takes what is delivered to one endpoint; returns why it is lost after all, or null. */

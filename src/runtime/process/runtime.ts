@@ -3,10 +3,10 @@
 
 import { hostTimestamp } from '../../base/clock.ts';
 import { InterruptedError } from '../../base/errors.ts';
+import { CLOCK } from '../deployment/server-capabilities.ts';
+import { needsControlGroups } from '../host/with-pressure.ts';
 import type { NodeKind } from '../implementation.ts';
-import { CLOCK } from '../server-capabilities.ts';
 import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '../types.ts';
-import { needsControlGroups } from '../with-pressure.ts';
 import { ProcessCluster } from './cluster.ts';
 import { localLimitsCapability, startLimited } from './limited-cluster.ts';
 import { tryLocalMount } from './local-disk.ts';

@@ -4,10 +4,10 @@
 
 import { networkInterfaces } from 'node:os';
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import { shortHash } from '../../base/short-hash.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { runTool } from '../sandbox/run-tool.ts';
 import { candidateSubnets, overlaps, type Subnet } from '../sandbox/subnet.ts';
-import { shortHash } from '../short-hash.ts';
 import { type EmptyNetwork, openNetwork } from './namespace.ts';
 
 /** Reads commands from its input. */

@@ -1,12 +1,12 @@
 // Servers of this machine as nodes: what can be done to them here, and how they are started.
 
 import { CapabilityError, HarnessError, messageOf } from '../../base/errors.ts';
+import { serverCapabilities, serverClock, withPlace } from '../deployment/server-capabilities.ts';
 import { storageCapabilities } from '../disk/capabilities.ts';
 import type { ServerImplementation } from '../implementation.ts';
 import { type Facilities, probeFacilities } from '../sandbox/facilities.ts';
 import { linkCapabilities } from '../sandbox/mechanisms.ts';
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
-import { serverCapabilities, serverClock, withPlace } from '../server-capabilities.ts';
 import type { Capabilities, ClusterSpec } from '../types.ts';
 import { CommandCluster } from './command-cluster.ts';
 import { checkCommands, checkLaunches, findProgram } from './commands.ts';

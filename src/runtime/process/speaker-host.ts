@@ -3,7 +3,7 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { InputError, UsageError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
-import { findCommand } from '../host-tools.ts';
+import { findCommand } from '../host/host-tools.ts';
 import type { SpeakerImplementation } from '../implementation.ts';
 import { SpeakerProtocol } from '../stdio/speaker-protocol.ts';
 import type { HostParts, NodeHost } from './node-host.ts';

@@ -4,10 +4,10 @@
 import type { Clock } from '../../base/clock.ts';
 import type { Message, NodeId } from '../../node/types.ts';
 import type { Misspoken } from '../abilities/messages.ts';
-import { ClientLinks } from '../client-links.ts';
-import type { MessageTrace, TracedMessage } from '../message-trace.ts';
-import type { NodeEvents } from '../node-events.ts';
-import { type MessageIds, PendingRequests } from '../pending-requests.ts';
+import { ClientLinks } from '../links/client-links.ts';
+import { type MessageIds, PendingRequests } from '../links/pending-requests.ts';
+import type { MessageTrace, TracedMessage } from '../observation/message-trace.ts';
+import type { NodeEvents } from '../observation/node-events.ts';
 import { HARNESS } from '../stdio/message-counter.ts';
 import { StartHold } from '../stdio/start-hold.ts';
 import type { Child } from './child.ts';

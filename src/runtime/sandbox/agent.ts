@@ -5,8 +5,8 @@ import type { ClockSetting } from '../abilities/clocks.ts';
 import type { CallCounts, ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { Transit } from '../abilities/links.ts';
 import type { Address } from '../abilities/servers.ts';
-import type { ReportAssertion } from '../assertion-output.ts';
 import { type RelayedCall, RemoteCalls } from '../calls/remote-calls.ts';
+import type { ReportAssertion } from '../observation/assertion-output.ts';
 import type {
   AgentRequest,
   AssertionNotice,

@@ -3,7 +3,7 @@
 import { debugLog } from '../../base/debug.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
-import { withDeadline } from '../with-deadline.ts';
+import { withDeadline } from '../host/with-deadline.ts';
 import type { AgentAnswer } from './agent-main.ts';
 
 const ANSWER_DEADLINE_MS = 30_000;

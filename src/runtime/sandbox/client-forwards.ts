@@ -1,6 +1,6 @@
 // Faults on the connections of clients to servers that are not Ordeal's: each client reaches each
 // port of each node through a forwarder of its own, here in the harness. Counterpart for nodes that
-// speak in messages: src/runtime/client-links.ts.
+// speak in messages: src/runtime/links/client-links.ts.
 
 import { createConnection, type Socket } from 'node:net';
 import type { Clock } from '../../base/clock.ts';
@@ -11,10 +11,10 @@ import type { ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
 import type { LinkActivity, LinkState } from '../abilities/links.ts';
 import { CLIENT, type HeldCall } from '../abilities/points.ts';
 import type { Address } from '../abilities/servers.ts';
-import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
-import { LinkExchanges } from '../link-exchanges.ts';
-import { LinkGate } from '../link-gate.ts';
+import { ClientLinks } from '../links/client-links.ts';
+import { LinkExchanges } from '../links/link-exchanges.ts';
+import { LinkGate } from '../links/link-gate.ts';
 import { joinSockets } from './join-sockets.ts';
 import { PROBE_PORT } from './prober.ts';
 import { LOOPBACK, SwitchedListener } from './switched-listener.ts';

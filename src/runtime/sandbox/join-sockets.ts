@@ -3,9 +3,9 @@
 
 import type { Socket } from 'node:net';
 import { type CallLink, CallTap, type TappedEnd } from '../calls/call-tap.ts';
-import { type End, ExchangeTap, type TapParts } from '../exchange-tap.ts';
 import type { Link } from '../faults.ts';
-import type { LinkGate } from '../link-gate.ts';
+import { type End, ExchangeTap, type TapParts } from '../links/exchange-tap.ts';
+import type { LinkGate } from '../links/link-gate.ts';
 
 /** One direction of a joined connection. */
 export interface Way {

@@ -18,9 +18,9 @@ import type {
   Transit,
 } from '../abilities/links.ts';
 import type { HeldCall } from '../abilities/points.ts';
-import { ClientLinks } from '../client-links.ts';
 import type { Link } from '../faults.ts';
-import type { LinkGate } from '../link-gate.ts';
+import { ClientLinks } from '../links/client-links.ts';
+import type { LinkGate } from '../links/link-gate.ts';
 import type { Ability, ExtraAbility } from '../types.ts';
 import { ClientForwards } from './client-forwards.ts';
 import { attemptsIn } from './connection-attempts.ts';

@@ -9,8 +9,8 @@ import type { CallCounts, ExchangeCounts, ExchangeFault } from '../abilities/exc
 import type { LinkState } from '../abilities/links.ts';
 import type { CallReporter } from '../calls/remote-calls.ts';
 import type { Link } from '../faults.ts';
-import { LinkExchanges } from '../link-exchanges.ts';
-import { LinkGate } from '../link-gate.ts';
+import { LinkExchanges } from '../links/link-exchanges.ts';
+import { LinkGate } from '../links/link-gate.ts';
 import { joinSockets, reset } from './join-sockets.ts';
 import { PROBE_PORT } from './prober.ts';
 import { SwitchedListener } from './switched-listener.ts';

@@ -1,7 +1,7 @@
 // Runs the small programs that change a network.
 
 import { execFile } from 'node:child_process';
-import { toolEnvironment } from '../host-tools.ts';
+import { toolEnvironment } from '../host/host-tools.ts';
 
 const DEADLINE_MS = 20_000;
 const OUTPUT_BYTES_MAX = 4 * 1024 * 1024;

@@ -2,7 +2,7 @@
 // network devices (RFC 2544) and so belongs to nobody. 512 runs can share an engine.
 
 import { isIPv4 } from 'node:net';
-import { shortHash } from '../short-hash.ts';
+import { shortHash } from '../../base/short-hash.ts';
 
 /** Four parts of an IPv4 network `a.b.c.0/24`, as text: `198.18.7`. */
 export interface Subnet {

@@ -1,7 +1,7 @@
 // A message comes to the end of its way: to a node, or (a reply) to a client.
 
 import type { Message } from '../../node/types.ts';
-import type { Held } from '../message-trace.ts';
+import type { Held } from '../observation/message-trace.ts';
 import type { SimEvent } from './event-queue.ts';
 import type { Datagram } from './hold/types.ts';
 import type { Life } from './life.ts';

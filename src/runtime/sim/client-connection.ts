@@ -6,7 +6,7 @@ import type { Random } from '../../base/random.ts';
 import { isDefinite } from '../../node/errors.ts';
 import type { Body, Message, NodeId } from '../../node/types.ts';
 import type { Connection, Reply } from '../abilities/messages.ts';
-import { ClientLinks } from '../client-links.ts';
+import { ClientLinks } from '../links/client-links.ts';
 import { Arrival, datagramOf } from './arrival.ts';
 import { copyJson } from './copy-json.ts';
 import { RequestQueue } from './hold/request-queue.ts';

@@ -6,7 +6,7 @@
 import type { Random } from '../../base/random.ts';
 import type { Message, NodeId } from '../../node/types.ts';
 import type { LinkState, ProbeOptions, Transit } from '../abilities/links.ts';
-import { RECONNECT_MS } from '../link-gate.ts';
+import { RECONNECT_MS } from '../links/link-gate.ts';
 import { Arrival, datagramOf } from './arrival.ts';
 import { copyJson } from './copy-json.ts';
 import { drawLatencyNs, meanLatencyNs } from './latency.ts';

@@ -18,7 +18,7 @@ import type {
 } from '../../node/types.ts';
 import type { InspectedNode } from '../../system/invariant.ts';
 import type { Launch } from '../abilities/launches.ts';
-import { assertionLine } from '../assertion-output.ts';
+import { assertionLine } from '../observation/assertion-output.ts';
 import { copyJson } from './copy-json.ts';
 import { HostAccessError } from './errors.ts';
 import type { EventQueue, SimEvent } from './event-queue.ts';

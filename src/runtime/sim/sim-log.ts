@@ -1,5 +1,5 @@
 // The logs of simulated nodes. Lines are written in large blocks, because a simulation should not
-// wait for a disk. Their format is that of src/runtime/node-log.ts.
+// wait for a disk. Their format is that of src/runtime/observation/node-log.ts.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -4,8 +4,8 @@
 import { NodeError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
+import { initialNodes, type LaunchTable } from '../deployment/launch-table.ts';
 import type { PowerFate, UnsyncedFate } from '../faults.ts';
-import { initialNodes, type LaunchTable } from '../launch-table.ts';
 import type { ClusterSpec, NodeExit, NodeState } from '../types.ts';
 import type { DamageAtlas } from './atlas.ts';
 import { SimDisk } from './disk.ts';

@@ -1,7 +1,7 @@
 // What a simulation is made with.
 
 import type { Random } from '../../base/random.ts';
-import type { MessageFate } from '../message-trace.ts';
+import type { MessageFate } from '../observation/message-trace.ts';
 import type { InspectorOptions } from './nodejs/types.ts';
 import type { SimProfile } from './profile.ts';
 

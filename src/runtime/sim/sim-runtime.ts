@@ -2,7 +2,7 @@
 
 import { InterruptedError } from '../../base/errors.ts';
 import { untilAborted } from '../../base/until-aborted.ts';
-import { addressObstacle, checkAddressChanges } from '../address-changes.ts';
+import { addressObstacle, checkAddressChanges } from '../deployment/address-changes.ts';
 import type { NodeKind } from '../implementation.ts';
 import type {
   Ability,

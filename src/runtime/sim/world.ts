@@ -3,9 +3,9 @@
 import type { Json } from '../../base/json.ts';
 import type { Message, NodeId } from '../../node/types.ts';
 import type { InspectedNode } from '../../system/invariant.ts';
-import type { RecordAssertion } from '../assertion-output.ts';
-import type { Held, MessageFate, RecordMessage } from '../message-trace.ts';
-import type { NodeEvents } from '../node-events.ts';
+import type { RecordAssertion } from '../observation/assertion-output.ts';
+import type { Held, MessageFate, RecordMessage } from '../observation/message-trace.ts';
+import type { NodeEvents } from '../observation/node-events.ts';
 import type { MessageHolder } from './hold/types.ts';
 import { asHarness } from './host-guard.ts';
 import type { SimProfile } from './profile.ts';

@@ -2,7 +2,7 @@
 
 import type { Message } from '../../node/types.ts';
 import type { MessageCounts } from '../abilities/messages.ts';
-import { ClientLinks } from '../client-links.ts';
+import { ClientLinks } from '../links/client-links.ts';
 
 /** The harness's own end of each node's pipes; what goes over it is no message of the system's. */
 export const HARNESS = 'ordeal';

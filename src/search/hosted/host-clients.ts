@@ -4,11 +4,11 @@
 import { assert, CapabilityError, HarnessError, InputError, messageOf } from '../../base/errors.ts';
 import { placeInUserCode } from '../../base/stack.ts';
 import type { RunParts } from '../../run/parts.ts';
+import { wrapCluster } from '../../runtime/abilities/wrap-cluster.ts';
 import type { NodeProcess } from '../../runtime/sim/nodejs/types.ts';
 import type { SimServerCluster } from '../../runtime/sim/os/server-cluster.ts';
 import type { SimOptions } from '../../runtime/sim/sim-options.ts';
 import type { Runtime } from '../../runtime/types.ts';
-import { wrapCluster } from '../../runtime/wrap-cluster.ts';
 import type { SystemOrigin } from '../../system/origin.ts';
 import type { System } from '../../system/system.ts';
 import { clientMainFile } from './client-file.ts';

@@ -5,7 +5,7 @@
 import type { Proportion } from '../../base/proportion.ts';
 import type { Difference } from '../../run/origin.ts';
 import type { RunSpec } from '../../run/types.ts';
-import type { MessageFate } from '../../runtime/message-trace.ts';
+import type { MessageFate } from '../../runtime/observation/message-trace.ts';
 import { branchedAt } from '../simulate.ts';
 
 /** A moment of a run, and what takes part in the future. */

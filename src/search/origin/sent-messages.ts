@@ -3,7 +3,7 @@
 
 import { MONITOR } from '../../run/monitor.ts';
 import type { MessageCause } from '../../run/origin.ts';
-import type { MessageEvent } from '../../runtime/message-trace.ts';
+import type { MessageEvent } from '../../runtime/observation/message-trace.ts';
 import { HARNESS as TCP_HARNESS } from '../../runtime/sim/tcp/link-table.ts';
 
 export interface SentMessage extends Pick<MessageEvent, 'id' | 'time' | 'src' | 'dest'> {

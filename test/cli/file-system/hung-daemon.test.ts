@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { builtFile } from '../../../src/base/built-files.ts';
 import { ownerName } from '../../../src/base/owner.ts';
 import { DAEMON_ENVIRONMENT, DiskClient, mountLabel } from '../../../src/runtime/disk/client.ts';
-import { findCommand } from '../../../src/runtime/host-tools.ts';
+import { findCommand } from '../../../src/runtime/host/host-tools.ts';
 import { abortHungDisk, tryLocalMount } from '../../../src/runtime/process/local-disk.ts';
 import { lineOf, startDetached } from '../../../src/runtime/process/namespace.ts';
 import { removeOrphans } from '../../../src/runtime/process/orphans.ts';

@@ -28,6 +28,17 @@ const registries = [
   'nemeses/index.ts',
 ];
 const callTaps = ['src/runtime/abilities/points.ts', 'src/runtime/calls/'];
+/** The parts that all runtimes share. */
+const runtimeParts = [
+  'src/runtime/*',
+  'src/runtime/abilities/wrap-cluster.ts',
+  'src/runtime/clocks/',
+  'src/runtime/deployment/',
+  'src/runtime/host/',
+  'src/runtime/lifecycle/',
+  'src/runtime/links/',
+  'src/runtime/observation/',
+];
 const runtimeTypes = [
   'src/runtime/abilities/',
   'src/runtime/faults.ts',
@@ -243,7 +254,7 @@ export const layers: readonly Layer[] = [
     // From a resolved request to stored runs, for the command line and the library.
     files: 'src/launch/',
     values: [...base, 'src/run/', 'src/search/', 'src/spec/', 'src/sweep/'],
-    types: ['src/node/types.ts', 'src/runtime/*'],
+    types: ['src/node/types.ts', ...runtimeParts],
     packages: [],
     builtins: ['node:fs', 'node:path'],
   },
@@ -258,11 +269,10 @@ export const layers: readonly Layer[] = [
       'src/launch/execute.ts',
       'src/registry/node-kind.ts',
       'src/run/',
-      'src/runtime/short-hash.ts',
       'src/spec/',
       'src/system/variables.ts',
     ],
-    types: ['checkers/checker.ts', 'src/runtime/*'],
+    types: ['checkers/checker.ts', ...runtimeParts],
     packages: ['p-limit'],
     builtins: ['node:fs', 'node:os', 'node:path'],
   },
@@ -343,7 +353,7 @@ export const layers: readonly Layer[] = [
   {
     // What disturbs and measures the network of a node, wherever that is: no engine is known here.
     files: 'src/runtime/sandbox/',
-    values: [...base, 'src/node/', 'src/runtime/*', ...callTaps],
+    values: [...base, 'src/node/', ...runtimeParts, ...callTaps],
     types: runtimeTypes,
     packages: [],
     builtins: 'all',
@@ -359,14 +369,14 @@ export const layers: readonly Layer[] = [
   {
     // The file system for storage faults on real servers.
     files: 'src/runtime/disk/',
-    values: [...base, 'src/runtime/*', 'src/runtime/sandbox/'],
+    values: [...base, ...runtimeParts, 'src/runtime/sandbox/'],
     types: ['src/node/types.ts', ...runtimeTypes],
     packages: ['picomatch'],
     builtins: 'all',
   },
   {
     files: 'src/runtime/docker/',
-    values: [...base, 'src/node/', 'src/runtime/*', 'src/runtime/disk/', 'src/runtime/sandbox/'],
+    values: [...base, 'src/node/', ...runtimeParts, 'src/runtime/disk/', 'src/runtime/sandbox/'],
     types: runtimeTypes,
     packages: ['@balena/dockerignore', 'dockerode', 'p-limit', 'tar-stream'],
     builtins: 'all',
@@ -377,7 +387,7 @@ export const layers: readonly Layer[] = [
       ...base,
       'src/runtime/stdio/',
       'src/node/',
-      'src/runtime/*',
+      ...runtimeParts,
       'src/runtime/disk/',
       'src/runtime/sandbox/',
     ],
@@ -392,7 +402,7 @@ export const layers: readonly Layer[] = [
       'src/node/errors.ts',
       'src/node/line-splitter.ts',
       'src/node/metrics.ts',
-      'src/runtime/*',
+      ...runtimeParts,
       'src/runtime/disk/',
       'src/runtime/stdio/',
       ...callTaps,
@@ -416,7 +426,7 @@ export const layers: readonly Layer[] = [
   },
   {
     files: 'src/faults/',
-    values: [...base, 'nemeses/', 'src/faults/vocabulary/', 'src/runtime/*'],
+    values: [...base, 'nemeses/', 'src/faults/vocabulary/', ...runtimeParts],
     types: ['src/history/', 'src/node/types.ts', 'src/run/', ...runtimeTypes],
     packages: [],
     builtins: [],
@@ -436,7 +446,6 @@ export const layers: readonly Layer[] = [
       'checkers/result-names.ts',
       'checkers/rules/rule.ts',
       'src/runtime/abilities/points.ts',
-      'src/runtime/short-hash.ts',
       'workloads/workload.ts',
       'checkers/stats.ts',
       'checkers/windows/windowed-check.ts',
@@ -445,8 +454,8 @@ export const layers: readonly Layer[] = [
       'src/faults/',
       'src/generator/',
       'src/history/',
-      'src/runtime/assertion-output.ts',
-      'src/runtime/restart-policy.ts',
+      'src/runtime/observation/assertion-output.ts',
+      'src/runtime/lifecycle/restart-policy.ts',
       'workloads/final-reads.ts',
       'workloads/maelstrom/index.ts',
     ],
@@ -455,7 +464,7 @@ export const layers: readonly Layer[] = [
       'src/node/types.ts',
       'workloads/',
       ...runtimeTypes,
-      'src/runtime/*',
+      ...runtimeParts,
       'src/runtime/sim/profile.ts',
     ],
     packages: [],
@@ -491,7 +500,7 @@ export const layers: readonly Layer[] = [
       'src/faults/vocabulary/',
       'src/history/',
       'src/run/',
-      'src/runtime/*',
+      ...runtimeParts,
       'src/runtime/sim/',
     ],
     types: [
@@ -570,7 +579,7 @@ export const layers: readonly Layer[] = [
       'src/faults/vocabulary/',
       'src/history/',
       'src/run/',
-      'src/runtime/message-trace.ts',
+      'src/runtime/observation/message-trace.ts',
       ...runtimeTypes,
     ],
     packages: [],
@@ -642,7 +651,7 @@ export const layers: readonly Layer[] = [
     types: [
       'src/history/',
       'src/run/',
-      'src/runtime/message-trace.ts',
+      'src/runtime/observation/message-trace.ts',
       'src/sweep/types.ts',
       ...runtimeTypes,
     ],

@@ -6,7 +6,7 @@ import { run } from '../../../src/library/ordeal.ts';
 import { readTraced } from '../../../src/report/stored/read-traces.ts';
 import { tracesOf } from '../../../src/report/traces.ts';
 import type { FaultRecord } from '../../../src/run/types.ts';
-import type { MessageEvent } from '../../../src/runtime/message-trace.ts';
+import type { MessageEvent } from '../../../src/runtime/observation/message-trace.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const read = { process: 3, f: 'read', key: 'k1' };

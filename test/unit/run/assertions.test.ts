@@ -13,9 +13,12 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createRealClock } from '../../../src/base/clock.ts';
 import { AssertionWatch } from '../../../src/run/assertions/watch.ts';
-import { AssertionFiles } from '../../../src/runtime/assertion-files.ts';
-import { type AssertionOutput, assertionLine } from '../../../src/runtime/assertion-output.ts';
-import { openNodeLog } from '../../../src/runtime/node-log.ts';
+import { AssertionFiles } from '../../../src/runtime/observation/assertion-files.ts';
+import {
+  type AssertionOutput,
+  assertionLine,
+} from '../../../src/runtime/observation/assertion-output.ts';
+import { openNodeLog } from '../../../src/runtime/observation/node-log.ts';
 import { LocalAssertions } from '../../../src/runtime/process/local-assertions.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

@@ -7,10 +7,10 @@ import { EngineLostError, HarnessError, NodeError } from '../../../src/base/erro
 import { readHistoryFile } from '../../../src/history/jsonl.ts';
 import { runTest } from '../../../src/run/run.ts';
 import { readStoredRun } from '../../../src/run/stored-run.ts';
+import { wrapCluster } from '../../../src/runtime/abilities/wrap-cluster.ts';
 import { DEFAULT_SIM_PROFILE } from '../../../src/runtime/sim/profile.ts';
 import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';
 import type { Runtime } from '../../../src/runtime/types.ts';
-import { wrapCluster } from '../../../src/runtime/wrap-cluster.ts';
 import { partsOf } from '../../support/bundled.ts';
 import { raftKvSpec, runSpec } from '../../support/run-spec.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

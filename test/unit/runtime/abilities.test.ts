@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { abilityOf } from '../../../src/faults/vocabulary/ability-of.ts';
 import { connectTo, endpointOf } from '../../../src/run/reach-node.ts';
-import { wrapCluster } from '../../../src/runtime/wrap-cluster.ts';
+import { wrapCluster } from '../../../src/runtime/abilities/wrap-cluster.ts';
 import { startSimulation } from '../../simulation/support/clusters.ts';
 
 async function startIdleCluster() {

@@ -1,7 +1,10 @@
 // Which servers can change their addresses, and which addresses they get.
 
 import { expect, it } from 'vitest';
-import { addressObstacle, checkAddressChanges } from '../../../src/runtime/address-changes.ts';
+import {
+  addressObstacle,
+  checkAddressChanges,
+} from '../../../src/runtime/deployment/address-changes.ts';
 import { nextAddress } from '../../../src/runtime/sandbox/subnet.ts';
 
 const withArgs = (argsOf) => ({

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { openNodeLog, quoteLog } from '../../../src/runtime/node-log.ts';
+import { openNodeLog, quoteLog } from '../../../src/runtime/observation/node-log.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 function quote(...incarnations: string[]): string {

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, it, vi } from 'vitest';
-import { findCommand } from '../../../src/runtime/host-tools.ts';
+import { findCommand } from '../../../src/runtime/host/host-tools.ts';
 import { startDetached } from '../../../src/runtime/process/namespace.ts';
 import { runTool } from '../../../src/runtime/sandbox/run-tool.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

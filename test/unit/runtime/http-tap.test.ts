@@ -4,7 +4,7 @@ import { createRandom } from '../../../src/base/random.ts';
 import type { HttpError } from '../../../src/runtime/abilities/exchanges.ts';
 import { CONTINUE, errorReply } from '../../../src/runtime/http/error-reply.ts';
 import { HttpTap } from '../../../src/runtime/http/http-tap.ts';
-import { LinkExchanges } from '../../../src/runtime/link-exchanges.ts';
+import { LinkExchanges } from '../../../src/runtime/links/link-exchanges.ts';
 
 const GET = 'GET / HTTP/1.1\r\nHost: a\r\n\r\n';
 const OK = 'HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok';

@@ -3,9 +3,12 @@ import { sleep } from '../../../src/base/clock.ts';
 import { createRandom } from '../../../src/base/random.ts';
 import type { Body } from '../../../src/node/types.ts';
 import type { LinkState } from '../../../src/runtime/abilities/links.ts';
-import { ClientLinks, type TraceableConnection } from '../../../src/runtime/client-links.ts';
-import { LinkGate } from '../../../src/runtime/link-gate.ts';
-import { MessageTrace, type TracedMessage } from '../../../src/runtime/message-trace.ts';
+import { ClientLinks, type TraceableConnection } from '../../../src/runtime/links/client-links.ts';
+import { LinkGate } from '../../../src/runtime/links/link-gate.ts';
+import {
+  MessageTrace,
+  type TracedMessage,
+} from '../../../src/runtime/observation/message-trace.ts';
 import type { Connection } from '../../../src/runtime/types.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 

@@ -1,6 +1,6 @@
 // Parses AMQP 0-9-1 with RabbitMQ's extensions. Each channel has its own sequence of replies.
 
-import { shortHash } from '../../short-hash.ts';
+import { shortHash } from '../../../base/short-hash.ts';
 import type { Rejection } from '../decoder.ts';
 import {
   confirmation,

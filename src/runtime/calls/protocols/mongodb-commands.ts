@@ -1,7 +1,7 @@
 // Names MongoDB's commands, and classifies their replies.
 
+import { shortHash } from '../../../base/short-hash.ts';
 import type { ReplyStatus } from '../../abilities/points.ts';
-import { shortHash } from '../../short-hash.ts';
 import { BSON, type BsonDocument, type BsonValue, fieldsOf, numberOf, textOf } from './bson.ts';
 import { identifierPattern, keyPattern } from './names.ts';
 import { CONNECT, type Label, label } from './parser.ts';

@@ -1,7 +1,7 @@
 // Names Redis commands.
 
 import { createHash } from 'node:crypto';
-import { shortHash } from '../../short-hash.ts';
+import { shortHash } from '../../../base/short-hash.ts';
 import { keyPattern } from './names.ts';
 import { type Label, label } from './parser.ts';
 

@@ -1,6 +1,6 @@
 // Names SQL statements, for PostgreSQL and MySQL.
 
-import { shortHash } from '../../short-hash.ts';
+import { shortHash } from '../../../base/short-hash.ts';
 import { identifierPattern } from './names.ts';
 import { type Label, label } from './parser.ts';
 import { collapseLists, type SqlDialect, splitStatements } from './sql-tokens.ts';

@@ -1,6 +1,6 @@
 // The wire format of FUSE 7.31 on little-endian machines, as defined in <linux/fuse.h>.
 
-import { shortHash } from '../../short-hash.ts';
+import { shortHash } from '../../../base/short-hash.ts';
 import { type Directory, File, type Inode } from '../model/inodes.ts';
 
 export const OPCODES = {

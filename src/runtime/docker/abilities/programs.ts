@@ -2,8 +2,8 @@
 
 import { assert } from '../../../base/errors.ts';
 import type { NodeId } from '../../../node/types.ts';
-import type { ClientLinks } from '../../client-links.ts';
-import type { NodeEvents } from '../../node-events.ts';
+import type { ClientLinks } from '../../links/client-links.ts';
+import type { NodeEvents } from '../../observation/node-events.ts';
 import { createLogObservation } from '../../sandbox/abilities/observation.ts';
 import type { ClusterAbilities } from '../../types.ts';
 import type { ClusterNode } from '../cluster-node.ts';

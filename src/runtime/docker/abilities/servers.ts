@@ -2,7 +2,7 @@
 
 import { assert } from '../../../base/errors.ts';
 import type { NodeId } from '../../../node/types.ts';
-import type { NodeEvents } from '../../node-events.ts';
+import type { NodeEvents } from '../../observation/node-events.ts';
 import { createLogObservation } from '../../sandbox/abilities/observation.ts';
 import { createSandboxedServers } from '../../sandbox/abilities/servers.ts';
 import type { ClientForwards } from '../../sandbox/client-forwards.ts';

@@ -1,9 +1,9 @@
 // Injects link faults in the router, through which all messages of local processes pass.
 
 import type { Links } from '../../abilities/links.ts';
-import { ClientLinks } from '../../client-links.ts';
 import type { Link } from '../../faults.ts';
-import type { LinkGate } from '../../link-gate.ts';
+import { ClientLinks } from '../../links/client-links.ts';
+import type { LinkGate } from '../../links/link-gate.ts';
 import type { Router } from '../router.ts';
 
 /** Harmless messages that a probe sends down a link. */

@@ -3,7 +3,7 @@
 import { NodeError } from '../../../base/errors.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { Connection, Messages } from '../../abilities/messages.ts';
-import type { ClientLinks } from '../../client-links.ts';
+import type { ClientLinks } from '../../links/client-links.ts';
 import type { PipedNode } from '../piped-node.ts';
 import type { Switchboard } from '../switchboard.ts';
 

@@ -1,7 +1,7 @@
 // Reports the events of local processes, and the metrics and files that their host can read.
 
 import type { Observation } from '../../abilities/observation.ts';
-import type { NodeEvents } from '../../node-events.ts';
+import type { NodeEvents } from '../../observation/node-events.ts';
 import type { NodeHost } from '../node-host.ts';
 
 export function createPipedObservation(events: NodeEvents, host: NodeHost): Observation {

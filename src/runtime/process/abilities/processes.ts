@@ -4,7 +4,7 @@ import type { Clock } from '../../../base/clock.ts';
 import { NodeError } from '../../../base/errors.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { Processes } from '../../abilities/processes.ts';
-import { initialNodes, type LaunchTable } from '../../launch-table.ts';
+import { initialNodes, type LaunchTable } from '../../deployment/launch-table.ts';
 import { HARNESS } from '../../stdio/message-counter.ts';
 import type { ClusterSpec, NodeExit, NodeState } from '../../types.ts';
 import { startChild } from '../child.ts';

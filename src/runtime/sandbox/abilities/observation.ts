@@ -1,7 +1,7 @@
 // Reports the events of nodes that each have a sandbox.
 
 import type { Observation } from '../../abilities/observation.ts';
-import type { NodeEvents } from '../../node-events.ts';
+import type { NodeEvents } from '../../observation/node-events.ts';
 
 /** Only logs come by here: messages go from node to node. */
 export function createLogObservation(events: NodeEvents): Observation {

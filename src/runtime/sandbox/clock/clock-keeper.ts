@@ -5,7 +5,7 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, writeSync } from 'node:fs';
 import { type ClockTimer, createRealClock, hostMonotonicMs } from '../../../base/clock.ts';
 import type { ClockSetting } from '../../abilities/clocks.ts';
-import { isRight } from '../../wrong-clocks.ts';
+import { isRight } from '../../clocks/wrong-clocks.ts';
 import { statOf } from '../neighbours.ts';
 import { patchFor, type Write } from './vdso-patch.ts';
 

@@ -11,7 +11,7 @@
 // reads half of one.
 
 import type { ClockSetting } from '../../abilities/clocks.ts';
-import { isRight } from '../../wrong-clocks.ts';
+import { isRight } from '../../clocks/wrong-clocks.ts';
 
 export interface Write {
   /** Bytes from the start of the vDSO. */

@@ -1,8 +1,8 @@
 // Injects faults into simulated links, between nodes and between clients and nodes.
 
 import type { Links } from '../../abilities/links.ts';
-import { ClientLinks } from '../../client-links.ts';
 import type { Link } from '../../faults.ts';
+import { ClientLinks } from '../../links/client-links.ts';
 import type { SimLink } from '../link.ts';
 import type { SimNetwork } from '../network.ts';
 import type { Scheduler } from '../scheduler.ts';

@@ -3,7 +3,7 @@
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { DiskDamage, Disks } from '../../abilities/disks.ts';
-import { damageLimit } from '../../damage-limit.ts';
+import { damageLimit } from '../../disk/damage-limit.ts';
 import type { ClusterSpec } from '../../types.ts';
 import type { World } from '../world.ts';
 import { NodeDisk } from './node-disk.ts';

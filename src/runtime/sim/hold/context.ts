@@ -3,7 +3,7 @@
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { HoldRule } from '../../abilities/holds.ts';
-import type { Held, ReceiverChange } from '../../message-trace.ts';
+import type { Held, ReceiverChange } from '../../observation/message-trace.ts';
 import { durationNs, scheduleForHarness } from '../scheduler.ts';
 import type { World } from '../world.ts';
 import { Receiver } from './receiver.ts';

@@ -1,6 +1,6 @@
 // Tracks the changes of one node that make the messages held for it stale.
 
-import type { ReceiverChange } from '../../message-trace.ts';
+import type { ReceiverChange } from '../../observation/message-trace.ts';
 import type { Envelope } from './types.ts';
 
 /** The state of a receiver when a message was held. */

@@ -1,7 +1,7 @@
 // The node's end of a client's connection. Requests wait here, in order, while a fault holds one.
 
 import type { Message } from '../../../node/types.ts';
-import type { Held } from '../../message-trace.ts';
+import type { Held } from '../../observation/message-trace.ts';
 import { reportMessage, type World } from '../world.ts';
 
 type Deliver = (id: number, message: Message, held: Held | undefined) => void;

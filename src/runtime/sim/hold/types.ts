@@ -1,7 +1,7 @@
 // The contract between the simulated transports and the hold fault.
 
 import type { Body } from '../../../node/types.ts';
-import type { Held } from '../../message-trace.ts';
+import type { Held } from '../../observation/message-trace.ts';
 
 export interface Envelope {
   /** The message's number in the trace. */

@@ -4,7 +4,10 @@
 import type { ClockTimer } from '../../../base/clock.ts';
 import { HarnessError, unreachable } from '../../../base/errors.ts';
 import type { Random } from '../../../base/random.ts';
-import { ASSERTION_VARIABLE, SIMULATED_ASSERTION_FILE } from '../../assertion-output.ts';
+import {
+  ASSERTION_VARIABLE,
+  SIMULATED_ASSERTION_FILE,
+} from '../../observation/assertion-output.ts';
 import type { ProcessContext } from '../os/types.ts';
 import { createFileDevice } from './file-device.ts';
 import type { Boot, Command, Report, Stop, WorkerEvent } from './protocol.ts';

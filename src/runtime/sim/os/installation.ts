@@ -3,12 +3,12 @@
 import { posix } from 'node:path';
 import { assert } from '../../../base/errors.ts';
 import type { JsonObject } from '../../../base/json.ts';
+import { shortHash } from '../../../base/short-hash.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { Launch } from '../../abilities/launches.ts';
+import { initialNodes, possibleLaunches } from '../../deployment/launch-table.ts';
+import { fingerprintOf } from '../../deployment/server-versions.ts';
 import type { ServerImplementation, ServerNode, ServerProcess } from '../../implementation.ts';
-import { initialNodes, possibleLaunches } from '../../launch-table.ts';
-import { fingerprintOf } from '../../server-versions.ts';
-import { shortHash } from '../../short-hash.ts';
 import type { ClusterSpec } from '../../types.ts';
 import { nodeCommandOf } from '../nodejs/recognize.ts';
 import type { Launcher, ProcessDriver } from './types.ts';

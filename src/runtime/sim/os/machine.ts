@@ -3,9 +3,9 @@
 import type { ClockTimer } from '../../../base/clock.ts';
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
-import { ASSERTION_VARIABLE, reportRedirection } from '../../assertion-output.ts';
+import type { LaunchTable } from '../../deployment/launch-table.ts';
 import type { ServerProcess } from '../../implementation.ts';
-import type { LaunchTable } from '../../launch-table.ts';
+import { ASSERTION_VARIABLE, reportRedirection } from '../../observation/assertion-output.ts';
 import type { NodeExit, NodeState } from '../../types.ts';
 import type { SimServerDisks } from '../files/disks.ts';
 import { drawLatencyNs } from '../latency.ts';

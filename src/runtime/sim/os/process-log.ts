@@ -6,8 +6,8 @@ import {
   createAssertionSplitter,
   type ReportAssertion,
   scanLogLine,
-} from '../../assertion-output.ts';
-import { RecentLines } from '../../node-log.ts';
+} from '../../observation/assertion-output.ts';
+import { RecentLines } from '../../observation/node-log.ts';
 import type { World } from '../world.ts';
 import type { OutputStream } from './types.ts';
 

@@ -1,6 +1,6 @@
 // Adapts a simulated machine to the startup that all servers share.
 
-import type { StartingService } from '../../startup.ts';
+import type { StartingService } from '../../lifecycle/startup.ts';
 import type { TcpNetwork } from '../tcp/network.ts';
 import type { Machine } from './machine.ts';
 

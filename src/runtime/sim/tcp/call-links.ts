@@ -3,8 +3,8 @@
 
 import { CLIENT, type HeldCall } from '../../abilities/points.ts';
 import type { CallLink } from '../../calls/call-tap.ts';
-import { ClientLinks } from '../../client-links.ts';
 import type { Link } from '../../faults.ts';
+import { ClientLinks } from '../../links/client-links.ts';
 import { type Scheduler, scheduleForHarness } from '../scheduler.ts';
 import { isUnderTest } from './link-table.ts';
 

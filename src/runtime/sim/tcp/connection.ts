@@ -2,8 +2,8 @@
 
 import type { CallCounts } from '../../abilities/exchanges.ts';
 import { type CallLink, CallTap } from '../../calls/call-tap.ts';
-import { type End, ExchangeTap } from '../../exchange-tap.ts';
-import type { LinkExchanges } from '../../link-exchanges.ts';
+import { type End, ExchangeTap } from '../../links/exchange-tap.ts';
+import type { LinkExchanges } from '../../links/link-exchanges.ts';
 import { createVirtualClock } from '../scheduler.ts';
 import type { World } from '../world.ts';
 import { type Side, SimSocket, type SocketPair } from './socket.ts';

@@ -10,9 +10,9 @@ import type {
   ProbeOptions,
   Transit,
 } from '../../abilities/links.ts';
-import { ClientLinks } from '../../client-links.ts';
 import type { Link } from '../../faults.ts';
-import { LinkExchanges } from '../../link-exchanges.ts';
+import { ClientLinks } from '../../links/client-links.ts';
+import { LinkExchanges } from '../../links/link-exchanges.ts';
 import { DEFAULT_SIM_PROFILE, type NetworkProfile } from '../profile.ts';
 import type { World } from '../world.ts';
 import { PacketLink } from './packet-link.ts';

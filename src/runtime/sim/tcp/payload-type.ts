@@ -1,7 +1,7 @@
 // Names a payload for traces, triggers and coverage. There are few different names, and they
 // contain no headers, query strings, arguments or values, because those may be secret.
 
-import type { End } from '../../exchange-tap.ts';
+import type { End } from '../../links/exchange-tap.ts';
 
 export const OPAQUE = 'data';
 

@@ -1,8 +1,8 @@
 // Reports one transmission of a data segment as a message. A retransmission is a new message.
 
-import type { End } from '../../exchange-tap.ts';
 import type { Link } from '../../faults.ts';
-import type { Held, MessageEvent } from '../../message-trace.ts';
+import type { End } from '../../links/exchange-tap.ts';
+import type { Held, MessageEvent } from '../../observation/message-trace.ts';
 import type { Envelope } from '../hold/types.ts';
 import { reportMessage, type World } from '../world.ts';
 import { OPAQUE, payloadType } from './payload-type.ts';

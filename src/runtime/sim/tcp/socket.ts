@@ -3,7 +3,7 @@
 import { unreachable } from '../../../base/errors.ts';
 import type { CallCounts } from '../../abilities/exchanges.ts';
 import type { TappedEnd } from '../../calls/call-tap.ts';
-import type { End, ExchangeTap } from '../../exchange-tap.ts';
+import type { End, ExchangeTap } from '../../links/exchange-tap.ts';
 import type { World } from '../world.ts';
 import type { Host, HostSocket, Listener } from './host.ts';
 import { Inbox } from './inbox.ts';

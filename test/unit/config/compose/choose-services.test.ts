@@ -8,7 +8,7 @@ import { createRealClock } from '../../../../src/base/clock.ts';
 import { composedNodes } from '../../../../src/config/compose/composed-nodes.ts';
 import { draftConfig } from '../../../../src/config/draft-config.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
-import { exampleOf } from '../../../../src/runtime/server-capabilities.ts';
+import { exampleOf } from '../../../../src/runtime/deployment/server-capabilities.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 function project(services) {

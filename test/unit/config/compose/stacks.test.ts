@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { composedNodes } from '../../../../src/config/compose/composed-nodes.ts';
 import { readProject } from '../../../../src/config/compose/read-project.ts';
-import { sharedVolumes } from '../../../../src/runtime/server-capabilities.ts';
+import { sharedVolumes } from '../../../../src/runtime/deployment/server-capabilities.ts';
 import { usualNodes } from '../../../../src/system/node-names.ts';
 import { LocatedFile } from '../../../../src/yaml/located-file.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';

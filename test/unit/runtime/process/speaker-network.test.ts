@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { uniqueIdsChecker } from '../../../../checkers/unique-ids.ts';
 import { createRandom } from '../../../../src/base/random.ts';
 import { trafficResults } from '../../../../src/run/traffic.ts';
-import { NodeEvents } from '../../../../src/runtime/node-events.ts';
+import { NodeEvents } from '../../../../src/runtime/observation/node-events.ts';
 import { PipedNode } from '../../../../src/runtime/process/piped-node.ts';
 import { createRouter } from '../../../../src/runtime/process/router.ts';
 import { SpeakerHost } from '../../../../src/runtime/process/speaker-host.ts';

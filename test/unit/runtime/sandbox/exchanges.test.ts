@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { createConnection, createServer, type Server } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createRandom } from '../../../../src/base/random.ts';
-import { LinkExchanges } from '../../../../src/runtime/link-exchanges.ts';
+import { LinkExchanges } from '../../../../src/runtime/links/link-exchanges.ts';
 import { ClientForwards } from '../../../../src/runtime/sandbox/client-forwards.ts';
 import { parseListeningPorts } from '../../../../src/runtime/sandbox/listening-ports.ts';
 

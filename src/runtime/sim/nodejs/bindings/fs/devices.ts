@@ -1,6 +1,6 @@
 // The files in /dev.
 
-import { SIMULATED_ASSERTION_FILE } from '../../../../assertion-output.ts';
+import { SIMULATED_ASSERTION_FILE } from '../../../../observation/assertion-output.ts';
 import type { Kernel } from '../kernel.ts';
 
 export interface CharacterDevice {

@@ -1,6 +1,6 @@
 // Replaces parts of a cluster, without listing the abilities that stay as they are.
 
-import type { Cluster } from './types.ts';
+import type { Cluster } from '../types.ts';
 
 /** A view of a started cluster with some members replaced. */
 export function wrapCluster(cluster: Cluster, replaced: Partial<Cluster>): Cluster {

@@ -1,14 +1,14 @@
 // Starts servers as Compose does, in containers or in the simulator: in the order of their
 // dependencies and with their restart policies. It then waits for jobs and health checks.
 
-import { type Clock, sleep } from '../base/clock.ts';
-import { InputError } from '../base/errors.ts';
-import { plugAndPlayHint } from '../base/node-package.ts';
-import { clip, count, sanitize } from '../base/text.ts';
-import type { NodeId } from '../node/types.ts';
-import type { Dependency, ServerImplementation } from './implementation.ts';
+import { type Clock, sleep } from '../../base/clock.ts';
+import { InputError } from '../../base/errors.ts';
+import { plugAndPlayHint } from '../../base/node-package.ts';
+import { clip, count, sanitize } from '../../base/text.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Dependency, ServerImplementation } from '../implementation.ts';
+import type { NodeExit } from '../types.ts';
 import { restartDelayMs, shouldRestart } from './restart-policy.ts';
-import type { NodeExit } from './types.ts';
 
 export interface StartingService {
   readonly id: NodeId;

@@ -1,7 +1,7 @@
 // Applies a restart policy to an exit.
 
-import type { RestartPolicy } from './implementation.ts';
-import type { NodeExit } from './types.ts';
+import type { RestartPolicy } from '../implementation.ts';
+import type { NodeExit } from '../types.ts';
 
 /** `restarts` is how often the policy has already restarted the service. */
 export function shouldRestart(

@@ -1,8 +1,8 @@
 // What runtimes collect of the assertions in a program (docs/assertions.md). They only carry
 // lines; src/run/assertions parses them.
 
-import { createLineSplitter } from '../node/line-splitter.ts';
-import type { NodeId } from '../node/types.ts';
+import { createLineSplitter } from '../../node/line-splitter.ts';
+import type { NodeId } from '../../node/types.ts';
 
 /** Names the file to which the Antithesis SDKs write. */
 export const ASSERTION_VARIABLE = 'ANTITHESIS_SDK_LOCAL_OUTPUT';

@@ -1,9 +1,9 @@
 // Follows the exchanges of one TCP connection, and applies the effect of a fault that hits one.
 
-import type { Clock } from '../base/clock.ts';
-import { unreachable } from '../base/errors.ts';
-import type { CallTap } from './calls/call-tap.ts';
-import { HttpTap } from './http/http-tap.ts';
+import type { Clock } from '../../base/clock.ts';
+import { unreachable } from '../../base/errors.ts';
+import type { CallTap } from '../calls/call-tap.ts';
+import { HttpTap } from '../http/http-tap.ts';
 import type { ExchangeHit, LinkExchanges } from './link-exchanges.ts';
 
 export type End = 'caller' | 'callee';

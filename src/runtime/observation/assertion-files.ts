@@ -16,8 +16,8 @@ import {
   renameSync,
 } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
-import type { Clock } from '../base/clock.ts';
-import { messageOf } from '../base/errors.ts';
+import type { Clock } from '../../base/clock.ts';
+import { messageOf } from '../../base/errors.ts';
 import { createAssertionSplitter, type ReportAssertion } from './assertion-output.ts';
 
 const POLL_MS = 25;

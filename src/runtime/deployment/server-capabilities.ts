@@ -1,16 +1,16 @@
 // What can be done to servers that are not Ordeal's, whatever carries them: told from what can be
 // done to nodes in the same place, less what needs to know the program.
 
-import { CapabilityError, InputError } from '../base/errors.ts';
-import type { NodeId } from '../node/types.ts';
+import { CapabilityError, InputError } from '../../base/errors.ts';
+import type { NodeId } from '../../node/types.ts';
 import type {
   Implementation,
   NodeKind,
   ServerImplementation,
   ServerNode,
   SpeakerImplementation,
-} from './implementation.ts';
-import type { Capabilities, Capability } from './types.ts';
+} from '../implementation.ts';
+import type { Capabilities, Capability } from '../types.ts';
 
 export const CLOCK: Capability = {
   available: false,

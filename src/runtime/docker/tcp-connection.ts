@@ -2,13 +2,13 @@
 // answers cannot crash us: what is no reply to a request of ours is ignored.
 
 import { createConnection, type Socket } from 'node:net';
-import type { Clock } from '../base/clock.ts';
-import { messageOf, NodeError } from '../base/errors.ts';
-import { createLineSplitter } from '../node/line-splitter.ts';
-import { isMessage } from '../node/transport.ts';
-import type { Body, NodeId } from '../node/types.ts';
-import type { Connection, Reply } from './abilities/messages.ts';
-import { type MessageIds, PendingRequests } from './pending-requests.ts';
+import type { Clock } from '../../base/clock.ts';
+import { messageOf, NodeError } from '../../base/errors.ts';
+import { createLineSplitter } from '../../node/line-splitter.ts';
+import { isMessage } from '../../node/transport.ts';
+import type { Body, NodeId } from '../../node/types.ts';
+import type { Connection, Reply } from '../abilities/messages.ts';
+import { type MessageIds, PendingRequests } from '../links/pending-requests.ts';
 
 export interface TcpConnectionOptions {
   readonly client: string;

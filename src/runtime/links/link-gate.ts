@@ -2,10 +2,10 @@
 // drops, delays, throttles, holds, resets, duplicates, reorders. A link without a fault costs one
 // look-up. Counterpart: turmoil's links, with real or virtual time passed in.
 
-import type { Clock, ClockTimer } from '../base/clock.ts';
-import type { Random } from '../base/random.ts';
-import type { LinkEffects, LinkState, ProbeOptions, Transit } from './abilities/links.ts';
-import type { Link } from './faults.ts';
+import type { Clock, ClockTimer } from '../../base/clock.ts';
+import type { Random } from '../../base/random.ts';
+import type { LinkEffects, LinkState, ProbeOptions, Transit } from '../abilities/links.ts';
+import type { Link } from '../faults.ts';
 
 /**
  * After a reset the sender takes this long to notice and to connect again; what it says meanwhile

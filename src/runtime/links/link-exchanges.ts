@@ -1,13 +1,13 @@
 // The exchange faults in force on one link: chooses the exchanges that they hit, and counts them.
 
-import type { Random } from '../base/random.ts';
+import type { Random } from '../../base/random.ts';
 import type {
   CallCounts,
   ExchangeCounts,
   ExchangeEffect,
   ExchangeFault,
   HttpError,
-} from './abilities/exchanges.ts';
+} from '../abilities/exchanges.ts';
 
 /** One exchange that a fault has hit. */
 export interface ExchangeHit {

@@ -1,10 +1,10 @@
 // How each node of a cluster will start next, and which version it last started in. All runtimes
 // build their `launches` ability on this.
 
-import { assert } from '../base/errors.ts';
-import type { NodeId } from '../node/types.ts';
-import type { Launch, Launches, RunningVersion } from './abilities/launches.ts';
-import type { ClusterSpec, NodeState } from './types.ts';
+import { assert } from '../../base/errors.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Launch, Launches, RunningVersion } from '../abilities/launches.ts';
+import type { ClusterSpec, NodeState } from '../types.ts';
 
 export type LaunchSpec = Pick<ClusterSpec, 'nodes' | 'spares' | 'versions'>;
 

@@ -1,9 +1,9 @@
 // Requests of one connection that wait for their replies, matched by `msg_id`. Shared by all
 // runtimes.
 
-import type { Clock, ClockTimer } from '../base/clock.ts';
-import type { Body } from '../node/types.ts';
-import type { Reply } from './abilities/messages.ts';
+import type { Clock, ClockTimer } from '../../base/clock.ts';
+import type { Body } from '../../node/types.ts';
+import type { Reply } from '../abilities/messages.ts';
 
 interface Waiting {
   readonly timer: ClockTimer;

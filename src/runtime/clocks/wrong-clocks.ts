@@ -1,7 +1,7 @@
 // When a clock counts as wrong, for faults and for all runtimes.
 
-import type { ClockState } from './abilities/clocks.ts';
-import type { Ability, ExtraAbility } from './types.ts';
+import type { ClockState } from '../abilities/clocks.ts';
+import type { Ability, ExtraAbility } from '../types.ts';
 
 /** Whether a fault that needs this of the runtime makes clocks wrong. */
 export function disturbsClocks(need: Ability | ExtraAbility): boolean {

@@ -1,13 +1,13 @@
 // Lets a gate kill and restart services at any time, and decides who handles a service's exit.
 
-import type { Clock } from '../base/clock.ts';
-import { assert } from '../base/errors.ts';
-import type { NodeId } from '../node/types.ts';
-import type { Disks } from './abilities/disks.ts';
-import type { PointGate } from './abilities/points.ts';
-import type { PowerFate } from './faults.ts';
+import type { Clock } from '../../base/clock.ts';
+import { assert } from '../../base/errors.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Disks } from '../abilities/disks.ts';
+import type { PointGate } from '../abilities/points.ts';
+import type { PowerFate } from '../faults.ts';
+import type { NodeExit } from '../types.ts';
 import type { Startup } from './startup.ts';
-import type { NodeExit } from './types.ts';
 
 export interface ServiceControlParts {
   readonly gate: PointGate<NodeExit> | undefined;

@@ -4,14 +4,14 @@
 
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { messageOf } from '../base/errors.ts';
-import { openLineFile } from '../base/line-file.ts';
-import { redactLogLine } from '../base/secrets/redact-json.ts';
-import type { Secrets } from '../base/secrets/secrets.ts';
-import { clip } from '../base/text.ts';
-import { createLineSplitter } from '../node/line-splitter.ts';
+import { messageOf } from '../../base/errors.ts';
+import { openLineFile } from '../../base/line-file.ts';
+import { redactLogLine } from '../../base/secrets/redact-json.ts';
+import type { Secrets } from '../../base/secrets/secrets.ts';
+import { clip } from '../../base/text.ts';
+import { createLineSplitter } from '../../node/line-splitter.ts';
+import { findErrorLine } from '../lifecycle/error-line.ts';
 import { type ReportAssertion, scanLogLine } from './assertion-output.ts';
-import { findErrorLine } from './error-line.ts';
 
 /** Longest line that is kept; the rest of it is cut off. UTF-16 units. */
 const TEXT_LENGTH_MAX = 64 * 1024;

@@ -1,10 +1,10 @@
 // Decides whether servers can move to new addresses. They must find each other by name.
 
-import { CapabilityError } from '../base/errors.ts';
-import type { NodeId } from '../node/types.ts';
-import type { ServerImplementation, ServerRuntime } from './implementation.ts';
+import { CapabilityError } from '../../base/errors.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { ServerImplementation, ServerRuntime } from '../implementation.ts';
+import type { Capability, ClusterSpec } from '../types.ts';
 import { initialNodes, type LaunchSpec, possibleLaunches } from './launch-table.ts';
-import type { Capability, ClusterSpec } from './types.ts';
 
 type Obstacle = Extract<Capability, { readonly available: false }>;
 

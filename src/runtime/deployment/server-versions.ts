@@ -1,10 +1,10 @@
 // Identifies and checks the versions of servers, in both runtimes.
 
-import { InputError } from '../base/errors.ts';
-import type { Launch } from './abilities/launches.ts';
-import type { ServerNode } from './implementation.ts';
-import { shortHash } from './short-hash.ts';
-import { identifyProgram } from './sim/nodejs/program-hash.ts';
+import { InputError } from '../../base/errors.ts';
+import { shortHash } from '../../base/short-hash.ts';
+import type { Launch } from '../abilities/launches.ts';
+import type { ServerNode } from '../implementation.ts';
+import { identifyProgram } from '../sim/nodejs/program-hash.ts';
 
 /**
  * `digests` are the image ids or binary hashes that were started. `reference` must describe the

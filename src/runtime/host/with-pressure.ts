@@ -1,10 +1,10 @@
 // Adds CPU and memory faults to a real cluster, given a control group for each node.
 
-import { sleep } from '../base/clock.ts';
-import type { NodeId } from '../node/types.ts';
-import type { Exhaustion, Pressure, Throttling } from './abilities/pressure.ts';
-import type { Cluster, ClusterSpec } from './types.ts';
-import { wrapCluster } from './wrap-cluster.ts';
+import { sleep } from '../../base/clock.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Exhaustion, Pressure, Throttling } from '../abilities/pressure.ts';
+import { wrapCluster } from '../abilities/wrap-cluster.ts';
+import type { Cluster, ClusterSpec } from '../types.ts';
 
 export const CPU_PERIOD_MICROSECONDS = 100_000;
 

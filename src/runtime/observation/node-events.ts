@@ -1,7 +1,7 @@
 // What nodes do, as far as a runtime sees it, for a fault that waits for its moment.
 
-import type { NodeId } from '../node/types.ts';
-import type { NodeEvent } from './faults.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { NodeEvent } from '../faults.ts';
 
 export type Verb = 'logs' | 'sends' | 'syncs';
 

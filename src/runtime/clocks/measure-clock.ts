@@ -1,8 +1,8 @@
 // How far off the wall clock of a node is, by its own word (Cristian, "Probabilistic Clock
 // Synchronization", 1989): it read its clock at some moment between question and answer.
 
-import { type Clock, hostWallMs } from '../base/clock.ts';
-import type { ClockOffset } from './abilities/clocks.ts';
+import { type Clock, hostWallMs } from '../../base/clock.ts';
+import type { ClockOffset } from '../abilities/clocks.ts';
 
 /** Questions per measurement; the quickest one counts, because its uncertainty is the smallest. */
 const PINGS = 5;

@@ -2,17 +2,17 @@
 // end of each, so it can delay, throttle, hold or lose what goes either way, and reset a
 // connection, whatever the node behind it is.
 
-import type { Clock } from '../base/clock.ts';
-import { NodeError } from '../base/errors.ts';
-import { hook } from '../base/hook.ts';
-import type { Random } from '../base/random.ts';
-import type { Body, NodeId } from '../node/types.ts';
-import { ALL_CLIENTS } from '../system/node-names.ts';
-import type { LinkState } from './abilities/links.ts';
-import type { Connection, Reply } from './abilities/messages.ts';
-import type { Link } from './faults.ts';
+import type { Clock } from '../../base/clock.ts';
+import { NodeError } from '../../base/errors.ts';
+import { hook } from '../../base/hook.ts';
+import type { Random } from '../../base/random.ts';
+import type { Body, NodeId } from '../../node/types.ts';
+import { ALL_CLIENTS } from '../../system/node-names.ts';
+import type { LinkState } from '../abilities/links.ts';
+import type { Connection, Reply } from '../abilities/messages.ts';
+import type { Link } from '../faults.ts';
+import type { MessageTrace, TracedMessage } from '../observation/message-trace.ts';
 import { LinkGate } from './link-gate.ts';
-import type { MessageTrace, TracedMessage } from './message-trace.ts';
 
 /** The clients of a run; others (the monitor, the harness's own) are left alone. */
 const CLIENT = /^c\d+$/;

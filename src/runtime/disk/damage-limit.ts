@@ -1,8 +1,8 @@
 // Limits disk damage to nodes that the cluster can do without.
 
-import type { NodeId } from '../node/types.ts';
-import { initialNodes } from './launch-table.ts';
-import type { ClusterSpec } from './types.ts';
+import type { NodeId } from '../../node/types.ts';
+import { initialNodes } from '../deployment/launch-table.ts';
+import type { ClusterSpec } from '../types.ts';
 
 export interface DamageLimit {
   /** The initial nodes whose data has another copy. */

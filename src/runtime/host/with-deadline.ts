@@ -1,6 +1,6 @@
 // Waiting for others, but not for ever.
 
-import { createRealClock } from '../base/clock.ts';
+import { createRealClock } from '../../base/clock.ts';
 
 /** Rejects once the time is up; the work itself goes on, since an engine cannot be told to stop. */
 export async function withDeadline<T>(

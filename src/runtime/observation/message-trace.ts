@@ -1,8 +1,8 @@
 // What became of the messages of a run, told where the harness sees them: in the simulated network,
 // or in the router of local processes.
 
-import type { Clock } from '../base/clock.ts';
-import type { Body, Message } from '../node/types.ts';
+import type { Clock } from '../../base/clock.ts';
+import type { Body, Message } from '../../node/types.ts';
 
 /** What became of one message; one line of `messages.jsonl`. */
 export interface MessageEvent {
