@@ -9,6 +9,20 @@ export interface NodeCommand {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
+  /** Present if the program stands in for a container. */
+  readonly container?: ContainerView;
+}
+
+/** What a Dockerfile and a command imply about a container. */
+export interface ContainerView {
+  /** The program's files: each `path` in the container, and where it is on this machine. */
+  readonly directories: readonly { readonly path: string; readonly local: string }[];
+  /** The paths of the image's `VOLUME` instructions. */
+  readonly volumes: readonly string[];
+  /** The image's `USER`. Default: root. */
+  readonly user?: string | undefined;
+  /** The programs that stay between the engine and Node.js, such as `tini`, `npm` or `sh`. */
+  readonly parents: readonly string[];
 }
 
 export interface NodeOptions {

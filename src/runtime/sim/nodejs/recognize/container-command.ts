@@ -79,7 +79,13 @@ export function commandInContainer(image: Image, process: ServerProcess): Recogn
     });
   const cwd = toHost(workingDir);
   checkEnvFile(placements, workingDir, cwd);
-  return { file: realpathSync(file), args, env, cwd, volumes: [...new Set(volumes)] };
+  const home = workingDir === '/' ? posix.dirname(path) : workingDir;
+  const container = {
+    directories: home === '/' ? [] : [{ path: home, local: toHost(home) }],
+    volumes: image.volumes,
+    parents: first === 'npm' ? ['npm'] : [],
+  };
+  return { file: realpathSync(file), args, env, cwd, container, volumes: [...new Set(volumes)] };
 }
 
 /** In place, `dotenv` would load a developer's settings that the container does not have. */
