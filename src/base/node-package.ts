@@ -28,3 +28,31 @@ export function plugAndPlayHint(failure: string, directory: string): string | un
   if (!ancestorsOf(directory).some((each) => existsSync(join(each, '.pnp.cjs')))) return undefined;
   return `the project uses Yarn Plug'n'Play: ${NODE_LINKER_HINT}`;
 }
+
+/** The package, every `node_modules` that it searches, and the same for linked packages. */
+export function packageDirectories(root: string): readonly string[] {
+  const packages = new Set([root]);
+  const searched = new Set<string>();
+  // The set grows during the loop.
+  for (const directory of packages) {
+    for (const modules of ancestorsOf(directory).map((each) => join(each, 'node_modules'))) {
+      if (searched.has(modules) || !existsSync(modules)) continue;
+      searched.add(modules).add(realpathSync(modules));
+      for (const linked of linkedPackages(modules)) packages.add(linked);
+    }
+  }
+  const paths = new Set([...packages, ...searched]);
+  return [...paths]
+    .filter((path) => ancestorsOf(path).every((above) => above === path || !paths.has(above)))
+}
+
+function linkedPackages(directory: string): readonly string[] {
+  return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(directory, entry.name);
+    if (entry.isDirectory() && entry.name.startsWith('@')) return linkedPackages(path);
+    return entry.isSymbolicLink() && existsSync(join(path, 'package.json'))
+      ? realpathSync(path)
+      : [];
+  });
+}
+

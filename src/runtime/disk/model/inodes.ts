@@ -35,6 +35,7 @@ export class Inode {
   accessedNs: bigint;
   modifiedNs: bigint;
   changedNs: bigint;
+  createdNs: bigint;
   /** The target of a symbolic link. */
   target = '';
   /** The number of its current names. */
@@ -60,6 +61,7 @@ export class Inode {
     this.accessedNs = nowNs;
     this.modifiedNs = nowNs;
     this.changedNs = nowNs;
+    this.createdNs = nowNs;
   }
 
   /** Its oldest name, because later hard links are usually backups. */

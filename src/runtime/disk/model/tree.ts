@@ -88,6 +88,17 @@ export class Tree {
     return inode;
   }
 
+  /** Creates an inode that was on the disk all along, so that the journal does not record it. */
+  adopt(place: Place, attributes: Attributes, durable?: BackingFile): Inode {
+    const inode = this.create(attributes, durable);
+    inode.syncTransaction = this.journal.transaction - 1;
+    inode.dataTransaction = inode.syncTransaction;
+    place.directory.entries.set(place.name, inode);
+    place.directory.durable.set(place.name, inode);
+    addName(inode, place);
+    return inode;
+  }
+
   /** Changes names atomically. */
   setNames(...names: readonly NameChange[]): void {
     const label = labelOf(names);

@@ -1,5 +1,7 @@
 // The system calls for files. Paths are absolute. Paths and names are raw bytes in Latin-1 strings.
 
+import { constants } from 'node:fs';
+
 /** A path or a file descriptor. */
 export type Target = string | number;
 
@@ -14,6 +16,7 @@ export interface FileStatus {
   readonly accessedNs: bigint;
   readonly modifiedNs: bigint;
   readonly changedNs: bigint;
+  readonly createdNs: bigint;
 }
 
 export type AttributeChange = Partial<
@@ -34,6 +37,7 @@ export interface FileCalls {
   sync(fd: number, isDataOnly?: boolean): void;
   stat(target: Target, follows: boolean): FileStatus;
   setAttributes(target: Target, follows: boolean, change: AttributeChange): void;
+  isReadOnly(path: string): boolean;
   isFull(path: string): boolean;
   /** Sorted by name. */
   list(path: string): Entry[];
@@ -57,7 +61,7 @@ export type FileResult = { readonly value: unknown } | FileFailure;
 export class FileFailure {
   /** Such as `ENOENT`. */
   readonly code: string;
-  /** Set if the path leads out of the simulated disk, to this path. */
+  /** With `EXDEV`, the device to which the path leads. With `EROFS`, the path of a refused write. */
   readonly outside: string | undefined;
 
   constructor(code: string, outside?: string) {
@@ -68,6 +72,14 @@ export class FileFailure {
 
 /** The owner of new files. Permissions are stored, but not enforced. */
 export const OWNER = { uid: 1000, gid: 1000 };
+
+const HOST_NS = 1_600_000_000n * 1_000_000_000n;
+/** The host's timestamps and permissions differ between two copies of a program. */
+export const HOST_TIMES = { accessedNs: HOST_NS, modifiedNs: HOST_NS, changedNs: HOST_NS, createdNs: HOST_NS };
+
+export function hostMode(mode: number): number {
+  return (mode & constants.S_IFMT) | (mode & 0o100 ? 0o755 : 0o644);
+}
 
 export function fail(code: string): never {
   throw new FileFailure(code);

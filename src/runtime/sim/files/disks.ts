@@ -6,8 +6,11 @@ import type { DiskDamage, Disks } from '../../abilities/disks.ts';
 import { damageLimit } from '../../disk/damage-limit.ts';
 import type { ClusterSpec } from '../../types.ts';
 import type { World } from '../world.ts';
+import { CapabilityError } from '../../../base/errors.ts';
+import { FileFailure } from './calls.ts';
 import { NodeDisk } from './node-disk.ts';
 import { SimProcessFiles } from './process-files.ts';
+import { Stores } from './stores.ts';
 import type { FileLayout, ProcessFiles } from './types.ts';
 
 export interface SimServerDisksOptions {
@@ -21,33 +24,40 @@ export interface SimServerDisksOptions {
 export class SimServerDisks {
   readonly ability: Required<Disks>;
   readonly #options: SimServerDisksOptions;
+  readonly #stores: Stores;
   readonly #disks = new Map<NodeId, NodeDisk>();
 
   constructor(options: SimServerDisksOptions) {
     this.#options = options;
-    const { spec, random } = options;
+    const { world, spec, random } = options;
+    this.#stores = new Stores(world, spec);
     const { replicas, minority } = damageLimit(spec);
     this.ability = {
       spareDisks: random.fork('spares').shuffle(replicas).slice(0, minority),
       checkpoint: async () => {
-        const savesOlder = spec.needs?.includes('restore-files') === true;
-        for (const id of new Set([...spec.nodes, ...this.#disks.keys()]))
-          this.#disk(id).checkpoint(savesOlder);
+        this.#stores.checkpoint();
+        for (const { processes } of this.#disks.values())
+ for (const process of processes) process.checkpoint();
       },
       withVolumes: () => spec.nodes.filter((id) => this.#disk(id).volumes.length > 0),
       setDisk: async (id, state) => this.#disk(id).setState(state),
       damageDisk: async (id, damage) => this.#damage(id, damage),
       diskStatistics: async (id) => this.#disk(id).statistics(),
       cutPower: async (id, fate) => this.#disk(id).cutPower(fate, `${id} lost power`),
-      killAtSync: async (id, fate) => {
-        this.#disk(id).armed = fate;
-      },
+      killAtSync: async (id, fate) => this.#disk(id).arm(fate),
     };
   }
 
-  /** The processes of one node share the volumes that have the same path. */
   open(node: NodeId, layout: FileLayout): ProcessFiles {
-    return new SimProcessFiles(this.#disk(node), this.#options.world.scheduler, layout);
+    try {
+      return new SimProcessFiles(this.#disk(node), this.#options.world.scheduler, layout);
+    } catch (error) {
+      if (!(error instanceof FileFailure)) throw error;
+      throw new CapabilityError({
+        message: `cannot create the mounts and files of ${node} on the simulated disk: ${error.code}`,
+        hint: 'check that none of their paths is both a file and a directory',
+      });
+    }
   }
 
   hasUnsynced(node: NodeId): boolean {
@@ -60,7 +70,7 @@ export class SimServerDisks {
 
   /** Cancels a kill at the next sync. */
   disarm(node: NodeId): void {
-    this.#disk(node).armed = null;
+    this.#disk(node).arm(null);
   }
 
   #damage(node: NodeId, damage: DiskDamage): string | null {
@@ -76,7 +86,9 @@ export class SimServerDisks {
       new NodeDisk({
         node,
         world,
-        model: spec.fileSystem?.model ?? 'ext4',
+        stores: this.#stores,
+isHelper: !spec.nodes.includes(node),
+disks: this.#disks,
         random: random.fork(`node:${node}`),
         gate: spec.gate,
         powerOff: (reason, isRequested) => this.#options.powerOff(node, reason, isRequested),

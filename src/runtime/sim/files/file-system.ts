@@ -11,6 +11,7 @@ import {
   type AttributeChange,
   type Entry,
   type FileCalls,
+  FileFailure,
   type FileStatus,
   fail,
   isWithin,
@@ -42,6 +43,8 @@ export function isWritable(flags: number): boolean {
 
 export class FileSystem implements FileCalls {
   readonly descriptors = new Map<number, OpenFile>();
+  /** Paths that may be written even in a read-only mount. */
+  readonly exempt = new Set<string>();
   readonly #names: Namespace;
   readonly #decide: Decide;
 
@@ -62,12 +65,16 @@ export class FileSystem implements FileCalls {
     if (isSymbolicLink(inode)) fail('ELOOP');
     if (inode instanceof Directory && (creates || isWritable(flags))) fail('EISDIR');
     if (inode instanceof File && flags & O_DIRECTORY) fail('ENOTDIR');
+    if (isWritable(flags) || flags & O_TRUNC) {
+      this.#checkWritable(location);
+      this.#names.host.changed(inode, 'all');
+    }
     if (existing instanceof File && flags & O_TRUNC) {
       this.#admit(volume, 'metadata', { name: 'truncate', path: inode.path, inode });
       volume.tree.resize(existing, 0);
     }
     inode.lookups++;
-    this.descriptors.set(fd, { volume, inode, flags, position: 0 });
+    this.descriptors.set(fd, { ...location, inode, flags, position: 0 });
   }
 
   close(fd: number): void {
@@ -119,17 +126,24 @@ export class FileSystem implements FileCalls {
 
   stat(target: Target, follows: boolean): FileStatus {
     const { volume, inode } = this.#find(target, follows);
-    const { id, mode, links, uid, gid, accessedNs, modifiedNs, changedNs } = inode;
+    const { id, mode, links, uid, gid, accessedNs, modifiedNs, changedNs, createdNs } = inode;
     const device = this.#names.deviceOf(volume);
     const size = sizeOf(inode);
-    return { device, inode: id, mode, links, uid, gid, size, accessedNs, modifiedNs, changedNs };
+    return { device, inode: id, mode, links, uid, gid, size, accessedNs, modifiedNs, changedNs, createdNs };
   }
 
   setAttributes(target: Target, follows: boolean, { mode, ...rest }: AttributeChange): void {
-    const { volume, inode } = this.#find(target, follows);
+    const found = this.#find(target, follows);
+    const { volume, inode } = found;
+    this.#checkWritable(found);
+    this.#names.host.changed(inode, inode instanceof Directory ? 'entries' : 'all');
     Object.assign(inode, rest);
     if (mode !== undefined) inode.mode = (inode.mode & S_IFMT) | (mode & PERMISSIONS);
     volume.tree.changedAttributes(inode);
+  }
+
+  isReadOnly(path: string): boolean {
+    return this.#names.find(path, true).mount.access === 'read';
   }
 
   isFull(path: string): boolean {
@@ -137,15 +151,13 @@ export class FileSystem implements FileCalls {
   }
 
   list(path: string): Entry[] {
-    const { inode } = this.#names.find(path, true);
-    if (!(inode instanceof Directory)) fail('ENOTDIR');
-    return [...inode.entries]
+    return [...this.#names.entries(this.#names.find(path, true))]
       .map(([name, child]): Entry => [name, typeOf(child)])
       .sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
   realpath(path: string): string {
-    return this.#names.find(path, true).path || '/';
+    return this.#names.realpath(path);
   }
 
   readlink(path: string): string {
@@ -165,9 +177,11 @@ export class FileSystem implements FileCalls {
   }
 
   link(from: string, to: string): void {
-    const { volume, inode } = this.#find(from, false);
-    const { directory, name, volume: other } = this.#vacant(to);
-    if (other !== volume) fail('EXDEV');
+    const { mount, volume, inode } = this.#find(from, false);
+    const location = this.#vacant(to);
+    const { directory, name } = location;
+    this.#changeName(location);
+    if (location.mount !== mount) fail('EXDEV');
     if (inode instanceof Directory) fail('EPERM');
     const target = pathOf({ directory, name });
     this.#admit(volume, 'metadata', { name: 'link', path: inode.path, target, inode });
@@ -176,15 +190,18 @@ export class FileSystem implements FileCalls {
 
   rename(from: string, to: string): void {
     const [source, target] = [this.#names.locate(from, false), this.#names.locate(to, false)];
-    if (source.volume !== target.volume) fail('EXDEV');
+    if (target.mount.access === 'refuse' && source.inode !== undefined) this.#checkWritable(target);
+    if (this.#names.mountAbove(source) !== this.#names.mountAbove(target)) fail('EXDEV');
     const { volume, inode = fail('ENOENT') } = source;
     const isDirectory = inode instanceof Directory;
     if (!isDirectory && (from.endsWith('/') || to.endsWith('/'))) fail('ENOTDIR');
     if (inode === target.inode) return;
     if (this.#names.holdsMount(source) || this.#names.holdsMount(target)) fail('EBUSY');
+    this.#changeName(source);
+    this.#changeName(target);
     if (isWithin(target.path, source.path)) fail('EINVAL');
     if (isWithin(source.path, target.path)) fail('ENOTEMPTY');
-    if (target.inode !== undefined) checkRemovable(target.inode, isDirectory);
+    if (target.inode !== undefined) this.#checkRemovable(target, isDirectory);
     const paths = { path: pathOf(source), target: pathOf(target) };
     this.#admit(volume, 'metadata', { name: 'rename', ...paths, inode });
     volume.tree.setNames(
@@ -204,14 +221,34 @@ export class FileSystem implements FileCalls {
   #remove(path: string, isDirectory: boolean): void {
     const location = this.#names.find(path, false);
     const { volume, inode, directory, name } = location;
-    checkRemovable(inode, isDirectory);
+    this.#changeName(location);
+    this.#checkRemovable(location, isDirectory);
     if (this.#names.holdsMount(location)) fail('EBUSY');
     const operation = isDirectory ? 'rmdir' : 'remove';
     this.#admit(volume, 'metadata', { name: operation, path: pathOf(location), inode });
     volume.tree.setNames({ directory, name, inode: null });
   }
 
-  #create({ volume, directory, name }: Location, mode: number): Inode {
+  #checkRemovable(location: Location, asDirectory: boolean): void {
+    if (location.inode instanceof Directory !== asDirectory) fail(asDirectory ? 'ENOTDIR' : 'EISDIR');
+    if (asDirectory && this.#names.entries(location).size > 0) fail('ENOTEMPTY');
+  }
+
+  #checkWritable({ mount, path }: Found | Location): void {
+    if (mount.access === 'write' || this.exempt.has(path)) return;
+    throw new FileFailure('EROFS', mount.access === 'refuse' ? path : undefined);
+  }
+
+  /** Must precede the creation, removal or replacement of a name. */
+  #changeName(location: Location): void {
+    this.#checkWritable(location);
+    this.#names.host.changed(location.directory, 'entries');
+    this.#names.host.changed(location.inode, 'all');
+  }
+
+  #create(location: Location, mode: number): Inode {
+    const { volume, directory, name } = location;
+    this.#changeName(location);
     const operation = (mode & S_IFMT) === S_IFDIR ? 'mkdir' : 'create';
     this.#admit(volume, 'allocation', { name: operation, path: pathOf({ directory, name }) });
     const inode = volume.tree.create({ mode, ...OWNER });
@@ -239,11 +276,6 @@ export class FileSystem implements FileCalls {
   #opened(fd: number): OpenFile {
     return this.descriptors.get(fd) ?? fail('EBADF');
   }
-}
-
-function checkRemovable(inode: Inode, asDirectory: boolean): void {
-  if (inode instanceof Directory !== asDirectory) fail(asDirectory ? 'ENOTDIR' : 'EISDIR');
-  if (inode instanceof Directory && inode.entries.size > 0) fail('ENOTEMPTY');
 }
 
 /** Throws the error that a fault has injected. */

@@ -3,16 +3,30 @@
 import { BackingFile } from '../../disk/model/backing-file.ts';
 import { PAGE_BYTES } from '../../disk/model/ranges.ts';
 
+/** Data that is read at its first use. */
+interface InitialData {
+  readonly size: number;
+  read(): Buffer;
+}
+
 export class MemoryFile extends BackingFile {
   /** By the offset of their first byte. */
   readonly #pages = new Map<number, Buffer>();
-  #size = 0;
+  #size: number;
+  #initial: InitialData | undefined;
+
+  constructor(initial?: InitialData) {
+    super();
+    this.#size = initial?.size ?? 0;
+    this.#initial = initial;
+  }
 
   get size(): number {
     return this.#size;
   }
 
   read(buffer: Buffer, offset: number): void {
+    this.#load();
     buffer.fill(0);
     for (let start = pageStart(offset); start < offset + buffer.length; start += PAGE_BYTES) {
       this.#pages
@@ -22,6 +36,7 @@ export class MemoryFile extends BackingFile {
   }
 
   write(data: Buffer, offset: number): void {
+    this.#load();
     for (let start = pageStart(offset); start < offset + data.length; start += PAGE_BYTES) {
       const page = this.#pages.get(start) ?? Buffer.alloc(PAGE_BYTES);
       this.#pages.set(start, page);
@@ -31,6 +46,8 @@ export class MemoryFile extends BackingFile {
   }
 
   resize(size: number): void {
+    if (size === 0) this.#initial = undefined;
+    if (size !== this.#size) this.#load();
     if (size < this.#size) {
       for (const start of this.#pages.keys()) if (start >= size) this.#pages.delete(start);
       this.#pages.get(pageStart(size))?.fill(0, size % PAGE_BYTES);
@@ -40,6 +57,12 @@ export class MemoryFile extends BackingFile {
 
   remove(): void {
     this.resize(0);
+  }
+
+  #load(): void {
+    const data = this.#initial?.read();
+    this.#initial = undefined;
+    if (data !== undefined) this.write(data.subarray(0, this.#size), 0);
   }
 }
 

@@ -1,15 +1,13 @@
 // The disk of one simulated server: its volumes, which outlive its processes, and its syncs.
 
-import { constants } from 'node:fs';
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { DataLoss, DiskDamage, DiskState, DiskStatistics } from '../../abilities/disks.ts';
 import type { FileDecision } from '../../abilities/points.ts';
-import type { Medium } from '../../disk/model/backing-file.ts';
-import { FaultyVolume } from '../../disk/model/faulty-volume.ts';
+import type { FaultyVolume } from '../../disk/model/faulty-volume.ts';
 import { describeChange, type FileChange } from '../../disk/model/file-change.ts';
 import { File } from '../../disk/model/inodes.ts';
-import { type SyncScope, Tree } from '../../disk/model/tree.ts';
+import type { SyncScope } from '../../disk/model/tree.ts';
 import {
   damageOneFile,
   LISTED_FILES_MAX,
@@ -18,19 +16,24 @@ import {
   sumLosses,
 } from '../../disk/model/volume-group.ts';
 import { toDataLoss, toStatistics } from '../../disk/statistics.ts';
-import type { CrashModel, PowerFate, UnsyncedFate } from '../../faults.ts';
+import type { PowerFate, UnsyncedFate } from '../../faults.ts';
 import type { ClusterSpec } from '../../types.ts';
 import { drawLatencyNs } from '../latency.ts';
 import { durationNs } from '../scheduler.ts';
 import type { World } from '../world.ts';
-import { OWNER } from './calls.ts';
-import { MemoryFile } from './memory-file.ts';
-import type { Found } from './namespace.ts';
+import { toRaw } from './calls.ts';
+import type { Found, OpenMount } from './namespace.ts';
+import { outermostFirst } from './paths.ts';
+import type { Stores, StoreTable } from './stores.ts';
+import type { FileLayout } from './types.ts';
 
 export interface NodeDiskOptions {
   readonly node: NodeId;
   readonly world: World;
-  readonly model: CrashModel;
+  readonly stores: Stores;
+  readonly isHelper: boolean;
+  /** The disks of all nodes and helpers. */
+  readonly disks: ReadonlyMap<NodeId, NodeDisk>;
   readonly random: Random;
   readonly gate?: ClusterSpec['gate'];
   powerOff(reason: string, isRequested: boolean): void;
@@ -59,65 +62,69 @@ export interface PendingSync {
 const MILLION = 1_000_000;
 
 export class NodeDisk {
+  readonly stores: Stores;
+  /** The volumes that it may write to. */
   readonly volumes: FaultyVolume[] = [];
   readonly processes = new Set<DiskProcess>();
-  /** The node's wall clock at its latest system call. */
-  wallMs: number;
   /** What a crash during its next sync does; null if none was requested. */
-  armed: UnsyncedFate | null = null;
+  #armed: { readonly fate: UnsyncedFate; readonly volumes: readonly FaultyVolume[] } | null = null;
   readonly #options: NodeDiskOptions;
-  readonly #medium: Medium;
+  readonly #containers = new Map<string, { definition: string; layers: StoreTable }>();
   readonly #syncs: Random;
   readonly #targets: Random;
   readonly #losses: DataLoss[] = [];
   readonly #damages: string[] = [];
   readonly #outside = new Set<string>();
   #state: DiskState = {};
-  #savesOlder = false;
+  /** The volumes to which that state applies. */
+  #faulted: FaultyVolume[] = [];
+  /** The volumes that its latest fault left out, because others write to them. */
+  #shared: readonly FaultyVolume[] = [];
 
   constructor(options: NodeDiskOptions) {
-    const { world, random } = options;
+    const { stores, random } = options;
     this.#options = options;
     this.#syncs = random.fork('syncs');
     this.#targets = random.fork('damage');
-    this.wallMs = world.profile.epochMs;
-    this.#medium = {
-      createFile: () => new MemoryFile(),
-      wallNs: () => BigInt(Math.floor(this.wallMs)) * 1_000_000n,
-      monotonicMs: () => world.scheduler.now / 1e6,
-    };
+    this.stores = stores;
   }
 
   get isDamaged(): boolean {
     return this.#damages.length > 0;
   }
 
-  /** Creates the volume at its first use. */
-  volume(path: string): FaultyVolume {
-    const existing = this.volumes.find(({ label }) => label === path);
-    if (existing !== undefined) return existing;
-    const volume = this.#createVolume(path, this.#options.model);
-    volume.setState(this.#state);
-    volume.tree.savesOlder = this.#savesOlder;
-    volume.tree.tearsInHalf = this.#options.gate?.file !== undefined;
-    this.volumes.push(volume);
-    return volume;
-  }
-
-  /** A volume that no fault reaches. */
-  createScratch(): FaultyVolume {
-    return this.#createVolume('', 'posix');
+  /** Returns the mounts of a new process, outermost first, and whether its container is new. */
+  mount({ container, mounts }: FileLayout): { mounts: OpenMount[]; isNew: boolean } {
+    const { stores, random } = this.#options;
+    const previous = container && this.#containers.get(container.name);
+    const isNew = previous === undefined || previous.definition !== container?.definition;
+    const layers: StoreTable = isNew ? new Map() : previous.layers;
+    if (container !== undefined) this.#containers.set(container.name, { ...container, layers });
+    const tables = { volume: stores.shared, shared: stores.shared, layer: layers, memory: new Map() };
+    const visible = new Map(mounts.map((mount) => [mount.path, mount]));
+    const opened = outermostFirst([...visible.values()]).map((mount): OpenMount => {
+      const store = stores.open(tables[mount.store.kind], mount, random);
+      const part = toRaw(mount.part ?? '/');
+      const root = stores.host.provide(store.volume.tree, part);
+      // A mounted file outlives its name.
+      root.lookups++;
+      const isWritten = mount.access === 'write' && !mount.isNested && !(root instanceof File);
+      if (store.kind === 'volume' && isWritten) this.#assign(store.volume);
+      return { ...mount, path: toRaw(mount.path), store, part, root };
+    });
+    return { mounts: opened, isNew };
   }
 
   setState(state: DiskState): void {
     this.#state = state;
-    for (const volume of this.volumes) volume.setState(state);
+    for (const volume of this.#faulted) volume.setState({});
+    this.#faulted = this.#exclusive();
+    for (const volume of this.#faulted) volume.setState(state);
   }
 
-  checkpoint(savesOlder: boolean): void {
-    this.#savesOlder = savesOlder;
-    for (const volume of this.volumes) volume.checkpoint(savesOlder);
-    for (const process of this.processes) process.checkpoint();
+  /** Requests a crash during the next sync, or cancels it. */
+  arm(fate: UnsyncedFate | null): void {
+    this.#armed = fate === null ? null : { fate, volumes: this.#exclusive() };
   }
 
   /** Submits a change to the gate, if the run has one. */
@@ -137,7 +144,7 @@ export class NodeDisk {
     let delayNs = drawLatencyNs(syncLatency, this.#syncs);
     if (this.#happens(slowSyncPpm)) delayNs += drawLatencyNs(slowSyncLatency, this.#syncs);
     const slowedNs = durationNs(volume.beginSync(inode));
-    const wasArmed = this.armed !== null;
+    const wasArmed = this.#armed?.volumes.includes(volume) === true;
     if (!wasArmed) delayNs += slowedNs;
     const beforeNs = Math.round(delayNs * this.#syncs.float());
     return {
@@ -148,7 +155,7 @@ export class NodeDisk {
         const decision = this.decide(volume, { name, path: inode.path, inode });
         if (decision === 'fail') volume.failSync(inode, scope, true);
         if (decision !== 'pass') return false;
-        const fate = wasArmed ? this.armed : null;
+        const fate = wasArmed ? (this.#armed?.fate ?? null) : null;
         if (fate === null) return volume.completeSync(inode, scope) === 0;
         if (fate === 'kept') volume.tree.sync(inode, scope);
         this.cutPower(fate === 'torn' ? 'torn' : 'lost', `${node} was killed during a sync`);
@@ -160,16 +167,18 @@ export class NodeDisk {
   cutPower(fate: PowerFate, reason: string): void {
     const { world, powerOff } = this.#options;
     const { now } = world.scheduler;
-    this.armed = null;
+    this.#armed = null;
     this.#findOutside();
     powerOff(reason, true);
     for (const process of this.processes) process.close();
-    const losses = this.volumes.map((volume) => ({ volume, ...volume.losePower(fate) }));
-    this.#losses.push(toDataLoss(sumLosses(losses, this.#medium.monotonicMs()), now, now));
+    // A shared volume loses power with the last of its writers.
+    const losses = this.#unshared((other) => other.processes.size > 0).map((volume) => ({ volume, ...volume.losePower(fate) }));
+    this.#losses.push(toDataLoss(sumLosses(losses, this.stores.medium.monotonicMs()), now, now));
   }
 
   damage(damage: DiskDamage): string | null {
-    const done = damageOneFile(this.volumes, damage, this.#targets);
+    const done = damageOneFile(this.#exclusive(), damage, this.#targets);
+    this.stores.host.changed(done?.file, 'all');
     if (done !== null) this.#damages.push(done.description);
     return done?.description ?? null;
   }
@@ -177,11 +186,11 @@ export class NodeDisk {
   statistics(): DiskStatistics {
     this.#findOutside();
     return toStatistics(sumCounts(this.volumes), this.#damages, {
-      model: this.#options.model,
+      model: this.stores.model,
       volumes: this.volumes.length,
       losses: [...this.#losses],
       outside: [...this.#outside].slice(0, LISTED_FILES_MAX),
-      shared: [],
+      shared: this.#shared.map(({ label }) => label),
       failedSyncs: listFailedSyncs(this.volumes),
     });
   }
@@ -192,9 +201,21 @@ export class NodeDisk {
     }
   }
 
-  #createVolume(label: string, model: CrashModel): FaultyVolume {
-    const tree = new Tree(this.#medium, model, { mode: constants.S_IFDIR | 0o755, ...OWNER });
-    return new FaultyVolume(label, tree, this.#options.random.fork(`volume:${label}`));
+  #assign(volume: FaultyVolume): void {
+    if (this.volumes.includes(volume)) return;
+    this.volumes.push(volume);
+    if (Object.keys(this.#state).length > 0) this.setState(this.#state);
+  }
+
+  /** The volumes that no other node, and no running helper, writes to. */
+  #exclusive(): FaultyVolume[] {
+    return this.#unshared((other) => !other.#options.isHelper || other.processes.size > 0);
+  }
+
+  #unshared(matters: (other: NodeDisk) => boolean): FaultyVolume[] {
+    const others = [...this.#options.disks.values()].filter((one) => one !== this && matters(one));
+    this.#shared = this.volumes.filter((one) => others.some(({ volumes }) => volumes.includes(one)));
+    return this.volumes.filter((volume) => !this.#shared.includes(volume));
   }
 
   #happens(ppm: number): boolean {

@@ -7,57 +7,55 @@ import { File } from '../../disk/model/inodes.ts';
 import type { SyncScope } from '../../disk/model/tree.ts';
 import { NOT_DATA } from '../../disk/statistics.ts';
 import { type Scheduler, scheduleForHarness } from '../scheduler.ts';
-import { type FileCall, FileFailure, type FileResult, perform, toRaw } from './calls.ts';
+import { type FileCall, FileFailure, type FileResult, fromRaw, perform, toRaw } from './calls.ts';
 import { FileSystem, isWritable, type OpenFile } from './file-system.ts';
-import { Namespace } from './namespace.ts';
+import { Namespace, type OpenMount } from './namespace.ts';
 import type { DiskProcess, NodeDisk } from './node-disk.ts';
-import type { FileLayout, ProcessFiles } from './types.ts';
+import { contentAt, innermost, rebase } from './paths.ts';
+import { toRawPair } from './stores.ts';
+import type { FileLayout, FileView, ProcessFiles, Route } from './types.ts';
 
 const { O_CREAT, O_DSYNC, O_SYNC, O_TRUNC, O_WRONLY } = constants;
 /** The duration of a call that the page cache serves. A loop of calls therefore advances time. */
 const CALL_NS = 10_000;
 
 export class SimProcessFiles implements ProcessFiles, DiskProcess {
-  readonly roots: readonly string[];
-  /** Not /tmp, which would hide a program that is installed there. */
-  readonly temporary = '/ordeal-tmp';
+  readonly view: FileView;
+  readonly temporary: string | undefined;
   readonly #disk: NodeDisk;
   readonly #scheduler: Scheduler;
-  readonly #scratch: FaultyVolume;
+  /** The trees that no fault reaches. */
+  readonly #scratch: readonly FaultyVolume[];
+  readonly #names: Namespace;
   readonly #calls: FileSystem;
   #isFrozen = false;
 
   constructor(disk: NodeDisk, scheduler: Scheduler, layout: FileLayout) {
-    const normalize = (path: string): string => posix.resolve('/', path);
-    const volumes = layout.volumes
-      .map(normalize)
-      .sort()
-      .map((path) => disk.volume(path));
-    this.roots = [this.temporary, ...layout.volumes, ...Object.keys(layout.files)].map(normalize);
+    const { host } = disk.stores;
+    const { mounts, isNew } = disk.mount(layout);
+    const aliases = (layout.aliases ?? []).map(toRawPair);
+    this.view = { aliases, routes: routesOf(mounts), changes: host.changes.memory };
+    this.temporary = layout.temporary;
     this.#disk = disk;
     this.#scheduler = scheduler;
-    this.#scratch = disk.createScratch();
-    const names = new Namespace(this.#scratch, this.roots.map(toRaw));
-    this.#calls = new FileSystem(names, (volume, change) => disk.decide(volume, change));
-    this.#makeDirectories(this.temporary);
-    for (const volume of volumes) {
-      volume.setSetup(true);
-      this.#makeDirectories(toRaw(volume.label));
-      names.mount(volume);
+    this.#scratch = mounts.flatMap(({ store }) => (store.kind === 'volume' ? [] : store.volume));
+    this.#names = new Namespace(host, mounts, aliases);
+    this.#calls = new FileSystem(this.#names, (volume, change) => disk.decide(volume, change));
+    for (const path of isNew ? (layout.directories ?? []) : []) {
+      if (innermost(mounts, path, (one) => one.path) === mounts[0]) this.#names.makeDirectories(path);
     }
-    for (const [path, text] of Object.entries(layout.files))
-      this.#writeFile(toRaw(normalize(path)), text);
-    for (const volume of volumes) volume.setSetup(false);
+    for (const [path, text] of Object.entries(layout.files ?? {}))
+      this.#provideFile(toRaw(posix.resolve('/', path)), text, isNew);
     disk.processes.add(this);
   }
 
   execute(call: FileCall, wallMs: () => number, reply: (result: FileResult) => void): void {
     this.#after(CALL_NS, () => {
-      this.#disk.wallMs = wallMs();
+      this.#disk.stores.wallMs = wallMs();
       const result = perform(this.#calls, call);
       if (this.#isFrozen) return;
       // This frees removed temporary files.
-      this.#scratch.tree.journal.commit();
+      for (const { tree } of this.#scratch) if (tree.journal.pending.length > 0) tree.journal.commit();
       const synced = 'value' in result ? this.#syncOf(call) : undefined;
       if (synced === undefined) return reply(result);
       const { beforeNs, afterNs, flush } = this.#disk.beginSync(...synced);
@@ -70,14 +68,14 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
 
   outsideFiles(): string[] {
     return [...this.#calls.descriptors.values()]
-      .filter(({ volume, flags }) => volume === this.#scratch && isWritable(flags))
+      .filter(({ volume, flags }) => this.#scratch.includes(volume) && isWritable(flags))
       .filter(({ inode }) => inode instanceof File && inode.isActive && inode.links > 0)
-      .map(({ inode }) => inode.path)
+      .map(({ inode, mount }) => rebase(inode.path, `${fromRaw(mount.part)}`, `${fromRaw(mount.path)}`))
       .filter((path) => !NOT_DATA.test(path));
   }
 
   checkpoint(): void {
-    this.#scratch.checkpoint(false);
+    for (const volume of this.#scratch) volume.checkpoint(false);
   }
 
   freeze(): void {
@@ -92,7 +90,7 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
   #syncOf([name, fd, argument]: FileCall): [OpenFile, SyncScope] | undefined {
     if (name !== 'sync' && name !== 'write') return undefined;
     const open = this.#calls.descriptors.get(fd);
-    if (open === undefined || open.volume === this.#scratch) return undefined;
+    if (open === undefined || this.#scratch.includes(open.volume)) return undefined;
     if (name === 'sync') return [open, { isDataOnly: argument === true }];
     if (!(open.flags & (O_SYNC | O_DSYNC)) || argument.length === 0) return undefined;
     return [open, { isDataOnly: (open.flags & O_SYNC) !== O_SYNC, range: open.written }];
@@ -104,22 +102,27 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     });
   }
 
-  #makeDirectories(path: string): void {
-    if (path === '/') return;
-    this.#makeDirectories(posix.dirname(path));
-    this.#setUp(['mkdir', path, 0o755]);
+  #provideFile(path: string, text: string, isNew: boolean): void {
+    this.#names.makeDirectories(posix.dirname(path));
+    const { volume, mount, path: real } = this.#names.locate(path, true);
+    this.#calls.exempt.add(real);
+    if (isNew || mount.store.kind === 'memory') {
+      volume.setSetup(true);
+      this.#calls.open(path, O_WRONLY | O_CREAT | O_TRUNC, 0o644, 0);
+      this.#calls.write(0, Buffer.from(text), 0);
+      this.#calls.close(0);
+      volume.setSetup(false);
+    }
+    if (mount.access === 'read') this.#calls.exempt.delete(real);
   }
+}
 
-  #writeFile(path: string, text: string): void {
-    this.#makeDirectories(posix.dirname(path));
-    this.#setUp(['open', path, O_WRONLY | O_CREAT | O_TRUNC, 0o644, 0]);
-    this.#calls.write(0, Buffer.from(text), 0);
-    this.#calls.close(0);
-  }
-
-  #setUp(call: FileCall): void {
-    const result = perform(this.#calls, call);
-    if ('value' in result || result.code === 'EEXIST') return;
-    throw new Error(`cannot create ${call[1]} on the simulated disk: ${result.code}`);
-  }
+function routesOf(mounts: readonly OpenMount[]): Route[] {
+  return mounts.flatMap((mount) => {
+    const isConstant = mount.access === 'refuse';
+    const fromHost = contentAt(mount.store.content, mount.part)
+      .map(({ path, local }) => ({ path: rebase(path, '/', mount.path), local, isConstant }))
+      .filter(({ path }) => innermost(mounts, path, (one) => one.path) === mount);
+    return [{ path: mount.path }, ...fromHost];
+  });
 }

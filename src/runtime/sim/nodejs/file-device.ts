@@ -4,15 +4,12 @@ import type { FileCall, FileResult } from '../files/calls.ts';
 import type { ProcessContext } from '../os/types.ts';
 import type { Device, Emit } from './types.ts';
 
-export interface FileSettings {
-  /** See `ProcessFiles.roots`. */
-  readonly roots: readonly string[];
-}
-
 export interface FileCommand {
   readonly call: FileCall;
   /** Identifies the event that answers an asynchronous call. A blocking call has none. */
   readonly id?: number;
+  /** The time until the thread of an asynchronous call makes it. */
+  readonly delayNs?: number;
 }
 
 export interface FileEvent {
@@ -27,9 +24,10 @@ export function createFileDevice(
   const { files } = context;
   const wallMs = (): number => context.wallMs();
   return {
-    settings: { roots: files.roots } satisfies FileSettings,
-    handle({ call, id }, reply) {
-      files.execute(call, wallMs, id === undefined ? reply : (result) => emit({ id, result }));
+    settings: files.view,
+    handle({ call, id, delayNs = 0 }, reply) {
+      if (id === undefined) return files.execute(call, wallMs, reply);
+      context.after(delayNs, () => files.execute(call, wallMs, (result) => emit({ id, result })));
     },
   };
 }

@@ -68,7 +68,7 @@ class LockstepProcess implements NodeProcess {
         file,
         args,
         env: {
-          TMPDIR: context.files.temporary,
+          ...(context.files.temporary !== undefined && { TMPDIR: context.files.temporary }),
           [ASSERTION_VARIABLE]: SIMULATED_ASSERTION_FILE,
           ...env,
         },

@@ -4,7 +4,9 @@
 import { CapabilityError } from '../../../base/errors.ts';
 import { NODE_LINKER_HINT } from '../../../base/node-package.ts';
 import { FileFailure } from '../files/calls.ts';
-import type { FileCommand, FileEvent, FileSettings } from './file-device.ts';
+import { ChangeLog } from '../files/change-log.ts';
+import type { FileView } from '../files/types.ts';
+import type { FileCommand, FileEvent } from './file-device.ts';
 import type { Command, Turn, WorkerEvent } from './protocol.ts';
 import type { TcpCommand, TcpEvent, TcpSettings } from './tcp-protocol.ts';
 import { ProgramThread, threadsStopped } from './thread.ts';
@@ -32,7 +34,7 @@ async function selfTest(): Promise<void> {
       seed: [1, 2, 3],
       settings: {
         tcp: { hosts: {} } satisfies TcpSettings,
-        files: { roots: [DIRECTORY] } satisfies FileSettings,
+        files: { aliases: [], routes: [{ path: '/', local: '/', isConstant: true }, { path: DIRECTORY }], changes: new ChangeLog().memory } satisfies FileView,
       },
       hasInput: false,
       hasMessages: false,

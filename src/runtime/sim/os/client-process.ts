@@ -1,6 +1,7 @@
 // Starts the simulated process in which a system's clients and hooks run. No fault targets it.
 
 import { HarnessError } from '../../../base/errors.ts';
+import { HOST_LAYOUT } from '../files/layout.ts';
 import { startNodeProcess } from '../nodejs/process.ts';
 import type { NodeCommand, NodeOptions, NodeProcess } from '../nodejs/types.ts';
 import { stuckError } from './incidents.ts';
@@ -24,7 +25,7 @@ export function startClientProcess(
       hostname: CLIENTS,
       random: random.fork('client process'),
       tcp: network.clientStack(),
-      files: disks.open(CLIENTS, { volumes: [], files: {} }),
+      files: disks.open(CLIENTS, HOST_LAYOUT),
       wallMs: () => world.profile.epochMs + world.scheduler.now / 1e6,
       output: log.output,
       refused: (refusal) => refusals.add(CLIENTS, refusal),

@@ -13,6 +13,7 @@ import { SpeakerProtocol } from '../../stdio/speaker-protocol.ts';
 import type { ClusterAbilities, ClusterSpec } from '../../types.ts';
 import { SimServerDisks } from '../files/disks.ts';
 import { meanLatencyNs } from '../latency.ts';
+import { HOST_LAYOUT } from '../files/layout.ts';
 import { startNodeProcess } from '../nodejs/process.ts';
 import { identifyProgram } from '../nodejs/program-hash.ts';
 import { checkNodeSupport } from '../nodejs/self-test.ts';
@@ -152,7 +153,7 @@ class SpeakerCluster extends SimCluster {
         node,
         hostname: node,
         tcp: { ...network.stack(node), connect: () => null },
-        files: disks.open(node, { volumes: [], files: {} }),
+        files: disks.open(node, HOST_LAYOUT),
         refused: (refusal) => this.#refusals.add(node, refusal),
       },
       (context) => startNodeProcess(this.#command, context, { hasInput: true, inspector }),

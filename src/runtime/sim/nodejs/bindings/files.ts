@@ -28,7 +28,7 @@ export function installFiles(kernel: Kernel): void {
   const fs = binding('fs');
   const native = { ...fs };
   const runner = new StepRunner(kernel);
-  const router = new Router(kernel, native, runner.roots);
+  const router = new Router(kernel, native, runner.view);
   const install = (owner: object, operations: Record<string, Operation>): void => {
     refuseAll(kernel, owner);
     for (const [name, operation] of Object.entries(operations))
@@ -51,6 +51,12 @@ export function installFiles(kernel: Kernel): void {
   replaceIfPresent(load('fs'), {
     openAsBlobSync,
     openAsBlob: async (...args: Parameters<typeof openAsBlobSync>) => openAsBlobSync(...args),
+  });
+  replaceIfPresent(process, {
+    loadEnvFile(path = '.env') {
+      const variables = load('util').parseEnv(load('fs').readFileSync(path, 'utf8'));
+      for (const [name, value] of Object.entries<string>(variables)) process.env[name] ??= value;
+    },
   });
 }
 

@@ -1,4 +1,4 @@
-// Everything outside the simulated disk: the host's files, which are read-only, and a few devices.
+// The files that a worker reads without the simulator: the host's originals, and a few devices.
 // No real descriptor stays open between two calls. Timestamps, owners and inode numbers are fixed,
 // because they differ between two copies of a program.
 
@@ -10,9 +10,12 @@ import {
   type FileStatus,
   fail,
   fromRaw,
+  HOST_TIMES,
+ hostMode,
   OWNER,
   type Target,
 } from '../../../files/calls.ts';
+import { HOST_STATE } from '../../../files/paths.ts';
 import type { Internal } from '../internals.ts';
 import type { Kernel } from '../kernel.ts';
 import { type CharacterDevice, createDevices } from './devices.ts';
@@ -30,10 +33,7 @@ const {
   S_IFREG,
 } = constants;
 export const WRITE_FLAGS = O_WRONLY | O_RDWR | O_CREAT | O_TRUNC;
-/** These describe the host, and appear empty. */
-export const HOST_STATE = /^\/(proc|sys|dev)(\/|$)/;
-const TIME_NS = 1_600_000_000n * 1_000_000_000n;
-const FIXED = { ...OWNER, links: 1, accessedNs: TIME_NS, modifiedNs: TIME_NS, changedNs: TIME_NS };
+const FIXED = { ...OWNER, ...HOST_TIMES, links: 1 };
 /** Indexes in the binding's array of a file's status. */
 const FIELD = { device: 0, mode: 1, inode: 7, size: 8 };
 
@@ -107,9 +107,13 @@ export class HostFiles implements FileCalls {
     const mode = Number(fields[FIELD.mode]);
     return this.#status(
       `${fields[FIELD.device]}:${fields[FIELD.inode]}`,
-      (mode & S_IFMT) | (mode & 0o100 ? 0o755 : 0o644),
+      hostMode(mode),
       (mode & S_IFMT) === S_IFDIR ? 4096 : Number(fields[FIELD.size]),
     );
+  }
+
+  isReadOnly(): boolean {
+    return false;
   }
 
   isFull(path: string): boolean {

@@ -36,6 +36,7 @@ export function statusOperations(router: Router, native: Internal): Record<strin
   function* access(path: Path, wanted: number): Steps {
     const status = yield* statusOf(path);
     if (wanted & constants.X_OK && !(status.mode & 0o111 || isDirectory(status))) fail('EACCES');
+    if (wanted & constants.W_OK && (yield* call('isReadOnly', router.path(path)))) fail('EROFS');
   }
   const change = (syscall: string, path: Path, follows: boolean, values: AttributeChange): Steps =>
     reported(syscall, call('setAttributes', router.path(path), follows, values), path);
@@ -99,8 +100,7 @@ function encodeStatus(status: FileStatus, isBig: boolean): ArrayBufferView {
     size,
     sectors,
   ];
-  // Without a time of birth, libuv reports that of the last change.
-  for (const ns of [accessedNs, modifiedNs, changedNs, changedNs])
+  for (const ns of [accessedNs, modifiedNs, changedNs, status.createdNs])
     fields.push(ns / SECOND_NS, ns % SECOND_NS);
   return encode(fields, isBig);
 }

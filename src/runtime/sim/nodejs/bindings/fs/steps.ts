@@ -8,7 +8,8 @@ import {
   type FileResult,
   fromRaw,
 } from '../../../files/calls.ts';
-import type { FileCommand, FileEvent, FileSettings } from '../../file-device.ts';
+import type { FileView } from '../../../files/types.ts';
+import type { FileCommand, FileEvent } from '../../file-device.ts';
 import { binding, type Internal, load } from '../internals.ts';
 import type { DevicePort, Kernel } from '../kernel.ts';
 
@@ -25,7 +26,7 @@ export type Call = <Name extends keyof FileCalls>(
 
 export class StepRunner {
   readonly #kernel: Kernel;
-  readonly #port: DevicePort<FileSettings, FileCommand>;
+  readonly #port: DevicePort<FileView, FileCommand>;
   readonly #waiting = new Map<number, (result: FileResult) => void>();
   readonly #fs = binding('fs');
   readonly #hooks = load('async_hooks');
@@ -41,8 +42,8 @@ export class StepRunner {
     });
   }
 
-  get roots(): readonly string[] {
-    return this.#port.settings.roots;
+  get view(): FileView {
+    return this.#port.settings;
   }
 
   /** Returns a function with the three calling conventions of the binding. */
