@@ -1,6 +1,6 @@
 // The npm package that a Node.js program belongs to.
 
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 /** The directory of the nearest `package.json`, or else of the file. Programs start there. */
@@ -42,8 +42,9 @@ export function packageDirectories(root: string): readonly string[] {
     }
   }
   const paths = new Set([...packages, ...searched]);
-  return [...paths]
-    .filter((path) => ancestorsOf(path).every((above) => above === path || !paths.has(above)))
+  return [...paths].filter((path) =>
+    ancestorsOf(path).every((above) => above === path || !paths.has(above)),
+  );
 }
 
 function linkedPackages(directory: string): readonly string[] {
@@ -55,4 +56,3 @@ function linkedPackages(directory: string): readonly string[] {
       : [];
   });
 }
-

@@ -27,8 +27,11 @@ export function inBaseImage(process: ServerProcess, file: string): ServerProcess
 }
 
 export function mountsFor(root: string): readonly ServerMount[] {
-  return packageDirectories(root)
-    .map((path) => ({ target: containerPath(path), path: realpathSync(path), isReadOnly: true }));
+  return packageDirectories(root).map((path) => ({
+    target: containerPath(path),
+    path: realpathSync(path),
+    isReadOnly: true,
+  }));
 }
 
 /** `C:\app` becomes `/C/app`. */

@@ -75,7 +75,12 @@ export const OWNER = { uid: 1000, gid: 1000 };
 
 const HOST_NS = 1_600_000_000n * 1_000_000_000n;
 /** The host's timestamps and permissions differ between two copies of a program. */
-export const HOST_TIMES = { accessedNs: HOST_NS, modifiedNs: HOST_NS, changedNs: HOST_NS, createdNs: HOST_NS };
+export const HOST_TIMES = {
+  accessedNs: HOST_NS,
+  modifiedNs: HOST_NS,
+  changedNs: HOST_NS,
+  createdNs: HOST_NS,
+};
 
 export function hostMode(mode: number): number {
   return (mode & constants.S_IFMT) | (mode & 0o100 ? 0o755 : 0o644);

@@ -1,17 +1,19 @@
 // Storage faults for simulated servers. The crash model is that of real servers (runtime/disk).
 
+import { CapabilityError } from '../../../base/errors.ts';
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { DiskDamage, Disks } from '../../abilities/disks.ts';
+import { needsFileSystem } from '../../disk/capabilities.ts';
 import { damageLimit } from '../../disk/damage-limit.ts';
 import type { ClusterSpec } from '../../types.ts';
 import type { World } from '../world.ts';
-import { CapabilityError } from '../../../base/errors.ts';
 import { FileFailure } from './calls.ts';
 import { NodeDisk } from './node-disk.ts';
 import { SimProcessFiles } from './process-files.ts';
 import { Stores } from './stores.ts';
 import type { FileLayout, ProcessFiles } from './types.ts';
+import { type Copies, checkSharing, findCopies, type UsedMount } from './volume-mounts.ts';
 
 export interface SimServerDisksOptions {
   readonly world: World;
@@ -23,6 +25,7 @@ export interface SimServerDisksOptions {
 
 export class SimServerDisks {
   readonly ability: Required<Disks>;
+  copies: Copies = [];
   readonly #options: SimServerDisksOptions;
   readonly #stores: Stores;
   readonly #disks = new Map<NodeId, NodeDisk>();
@@ -37,7 +40,7 @@ export class SimServerDisks {
       checkpoint: async () => {
         this.#stores.checkpoint();
         for (const { processes } of this.#disks.values())
- for (const process of processes) process.checkpoint();
+          for (const process of processes) process.checkpoint();
       },
       withVolumes: () => spec.nodes.filter((id) => this.#disk(id).volumes.length > 0),
       setDisk: async (id, state) => this.#disk(id).setState(state),
@@ -46,6 +49,12 @@ export class SimServerDisks {
       cutPower: async (id, fate) => this.#disk(id).cutPower(fate, `${id} lost power`),
       killAtSync: async (id, fate) => this.#disk(id).arm(fate),
     };
+  }
+
+  /** Takes the mounts of the whole deployment. Throws a `CapabilityError` if it cannot provide one. */
+  declare(mounts: readonly UsedMount[]): void {
+    checkSharing(mounts);
+    this.copies = findCopies(mounts, needsFileSystem(this.#options.spec));
   }
 
   open(node: NodeId, layout: FileLayout): ProcessFiles {
@@ -87,8 +96,8 @@ export class SimServerDisks {
         node,
         world,
         stores: this.#stores,
-isHelper: !spec.nodes.includes(node),
-disks: this.#disks,
+        isHelper: !spec.nodes.includes(node),
+        disks: this.#disks,
         random: random.fork(`node:${node}`),
         gate: spec.gate,
         powerOff: (reason, isRequested) => this.#options.powerOff(node, reason, isRequested),

@@ -129,7 +129,19 @@ export class FileSystem implements FileCalls {
     const { id, mode, links, uid, gid, accessedNs, modifiedNs, changedNs, createdNs } = inode;
     const device = this.#names.deviceOf(volume);
     const size = sizeOf(inode);
-    return { device, inode: id, mode, links, uid, gid, size, accessedNs, modifiedNs, changedNs, createdNs };
+    return {
+      device,
+      inode: id,
+      mode,
+      links,
+      uid,
+      gid,
+      size,
+      accessedNs,
+      modifiedNs,
+      changedNs,
+      createdNs,
+    };
   }
 
   setAttributes(target: Target, follows: boolean, { mode, ...rest }: AttributeChange): void {
@@ -230,7 +242,8 @@ export class FileSystem implements FileCalls {
   }
 
   #checkRemovable(location: Location, asDirectory: boolean): void {
-    if (location.inode instanceof Directory !== asDirectory) fail(asDirectory ? 'ENOTDIR' : 'EISDIR');
+    if (location.inode instanceof Directory !== asDirectory)
+      fail(asDirectory ? 'ENOTDIR' : 'EISDIR');
     if (asDirectory && this.#names.entries(location).size > 0) fail('ENOTEMPTY');
   }
 

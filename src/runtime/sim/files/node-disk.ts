@@ -100,7 +100,12 @@ export class NodeDisk {
     const isNew = previous === undefined || previous.definition !== container?.definition;
     const layers: StoreTable = isNew ? new Map() : previous.layers;
     if (container !== undefined) this.#containers.set(container.name, { ...container, layers });
-    const tables = { volume: stores.shared, shared: stores.shared, layer: layers, memory: new Map() };
+    const tables = {
+      volume: stores.shared,
+      shared: stores.shared,
+      layer: layers,
+      memory: new Map(),
+    };
     const visible = new Map(mounts.map((mount) => [mount.path, mount]));
     const opened = outermostFirst([...visible.values()]).map((mount): OpenMount => {
       const store = stores.open(tables[mount.store.kind], mount, random);
@@ -172,7 +177,10 @@ export class NodeDisk {
     powerOff(reason, true);
     for (const process of this.processes) process.close();
     // A shared volume loses power with the last of its writers.
-    const losses = this.#unshared((other) => other.processes.size > 0).map((volume) => ({ volume, ...volume.losePower(fate) }));
+    const losses = this.#unshared((other) => other.processes.size > 0).map((volume) => ({
+      volume,
+      ...volume.losePower(fate),
+    }));
     this.#losses.push(toDataLoss(sumLosses(losses, this.stores.medium.monotonicMs()), now, now));
   }
 
@@ -214,7 +222,9 @@ export class NodeDisk {
 
   #unshared(matters: (other: NodeDisk) => boolean): FaultyVolume[] {
     const others = [...this.#options.disks.values()].filter((one) => one !== this && matters(one));
-    this.#shared = this.volumes.filter((one) => others.some(({ volumes }) => volumes.includes(one)));
+    this.#shared = this.volumes.filter((one) =>
+      others.some(({ volumes }) => volumes.includes(one)),
+    );
     return this.volumes.filter((volume) => !this.#shared.includes(volume));
   }
 

@@ -42,7 +42,8 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     this.#names = new Namespace(host, mounts, aliases);
     this.#calls = new FileSystem(this.#names, (volume, change) => disk.decide(volume, change));
     for (const path of isNew ? (layout.directories ?? []) : []) {
-      if (innermost(mounts, path, (one) => one.path) === mounts[0]) this.#names.makeDirectories(path);
+      if (innermost(mounts, path, (one) => one.path) === mounts[0])
+        this.#names.makeDirectories(path);
     }
     for (const [path, text] of Object.entries(layout.files ?? {}))
       this.#provideFile(toRaw(posix.resolve('/', path)), text, isNew);
@@ -55,7 +56,8 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
       const result = perform(this.#calls, call);
       if (this.#isFrozen) return;
       // This frees removed temporary files.
-      for (const { tree } of this.#scratch) if (tree.journal.pending.length > 0) tree.journal.commit();
+      for (const { tree } of this.#scratch)
+        if (tree.journal.pending.length > 0) tree.journal.commit();
       const synced = 'value' in result ? this.#syncOf(call) : undefined;
       if (synced === undefined) return reply(result);
       const { beforeNs, afterNs, flush } = this.#disk.beginSync(...synced);
@@ -70,7 +72,9 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     return [...this.#calls.descriptors.values()]
       .filter(({ volume, flags }) => this.#scratch.includes(volume) && isWritable(flags))
       .filter(({ inode }) => inode instanceof File && inode.isActive && inode.links > 0)
-      .map(({ inode, mount }) => rebase(inode.path, `${fromRaw(mount.part)}`, `${fromRaw(mount.path)}`))
+      .map(({ inode, mount }) =>
+        rebase(inode.path, `${fromRaw(mount.part)}`, `${fromRaw(mount.path)}`),
+      )
       .filter((path) => !NOT_DATA.test(path));
   }
 

@@ -11,8 +11,9 @@ import {
   mainModuleCandidates,
   splitNodeArguments,
 } from './recognize/command-line.ts';
-import { commandInContainer, type RecognizedCommand } from './recognize/container-command.ts';
+import { commandInContainer } from './recognize/container-command.ts';
 import { plainImage, readDockerfile } from './recognize/dockerfile.ts';
+import type { NodeCommand } from './types.ts';
 
 /** From the source that names the program most directly to the one that does so least. */
 const PREFERENCE = ['node', 'command', 'build', 'image'] as const;
@@ -21,7 +22,7 @@ const PREFERENCE = ['node', 'command', 'build', 'image'] as const;
  * Null if the process is not a Node.js program. Throws an `InputError` if it is one, but the
  * simulator would not run the same code as the other runtimes.
  */
-export function nodeCommandOf(process: ServerProcess): RecognizedCommand | null {
+export function nodeCommandOf(process: ServerProcess): NodeCommand | null {
   const sources = PREFERENCE.flatMap((kind) => process.sources.filter((one) => one.kind === kind));
   for (const source of sources) {
     const command = commandOf(source, process);
@@ -32,7 +33,7 @@ export function nodeCommandOf(process: ServerProcess): RecognizedCommand | null 
   return null;
 }
 
-function commandOf(source: ServerSource, process: ServerProcess): RecognizedCommand | null {
+function commandOf(source: ServerSource, process: ServerProcess): NodeCommand | null {
   const { args, env } = process;
   switch (source.kind) {
     case 'node':
@@ -51,7 +52,7 @@ function commandOf(source: ServerSource, process: ServerProcess): RecognizedComm
 }
 
 /** As in the process runtime, a command starts in the current directory. */
-function localCommand(process: ServerProcess): RecognizedCommand {
+function localCommand(process: ServerProcess): NodeCommand {
   const { script, args, env } = splitNodeArguments(process.args, process.env);
   const file = mainModuleCandidates(resolve(script)).find(isFile);
   if (file === undefined) throw cannotSimulate(`there is no file ${script}`, 'correct the path');

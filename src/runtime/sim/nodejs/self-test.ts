@@ -34,7 +34,11 @@ async function selfTest(): Promise<void> {
       seed: [1, 2, 3],
       settings: {
         tcp: { hosts: {} } satisfies TcpSettings,
-        files: { aliases: [], routes: [{ path: '/', local: '/', isConstant: true }, { path: DIRECTORY }], changes: new ChangeLog().memory } satisfies FileView,
+        files: {
+          aliases: [],
+          routes: [{ path: '/', local: '/', isConstant: true }, { path: DIRECTORY }],
+          changes: new ChangeLog().memory,
+        } satisfies FileView,
       },
       hasInput: false,
       hasMessages: false,

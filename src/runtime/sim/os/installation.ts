@@ -8,8 +8,12 @@ import type { NodeId } from '../../../node/types.ts';
 import type { Launch } from '../../abilities/launches.ts';
 import { initialNodes, possibleLaunches } from '../../deployment/launch-table.ts';
 import { fingerprintOf } from '../../deployment/server-versions.ts';
+import { mountsOf } from '../../deployment/volumes.ts';
 import type { ServerImplementation, ServerNode, ServerProcess } from '../../implementation.ts';
 import type { ClusterSpec } from '../../types.ts';
+import { HOST_LAYOUT, layoutOf } from '../files/layout.ts';
+import type { FileLayout } from '../files/types.ts';
+import type { Copies, UsedMount } from '../files/volume-mounts.ts';
 import { nodeCommandOf } from '../nodejs/recognize.ts';
 import type { Launcher, ProcessDriver } from './types.ts';
 
@@ -35,6 +39,8 @@ export class Installation {
   readonly #versions: ReadonlyMap<string | undefined, DescribedNode>;
   readonly #fingerprints = new Map<string | undefined, string>();
   readonly #launchers = new Map<string, Launcher>();
+  /** By process, the volumes of all its images so far. A later image may not declare them. */
+  readonly #imageVolumes = new Map<string, ReadonlySet<string>>();
 
   constructor(id: NodeId, parts: InstallationParts) {
     this.id = id;
@@ -93,9 +99,33 @@ export class Installation {
     return launcher;
   }
 
-  volumesOf(node: DescribedNode, process: ServerProcess): readonly string[] {
-    if (!this.#driverOf(process).usesFiles) return [];
-    return [...new Set([...node.directories, ...(nodeCommandOf(process)?.volumes ?? [])])];
+  /** The mounts of all processes, in any version. */
+  mounts(): readonly UsedMount[] {
+    return [...this.#versions.values()].flatMap(({ processes, directories }) =>
+      processes.flatMap((process) => {
+        const user = { node: this.id, usesFiles: this.#driverOf(process).usesFiles };
+        return mountsOf(this.id, process, directories).map((mount) => ({ ...mount, ...user }));
+      }),
+    );
+  }
+
+  /** As in the Docker runtime, a container is replaced only when its node's definition changes. */
+  layoutOf(
+    { processes, directories }: DescribedNode,
+    process: ServerProcess,
+    copies: Copies,
+  ): FileLayout {
+    const command = this.#driverOf(process).usesFiles ? nodeCommandOf(process) : null;
+    if (command === null) return HOST_LAYOUT;
+    const { name } = process;
+    const kept = new Set([
+      ...(this.#imageVolumes.get(name) ?? []),
+      ...(command.container?.volumes ?? []),
+    ]);
+    this.#imageVolumes.set(name, kept);
+    const mounts = mountsOf(this.id, process, [...directories, ...kept]);
+    const container = { name, definition: JSON.stringify([processes, directories]) };
+    return { ...layoutOf({ process, command, mounts, copies }), container };
   }
 
   async close(): Promise<void> {

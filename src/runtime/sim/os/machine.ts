@@ -167,7 +167,6 @@ export class Machine {
     reportRedirection(process.env[ASSERTION_VARIABLE], (output) =>
       world.onAssertion?.(id, world.scheduler.now, output),
     );
-    const volumes = installation.volumesOf(described, process);
     return new RunningProcess(
       {
         scheduler: world.scheduler,
@@ -175,7 +174,7 @@ export class Machine {
         hostname: described.hostname ?? id,
         random: random.fork(`node ${id}`).fork(String(++this.#spawns)),
         tcp: network.stack(id),
-        files: disks.open(id, { volumes, files: process.files }),
+        files: disks.open(id, installation.layoutOf(described, process, disks.copies)),
         wallMs: () => this.wall.read(world.scheduler.now),
         output: log.output,
         refused: (refusal) => refusals.add(id, refusal),

@@ -152,6 +152,7 @@ export class SimServerCluster implements Cluster {
       installation.unsupported().map((process) => [id, process] as const),
     );
     if (unsupported.length > 0) throw cannotSimulate(this.#spec.system, unsupported);
+    this.#parts.disks.declare(this.#machines.flatMap(({ installation }) => installation.mounts()));
     await checkNodeSupport();
     for (const { installation } of this.#machines) await installation.open();
   }

@@ -6,12 +6,20 @@ import { createRandom } from '../../../../src/base/random.ts';
 import type { CrashModel } from '../../../../src/runtime/faults.ts';
 import type { FileCall } from '../../../../src/runtime/sim/files/calls.ts';
 import { SimServerDisks } from '../../../../src/runtime/sim/files/disks.ts';
+import { HOST_LAYOUT } from '../../../../src/runtime/sim/files/layout.ts';
+import type { FileLayout } from '../../../../src/runtime/sim/files/types.ts';
 import { Scheduler } from '../../../../src/runtime/sim/scheduler.ts';
 import { createWorld } from '../../../../src/runtime/sim/sim-cluster.ts';
 import type { ClusterSpec } from '../../../../src/runtime/types.ts';
 
 const { O_APPEND, O_CREAT, O_DSYNC, O_RDWR } = constants;
-const LAYOUT = { volumes: ['/data/db'], files: { '/etc/app.conf': 'a', '/data/db/id': 'b' } };
+const LAYOUT: FileLayout = {
+  mounts: [
+    ...HOST_LAYOUT.mounts,
+    { path: '/data/db', access: 'write', store: { id: 'db', kind: 'volume', content: [] } },
+  ],
+  files: { '/etc/app.conf': 'a', '/data/db/id': 'b' },
+};
 const LOG = '/data/db/log';
 const SEEDS = Array.from({ length: 20 }, (_, seed) => seed);
 
@@ -175,7 +183,7 @@ test('damage spares the last copy, unless the fault says otherwise', async () =>
 
 test('configuration and temporary files are not evidence of a storage fault', async () => {
   const node = machine();
-  node.disks.open('n2', { volumes: [], files: {} });
+  node.disks.open('n2', HOST_LAYOUT);
   expect(node.withVolumes()).toEqual(['n1']);
   expect(node.read('/etc/app.conf')).toBe('a');
   node.call('sync', node.append('/ordeal-tmp/state', 'x'));
@@ -185,4 +193,27 @@ test('configuration and temporary files are not evidence of a storage fault', as
     syncs: 0,
     files: { writes: 0, outside: ['/ordeal-tmp/state'] },
   });
+});
+
+test('faults leave out a volume that another node writes to', async () => {
+  const node = machine();
+  node.disks.open('n2', LAYOUT);
+  await node.setDisk('n1', { full: true });
+  await node.killAtSync('n1', 'lost');
+  expect(node.call('sync', node.append(LOG, 'a'))).toBe('ok');
+  expect(await node.damageDisk('n1', { type: 'bit-flip', lastCopy: true })).toBeNull();
+  expect(node.read(LOG)).toBe('a');
+  expect((await node.diskStatistics('n1', false)).files?.shared).toEqual(['/data/db']);
+});
+
+test('a shared volume loses power with its last writer', async () => {
+  const node = machine();
+  const other = node.disks.open('job', LAYOUT);
+  node.disks.open('n2', { mounts: LAYOUT.mounts.map((mount) => ({ ...mount, access: 'read' })) });
+  node.append(LOG, 'a');
+  await node.powerCycle();
+  expect(node.read(LOG)).toBe('a');
+  other.close();
+  await node.powerCycle();
+  expect(node.read(LOG)).toBe('ENOENT');
 });

@@ -47,11 +47,18 @@ export class ThreadPool {
 
   /** Like `run`, for a job that then waits for a device: it keeps its thread until `release`. */
   occupy(typicalNs: number, proceed: (release: () => void) => void): void {
+    this.acquire(typicalNs, (durationNs, release) =>
+      this.#kernel.later(durationNs, () => proceed(release)),
+    );
+  }
+
+  /** For a job whose time passes in the simulator, and so also while the event loop is blocked. */
+  acquire(typicalNs: number, begin: (durationNs: number, release: () => void) => void): void {
     // As in libuv, a program can set the variable until its first job.
     this.#threads ??= threadCount(process.env.UV_THREADPOOL_SIZE);
     const start = (): void => {
       this.#busy++;
-      this.#kernel.later(this.#sampleNs(typicalNs), () => proceed(() => this.#release()));
+      begin(Math.ceil(this.#sampleNs(typicalNs)), () => this.#release());
     };
     if (this.#busy < this.#threads) start();
     else this.#waiting.add(AsyncResource.bind(start));

@@ -23,11 +23,6 @@ import {
 } from './container-files.ts';
 import type { Image } from './dockerfile.ts';
 
-export type RecognizedCommand = NodeCommand & {
-  /** The directories that belong on the simulated disk. */
-  readonly volumes?: string[];
-};
-
 interface Invocation {
   readonly words: readonly string[];
   readonly env: Variables;
@@ -42,7 +37,7 @@ interface Manifest {
 const COMMAND_REMEDY = 'set the command to node FILE';
 
 /** Null if neither the image nor the command is Node.js. */
-export function commandInContainer(image: Image, process: ServerProcess): RecognizedCommand | null {
+export function commandInContainer(image: Image, process: ServerProcess): NodeCommand | null {
   const { mounts = [], entrypoint, workingDir = image.workingDir } = process.container ?? {};
   const command = process.args.length > 0 || entrypoint ? process.args : image.command;
   const outer = unwrap({
@@ -68,15 +63,11 @@ export function commandInContainer(image: Image, process: ServerProcess): Recogn
     placements.filter(({ target }) => target !== path),
     toHost,
   );
-  const volumes = [...image.volumes, ...mounts.filter(isData).map(({ target }) => target)]
-    .filter((target) => posix.basename(target) !== 'node_modules')
-    .flatMap((target) => {
-      if (contains(target, path)) {
-        throw cannotSimulate(`${path} is in the volume ${target}`, 'keep only data in volumes');
-      }
-      // A program may address a volume in its working directory by a relative path.
-      return workingDir !== '/' && contains(workingDir, target) ? [target, toHost(target)] : target;
-    });
+  const holder = [...image.volumes, ...mounts.filter(isData).map(({ target }) => target)].find(
+    (target) => posix.basename(target) !== 'node_modules' && contains(target, path),
+  );
+  if (holder !== undefined)
+    throw cannotSimulate(`${path} is in the volume ${holder}`, 'keep only data in volumes');
   const cwd = toHost(workingDir);
   checkEnvFile(placements, workingDir, cwd);
   const home = workingDir === '/' ? posix.dirname(path) : workingDir;
@@ -85,7 +76,7 @@ export function commandInContainer(image: Image, process: ServerProcess): Recogn
     volumes: image.volumes,
     parents: first === 'npm' ? ['npm'] : [],
   };
-  return { file: realpathSync(file), args, env, cwd, container, volumes: [...new Set(volumes)] };
+  return { file: realpathSync(file), args, env, cwd, container };
 }
 
 /** In place, `dotenv` would load a developer's settings that the container does not have. */

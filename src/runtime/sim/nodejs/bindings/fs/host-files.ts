@@ -11,7 +11,7 @@ import {
   fail,
   fromRaw,
   HOST_TIMES,
- hostMode,
+  hostMode,
   OWNER,
   type Target,
 } from '../../../files/calls.ts';

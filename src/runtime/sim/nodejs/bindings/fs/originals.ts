@@ -55,7 +55,8 @@ export class Originals {
     if (route === undefined || this.isHostState(path)) return undefined;
     const parent = path.slice(0, Math.max(0, path.search(PACKAGE_SEARCH)));
     if (route.local === undefined) {
-      const isSearch = path === normal && this.#ancestors.has(parent) && isWithin(parent, route.path);
+      const isSearch =
+        path === normal && this.#ancestors.has(parent) && isWithin(parent, route.path);
       return isSearch ? { local: path, isConstant: false } : undefined;
     }
     // After a symbolic link, `..` does not undo the previous name.

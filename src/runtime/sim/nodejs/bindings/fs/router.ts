@@ -4,15 +4,15 @@ import { constants } from 'node:fs';
 import {
   type FileCall,
   type FileResult,
+  type FileStatus,
   fail,
   fromRaw,
-  type FileStatus,
   perform,
   toRaw,
 } from '../../../files/calls.ts';
+import type { FileView } from '../../../files/types.ts';
 import { type Internal, load } from '../internals.ts';
 import type { Kernel } from '../kernel.ts';
-import type { FileView } from '../../../files/types.ts';
 import { HostFiles, refuseWrite, WRITE_FLAGS } from './host-files.ts';
 import { Originals } from './originals.ts';
 import type { Call, Path, Steps } from './steps.ts';
@@ -103,7 +103,8 @@ export class Router {
     if (name !== 'list' && name !== 'open' && this.#originals.isAncestor(path))
       return perform(this.#host, call);
     const original = this.#originals.find(path);
-    if (original === undefined || (name === 'realpath' && original.local !== path)) return undefined;
+    if (original === undefined || (name === 'realpath' && original.local !== path))
+      return undefined;
     const isDirect = original.isConstant || CODE.test(path);
     if (!isDirect && name !== 'stat') return undefined;
     const result = perform(this.#host, withPath(call, original.local));
@@ -118,7 +119,10 @@ function onlyReads(call: FileCall): boolean {
 }
 
 function isDirectoryStatus(result: FileResult): boolean {
-  return 'value' in result && ((result.value as FileStatus).mode & constants.S_IFMT) === constants.S_IFDIR;
+  return (
+    'value' in result &&
+    ((result.value as FileStatus).mode & constants.S_IFMT) === constants.S_IFDIR
+  );
 }
 
 function withPath([name, , ...rest]: FileCall, path: string): FileCall {

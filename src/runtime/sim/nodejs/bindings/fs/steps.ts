@@ -12,6 +12,7 @@ import type { FileView } from '../../../files/types.ts';
 import type { FileCommand, FileEvent } from '../../file-device.ts';
 import { binding, type Internal, load } from '../internals.ts';
 import type { DevicePort, Kernel } from '../kernel.ts';
+import { threadPoolOf } from '../thread-pool.ts';
 
 /** Yields the calls that go to the simulator. */
 export type Steps<T = void> = Generator<FileCall, T, FileResult>;
@@ -73,29 +74,34 @@ export class StepRunner {
     return new Promise((resolve, reject) => this.start(steps, resolve, reject));
   }
 
+  /** Runs all steps as one job of the thread pool. */
   start<T>(steps: Steps<T>, resolve: (value: T) => void, reject: (error: unknown) => void): void {
-    const advance = (result?: FileResult): void => {
-      let settle: () => void;
+    /** Returns the next call, or a function that reports the outcome. */
+    const advance = (result?: FileResult): FileCall | (() => void) => {
       try {
         const step = steps.next(result as FileResult);
-        if (!step.done) {
-          this.#send(step.value, advance);
-          return;
-        }
-        settle = () => resolve(step.value);
+        return step.done ? () => resolve(step.value) : step.value;
       } catch (error) {
         // Node.js reports invalid arguments synchronously.
         if (result === undefined && (error instanceof TypeError || error instanceof RangeError))
           throw error;
-        settle = () => reject(error);
+        return () => reject(error);
       }
-      if (result === undefined) this.#kernel.later(0, settle);
-      else settle();
     };
-    advance();
+    const first = advance();
+    threadPoolOf(this.#kernel).acquire(0, (durationNs, release) => {
+      const proceed = (next: typeof first, delayNs = 0): void => {
+        if (typeof next === 'function') {
+          release();
+          next();
+        } else this.#send(next, delayNs, (result) => proceed(advance(result)));
+      };
+      if (typeof first === 'function') this.#kernel.later(durationNs, () => proceed(first));
+      else proceed(first, durationNs);
+    });
   }
 
-  #send(call: FileCall, resume: (result: FileResult) => void): void {
+  #send(call: FileCall, delayNs: number, resume: (result: FileResult) => void): void {
     const id = ++this.#lastId;
     const resource = new this.#hooks.AsyncResource('FSREQCALLBACK', { requireManualDestroy: true });
     this.#waiting.set(id, (result) => {
@@ -103,7 +109,7 @@ export class StepRunner {
       resource.emitDestroy();
     });
     this.#kernel.keepAlive(this, true);
-    this.#port.send({ call, id });
+    this.#port.send({ call, id, delayNs });
   }
 }
 
