@@ -24,10 +24,11 @@ const SLOW_FILES = [
 /** The files of test/cli that are part of the fast tier. */
 const FAST_COMMANDS = ['test/cli/{check,list,report}.test.ts'];
 
-/** The files of test/cli that start no real cluster, and can therefore share the machine. */
+/** The tests of commands that start no real cluster, and can therefore share the machine. */
 const PARALLEL_COMMANDS = [
   ...FAST_COMMANDS,
   'test/cli/{check,simulated}-*.test.ts',
+  'test/parity/sim.test.ts',
   'test/cli/{code-coverage,coverage,express-kv,observe}.test.ts',
   'test/cli/{conclude,database-steps,rule-evidence,service-lifetimes}.test.ts',
   'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage}.test.ts',
@@ -63,7 +64,7 @@ function computed(exclude: string[]): Project {
     ...sharedModules,
     name: 'computed',
     include: ['test/**/*.test.ts'],
-    exclude: ['test/{cli,docker,browser,end-to-end,platforms}/**', ...exclude],
+    exclude: ['test/{cli,docker,browser,end-to-end,parity,platforms}/**', ...exclude],
     setupFiles: ['native-typescript', 'fixed-seed'].map((name) => `test/support/setup/${name}.ts`),
   };
 }
@@ -95,7 +96,7 @@ function projectsOf(tier: string): Project[] {
     computed(hasRecordings ? [] : ['test/conformance/**']),
     { name: 'commands', include: PARALLEL_COMMANDS },
     clusters([
-      'test/{end-to-end,cli,docker}/**/*.test.ts',
+      'test/{end-to-end,cli,docker,parity}/**/*.test.ts',
       `test/platforms/${tier === 'nightly' ? '*' : 'current-docker'}.test.ts`,
     ]),
     { name: 'browser', include: ['test/browser/**/*.test.ts'], sequence: { groupOrder: 2 } },

@@ -5,7 +5,7 @@ import { defineNemesis, type Targeted } from '../src/faults/vocabulary/nemesis.t
 import type { NodeId } from '../src/node/types.ts';
 import type { Target } from '../src/runtime/faults.ts';
 import { nodesSchema, targetSchema } from './parts/schemas.ts';
-import { StatusEvidence, statusMeasured } from './parts/status-evidence.ts';
+import { StatusEvidence } from './parts/status-evidence.ts';
 import { aimedAt, chooseTargets } from './parts/targets.ts';
 import { pickWeighted, type Weighted } from './parts/weights.ts';
 import { nodesText } from './parts/words.ts';
@@ -40,7 +40,7 @@ export const kill = defineNemesis<Targeted, { readonly nodes: readonly NodeId[] 
   evidenceRules: [
     {
       fault: 'kill',
-      measured: statusMeasured(),
+      measured: ['state'],
       threshold: 'every target is down at every check',
       otherwise: '`n2 down, then running`',
     },

@@ -2,7 +2,7 @@
 
 import { defineNemesis, type Targeted } from '../src/faults/vocabulary/nemesis.ts';
 import type { Link, Target } from '../src/runtime/faults.ts';
-import { droppedMeasured, LinkEvidence } from './parts/link-evidence.ts';
+import { LinkEvidence } from './parts/link-evidence.ts';
 import { askOf, linksFrom, sendersOf } from './parts/links.ts';
 import { linksSchema, percentSchema, targetSchema } from './parts/schemas.ts';
 import { aimedAt, chooseTargets } from './parts/targets.ts';
@@ -61,7 +61,7 @@ export const loss = defineNemesis<Loss, ResolvedLoss>({
   evidenceRules: [
     {
       fault: 'loss',
-      measured: droppedMeasured,
+      measured: ['drops'],
       threshold: 'at least one link drops a probe just before it is healed',
       otherwise: '`0 messages dropped on 4 links; in the end none on n1→n2 …`',
     },

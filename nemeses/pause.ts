@@ -5,7 +5,7 @@ import { defineNemesis, type Targeted } from '../src/faults/vocabulary/nemesis.t
 import type { NodeId } from '../src/node/types.ts';
 import type { Target } from '../src/runtime/faults.ts';
 import { nodesSchema, targetSchema } from './parts/schemas.ts';
-import { StatusEvidence, statusMeasured } from './parts/status-evidence.ts';
+import { StatusEvidence } from './parts/status-evidence.ts';
 import { aimedAt, chooseTargets } from './parts/targets.ts';
 import { pickWeighted, type Weighted } from './parts/weights.ts';
 import { nodesText } from './parts/words.ts';
@@ -34,7 +34,7 @@ export const pause = defineNemesis<Targeted, { readonly nodes: readonly NodeId[]
   evidenceRules: [
     {
       fault: 'pause',
-      measured: statusMeasured({ docker: 'frozen', process: 'stopped' }),
+      measured: ['state'],
       threshold: 'every target is paused, or down from another fault, at every check',
       otherwise: '`n2 paused, then running`',
     },

@@ -14,7 +14,6 @@ import {
 import { effectSchema, paramsSchema, pointSchema } from './parts/point-schema.ts';
 import { faultText } from './parts/point-words.ts';
 
-const MEASURED = 'the call or file operation at which the system was stopped';
 const FIELDS = { calls: ['call', 'path'], files: ['node', 'operation', 'file'] };
 
 export const point = defineNemesis<{ readonly params: PointParams }, PointFault>({
@@ -42,7 +41,7 @@ export const point = defineNemesis<{ readonly params: PointParams }, PointFault>
   evidenceRules: [
     {
       fault: 'point',
-      measured: { docker: MEASURED, process: MEASURED, sim: MEASURED },
+      measured: ['point'],
       threshold: 'the system reached the point',
       otherwise: '`1 of 1 planned fault was not injected`',
     },

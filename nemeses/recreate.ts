@@ -33,11 +33,7 @@ export const recreate = defineNemesis<Targeted, { readonly nodes: readonly NodeI
   evidenceRules: [
     {
       fault: 'recreate',
-      measured: {
-        docker: 'the container’s state, and the address of its network interface',
-        process: null,
-        sim: 'the simulated node’s state and address',
-      },
+      measured: ['state', 'address'],
       threshold: 'every target is down at every check, and its address has changed',
       otherwise: '`db down; db kept the address 198.18.0.11`',
     },

@@ -1,7 +1,9 @@
 // What the fields of a service in a Compose file come to, as docs/compose.md shows it.
 
 import { FIELDS, LEFT_OUT, REFUSED, UNSUPPORTED } from '../src/config/compose/fields.ts';
+import { SETTINGS } from '../src/runtime/deployment/settings.ts';
 import type { Texts } from './page-tables.ts';
+import { groupedRows, table } from './page-tables.ts';
 
 export function composeTables(): Texts {
   return new Map([
@@ -9,7 +11,19 @@ export function composeTables(): Texts {
     ['compose-left-out', rows('why it is ignored', LEFT_OUT)],
     ['compose-refused', rows('why it is refused', REFUSED)],
     ['compose-unsupported', rows('what to do', UNSUPPORTED)],
+    ['runtime-settings', settingTable()],
   ]);
+}
+
+function settingTable(): string {
+  const differing = Object.values(SETTINGS).flatMap(({ name, process, sim, simDatabase }) => {
+    const cells = [process, sim, simDatabase].map((one) =>
+      'onlyWith' in one ? `${one.kind} if faults restart nodes` : one.kind,
+    );
+    return cells.every((cell) => cell === 'applied') ? [] : [[name, ...cells]];
+  });
+  const heads = ['setting', 'process', 'sim: Node.js', 'sim: Redis, PostgreSQL'];
+  return table(heads, groupedRows(differing));
 }
 
 function rows(what: string, fields: Readonly<Record<string, string>>): string {

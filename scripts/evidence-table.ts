@@ -1,29 +1,30 @@
-// The tables of docs/faults.md, made from what the code goes by.
+// The tables of docs/faults.md: where each fault is available, and its evidence.
 
 import { nemeses } from '../nemeses/index.ts';
-import type { RuntimeName } from '../src/runtime/types.ts';
-
-const RUNTIMES: readonly RuntimeName[] = ['docker', 'process', 'sim'];
+import { runtimesFor } from '../src/faults/possible.ts';
+import { MEASUREMENTS } from '../src/runtime/deployment/measurements.ts';
+import { groupedRows, table } from './page-tables.ts';
 
 /** Markdown by marker. */
 export function faultTables(): ReadonlyMap<string, string> {
-  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-  const heads = [
-    'fault',
-    ...RUNTIMES.map((name) => `measured in ${name}`),
-    'took effect when',
-    'otherwise reports',
-  ];
-  const rows = nemeses
+  const available = nemeses.map((nemesis) => [
+    `\`${nemesis.name}\``,
+    ...(['server', 'program', 'speaker'] as const).map(
+      (kind) => runtimesFor(nemesis, kind).join(', ') || 'none',
+    ),
+  ]);
+  const rules = nemeses
     .flatMap(({ evidenceRules }) => evidenceRules)
-    .map(({ fault, measured, threshold, otherwise }) =>
-      line([
-        fault,
-        ...RUNTIMES.map((name) => measured[name] ?? 'not available'),
-        threshold,
-        otherwise,
-      ]),
-    );
-  const rule = `|${heads.map(() => '---').join('|')}|`;
-  return new Map([['evidence', [line(heads), rule, ...rows].join('\n')]]);
+    .map((rule) => [rule.fault, rule.measured.join(', '), rule.threshold, rule.otherwise]);
+  const measurements = Object.entries(MEASUREMENTS).map(([name, how]) =>
+    typeof how === 'string'
+      ? [name, how, 'the same', 'the same']
+      : [name, how.docker, how.process, how.sim],
+  );
+  const kinds = ['servers', 'bundled systems and `NodeEnv` programs', 'Maelstrom programs'];
+  return new Map([
+    ['available', table(['nemesis', ...kinds], groupedRows(available))],
+    ['evidence', table(['fault', 'measures', 'took effect when', 'otherwise reports'], rules)],
+    ['measurements', table(['measurement', 'docker', 'process', 'sim'], measurements)],
+  ]);
 }

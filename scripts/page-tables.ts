@@ -119,3 +119,13 @@ function cell(text: string): string {
 function code(text: string): string {
   return `\`${text}\``;
 }
+
+/** Merges the rows that differ only in their first cell. */
+export function groupedRows(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
+  const names = new Map<string, Set<string>>();
+  for (const [name = '', ...rest] of rows) {
+    const key = rest.join('\n');
+    names.set(key, (names.get(key) ?? new Set<string>()).add(name));
+  }
+  return [...names].map(([key, group]) => [[...group].join(', '), ...key.split('\n')]);
+}

@@ -24,22 +24,16 @@ const CLOCK_RESOLUTION_MS = 2;
 /** And by this part of the time that a clock has drifted for: its rate may be wrong by as much. */
 const RATE_TOLERANCE = 0.01;
 
-const measured: EvidenceRule['measured'] = {
-  docker: 'the node’s wall clock, best of 5 round trips',
-  process: 'the node’s wall clock, one round trip',
-  sim: 'the simulated clock, exactly',
-};
-
 export const clockEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'clock jump, strobe',
-    measured,
+    measured: ['clock'],
     threshold: `the last reading of every running target is within ${CLOCK_TOLERANCE_MS} ms (plus uncertainty) of the planned offset, and closer to it than to an unchanged clock`,
     otherwise: '`n1 off by 0 ms`',
   },
   {
     fault: 'clock drift',
-    measured,
+    measured: ['clock'],
     threshold: `as for a jump, and ${percentText(RATE_TOLERANCE)} of the time since the fault began`,
     otherwise: '`n1 off by 2 ms at 100.0 % of real speed`',
   },

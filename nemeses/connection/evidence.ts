@@ -67,18 +67,10 @@ export function measureExchanges(
   };
 }
 
-const counted = 'servers only: exchanges counted by the relay, or by the clients’ forwarder';
-
-export const EXCHANGES_MEASURED: EvidenceRule['measured'] = {
-  docker: counted,
-  process: counted,
-  sim: 'counters of the simulated network (servers only)',
-};
-
 export const connectionEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'connection',
-    measured: EXCHANGES_MEASURED,
+    measured: ['exchanges'],
     threshold: 'at least one exchange of the system’s own traffic was affected',
     otherwise: '`no exchange took place on app → db`',
   },

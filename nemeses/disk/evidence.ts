@@ -7,17 +7,13 @@ import type { NodeId } from '../../src/node/types.ts';
 import type { DiskStatistics, FailedSyncs } from '../../src/runtime/abilities/disks.ts';
 import type { Evidence } from '../../src/runtime/faults.ts';
 import type { Cluster } from '../../src/runtime/types.ts';
-import { FILE_COUNTERS, fileMeasurements, whyUnreached } from '../parts/file-evidence.ts';
+import { fileMeasurements, whyUnreached } from '../parts/file-evidence.ts';
 import { type DiskTrouble, damageOf } from './trouble.ts';
 
 export const diskEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'disk',
-    measured: {
-      docker: FILE_COUNTERS,
-      process: FILE_COUNTERS,
-      sim: 'counters of the simulated disk',
-    },
+    measured: ['disk'],
     threshold: 'at least one target’s disk behaved as planned',
     otherwise: '`n1 0 of 12 syncs failed`',
   },

@@ -43,7 +43,7 @@ const settingsSchema = {
 
 export const hold = defineNemesis<Hold, ResolvedHold>({
   name: 'hold',
-  summary: 'restarts and isolates nodes, and delivers old messages afterwards (simulation only)',
+  summary: 'restarts and isolates nodes, and delivers old messages afterwards',
   onRequestOnly: true,
   huntWeight: 6,
   includes: ['packet', 'loss', 'partition', 'kill'],
@@ -104,7 +104,7 @@ export const hold = defineNemesis<Hold, ResolvedHold>({
   evidenceRules: [
     {
       fault: 'hold',
-      measured: { docker: null, process: null, sim: 'counters of late deliveries' },
+      measured: ['arrivals'],
       threshold: 'a message arrived after a restart, role change or later request of its receiver',
       otherwise: `\`${NOTHING_LATE}\``,
     },

@@ -7,7 +7,7 @@ import type {
 } from '../../src/faults/vocabulary/evidence.ts';
 import type { ExchangeFault } from '../../src/runtime/abilities/exchanges.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
-import { EXCHANGES_MEASURED, measureExchanges } from '../connection/evidence.ts';
+import { measureExchanges } from '../connection/evidence.ts';
 import { callsText, effectText } from '../connection/words.ts';
 
 export function measureErrors(
@@ -53,7 +53,7 @@ function hitsIn(byLink: Evidence['measurements']): number {
 export const httpEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'http',
-    measured: EXCHANGES_MEASURED,
+    measured: ['exchanges'],
     threshold: 'at least one of the system’s own requests got an injected error',
     otherwise: '`no plain HTTP request was affected on app → db`',
   },

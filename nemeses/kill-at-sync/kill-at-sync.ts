@@ -5,9 +5,8 @@
 import { defineNemesis, type Targeted } from '../../src/faults/vocabulary/nemesis.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Target, UnsyncedFate } from '../../src/runtime/faults.ts';
-import { FILE_COUNTERS, filesIn } from '../parts/file-evidence.ts';
+import { filesIn } from '../parts/file-evidence.ts';
 import { nodesSchema, targetSchema } from '../parts/schemas.ts';
-import { statusMeasured } from '../parts/status-evidence.ts';
 import { chooseStorageTargets } from '../parts/storage-targets.ts';
 import { aimedAt } from '../parts/targets.ts';
 import { pickWeighted, type Weighted } from '../parts/weights.ts';
@@ -75,7 +74,7 @@ export const killAtSync = defineNemesis<KillAtSync, ResolvedKillAtSync>({
   evidenceRules: [
     {
       fault: 'kill-at-sync',
-      measured: { ...statusMeasured(), docker: FILE_COUNTERS, process: FILE_COUNTERS },
+      measured: ['state', 'disk'],
       threshold: 'at least one target is seen down or restarted; a server’s disk records the crash',
       otherwise: 'the targets that kept running',
     },

@@ -11,7 +11,6 @@ import { arrangeSeries, CHANGES, type MembershipFault, seriesProblem } from './s
 
 const ANY: Target = { select: 'one' };
 const SINGLE: readonly Target['select'][] = ['one', 'leader', 'follower', 'role', 'named'];
-const MEASURED = 'the voters that the system reports before and after';
 
 const nodeOrNull = { type: ['string', 'null'] };
 const changeSchema = { enum: CHANGES.map(([, change]) => change) };
@@ -87,7 +86,7 @@ export const membership = defineProcedure<MembershipFault, ResolvedChange>({
   evidenceRules: [
     {
       fault: 'membership',
-      measured: { docker: MEASURED, process: MEASURED, sim: MEASURED },
+      measured: ['voters'],
       threshold:
         'they differ by exactly the requested change, which began to show during the main phase, and a new node responds',
       otherwise: '`unfinished 30 s after healing: the system did not report the removal of n2`',

@@ -7,7 +7,7 @@ import type {
   EvidenceRule,
 } from '../../src/faults/vocabulary/evidence.ts';
 import type { Link } from '../../src/runtime/faults.ts';
-import { droppedMeasured, LinkEvidence } from '../parts/link-evidence.ts';
+import { LinkEvidence } from '../parts/link-evidence.ts';
 import { percentText } from '../parts/words.ts';
 import { CountedEvidence } from './counted-evidence.ts';
 import { needOf, type PacketEffect } from './effect.ts';
@@ -38,58 +38,47 @@ export function measurePackets(
   }
 }
 
-const probed: EvidenceRule['measured'] = {
-  docker: 'TCP probes between sandboxes, on the path of the node’s own connections',
-  process: 'probes through the message router',
-  sim: 'probes through the simulated network',
-};
-const counted: EvidenceRule['measured'] = {
-  docker: 'numbered datagrams between sandboxes',
-  process: 'router counters, with probes',
-  sim: 'counters of the simulated network, with probes',
-};
-
 export const packetEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'packet delay',
-    measured: probed,
+    measured: ['transit'],
     threshold: `a probe takes at least ${percentText(DELAY_PART)} of the delay on every link that is not cut`,
     otherwise: '`at least 80 ms on 0 of 4 links; probes took 1 ms; not on n1→n2 …`',
   },
   {
     fault: 'packet loss',
-    measured: droppedMeasured,
+    measured: ['drops'],
     threshold: 'as for loss',
     otherwise: 'as for loss',
   },
   {
     fault: 'packet bandwidth',
-    measured: probed,
+    measured: ['transit'],
     threshold: `a long probe takes at least ${percentText(BANDWIDTH_PART)} of the time that its bytes need at the planned speed`,
     otherwise: '`at most 40000 B/s on 0 of 4 links; not on n1→n2 …`',
   },
   {
     fault: 'packet stall',
-    measured: probed,
+    measured: ['transit'],
     threshold: `no probe arrives within ${STALL_MS} ms on links that delivered one before the fault (or after it, if they were cut before)`,
     otherwise: '`nothing within 300 ms on 0 of 4 links; not on n1→n2 …`',
   },
   {
     fault: 'packet reset',
-    measured: probed,
+    measured: ['transit'],
     threshold:
       'a probe’s connection is reset; without connections, a probe is lost with the messages in flight',
     otherwise: '`a connection reset on 0 of 4 links; not on n1→n2 …`',
   },
   {
     fault: 'packet duplicate',
-    measured: counted,
+    measured: ['arrivals'],
     threshold: 'at least one message arrived twice',
     otherwise: '`0 messages duplicated on 4 links`',
   },
   {
     fault: 'packet reorder',
-    measured: counted,
+    measured: ['arrivals'],
     threshold: 'at least one message was overtaken',
     otherwise: '`0 messages overtaken on 4 links`',
   },

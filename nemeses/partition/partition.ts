@@ -3,7 +3,7 @@
 
 import { defineNemesis } from '../../src/faults/vocabulary/nemesis.ts';
 import type { Link } from '../../src/runtime/faults.ts';
-import { droppedMeasured, LinkEvidence } from '../parts/link-evidence.ts';
+import { LinkEvidence } from '../parts/link-evidence.ts';
 import { askOf, sendersOf } from '../parts/links.ts';
 import { linksSchema, nameSchema } from '../parts/schemas.ts';
 import { pickWeighted, type Weighted } from '../parts/weights.ts';
@@ -75,7 +75,7 @@ export const partition = defineNemesis<Partition, { readonly cut: readonly Link[
   evidenceRules: [
     {
       fault: 'partition',
-      measured: droppedMeasured,
+      measured: ['drops'],
       threshold:
         'every cut link whose sender runs still drops a probe just before it is healed, and something was dropped',
       otherwise: '`12 messages dropped on 4 links; in the end none on n1→n2`',

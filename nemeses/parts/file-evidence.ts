@@ -8,8 +8,6 @@ import type { DataLoss, FileStatistics } from '../../src/runtime/abilities/disks
 import type { Evidence } from '../../src/runtime/faults.ts';
 import { problemIn } from '../../src/schema/problem.ts';
 
-export const FILE_COUNTERS = 'counters of Ordeal’s file system (servers only)';
-
 const record = (properties: JsonObject): JsonObject => ({
   type: 'object',
   required: Object.keys(properties),

@@ -2,17 +2,10 @@
 
 import { sleep } from '../../src/base/clock.ts';
 import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
-import type { EvidenceCollector, EvidenceRule } from '../../src/faults/vocabulary/evidence.ts';
+import type { EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
 import type { Cluster } from '../../src/runtime/types.ts';
-
-/** What is measured of a link that drops. */
-export const droppedMeasured: EvidenceRule['measured'] = {
-  docker: 'iptables packet counters in the receiver’s sandbox, with probes',
-  process: 'messages that the router dropped, with probes',
-  sim: 'messages that the simulated network dropped, with probes',
-};
 
 /** How often a link is looked at again after a probe, and how long between looks. */
 const PROBE_TRIES = 6;

@@ -1,22 +1,10 @@
 // Evidence of kills and pauses: what the operating system or engine says of a node's process.
 
 import type { Json } from '../../src/base/json.ts';
-import type { EvidenceCollector, EvidenceRule } from '../../src/faults/vocabulary/evidence.ts';
+import type { EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence } from '../../src/runtime/faults.ts';
 import type { Cluster, NodeState } from '../../src/runtime/types.ts';
-
-/** What is measured of a node's process, in which state where that needs a word. */
-export function statusMeasured(
-  states: Partial<Record<'docker' | 'process', string>> = {},
-): EvidenceRule['measured'] {
-  const within = (state: string | undefined): string => (state === undefined ? '' : ` (${state})`);
-  return {
-    docker: `the container’s state and start time${within(states.docker)}`,
-    process: `the state and id of the process in /proc${within(states.process)}`,
-    sim: 'the simulated node’s state and incarnation',
-  };
-}
 
 /**
  * A killed node must be seen down, a paused one must be seen stopped. A node that another fault has

@@ -67,7 +67,7 @@ export const powerAfterSend = defineNemesis<PowerAfterSend, Resolved>({
   evidenceRules: [
     {
       fault: 'power-after-send',
-      measured: { docker: null, process: null, sim: 'the state of each sender and of its disk' },
+      measured: ['state', 'disk'],
       threshold: 'at least one node is seen down after its message',
       otherwise: '`no node sent a matching message`',
     },

@@ -4,7 +4,7 @@
 import { defineNemesis, type Targeted } from '../../src/faults/vocabulary/nemesis.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { PowerFate, Target } from '../../src/runtime/faults.ts';
-import { FILE_COUNTERS, filesIn } from '../parts/file-evidence.ts';
+import { filesIn } from '../parts/file-evidence.ts';
 import { nodesSchema, targetSchema } from '../parts/schemas.ts';
 import { chooseStorageTargets } from '../parts/storage-targets.ts';
 import { aimedAt } from '../parts/targets.ts';
@@ -75,11 +75,7 @@ export const power = defineNemesis<PowerLoss, ResolvedPowerLoss>({
   evidenceRules: [
     {
       fault: 'power',
-      measured: {
-        docker: `as for kill, and ${FILE_COUNTERS}`,
-        process: `as for kill, and ${FILE_COUNTERS}`,
-        sim: 'as for kill, and counters of the simulated disk',
-      },
+      measured: ['state', 'disk'],
       threshold: 'every target is down; of servers, at least one had written to its volumes',
       otherwise: '`n1 was only killed: it has no data directory or volume`',
     },

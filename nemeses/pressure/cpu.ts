@@ -55,11 +55,7 @@ export const cpu = defineNemesis<
   evidenceRules: [
     {
       fault: 'cpu',
-      measured: {
-        docker: 'throttling counters of the control group',
-        process: 'throttling counters of the control group',
-        sim: 'periods in which the simulated node was stopped (servers only)',
-      },
+      measured: ['throttling'],
       threshold: 'at least one target was throttled',
       otherwise: '`n1 was throttled in 0 of 20 periods`',
     },

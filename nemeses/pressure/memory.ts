@@ -32,11 +32,7 @@ export const memory = defineNemesis<Targeted, { readonly nodes: readonly NodeId[
   evidenceRules: [
     {
       fault: 'memory',
-      measured: {
-        docker: 'the control group’s out-of-memory event, from the engine',
-        process: 'the control group’s `oom_kill` counter',
-        sim: 'the simulated node’s state (servers only)',
-      },
+      measured: ['memory'],
       threshold: 'at least one target ended after an out-of-memory kill',
       otherwise: '`n1 was not running`',
     },

@@ -31,7 +31,7 @@ export const rounds = defineNemesis<
   Rounds & { readonly nodes: readonly NodeId[] }
 >({
   name: 'rounds',
-  summary: 'changes the leader in short rounds of partitions, pauses and kills (simulation only)',
+  summary: 'changes the leader in short rounds of partitions, pauses and kills',
   nodesMin: 2,
   onRequestOnly: true,
   huntWeight: 6,
@@ -58,7 +58,7 @@ export const rounds = defineNemesis<
   evidenceRules: [
     {
       fault: 'rounds',
-      measured: { docker: null, process: null, sim: 'probes of the cut links, and node statuses' },
+      measured: ['drops', 'state'],
       threshold: 'at least one partition dropped a probe',
       otherwise: '`0 partitions`',
     },

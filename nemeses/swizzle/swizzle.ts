@@ -7,7 +7,6 @@ import type { Asks, Rhythm } from '../../src/faults/vocabulary/asks.ts';
 import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import { defineNemesis, type Targeted } from '../../src/faults/vocabulary/nemesis.ts';
 import type { Link, Target } from '../../src/runtime/faults.ts';
-import { droppedMeasured } from '../parts/link-evidence.ts';
 import { askOf, sendersOf } from '../parts/links.ts';
 import { nameSchema, targetSchema } from '../parts/schemas.ts';
 import { chooseTargets } from '../parts/targets.ts';
@@ -58,7 +57,7 @@ export const swizzle = defineNemesis<Targeted, { readonly cuts: readonly TimedCu
   evidenceRules: [
     {
       fault: 'swizzle',
-      measured: droppedMeasured,
+      measured: ['drops'],
       threshold: 'every link dropped something while it was cut',
       otherwise: 'the links that dropped nothing',
     },

@@ -16,7 +16,6 @@ import {
 } from './series.ts';
 
 const NO_VERSIONS: Versions = { names: [] };
-const MEASURED = 'each node’s version and fingerprint before and after its restart';
 
 export const upgrade = defineProcedure<UpgradeFault, ResolvedUpgrade>({
   name: 'upgrade',
@@ -72,7 +71,7 @@ export const upgrade = defineProcedure<UpgradeFault, ResolvedUpgrade>({
   evidenceRules: [
     {
       fault: 'upgrade',
-      measured: { docker: MEASURED, process: MEASURED, sim: MEASURED },
+      measured: ['version'],
       threshold:
         'every target responds in the requested version, and a fingerprint changed during the main phase',
       otherwise: '`v1 and v2 have the same fingerprint on all nodes`',

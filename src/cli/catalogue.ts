@@ -4,15 +4,13 @@ import { checkers } from '../../checkers/index.ts';
 import { nemeses } from '../../nemeses/index.ts';
 import { formatDuration } from '../base/duration.ts';
 import { count } from '../base/text.ts';
+import { runtimesFor } from '../faults/possible.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { openRegistry } from '../registry/open.ts';
 import { bundled, canServe, type Registry } from '../registry/registry.ts';
 import { suiteNames } from '../registry/suites.ts';
-import type { RuntimeName } from '../runtime/types.ts';
 import type { Moment, System, SystemOption } from '../system/system.ts';
 import type { CatalogueName } from './catalogue-names.ts';
-
-const RUNTIMES: readonly RuntimeName[] = ['docker', 'process', 'sim'];
 
 export interface CatalogueEntry {
   readonly name: string;
@@ -109,9 +107,8 @@ function nemesisEntry(nemesis: Nemesis): CatalogueEntry {
     summary: nemesis.summary,
     details: {
       lasts: lengthOf(nemesis),
-      runtimes: RUNTIMES.filter((name) =>
-        nemesis.evidenceRules.some(({ measured }) => measured[name] !== null),
-      ).join(', '),
+      // No other kind of node has a runtime that servers lack.
+      runtimes: runtimesFor(nemesis, 'server').join(', '),
     },
   };
 }

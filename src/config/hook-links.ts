@@ -19,7 +19,7 @@ export async function hookLinksOf(
   const links = await openHookLinks({
     ...{ home, nodes, allNodes, timeoutMs, options: settled(definition, options) },
     helpers: helpers.filter((id) => !Object.hasOwn(jobs, id)),
-    portsOf: (node) => shapeOf(node, nodes).ports,
+    portsOf: (node) => shapeOf(node, nodes, options).ports,
     endpoint: (node, port) => access.endpoint(port, node),
     host: (node) => access.host(node),
     connect: (node) => access.connect(node),

@@ -24,7 +24,8 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
     context.giveUp(error);
     throw error;
   }
-  const portsOf = (node: NodeId): readonly string[] => own.shapeOf(node, context.nodes).ports;
+  const portsOf = (node: NodeId): readonly string[] =>
+    own.shapeOf(node, context.nodes, context.options).ports;
   // By process, all clients would drift away from a replica that keeps failing.
   const slot = definition.application === true ? (context.thread ?? process) : process;
   const home = homeOf(slot, nodes, portsOf);

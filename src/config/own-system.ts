@@ -203,7 +203,7 @@ async function statusOf(
 ): Promise<NodeStatus | null> {
   const { definition } = own;
   if (definition.status === undefined || own.clientNodes?.includes(access.node) === false) {
-    const [port] = own.shapeOf(access.node, access.nodes).ports;
+    const [port] = own.shapeOf(access.node, access.nodes, access.options).ports;
     if (port === undefined) return SILENT;
     return (await access.isListening(port, timeoutMs)) ? SILENT : null;
   }

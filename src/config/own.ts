@@ -34,7 +34,7 @@ export interface OwnSystem {
   /** The environment variables that its nodes use. */
   readonly variables?: readonly UsedVariable[];
   /** What a node is made of; nodes may be of several kinds. */
-  readonly shapeOf: (node: NodeId, nodes: readonly NodeId[]) => NodeShape;
+  readonly shapeOf: (node: NodeId, nodes: readonly NodeId[], options?: JsonObject) => NodeShape;
   /** Where an error was thrown in the user's files: `ordeal.config.ts:12:3`; null: not there. */
   readonly placeOf: (error: unknown) => string | null;
   /** Where the definition speaks of something: `ordeal.config.ts:12`. */

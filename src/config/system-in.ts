@@ -104,9 +104,6 @@ function describedNodes(
   definition: SystemDefinition,
   node: (place: NodePlace) => NodeDefinition,
 ): Pick<OwnSystem, 'implementation' | 'shapeOf'> {
-  const options = settled(definition, {});
-  const described = (id: NodeId, nodes: readonly NodeId[]): NodeDefinition =>
-    node(examplePlace({ id, nodes, options }));
   /** Every poll and every client asks for them. */
   const shapes = new Map<string, NodeShape>();
   return {
@@ -119,11 +116,13 @@ function describedNodes(
         return withJoiningEnv(located, place, definition);
       },
     },
-    shapeOf(id, nodes) {
-      const key = `${id} of ${nodes.length}`;
+    shapeOf(id, nodes, given = {}) {
+      const key = `${id} of ${nodes.length} with ${JSON.stringify(given)}`;
       const known = shapes.get(key);
       if (known !== undefined) return known;
-      const { ports, sidecars = {} } = described(id, nodes);
+      const { ports, sidecars = {} } = node(
+        examplePlace({ id, nodes, options: settled(definition, given) }),
+      );
       const names = Object.keys(ports).filter((name) => name !== 'peers');
       const shape = { ports: names, sidecars: Object.keys(sidecars) };
       shapes.set(key, shape);

@@ -1,12 +1,13 @@
 // Which nemeses can strike a system where it runs, and what stands in the way of the others.
 
 import { findNemesis, nemeses } from '../../nemeses/index.ts';
-import { createRandom } from '../base/random.ts';
-import type { Capabilities } from '../runtime/types.ts';
-import { usualNodes } from '../system/node-names.ts';
+import { createRandom, type Random } from '../base/random.ts';
+import { type KindName, runtimesWith } from '../runtime/deployment/abilities.ts';
+import type { Capabilities, RuntimeName } from '../runtime/types.ts';
+import { nodeNames, usualNodes } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 import { type Lack, missingFor } from './capabilities.ts';
-import { type Nemesis, NO_TOLERANCE } from './vocabulary/nemesis.ts';
+import { type Need, type Nemesis, NO_TOLERANCE } from './vocabulary/nemesis.ts';
 
 /**
  * Names of all that a search uses by default: those of zones only where the system has some, and
@@ -58,11 +59,23 @@ export function obstacleTo(
 ): Lack | null {
   const unsupported = nemesis.procedure?.obstacle({ system, nodes }) ?? null;
   if (unsupported !== null) return { available: false, ...unsupported };
-  const drawn = Array.from({ length: DRAWS }, () =>
-    nemesis.draw(random, nodes, system.disks ?? NO_TOLERANCE),
-  );
-  const obstacles = drawn.flatMap((fields) =>
-    nemesis.needs(fields).flatMap((need) => missingFor(need, capabilities) ?? []),
-  );
-  return obstacles[0] ?? null;
+  const needs = sampledNeeds(nemesis, random, nodes, system.disks);
+  return needs.flatMap((need) => missingFor(need, capabilities) ?? [])[0] ?? null;
+}
+
+/** The runtimes that can inject a nemesis's faults into nodes of one kind. */
+export function runtimesFor(nemesis: Nemesis, kind: KindName): readonly RuntimeName[] {
+  // A Maelstrom program declares neither members nor versions.
+  if (kind === 'speaker' && nemesis.procedure !== undefined) return [];
+  return runtimesWith(sampledNeeds(nemesis, createRandom(0), nodeNames({ nodes: 5 })), kind);
+}
+
+function sampledNeeds(
+  nemesis: Nemesis,
+  random: Random,
+  nodes: readonly string[],
+  tolerance: System['disks'] = NO_TOLERANCE,
+): readonly Need[] {
+  const sampled = Array.from({ length: DRAWS }, () => nemesis.draw(random, nodes, tolerance));
+  return sampled.flatMap((fields) => nemesis.needs(fields));
 }

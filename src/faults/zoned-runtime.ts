@@ -24,7 +24,10 @@ export function inZones(runtime: Runtime, initial: Zones): Runtime {
     async start(spec: ClusterSpec, signal) {
       const { implementation, needs = [], options, spares = [] } = spec;
       const zones = withSpares(initial, spares);
-      const { 'delay-messages': ability } = await runtime.capabilities(implementation);
+      const { 'delay-messages': ability } = await runtime.capabilities({
+        ...spec,
+        ...implementation,
+      });
       if (ability?.available !== true) {
         throw new CapabilityError({
           message: `zones require message delays, which the ${runtime.name} runtime does not support`,

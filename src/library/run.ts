@@ -10,6 +10,7 @@ import { executeRun } from '../launch/execute.ts';
 import { versionMismatch, versionOf } from '../launch/finding-version.ts';
 import { reserveRun } from '../launch/preparing.ts';
 import { searchForWorst } from '../launch/search.ts';
+import { nodeKindOf } from '../registry/node-kind.ts';
 import { registryFor } from '../registry/open.ts';
 import type { RunOutcome } from '../run/types.ts';
 import { chooseRuntime } from '../runtime/choose-runtime.ts';
@@ -21,7 +22,7 @@ export async function runRequest(request: RunRequest, signal: AbortSignal): Prom
   const chosen = await resolveRequest(request);
   const { runtime } = await chooseRuntime(
     chosen.request.runtime ?? 'auto',
-    [chosen.system.implementation],
+    [nodeKindOf(chosen.system, chosen)],
     { progress: () => undefined, warn },
   );
   const prepared = await reserveRun(chosen, runtime);

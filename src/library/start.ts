@@ -8,7 +8,7 @@ import { hintFor } from '../base/suggest.ts';
 import { longRunning } from '../config/compose/jobs.ts';
 import { openProject } from '../config/compose/open-project.ts';
 import { systemNameOf } from '../config/find-config.ts';
-import { hasServers } from '../registry/node-kind.ts';
+import { hasServers, nodeKindOf } from '../registry/node-kind.ts';
 import { chooseRuntime } from '../runtime/choose-runtime.ts';
 import { withHint } from '../stack/errors.ts';
 import { openStack } from '../stack/open-stack.ts';
@@ -29,7 +29,7 @@ export async function startRequest(request: StackRequest, signal: AbortSignal): 
       ...('compose' in rest ? fromCompose(rest) : rest),
       nemesis: [],
     });
-    const { name, implementation } = chosen.system;
+    const { name } = chosen.system;
     const { runtime: wanted = 'auto' } = chosen.request;
     if (wanted === 'sim' || !hasServers(chosen.system)) {
       const reason = wanted === 'sim' ? 'a simulation has none' : `the nodes of ${name} have none`;
@@ -38,7 +38,7 @@ export async function startRequest(request: StackRequest, signal: AbortSignal): 
         hint: 'use run()',
       });
     }
-    const { runtime } = await chooseRuntime(wanted, [implementation], {
+    const { runtime } = await chooseRuntime(wanted, [nodeKindOf(chosen.system, chosen)], {
       progress: () => undefined,
       warn,
     });

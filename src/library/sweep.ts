@@ -4,6 +4,7 @@ import { UsageError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import { pointKinds } from '../faults/vocabulary/point.ts';
 import { openResumed } from '../launch/resumed-sweep.ts';
+import { nodeKindOf } from '../registry/node-kind.ts';
 import { chooseRuntime } from '../runtime/choose-runtime.ts';
 import { problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkedSettings } from '../spec/settings.ts';
@@ -61,7 +62,7 @@ export async function sweepRequest(
   const resumed = openResumed({ ...runSettings, points, only, shard, resume });
   const name = resumed?.results.runtime ?? runSettings.runtime ?? 'auto';
   const chosen = await resolveRequest({ ...runSettings, system, runtime: name });
-  const { runtime } = await chooseRuntime(name, [chosen.system.implementation], {
+  const { runtime } = await chooseRuntime(name, [nodeKindOf(chosen.system, chosen)], {
     progress: () => undefined,
     warn,
   });

@@ -1,7 +1,15 @@
 // What the harness may know about the kind of a system's nodes.
 
 import { assert } from '../base/errors.ts';
-import type { RestartPolicy, ServerImplementation } from '../runtime/implementation.ts';
+import type { JsonObject } from '../base/json.ts';
+import { Deployment } from '../runtime/deployment/deployment.ts';
+import type {
+  NodeKind,
+  RestartPolicy,
+  ServerImplementation,
+  ServerRuntime,
+} from '../runtime/implementation.ts';
+import { nodeNames, usualNodes } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 
 /** Whether the nodes are servers, which clients and hooks reach over sockets. */
@@ -17,9 +25,33 @@ export function hasOrdinaryPrograms({ implementation }: System): boolean {
 /** How the servers of a system are described. Requires `hasServers`. */
 export function serversOf({
   implementation,
-}: System): Pick<ServerImplementation, 'node' | 'helpers' | 'subnets'> {
+}: System): Pick<ServerImplementation, 'helpers' | 'subnets'> {
   assert(implementation.kind === 'server', 'the nodes are servers');
   return implementation;
+}
+
+/** The fields of a request or a spec on which the description of a node may depend. */
+export interface NodeRequest {
+  readonly nodes: number;
+  readonly names?: readonly string[];
+  readonly options: JsonObject;
+}
+
+/** The nodes of a run, for a runtime to inspect. Without a run, the system's defaults apply. */
+export function nodeKindOf({ implementation, nodes }: System, run?: NodeRequest): NodeKind {
+  if (implementation.kind !== 'server') return implementation;
+  if (run === undefined) return { ...implementation, nodes: usualNodes(nodes), options: {} };
+  const names = run.names ?? nodes.names?.(run.nodes) ?? nodeNames(run);
+  return { ...implementation, nodes: names, options: run.options };
+}
+
+/** Null if the nodes are not servers. */
+export function deploymentFor(
+  system: System,
+  run: NodeRequest & { readonly runtime: ServerRuntime },
+): Deployment | null {
+  const kind = nodeKindOf(system, run);
+  return kind.kind === 'server' ? new Deployment(kind, run.runtime) : null;
 }
 
 /** The policy that a Compose file sets for a node or a helper. */

@@ -1,7 +1,7 @@
 // Which runtime a run gets, and why.
 
 import { CapabilityError, HarnessError, InputError } from '../base/errors.ts';
-import { exampleOf, isLocalOnly } from './deployment/server-capabilities.ts';
+import { Deployment } from './deployment/deployment.ts';
 import { describeBaseImage, ensureBaseImage, isBaseDownloaded } from './docker/base-image.ts';
 import { type Engine, findEngine } from './docker/engine.ts';
 import { createDockerRuntime } from './docker/runtime.ts';
@@ -135,7 +135,19 @@ async function canRunLocally(processes: readonly ServerProcess[]): Promise<boole
 }
 
 function serverProcesses(kinds: readonly NodeKind[]): readonly ServerProcess[] {
-  return kinds.flatMap((kind) => (kind.kind === 'server' ? exampleOf(kind).processes : []));
+  return kinds.flatMap((kind) => {
+    if (kind.kind !== 'server') return [];
+    const deployment = new Deployment(kind, 'docker');
+    return deployment.nodes.flatMap((id) => deployment.planned(id).processes);
+  });
+}
+
+/** Whether some node can only be a process of this machine. */
+function isLocalOnly(kind: NodeKind): boolean {
+  if (kind.kind !== 'server') return kind.kind === 'speaker';
+  return serverProcesses([kind]).some(({ sources }) =>
+    sources.every((source) => source.kind === 'command'),
+  );
 }
 
 function hasCommand({ sources }: ServerProcess): boolean {

@@ -8,7 +8,15 @@ import type { Body, CreateProgram, NodeId } from '../node/types.ts';
 export type Implementation = ProgramImplementation | ServerImplementation | SpeakerImplementation;
 
 /** As much as a runtime must know to say what it can do to such nodes. */
-export type NodeKind = { readonly kind: 'program' } | ServerImplementation | SpeakerImplementation;
+export type NodeKind = { readonly kind: 'program' } | RequestedServers | SpeakerImplementation;
+
+/** Servers, with the nodes and options of a run. The fields are those of `ClusterSpec`. */
+export interface RequestedServers extends ServerImplementation {
+  readonly nodes: readonly NodeId[];
+  readonly options: JsonObject;
+  readonly spares?: readonly NodeId[];
+  readonly versions?: readonly string[];
+}
 
 /** A program over `NodeEnv`, hosted by Ordeal: the same code in docker, process and sim. */
 export interface ProgramImplementation {
@@ -55,7 +63,7 @@ export interface ServerImplementation {
   readonly kind: 'server';
   /** Where the user says what a node runs: `ordeal.config.ts:12`. */
   readonly place?: string;
-  /** Describes one node, or helper; asked again for each of its lives. */
+  /** Describes one node, or helper; only `Deployment` calls it. */
   node(place: ServerPlace): ServerNode;
   /**
    * What runs beside the nodes, in the same network, and is hit by no fault: a proxy, a job that

@@ -7,7 +7,7 @@ import { createRandom, type Random } from '../base/random.ts';
 import { borne } from '../faults/assumptions.ts';
 import { chancesOf, nemesesFor } from '../faults/possible.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
-import { hasServers } from '../registry/node-kind.ts';
+import { hasServers, nodeKindOf } from '../registry/node-kind.ts';
 import type { RunSpec } from '../run/types.ts';
 import { simCapabilities } from '../runtime/sim/sim-runtime.ts';
 import { nodeNames } from '../system/node-names.ts';
@@ -28,7 +28,7 @@ export function huntNemeses(system: System, nodes = system.nodes.default): reado
 }
 
 function possibleNemeses(system: System): readonly string[] {
-  return chancesOf(system, simCapabilities(system.implementation))
+  return chancesOf(system, simCapabilities(nodeKindOf(system)))
     .filter(({ obstacle }) => obstacle === null)
     .map(({ name }) => name);
 }

@@ -3,9 +3,11 @@
 
 import { UsageError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
+import { deploymentFor } from '../registry/node-kind.ts';
 import { defaultNemeses, runDefaults } from '../run/defaults.ts';
 import { secretNotes } from '../run/secrets/known-secrets.ts';
 import type { RunSpec } from '../run/types.ts';
+import { ignoredSettings } from '../runtime/deployment/check-settings.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import type { Capabilities, RuntimeName } from '../runtime/types.ts';
 import { type DrawnSetting, drawLoad } from '../search/load.ts';
@@ -26,7 +28,7 @@ export interface Surroundings {
 export interface PlannedRun {
   readonly spec: RunSpec;
   readonly nemeses: readonly Nemesis[];
-  /** For the user: the default nemeses that were left out, and why. */
+  /** For the user: the default nemeses and the settings that were left out, and why. */
   readonly notes: readonly string[];
   readonly roughness: Roughness;
   /** The settings that the request left out, which a swarm samples for each seed. */
@@ -88,10 +90,20 @@ export function makeSpec(
   return {
     spec: isSearch ? spec : drawLoad(spec, open, system),
     nemeses,
-    notes: [...notes, ...secretNotes(spec, chosen)],
+    notes: [
+      ...notes,
+      ...secretNotes(spec, chosen),
+      ...(capabilities === null ? [] : settingNotes(system, spec)),
+    ],
     roughness,
     open,
   };
+}
+
+/** Notes on the settings of the system's servers that the runtime ignores. */
+export function settingNotes(system: Chosen['system'], spec: RunSpec): readonly string[] {
+  const deployment = deploymentFor(system, spec);
+  return deployment === null ? [] : ignoredSettings(deployment);
 }
 
 function defaultTimeLimitMs({ system, request }: Chosen): number {

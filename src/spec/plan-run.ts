@@ -9,6 +9,7 @@ import { createRandom } from '../base/random.ts';
 import { checkCapabilities } from '../faults/capabilities.ts';
 import { arrangeChanges } from '../faults/plan/changes.ts';
 import { regularPlan } from '../faults/plan/regular-plan.ts';
+import { nodeKindOf } from '../registry/node-kind.ts';
 import { onlineCheckers } from '../run/violation-watch.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import type { Runtime } from '../runtime/types.ts';
@@ -34,7 +35,7 @@ export async function planRun(
       message: '--metrics-port cannot be used with --metrics off',
     });
   }
-  const capabilities = await runtime.capabilities(system.implementation);
+  const capabilities = await runtime.capabilities(nodeKindOf(system, chosen));
   const planned = makeSpec(chosen, { runtime: runtime.name, capabilities, seed });
   const fixed = fixedPlan(chosen, planned, firstFaultAtMs);
   if (fixed === null) return planned;

@@ -8,6 +8,7 @@ import { InterruptedError, messageOf } from '../base/errors.ts';
 import { packageVersion } from '../base/package-root.ts';
 import { randomSeed } from '../base/random.ts';
 import { redactError } from '../base/secrets/redact-json.ts';
+import { nodeKindOf } from '../registry/node-kind.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { placed } from '../run/parts.ts';
 import { secretsOf } from '../run/secrets/known-secrets.ts';
@@ -21,7 +22,7 @@ import type { RunObserver } from '../run/types.ts';
 import { disturbsClocks } from '../runtime/clocks/wrong-clocks.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
-import { makeSpec } from '../spec/make-spec.ts';
+import { makeSpec, settingNotes } from '../spec/make-spec.ts';
 import type { DeclaredTarget } from '../system/system.ts';
 import { requireVariables } from '../system/variables.ts';
 import { createHandle, type StackParts } from './handle.ts';
@@ -80,8 +81,9 @@ async function prepareStack({
 }: StackLaunch): Promise<PreparedRun> {
   const system = { ...chosen.system, targets: [...(chosen.system.targets ?? []), TEST_TARGET] };
   requireVariables(system.variables?.());
-  const capabilities = await runtime.capabilities(system.implementation);
+  const capabilities = await runtime.capabilities(nodeKindOf(system, chosen));
   const { spec } = makeSpec(chosen, { runtime: runtime.name, capabilities, seed: randomSeed() });
+  for (const note of settingNotes(system, spec)) warn(note);
   const { plan, needs } = preparationOf(prepare, capabilities, { ...spec, system });
   const observer: RunObserver = {
     warning: warn,

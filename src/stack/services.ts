@@ -2,17 +2,16 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { messageOf, UsageError } from '../base/errors.ts';
+import { assert, messageOf, UsageError } from '../base/errors.ts';
 import { hintFor } from '../base/suggest.ts';
 import { abilityOf } from '../faults/vocabulary/ability-of.ts';
-import { serversOf } from '../registry/node-kind.ts';
+import { deploymentFor } from '../registry/node-kind.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { PreparedRun } from '../run/stages/prepare.ts';
 import type { Servers } from '../runtime/abilities/servers.ts';
 import type { Link } from '../runtime/faults.ts';
 import type { Address } from '../runtime/types.ts';
 import { CommandExitError } from '../system/explain-command.ts';
-import { nodeNames } from '../system/node-names.ts';
 import type { ExecResult } from './types.ts';
 
 /** The test connects as a client, so that faults affect its connections. */
@@ -42,13 +41,10 @@ export class Services {
   /** Opens a forwarder for every port, so that `address` can be synchronous. */
   async open(): Promise<void> {
     const { spec, dependencies } = this.#run;
-    const described = serversOf(dependencies.system);
-    for (const id of [...this.#live.cluster.nodes, ...(described.helpers ?? [])]) {
-      const node = described.node({
-        ...{ id, nodes: nodeNames(spec), options: spec.options, runtime: spec.runtime, life: 1 },
-        host: (other) => this.#servers.host(other),
-        data: (name) => `/${name}`,
-      });
+    const deployment = deploymentFor(dependencies.system, spec);
+    assert(deployment !== null, 'the nodes of a stack are servers');
+    for (const id of [...this.#live.cluster.nodes, ...(deployment.services.helpers ?? [])]) {
+      const node = deployment.planned(id);
       const ports = await Promise.all(
         Object.entries(node.ports).map(async ([name, number]) => ({
           name,

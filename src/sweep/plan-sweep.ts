@@ -10,13 +10,13 @@ import { shortHash } from '../base/short-hash.ts';
 import { missingFor } from '../faults/capabilities.ts';
 import { needsByKind, type PointKind, pointKinds } from '../faults/vocabulary/point.ts';
 import { executeRun } from '../launch/execute.ts';
-import { hasServers, isStockServer, lacksVolumes } from '../registry/node-kind.ts';
+import { hasServers, isStockServer, lacksVolumes, nodeKindOf } from '../registry/node-kind.ts';
 import { runDefaults } from '../run/defaults.ts';
 import type { PointSelection } from '../run/points/types.ts';
 import { createRunDirectory } from '../run/stored-run.ts';
 import type { Capabilities, Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
-import { makeSpec, type PlannedRun } from '../spec/make-spec.ts';
+import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { requireVariables } from '../system/variables.ts';
 import { readSweep } from './stored-sweep.ts';
@@ -65,7 +65,7 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
   requireVariables(system.variables?.());
   const stored = settings.resume === undefined ? null : readSweep(settings.resume);
   const { points, only, shard } = stored?.selection ?? settings;
-  const capabilities = await runtime.capabilities(system.implementation);
+  const capabilities = await runtime.capabilities(nodeKindOf(system, chosen));
   const seed = stored?.seed ?? chosen.request.seed ?? randomSeed();
   const planned = baseRun(chosen, runtime, seed);
   const fingerprint = shortHash(canonicalJson([planned.spec, system.source?.sha256 ?? ''] as Json));
@@ -115,7 +115,7 @@ function baseRun(chosen: Chosen, { name }: Runtime, seed: number): PlannedRun {
     timeLimitMs: 0,
     liveness: 'none' as const,
   };
-  return { ...planned, spec };
+  return { ...planned, spec, notes: [...planned.notes, ...settingNotes(chosen.system, spec)] };
 }
 
 function chooseKinds(

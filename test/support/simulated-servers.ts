@@ -3,6 +3,7 @@
 import { sleep } from '../../src/base/clock.ts';
 import type { NodeDefinition, NodePlace } from '../../src/config/definition.ts';
 import { describeNode } from '../../src/config/own-node.ts';
+import { deploymentOf } from '../../src/runtime/deployment/deployment.ts';
 import type { ServerImplementation } from '../../src/runtime/implementation.ts';
 import { SimServerCluster } from '../../src/runtime/sim/os/server-cluster.ts';
 import type { SimOptions } from '../../src/runtime/sim/sim-options.ts';
@@ -49,11 +50,11 @@ export async function simulateServers(
     },
   };
   const defaults = { runId: 'test', system: 'test', bugs: [], options: {}, seed: 1, directory: '' };
-  const cluster = new SimServerCluster(
-    { ...defaults, implementation, nodes: Object.keys(nodes), ...spec },
-    (spec.implementation as ServerImplementation | undefined) ?? implementation,
-    { keepLogs: true, ...options },
-  );
+  const whole = { ...defaults, implementation, nodes: Object.keys(nodes), ...spec };
+  const cluster = new SimServerCluster(whole, deploymentOf(whole, 'sim'), {
+    keepLogs: true,
+    ...options,
+  });
   const exits: NodeExit[] = [];
   const failures: Error[] = [];
   const servers: SimulatedServers = {

@@ -2,6 +2,7 @@
 
 import { chancesOf } from '../../faults/possible.ts';
 import { systemNamed } from '../../registry/named.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryFor } from '../../registry/open.ts';
 import type { Line, Style } from '../../report/line.ts';
 import { span } from '../../report/line.ts';
@@ -54,11 +55,11 @@ async function faultsOf(
   { config, json }: { readonly config: string | null; readonly json: boolean },
 ): Promise<ExitCode> {
   const system = systemNamed(name, await registryFor([name], config));
-  const { runtime } = await chooseRuntime('auto', [system.implementation], {
+  const { runtime } = await chooseRuntime('auto', [nodeKindOf(system)], {
     progress: (text) => output.progress([span('dim', text)]),
     continueInside,
   });
-  const capabilities = await triedCapabilities(runtime, system.implementation);
+  const capabilities = await triedCapabilities(runtime, nodeKindOf(system));
   const faults = chancesOf(system, capabilities);
   if (json) output.json({ exitCode: exitCodes.valid, runtime: runtime.name, faults });
   else {

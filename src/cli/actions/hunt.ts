@@ -5,6 +5,7 @@ import { registryFor } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
 import { versionNotes } from '../../runtime/sim/nodejs/versions.ts';
 import { openCorpus } from '../../search/corpus-folder.ts';
+import { settingNotes } from '../../spec/make-spec.ts';
 import { planHunt } from '../../spec/plan-hunt.ts';
 import type { System } from '../../system/system.ts';
 import type { CommandContext } from '../command.ts';
@@ -21,7 +22,11 @@ export async function run(
   const registry = await registryFor([systemName], given.config);
   const { chosen, first } = planHunt(requestOf(systemName, given), registry, randomSeed());
   const { system } = chosen;
-  const notes = [...lacksOf(system), ...versionNotes(system.implementation)];
+  const notes = [
+    ...lacksOf(system),
+    ...settingNotes(system, first.spec),
+    ...versionNotes(system.implementation),
+  ];
   for (const text of notes) output.progress([span('dim', 'note  '), ` ${text}`]);
   const source = system.source?.sha256;
   const folder = corpus === null ? null : openCorpus(corpus, first, version, source);

@@ -4,11 +4,11 @@ import { hostMonotonicMs } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { CapabilityError, UsageError } from '../../base/errors.ts';
 import { systemNamed } from '../../registry/named.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
 import { type Engine, findEngine } from '../../runtime/docker/engine.ts';
 import { imagesAhead } from '../../runtime/docker/images-ahead.ts';
-import { usualNodes } from '../../system/node-names.ts';
 import type { System } from '../../system/system.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
@@ -51,12 +51,13 @@ export async function run(
 }
 
 async function imagesOf(
-  { name: system, implementation, nodes }: System,
+  described: System,
   engine: Engine,
   progress: (text: string) => void,
 ): Promise<readonly ImageRow[]> {
   const began = hostMonotonicMs();
-  const images = await imagesAhead(implementation, usualNodes(nodes), engine, progress);
+  const system = described.name;
+  const images = await imagesAhead(nodeKindOf(described), engine, progress);
   if (images === null) {
     throw new UsageError({
       message: `${system} is built into Ordeal and needs no separate image`,

@@ -7,6 +7,7 @@ import { randomSeed } from '../../base/random.ts';
 import { borne } from '../../faults/assumptions.ts';
 import { mountsFiles, nemesesFor } from '../../faults/possible.ts';
 import { systemNamed } from '../../registry/named.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryFor } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
 import { type Observed, observationLines } from '../../report/observation.ts';
@@ -47,7 +48,7 @@ export async function run(
   const system = systemNamed(systemName, registry);
   const alerts = alertsOf(system, given);
   const rules = alerts.map(({ rule }) => parseRule(rule));
-  const { runtime } = await chooseRuntime(asked.runtime, [system.implementation], {
+  const { runtime } = await chooseRuntime(asked.runtime, [nodeKindOf(system)], {
     progress: (text) => output.progress([span('dim', 'note  '), ` ${text}`]),
     continueInside,
   });

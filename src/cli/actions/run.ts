@@ -4,6 +4,7 @@ import { UsageError } from '../../base/errors.ts';
 import { isYaml } from '../../config/find-config.ts';
 import { attemptSeeds } from '../../launch/attempts.ts';
 import { reserveRun } from '../../launch/preparing.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
 import { readShownEvents } from '../../report/stored/shown-events.ts';
@@ -54,7 +55,7 @@ export async function runChosen(
   }
   const perform = options.codeCoverage ? performCoveredRun : performRun;
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
-  const choice = await chooseRuntime(request.runtime ?? 'auto', [system.implementation], {
+  const choice = await chooseRuntime(request.runtime ?? 'auto', [nodeKindOf(system, chosen)], {
     progress: note,
     continueInside,
   });

@@ -9,6 +9,7 @@ import { medianOf } from '../../base/median.ts';
 import { FINDING_TRIES } from '../../launch/attempts.ts';
 import { versionMismatch, versionOf } from '../../launch/finding-version.ts';
 import { findingNamed } from '../../registry/named.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
 import { runDefaults } from '../../run/defaults.ts';
@@ -45,10 +46,10 @@ export async function testFindings(
   const progress = (text: string) => output.progress([span('dim', 'note  '), ` ${text}`]);
   const wanted: { readonly fresh: FindingRow; readonly runtime: ChosenRuntime }[] = [];
   for (const system of systems) {
-    const { findings = [], implementation } = system;
+    const { findings = [] } = system;
     const chosen = names.length === 0 ? findings : names.map((name) => findingNamed(name, system));
     if (chosen.length === 0) continue;
-    const runtime = await chooseRuntime('auto', [implementation], { progress, continueInside });
+    const runtime = await chooseRuntime('auto', [nodeKindOf(system)], { progress, continueInside });
     wanted.push(...chosen.map((finding) => ({ fresh: unmeasured(system, finding), runtime })));
   }
   const before = record === null ? [] : (readRecord(record).findings ?? []);

@@ -2,6 +2,7 @@
 
 import { isYaml } from '../../config/find-config.ts';
 import { openResumed } from '../../launch/resumed-sweep.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
@@ -49,7 +50,7 @@ export async function run(
   const runtime = resumed?.results.runtime ?? options.runtime;
   const chosen = chooseParts(requestOf(systemName, { ...options, config, runtime }), registry);
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
-  const choice = await chooseRuntime(runtime, [chosen.system.implementation], {
+  const choice = await chooseRuntime(runtime, [nodeKindOf(chosen.system, chosen)], {
     progress: note,
     continueInside,
   });

@@ -15,7 +15,7 @@ import { chancesOf, mountsFiles, type NemesisChance } from '../../faults/possibl
 import { falseRefusals } from '../../history/false-refusals.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import type { History } from '../../history/types.ts';
-import { hasServers } from '../../registry/node-kind.ts';
+import { deploymentFor, hasServers, isStockServer, nodeKindOf } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
 import { span } from '../../report/line.ts';
@@ -24,11 +24,11 @@ import { secretNotes } from '../../run/secrets/known-secrets.ts';
 import { createRunDirectory, RunFile } from '../../run/stored-run.ts';
 import type { FaultRecord, RunOutcome } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
-import { sharedVolumes } from '../../runtime/deployment/server-capabilities.ts';
+import { ignoredSettings } from '../../runtime/deployment/check-settings.ts';
+import { sharedVolumes } from '../../runtime/deployment/volumes.ts';
 import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';
-import { usualNodes } from '../../system/node-names.ts';
 import type { System } from '../../system/system.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
@@ -56,8 +56,10 @@ export async function run(
 ): Promise<ExitCode> {
   const { systemName, registry } = await registryOfSystem(named, asked.config);
   const request = requestOf(systemName, asked);
-  const { system } = chooseParts(request, registry);
-  const { runtime } = await chooseRuntime(asked.runtime, [system.implementation], {
+  const requested = chooseParts(request, registry);
+  const { system } = requested;
+  const kind = nodeKindOf(system, requested);
+  const { runtime } = await chooseRuntime(asked.runtime, [kind], {
     progress: (text) => output.progress([span('dim', 'note  '), ` ${text}`]),
     continueInside,
   });
@@ -68,7 +70,7 @@ export async function run(
       hint,
     });
   }
-  const capabilities = await triedCapabilities(runtime, system.implementation);
+  const capabilities = await triedCapabilities(runtime, kind);
   const chances = chancesOf(system, capabilities);
   const trials = changeTrials(system);
   const possible = chances.flatMap(({ name, obstacle }) =>
@@ -125,7 +127,7 @@ export async function run(
     ...secretNotes(outcome.spec, chosen).map(
       (text): Finding => ({ state: 'left out', what: 'secrets', text }),
     ),
-    ...sharingFindings(system),
+    ...deploymentFindings(system, outcome),
     ...(unrehearsed.length > 0 ? unrehearsed : tried()),
   ];
   const exitCode = findings.some(({ state }) => state === 'wrong')
@@ -170,12 +172,25 @@ function rehearsalFindings({ results }: RunOutcome): Finding[] {
     .map(({ text }) => ({ state: 'wrong', what: 'rehearsal', text }));
 }
 
-function sharingFindings({ implementation, nodes }: System): Finding[] {
-  return [...sharedVolumes(implementation, usualNodes(nodes))].map(([volume, sharing]) => ({
-    ...{ state: 'wrong', what: 'data' },
-    text: `${sharing.join(', ')} write to the same volume ${volume}`,
-    hint: 'give each node a separate volume',
-  }));
+function deploymentFindings(system: System, { spec }: RunOutcome): Finding[] {
+  const deployment = deploymentFor(system, spec);
+  if (deployment === null) return [];
+  // The services of an application may share files on purpose.
+  const ownsData = (node: string): boolean =>
+    system.recovery?.isApplication !== true || isStockServer(system, node);
+  const shared = [...sharedVolumes(deployment)]
+    .filter(([, sharing]) => sharing.filter(ownsData).length > 1)
+    .map(
+      ([volume, sharing]): Finding => ({
+        ...{ state: 'wrong', what: 'data' },
+        text: `${sharing.join(', ')} write to the same volume ${volume}`,
+        hint: 'give each node a separate volume',
+      }),
+    );
+  const ignored = ignoredSettings(deployment).map(
+    (text): Finding => ({ state: 'left out', what: 'definition', text }),
+  );
+  return [...ignored, ...shared];
 }
 
 function operationFindings({ workload }: Chosen, history: History): Finding[] {

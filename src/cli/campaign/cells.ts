@@ -9,6 +9,7 @@ import type { RunnerOptions } from '../../campaign/runner.ts';
 import { SimPool } from '../../campaign/sim-pool.ts';
 import { sweepCell } from '../../campaign/sweep.ts';
 import type { PlannedCell } from '../../campaign/types.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { availableDefaults } from '../../run/defaults.ts';
 import { partsOf } from '../../run/parts.ts';
@@ -47,7 +48,7 @@ export async function createCellMaker(
     if (name === 'sim') continue;
     const kinds = cells
       .filter(({ spec }) => spec.runtime === name)
-      .map(({ spec }) => partsOf(spec, registry).system.implementation);
+      .map(({ spec }) => nodeKindOf(partsOf(spec, registry).system, spec));
     const { runtime } = await chooseRuntime(name, kinds, { progress: note, continueInside });
     // Whatever takes long the first time, such as building an image, belongs to no cell.
     for (const kind of kinds) await runtime.capabilities(kind);
@@ -115,7 +116,7 @@ async function reduceDefaults(
     const runtime = runtimes.get(spec.runtime);
     if (runtime === undefined || !defaulted.has(id)) continue;
     const { system, nemeses: all } = partsOf(spec, registry);
-    const capabilities = await runtime.capabilities(system.implementation);
+    const capabilities = await runtime.capabilities(nodeKindOf(system, spec));
     const { nemeses, notes } = availableDefaults(all, capabilities, { system, nodes: spec.nodes });
     const names = nemeses.map(({ name }) => name);
     if (names.length < all.length) reduced.set(id, names);

@@ -5,6 +5,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { hostTimestamp } from '../../base/clock.ts';
 import { checkCapabilities } from '../../faults/capabilities.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
@@ -41,12 +42,12 @@ export async function prepareAgain(
   const { system } = parts;
   const path = join(directory, RunFile.plan);
   const plan = readPlanFile(path, { ...test.spec, system });
-  const kinds = [system.implementation];
-  const { runtime } = await chooseRuntime(test.spec.runtime, kinds, {
+  const kind = nodeKindOf(system, test.spec);
+  const { runtime } = await chooseRuntime(test.spec.runtime, [kind], {
     progress: (text) => output.progress([span('dim', 'note  '), ` ${text}`]),
     continueInside,
   });
-  checkCapabilities(plan, await runtime.capabilities(system.implementation), runtime.name, path);
+  checkCapabilities(plan, await runtime.capabilities(kind), runtime.name, path);
   return {
     spec: { ...test.spec, plan },
     async perform(spec, { onlyWhole = false, ...options }) {

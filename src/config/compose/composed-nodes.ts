@@ -62,10 +62,9 @@ export function composedNodes(
     const message = `${place}: clientServices: ${name} is not one of the nodes`;
     throw new InputError({ message, hint: `add ${name} to nodes` });
   });
-  // Whoever wants a node as an example names none of ours.
   const memberOf = (id: NodeId) => {
-    const member = members.get(id) ?? members.get(names[0] ?? '');
-    assert(member !== undefined, 'a project has a node');
+    const member = members.get(id);
+    assert(member !== undefined, `${id} is a service of the project`);
     return member;
   };
   const nodeIn = (id: NodeId, version = ''): ServerNode => {

@@ -43,9 +43,9 @@ export function withStubs(file: FoundFile, definition: SystemDefinition, own: Ow
         return { ...node, after: [...started, ...(node.after ?? [])] };
       },
     },
-    shapeOf(id, nodes) {
+    shapeOf(id, nodes, options) {
       const stub = stubs.get(id);
-      if (stub === undefined) return own.shapeOf(id, nodes);
+      if (stub === undefined) return own.shapeOf(id, nodes, options);
       return { ports: Object.keys(portsOf(stub)), sidecars: [] };
     },
   };

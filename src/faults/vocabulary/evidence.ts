@@ -4,8 +4,9 @@ import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { ClockOffset } from '../../runtime/abilities/clocks.ts';
 import type { DataLoss, FileStatistics } from '../../runtime/abilities/disks.ts';
+import type { Measurement } from '../../runtime/deployment/measurements.ts';
 import type { Evidence, Link } from '../../runtime/faults.ts';
-import type { Ability, Cluster, ExtraAbility, RuntimeName } from '../../runtime/types.ts';
+import type { Ability, Cluster, ExtraAbility } from '../../runtime/types.ts';
 import type { OwnAsk } from './asks.ts';
 import type { ScriptStep } from './script.ts';
 
@@ -101,8 +102,7 @@ export interface ClockKnowledge {
 export interface EvidenceRule {
   /** The kind of fault, with its type where a kind has several. */
   readonly fault: string;
-  /** What is measured, and by what; null where the runtime cannot carry it out. */
-  readonly measured: Readonly<Record<RuntimeName, string | null>>;
+  readonly measured: readonly Measurement[];
   /** When that shows that the fault took effect. */
   readonly threshold: string;
   /** What the reason of the verdict then says, after `fault f1 (kind) left no evidence: `. */

@@ -11,6 +11,7 @@ import { checkCapabilities } from '../../faults/capabilities.ts';
 import { sparesFor, versionsFor } from '../../faults/plan/changes.ts';
 import { makePlan } from '../../faults/plan/make-plan.ts';
 import type { NodeId } from '../../node/types.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { Capabilities } from '../../runtime/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
@@ -78,7 +79,7 @@ export async function prepareRun(
   const random = dependencies.random ?? createRandom(spec.seed);
   const invariants = watchInvariants(spec, system);
   const runId = `${spec.system}-${hostTimestamp().replace(/[^0-9]/g, '')}-${randomSeed()}`;
-  const capabilities = await runtime.capabilities(system.implementation);
+  const capabilities = await runtime.capabilities(nodeKindOf(system, spec));
   const parts = { nodes: nodeNames(spec), nemeses, system, intensity };
   const plan = makePlan(spec, parts);
   const withoutHttp = planWithoutHttp(spec, parts, capabilities);

@@ -2,12 +2,9 @@
 // done to nodes in the same place, less what needs to know the program.
 
 import { CapabilityError, InputError } from '../../base/errors.ts';
-import type { NodeId } from '../../node/types.ts';
 import type {
   Implementation,
-  NodeKind,
   ServerImplementation,
-  ServerNode,
   SpeakerImplementation,
 } from '../implementation.ts';
 import type { Capabilities, Capability } from '../types.ts';
@@ -20,7 +17,7 @@ export const CLOCK: Capability = {
 
 /** Does what may find a mistake in a description, and has the error say where that stands. */
 export async function withPlace<T>(
-  { place }: ServerImplementation,
+  { place }: Pick<ServerImplementation, 'place'>,
   work: () => Promise<T> | T,
 ): Promise<T> {
   try {
@@ -35,40 +32,15 @@ export async function withPlace<T>(
 
 type ClockAbility = 'skew-clock-offset' | 'skew-clock-rate';
 
-/** A node as it might be, to see what it needs; nodes may be of several kinds. */
-export function exampleOf(
-  implementation: ServerImplementation,
-  id: NodeId = 'n1',
-  nodes: readonly NodeId[] = [id],
-): ServerNode {
-  return implementation.node({
-    id,
-    nodes,
-    runtime: 'docker',
-    life: 1,
-    options: {},
-    host: () => '127.0.0.1',
-    data: (name) => `/${name}`,
-  });
-}
-
 /** Throws a `CapabilityError` where nodes can be nothing but processes of this machine. */
-export function serverOf(
-  implementation: ServerImplementation | SpeakerImplementation,
-): ServerImplementation {
+export function serverOf<Servers extends ServerImplementation>(
+  implementation: Servers | SpeakerImplementation,
+): Servers {
   if (implementation.kind === 'server') return implementation;
   throw new CapabilityError({
     message: 'nodes that communicate over stdin and stdout run only as local processes',
     hint: 'use --runtime process',
   });
-}
-
-/** Whether such nodes can be nothing but processes of this machine. */
-export function isLocalOnly(kind: NodeKind): boolean {
-  if (kind.kind !== 'server') return kind.kind === 'speaker';
-  return exampleOf(kind).processes.every(({ sources }) =>
-    sources.every((source) => source.kind === 'command'),
-  );
 }
 
 /** `architecture` is that of the machine on which it runs, as Docker or Node.js call it. */
@@ -110,25 +82,7 @@ function wholeCuts(cuts: Capability): Capability {
   return { ...cuts, mechanism: `${cuts.mechanism}, acknowledgements too` };
 }
 
-/** Volumes that several nodes write to, each with these nodes. */
-export function sharedVolumes(
-  implementation: Implementation,
-  nodes: readonly NodeId[],
-): ReadonlyMap<string, readonly NodeId[]> {
-  const writers = new Map<string, NodeId[]>();
-  if (implementation.kind !== 'server') return writers;
-  for (const id of nodes) {
-    const { processes } = exampleOf(implementation, id, nodes);
-    const mounts = processes.flatMap(({ container }) => container?.mounts ?? []);
-    const written = mounts.flatMap(({ volume, isReadOnly }) => (isReadOnly ? [] : (volume ?? [])));
-    for (const volume of new Set(written)) {
-      writers.set(volume, [...(writers.get(volume) ?? []), id]);
-    }
-  }
-  return new Map([...writers].filter(([, sharing]) => sharing.length > 1));
-}
-
 /** The names of a cluster's stubs. */
-export function stubIds(kind: NodeKind): readonly string[] {
+export function stubIds(kind: Implementation): readonly string[] {
   return kind.kind === 'server' ? (kind.stubs ?? []).map(({ id }) => id) : [];
 }

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../node/types.ts';
 import type { ServerMount, ServerProcess } from '../implementation.ts';
+import type { Deployment } from './deployment.ts';
 
 /** Mounts whose volumes have the same `id` show the same files. */
 export type Volume = { readonly id: string } & (
@@ -43,4 +44,17 @@ export function volumeOf(node: NodeId, { target, volume, path, copyOf }: ServerM
   if (path !== undefined) return { id: `host:${path}`, kind: 'host', source: path };
   if (volume !== undefined) return { id: `named:${volume}`, kind: 'named', name: volume };
   return { id: `private:${node}:${target}`, kind: 'private', path: target };
+}
+
+/** The named volumes that several nodes write to, each with those nodes. */
+export function sharedVolumes(deployment: Deployment): ReadonlyMap<string, readonly NodeId[]> {
+  const writers = new Map<string, readonly NodeId[]>();
+  for (const id of deployment.nodes) {
+    const mounts = deployment.planned(id).processes.flatMap((process) => mountsOf(id, process, []));
+    for (const { volume, isReadOnly } of mounts) {
+      if (volume.kind !== 'named' || isReadOnly) continue;
+      writers.set(volume.name, [...new Set([...(writers.get(volume.name) ?? []), id])]);
+    }
+  }
+  return new Map([...writers].filter(([, sharing]) => sharing.length > 1));
 }

@@ -7,13 +7,15 @@ import { sanitize } from '../../base/text.ts';
 import type { HostConfig } from '../../node/host.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Remote } from '../abilities/remote.ts';
+import { checkAddressChanges } from '../deployment/address-changes.ts';
+import { checkSettings } from '../deployment/check-settings.ts';
+import { type Deployment, deploymentOf } from '../deployment/deployment.ts';
 import { initialNodes } from '../deployment/launch-table.ts';
 import { serverOf, stubIds } from '../deployment/server-capabilities.ts';
 import { needsFileSystem } from '../disk/capabilities.ts';
 import { ServerDisks } from '../disk/server-disks.ts';
 import { withDeadline } from '../host/with-deadline.ts';
 import type { ControlGroup } from '../host/with-pressure.ts';
-import type { ServerImplementation } from '../implementation.ts';
 import { Startup } from '../lifecycle/startup.ts';
 import { ClientLinks } from '../links/client-links.ts';
 import type { MessageIds } from '../links/pending-requests.ts';
@@ -40,13 +42,7 @@ import { prepareRun, type RunPreparation } from './prepare-run.ts';
 import { createProgramNode } from './program-node.ts';
 import { Resources } from './resources.ts';
 import type { ServerImages } from './server-image.ts';
-import {
-  createServerNode,
-  describeServer,
-  portsOf,
-  ServerNode,
-  type ServerNodeParts,
-} from './server-node.ts';
+import { createServerNode, ServerNode, type ServerNodeParts } from './server-node.ts';
 import { TunnelContainer } from './tunnel-container.ts';
 
 /** How long an unresponsive sandbox may delay the end of a run. */
@@ -63,6 +59,8 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
   readonly #image: NodeImage;
   readonly #servers: ServerImages;
   readonly #spec: ClusterSpec;
+  /** Null if the nodes are not servers. */
+  readonly #deployment: Deployment | null;
   readonly #resources: Resources;
   /** Null where no fault will hit the connections of clients. */
   readonly #clients: ClientLinks | ClientForwards | null;
@@ -86,8 +84,12 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     this.#servers = servers;
     this.#spec = spec;
     this.#resources = new Resources(engine);
-    const helpers = spec.implementation.kind === 'server' ? spec.implementation.helpers : [];
-    this.#observer = new TrafficObserver([...spec.nodes, ...(helpers ?? [])]);
+    const { implementation } = spec;
+    this.#deployment =
+      implementation.kind === 'program'
+        ? null
+        : deploymentOf({ ...spec, implementation: serverOf(implementation) }, 'docker');
+    this.#observer = new TrafficObserver(this.#deployment?.members ?? spec.nodes);
     const disturbed = spec.needs?.includes('disturb-clients') === true;
     const random = createRandom(spec.seed).fork('clients');
     const nodeOf = (id: NodeId): ClusterNode => this.member(id);
@@ -122,7 +124,13 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     if (implementation.kind === 'program') {
       this.#program = (await implementation.packed?.()) ?? null;
     }
+    const deployment = this.#deployment;
+    if (deployment !== null) {
+      checkSettings(deployment);
+      checkAddressChanges(this.#spec, deployment);
+    }
     this.#prepared = await prepareRun({
+      deployment,
       engine: this.#engine,
       resources: this.#resources,
       images: this.#servers,
@@ -134,8 +142,8 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const { network, addresses } = this.#prepared;
     if (!network.isHere) await this.#startTunnel(network);
     const onCall = this.#spec.gate?.call;
-    const tapsHelpers = onCall !== undefined && implementation.kind === 'server';
-    const helpers = tapsHelpers ? (implementation.helpers ?? []) : stubIds(implementation);
+    const helpers =
+      onCall === undefined ? stubIds(implementation) : (deployment?.services.helpers ?? []);
     this.#peers = [...this.nodes, ...helpers].map((id, index) => ({
       id,
       address: nodeAddress(network.subnet, index),
@@ -150,7 +158,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       endOf: (id) => this.member(id).sandbox,
       onCall,
     });
-    if (implementation.kind === 'server') await this.#startServers(implementation, network);
+    if (deployment !== null) await this.#startServers(deployment, network);
     else await Promise.all(this.nodes.map((id) => this.#startProgram(id, network)));
     this.#facts = this.#gatherFacts(network);
   }
@@ -190,15 +198,15 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
   }
 
   /** All sandboxes come first, so that every name resolves when the first server starts. */
-  async #startServers(implementation: ServerImplementation, network: Network): Promise<void> {
+  async #startServers(deployment: Deployment, network: Network): Promise<void> {
     const members = await Promise.all(
-      [...this.nodes, ...(implementation.helpers ?? [])].map((id, index) =>
+      deployment.members.map((id, index) =>
         this.#addMember(id, network, nodeAddress(network.subnet, index)),
       ),
     );
     const servers = members.filter((member) => member instanceof ServerNode);
     this.startup = new Startup({
-      implementation,
+      implementation: deployment.services,
       clock: this.clock,
       pollMs: STARTUP_POLL_MS,
       start: (id) => this.control.start(id),
@@ -237,8 +245,8 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const { id, containerName } = place;
     const onExit = (reason: string, code?: number): void => this.exited(id, reason, code);
     const onLost = (reason: string): void => void this.#containerLost(id, reason);
-    if (this.#spec.implementation.kind !== 'program') {
-      return this.#createServer(place, { log, onExit, onLost });
+    if (this.#deployment !== null) {
+      return this.#createServer(place, { deployment: this.#deployment, log, onExit, onLost });
     }
     return createProgramNode({
       engine: this.#engine,
@@ -257,14 +265,14 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
 
   async #createServer(
     place: NewPlace,
-    about: Pick<ServerNodeParts, 'log' | 'onExit' | 'onLost'>,
+    about: Pick<ServerNodeParts, 'deployment' | 'log' | 'onExit' | 'onLost'>,
   ): Promise<ServerNode> {
     const hostOf = (node: NodeId): string => this.#peer(node).address;
-    const { implementation: kind } = this.#spec;
-    assert(kind.kind !== 'program', 'such nodes are not Ordeal’s');
-    const implementation = serverOf(kind);
-    const described = { implementation, spec: this.#spec, hostOf };
-    const { hostname, aliases = [] } = describeServer(place.id, 1, described).node;
+    const { hostname, aliases = [] } = about.deployment.planned(place.id);
+    // The ports of all versions, because the tunnel's entrances are opened once.
+    const ports = about.deployment
+      .versionsOf(place.id)
+      .flatMap((node) => Object.values(node.ports));
     assert(this.#prepared !== null, 'the run is prepared');
     const { copy, addresses } = this.#prepared;
     const server = await createServerNode({
@@ -273,14 +281,15 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       volumes: this.#volumes,
       launches: this.launchTable,
       ...about,
-      ...described,
+      spec: this.#spec,
+      hostOf,
       images: this.#servers,
       engine: this.#engine,
       resources: this.#resources,
       place: {
         ...place,
         volumeName: null,
-        ports: portsOf(place.id, described),
+        ports: [...new Set(ports)],
         aliases,
         ...(hostname === undefined ? {} : { hostname }),
       },

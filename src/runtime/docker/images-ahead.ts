@@ -1,8 +1,7 @@
 // The images of a system's nodes without the nodes.
 
-import type { NodeId } from '../../node/types.ts';
-import { exampleOf } from '../deployment/server-capabilities.ts';
-import type { Implementation } from '../implementation.ts';
+import { Deployment } from '../deployment/deployment.ts';
+import type { NodeKind } from '../implementation.ts';
 import type { Engine } from './engine.ts';
 import { type ServerImage, ServerImages } from './server-image.ts';
 
@@ -11,14 +10,14 @@ import { type ServerImage, ServerImages } from './server-image.ts';
  * `InputError` where one cannot be had.
  */
 export async function imagesAhead(
-  implementation: Implementation,
-  nodes: readonly NodeId[],
+  kind: NodeKind,
   engine: Engine,
   progress: (text: string) => void,
 ): Promise<readonly ServerImage[] | null> {
-  if (implementation.kind !== 'server') return null;
+  if (kind.kind !== 'server') return null;
   const images = new ServerImages(engine, progress);
-  const processes = nodes.flatMap((id) => exampleOf(implementation, id, nodes).processes);
+  const deployment = new Deployment(kind, 'docker');
+  const processes = deployment.nodes.flatMap((id) => deployment.planned(id).processes);
   const found = await Promise.all(processes.map((process) => images.of(process)));
   return [...new Map(found.map((image) => [image.name, image])).values()];
 }

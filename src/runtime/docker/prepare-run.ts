@@ -4,7 +4,8 @@
 import { CapabilityError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import { disturbsClocks } from '../clocks/wrong-clocks.ts';
-import { type LaunchSpec, possibleLaunches } from '../deployment/launch-table.ts';
+import type { Deployment } from '../deployment/deployment.ts';
+import type { LaunchSpec } from '../deployment/launch-table.ts';
 import { withPlace } from '../deployment/server-capabilities.ts';
 import { inVersion } from '../deployment/server-versions.ts';
 import type { ServerProcess } from '../implementation.ts';
@@ -16,7 +17,6 @@ import { runLabels } from './labels.ts';
 import { createNetwork, type Network, type RunName } from './network.ts';
 import { fitsPlatform } from './platform.ts';
 import { copyProject, type ProjectCopy, type ProjectCopyParts } from './project-copy.ts';
-import { describeServer } from './server-node.ts';
 
 export interface RunPreparation {
   readonly network: Network;
@@ -26,13 +26,16 @@ export interface RunPreparation {
 
 export interface PreparationParts extends Omit<ProjectCopyParts, 'name' | 'labels'> {
   readonly run: RunName;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'implementation' | 'options' | 'needs'>;
+  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs'>;
+  /** Null if the nodes are not servers. */
+  readonly deployment: Deployment | null;
 }
 
 /** Rejects with an `InputError` or a `CapabilityError` where the definition cannot be run. */
 export async function prepareRun(parts: PreparationParts): Promise<RunPreparation> {
-  const { engine, resources, run, spec } = parts;
-  const { subnets, members } = membersOf(spec);
+  const { engine, resources, run, spec, deployment } = parts;
+  const subnets = deployment?.services.subnets ?? [];
+  const members = deployment?.members.map((id) => ({ id, node: deployment.planned(id) })) ?? [];
   if (spec.needs?.some(disturbsClocks)) {
     for (const { id, node } of members.slice(0, spec.nodes.length)) {
       for (const process of node.processes) checkClock(id, process, engine.architecture);
@@ -58,34 +61,19 @@ export async function prepareRun(parts: PreparationParts): Promise<RunPreparatio
   return { network, addresses, copy };
 }
 
-/** There is no network yet, and nothing that is read here depends on it. */
-const hostOf = (): string => '127.0.0.1';
-
 /** Finds, pulls or builds the images of the spares and of all versions. Returns their processes. */
-async function prepareLaunches({ spec, images }: PreparationParts): Promise<ServerProcess[]> {
-  const { implementation, nodes, spares = [], versions = [] } = spec;
-  if (implementation.kind !== 'server') return [];
-  const processes: ServerProcess[] = [];
-  for (const id of versions.length > 1 ? nodes : spares) {
-    for (const launch of possibleLaunches(spec, id)) {
-      const { node } = describeServer(id, 1, { implementation, spec, hostOf }, launch);
-      await withPlace(implementation, () => inVersion(launch, () => images.prepare(node)));
-      processes.push(...node.processes);
-    }
+async function prepareLaunches({
+  spec,
+  images,
+  deployment,
+}: PreparationParts): Promise<ServerProcess[]> {
+  if (deployment === null) return [];
+  const { nodes, spares = [], versions = [] } = spec;
+  const later = (versions.length > 1 ? nodes : spares).flatMap((id) => deployment.versionsOf(id));
+  for (const node of later) {
+    await withPlace(deployment.services, () => inVersion(node.launch, () => images.prepare(node)));
   }
-  return processes;
-}
-
-/** The servers in the order of their addresses: nodes, then helpers. */
-function membersOf(spec: PreparationParts['spec']) {
-  const { implementation, nodes } = spec;
-  if (implementation.kind !== 'server') return { subnets: [], members: [] };
-  const { subnets = [], helpers = [] } = implementation;
-  const members = [...nodes, ...helpers].map((id) => ({
-    id,
-    node: describeServer(id, 1, { implementation, spec, hostOf }).node,
-  }));
-  return { subnets, members };
+  return later.flatMap(({ processes }) => processes);
 }
 
 /** A clock is set by patching the vDSO, which is known to work only without emulation. */

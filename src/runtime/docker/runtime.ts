@@ -3,9 +3,10 @@
 
 import { CapabilityError, HarnessError, InterruptedError } from '../../base/errors.ts';
 import { untilAborted } from '../../base/until-aborted.ts';
-import { addressObstacle, checkAddressChanges } from '../deployment/address-changes.ts';
+import { offered } from '../deployment/abilities.ts';
+import { addressObstacle } from '../deployment/address-changes.ts';
+import { Deployment } from '../deployment/deployment.ts';
 import {
-  exampleOf,
   serverCapabilities,
   serverClock,
   serverOf,
@@ -13,6 +14,7 @@ import {
 } from '../deployment/server-capabilities.ts';
 import { FUSE, storageCapabilities } from '../disk/capabilities.ts';
 import { needsControlGroups, withPressure } from '../host/with-pressure.ts';
+import type { NodeKind } from '../implementation.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import {
   fromFacility,
@@ -47,25 +49,32 @@ export function createDockerRuntime(options: DockerRuntimeOptions = {}): Runtime
   };
   return {
     name: 'docker',
-    capabilities: async (kind) => {
-      const { engine, image, pause, servers } = await ready();
-      if (kind.kind === 'program') return describeCapabilities(image.facilities, pause);
-      const server = serverOf(kind);
-      const node = exampleOf(server);
-      await withPlace(server, () => servers.prepare(node));
-      const clock = serverClock(server, engine.architecture);
-      const isFixed = [...(server.subnets ?? []), ...(node.fixedAddresses ?? [])].length > 0;
-      const usesTee = meansFor('duplicate-messages', image.facilities) === 'tee';
-      return {
-        ...serverCapabilities(clock, describeCapabilities(image.facilities, pause, false)),
-        ...(isFixed && usesTee && { 'duplicate-messages': UNTRANSLATED_COPIES }),
-        'change-address':
-          addressObstacle(server, 'docker') ??
-          fromFacility(image.facilities.found.addresses, IPROUTE_REMEDY),
-      };
-    },
+    capabilities: async (kind) =>
+      offered('docker', kind.kind, await findCapabilities(await ready(), kind)),
     tryMount: () => ready().then(({ engine, image }) => tryEngineMount(engine, image.id)),
     start: async (spec, signal) => startCluster(await ready(), spec, signal),
+  };
+}
+
+async function findCapabilities(
+  { engine, image, pause, servers }: Prepared,
+  kind: NodeKind,
+): Promise<Capabilities> {
+  if (kind.kind === 'program') return describeCapabilities(image.facilities, pause);
+  const server = serverOf(kind);
+  const deployment = new Deployment(server, 'docker');
+  const members = deployment.all();
+  // The other images are prepared side by side, when their nodes start.
+  for (const first of members.slice(0, 1)) await withPlace(server, () => servers.prepare(first));
+  const clock = serverClock(server, engine.architecture);
+  const fixed = members.flatMap(({ fixedAddresses = [] }) => fixedAddresses);
+  const isFixed = [...(server.subnets ?? []), ...fixed].length > 0;
+  const usesTee = meansFor('duplicate-messages', image.facilities) === 'tee';
+  return {
+    ...serverCapabilities(clock, describeCapabilities(image.facilities, pause, false)),
+    ...(isFixed && usesTee && { 'duplicate-messages': UNTRANSLATED_COPIES }),
+    'change-address':
+      addressObstacle(deployment) ?? fromFacility(image.facilities.found.addresses, IPROUTE_REMEDY),
   };
 }
 
@@ -157,7 +166,6 @@ async function startCluster(
       hint: `use at most ${NODE_COUNT_MAX} nodes`,
     });
   }
-  checkAddressChanges(spec, 'docker');
   const interrupted = (): InterruptedError =>
     new InterruptedError({ message: 'interrupted while the cluster was starting' });
   if (signal.aborted) throw interrupted();

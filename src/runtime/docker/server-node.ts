@@ -10,20 +10,12 @@ import type { ClockState } from '../abilities/clocks.ts';
 import type { Launch } from '../abilities/launches.ts';
 import type { Address } from '../abilities/servers.ts';
 import { disturbsClocks } from '../clocks/wrong-clocks.ts';
-import {
-  firstLaunch,
-  initialNodes,
-  type LaunchSpec,
-  type LaunchTable,
-  possibleLaunches,
-} from '../deployment/launch-table.ts';
+import type { DeployedNode, Deployment } from '../deployment/deployment.ts';
+import { firstLaunch, type LaunchSpec, type LaunchTable } from '../deployment/launch-table.ts';
 import { fingerprintOf, programDigest } from '../deployment/server-versions.ts';
+import { mountsOf } from '../deployment/volumes.ts';
 import type { ControlGroup } from '../host/with-pressure.ts';
-import type {
-  Dependency,
-  ServerNode as ServerDescription,
-  ServerImplementation,
-} from '../implementation.ts';
+import type { Dependency, ServerNode as ServerDescription } from '../implementation.ts';
 import type { StartingService } from '../lifecycle/startup.ts';
 import { reportRedirection } from '../observation/assertion-output.ts';
 import type { NodeLog } from '../observation/node-log.ts';
@@ -44,11 +36,9 @@ import type { ServerImages } from './server-image.ts';
 import {
   assertionPath,
   customAssertionPath,
-  dataPath,
-  folderVolume,
+  engineVolume,
   type ServerContainer,
   serverSpec,
-  volumeOf,
 } from './server-specs.ts';
 import { packTar, type TarEntry } from './tar.ts';
 import { translateAddresses } from './translate-addresses.ts';
@@ -59,13 +49,13 @@ export interface ServerNodeParts {
   readonly engine: Engine;
   readonly resources: Resources;
   readonly place: NodePlace;
-  readonly implementation: ServerImplementation;
+  readonly deployment: Deployment;
   readonly images: ServerImages;
   readonly copy: ProjectCopy;
   readonly addresses: AddressPlan;
   /** Null without storage faults. */
   readonly volumes: ContainerVolumes | null;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'options' | 'needs'>;
+  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs'>;
   readonly launches: LaunchTable;
   /** The address under which nodes reach a node. */
   readonly hostOf: (node: NodeId) => string;
@@ -97,7 +87,7 @@ export class ServerNode implements ClusterNode, StartingService {
     this.#parts = parts;
     this.sandbox = sandbox;
     this.log = parts.log;
-    this.#ports = describeServer(this.id, 1, parts).node.ports;
+    this.#ports = parts.deployment.planned(this.id).ports;
     const { nodes, needs = [] } = parts.spec;
     const isSkewed = needs.some(disturbsClocks);
     this.#clock = isSkewed && nodes.includes(this.id) ? new ServerClock(parts) : null;
@@ -109,7 +99,7 @@ export class ServerNode implements ClusterNode, StartingService {
 
   /** What must have come about before its first life. */
   get after(): readonly Dependency[] {
-    return describeServer(this.id, 1, this.#parts).node.after ?? [];
+    return this.#parts.deployment.planned(this.id).after ?? [];
   }
 
   /** Whether its first process runs. */
@@ -126,12 +116,12 @@ export class ServerNode implements ClusterNode, StartingService {
     this.log.beginIncarnation();
     this.#lives += 1;
     const launch = this.#parts.launches.next(this.id);
-    const { node: described, folders } = describeServer(this.id, this.#lives, this.#parts, launch);
+    const described = this.#describe(launch, this.#lives);
     this.#ports = described.ports;
     this.#processes = described.processes;
     this.#graceMs = Math.max(...described.processes.map(({ stop }) => stop.graceMs));
-    const text = JSON.stringify([described.processes, [...folders]]);
-    const make = (): Promise<void> => this.#make(described, folders);
+    const text = JSON.stringify([described.processes, described.directories]);
+    const make = (): Promise<void> => this.#make(described);
     if (text !== this.#made) await (disks?.setUp(this.id, make) ?? make());
     this.#made = text;
     await this.#noteVersion(launch);
@@ -141,13 +131,18 @@ export class ServerNode implements ClusterNode, StartingService {
     }
   }
 
+  #describe(launch: Launch, incarnation: number): DeployedNode {
+    const { deployment, hostOf } = this.#parts;
+    return deployment.describe(this.id, { host: hostOf }, launch, incarnation);
+  }
+
   async #noteVersion({ version }: Launch): Promise<void> {
     if (version === undefined) return;
     const { spec, images, launches } = this.#parts;
     const used = await Promise.all(this.#processes.map((one) => images.of(one)));
     const ids = used.map(({ id, mainModule }) => (mainModule ? programDigest(mainModule) : id));
     const first = { ...firstLaunch(spec, this.id), version };
-    const reference = describeServer(this.id, 1, this.#parts, first).node;
+    const reference = this.#describe(first, 1);
     launches.started(this.id, { version }, fingerprintOf(ids, reference));
   }
 
@@ -181,7 +176,7 @@ export class ServerNode implements ClusterNode, StartingService {
     return { images: [...this.#images], ports: this.#ports };
   }
 
-  async #make({ processes }: ServerDescription, named: ReadonlySet<string>): Promise<void> {
+  async #make({ processes, directories }: DeployedNode): Promise<void> {
     const { place, images, resources, copy } = this.#parts;
     await Promise.all(this.#containers.map((container) => container.remove()));
     this.#containers = await Promise.all(
@@ -195,10 +190,10 @@ export class ServerNode implements ClusterNode, StartingService {
         // What an image keeps outlives a kill only in a volume of the run.
         const kept = [...(this.#imageVolumes.get(process.name) ?? []), ...image.volumes];
         this.#imageVolumes.set(process.name, [...new Set(kept)]);
-        const folders = [...new Set([...named, ...kept])].filter((one) => !taken.has(one));
-        for (const folder of folders) resources.note('volume', folderVolume(place, folder));
-        for (const mount of mounts.filter(({ path, copyOf }) => (path ?? copyOf) === undefined)) {
-          resources.note('volume', volumeOf(place, mount));
+        const folders = [...new Set([...directories, ...kept])].filter((one) => !taken.has(one));
+        for (const { volume } of mountsOf(this.id, process, folders)) {
+          const volumeName = engineVolume(place, volume);
+          if (volumeName !== null) resources.note('volume', volumeName);
         }
         return this.#makeContainer({ name, process, image, folders, copy });
       }),
@@ -326,41 +321,6 @@ export class ServerNode implements ClusterNode, StartingService {
   }
 }
 
-type DescriptionParts = Pick<ServerNodeParts, 'implementation' | 'spec' | 'hostOf'>;
-
-/** The ports of all versions, because the tunnel's entrances are opened once. */
-export function portsOf(id: NodeId, parts: DescriptionParts): readonly number[] {
-  const ports = possibleLaunches(parts.spec, id).flatMap((launch) =>
-    Object.values(describeServer(id, 1, parts, launch).node.ports),
-  );
-  return [...new Set(ports)];
-}
-
-/** What a life of a node is to be, and the folders that it wants to keep. */
-export function describeServer(
-  id: NodeId,
-  life: number,
-  { implementation, spec, hostOf }: DescriptionParts,
-  launch: Launch = firstLaunch(spec, id),
-): { readonly node: ServerDescription; readonly folders: ReadonlySet<string> } {
-  const folders = new Set<string>();
-  const node = implementation.node({
-    id,
-    nodes: initialNodes(spec),
-    ...launch,
-    options: spec.options,
-    runtime: 'docker',
-    life,
-    host: hostOf,
-    data(name) {
-      const path = dataPath(name);
-      folders.add(path);
-      return path;
-    },
-  });
-  return { node, folders };
-}
-
 /** New volumes belong to root; a server that runs as somebody else could not write to them. */
 function ownedFolders({ process, image, folders }: ServerContainer): readonly TarEntry[] {
   const owner = Number.parseInt(process.user ?? image.user, 10);
@@ -388,7 +348,7 @@ export async function createServerNode(parts: ServerNodeParts): Promise<ServerNo
   const { engine, resources, place, addresses } = parts;
   const own = addresses.members.find(({ id }) => id === place.id);
   assert(own !== undefined, `${place.id} has an address`);
-  const { processes } = describeServer(place.id, 1, parts).node;
+  const { processes } = parts.deployment.planned(place.id);
   const settings = networkSettingsOf(processes, fixedHosts(addresses, own));
   const sandbox = await createSandbox(engine, resources, { ...place, settings });
   await sandbox.start(resources);

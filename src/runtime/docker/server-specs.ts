@@ -4,6 +4,7 @@
 
 import type Docker from 'dockerode';
 import { shortHash } from '../../base/short-hash.ts';
+import { type Volume, volumeOf } from '../deployment/volumes.ts';
 import type { ContainerSettings, ServerMount, ServerProcess } from '../implementation.ts';
 import { ASSERTION_DIRECTORY, ASSERTION_VARIABLE } from '../observation/assertion-output.ts';
 import { assertionMount, NODE_CPU_SHARES, type NodePlace } from './container-specs.ts';
@@ -12,9 +13,6 @@ import { isNetworkSysctl } from './network-settings.ts';
 import { inBaseImage } from './node-program.ts';
 import type { ProjectCopy } from './project-copy.ts';
 import type { ServerImage } from './server-image.ts';
-
-/** Where folders are mounted that a definition names without a place. */
-const DATA_PATH = '/var/lib/ordeal';
 
 export interface ServerContainer {
   readonly name: string;
@@ -25,14 +23,10 @@ export interface ServerContainer {
   readonly copy: ProjectCopy;
 }
 
-/** The path inside for `data(name)`. */
-export function dataPath(name: string): string {
-  return name.startsWith('/') ? name : `${DATA_PATH}/${name}`;
-}
-
-/** The volume that holds a folder of a node. */
-export function folderVolume(place: NodePlace, folder: string): string {
-  return `${place.containerName}-${shortHash(folder)}`;
+/** The engine's name for a volume; null if its files come from this machine. */
+export function engineVolume(place: NodePlace, volume: Volume): string | null {
+  if (volume.kind === 'named') return `${place.network.name}-volume-${volume.name}`;
+  return volume.kind === 'private' ? `${place.containerName}-${shortHash(volume.path)}` : null;
 }
 
 /** The file that Ordeal provides for the assertions of a process. */
@@ -95,7 +89,7 @@ export function serverSpec(
       RestartPolicy: { Name: 'no' },
       LogConfig: { Type: 'none', Config: {} },
       Mounts: [
-        ...folders.map((folder) => volumeMount(folderVolume(place, folder), folder, labels)),
+        ...folders.map((target) => givenMount(place, { target }, labels)),
         ...(container?.mounts ?? []).map(
           (mount) => copy.mountOf(mount) ?? givenMount(place, mount, labels),
         ),
@@ -117,19 +111,11 @@ function optionalSettings(container: ContainerSettings): Docker.HostConfig {
   };
 }
 
-/**
- * The volume of a mount that is no file of this machine. One with a name is shared by all of the
- * run who name it.
- */
-export function volumeOf(place: NodePlace, { target, volume }: ServerMount): string {
-  if (volume === undefined) return folderVolume(place, target);
-  return `${place.network.name}-volume-${volume}`;
-}
-
 function givenMount(place: NodePlace, mount: ServerMount, labels: Labels): Docker.MountSettings {
-  const { target, path, isReadOnly = false } = mount;
-  if (path !== undefined) return { Type: 'bind', Source: path, Target: target, ReadOnly: true };
-  return { ...volumeMount(volumeOf(place, mount), target, labels), ReadOnly: isReadOnly };
+  const { target, path = '', isReadOnly = false } = mount;
+  const name = engineVolume(place, volumeOf(place.id, mount));
+  if (name === null) return { Type: 'bind', Source: path, Target: target, ReadOnly: true };
+  return { ...volumeMount(name, target, labels), ReadOnly: isReadOnly };
 }
 
 function volumeMount(name: string, target: string, labels: Labels): Docker.MountSettings {

@@ -12,12 +12,12 @@ import type { Clocks } from '../abilities/clocks.ts';
 import type { Observation } from '../abilities/observation.ts';
 import type { Servers } from '../abilities/servers.ts';
 import type { ServiceTraffic } from '../abilities/traffic.ts';
+import type { Deployment } from '../deployment/deployment.ts';
 import { initialNodes } from '../deployment/launch-table.ts';
 import { stubIds } from '../deployment/server-capabilities.ts';
 import { needsFileSystem } from '../disk/capabilities.ts';
 import { ServerDisks } from '../disk/server-disks.ts';
 import { withDeadline } from '../host/with-deadline.ts';
-import type { ServerImplementation } from '../implementation.ts';
 import { createLogObservation } from '../sandbox/abilities/observation.ts';
 import { createSandboxedServers } from '../sandbox/abilities/servers.ts';
 import { ClientForwards } from '../sandbox/client-forwards.ts';
@@ -38,7 +38,7 @@ const LAST_RESTART_MS = 10_000;
 
 export interface CommandClusterParts {
   readonly spec: ClusterSpec;
-  readonly implementation: ServerImplementation;
+  readonly deployment: Deployment;
   readonly facilities: Facilities;
   /** Paths of what nodes run. */
   readonly programs: readonly string[];
@@ -63,7 +63,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
   constructor(parts: CommandClusterParts) {
     super(parts.spec);
     this.#parts = parts;
-    this.#observer = new TrafficObserver([...this.nodes, ...stubIds(parts.implementation)]);
+    this.#observer = new TrafficObserver(parts.deployment.members);
     this.traffic = this.#observer.ability;
     const isDisturbed = parts.spec.needs?.includes('disturb-clients') === true;
     const random = createRandom(parts.spec.seed).fork('clients');
@@ -97,7 +97,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     if (needsFileSystem(this.#parts.spec)) await this.#startStorage();
     const network = await createServerNetwork(runId);
     this.#network = network;
-    const stubs = stubIds(this.#parts.implementation);
+    const stubs = stubIds(this.#parts.spec.implementation);
     const peers = [...this.nodes, ...stubs].map((id, index) => ({
       id,
       address: nodeAddress(network.subnet, index),
@@ -153,14 +153,14 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
   }
 
   async #makeNode(id: NodeId, links: NodeLinks): Promise<void> {
-    const { spec, implementation, facilities } = this.#parts;
+    const { spec, deployment, facilities } = this.#parts;
     const log = this.openLog(id);
     const isNode = this.nodes.includes(id);
     const node = await createCommandNode({
       id,
       // A stub has no resource limits and no faulty disk.
       spec: isNode ? spec : { ...spec, commandPrefix: () => [] },
-      implementation,
+      deployment,
       facilities,
       log,
       storage: isNode ? this.#storage : null,

@@ -8,14 +8,10 @@ import type { NodeId } from '../../node/types.ts';
 import { CommandExitError, explainCommand } from '../../system/explain-command.ts';
 import type { Launch } from '../abilities/launches.ts';
 import type { Address } from '../abilities/servers.ts';
-import {
-  firstLaunch,
-  initialNodes,
-  type LaunchSpec,
-  type LaunchTable,
-} from '../deployment/launch-table.ts';
+import type { DeployedNode, Deployment } from '../deployment/deployment.ts';
+import { firstLaunch, type LaunchSpec, type LaunchTable } from '../deployment/launch-table.ts';
 import { fingerprintOf, programDigest } from '../deployment/server-versions.ts';
-import type { ServerImplementation, ServerNode } from '../implementation.ts';
+import type { ServerNode } from '../implementation.ts';
 import type { NodeLog } from '../observation/node-log.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
@@ -31,11 +27,11 @@ import { prepareStubHosts } from './stubs.ts';
 
 export interface CommandNodeParts {
   readonly id: NodeId;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'runId' | 'commandPrefix' | 'options'>;
+  readonly spec: LaunchSpec & Pick<ClusterSpec, 'runId' | 'commandPrefix'>;
   readonly launches: LaunchTable;
   /** The SHA-256 of a program. */
   readonly hashOf: (path: string) => Promise<string>;
-  readonly implementation: ServerImplementation;
+  readonly deployment: Deployment;
   readonly facilities: Facilities;
   /** The address under which nodes reach a node, and this machine too. */
   readonly hostOf: (node: NodeId) => string;
@@ -91,16 +87,15 @@ export class CommandNode {
     this.#parts.log.beginIncarnation();
     this.#lives += 1;
     this.#launch = this.#parts.launches.next(this.#parts.id);
-    const folders: string[] = [];
-    const described = this.#describe(folders);
+    const described = this.#describe();
     this.#ports = described.ports;
     await this.#noteVersion(described);
-    await this.#folder.prepare(folders, described.processes);
-    const { id, spec, storage, implementation, hostOf, marks } = this.#parts;
+    await this.#folder.prepare(described.directories, described.processes);
+    const { id, spec, storage, deployment, hostOf, marks } = this.#parts;
     const prefix = [
       ...(spec.commandPrefix?.(id) ?? []),
       ...(storage?.disk.enter ?? []),
-      ...prepareStubHosts(implementation, hostOf, marks.ORDEAL_FOLDER),
+      ...prepareStubHosts(deployment.services, hostOf, marks.ORDEAL_FOLDER),
     ];
     this.#life = new CommandLife({ ...this.#parts, prefix, assertions: this.#assertions });
     this.#processes = described.processes;
@@ -117,26 +112,14 @@ export class CommandNode {
         return file === null ? hashOf(findProgram(process)) : programDigest(file);
       }),
     );
-    const reference = this.#describe([], 1, { ...firstLaunch(spec, id), version });
+    const reference = this.#describe(1, { ...firstLaunch(spec, id), version });
     launches.started(id, { version }, fingerprintOf(hashes, reference));
   }
 
-  #describe(folders: string[], life = Math.max(this.#lives, 1), launch = this.#launch): ServerNode {
-    const { id, spec, implementation, hostOf } = this.#parts;
-    return implementation.node({
-      id,
-      nodes: initialNodes(spec),
-      ...launch,
-      options: spec.options,
-      runtime: 'process',
-      host: hostOf,
-      life,
-      data: (name) => {
-        const path = this.#folder.pathOf(name);
-        folders.push(path);
-        return path;
-      },
-    });
+  #describe(incarnation = Math.max(this.#lives, 1), launch = this.#launch): DeployedNode {
+    const { id, deployment, hostOf } = this.#parts;
+    const dataPath = (name: string): string => this.#folder.pathOf(name);
+    return deployment.describe(id, { host: hostOf, dataPath }, launch, incarnation);
   }
 
   get host(): string {
@@ -144,7 +127,7 @@ export class CommandNode {
   }
 
   address(name: string): Address {
-    const port = (this.#ports ?? this.#describe([]).ports)[name];
+    const port = (this.#ports ?? this.#describe().ports)[name];
     assert(port !== undefined, `${this.#parts.id} has a port ${name}`);
     return { host: this.#parts.hostOf(this.#parts.id), port };
   }
@@ -175,7 +158,7 @@ export class CommandNode {
     signal: AbortSignal,
     onStderr?: (text: string) => void,
   ): Promise<string> {
-    const [main] = this.#describe([]).processes;
+    const [main] = this.#describe().processes;
     const account = await findAccount(main?.user);
     const enter = this.#parts.storage?.disk.enter ?? [];
     const words = [...enter, ...startAs(account, this.local.pid), ...argv];

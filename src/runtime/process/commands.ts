@@ -1,83 +1,48 @@
 // What a definition asks of this machine, checked before anything is started.
 
-import { join } from 'node:path';
 import { CapabilityError, InputError } from '../../base/errors.ts';
-import type { NodeId } from '../../node/types.ts';
-import { initialNodes, possibleLaunches } from '../deployment/launch-table.ts';
+import { checkSettings } from '../deployment/check-settings.ts';
+import { type DeployedNode, type Deployment, PLANNED_ROOT } from '../deployment/deployment.ts';
 import { inVersion } from '../deployment/server-versions.ts';
 import { findCommand } from '../host/host-tools.ts';
-import type {
-  ServerImplementation,
-  ServerNode,
-  ServerPlace,
-  ServerProcess,
-  ServerSource,
-} from '../implementation.ts';
-import type { ClusterSpec } from '../types.ts';
+import type { ServerNode, ServerProcess, ServerSource } from '../implementation.ts';
 
 /**
- * Throws where a node cannot be what is described, or where two would write to the same folder.
- * Returns one as it might be.
+ * Rejects if a node cannot run as described in some version, or if two would write to the same
+ * directory. Returns the paths of the nodes' programs.
  */
-export function checkCommands(implementation: ServerImplementation, version?: string): ServerNode {
-  const nodes = ['n1', 'n2'] as const;
-  const [first, second] = nodes.map((id) => exampleOf(implementation, id, nodes, { version })) as [
-    ServerNode,
-    ServerNode,
-  ];
-  for (const process of first.processes) {
-    findProgram(process);
-    const path = Object.keys(process.files).find((file) => !file.startsWith(`${EXAMPLE}/`));
+export async function checkCommands(deployment: Deployment): Promise<readonly string[]> {
+  const nodes = deployment.nodes.flatMap((id) => deployment.versionsOf(id));
+  const programs = new Set<string>();
+  for (const node of nodes) {
+    await inVersion(node.launch, () => {
+      for (const process of node.processes) programs.add(findProgram(process));
+      checkPaths(node, nodes);
+    });
+  }
+  checkSettings(deployment);
+  return [...programs];
+}
+
+function checkPaths(node: DeployedNode, all: readonly DeployedNode[]): void {
+  for (const { name, files } of node.processes) {
+    const path = Object.keys(files).find((file) => !file.startsWith(`${PLANNED_ROOT}/`));
     if (path === undefined) continue;
     throw new InputError({
-      message: `process ${process.name} would write ${path} on this machine`,
+      message: `process ${name} would write ${path} on this machine`,
       hint: "put files under the node's data directory, using data('…')",
     });
   }
-  const shared = sharedFolder(first, second);
-  if (shared === null) return first;
+  const others = all.filter(({ id }) => id !== node.id);
+  // With one node, a path that does not name it is the one that further nodes would share.
+  const [shared] =
+    others.length === 0
+      ? dataFolders(node).filter((path) => !path.includes(node.id))
+      : others.flatMap((other) => sharedFolder(node, other) ?? []);
+  if (shared === undefined) return;
   throw new InputError({
     message: `all nodes would keep their data in ${shared}`,
     hint: "use data('…') instead of the path, so that each node has its own directory",
-  });
-}
-
-/** Checks the spares and all versions, which start only later. Returns their programs' paths. */
-export async function checkLaunches(
-  implementation: ServerImplementation,
-  spec: ClusterSpec,
-): Promise<readonly string[]> {
-  const { nodes, options, spares = [], versions = [] } = spec;
-  for (const version of versions) {
-    await inVersion({ version }, () => checkCommands(implementation, version));
-  }
-  const programs: string[] = [];
-  for (const id of versions.length > 0 ? nodes : spares) {
-    for (const launch of possibleLaunches(spec, id)) {
-      const node = exampleOf(implementation, id, initialNodes(spec), { ...launch, options });
-      programs.push(...(await inVersion(launch, () => node.processes.map(findProgram))));
-    }
-  }
-  return programs;
-}
-
-const EXAMPLE = '/ordeal-example';
-
-function exampleOf(
-  implementation: ServerImplementation,
-  id: NodeId,
-  nodes: readonly NodeId[],
-  place: Partial<ServerPlace>,
-): ServerNode {
-  return implementation.node({
-    id,
-    nodes,
-    runtime: 'process',
-    life: 1,
-    options: {},
-    host: (node) => `198.18.0.1${node.slice(1)}`,
-    data: (name) => join(EXAMPLE, id, name),
-    ...place,
   });
 }
 

@@ -3,6 +3,7 @@
 
 import { hostTimestamp } from '../../base/clock.ts';
 import { InterruptedError } from '../../base/errors.ts';
+import { offered } from '../deployment/abilities.ts';
 import { CLOCK } from '../deployment/server-capabilities.ts';
 import { needsControlGroups } from '../host/with-pressure.ts';
 import type { NodeKind } from '../implementation.ts';
@@ -20,7 +21,12 @@ const NO_DISK: Capability = {
 };
 
 export function createProcessRuntime(): Runtime {
-  return { name: 'process', capabilities, tryMount: () => tryLocalMount([]), start };
+  return {
+    name: 'process',
+    capabilities: async (kind) => offered('process', kind.kind, await capabilities(kind)),
+    tryMount: () => tryLocalMount([]),
+    start,
+  };
 }
 
 async function capabilities(kind: NodeKind): Promise<Capabilities> {
@@ -68,10 +74,7 @@ async function start(spec: ClusterSpec, signal: AbortSignal): Promise<Cluster> {
 }
 
 function startNodes(spec: ClusterSpec): Promise<Cluster> {
-  const { implementation } = spec;
-  return implementation.kind === 'server'
-    ? startServers(spec, implementation)
-    : startPrograms(spec);
+  return spec.implementation.kind === 'server' ? startServers(spec) : startPrograms(spec);
 }
 
 async function startPrograms(spec: ClusterSpec): Promise<Cluster> {

@@ -1,15 +1,16 @@
 // Servers of this machine as nodes: what can be done to them here, and how they are started.
 
 import { CapabilityError, HarnessError, messageOf } from '../../base/errors.ts';
+import { Deployment, deploymentOf } from '../deployment/deployment.ts';
 import { serverCapabilities, serverClock, withPlace } from '../deployment/server-capabilities.ts';
 import { storageCapabilities } from '../disk/capabilities.ts';
-import type { ServerImplementation } from '../implementation.ts';
+import type { RequestedServers } from '../implementation.ts';
 import { type Facilities, probeFacilities } from '../sandbox/facilities.ts';
 import { linkCapabilities } from '../sandbox/mechanisms.ts';
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
 import type { Capabilities, ClusterSpec } from '../types.ts';
 import { CommandCluster } from './command-cluster.ts';
-import { checkCommands, checkLaunches, findProgram } from './commands.ts';
+import { checkCommands } from './commands.ts';
 import { localLimitsCapability } from './limited-cluster.ts';
 import { localDiskCapability } from './local-disk.ts';
 import { openNetwork } from './namespace.ts';
@@ -19,13 +20,11 @@ import { findPrivilege, type Privilege } from './privilege.ts';
 let facilities: Promise<Facilities> | null = null;
 
 /** Rejects with an error that says what to do where such nodes cannot run here at all. */
-export async function capabilitiesOfServers(
-  implementation: ServerImplementation,
-): Promise<Capabilities> {
+export async function capabilitiesOfServers(servers: RequestedServers): Promise<Capabilities> {
   // Refused first, because installing a missing program would not help there.
   if (process.platform !== 'linux') await findFacilities();
-  await withPlace(implementation, () => checkCommands(implementation));
-  return serverCapabilities(serverClock(implementation, process.arch), {
+  await withPlace(servers, () => checkCommands(new Deployment(servers, 'process')));
+  return serverCapabilities(serverClock(servers, process.arch), {
     kill: { available: true, mechanism: 'SIGKILL to all processes' },
     stop: { available: true, mechanism: 'stop signal' },
     pause: { available: true, mechanism: 'SIGSTOP to all processes' },
@@ -36,23 +35,19 @@ export async function capabilitiesOfServers(
 }
 
 /** Rejects with what went wrong; nothing is left then. */
-export async function startServers(
-  spec: ClusterSpec,
-  implementation: ServerImplementation,
-): Promise<CommandCluster> {
+export async function startServers(spec: ClusterSpec): Promise<CommandCluster> {
   if (spec.nodes.length > NODE_COUNT_MAX) {
     throw new CapabilityError({
       message: `${spec.nodes.length} nodes do not fit into one network`,
       hint: `use at most ${NODE_COUNT_MAX} nodes`,
     });
   }
-  const { processes } = checkCommands(implementation);
-  const later = await withPlace(implementation, () => checkLaunches(implementation, spec));
-  const programs = [...new Set([...processes.map(findProgram), ...later])];
+  const deployment = deploymentOf(spec, 'process');
+  const programs = await withPlace(deployment.services, () => checkCommands(deployment));
   const found = await findFacilities();
   const cluster = new CommandCluster({
     spec,
-    implementation,
+    deployment,
     programs,
     facilities: found,
   });

@@ -41,7 +41,7 @@ export async function startStub(id: NodeId, stub: LocalStub, clock: Clock): Prom
  * namespace in which that file is `/etc/hosts`. The machine's own file is not changed.
  */
 export function prepareStubHosts(
-  { stubs = [] }: ServerImplementation,
+  { stubs = [] }: Pick<ServerImplementation, 'stubs'>,
   hostOf: (id: NodeId) => string,
   folder: string,
 ): readonly string[] {

@@ -2,16 +2,12 @@
 
 import { InterruptedError } from '../../base/errors.ts';
 import { untilAborted } from '../../base/until-aborted.ts';
+import { abilitiesOf } from '../deployment/abilities.ts';
 import { addressObstacle, checkAddressChanges } from '../deployment/address-changes.ts';
+import { checkSettings } from '../deployment/check-settings.ts';
+import { Deployment, deploymentOf } from '../deployment/deployment.ts';
 import type { NodeKind } from '../implementation.ts';
-import type {
-  Ability,
-  Capabilities,
-  Capability,
-  ClusterSpec,
-  ExtraAbility,
-  Runtime,
-} from '../types.ts';
+import type { Capabilities, Capability, ClusterSpec, Runtime } from '../types.ts';
 import type { SimServerCluster } from './os/server-cluster.ts';
 import { SimCluster } from './sim-cluster.ts';
 import { SimLife } from './sim-life.ts';
@@ -24,50 +20,15 @@ export interface SimRuntime extends Runtime {
 
 const SIMULATED: Capability = { available: true, mechanism: 'simulated' };
 
-const ABILITIES: readonly (Ability | ExtraAbility)[] = [
-  'kill',
-  'pause',
-  'cut-links',
-  'lose-messages',
-  'skew-clock-offset',
-  'skew-clock-rate',
-  'delay-messages',
-  'duplicate-messages',
-  'reorder-messages',
-  'hold-messages',
-  'limit-bandwidth',
-  'clog-links',
-  'reset-connections',
-  'disturb-clients',
-  'stop',
-  'kill-at-sync',
-  'disk-faults',
-  'power-loss',
-  'watch-sends',
-];
-
-const SERVER_ABILITIES: readonly ExtraAbility[] = [
-  'break-exchanges',
-  'limit-resources',
-  'file-faults',
-  'restore-files',
-];
-
-/** A Maelstrom program has no data directory. */
-const STORAGE: readonly (Ability | ExtraAbility)[] = ['kill-at-sync', 'disk-faults', 'power-loss'];
-
-const ABILITIES_BY_KIND: Record<NodeKind['kind'], readonly (Ability | ExtraAbility)[]> = {
-  program: ABILITIES,
-  server: [...ABILITIES, ...SERVER_ABILITIES],
-  speaker: ABILITIES.filter((ability) => !STORAGE.includes(ability)),
-};
-
 export function simCapabilities(nodes: NodeKind): Capabilities {
   const simulated = Object.fromEntries(
-    ABILITIES_BY_KIND[nodes.kind].map((ability) => [ability, SIMULATED]),
+    abilitiesOf('sim', nodes.kind).map((ability) => [ability, SIMULATED]),
   ) as unknown as Capabilities;
   if (nodes.kind !== 'server') return simulated;
-  return { ...simulated, 'change-address': addressObstacle(nodes, 'sim') ?? SIMULATED };
+  return {
+    ...simulated,
+    'change-address': addressObstacle(new Deployment(nodes, 'sim')) ?? SIMULATED,
+  };
 }
 
 export function createSimRuntime(options: SimOptions = {}): SimRuntime {
@@ -110,9 +71,11 @@ async function openUnmodified(
     const { openSpeakerCluster } = await import('./speaker/cluster.ts');
     return openSpeakerCluster(spec, options);
   }
-  checkAddressChanges(spec, 'sim');
+  const deployment = deploymentOf(spec, 'sim');
+  checkSettings(deployment, spec.needs);
+  checkAddressChanges(spec, deployment);
   const { SimServerCluster } = await import('./os/server-cluster.ts');
-  const cluster = new SimServerCluster(spec, spec.implementation, options);
+  const cluster = new SimServerCluster(spec, deployment, options);
   try {
     await cluster.prepare();
   } catch (error) {

@@ -40,6 +40,7 @@ const runtimeParts = [
   'src/runtime/observation/',
 ];
 const runtimeTypes = [
+  'src/runtime/deployment/measurements.ts',
   'src/runtime/abilities/',
   'src/runtime/faults.ts',
   'src/runtime/implementation.ts',
@@ -179,6 +180,7 @@ export const layers: readonly Layer[] = [
   {
     files: 'src/library/sweep.ts',
     values: [
+      'src/registry/node-kind.ts',
       ...base,
       'src/faults/vocabulary/point.ts',
       'src/launch/',
@@ -226,6 +228,7 @@ export const layers: readonly Layer[] = [
     // From a request to a spec, for every entry point.
     files: 'src/spec/',
     values: [
+      'src/runtime/deployment/check-settings.ts',
       ...base,
       'src/run/secrets/known-secrets.ts',
       ...registries,
@@ -280,6 +283,7 @@ export const layers: readonly Layer[] = [
     // Looks up systems, workloads and nemeses by name. A config file is loaded only on demand.
     files: 'src/registry/',
     values: [
+      'src/runtime/deployment/deployment.ts',
       ...base,
       'src/config/find-config.ts',
       'src/config/load-config.ts',
@@ -345,7 +349,13 @@ export const layers: readonly Layer[] = [
   },
   {
     files: 'src/runtime/',
-    values: [...base, 'src/node/', 'src/runtime/sim/nodejs/program-hash.ts'],
+    values: [
+      'src/runtime/sim/stepped/postgresql/settings.ts',
+      'src/runtime/sim/stepped/redis/command-line.ts',
+      ...base,
+      'src/node/',
+      'src/runtime/sim/nodejs/program-hash.ts',
+    ],
     types: [],
     packages: [],
     builtins: 'all',

@@ -5,37 +5,25 @@ import {
   addressObstacle,
   checkAddressChanges,
 } from '../../../src/runtime/deployment/address-changes.ts';
+import { Deployment } from '../../../src/runtime/deployment/deployment.ts';
 import { nextAddress } from '../../../src/runtime/sandbox/subnet.ts';
 
-const withArgs = (argsOf) => ({
-  kind: 'server',
-  node: (place) => ({ processes: [{ args: argsOf(place) }] }),
-});
+const withArgs = (argsOf, options = {}) => {
+  const node = (place) => ({ processes: [{ args: argsOf(place) }] });
+  return new Deployment({ kind: 'server', node, nodes: ['a', 'b'], options }, 'sim');
+};
 
 it("accepts names and a node's own address, but not the addresses of its peers", () => {
-  expect(
-    addressObstacle(
-      withArgs(({ id, nodes, host }) => [host(id), ...nodes]),
-      'sim',
-    ),
-  ).toBeNull();
-  expect(
-    addressObstacle(
-      withArgs(({ host }) => [host('n1')]),
-      'sim',
-    )?.reason,
-  ).toContain('IP addresses');
+  expect(addressObstacle(withArgs(({ id, nodes, host }) => [host(id), ...nodes]))).toBeNull();
+  expect(addressObstacle(withArgs(({ host }) => [host('a')]))?.reason).toContain('IP addresses');
 });
 
-it("checks again with a run's options", () => {
-  const implementation = withArgs(({ options, host }) => [options.numeric ? host('n1') : 'n1']);
-  const spec = {
-    implementation,
-    nodes: ['n1', 'n2'],
-    options: { numeric: true },
-    needs: ['change-address'],
-  };
-  expect(() => checkAddressChanges(spec, 'docker')).toThrow('cannot change their addresses');
+it("uses a run's options", () => {
+  const argsOf = ({ options, host }) => [options.numeric ? host('a') : 'a'];
+  const check = (options) => () =>
+    checkAddressChanges({ needs: ['change-address'] }, withArgs(argsOf, options));
+  expect(check({})).not.toThrow();
+  expect(check({ numeric: true })).toThrow('cannot change their addresses');
 });
 
 it('cycles through addresses that no other member uses', () => {

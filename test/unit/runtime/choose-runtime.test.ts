@@ -33,7 +33,9 @@ afterEach(() => {
 
 async function choose(name, kind) {
   const notes: string[] = [];
-  const { runtime, why } = await chooseRuntime(name, [kind], { progress: (t) => notes.push(t) });
+  const { runtime, why } = await chooseRuntime(name, [{ ...kind, nodes: ['n1'] }], {
+    progress: (t) => notes.push(t),
+  });
   return { name: runtime.name, why, notes };
 }
 

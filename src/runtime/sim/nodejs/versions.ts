@@ -6,7 +6,7 @@ import type { NodeKind } from '../../implementation.ts';
 export const TESTED_MAJORS: readonly number[] = [20, 22, 24, 26];
 
 /** What to tell the user before nodes of this kind are simulated. */
-export function versionNotes({ kind }: NodeKind): readonly string[] {
+export function versionNotes({ kind }: Pick<NodeKind, 'kind'>): readonly string[] {
   const version = process.versions.node;
   if (kind === 'program' || TESTED_MAJORS.includes(Number.parseInt(version, 10))) return [];
   return [

@@ -1,38 +1,33 @@
 // What is installed on a simulated machine: the description of its processes, and their launchers.
 
-import { posix } from 'node:path';
 import { assert } from '../../../base/errors.ts';
 import type { JsonObject } from '../../../base/json.ts';
 import { shortHash } from '../../../base/short-hash.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { Launch } from '../../abilities/launches.ts';
-import { initialNodes, possibleLaunches } from '../../deployment/launch-table.ts';
+import type { DeployedNode, Deployment } from '../../deployment/deployment.ts';
+import { possibleLaunches } from '../../deployment/launch-table.ts';
 import { fingerprintOf } from '../../deployment/server-versions.ts';
-import type { ServerImplementation, ServerNode, ServerProcess } from '../../implementation.ts';
+import type { ServerProcess } from '../../implementation.ts';
 import type { ClusterSpec } from '../../types.ts';
 import { nodeCommandOf } from '../nodejs/recognize.ts';
 import type { Launcher, ProcessDriver } from './types.ts';
 
 export interface InstallationParts {
   readonly spec: ClusterSpec;
-  readonly implementation: ServerImplementation;
+  readonly deployment: Deployment;
   readonly drivers: readonly ProcessDriver[];
   host(node: NodeId): string;
-}
-
-export interface DescribedNode extends ServerNode {
-  /** The directories that the definition requested with `data()`. */
-  readonly directories: readonly string[];
 }
 
 export class Installation {
   readonly id: NodeId;
   /** The node's first start. */
-  readonly first: DescribedNode;
+  readonly first: DeployedNode;
   /** Versions and hashes, keyed by `node`, `node/sidecar` or `node@version`. */
   readonly identities: Record<string, JsonObject> = {};
   readonly #parts: InstallationParts;
-  readonly #versions: ReadonlyMap<string | undefined, DescribedNode>;
+  readonly #versions: ReadonlyMap<string | undefined, DeployedNode>;
   readonly #fingerprints = new Map<string | undefined, string>();
   readonly #launchers = new Map<string, Launcher>();
 
@@ -42,20 +37,11 @@ export class Installation {
     this.#versions = new Map(
       possibleLaunches(parts.spec, id).map((launch) => [launch.version, this.describe(launch, 1)]),
     );
-    this.first = [...this.#versions.values()][0] as DescribedNode;
+    this.first = [...this.#versions.values()][0] as DeployedNode;
   }
 
-  describe(launch: Launch, life: number): DescribedNode {
-    const { spec, implementation, host } = this.#parts;
-    const directories = new Set<string>();
-    const data = (name: string): string => {
-      const path = posix.resolve('/data', name);
-      directories.add(path);
-      return path;
-    };
-    const place = { id: this.id, nodes: initialNodes(spec), options: spec.options };
-    const node = implementation.node({ ...place, ...launch, runtime: 'sim', life, host, data });
-    return { ...node, directories: [...directories] };
+  describe(launch: Launch, life: number): DeployedNode {
+    return this.#parts.deployment.describe(this.id, this.#parts, launch, life);
   }
 
   /** The processes, in any version, that no driver can run. */
@@ -93,7 +79,7 @@ export class Installation {
     return launcher;
   }
 
-  volumesOf(node: DescribedNode, process: ServerProcess): readonly string[] {
+  volumesOf(node: DeployedNode, process: ServerProcess): readonly string[] {
     if (!this.#driverOf(process).usesFiles) return [];
     return [...new Set([...node.directories, ...(nodeCommandOf(process)?.volumes ?? [])])];
   }

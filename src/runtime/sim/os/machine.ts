@@ -3,6 +3,7 @@
 import type { ClockTimer } from '../../../base/clock.ts';
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
+import type { DeployedNode } from '../../deployment/deployment.ts';
 import type { LaunchTable } from '../../deployment/launch-table.ts';
 import type { ServerProcess } from '../../implementation.ts';
 import { ASSERTION_VARIABLE, reportRedirection } from '../../observation/assertion-output.ts';
@@ -14,7 +15,7 @@ import { durationNs, scheduleForHarness } from '../scheduler.ts';
 import type { TcpNetwork } from '../tcp/network.ts';
 import type { World } from '../world.ts';
 import { type RefusalLog, stuckError } from './incidents.ts';
-import type { DescribedNode, Installation } from './installation.ts';
+import type { Installation } from './installation.ts';
 import { ProcessLog } from './process-log.ts';
 import { RunningProcess } from './running-process.ts';
 
@@ -39,7 +40,7 @@ export class Machine {
   readonly wall: WallClock;
   readonly installation: Installation;
   /** The latest start. */
-  described: DescribedNode;
+  described: DeployedNode;
   readonly #parts: MachineParts;
   readonly #boots: Random;
   readonly #running = new Map<string, RunningProcess>();

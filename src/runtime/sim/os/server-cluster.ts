@@ -6,8 +6,8 @@ import { assert, CapabilityError, messageOf } from '../../../base/errors.ts';
 import type { JsonObject } from '../../../base/json.ts';
 import { createRandom } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
+import type { Deployment } from '../../deployment/deployment.ts';
 import { LaunchTable } from '../../deployment/launch-table.ts';
-import type { ServerImplementation } from '../../implementation.ts';
 import { ServiceControl } from '../../lifecycle/service-control.ts';
 import { Startup } from '../../lifecycle/startup.ts';
 import type { Cluster, ClusterAbilities, ClusterSpec, NodeExit, NodeState } from '../../types.ts';
@@ -61,7 +61,7 @@ export class SimServerCluster implements Cluster {
   readonly #clients: RunningProcess[] = [];
   #isStopped = false;
 
-  constructor(spec: ClusterSpec, implementation: ServerImplementation, options: SimOptions) {
+  constructor(spec: ClusterSpec, deployment: Deployment, options: SimOptions) {
     const random = (options.random ?? createRandom(spec.seed)).fork('sim');
     const scheduler = new Scheduler((error) => this.#failures.send(error));
     scheduler.expectSlowEvents();
@@ -72,7 +72,7 @@ export class SimServerCluster implements Cluster {
     this.#exits = new Notices(scheduler);
     this.#failures = new Notices(scheduler);
     this.#startup = new Startup({
-      implementation,
+      implementation: deployment.services,
       clock: this.clock,
       pollMs: STARTUP_POLL_MS,
       start: (id) => this.#control.start(id),
@@ -90,7 +90,7 @@ export class SimServerCluster implements Cluster {
 
     const world = createWorld(scheduler, spec, options, this.#logs);
     const network = new TcpNetwork(world, random.fork('network'), spec.gate?.call);
-    const ids = [...spec.nodes, ...(implementation.helpers ?? [])];
+    const ids = deployment.members;
     const addresses = new Map(ids.map((id) => [id, network.addHost(id)]));
     const host = (id: NodeId): string => addresses.get(id) ?? id;
     const parts: MachineParts = {
@@ -108,7 +108,7 @@ export class SimServerCluster implements Cluster {
       fail: (error) => this.#failures.send(error),
     };
     this.#parts = parts;
-    const installed = { spec, implementation, host, drivers: createDrivers(options) };
+    const installed = { spec, deployment, host, drivers: createDrivers(options) };
     this.#machines = ids.map((id) => new Machine(new Installation(id, installed), parts));
     for (const { id, described } of this.#machines) {
       const names = [described.hostname ?? id, ...(described.aliases ?? [])];

@@ -8,7 +8,6 @@ import { createRealClock } from '../../../../src/base/clock.ts';
 import { composedNodes } from '../../../../src/config/compose/composed-nodes.ts';
 import { draftConfig } from '../../../../src/config/draft-config.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
-import { exampleOf } from '../../../../src/runtime/deployment/server-capabilities.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 function project(services) {
@@ -150,6 +149,6 @@ it('a port in peers still serves clients', () => {
     { compose: 'compose.yaml', peers: [7000] },
     { name: 'kv' },
   );
-  const { ports } = exampleOf(implementation, 'kv');
+  const { ports } = implementation.node({ id: 'kv', nodes: ['kv'], options: {} });
   expect(Object.values(ports)).toEqual([8080, 7000]);
 });

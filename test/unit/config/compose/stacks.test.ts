@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { composedNodes } from '../../../../src/config/compose/composed-nodes.ts';
 import { readProject } from '../../../../src/config/compose/read-project.ts';
-import { sharedVolumes } from '../../../../src/runtime/deployment/server-capabilities.ts';
+import { deploymentOf } from '../../../../src/runtime/deployment/deployment.ts';
+import { sharedVolumes } from '../../../../src/runtime/deployment/volumes.ts';
 import { usualNodes } from '../../../../src/system/node-names.ts';
 import { LocatedFile } from '../../../../src/yaml/located-file.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
@@ -46,6 +47,8 @@ it('nodes that write to one volume are found', () => {
 volumes: { data: , keys: , own: }`;
   const compose = readProject({ file: new LocatedFile('x', text), folder, environment: {} });
   const { implementation, nodes } = composedNodes({ path: 'x', text }, { compose }, { name: 'x' });
-  const shared = sharedVolumes(implementation, usualNodes(nodes));
+  const shared = sharedVolumes(
+    deploymentOf({ implementation, nodes: usualNodes(nodes), options: {} }, 'docker'),
+  );
   expect([...shared]).toEqual([['data', ['kv-1', 'kv-2']]]);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { deploymentOf } from '../../../../src/runtime/deployment/deployment.ts';
 import {
   fixedHosts,
   planAddresses,
@@ -98,7 +99,13 @@ describe('a clock fault', () => {
     const container = { platform: 'linux/arm64/v8' };
     const implementation = { kind: 'server', node: () => ({ processes: [{ container }] }) };
     const spec = { implementation, nodes: ['db'], needs: ['skew-clock-offset'] };
-    await expect(prepareRun({ engine: { architecture: 'amd64' }, spec })).rejects.toThrow(
+    await expect(
+      prepareRun({
+        engine: { architecture: 'amd64' },
+        spec,
+        deployment: deploymentOf(spec, 'docker'),
+      }),
+    ).rejects.toThrow(
       "the clock of db cannot be set: its platform is linux/arm64/v8, and the engine's is amd64",
     );
   });

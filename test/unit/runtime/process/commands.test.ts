@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { Deployment } from '../../../../src/runtime/deployment/deployment.ts';
 import type {
   ServerNode,
   ServerPlace,
@@ -22,8 +23,16 @@ const node = (changes: Partial<ServerProcess>): ServerNode => ({
   processes: [{ ...server, ...changes }],
   ports: { client: 1 },
 });
-const check = (describeProcess: (place: ServerPlace) => Partial<ServerProcess>) =>
-  checkCommands({ kind: 'server', node: (place) => node(describeProcess(place)) });
+const check = (
+  describeProcess: (place: ServerPlace) => Partial<ServerProcess>,
+  nodes = ['n1', 'n2'],
+) =>
+  checkCommands(
+    new Deployment(
+      { kind: 'server', node: (place) => node(describeProcess(place)), nodes, options: {} },
+      'process',
+    ),
+  );
 
 describe('a folder for data', () => {
   it.each([
@@ -45,20 +54,21 @@ describe('a folder for data', () => {
     expect(sharedFolder(node({ args }), node({ args }))).toBeNull();
   });
 
-  it('of its own is what data() gives each node', () => {
-    expect(() => check(({ data }) => ({ args: ['--data-dir', data('x')] }))).not.toThrow();
-    expect(() => check(() => ({ args: ['--data-dir', '/x'] }))).toThrow(
+  it.each([[['n1']], [['n1', 'n2']]])('must come from data(), with the nodes %j', async (nodes) => {
+    expect(await check(({ data }) => ({ args: ['--data-dir', data('x')] }), nodes)).toHaveLength(1);
+    await expect(check(() => ({ args: ['--data-dir', '/x'] }), nodes)).rejects.toThrow(
       'all nodes would keep their data in /x',
     );
   });
 });
 
 describe('files', () => {
-  it('are written below the folders of a node, and nowhere else on this machine', () => {
-    expect(() =>
-      check(({ data }) => ({ files: { [`${data('conf')}/x.conf`]: '' } })),
-    ).not.toThrow();
-    expect(() => check(() => ({ files: { '/etc/x.conf': '' } }))).toThrow(/write \/etc\/x.conf/);
+  it('are written below the folders of a node, and nowhere else on this machine', async () => {
+    expect(await check(({ data }) => ({ files: { [`${data('conf')}/x.conf`]: '' } }))).toHaveLength(
+      1,
+    );
+    const outside = check(({ id }) => ({ files: id === 'n2' ? { '/etc/x.conf': '' } : {} }));
+    await expect(outside).rejects.toThrow('write /etc/x.conf');
   });
 });
 

@@ -1,0 +1,71 @@
+// Which runtime has which ability, for which kind of node. The runtimes' capabilities,
+// `ordeal list nemeses` and the table in docs/faults.md all come from this one.
+
+import type { NodeKind } from '../implementation.ts';
+import type { Ability, Capabilities, ExtraAbility, RuntimeName } from '../types.ts';
+
+export type KindName = NodeKind['kind'];
+type AnyAbility = Ability | ExtraAbility;
+type Support = Readonly<Record<RuntimeName, readonly KindName[]>>;
+
+const ALL: readonly KindName[] = ['server', 'program', 'speaker'];
+/** A Maelstrom program has neither an image, nor a data directory, nor a clock hook. */
+const HOSTED: readonly KindName[] = ['server', 'program'];
+const SERVER: readonly KindName[] = ['server'];
+
+/** The kinds of node that each runtime can start. */
+export const EVERYWHERE: Support = { docker: HOSTED, process: ALL, sim: ALL };
+const SERVERS: Support = { docker: SERVER, process: SERVER, sim: SERVER };
+const SIMULATED: Support = { docker: [], process: [], sim: ALL };
+const CLOCKS: Support = { ...EVERYWHERE, process: HOSTED };
+const DISKS: Support = { ...SERVERS, sim: HOSTED };
+
+const SUPPORT: Readonly<Record<AnyAbility, Support>> = {
+  kill: EVERYWHERE,
+  pause: EVERYWHERE,
+  stop: EVERYWHERE,
+  'cut-links': EVERYWHERE,
+  'lose-messages': EVERYWHERE,
+  'delay-messages': EVERYWHERE,
+  'duplicate-messages': EVERYWHERE,
+  'reorder-messages': EVERYWHERE,
+  'limit-bandwidth': EVERYWHERE,
+  'clog-links': EVERYWHERE,
+  'reset-connections': EVERYWHERE,
+  'disturb-clients': EVERYWHERE,
+  'hold-messages': SIMULATED,
+  'watch-sends': SIMULATED,
+  'break-exchanges': SERVERS,
+  'change-address': { ...SERVERS, process: [] },
+  'skew-clock-offset': CLOCKS,
+  'skew-clock-rate': CLOCKS,
+  'limit-resources': { ...EVERYWHERE, sim: SERVER },
+  'power-loss': { docker: HOSTED, process: HOSTED, sim: HOSTED },
+  'kill-at-sync': DISKS,
+  'disk-faults': DISKS,
+  'file-faults': SERVERS,
+  'restore-files': SERVERS,
+};
+
+export function abilitiesOf(runtime: RuntimeName, kind: KindName): readonly AnyAbility[] {
+  return (Object.keys(SUPPORT) as AnyAbility[]).filter((one) =>
+    SUPPORT[one][runtime].includes(kind),
+  );
+}
+
+/** The runtimes that have all of these abilities, on a machine that lacks nothing. */
+export function runtimesWith(needs: readonly AnyAbility[], kind: KindName): readonly RuntimeName[] {
+  const rows = [EVERYWHERE, ...needs.map((need) => SUPPORT[need])];
+  return (Object.keys(EVERYWHERE) as RuntimeName[]).filter((runtime) =>
+    rows.every((row) => row[runtime].includes(kind)),
+  );
+}
+
+/** Limits the capabilities that a runtime found on this machine to those that the table lists. */
+export function offered(runtime: RuntimeName, kind: KindName, found: Capabilities): Capabilities {
+  const listed: readonly string[] = abilitiesOf(runtime, kind);
+  const kept = Object.entries(found).filter(
+    ([name, one]) => !one.available || listed.includes(name),
+  );
+  return Object.fromEntries(kept) as Capabilities;
+}

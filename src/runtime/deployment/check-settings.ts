@@ -1,0 +1,109 @@
+// Compares the settings that a deployment uses with what its runtime does with them.
+
+import { CapabilityError } from '../../base/errors.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { ServerProcess } from '../implementation.ts';
+import { imageOf } from '../sim/stepped/postgresql/settings.ts';
+import { redisCommandOf } from '../sim/stepped/redis/command-line.ts';
+import type { ClusterSpec } from '../types.ts';
+import type { DeployedNode, Deployment } from './deployment.ts';
+import { type Executor, SETTINGS, type Setting } from './settings.ts';
+
+type Values = Partial<Record<Setting, unknown>>;
+
+/** A database keeps no data in these directories. */
+const SCRATCH = /^(\/var)?\/(tmp|run|dev\/shm)(\/|$)/;
+
+/** One note for each reason for which the runtime ignores settings. */
+export function ignoredSettings(deployment: Deployment): readonly string[] {
+  return unapplied(deployment, 'ignored').map(
+    (text) => `the ${deployment.runtime} runtime ignores ${text}`,
+  );
+}
+
+/** Throws a `CapabilityError` that names all settings that the runtime refuses. */
+export function checkSettings(deployment: Deployment, needs?: ClusterSpec['needs']): void {
+  const texts = unapplied(deployment, 'refused', needs);
+  if (texts.length === 0) return;
+  throw new CapabilityError({
+    message: `the ${deployment.runtime} runtime does not support ${texts.join('; ')}`,
+    hint: 'use --runtime docker, or remove those settings',
+  });
+}
+
+/** Texts such as `ulimits (db), memory (app, db): REASON`. */
+function unapplied(
+  deployment: Deployment,
+  kind: 'ignored' | 'refused',
+  needs: ClusterSpec['needs'] = [],
+): readonly string[] {
+  const byReason = new Map<string, Map<string, Set<NodeId>>>();
+  for (const { id, setting, executor } of usedSettings(deployment)) {
+    const { name, [executor]: handling } = SETTINGS[setting];
+    if (handling.kind !== kind) continue;
+    if (handling.onlyWith?.some((need) => needs.includes(need)) === false) continue;
+    const byName = byReason.get(handling.reason) ?? new Map<string, Set<NodeId>>();
+    byReason.set(
+      handling.reason,
+      byName.set(name, (byName.get(name) ?? new Set<NodeId>()).add(id)),
+    );
+  }
+  return [...byReason].map(([reason, byName]) => {
+    const settings = [...byName].map(([name, ids]) => `${name} (${[...ids].join(', ')})`);
+    return `${settings.join(', ')}: ${reason}`;
+  });
+}
+
+function* usedSettings(
+  deployment: Deployment,
+): Generator<{ readonly id: NodeId; readonly setting: Setting; readonly executor: Executor }> {
+  for (const node of deployment.all()) {
+    if (isStub(deployment, node.id)) continue;
+    for (const process of node.processes) {
+      const isStepped = deployment.runtime === 'sim' && isDatabase(process);
+      const executor = isStepped ? 'simDatabase' : deployment.runtime;
+      const values = { ...valuesOfNode(deployment, node), ...valuesOfProcess(process, executor) };
+      for (const setting of Object.keys(SETTINGS) as Setting[]) {
+        if (isSet(values[setting])) yield { id: node.id, setting, executor };
+      }
+    }
+  }
+}
+
+function valuesOfNode(deployment: Deployment, node: DeployedNode): Values {
+  const { services } = deployment;
+  return {
+    ...services,
+    ...node,
+    helpers: services.helpers?.includes(node.id),
+    jobs: Object.hasOwn(services.jobs ?? {}, node.id),
+    possibleJobs: services.possibleJobs?.includes(node.id),
+    after: node.after?.filter(({ on }) => !isStub(deployment, on)),
+  };
+}
+
+function valuesOfProcess(process: ServerProcess, executor: Executor): Values {
+  const { container, args, env } = process;
+  const mayHoldData = (path: string): boolean =>
+    !SCRATCH.test(path) || [...args, ...Object.values(env)].some((word) => word.includes(path));
+  const tmpfs = Object.keys(container?.tmpfs ?? {});
+  return {
+    ...process,
+    ...container,
+    tmpfs: executor === 'simDatabase' ? tmpfs.filter(mayHoldData) : tmpfs,
+  };
+}
+
+/** Whether the simulator would step this process as Redis or PostgreSQL. */
+export function isDatabase(process: ServerProcess): boolean {
+  return imageOf(process) !== null || redisCommandOf(process) !== null;
+}
+
+/** Ordeal describes a stub for each runtime itself, and starts it first. */
+function isStub({ services }: Deployment, id: NodeId): boolean {
+  return services.stubs?.some((stub) => stub.id === id) === true;
+}
+
+function isSet(value: unknown): boolean {
+  return typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value);
+}

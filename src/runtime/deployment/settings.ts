@@ -1,0 +1,93 @@
+// What each runtime does with each setting of a deployment. The table is typed over all settings,
+// so a new one does not compile until every runtime applies, ignores or refuses it.
+
+import type {
+  ContainerSettings,
+  ServerImplementation,
+  ServerNode,
+  ServerProcess,
+} from '../implementation.ts';
+import type { ClusterSpec } from '../types.ts';
+
+/** The simulator runs Node.js programs itself, and steps Redis and PostgreSQL from outside. */
+export type Executor = 'docker' | 'process' | 'sim' | 'simDatabase';
+
+export type Handling =
+  | { readonly kind: 'applied' }
+  | {
+      readonly kind: 'ignored' | 'refused';
+      readonly reason: string;
+      /** If present, the setting matters only in a run that needs one of these abilities. */
+      readonly onlyWith?: ClusterSpec['needs'];
+    };
+
+export interface SettingRow extends Readonly<Record<Executor, Handling>> {
+  /** As the user writes it in a Compose file or a config. */
+  readonly name: string;
+}
+
+/** These fields of an implementation inform the harness, and request nothing of a runtime. */
+type Remarks = 'kind' | 'place' | 'node' | 'stockServers' | 'withoutVolumes' | 'tellsTime';
+
+export type Setting =
+  | Exclude<keyof ServerImplementation, Remarks>
+  | Exclude<keyof ServerNode, 'processes'>
+  | Exclude<keyof ServerProcess, 'name' | 'container'>
+  | keyof ContainerSettings;
+
+const APPLIED: Handling = { kind: 'applied' };
+const ignored = (reason: string): Handling => ({ kind: 'ignored', reason });
+const refused = (reason: string): Handling => ({ kind: 'refused', reason });
+
+const NO_CONTAINER = ignored('a local process has no container');
+const NO_MOUNTS = refused('a local process would use the paths of this machine');
+const NO_SERVICES = refused('only nodes and stubs run as local processes');
+const NO_ADDRESSES = refused('local processes get their addresses from Ordeal');
+const NO_LIMITS = ignored('resource limits and privileges are not simulated');
+const NO_COMMANDS = ignored('a simulated service is healthy when its first port listens');
+const THIS_MACHINE = ignored('the program runs on this machine');
+const KEEPS_FILES: Handling = {
+  kind: 'refused',
+  reason: 'a simulated database would keep these files when a fault restarts it',
+  onlyWith: ['kill', 'stop', 'power-loss', 'limit-resources'],
+};
+
+function row(name: string, process: Handling, sim: Handling, simDatabase = sim): SettingRow {
+  return { name, docker: APPLIED, process, sim, simDatabase };
+}
+
+export const SETTINGS: Readonly<Record<Setting, SettingRow>> = {
+  sources: row('run', APPLIED, APPLIED),
+  args: row('command', APPLIED, APPLIED),
+  env: row('environment', APPLIED, APPLIED),
+  files: row('files', APPLIED, APPLIED),
+  ports: row('ports', APPLIED, APPLIED),
+  stop: row('stop', APPLIED, APPLIED),
+  stubs: row('stubs', APPLIED, APPLIED),
+  restartPolicies: row('restart', APPLIED, APPLIED),
+  user: row('user', APPLIED, APPLIED, ignored('a simulated database runs as an unprivileged user')),
+  helpers: row('services that are not nodes', NO_SERVICES, APPLIED),
+  jobs: row('jobs', NO_SERVICES, APPLIED),
+  possibleJobs: row('jobs', NO_SERVICES, APPLIED),
+  subnets: row('subnet', NO_ADDRESSES, APPLIED),
+  fixedAddresses: row('ipv4_address', NO_ADDRESSES, APPLIED),
+  mounts: row('volumes', NO_MOUNTS, APPLIED),
+  tmpfs: row('tmpfs', NO_MOUNTS, APPLIED, KEEPS_FILES),
+  after: row('depends_on', ignored('local processes start together'), APPLIED),
+  aliases: row('aliases', NO_CONTAINER, APPLIED),
+  hostname: row('hostname', NO_CONTAINER, APPLIED),
+  extraHosts: row('extra_hosts', NO_CONTAINER, APPLIED),
+  entrypoint: row('entrypoint', NO_CONTAINER, APPLIED),
+  hasInit: row('init', NO_CONTAINER, APPLIED),
+  workingDir: row('working_dir', NO_CONTAINER, APPLIED, THIS_MACHINE),
+  isReadOnly: row('read_only', NO_CONTAINER, APPLIED, THIS_MACHINE),
+  healthcheck: row('healthcheck', NO_CONTAINER, NO_COMMANDS),
+  sysctls: row('sysctls', NO_CONTAINER, ignored('only the TCP keepalive parameters are simulated')),
+  platform: row('platform', NO_CONTAINER, THIS_MACHINE),
+  memoryBytes: row('memory', NO_CONTAINER, NO_LIMITS),
+  shmBytes: row('shm_size', NO_CONTAINER, NO_LIMITS),
+  ulimits: row('ulimits', NO_CONTAINER, NO_LIMITS),
+  capAdd: row('cap_add', NO_CONTAINER, NO_LIMITS),
+  capDrop: row('cap_drop', NO_CONTAINER, NO_LIMITS),
+  securityOptions: row('security_opt', NO_CONTAINER, NO_LIMITS),
+};
