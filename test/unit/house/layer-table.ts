@@ -40,6 +40,7 @@ const runtimeParts = [
   'src/runtime/observation/',
 ];
 const runtimeTypes = [
+  'src/runtime/deployment/measurements.ts',
   'src/runtime/abilities/',
   'src/runtime/faults.ts',
   'src/runtime/implementation.ts',
@@ -179,6 +180,7 @@ export const layers: readonly Layer[] = [
   {
     files: 'src/library/sweep.ts',
     values: [
+      'src/registry/node-kind.ts',
       ...base,
       'src/faults/vocabulary/point.ts',
       'src/launch/',
@@ -226,6 +228,7 @@ export const layers: readonly Layer[] = [
     // From a request to a spec, for every entry point.
     files: 'src/spec/',
     values: [
+      'src/runtime/deployment/check-settings.ts',
       ...base,
       'src/run/secrets/known-secrets.ts',
       ...registries,
@@ -280,6 +283,7 @@ export const layers: readonly Layer[] = [
     // Looks up systems, workloads and nemeses by name. A config file is loaded only on demand.
     files: 'src/registry/',
     values: [
+      'src/runtime/deployment/deployment.ts',
       ...base,
       'src/config/find-config.ts',
       'src/config/load-config.ts',
@@ -345,9 +349,15 @@ export const layers: readonly Layer[] = [
   },
   {
     files: 'src/runtime/',
-    values: [...base, 'src/node/', 'src/runtime/sim/nodejs/program-hash.ts'],
+    values: [
+      'src/runtime/sim/stepped/postgresql/settings.ts',
+      'src/runtime/sim/stepped/redis/command-line.ts',
+      ...base,
+      'src/node/',
+      'src/runtime/sim/nodejs/program-hash.ts',
+    ],
     types: [],
-    packages: [],
+    packages: ['@balena/dockerignore'],
     builtins: 'all',
   },
   {
@@ -378,7 +388,7 @@ export const layers: readonly Layer[] = [
     files: 'src/runtime/docker/',
     values: [...base, 'src/node/', ...runtimeParts, 'src/runtime/disk/', 'src/runtime/sandbox/'],
     types: runtimeTypes,
-    packages: ['@balena/dockerignore', 'dockerode', 'p-limit', 'tar-stream'],
+    packages: ['dockerode', 'p-limit', 'tar-stream'],
     builtins: 'all',
   },
   {
@@ -413,7 +423,7 @@ export const layers: readonly Layer[] = [
       'src/runtime/process/speaker-host.ts',
     ],
     types: ['src/node/types.ts', ...runtimeTypes],
-    packages: [],
+    packages: ['picomatch'],
     builtins: 'all',
   },
   {

@@ -187,13 +187,13 @@ describe('a build', () => {
     expect(needsBuildKit(text)).toBe(expected);
   });
 
-  it('takes a Dockerfile from outside its context, with its own ignore file', async () => {
+  it('takes a Dockerfile from outside its context, with its own ignore file', () => {
     const { dockerfile } = source();
     const context = join(dockerfile, '../app');
     mkdirSync(context);
     for (const name of ['kept', 'ignored']) writeFileSync(join(context, name), '');
     writeFileSync(`${dockerfile}.dockerignore`, 'ignored\n');
-    const { entries, file } = await buildContext(context, dockerfile);
+    const { entries, file } = buildContext(context, dockerfile);
     expect(entries.map(({ path }) => path)).toEqual(['kept', file]);
   });
 });

@@ -1,6 +1,7 @@
 // Replaces the bindings `fs` and `fs_dir`. A function that is not known here is refused, so that a
 // new version of Node.js cannot write to the host.
 
+import { wrap } from './determinism/patching.ts';
 import { dataOperations } from './fs/data-operations.ts';
 import { WRITE_FLAGS } from './fs/host-files.ts';
 import { installJobs } from './fs/jobs.ts';
@@ -45,6 +46,7 @@ export function installFiles(kernel: Kernel): void {
   installJobs(router, runner);
   speedUpLoading(fs, native, router);
   if ('internalModuleReadJSON' in native) redirectRequire(router);
+  if (runner.view.aliases.length > 0) loadByLocalPaths(router);
   // The originals read the host's file in native code.
   const openAsBlobSync = (path: string, options?: { type?: string }): Blob =>
     new Blob([load('fs').readFileSync(path)], options);
@@ -70,6 +72,21 @@ function redirectRequire(router: Router): void {
   process.emitWarning = () => undefined;
   Module._stat = (path: string) => (router.isOrdinary(path) ? original : internalModuleStat)(path);
   process.emitWarning = emitWarning;
+}
+
+/** Makes `/app/lib.js` the same module as `./lib.js`, with the same `package.json`. */
+function loadByLocalPaths(router: Router): void {
+  const { fileURLToPath, pathToFileURL } = load('url');
+  wrap(load('module'), '_findPath', (call, [request, ...rest]) =>
+    call([router.toLocal(request), ...rest]),
+  );
+  const loader = load('internal/modules/esm/loader').getOrInitializeCascadedLoader();
+  wrap(loader, 'import', (call, [specifier, ...rest]) => {
+    if (!/^(file:\/\/)?\/(?!\/)/.test(specifier)) return call();
+    const url = new URL(specifier, 'file:///');
+    url.pathname = pathToFileURL(router.toLocal(fileURLToPath(url))).pathname;
+    return call([url.href, ...rest]);
+  });
 }
 
 function refuseAll(kernel: Kernel, owner: object): void {

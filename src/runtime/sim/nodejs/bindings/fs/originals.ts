@@ -67,6 +67,13 @@ export class Originals {
     return { local: spelled, isConstant: route.isConstant === true };
   }
 
+  /** The name by which the program knows one of its own files; otherwise the path itself. */
+  toLocal(path: string): string {
+    const route = this.#routeOf(path);
+    const local = route?.local === undefined ? path : rebase(path, route.path, route.local);
+    return toContainer(this.#view.aliases, local) === path ? local : path;
+  }
+
   #routeOf(path: string): Route | undefined {
     return innermost(this.#view.routes, path, (route) => route.path);
   }

@@ -44,6 +44,11 @@ export class Router {
     return raw === '' || raw.startsWith('/') ? raw : `${toRaw(this.#kernel.cwd())}/${raw}`;
   }
 
+  /** See `Originals.toLocal`. */
+  toLocal(path: string): string {
+    return fromRaw(this.#originals.toLocal(toRaw(path))).toString();
+  }
+
   fd(fd: number): number {
     this.#validateInt32(fd, 'fd', 0);
     return fd;
