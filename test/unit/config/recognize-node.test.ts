@@ -94,7 +94,7 @@ it.each([
     'volumes',
     `${COPIED}VOLUME ["/var/a"]`,
     { volumes: ['data:/app/b', '/app/node_modules'] },
-    { volumes: ['/var/a', '/app/b', '~/b'] },
+    { container: { volumes: ['/var/a'] } },
   ],
   [
     'a bind mount',
