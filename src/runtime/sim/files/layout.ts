@@ -100,7 +100,9 @@ function neighbourAliases(
  * and it can read the files around that package and those that its definition names.
  */
 function programLayout(command: NodeCommand): FileLayout {
-  const hidden = [...PRIVATE, '/data', homedir()].filter((path) => path !== '/');
+  const hidden = [...PRIVATE, '/data', '/var/run', homedir()]
+    .flatMap(spellingsOf)
+    .filter((path) => path !== '/');
   const hiderOf = (path: string): string | undefined => innermost(hidden, path, (one) => one);
   const projects = codeDirectories(command).flatMap((path) => {
     const hider = hiderOf(path);
@@ -116,7 +118,8 @@ function programLayout(command: NodeCommand): FileLayout {
   return {
     mounts: [
       HOST_ROOT,
-      ...hidden.map((path) => emptyMount(path, 'layer')),
+      // Some are symbolic links to others, such as /tmp on macOS.
+      ...hidden.map((path) => ({ ...emptyMount(spellingsOf(path).at(-1) ?? path, 'layer'), path })),
       ...shown.map((path) => hostMount(path, path, 'layer', 'refuse')),
       hostMount(root, root, 'shared', 'write'),
     ],

@@ -1,6 +1,6 @@
 // The files of a simulated container. The expected values are those of Docker.
 
-import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import type {
@@ -8,7 +8,7 @@ import type {
   ServerImplementation,
   ServerProcess,
 } from '../../../../src/runtime/implementation.ts';
-import { simulateServers } from '../../../support/simulated-servers.ts';
+import { programNode, simulateServers } from '../../../support/simulated-servers.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { slowTest } from '../../../support/tiers.ts';
 
@@ -38,7 +38,7 @@ function service(
     sources: [{ kind: 'image', name: 'node:24' }],
     args: ['node', 'app.js'],
     env: {},
-    files: {},
+    files: { '/run/secrets/key': 'k' },
     stop: { signal: 'SIGTERM', graceMs: 0 },
     container: { ...defaults, ...settings },
     ...rest,
@@ -87,7 +87,7 @@ slowTest('volumes are shared, and a layer lasts as long as its container', async
       { target: '/app/uploads', volume: 'uploads' },
       { target: '/gallery', volume: 'uploads', isReadOnly: true },
       { target: '/state', copyOf: `${root}/state` },
-      { target: '/run/secrets/key', path: `${root}/key.txt` },
+      { target: '/app/key.txt', path: `${root}/key.txt` },
     ],
   };
   const env = { OUTSIDE: `${dirname(root)}/outside` };
@@ -151,6 +151,22 @@ slowTest(
     expect(await run({ n1: replica, n2: replica })).toEqual([expected, expected]);
   },
 );
+
+slowTest('programs without an image share their package, but not /tmp', async () => {
+  const root = project({
+    'app.js': `const fs = require('fs');
+      setTimeout(() => {
+        for (const path of [__dirname + '/log', '/tmp/log', '/var/run/log']) {
+          fs.appendFileSync(path, process.env.ID);
+          console.log(fs.readFileSync(path, 'utf8'));
+        }
+      }, process.env.ID === 'n1' ? 5000 : 0);`,
+  });
+  const node = programNode(`${root}/app.js`);
+  const { lines } = await simulateServers({ n1: node, n2: node });
+  expect(lines('n1')).toEqual(['n2n1', 'n1', 'n1']);
+  expect(existsSync(`${root}/log`)).toBe(false);
+});
 
 test('a volume that Redis shares is refused by name', async () => {
   const dump = { target: '/data', volume: 'dump' };
