@@ -1,0 +1,18 @@
+// The simulator gives each stack the verdict that real.test.ts gets from Docker.
+
+import { expect, it } from 'vitest';
+import { expectVerdict, runStack } from './run-stack.ts';
+import { stacks } from './stacks.ts';
+
+it.each(stacks)('$name: $verdict', (stack) => expectVerdict(stack, 'sim'));
+
+it('notes the settings that it ignores, and refuses those that would change the verdict', async () => {
+  const services = { app: { mem_limit: '64m' }, cache: { image: 'redis:7', tmpfs: ['/data'] } };
+  const { exitCode, stdout, stderr } = await runStack(
+    { app: '', services, fault: ['kill', 'app'] },
+    'sim',
+  );
+  expect(stderr).toContain('the sim runtime ignores memory (app)');
+  expect(stdout + stderr).toContain('does not support tmpfs (cache)');
+  expect(exitCode).toBe(254);
+});
