@@ -70,8 +70,8 @@ export class FileFailure {
   }
 }
 
-/** The owner of new files. Permissions are stored, but not enforced. */
-export const OWNER = { uid: 1000, gid: 1000 };
+/** Permissions are not enforced, so until a `chown`, a file belongs to each process that sees it. */
+export const OWNER = { uid: -1, gid: -1 };
 
 const HOST_NS = 1_600_000_000n * 1_000_000_000n;
 /** The host's timestamps and permissions differ between two copies of a program. */

@@ -1,4 +1,4 @@
-// Finds the files with which Docker would fill a new volume: those of the image at its path.
+// Infers files and directories of an image that is not built.
 
 import { lstatSync, readdirSync } from 'node:fs';
 import { dirname, posix } from 'node:path';
@@ -12,6 +12,27 @@ import { isWithin } from './calls.ts';
 import { contentAt } from './paths.ts';
 import type { PathPair } from './types.ts';
 
+/** The user's home directory, and the literal paths of `RUN mkdir`. */
+export function imageDirectories(process: ServerProcess, { container }: NodeCommand): string[] {
+  const [name] = /^(?!root\b)[a-z][\w-]*/.exec(process.user ?? container?.user ?? '') ?? [];
+  const homes = name === undefined ? [] : [`/home/${name}`];
+  const build = process.sources.find((source) => source.kind === 'build');
+  if (build === undefined) return homes;
+  const { steps, workingDir } = readDockerfile(build);
+  const made = steps
+    .flatMap((step) => (step.kind === 'run' ? step.command.split(/[;&|]+/) : []))
+    .map((command) =>
+      command
+        .replace(/ -p?m +\S+|["']/g, '')
+        .trim()
+        .split(/\s+/),
+    )
+    .flatMap(([program, ...words]) => (program === 'mkdir' ? words : []))
+    .filter((word) => /^[\w./][\w./@-]*$/.test(word));
+  return [...homes, ...made.map((path) => posix.resolve(workingDir, path))];
+}
+
+/** The files with which Docker fills a new volume at `path`. */
 export function imageContent(
   { sources }: ServerProcess,
   { container, file }: NodeCommand,

@@ -9,7 +9,7 @@ import type { Mount } from '../../deployment/volumes.ts';
 import type { ServerProcess } from '../../implementation.ts';
 import type { NodeCommand } from '../nodejs/types.ts';
 import { isWithin } from './calls.ts';
-import { imageContent } from './image-content.ts';
+import { imageContent, imageDirectories } from './image-content.ts';
 import { innermost, namesOf, rebase } from './paths.ts';
 import type { FileLayout, FileMount, PathPair, Store } from './types.ts';
 import { type Copies, hostMount, volumeMounts } from './volume-mounts.ts';
@@ -69,6 +69,9 @@ function containerLayout({ process, command, mounts }: LayoutParts): FileLayout 
     (one) => !aliases.some(({ path, local }) => isWithin(one, local) || isWithin(path, one)),
   );
   const content = [...SYSTEM.map((path) => ({ path, local: path })), ...directories];
+  const isVisible = (path: string): boolean =>
+    !('source' in (innermost(mounts, path, (mount) => mount.path)?.volume ?? {})) &&
+    !Object.keys(process.container?.tmpfs ?? {}).some((root) => isWithin(path, root));
   const targets = [...mounts.map(({ path }) => path), ...Object.keys(process.files)];
   return {
     mounts: [
@@ -76,7 +79,9 @@ function containerLayout({ process, command, mounts }: LayoutParts): FileLayout 
       ...packages.map((path) => hostMount(path, path, 'layer', access)),
     ],
     aliases: [...neighbourAliases(command, targets, packages), ...aliases],
-    directories: [...PRIVATE, ...EMPTY_IN_IMAGE],
+    directories: [...PRIVATE, ...EMPTY_IN_IMAGE, ...imageDirectories(process, command)].filter(
+      isVisible,
+    ),
   };
 }
 

@@ -41,10 +41,8 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     this.#scratch = mounts.flatMap(({ store }) => (store.kind === 'volume' ? [] : store.volume));
     this.#names = new Namespace(host, mounts, aliases);
     this.#calls = new FileSystem(this.#names, (volume, change) => disk.decide(volume, change));
-    for (const path of isNew ? (layout.directories ?? []) : []) {
-      if (innermost(mounts, path, (one) => one.path) === mounts[0])
-        this.#names.makeDirectories(path);
-    }
+    if (isNew)
+      for (const path of layout.directories ?? []) this.#names.makeDirectories(toRaw(path));
     for (const [path, text] of Object.entries(layout.files ?? {}))
       this.#provideFile(toRaw(posix.resolve('/', path)), text, isNew);
     disk.processes.add(this);

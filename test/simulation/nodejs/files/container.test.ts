@@ -136,7 +136,7 @@ slowTest(
   async () => {
     const context = project({
       Dockerfile:
-        'FROM node:24\nWORKDIR /app\nCOPY app.js notes.txt ./\nCOPY data data\nVOLUME /app/data /app/uploads',
+        'FROM node:24\nWORKDIR /app\nRUN mkdir -p uploads/new\nCOPY app.js notes.txt ./\nCOPY data data\nVOLUME /app/data /app/uploads',
       '.dockerignore': 'data/*.db',
       'app.js': `const fs = require('fs'); fs.appendFileSync('/app/notes.txt', '+');
       console.log(JSON.stringify([fs.readdirSync('data'), fs.readdirSync('uploads'), fs.readFileSync('notes.txt', 'utf8')]));`,
@@ -147,7 +147,7 @@ slowTest(
     });
     const replica = () =>
       service({}, { sources: [{ kind: 'build', context, dockerfile: `${context}/Dockerfile` }] });
-    const expected = [[['seed'], [], 'a+']];
+    const expected = [[['seed'], ['new'], 'a+']];
     expect(await run({ n1: replica, n2: replica })).toEqual([expected, expected]);
   },
 );

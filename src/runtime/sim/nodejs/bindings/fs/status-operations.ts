@@ -6,6 +6,7 @@ import {
   FileFailure,
   type FileStatus,
   fail,
+  OWNER,
   type Target,
 } from '../../../files/calls.ts';
 import type { Internal } from '../internals.ts';
@@ -92,8 +93,8 @@ function encodeStatus(status: FileStatus, isBig: boolean): ArrayBufferView {
     device,
     mode,
     links,
-    uid,
-    gid,
+    uid === OWNER.uid ? (process.geteuid?.() ?? 0) : uid,
+    gid === OWNER.gid ? (process.getegid?.() ?? 0) : gid,
     0,
     BLOCK_BYTES,
     inode,
