@@ -25,6 +25,10 @@ export type Call = <Name extends keyof FileCalls>(
   ...args: Parameters<FileCalls[Name]>
 ) => Steps<ReturnType<FileCalls[Name]>>;
 
+/** Most jobs take the same time, because real concurrent calls usually keep their order. */
+const REGULAR_NS = 50_000;
+const IRREGULAR_ONE_IN = 8;
+
 export class StepRunner {
   readonly #kernel: Kernel;
   readonly #port: DevicePort<FileView, FileCommand>;
@@ -89,7 +93,9 @@ export class StepRunner {
       }
     };
     const first = advance();
-    threadPoolOf(this.#kernel).acquire(0, (durationNs, release) => {
+    threadPoolOf(this.#kernel).acquire(0, (sampledNs, release) => {
+      const isIrregular = this.#kernel.random('file jobs')() % IRREGULAR_ONE_IN === 0;
+      const durationNs = isIrregular ? sampledNs : REGULAR_NS;
       const proceed = (next: typeof first, delayNs = 0): void => {
         if (typeof next === 'function') {
           release();
