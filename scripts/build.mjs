@@ -188,6 +188,14 @@ async function styles() {
   return withNotices(code, paths);
 }
 
+/** The C files of simulated databases, which are compiled on the user's machine. */
+function preloadSources() {
+  const folder = join(root, 'src/runtime/sim/stepped/preload');
+  return readdirSync(folder)
+    .filter((name) => /\.[ch]$/.test(name))
+    .map((name) => ({ name, contents: readFileSync(join(folder, name)) }));
+}
+
 /** Reports are passed around on their own, so the code that they embed carries its licences. */
 function withNotices(code, inputs) {
   const notices = licenses(inputs);
@@ -277,6 +285,7 @@ else {
   replace(join(root, 'dist'), [
     ...programs.flatMap(filesOf),
     ...pages.flatMap(pageFilesOf),
+    ...preloadSources(),
     { name: 'report-app.css', contents: await styles() },
     { name: 'licenses.txt', contents: licenses([...programs, ...pages].flatMap(inputsOf)) },
     { name: 'build.json', contents: `${JSON.stringify({ commit: commitOf(root) })}\n` },

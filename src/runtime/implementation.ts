@@ -83,6 +83,8 @@ export interface ServerImplementation {
   readonly stockServers?: readonly NodeId[];
   /** The services for which a Compose file declares no writable mount. */
   readonly withoutVolumes?: readonly NodeId[];
+  /** The host names of services that are declared, but left out of the run. They do not resolve. */
+  readonly absentHosts?: readonly string[];
   /** For nodes and helpers. A service without an entry has no policy. */
   readonly restartPolicies?: Readonly<Record<NodeId, RestartPolicy>>;
   /** The IPv4 subnets, in CIDR notation, that the definition expects its nodes to be in. */

@@ -1,5 +1,5 @@
-// Compares the software of two simulated runs: the Node.js version, the hashes of the programs and
-// the versions of the databases, which the runtime stores among a run's facts.
+// Compares the software of two simulated runs: the simulator, Node.js, the hashes of the programs
+// and the versions of the databases, which the runtime stores among a run's facts.
 
 import type { Json, JsonObject } from '../base/json.ts';
 
@@ -25,7 +25,14 @@ export function softwareChanges(stored: JsonObject, current: JsonObject): readon
     }
   }
   const version = programs.size === 0 ? null : changeOf(stored?.['node'], current['node']);
+  const [before, now] = [revisionOf(stored), revisionOf(current)];
+  const isRevised = programsOf(stored).size > 0 && before !== now;
   return [
+    ...(isRevised
+      ? [
+          `the simulator changed from revision ${before} to ${now}, so the same seed can give another history`,
+        ]
+      : []),
     ...(version === null ? [] : [`the Node.js version ${version}`]),
     ...[...changes.values()].map(
       ({ label, names, change }) => `${label} of ${names.join(', ')} ${change}`,
@@ -37,6 +44,11 @@ export function softwareChanges(stored: JsonObject, current: JsonObject): readon
 export function programsOf(facts: JsonObject): ReadonlyMap<string, JsonObject> {
   const entries = Object.entries(objectOf(objectOf(facts)['programs']));
   return new Map(entries.map(([name, identity]) => [name, objectOf(identity)]));
+}
+
+/** The first revision did not store its number. */
+function revisionOf(facts: JsonObject): string {
+  return shown(objectOf(facts)['simulator'] ?? 1);
 }
 
 /** Stored facts come from a file, and may have any shape. */

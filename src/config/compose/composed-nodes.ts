@@ -34,7 +34,7 @@ export function composedNodes(
   const open = (files = compose): ComposeProject => projectOf(file, files, without, spares);
   const project = open(first?.compose);
   const upgrades = new Map(later.map((version) => [version.name, open(version.compose)]));
-  const { services, subnets } = project;
+  const { services, subnets, absentHosts } = project;
   const serviceNamed = (name: string): ComposeService => {
     const service = services.get(name);
     if (service !== undefined) return service;
@@ -91,6 +91,7 @@ export function composedNodes(
       ),
       restartPolicies: restartPoliciesIn(project, nodeServices, definition.restartPolicy),
       ...(subnets === undefined ? {} : { subnets }),
+      ...(absentHosts === undefined ? {} : { absentHosts }),
     },
     nodes: { default: names.length, minimum: names.length, names: (size) => only(names, size) },
     notes: [...new Set([project, ...upgrades.values()].flatMap(({ notes }) => notes))],

@@ -23,6 +23,14 @@ export interface NetworkNames {
   readonly fixedAddresses: readonly string[];
 }
 
+/** The names of a service that is left out. Its fields are not validated, so this never throws. */
+export function hostNamesOf(service: ComposeValue): readonly string[] {
+  const networks = [...(service.field('networks')?.entries.values() ?? [])];
+  const aliases = networks.flatMap((network) => network.field('aliases')?.oneOrMore() ?? []);
+  const others = [service.field('container_name'), service.field('hostname'), ...aliases];
+  return [service.key, ...others.flatMap((name) => name?.scalar?.text ?? [])];
+}
+
 export function readNetworks(
   service: ComposeValue,
   { tree, findings }: ComposeContext,

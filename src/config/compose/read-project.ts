@@ -7,7 +7,7 @@ import { checkDependencies, withLinks } from './dependencies.ts';
 import { checkKeys } from './fields.ts';
 import { Findings } from './findings.ts';
 import { withSharedCopies } from './mounts.ts';
-import { noteMergedAliases, subnetsOf } from './networks.ts';
+import { hostNamesOf, noteMergedAliases, subnetsOf } from './networks.ts';
 import { parseFile } from './parse-file.ts';
 import { contains, ProjectFiles } from './project-file.ts';
 import { type ComposeSource, readTree } from './project-tree.ts';
@@ -92,10 +92,14 @@ function projectOf(
   );
   noteMergedAliases(services, context);
   const subnets = subnetsOf(services, context);
+  const absentHosts = [...listed.values()]
+    .filter(({ key }) => !names.has(key))
+    .flatMap(hostNamesOf);
   return {
     name: tree.field('name')?.text() ?? null,
     services: new Map(services.map((service) => [service.name, service])),
     ...(subnets.length === 0 ? {} : { subnets }),
+    ...(absentHosts.length === 0 ? {} : { absentHosts }),
   };
 }
 

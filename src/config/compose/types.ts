@@ -15,6 +15,8 @@ export interface ComposeProject {
   readonly notes: readonly string[];
   /** The variables that come from the shell, or may be secrets. */
   readonly variables: readonly UsedVariable[];
+  /** The host names of the services that are not started. */
+  readonly absentHosts?: readonly string[];
   /** The IPv4 subnets that hold the fixed addresses of its services. */
   readonly subnets?: readonly string[];
 }

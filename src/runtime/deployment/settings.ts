@@ -27,7 +27,14 @@ export interface SettingRow extends Readonly<Record<Executor, Handling>> {
 }
 
 /** These fields of an implementation inform the harness, and request nothing of a runtime. */
-type Remarks = 'kind' | 'place' | 'node' | 'stockServers' | 'withoutVolumes' | 'tellsTime';
+type Remarks =
+  | 'kind'
+  | 'place'
+  | 'node'
+  | 'stockServers'
+  | 'withoutVolumes'
+  | 'absentHosts'
+  | 'tellsTime';
 
 export type Setting =
   | Exclude<keyof ServerImplementation, Remarks>

@@ -5,6 +5,7 @@
 import type Docker from 'dockerode';
 import type { HostConfig } from '../../node/host.ts';
 import type { NodeId } from '../../node/types.ts';
+import { hostnameOf } from '../deployment/hostname.ts';
 import { ASSERTION_DIRECTORY } from '../observation/assertion-output.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { tunnelAddress } from '../sandbox/subnet.ts';
@@ -210,9 +211,4 @@ function sharedVolume(
       DriverConfig: { Name: 'local', Options: {} },
     },
   };
-}
-
-/** Host names allow letters, digits and hyphens. */
-export function hostnameOf(id: NodeId): string {
-  return id.replace(/[^A-Za-z0-9-]/g, '-').slice(0, 63);
 }

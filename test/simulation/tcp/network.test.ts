@@ -57,7 +57,7 @@ describe('simulated TCP', () => {
     const [blocked, busy] = connect();
     busy.isReading = false;
     blocked.write('x'.repeat(1_000_000));
-    prober.socket.setKeepAlive(1_000);
+    prober.socket.setOptions({ keepsAlive: true, idleMs: 1_000, intervalMs: 1_000, probes: 10 });
     advance(30_000);
     const events = () => [silent, writer, prober, blocked].map((peer) => peer.events.join());
     n2.close(true);
@@ -75,7 +75,7 @@ describe('simulated TCP', () => {
     const [prober] = connect();
     inject({ cut: true });
     writer.write('x');
-    prober.socket.setKeepAlive(5_000);
+    prober.socket.setOptions({ keepsAlive: true, idleMs: 5_000, intervalMs: 1_000, probes: 10 });
     let seconds = 0;
     const failure = (peer: Peer) => {
       for (; peer.events.length === 0 && seconds < 2_000; seconds++) advance(1_001);

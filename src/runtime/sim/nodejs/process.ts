@@ -10,11 +10,19 @@ import {
 } from '../../observation/assertion-output.ts';
 import type { ProcessContext } from '../os/types.ts';
 import { createFileDevice } from './file-device.ts';
+import { localIdentity } from './identity.ts';
 import type { Boot, Command, Report, Stop, WorkerEvent } from './protocol.ts';
-import { isFatalSignal } from './signals.ts';
+import { forwardedSignal, isFatalSignal } from './signals.ts';
 import { createTcpDevice } from './tcp-device.ts';
 import { ProgramThread } from './thread.ts';
-import type { Device, DeviceName, NodeCommand, NodeOptions, NodeProcess } from './types.ts';
+import type {
+  Device,
+  DeviceName,
+  NodeCommand,
+  NodeOptions,
+  NodeProcess,
+  ProcessIdentity,
+} from './types.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const WASM_MODULES_MAX = 16;
@@ -37,6 +45,7 @@ class LockstepProcess implements NodeProcess {
   readonly #random: Random;
   readonly #devices: Readonly<Record<DeviceName, Device<unknown>>>;
   readonly #thread: ProgramThread;
+  readonly #identity: ProcessIdentity;
   readonly #startNs: number;
   /** A `ready` worker can continue. Events wake an `idle` one, but not a `blocked` one. */
   #state: 'ready' | 'idle' | 'blocked' = 'ready';
@@ -58,6 +67,7 @@ class LockstepProcess implements NodeProcess {
     this.#context = context;
     this.#options = options;
     this.#random = context.random.fork('program');
+    this.#identity = options.identity ?? localIdentity(this.#random.uint32());
     this.#startNs = context.now();
     this.#devices = {
       tcp: createTcpDevice(context, (event) => this.#emit(['tcp', event])),
@@ -68,6 +78,7 @@ class LockstepProcess implements NodeProcess {
         file,
         args,
         env: {
+          ...this.#identity.env,
           TMPDIR: context.files.temporary,
           [ASSERTION_VARIABLE]: SIMULATED_ASSERTION_FILE,
           ...env,
@@ -76,6 +87,8 @@ class LockstepProcess implements NodeProcess {
       },
       hostname: context.hostname,
       ip: context.tcp.ip,
+      identity: this.#identity,
+      startNs: this.#startNs,
       seed: [this.#random.uint32(), this.#random.uint32(), this.#random.uint32()],
       settings: { tcp: this.#devices.tcp.settings, files: this.#devices.files.settings },
       hasInput: options.hasInput === true,
@@ -94,8 +107,12 @@ class LockstepProcess implements NodeProcess {
     this.#schedule();
   }
 
-  signal(name: string): void {
-    if (isFatalSignal(name, this.#handledSignals.includes(name))) this.#fatalSignal ??= name;
+  signal(sent: string): void {
+    const name = forwardedSignal(sent, this.#identity);
+    if (name === null) return;
+    const isFatal = isFatalSignal(name, this.#handledSignals.includes(name), this.#identity.pid);
+    // From outside its container, SIGKILL also ends process 1.
+    if (isFatal || name === 'SIGKILL') this.#fatalSignal ??= name;
     if (name === 'SIGKILL') this.#isPaused = false;
     this.#emit(['signal', name]);
   }

@@ -4,7 +4,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { CountedScript } from '../../../base/block-counter.ts';
 import type { OutputStream, Refusal } from '../os/types.ts';
-import type { DeviceName, NodeCommand } from './types.ts';
+import type { DeviceName, NodeCommand, ProcessIdentity } from './types.ts';
 
 /** The indexes of `Link.shared`. */
 export const SLOT = { owner: 0, hostThreadId: 1 } as const;
@@ -18,6 +18,9 @@ export interface Link {
 
 export interface Boot {
   readonly command: NodeCommand;
+  readonly identity: ProcessIdentity;
+  /** Virtual nanoseconds from the start of the run to that of the process. */
+  readonly startNs: number;
   readonly hostname: string;
   readonly ip: string;
   readonly seed: readonly [number, number, number];

@@ -5,8 +5,9 @@ import { CapabilityError } from '../../../base/errors.ts';
 import { NODE_LINKER_HINT } from '../../../base/node-package.ts';
 import { FileFailure } from '../files/calls.ts';
 import type { FileCommand, FileEvent, FileSettings } from './file-device.ts';
+import { localIdentity } from './identity.ts';
 import type { Command, Turn, WorkerEvent } from './protocol.ts';
-import type { TcpCommand, TcpEvent, TcpSettings } from './tcp-protocol.ts';
+import type { TcpCommand, TcpEvent } from './tcp-protocol.ts';
 import { ProgramThread, threadsStopped } from './thread.ts';
 import { TESTED_MAJORS } from './versions.ts';
 
@@ -27,11 +28,13 @@ async function selfTest(): Promise<void> {
   const thread = new ProgramThread(
     {
       command: { file: '', args: [], env: {}, cwd: DIRECTORY },
+      identity: localIdentity(0),
+      startNs: 0,
       hostname: 'self-test',
       ip: '127.0.0.1',
       seed: [1, 2, 3],
       settings: {
-        tcp: { hosts: {} } satisfies TcpSettings,
+        tcp: null,
         files: { roots: [DIRECTORY] } satisfies FileSettings,
       },
       hasInput: false,

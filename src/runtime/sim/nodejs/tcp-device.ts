@@ -9,7 +9,7 @@ import type {
   TcpSocket,
   TcpStack,
 } from '../tcp/types.ts';
-import type { TcpCommand, TcpEvent, TcpSettings } from './tcp-protocol.ts';
+import type { TcpCommand, TcpEvent } from './tcp-protocol.ts';
 import type { Device, Emit } from './types.ts';
 
 export function createTcpDevice(context: ProcessContext, emit: Emit<TcpEvent>): Device<TcpCommand> {
@@ -17,7 +17,7 @@ export function createTcpDevice(context: ProcessContext, emit: Emit<TcpEvent>): 
 }
 
 class TcpDevice implements Device<TcpCommand> {
-  readonly settings: TcpSettings;
+  readonly settings = null;
   readonly #stack: TcpStack;
   readonly #emit: Emit<TcpEvent>;
   readonly #listeners = new Map<number, TcpListener>();
@@ -27,14 +27,13 @@ class TcpDevice implements Device<TcpCommand> {
   #lastAccepted = 0;
 
   constructor(stack: TcpStack, emit: Emit<TcpEvent>) {
-    this.settings = { hosts: stack.hosts };
     this.#stack = stack;
     this.#emit = emit;
   }
 
   handle(command: TcpCommand, reply: (result: unknown) => void): void {
-    if (command.type === 'hosts') {
-      reply(this.#stack.hosts);
+    if (command.type === 'resolve') {
+      reply(this.#stack.names[command.method](command.name));
       return;
     }
     const { id } = command;
@@ -50,7 +49,7 @@ class TcpDevice implements Device<TcpCommand> {
         break;
       }
       case 'write': {
-        const hasRoom = socket?.write(command.bytes);
+        const hasRoom = socket?.write(command.bytes, command.confirm);
         if (command.confirm && hasRoom === true) this.#emit({ type: 'written', id });
         else if (command.confirm) this.#blocked.add(id);
         break;
@@ -58,8 +57,8 @@ class TcpDevice implements Device<TcpCommand> {
       case 'consumed':
         socket?.consumed(command.count);
         break;
-      case 'keep-alive':
-        socket?.setKeepAlive(command.idleMs);
+      case 'options':
+        socket?.setOptions(command.options);
         break;
       case 'shutdown':
         socket?.shutdown();

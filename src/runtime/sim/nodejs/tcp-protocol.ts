@@ -1,15 +1,11 @@
 // The messages between the two halves of the TCP device. The worker numbers its listeners and
 // outgoing sockets from 1 up; the simulator numbers accepted sockets from -1 down.
 
-import type { ListenAddress, SocketAddress } from '../tcp/types.ts';
-
-export interface TcpSettings {
-  readonly hosts: Readonly<Record<string, string>>;
-}
+import type { ListenAddress, Resolver, SocketAddress, TcpOptions } from '../tcp/types.ts';
 
 export type TcpCommand =
-  /** A call that returns the current `hosts`. */
-  | { readonly type: 'hosts' }
+  /** A call that returns the resolver's answer. */
+  | { readonly type: 'resolve'; readonly method: keyof Resolver; readonly name: string }
   /** A call that returns the port, or an error code. */
   | { readonly type: 'listen'; readonly id: number; readonly at: ListenAddress }
   | {
@@ -26,7 +22,7 @@ export type TcpCommand =
       readonly confirm: boolean;
     }
   | { readonly type: 'consumed'; readonly id: number; readonly count: number }
-  | { readonly type: 'keep-alive'; readonly id: number; readonly idleMs: number | null }
+  | { readonly type: 'options'; readonly id: number; readonly options: Partial<TcpOptions> }
   | { readonly type: 'shutdown' | 'close' | 'reset'; readonly id: number };
 
 export interface Addresses {

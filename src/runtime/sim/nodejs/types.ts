@@ -2,6 +2,7 @@
 // with the simulator. Each device, such as TCP, has one half in the worker and one in the simulator.
 
 import type { SimProcess } from '../os/types.ts';
+import type { Account } from './accounts.ts';
 
 export interface NodeCommand {
   /** The absolute path of the main module. */
@@ -25,7 +26,18 @@ export interface ContainerView {
   readonly parents: readonly string[];
 }
 
+export interface ProcessIdentity {
+  readonly account: Account;
+  readonly pid: number;
+  /** Its ancestors, from process 1 to its parent. */
+  readonly parents: readonly { readonly name: string; readonly pid: number }[];
+  /** The variables that are set unless the definition overrides them. */
+  readonly env: Readonly<Record<string, string>>;
+}
+
 export interface NodeOptions {
+  /** Default: that of a process outside a container. */
+  readonly identity?: ProcessIdentity | undefined;
   /** Keeps stdin open for `writeInput`. By default, it is empty. */
   readonly hasInput?: boolean;
   /** Gives the program `process.send` and the `message` event, with structured clones. */

@@ -2,6 +2,7 @@
 
 import { assert, CapabilityError } from '../../../base/errors.ts';
 import type { ServerProcess, ServerSource } from '../../implementation.ts';
+import { containerIdentity } from '../nodejs/identity.ts';
 import { startNodeProcess } from '../nodejs/process.ts';
 import { identifyProgram } from '../nodejs/program-hash.ts';
 import { nodeCommandOf } from '../nodejs/recognize.ts';
@@ -27,7 +28,11 @@ export function createDrivers({ inspect }: SimOptions): readonly ProcessDriver[]
       if (inspector !== undefined) isInspected = true;
       return {
         identify: (process) => identifyProgram(commandOf(process)),
-        start: (process, context) => startNodeProcess(commandOf(process), context, { inspector }),
+        start(process, context) {
+          const command = commandOf(process);
+          const identity = containerIdentity(process, command.container, context.hostname);
+          return startNodeProcess(command, context, { inspector, identity });
+        },
         close: async () => undefined,
       };
     },

@@ -4,6 +4,7 @@ import type { ClockTimer } from '../../../base/clock.ts';
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { DeployedNode } from '../../deployment/deployment.ts';
+import { hostnameOf } from '../../deployment/hostname.ts';
 import type { LaunchTable } from '../../deployment/launch-table.ts';
 import type { ServerProcess } from '../../implementation.ts';
 import { ASSERTION_VARIABLE, reportRedirection } from '../../observation/assertion-output.ts';
@@ -173,7 +174,7 @@ export class Machine {
       {
         scheduler: world.scheduler,
         node: id,
-        hostname: described.hostname ?? id,
+        hostname: described.hostname ?? hostnameOf(id),
         random: random.fork(`node ${id}`).fork(String(++this.#spawns)),
         tcp: network.stack(id),
         files: disks.open(id, { volumes, files: process.files }),

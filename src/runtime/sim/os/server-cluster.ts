@@ -31,6 +31,7 @@ import { Installation } from './installation.ts';
 import { Machine, type MachineParts } from './machine.ts';
 import { Notices } from './notices.ts';
 import { createSimPressure } from './pressure.ts';
+import { programFacts } from './program-facts.ts';
 import type { RunningProcess } from './running-process.ts';
 import { startingMachine } from './starting-machine.ts';
 
@@ -110,10 +111,8 @@ export class SimServerCluster implements Cluster {
     this.#parts = parts;
     const installed = { spec, deployment, host, drivers: createDrivers(options) };
     this.#machines = ids.map((id) => new Machine(new Installation(id, installed), parts));
-    for (const { id, described } of this.#machines) {
-      const names = [described.hostname ?? id, ...(described.aliases ?? [])];
-      network.addNames(id, names, described.fixedAddresses);
-    }
+    for (const { id, described } of this.#machines) network.configure(id, described);
+    network.addAbsentHosts(deployment.services.absentHosts ?? []);
 
     const machineOf = (id: NodeId): Machine => this.#machine(id);
     this.processes = createMachineProcesses(machineOf, (id) => this.#control.start(id));
@@ -143,7 +142,7 @@ export class SimServerCluster implements Cluster {
   get facts(): JsonObject {
     const identities = this.#machines.map(({ installation }) => installation.identities);
     const profile = this.#parts.world.profile as unknown as JsonObject;
-    return { node: process.version, profile, programs: Object.assign({}, ...identities) };
+    return { node: process.version, profile, ...programFacts(Object.assign({}, ...identities)) };
   }
 
   /** Does the work that takes real time. `stop` must follow, also if this rejects. */

@@ -20,6 +20,7 @@ import { threadsStopped } from '../nodejs/thread.ts';
 import type { NodeCommand, NodeProcess } from '../nodejs/types.ts';
 import { RefusalLog, stuckError } from '../os/incidents.ts';
 import { Notices } from '../os/notices.ts';
+import { programFacts } from '../os/program-facts.ts';
 import { RunningProcess } from '../os/running-process.ts';
 import { DEFAULT_SIM_PROFILE } from '../profile.ts';
 import { SimCluster } from '../sim-cluster.ts';
@@ -80,7 +81,10 @@ class SpeakerCluster extends SimCluster {
 
     const { facts, processes, links, messages, observation }: SimCluster = this;
     const program = identifyProgram(this.#command);
-    this.facts = { ...facts, programs: Object.fromEntries(spec.nodes.map((id) => [id, program])) };
+    this.facts = {
+      ...facts,
+      ...programFacts(Object.fromEntries(spec.nodes.map((id) => [id, program]))),
+    };
     this.processes = { ...processes, terminate: (id) => this.#terminate(id) };
     this.observation = { next: observation.next };
     this.messages = {

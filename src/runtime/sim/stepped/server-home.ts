@@ -10,9 +10,8 @@ import { assert, CapabilityError } from '../../../base/errors.ts';
 import { findAccount } from '../../process/account.ts';
 import { type Marks, makeFolder } from '../../process/leftovers.ts';
 import { isExecutable } from './find-binary.ts';
+import { installLibrary, type Preload } from './preload/library.ts';
 import { ServerChild } from './server-child.ts';
-import { installShim } from './shim.ts';
-import { SHIM_SOURCE } from './shim-source.ts';
 
 export interface SpawnOptions {
   readonly env?: Readonly<Record<string, string>>;
@@ -25,15 +24,15 @@ export interface SpawnOptions {
 /** Waits for the end of stdin. A dying server may still create a file during the first attempt. */
 const REMOVE_AT_END = 'read -r _; rm -rf -- "$1" || { sleep 1; rm -rf -- "$1"; }';
 
-/** `name`, such as `Redis`, is for errors. `extraSource` is appended to the preloaded library. */
-export async function openServerHome(name: string, extraSource = ''): Promise<ServerHome> {
+/** `name`, such as `Redis`, is for errors. */
+export async function openServerHome(name: string, preload?: Preload): Promise<ServerHome> {
   if (process.platform !== 'linux') {
     const message = `${name} can be simulated only on Linux, not on ${process.platform}`;
     throw new CapabilityError({ message, hint: 'use --runtime docker' });
   }
   const home = new ServerHome();
   try {
-    await home.prepare(name, SHIM_SOURCE + extraSource);
+    await home.prepare(name, preload);
     return home;
   } catch (error) {
     await home.close();
@@ -56,13 +55,13 @@ export class ServerHome {
   #library = '';
   #isClosed = false;
 
-  async prepare(name: string, source: string): Promise<void> {
+  async prepare(name: string, preload: Preload | undefined): Promise<void> {
     const folder = this.#marks.ORDEAL_FOLDER;
     chmodSync(folder, 0o711);
     mkdirSync(this.path, 0o700);
     this.setEntropy(0);
     if (process.getuid?.() === 0) await this.#leaveRoot(name);
-    this.#library = await installShim(source, folder);
+    this.#library = await installLibrary(folder, preload);
     chmodSync(this.#library, 0o755);
     // The dynamic loader would only warn, and run the server in real time.
     if (isExecutable(this.#library)) return;

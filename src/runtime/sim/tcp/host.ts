@@ -1,7 +1,9 @@
 // The ports and sockets of one simulated machine, which all of its processes share.
 
 import type { UsedLink } from '../../faults.ts';
+import { keepAliveTimesOf } from './keep-alive.ts';
 import type {
+  KeepAliveTimes,
   ListenAddress,
   SocketAddress,
   SocketHandler,
@@ -36,6 +38,7 @@ export class Host {
   readonly lastWrites = new Map<string, number>();
   /** A host without power does not even answer with RST. */
   isPowered = true;
+  keepAlive: KeepAliveTimes = keepAliveTimesOf({});
   #portsIssued = 0;
 
   constructor(id: string, ip: string) {

@@ -1,12 +1,24 @@
-// TCP keepalive, with the interval and the number of probes that libuv sets.
+// TCP keepalive, as in Linux.
 
 import type { ClockTimer } from '../../../base/clock.ts';
 import { durationNs, type Scheduler, scheduleForHarness } from '../scheduler.ts';
+import type { KeepAliveTimes, TcpOptions } from './types.ts';
 
-const INTERVAL_NS = 1e9;
-const PROBES = 10;
+/** The defaults of a host with these kernel parameters. */
+export function keepAliveTimesOf(sysctls: Readonly<Record<string, string>>): KeepAliveTimes {
+  const read = (name: string, fallback: number): number => {
+    const value = Number(sysctls[`net.ipv4.tcp_keepalive_${name}`]);
+    return Number.isInteger(value) && value > 0 ? value : fallback;
+  };
+  return {
+    idleMs: 1_000 * read('time', 7_200),
+    intervalMs: 1_000 * read('intvl', 75),
+    probes: read('probes', 9),
+  };
+}
 
 export interface KeepAliveOwner {
+  readonly defaults: KeepAliveTimes;
   /** While data is outstanding, retransmission detects a dead peer instead. */
   isIdle(): boolean;
   probe(): void;
@@ -16,6 +28,7 @@ export interface KeepAliveOwner {
 export class KeepAlive {
   readonly #scheduler: Scheduler;
   readonly #owner: KeepAliveOwner;
+  readonly #options: Partial<TcpOptions> = {};
   #timer: ClockTimer | null = null;
   #heardAt = 0;
   #unanswered = 0;
@@ -25,9 +38,10 @@ export class KeepAlive {
     this.#owner = owner;
   }
 
-  set(idleMs: number | null): void {
+  set(changed: Partial<TcpOptions>): void {
+    Object.assign(this.#options, changed);
     this.#timer?.cancel();
-    if (idleMs !== null) this.#checkAfter(durationNs(idleMs), durationNs(idleMs));
+    if (this.#options.keepsAlive) this.#checkAfter(durationNs(this.#setting('idleMs')));
   }
 
   heard(): void {
@@ -35,13 +49,23 @@ export class KeepAlive {
     this.#unanswered = 0;
   }
 
-  #checkAfter(delayNs: number, idleNs: number): void {
+  #setting(name: keyof KeepAliveTimes): number {
+    return this.#options[name] || this.#owner.defaults[name];
+  }
+
+  #checkAfter(delayNs: number): void {
     this.#timer = scheduleForHarness(this.#scheduler, delayNs, () => {
-      const remainingNs = this.#heardAt + idleNs - this.#scheduler.now;
-      this.#checkAfter(remainingNs > 0 ? remainingNs : INTERVAL_NS, idleNs);
+      const silenceNs = this.#scheduler.now - this.#heardAt;
+      const remainingNs = durationNs(this.#setting('idleMs')) - silenceNs;
+      this.#checkAfter(remainingNs > 0 ? remainingNs : durationNs(this.#setting('intervalMs')));
       if (remainingNs > 0 || !this.#owner.isIdle()) return;
-      if (this.#unanswered++ < PROBES) this.#owner.probe();
-      else this.#owner.timedOut();
+      const { userTimeoutMs } = this.#options;
+      const isDead = userTimeoutMs
+        ? this.#unanswered > 0 && silenceNs >= durationNs(userTimeoutMs)
+        : this.#unanswered >= this.#setting('probes');
+      this.#unanswered++;
+      if (isDead) this.#owner.timedOut();
+      else this.#owner.probe();
     });
   }
 }

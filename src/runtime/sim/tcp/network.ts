@@ -7,13 +7,17 @@ import type { Links } from '../../abilities/links.ts';
 import type { HeldCall } from '../../abilities/points.ts';
 import type { Address } from '../../abilities/servers.ts';
 import type { ServiceTraffic } from '../../abilities/traffic.ts';
+import { hostnameOf } from '../../deployment/hostname.ts';
 import type { UsedLink } from '../../faults.ts';
+import type { ServerNode } from '../../implementation.ts';
 import { ClientLinks } from '../../links/client-links.ts';
 import type { World } from '../world.ts';
 import { createCallLinks, type OpenCallLink } from './call-links.ts';
 import { TcpConnection } from './connection.ts';
 import { Host } from './host.ts';
+import { keepAliveTimesOf } from './keep-alive.ts';
 import { HARNESS, LinkTable } from './link-table.ts';
+import { NameTable } from './name-table.ts';
 import type { SocketAddress, TcpStack } from './types.ts';
 
 /** The second byte of a 10.x address. */
@@ -37,7 +41,7 @@ export class TcpNetwork {
   readonly #openCallLink: OpenCallLink | undefined;
   readonly #hosts = new Map<NodeId, Host>();
   readonly #clients = new Host(HARNESS, addressIn(SUBNETS.clients, 0));
-  readonly #names: Record<string, string> = Object.create(null);
+  readonly #names: NameTable;
   readonly #routes = new Map<string, Route>([[this.#clients.ip, { target: this.#clients }]]);
   readonly #endpoints = new Map<string, string>();
   #endpointsIssued = 0;
@@ -47,6 +51,7 @@ export class TcpNetwork {
     this.#openCallLink = onCall && createCallLinks(world.scheduler, onCall);
     this.#world = world;
     this.#table = new LinkTable(world, random);
+    this.#names = new NameTable(random.fork('names'));
     this.links = this.#table;
   }
 
@@ -65,17 +70,32 @@ export class TcpNetwork {
 
   addNames(id: NodeId, names: readonly string[], fixedIps: readonly string[] = []): void {
     const target = this.#host(id);
-    for (const name of names) this.#names[name.toLowerCase()] = target.ip;
+    this.#names.add(names, target);
     for (const ip of fixedIps) this.#routes.set(ip, { target });
+  }
+
+  /** Applies a node's names, addresses and kernel parameters, which its processes share. */
+  configure(id: NodeId, node: ServerNode): void {
+    const { hostname = hostnameOf(id), aliases = [], fixedAddresses, processes } = node;
+    const host = this.#host(id);
+    this.addNames(id, [hostnameOf(id), hostname, ...aliases], fixedAddresses);
+    const extraHosts = processes.flatMap(({ container }) => container?.extraHosts ?? []);
+    this.#names.setHostsFile(host, { hostname, extraHosts });
+    const sysctls = processes.map(({ container }) => container?.sysctls);
+    host.keepAlive = keepAliveTimesOf(Object.assign({}, ...sysctls));
+  }
+
+  /** See `ServerImplementation.absentHosts`. */
+  addAbsentHosts(names: readonly string[]): void {
+    this.#names.add(names);
   }
 
   /** Returns the host's new address. See `Servers.relocate`. */
   moveHost(id: NodeId): string {
     const host = this.#host(id);
-    const names = Object.keys(this.#names).filter((name) => this.#names[name] === host.ip);
     host.formerIps.add(host.ip);
     host.ip = addressIn(SUBNETS.moved, this.#moves++);
-    this.addNames(id, names, [host.ip]);
+    this.#routes.set(host.ip, { target: host });
     return host.ip;
   }
 
@@ -122,7 +142,7 @@ export class TcpNetwork {
     host.isPowered = true;
     const stack: TcpStack = {
       ip: host.ip,
-      hosts: this.#names,
+      names: this.#names.resolverOf(host),
       listen: (at, accept) => {
         const ip = unmapped(at.ip);
         if (ip in WILDCARD_TARGETS || isLoopback(ip))

@@ -34,6 +34,8 @@ export interface SenderOwner {
 }
 
 export class Sender {
+  /** See `TcpOptions`. */
+  userTimeoutMs = 0;
   readonly #scheduler: Scheduler;
   readonly #owner: SenderOwner;
   readonly #unsent = new Set<Content>();
@@ -44,6 +46,9 @@ export class Sender {
   #windowBytes = WINDOW_BYTES;
   #isOpen = false;
   #retries = 0;
+  /** How long retransmissions have been unanswered, and how long the window has been closed. */
+  #retryingMs = 0;
+  #blockedMs = 0;
   #retransmission: ClockTimer | null = null;
   #windowProbe: ClockTimer | null = null;
 
@@ -75,6 +80,16 @@ export class Sender {
     this.#flush();
   }
 
+  /** Discards up to this many of the last bytes, as far as they fit into no buffer of either host. */
+  discardExcess(bytes: number): void {
+    const keptBytes = Math.max(this.#bufferedBytes - bytes, SEND_BUFFER_BYTES + WINDOW_BYTES);
+    for (const content of [...this.#unsent].reverse()) {
+      if (content.kind !== 'data' || this.#bufferedBytes - sizeOf(content) < keptBytes) return;
+      this.#unsent.delete(content);
+      this.#bufferedBytes -= sizeOf(content);
+    }
+  }
+
   finish(): void {
     this.#unsent.add({ kind: 'fin' });
     this.#flush();
@@ -89,6 +104,7 @@ export class Sender {
 
   widenWindow(bytes: number): void {
     this.#windowBytes += bytes;
+    this.#blockedMs = 0;
     this.#flush();
   }
 
@@ -103,6 +119,7 @@ export class Sender {
     }
     if (this.#retries > 0 || this.#lost.size === 0) {
       this.#retries = 0;
+      this.#retryingMs = 0;
       this.#retransmission?.cancel();
       this.#retransmission = null;
       this.#scheduleRetransmission();
@@ -136,6 +153,8 @@ export class Sender {
     // A peer that has vanished never opens its window.
     this.#windowProbe ??= this.#after(WINDOW_PROBE_MS, () => {
       this.#windowProbe = null;
+      if (this.#unsent.size > 0) this.#blockedMs += WINDOW_PROBE_MS;
+      if (this.userTimeoutMs > 0 && this.#blockedMs > this.userTimeoutMs) this.#owner.timedOut();
       if (this.#unsent.size > 0 && this.#unacknowledged.size === 0) this.sendNow({ kind: 'probe' });
       this.#flush();
     });
@@ -144,12 +163,16 @@ export class Sender {
   #scheduleRetransmission(): void {
     if (this.#lost.size === 0 || this.#retransmission !== null) return;
     const { firstMs, count } = this.#isOpen ? DATA_RETRIES : SYN_RETRIES;
-    const delayMs = Math.min(BACKOFF_MS_MAX, firstMs * 2 ** this.#retries);
+    const leftMs = Math.max(0, (this.userTimeoutMs || Number.POSITIVE_INFINITY) - this.#retryingMs);
+    const delayMs = Math.min(BACKOFF_MS_MAX, firstMs * 2 ** this.#retries, leftMs);
+    const isLast = this.userTimeoutMs > 0 ? delayMs === leftMs : this.#retries >= count;
     this.#retransmission = this.#after(delayMs, () => {
       this.#retransmission = null;
       const segments = [...this.#lost];
       this.#lost.clear();
-      if (++this.#retries > count) this.#owner.timedOut();
+      this.#retries++;
+      this.#retryingMs += delayMs;
+      if (isLast) this.#owner.timedOut();
       else for (const segment of segments) this.#owner.transmit(segment, true);
     });
   }

@@ -12,7 +12,7 @@ import { HARNESS, isUnderTest } from './link-table.ts';
 import type { Flow, PacketLink } from './packet-link.ts';
 import { SegmentTrace } from './segment-trace.ts';
 import { type Content, type Segment, Sender, sizeOf, WINDOW_BYTES } from './sender.ts';
-import type { SocketAddress, SocketHandler, TcpStack } from './types.ts';
+import type { SocketAddress, SocketHandler, TcpOptions, TcpStack } from './types.ts';
 
 const WINDOW_UPDATE_BYTES = WINDOW_BYTES / 4;
 
@@ -62,6 +62,8 @@ export class SimSocket implements HostSocket {
   #expected = 0;
   #unreadBytes = 0;
   #freedBytes = 0;
+  /** The size of the last write, if it is cancellable and waits for room. */
+  #cancellableBytes = 0;
   /** An exchange fault can hold a FIN back after it was requested. */
   #fin: 'none' | 'requested' | 'queued' = 'none';
 
@@ -81,6 +83,7 @@ export class SimSocket implements HostSocket {
       timedOut,
     });
     this.#keepAlive = new KeepAlive(world.scheduler, {
+      defaults: side.host.keepAlive,
       isIdle: () => this.#sender.isIdle,
       // As in real TCP, an old sequence number provokes an acknowledgement.
       probe: () => this.#transmit({ sequence: -1, content: { kind: 'probe' } }, false),
@@ -106,11 +109,12 @@ export class SimSocket implements HostSocket {
     this.#sender.sendNow({ kind: 'syn' });
   }
 
-  write(bytes: Uint8Array): boolean {
+  write(bytes: Uint8Array, isCancellable = false): boolean {
     this.#host.lastWrites.set(this.#link.from, this.#world.scheduler.now);
     if (this.isOver || this.#fin !== 'none' || this.#pair.isSevered) return true;
     if (this.#end === 'caller' || bytes.length === 0) this.send(bytes);
     else this.#pair.tap.data('callee', bytes, (passed) => this.send(passed));
+    this.#cancellableBytes = isCancellable && this.#isFull ? bytes.length : 0;
     return !this.#isFull;
   }
 
@@ -119,7 +123,9 @@ export class SimSocket implements HostSocket {
   }
 
   #reportDrained(): void {
-    if (!this.#isFull) this.#inbox.add((handler) => handler.drained?.());
+    if (this.#isFull) return;
+    this.#cancellableBytes = 0;
+    this.#inbox.add((handler) => handler.drained?.());
   }
 
   /** Of the callee's socket: a call tap is between it and its process. */
@@ -163,8 +169,10 @@ export class SimSocket implements HostSocket {
     this.#freedBytes = 0;
   }
 
-  setKeepAlive(idleMs: number | null): void {
-    if (!this.isOver) this.#keepAlive.set(idleMs);
+  setOptions(changed: Partial<TcpOptions>): void {
+    if (this.isOver) return;
+    this.#keepAlive.set(changed);
+    this.#sender.userTimeoutMs = changed.userTimeoutMs ?? this.#sender.userTimeoutMs;
   }
 
   shutdown(): void {
@@ -201,6 +209,7 @@ export class SimSocket implements HostSocket {
     if (!this.isOpen || hasUnread || this.#pair.isSevered) this.reset();
     else {
       this.#detach();
+      this.#sender.discardExcess(this.#cancellableBytes);
       this.shutdown();
       this.#finishIfDone();
     }
@@ -236,7 +245,7 @@ export class SimSocket implements HostSocket {
     this.#state = state;
     if (this.isOver) {
       this.#sender.stop();
-      this.#keepAlive.set(null);
+      this.#keepAlive.set({ keepsAlive: false });
       for (const { trace } of this.#early.values()) trace?.report('lost', 'reset');
       this.#early.clear();
       if (this.#isDetached) this.#host.sockets.delete(this);

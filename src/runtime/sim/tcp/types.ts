@@ -11,10 +11,34 @@ export interface ListenAddress extends SocketAddress {
   readonly isIpv6Only?: boolean;
 }
 
+/** Names are in lower case. Null: the name is outside the simulation. */
+export interface Resolver {
+  /** Reads `/etc/hosts`, then asks the DNS server. */
+  lookup(name: string): readonly string[] | null;
+  /** Asks only the DNS server. */
+  query(name: string): readonly string[] | null;
+  /** The names of an address. */
+  reverse(ip: string): readonly string[] | null;
+}
+
+export interface KeepAliveTimes {
+  /** The silence before the first probe. */
+  readonly idleMs: number;
+  readonly intervalMs: number;
+  /** The number of unanswered probes after which the connection fails. */
+  readonly probes: number;
+}
+
+/** For each number, 0 selects the host's default. */
+export interface TcpOptions extends KeepAliveTimes {
+  readonly keepsAlive: boolean;
+  /** `TCP_USER_TIMEOUT`, which replaces the limits on retransmissions and probes. */
+  readonly userTimeoutMs: number;
+}
+
 export interface TcpStack {
   readonly ip: string;
-  /** The addresses of all host names in the simulation. */
-  readonly hosts: Readonly<Record<string, string>>;
+  readonly names: Resolver;
   /** Port 0 selects a free port. Returns an error code, such as `EADDRINUSE`, if it fails. */
   listen(at: ListenAddress, accept: (socket: TcpSocket) => SocketHandler): TcpListener | string;
   /** Null if the address is outside the simulation. */
@@ -31,8 +55,11 @@ export interface TcpListener {
 export interface TcpSocket {
   readonly local: SocketAddress;
   readonly remote: SocketAddress;
-  /** Always takes the bytes. Returns false if the send buffer is now full; `drained` follows. */
-  write(bytes: Uint8Array): boolean;
+  /**
+   * Always takes the bytes. Returns false if the send buffer is now full; `drained` follows. Until
+   * then, `close` discards the part of a cancellable write that a kernel would not have taken.
+   */
+  write(bytes: Uint8Array, isCancellable?: boolean): boolean;
   /** The process has read this many received bytes, which reopens the receive window. */
   consumed(bytes: number): void;
   /** Sends FIN after the buffered bytes. */
@@ -40,8 +67,7 @@ export interface TcpSocket {
   /** Like `shutdown`, but unconsumed or further data causes RST. No handler is called afterwards. */
   close(): void;
   reset(): void;
-  /** Probes the peer after this much silence. Null turns that off. */
-  setKeepAlive(idleMs: number | null): void;
+  setOptions(changed: Partial<TcpOptions>): void;
 }
 
 export interface SocketHandler {

@@ -17,6 +17,11 @@ export interface KernelParts {
   readonly directory: { current: string };
 }
 
+/** The least time between two reads of the monotonic clock. Virtual time catches up afterwards. */
+const CLOCK_READ_NS = 100;
+/** A real monotonic clock is never 0, and programs use that value for "not set". */
+const HOST_UPTIME_NS = 1e9;
+
 export function createKernel({ boot, channel, loop, busy, directory }: KernelParts): Kernel {
   const { StringDecoder } = load('string_decoder');
   const decoders = {
@@ -26,13 +31,17 @@ export function createKernel({ boot, channel, loop, busy, directory }: KernelPar
   };
   const streams = new Map<string, () => number>();
   const refused = new Set<string>();
+  let lastReadNs = 0;
   return {
     hostname: boot.hostname,
     ip: boot.ip,
+    account: boot.identity.account,
+    startNs: HOST_UPTIME_NS + boot.startNs,
     cwd: () => directory.current,
     monotonicMs() {
       busy.spin(COST.clockRead);
-      return channel.nowNs / 1e6;
+      lastReadNs = Math.max(channel.nowNs, lastReadNs + CLOCK_READ_NS);
+      return lastReadNs / 1e6;
     },
     wallMs() {
       busy.spin(COST.clockRead);

@@ -92,9 +92,7 @@ function closeMachine(close: Close): void {
   close(binding('report'), reportWriters, 'writing a process.report');
   // Loaders of add-ons read the report. The real one has the host's environment variables.
   replace(binding('report'), { getReport: () => '{"header":{},"sharedObjects":[]}' });
-  for (const name of ['execve', 'setuid', 'setgid', 'seteuid', 'setegid', 'setgroups']) {
-    if (name in process) close(process, [name], `process.${name}`);
-  }
+  if ('execve' in process) close(process, ['execve'], 'process.execve');
   afterLoad('inspector', (inspector) => {
     close(inspector.Session.prototype, ['connect', 'connectToMainThread'], 'inspector.Session');
     // The program must behave the same with a debugger.

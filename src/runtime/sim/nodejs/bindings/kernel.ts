@@ -1,14 +1,22 @@
 // The services that the replaced bindings use inside a worker, in place of libuv.
 
 import type { OutputStream } from '../../os/types.ts';
+import type { Account } from '../accounts.ts';
 import type { DeviceName } from '../types.ts';
 
 export interface Kernel {
   readonly hostname: string;
   readonly ip: string;
+  /** The user that started the process. */
+  readonly account: Account;
+  /** The host's monotonic clock at the start of the process. */
+  readonly startNs: number;
   /** The program's working directory. */
   cwd(): string;
-  /** Virtual milliseconds since the process started. A loop that spins on it advances time. */
+  /**
+   * Virtual milliseconds since the process started. Each read returns a larger value, and a loop
+   * that spins on it advances time.
+   */
   monotonicMs(): number;
   /** The node's wall clock, in milliseconds since the Unix epoch. */
   wallMs(): number;

@@ -7,7 +7,7 @@ import type { Program } from './run-program.ts';
 
 const HOUR_MS = 3_600_000;
 /** Too large for a write to complete at once. */
-const LARGE_WRITE_BYTES = 256 * 1024;
+const LARGE_WRITE_BYTES = 512 * 1024;
 /** Their patches are applied when they are first loaded. */
 const PATCHED_MODULES = ['http', 'os', 'perf_hooks', 'tls', 'v8', 'vm', 'zlib'];
 
@@ -19,7 +19,8 @@ export function createProbe(kernel: Kernel): Program {
   const { TCP: RealTcp } = binding('tcp_wrap');
   let samples = 0;
   const random = (purpose: string) => (): number => {
-    samples++;
+    // The duration of a job is seeded even if its result is not.
+    if (purpose !== 'thread pool') samples++;
     return kernel.random(purpose)();
   };
   const main = async (): Promise<void> => {

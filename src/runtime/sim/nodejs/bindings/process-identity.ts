@@ -1,13 +1,10 @@
 // Makes a worker look like the main thread of a process of its own.
 
+import { type Account, idOf } from '../accounts.ts';
 import type { KernelParts } from './create-kernel.ts';
 import { load, replace } from './internals.ts';
-import type { Kernel } from './kernel.ts';
 
-/** Also the owner of all simulated files. */
-const USER_ID = 1_000;
-
-export function installIdentity(kernel: Kernel, { boot, directory }: KernelParts): void {
+export function installIdentity({ boot, directory }: KernelParts): void {
   const { file, args, env } = boot.command;
   const { parseFileMode, validateString } = load('internal/validators');
   let mask = 0o022;
@@ -16,13 +13,9 @@ export function installIdentity(kernel: Kernel, { boot, directory }: KernelParts
     argv: [process.execPath, file, ...args],
     execArgv: [],
     title: 'node',
-    pid: 10_000 + (kernel.random('pid')() % 90_000),
-    ppid: 1,
-    getuid: () => USER_ID,
-    geteuid: () => USER_ID,
-    getgid: () => USER_ID,
-    getegid: () => USER_ID,
-    getgroups: () => [USER_ID],
+    pid: boot.identity.pid,
+    ppid: boot.identity.parents.at(-1)?.pid ?? 0,
+    ...credentialFunctions(boot.identity.account),
     cwd: () => directory.current,
     chdir(path: string) {
       validateString(path, 'directory');
@@ -44,6 +37,42 @@ export function installIdentity(kernel: Kernel, { boot, directory }: KernelParts
     workerData: null,
     resourceLimits: {},
   });
+}
+
+/** A server that starts as root may change its user. */
+function credentialFunctions({ uid, gid }: Account): object {
+  const real = { uid, gid };
+  const effective = { uid, gid };
+  let groups = [gid];
+  const permit = (syscall: string, isOwnId = false): void => {
+    if (effective.uid === 0 || isOwnId) return;
+    throw Object.assign(new Error('EPERM, Operation not permitted'), { code: 'EPERM', syscall });
+  };
+  const setter =
+    (kind: 'uid' | 'gid', isPermanent: boolean) =>
+    (name: string | number): void => {
+      const id = idOf(name);
+      permit(`set${isPermanent ? '' : 'e'}${kind}`, id === real[kind]);
+      effective[kind] = id;
+      if (isPermanent) real[kind] = id;
+    };
+  const setgroups = (names: readonly (string | number)[]): void => {
+    permit('setgroups');
+    groups = names.map(idOf);
+  };
+  return {
+    getuid: () => real.uid,
+    getgid: () => real.gid,
+    geteuid: () => effective.uid,
+    getegid: () => effective.gid,
+    getgroups: () => [...new Set([...groups, effective.gid])],
+    setuid: setter('uid', true),
+    setgid: setter('gid', true),
+    seteuid: setter('uid', false),
+    setegid: setter('gid', false),
+    setgroups,
+    initgroups: (_user: unknown, group: string | number) => setgroups([group]),
+  };
 }
 
 function resolveDirectory(path: string): string {

@@ -2,15 +2,14 @@
 // public methods, and expects 0 or a negative libuv error number from most of them.
 
 import { joinBytes } from '../../tcp/join-bytes.ts';
-import type { ListenAddress, SocketAddress } from '../../tcp/types.ts';
-import type { Addresses, TcpCommand, TcpEvent, TcpSettings } from '../tcp-protocol.ts';
+import type { ListenAddress, SocketAddress, TcpOptions } from '../../tcp/types.ts';
+import type { Addresses, TcpCommand, TcpEvent } from '../tcp-protocol.ts';
 import { binding, type Internal, load } from './internals.ts';
 import type { DevicePort, Kernel } from './kernel.ts';
 
 const READ_BYTES_MAX = 64 * 1024;
 /** Writes complete at once, but one in this many bytes waits for room in the send buffer. */
-const UNCONFIRMED_BYTES_MAX = 128 * 1024;
-const DEFAULT_KEEP_ALIVE_SECONDS = 7_200;
+const UNCONFIRMED_BYTES_MAX = 256 * 1024;
 /** A program that retries a refused address at once must not stop virtual time. */
 const REFUSAL_NS = 1_000_000;
 
@@ -20,7 +19,7 @@ const streams = binding('stream_wrap');
 
 export interface HandleTable {
   readonly kernel: Kernel;
-  readonly port: DevicePort<TcpSettings, TcpCommand>;
+  readonly port: DevicePort<null, TcpCommand>;
   readonly handles: Map<number, TcpHandle>;
   lastId: number;
   create(): TcpHandle;
@@ -52,7 +51,7 @@ export class TcpHandle {
   readonly #unread: (Uint8Array | number)[] = [];
   #hasEnded = false;
   #userBuffer: Uint8Array | null = null;
-  #keepAliveMs: number | null = null;
+  #keepAlive: Partial<TcpOptions> | null = null;
   #unconfirmedBytes = 0;
   #writeError = 0;
   /** Completes the connect or write in progress. Node.js has at most one for each socket. */
@@ -177,8 +176,10 @@ export class TcpHandle {
     return 0;
   }
 
-  setKeepAlive(isOn: boolean, seconds: number): number {
-    this.#keepAliveMs = isOn ? 1_000 * (seconds > 0 ? seconds : DEFAULT_KEEP_ALIVE_SECONDS) : null;
+  /** The defaults are libuv's. Without a delay, it sets none of the times. */
+  setKeepAlive(keepsAlive: boolean, seconds: number, intervalSeconds = 1, probes = 10): number {
+    const times = { idleMs: 1_000 * seconds, intervalMs: 1_000 * intervalSeconds, probes };
+    this.#keepAlive = { keepsAlive, ...(seconds > 0 && intervalSeconds >= 0 && times) };
     if (this.#remote !== null) this.#sendKeepAlive();
     return 0;
   }
@@ -279,11 +280,12 @@ export class TcpHandle {
   #establish({ local, remote }: Addresses): void {
     this.#local = local;
     this.#remote = remote;
-    if (this.#keepAliveMs !== null) this.#sendKeepAlive();
+    this.#sendKeepAlive();
   }
 
   #sendKeepAlive(): void {
-    this.#table.port.send({ type: 'keep-alive', id: this.#id, idleMs: this.#keepAliveMs });
+    if (this.#keepAlive === null) return;
+    this.#table.port.send({ type: 'options', id: this.#id, options: this.#keepAlive });
   }
 
   #describe(at: SocketAddress | null, out: object): number {

@@ -1,6 +1,6 @@
 // The worker's half of the TCP device. It replaces the bindings below `net`, `http` and `fetch`.
 
-import type { TcpCommand, TcpEvent, TcpSettings } from '../tcp-protocol.ts';
+import type { TcpCommand, TcpEvent } from '../tcp-protocol.ts';
 import { installHttpTimeouts } from './http-timeouts.ts';
 import { binding, replace } from './internals.ts';
 import type { Kernel } from './kernel.ts';
@@ -8,7 +8,7 @@ import { installNameLookup } from './name-lookup.ts';
 import { type HandleTable, TcpHandle } from './tcp-handle.ts';
 
 export function installTcp(kernel: Kernel): void {
-  const port = kernel.device<TcpSettings, TcpCommand, TcpEvent>('tcp', (event) => {
+  const port = kernel.device<null, TcpCommand, TcpEvent>('tcp', (event) => {
     const handle = table.handles.get(event.id);
     if (handle !== undefined) handle.receive(event);
     // The listener was closed while this connection was in its backlog.
@@ -28,6 +28,23 @@ export function installTcp(kernel: Kernel): void {
     create: () => new TCP(),
   };
   replace(wrap, { TCP });
+  listActiveHandles(table);
   installNameLookup(kernel, port);
   installHttpTimeouts(kernel);
+}
+
+/** Of the real thread's resources, only timers belong to the program. */
+function listActiveHandles({ handles }: HandleTable): void {
+  const { TCPSERVERWRAP } = binding('async_wrap').Providers;
+  const listReal = process.getActiveResourcesInfo;
+  replace(process, {
+    getActiveResourcesInfo: (): string[] => [
+      ...[...handles.values()]
+        .filter((handle) => handle.hasRef())
+        .map((handle) =>
+          handle.getProviderType() === TCPSERVERWRAP ? 'TCPServerWrap' : 'TCPSocketWrap',
+        ),
+      ...listReal().filter((name) => name === 'Timeout' || name === 'Immediate'),
+    ],
+  });
 }

@@ -37,7 +37,7 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
       createKernel(parts),
     );
     installFence(kernel);
-    installIdentity(kernel, parts);
+    installIdentity(parts);
     installStreams(kernel, parts);
     installSignals(kernel, parts);
     installBlockingWaits(channel);

@@ -5,9 +5,9 @@ import type { ServerProcess } from '../../../implementation.ts';
 import type { Launcher, ProcessDriver } from '../../os/types.ts';
 import { openServerHome } from '../server-home.ts';
 import { createDataDirectory } from './data-directory.ts';
+import { POSTGRESQL_PRELOAD } from './frames.ts';
 import { passwordScript, readInitScripts } from './init-scripts.ts';
 import { findInstallation } from './installation.ts';
-import { PRELOAD_SOURCE } from './preload-source.ts';
 import { PostgresProcess } from './process.ts';
 import { controlPathOf, dataDirectoryOf, RealServer } from './real-server.ts';
 import { imageOf, readSettings } from './settings.ts';
@@ -23,7 +23,7 @@ async function open(first: ServerProcess): Promise<Launcher> {
   const image = imageOf(first) ?? 'postgres';
   const settings = readSettings(first);
   const scripts = readInitScripts(first);
-  const home = await openServerHome('PostgreSQL', PRELOAD_SOURCE);
+  const home = await openServerHome('PostgreSQL', POSTGRESQL_PRELOAD);
   try {
     // Rejects an unusable path before the run starts.
     controlPathOf(home);

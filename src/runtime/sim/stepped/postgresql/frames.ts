@@ -1,6 +1,8 @@
 // The messages between the simulator and the library that is preloaded into PostgreSQL. A frame has
 // a kind, two numbers and a body. Times are in microseconds.
 
+import { macrosOf, type Preload } from '../preload/library.ts';
+
 export const FRAME = {
   // From a process:
   /** Its virtual pid. The first frame on each control connection. */
@@ -16,6 +18,8 @@ export const FRAME = {
   log: 6,
   /** The body names an action that cannot be simulated. */
   refused: 7,
+  /** A `SOCKET_OPTION` of the client's connection, and its value. */
+  option: 15,
   // To a process:
   /** The start of a turn, with the monotonic and the wall clock. */
   run: 8,
@@ -31,6 +35,15 @@ export const FRAME = {
   /** The client has closed the connection. */
   end: 14,
 } as const;
+
+export const POSTMASTER_PID = 100;
+/** The environment variable with the path of the simulator's Unix socket. */
+export const CONTROL_VARIABLE = 'ORDEAL_CONTROL';
+
+export const POSTGRESQL_PRELOAD: Preload = {
+  file: 'postgresql.c',
+  macros: { ...macrosOf('FRAME', FRAME), POSTMASTER_PID, CONTROL_VARIABLE },
+};
 
 export interface Frame {
   readonly kind: number;

@@ -3,15 +3,16 @@
 // lock waiters, the seed selects their order.
 
 import type { Random } from '../../../../base/random.ts';
-import type { SocketAddress } from '../../tcp/types.ts';
+import type { SocketAddress, TcpOptions } from '../../tcp/types.ts';
+import { tcpOptionsOf } from '../socket-options.ts';
 import type { ControlSocket } from './control-socket.ts';
-import { encodeFrame, FRAME, type Frame } from './frames.ts';
-import { POSTMASTER_PID } from './preload-source.ts';
+import { encodeFrame, FRAME, type Frame, POSTMASTER_PID } from './frames.ts';
 
 /** The client's side of a connection. */
 export interface Peer {
   readonly address: SocketAddress;
   write(bytes: Buffer): void;
+  setOptions?(options: Partial<TcpOptions>): void;
   close(): void;
 }
 
@@ -30,6 +31,7 @@ export interface Instant {
 /** The output of one step, which the caller applies to the simulation. */
 export class StepResult {
   readonly sent = new Map<Peer, Buffer[]>();
+  readonly options: [Peer, Partial<TcpOptions>][] = [];
   readonly closed: Peer[] = [];
   readonly refusals: string[] = [];
   log = '';
@@ -110,6 +112,12 @@ export class Lockstep {
         if (!result.sent.has(task.peer)) result.sent.set(task.peer, []);
         result.sent.get(task.peer)?.push(body);
         break;
+      case FRAME.option: {
+        // Before version 17, the postmaster sets the options, and then forks the backend.
+        const peer = task.peer ?? this.#backlog[0]?.peer;
+        if (peer !== undefined) result.options.push([peer, tcpOptionsOf(first, second)]);
+        break;
+      }
       case FRAME.log:
         result.log += body.toString();
         break;

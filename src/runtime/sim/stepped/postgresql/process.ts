@@ -81,6 +81,7 @@ export class PostgresProcess implements SimProcess {
     const connection = this.#server.lockstep.connect({
       address: socket.remote,
       write: (bytes) => hasFailed || socket.write(bytes),
+      setOptions: (options) => socket.setOptions(options),
       close: () => socket.close(),
     });
     const watch = watchForReplication(() =>
@@ -126,12 +127,13 @@ export class PostgresProcess implements SimProcess {
     );
   }
 
-  #apply({ log, refusals, sent, closed, hasExited }: StepResult): void {
+  #apply({ log, refusals, options, sent, closed, hasExited }: StepResult): void {
     const context = this.#context;
     if (log !== '') context.output('stderr', log);
     for (const what of refusals) context.refused({ what });
     for (const [socket, bytes] of this.#unread) socket.consumed(bytes);
     this.#unread.clear();
+    for (const [peer, changed] of options) peer.setOptions?.(changed);
     for (const [peer, chunks] of sent) peer.write(Buffer.concat(chunks));
     for (const peer of closed) peer.close();
     if (hasExited) {

@@ -7,9 +7,9 @@ import { CapabilityError } from '../../../../base/errors.ts';
 import type { ServerChild } from '../server-child.ts';
 import type { ServerHome } from '../server-home.ts';
 import { ControlSocket } from './control-socket.ts';
+import { CONTROL_VARIABLE } from './frames.ts';
 import type { Installation } from './installation.ts';
 import { type Instant, Lockstep, type StepResult } from './lockstep.ts';
-import { CONTROL_VARIABLE } from './preload-source.ts';
 import type { Settings } from './settings.ts';
 
 /** Real time. Exceeding it ends the run as `unknown`, and never changes a history. */

@@ -1,9 +1,9 @@
-// The simulator's end of the frames that lockstep-source.ts exchanges.
+// The simulator's end of the frames that preload/redis.c exchanges.
 
 import type { Duplex } from 'node:stream';
 import { createRealClock } from '../../../../base/clock.ts';
 import type { ServerChild } from '../server-child.ts';
-import { Frame, MONOTONIC_START_NS } from './lockstep-source.ts';
+import { Frame, MONOTONIC_START_NS } from './frames.ts';
 
 /** Real time. The clocks of Redis stand still in a step, so it never interrupts a script itself. */
 export const STEP_MS_MAX = 30_000;

@@ -10,7 +10,7 @@ import { findBinary, isExecutable } from '../find-binary.ts';
 import type { ServerChild } from '../server-child.ts';
 import { openServerHome, type ServerHome } from '../server-home.ts';
 import { redisCommandOf } from './command-line.ts';
-import { LOCKSTEP_SOURCE } from './lockstep-source.ts';
+import { REDIS_PRELOAD } from './frames.ts';
 import { RedisProcess } from './process.ts';
 import { ACL_PATH, type RedisSettings, redisSettingsOf } from './settings.ts';
 
@@ -24,7 +24,7 @@ export const redisDriver: ProcessDriver = {
   matches: (process) => redisCommandOf(process) !== null,
   async open(process, node) {
     const { program } = redisSettingsOf(process, node);
-    const home = await openServerHome('Redis', LOCKSTEP_SOURCE);
+    const home = await openServerHome('Redis', REDIS_PRELOAD);
     try {
       return createLauncher(home, node, await versionOf(findRedis(program, process), home));
     } catch (error) {

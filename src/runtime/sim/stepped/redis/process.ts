@@ -7,9 +7,10 @@ import type { ProcessContext, SimProcess } from '../../os/types.ts';
 import type { SocketHandler, TcpSocket } from '../../tcp/types.ts';
 import type { ServerChild } from '../server-child.ts';
 import type { ServerHome } from '../server-home.ts';
+import { tcpOptionsOf } from '../socket-options.ts';
 import { type ChannelFrame, RedisChannel, STEP_MS_MAX, type Step } from './channel.ts';
 import { Conversation } from './conversation.ts';
-import { FRAME_BYTES_MAX, Frame } from './lockstep-source.ts';
+import { FRAME_BYTES_MAX, Frame } from './frames.ts';
 
 export interface RedisParts {
   readonly home: ServerHome;
@@ -137,6 +138,11 @@ export class RedisProcess implements SimProcess {
     if (end.kind === 'stuck') {
       context.stuck(`Redis did not finish a command or script in ${STEP_MS_MAX / 1_000} s`);
       return;
+    }
+    for (const { argument, bytes } of frames.filter(({ kind }) => kind === Frame.option)) {
+      const body = Buffer.from(bytes);
+      const options = tcpOptionsOf(body.readInt32LE(0), body.readInt32LE(4));
+      this.#clients.get(argument)?.socket.setOptions(options);
     }
     this.#reply(frames);
     this.#log(joined(frames, Frame.log).toString());

@@ -5,7 +5,7 @@ import { join, posix } from 'node:path';
 import { CapabilityError, InputError } from '../../../../base/errors.ts';
 import type { ServerProcess } from '../../../implementation.ts';
 import { redisCommandOf } from './command-line.ts';
-import { SOCKET_PATH } from './lockstep-source.ts';
+import { SOCKET_PATH } from './frames.ts';
 
 export interface RedisSettings {
   /** A path, or a name in PATH. */

@@ -62,8 +62,8 @@ export function installClocks(kernel: Kernel): void {
 }
 
 function installProcessClocks(kernel: Kernel): void {
-  // A real monotonic clock is never 0, and programs use that value for "not set".
-  const nowNs = (): number => 1e9 + Math.round(kernel.monotonicMs() * 1e6);
+  // Containers share the host's clock, so it does not go back at a restart.
+  const nowNs = (): number => kernel.startNs + Math.round(kernel.monotonicMs() * 1e6);
   const hrtime = ([seconds, nanoseconds]: [number, number] = [0, 0]): [number, number] => {
     const elapsedNs = nowNs() - seconds * 1e9 - nanoseconds;
     const whole = Math.floor(elapsedNs / 1e9);

@@ -3,9 +3,10 @@
 
 import { binding, type Internal, replace, replaceIfPresent } from '../internals.ts';
 import type { Kernel } from '../kernel.ts';
+import { threadPoolOf } from '../thread-pool.ts';
 import { type Entropy, installKeyExchange, keyJobs } from './crypto-keys.ts';
 import { installSignStreams, signJob } from './crypto-signatures.ts';
-import { JOB_NS } from './off-thread.ts';
+import { cryptoJobNs } from './job-times.ts';
 import { beforeLoad, wrap } from './patching.ts';
 import { asOrdinaryJob, operationError } from './web-crypto.ts';
 
@@ -73,9 +74,11 @@ function defineJob(kernel: Kernel, name: string, compute: Job): unknown {
     kCryptoJobAsync,
     kCryptoJobWebCrypto,
   } = binding('crypto');
+  const pool = threadPoolOf(kernel);
   return class {
     declare ondone: (error: unknown, result: unknown) => void;
     readonly #mode: number;
+    readonly #typicalNs: number;
     readonly #outcome: [error: unknown, result: unknown];
 
     // The result is computed here, because the caller may reuse its buffers after the call.
@@ -87,6 +90,7 @@ function defineJob(kernel: Kernel, name: string, compute: Job): unknown {
       const web = mode === kCryptoJobWebCrypto ? asOrdinaryJob(name, parameters) : null;
       const args = web?.args ?? parameters;
       const job = new NativeJob(kCryptoJobSync, ...args);
+      this.#typicalNs = cryptoJobNs(name, args);
       const runNative = (): unknown => {
         const [error, result] = job.run();
         if (error !== undefined) throw error;
@@ -104,10 +108,10 @@ function defineJob(kernel: Kernel, name: string, compute: Job): unknown {
       if (this.#mode === kCryptoJobSync) return this.#outcome;
       const [error, result] = this.#outcome;
       if (this.#mode === kCryptoJobAsync) {
-        return void kernel.later(JOB_NS, () => this.ondone(error, result));
+        return void pool.run(this.#typicalNs, () => this.ondone(error, result));
       }
       return new Promise((resolve, reject) =>
-        kernel.later(JOB_NS, () => (error ? reject(operationError(error)) : resolve(result))),
+        pool.run(this.#typicalNs, () => (error ? reject(operationError(error)) : resolve(result))),
       );
     }
   };

@@ -1,6 +1,7 @@
 // Describes the same idle machine on every host, through `process`, `os`, `v8` and `navigator`.
 
-import { binding, type Internal, replace } from '../internals.ts';
+import { accountOf } from '../../accounts.ts';
+import { binding, type Internal, load, replace } from '../internals.ts';
 import type { Kernel } from '../kernel.ts';
 import { LOCALE } from './locale.ts';
 import { afterLoad, beforeLoad, hasBuiltin, wrap } from './patching.ts';
@@ -16,7 +17,6 @@ const USAGE = {
   external: MIB,
   arrayBuffers: 0,
 };
-const USER = { uid: 1000, gid: 1000, username: 'node', homedir: '/home/node', shell: '/bin/sh' };
 
 export function installHostMetrics(kernel: Kernel): void {
   const cpuUsage = (): NodeJS.CpuUsage => ({ user: 0, system: 0 });
@@ -29,6 +29,7 @@ export function installHostMetrics(kernel: Kernel): void {
   });
   wrap(process, 'resourceUsage', (call) => ({ ...zeroed(call()), maxRSS: USAGE.rss / 1024 }));
   beforeLoad('os', () => installOs(kernel));
+  afterLoad('os', (os) => wrap(os, 'userInfo', (_call, [options]) => userInfo(kernel, options)));
   afterLoad('v8', (v8) => installV8(kernel, v8));
   if (hasBuiltin('internal/navigator')) {
     afterLoad('internal/navigator', ({ Navigator }) =>
@@ -47,7 +48,7 @@ function installOs(kernel: Kernel): void {
   replace(native, {
     getHostname: () => kernel.hostname,
     getOSInformation: () => [type, 'simulated', '6.0.0', machine],
-    getUptime: () => 1 + kernel.monotonicMs() / 1000,
+    getUptime: () => kernel.startNs / 1e9 + kernel.monotonicMs() / 1000,
     getLoadAvg: (averages: Float64Array) => averages.fill(0),
     getTotalMem: () => TOTAL_BYTES,
     getFreeMem: () => FREE_BYTES,
@@ -60,14 +61,34 @@ function installOs(kernel: Kernel): void {
         ['lo', '127.0.0.1', '255.0.0.0', 'IPv4', '00:00:00:00:00:00', true, -1],
         ['eth0', kernel.ip, '255.0.0.0', 'IPv4', macAddressOf(kernel.ip), false, -1],
       ].flat(),
-    getHomeDirectory: () => process.env.HOME ?? USER.homedir,
-    getUserInfo: () => ({ ...USER }),
+    getHomeDirectory: () => process.env.HOME ?? kernel.account.homedir,
     getPriority: () => priority,
     setPriority: (_pid: number, value: number) => {
       priority = value;
       return 0;
     },
   });
+}
+
+function userInfo({ account }: Kernel, options?: { readonly encoding?: string }): object {
+  const uid = process.geteuid?.();
+  const user = accountOf(String(uid === account.uid ? (account.username ?? uid) : uid));
+  if (user.username === null) {
+    throw new (load('internal/errors').codes.ERR_SYSTEM_ERROR)({
+      errno: binding('uv').UV_ENOENT,
+      code: 'ENOENT',
+      message: 'no such file or directory',
+      syscall: 'uv_os_get_passwd',
+    });
+  }
+  const encode = (text: string): string | Buffer =>
+    options?.encoding === 'buffer' ? Buffer.from(text) : text;
+  return {
+    ...user,
+    username: encode(user.username),
+    homedir: encode(user.homedir),
+    shell: encode(user.shell),
+  };
 }
 
 function macAddressOf(ip: string): string {

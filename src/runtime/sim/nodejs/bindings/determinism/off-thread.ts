@@ -2,10 +2,9 @@
 
 import { binding, type Internal, load, replace } from '../internals.ts';
 import type { Kernel } from '../kernel.ts';
+import { threadPoolOf } from '../thread-pool.ts';
+import { compressionByteNs } from './job-times.ts';
 import { afterLoad, wrap } from './patching.ts';
-
-/** The virtual duration of one job of the thread pool. */
-export const JOB_NS = 100_000;
 
 export function installOffThreadWork(kernel: Kernel): void {
   afterLoad('zlib', () => {
@@ -21,12 +20,10 @@ export function installOffThreadWork(kernel: Kernel): void {
 }
 
 function installCompression(kernel: Kernel, prototype: Internal): void {
-  const callbacks = new WeakMap<object, () => void>();
+  const { owner_symbol: owner } = binding('symbols');
+  const initArguments = new WeakMap<object, Internal[]>();
   wrap(prototype, 'init', (call, args, handle) => {
-    callbacks.set(
-      handle,
-      args.find((arg) => typeof arg === 'function'),
-    );
+    initArguments.set(handle, args);
     return call();
   });
   wrap(prototype, 'write', (_call, args, handle) => {
@@ -37,8 +34,15 @@ function installCompression(kernel: Kernel, prototype: Internal): void {
     };
     handle.writeSync(...args);
     handle.onerror = onerror;
-    kernel.later(JOB_NS, () =>
-      failure ? onerror.apply(handle, failure) : callbacks.get(handle)?.call(handle),
+    const settings = initArguments.get(handle) ?? [];
+    const callbackAt = settings.findIndex((each) => typeof each === 'function');
+    // The array before the callback receives the space that is left in both buffers.
+    const [outputLeft, inputLeft] = settings[callbackAt - 1];
+    const [, , , inputBytes, , , outputBytes] = args;
+    const bytes = failure ? 0 : Math.max(0, inputBytes - inputLeft, outputBytes - outputLeft);
+    const byteNs = compressionByteNs(handle[owner]?.constructor.name, settings);
+    threadPoolOf(kernel).run(bytes * byteNs, () =>
+      failure ? onerror.apply(handle, failure) : settings[callbackAt].call(handle),
     );
   });
 }

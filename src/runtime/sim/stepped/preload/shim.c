@@ -1,33 +1,10 @@
-// The C library that is preloaded into every stepped server. libfaketime is not enough: it leaves
-// entropy, the network and the lifetime of the process alone. The source is a string so that it
-// is part of every bundle.
+// The part of the preloaded library that every stepped server gets. libfaketime is not enough: it
+// leaves entropy, the network and the lifetime of the process alone.
 
-/** A driver may append code, which can use `REAL`, `shared` and `monotonic_ns`. */
-export const SHIM_SOURCE: string = `
-#define _GNU_SOURCE
-#include <dlfcn.h>
-#include <errno.h>
-#include <fcntl.h>
-#include <pthread.h>
-#include <signal.h>
-#include <stdint.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-#include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/socket.h>
-#include <sys/syscall.h>
-#include <sys/time.h>
-#include <time.h>
-#include <unistd.h>
+#include "shim.h"
 
-#define REAL(name) ((__typeof__(&name))dlsym(RTLD_NEXT, #name))
-
-/* A mapped file, shared by the simulator and all processes of the server. */
-static volatile struct { int64_t wall_us; uint64_t entropy; } *shared;
-/* Negative: the monotonic clock is the host's. */
-static volatile int64_t monotonic_ns = -1;
+volatile struct shared_state *shared;
+volatile int64_t monotonic_ns = -1;
 static pid_t parent;
 
 static void before_fork(void) { parent = syscall(SYS_getpid); }
@@ -69,7 +46,9 @@ int clock_gettime(clockid_t clock, struct timespec *now) {
 int gettimeofday(struct timeval *now, void *zone) {
   struct timespec exact;
   clock_gettime(CLOCK_REALTIME, &exact);
-  if (now) TIMESPEC_TO_TIMEVAL(now, &exact);
+  /* glibc declares the argument as non-null, but programs do pass null. */
+  struct timeval *volatile result = now;
+  if (result) TIMESPEC_TO_TIMEVAL(result, &exact);
   if (zone) memset(zone, 0, sizeof(struct timezone));
   return 0;
 }
@@ -99,7 +78,7 @@ int getentropy(void *bytes, size_t length) { return getrandom(bytes, length, 0) 
 /* OpenSSL's own generator mixes in the process ID. */
 int RAND_bytes(unsigned char *bytes, int length) { return getrandom(bytes, length, 0) >= 0; }
 
-static ssize_t read_entropy(void *cookie, char *bytes, size_t length) {
+static ssize_t read_entropy(UNUSED void *cookie, char *bytes, size_t length) {
   return getrandom(bytes, length, 0);
 }
 
@@ -117,7 +96,18 @@ int socket(int domain, int type, int protocol) {
   return -1;
 }
 
+int simulated_option(int level, int name) {
+  if (level == SOL_SOCKET && name == SO_KEEPALIVE) return OPTION_KEEPALIVE;
+  if (level != IPPROTO_TCP) return -1;
+  switch (name) {
+  case TCP_KEEPIDLE: return OPTION_IDLE;
+  case TCP_KEEPINTVL: return OPTION_INTERVAL;
+  case TCP_KEEPCNT: return OPTION_PROBES;
+  case TCP_USER_TIMEOUT: return OPTION_TIMEOUT;
+  default: return -1;
+  }
+}
+
 /* A kill keeps the page cache, so a real sync would only cost time. */
-int fsync(int fd) { return 0; }
-int fdatasync(int fd) { return 0; }
-`;
+int fsync(UNUSED int fd) { return 0; }
+int fdatasync(UNUSED int fd) { return 0; }

@@ -3,17 +3,9 @@
 // entropy and client connections all come from the simulator, so PostgreSQL's own lock queues,
 // deadlock detection and timeouts run unchanged in virtual time.
 
-import { FRAME } from './frames.ts';
+#include "shim.h"
 
-export const POSTMASTER_PID = 100;
-/** The environment variable with the path of the simulator's Unix socket. */
-export const CONTROL_VARIABLE = 'ORDEAL_CONTROL';
-
-const KINDS = Object.entries(FRAME).map(([name, kind]) => `${name.toUpperCase()} = ${kind}`);
-
-export const PRELOAD_SOURCE = `
 #include <netdb.h>
-#include <netinet/in.h>
 #include <semaphore.h>
 #include <stdarg.h>
 #include <sys/epoll.h>
@@ -26,18 +18,17 @@ export const PRELOAD_SOURCE = `
 #define FAIL(code) (errno = (code), -1)
 #define NEVER (-1)
 
-enum { ${KINDS.join(', ')} };
 struct frame { int32_t kind, length; double first, second; };
 struct child { pid_t real, pid; struct child *next; };
 
-static struct sockaddr_un simulator = { AF_UNIX };
+static struct sockaddr_un simulator = { .sun_family = AF_UNIX };
 static int control = -1;
 static int64_t now, alarm_at = NEVER;
-static pid_t self = ${POSTMASTER_PID}, last_pid = ${POSTMASTER_PID};
+static pid_t self = POSTMASTER_PID, last_pid = POSTMASTER_PID;
 static struct child *children;
 // Event descriptors replace both sockets, so that the kernel's select and epoll work on them.
 static int listener = -1, client = -1, has_ended;
-static struct sockaddr_in peer = { AF_INET };
+static struct sockaddr_in peer = { .sin_family = AF_INET };
 static char *input;
 static size_t input_start, input_end;
 
@@ -57,30 +48,30 @@ static void take(void *into, size_t length) {
 static void apply(struct frame *frame) {
   siginfo_t info;
   switch (frame->kind) {
-  case RUN:
+  case FRAME_RUN:
     now = frame->first;
     monotonic_ns = (now + 1) * 1000;
     shared->wall_us = frame->second;
     break;
-  case SEED: shared->entropy = (uint64_t)frame->first << 32 | (uint64_t)frame->second; break;
-  case SIGNAL: raise(frame->first); break;
-  case REAP:
+  case FRAME_SEED: shared->entropy = (uint64_t)frame->first << 32 | (uint64_t)frame->second; break;
+  case FRAME_SIGNAL: raise(frame->first); break;
+  case FRAME_REAP:
     // The child's control connection closes slightly before SIGCHLD is sent.
     for (struct child *child = children; child; child = child->next)
       if (child->pid == frame->first) waitid(P_PID, child->real, &info, WEXITED | WNOWAIT);
     break;
-  case ACCEPT:
+  case FRAME_ACCEPT:
     take(&peer.sin_addr, sizeof peer.sin_addr);
     peer.sin_port = htons(frame->first);
     eventfd_write(listener, 1);
     break;
-  case RECEIVE:
+  case FRAME_RECEIVE:
     if (!(input = realloc(input, input_end + frame->length + 1))) _exit(1);
     take(input + input_end, frame->length);
     input_end += frame->length;
     eventfd_write(client, 1);
     break;
-  case END: has_ended = 1; eventfd_write(client, 1); break;
+  case FRAME_END: has_ended = 1; eventfd_write(client, 1); break;
   }
 }
 
@@ -90,7 +81,7 @@ static void await_turn(int kind, double value) {
   sigfillset(&all);
   sigprocmask(SIG_SETMASK, &all, &before);
   report(kind, value, 0, NULL, 0);
-  do { take(&frame, sizeof frame); apply(&frame); } while (frame.kind != RUN);
+  do { take(&frame, sizeof frame); apply(&frame); } while (frame.kind != FRAME_RUN);
   if (alarm_at != NEVER && alarm_at <= now) { alarm_at = NEVER; raise(SIGALRM); }
   // Signal handlers run here. They may wait again, or never return.
   sigprocmask(SIG_SETMASK, &before, NULL);
@@ -99,18 +90,19 @@ static void await_turn(int kind, double value) {
 // Returns 0 after the delay, or fails with EINTR if something else happens first.
 static int block(int64_t delay) {
   int64_t until = delay < 0 ? NEVER : now + (delay ? delay : 1);
-  await_turn(WAIT, alarm_at != NEVER && (until == NEVER || alarm_at < until) ? alarm_at : until);
+  int is_alarm_first = alarm_at != NEVER && (until == NEVER || alarm_at < until);
+  await_turn(FRAME_WAIT, is_alarm_first ? alarm_at : until);
   return until != NEVER && now >= until ? 0 : FAIL(EINTR);
 }
 
 static void join(void) {
   control = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (REAL(connect)(control, (struct sockaddr *)&simulator, sizeof simulator)) _exit(1);
-  await_turn(HELLO, self);
+  await_turn(FRAME_HELLO, self);
 }
 
 __attribute__((constructor)) static void start(void) {
-  strncpy(simulator.sun_path, getenv("${CONTROL_VARIABLE}"), sizeof simulator.sun_path - 1);
+  strncpy(simulator.sun_path, getenv(CONTROL_VARIABLE), sizeof simulator.sun_path - 1);
   join();
 }
 
@@ -128,7 +120,7 @@ int select(int count, fd_set *in, fd_set *out, fd_set *errors, struct timeval *t
   return ready ? ready : block(timeout ? micros(timeout) : NEVER);
 }
 
-int nanosleep(const struct timespec *delay, struct timespec *rest) {
+int nanosleep(const struct timespec *delay, UNUSED struct timespec *rest) {
   int64_t until = now + delay->tv_sec * 1000000LL + delay->tv_nsec / 1000;
   while (now < until) block(until - now);
   return 0;
@@ -141,12 +133,13 @@ int sem_wait(sem_t *semaphore) {
 
 // Time and entropy.
 
-int setitimer(__itimer_which_t which, const struct itimerval *timer, struct itimerval *old) {
+int setitimer(UNUSED __itimer_which_t which, const struct itimerval *timer,
+              UNUSED struct itimerval *old) {
   alarm_at = micros(&timer->it_value) ? now + micros(&timer->it_value) : NEVER;
   return 0;
 }
 
-int getrusage(__rusage_who_t who, struct rusage *usage) {
+int getrusage(UNUSED __rusage_who_t who, struct rusage *usage) {
   memset(usage, 0, sizeof *usage);
   return 0;
 }
@@ -182,12 +175,12 @@ pid_t fork(void) {
   if (real < 0 || !child) { perror("fork"); _exit(1); }
   *child = (struct child){ real, pid, children };
   children = child;
-  report(FORKED, pid, client >= 0, NULL, 0);
+  report(FRAME_FORKED, pid, client >= 0, NULL, 0);
   client = -1;
   return pid;
 }
 
-pid_t waitpid(pid_t any, int *status, int options) {
+pid_t waitpid(UNUSED pid_t any, int *status, int options) {
   pid_t real = REAL(waitpid)(-1, status, options);
   for (struct child **link = &children, *child; (child = *link); link = &child->next) {
     if (child->real != real) continue;
@@ -201,13 +194,13 @@ pid_t waitpid(pid_t any, int *status, int options) {
 
 int kill(pid_t pid, int number) {
   if (abs(pid) == self) return raise(number);
-  if (number) report(KILL, abs(pid), number, NULL, 0);
+  if (number) report(FRAME_KILL, abs(pid), number, NULL, 0);
   return 0;
 }
 
 // The kernel removes the shared memory segment with its last process, also after a kill.
-int shmget(key_t key, size_t size, int flags) { return REAL(shmget)(IPC_PRIVATE, size, flags); }
-int shmdt(const void *address) { return 0; }
+int shmget(UNUSED key_t key, size_t size, int flags) { return REAL(shmget)(IPC_PRIVATE, size, flags); }
+int shmdt(UNUSED const void *address) { return 0; }
 
 void *shmat(int id, const void *address, int flags) {
   void *memory = REAL(shmat)(id, address, flags);
@@ -217,12 +210,12 @@ void *shmat(int id, const void *address, int flags) {
 
 // Connections and the log. The server has no real listening socket.
 
-int listen(int fd, int backlog) {
+int listen(int fd, UNUSED int backlog) {
   listener = eventfd(0, EFD_NONBLOCK);
   return dup2(listener, fd) < 0 ? -1 : 0;
 }
 
-int accept(int fd, __SOCKADDR_ARG address, socklen_t *length) {
+int accept(UNUSED int fd, __SOCKADDR_ARG address, socklen_t *length) {
   if (eventfd_read(listener, &(eventfd_t){ 0 })) return -1;
   memcpy(address.__sockaddr__, &peer, *length = sizeof peer);
   return client = eventfd(0, EFD_NONBLOCK);
@@ -230,13 +223,16 @@ int accept(int fd, __SOCKADDR_ARG address, socklen_t *length) {
 
 int getsockname(int fd, __SOCKADDR_ARG address, socklen_t *length) {
   if (fd != client) return REAL(getsockname)(fd, address, length);
-  struct sockaddr_in local = { AF_INET, htons(atoi(getenv("PGPORT"))) };
+  struct sockaddr_in local = { .sin_family = AF_INET, .sin_port = htons(atoi(getenv("PGPORT"))) };
   memcpy(address.__sockaddr__, &local, *length = sizeof local);
   return 0;
 }
 
 int setsockopt(int fd, int level, int name, const void *value, socklen_t length) {
-  return fd == client ? 0 : REAL(setsockopt)(fd, level, name, value, length);
+  if (fd != client) return REAL(setsockopt)(fd, level, name, value, length);
+  int option = simulated_option(level, name);
+  if (option >= 0) report(FRAME_OPTION, option, *(const int *)value, NULL, 0);
+  return 0;
 }
 
 int getsockopt(int fd, int level, int name, void *value, socklen_t *length) {
@@ -261,13 +257,13 @@ ssize_t recv(int fd, void *into, size_t length, int flags) {
 
 ssize_t send(int fd, const void *bytes, size_t length, int flags) {
   if (fd != client) return REAL(send)(fd, bytes, length, flags);
-  report(SEND, 0, 0, bytes, length);
+  report(FRAME_SEND, 0, 0, bytes, length);
   return length;
 }
 
 ssize_t write(int fd, const void *bytes, size_t length) {
   if (fd != STDERR_FILENO || control < 0) return REAL(write)(fd, bytes, length);
-  report(LOG, 0, 0, bytes, length);
+  report(FRAME_LOG, 0, 0, bytes, length);
   return length;
 }
 
@@ -277,13 +273,16 @@ ssize_t write(int fd, const void *bytes, size_t length) {
 #define SHELL "a shell command run by PostgreSQL (COPY PROGRAM or archiving)"
 
 static int refuse(const char *what) {
-  report(REFUSED, 0, 0, what, strlen(what));
+  report(FRAME_REFUSED, 0, 0, what, strlen(what));
   return FAIL(EPERM);
 }
 
-int connect(int fd, __CONST_SOCKADDR_ARG address, socklen_t length) { return refuse(OUTGOING); }
-int system(const char *command) { return refuse(SHELL); }
-FILE *popen(const char *command, const char *mode) { refuse(SHELL); return NULL; }
+int connect(UNUSED int fd, UNUSED __CONST_SOCKADDR_ARG address, UNUSED socklen_t length) {
+  return refuse(OUTGOING);
+}
+
+int system(UNUSED const char *command) { return refuse(SHELL); }
+FILE *popen(UNUSED const char *command, UNUSED const char *mode) { refuse(SHELL); return NULL; }
 
 // A client resolves even a numeric address first. The server parses pg_hba.conf with AI_NUMERICHOST.
 int getaddrinfo(const char *host, const char *port, const struct addrinfo *hints,
@@ -293,4 +292,3 @@ int getaddrinfo(const char *host, const char *port, const struct addrinfo *hints
   refuse(OUTGOING);
   return EAI_FAIL;
 }
-`;

@@ -3,47 +3,21 @@
 // its next timer, and waits for the next input. The library holds the client's end of each
 // connection, so input and output have one order, and Redis needs no control connection.
 
-/** A frame is a kind, an argument and a length, each of 32 bits, followed by the bytes. */
-export const Frame = {
-  /** To Redis, before each other frame: the monotonic clock, as 64 bits of nanoseconds. */
-  time: 0,
-  /** To Redis: only time has passed. */
-  tick: 1,
-  /** The argument of these three is the connection. */
-  open: 2,
-  data: 3,
-  close: 4,
-  /** To Redis. The argument is the signal's number. */
-  signal: 5,
-  log: 6,
-  /** From Redis: it tried to resolve this address. */
-  outside: 7,
-  /** From Redis, last in each step. The argument is the milliseconds until its next timer. */
-  idle: 8,
-} as const;
+#include "shim.h"
 
-/** Well below the buffer of a Unix socket. */
-export const FRAME_BYTES_MAX = 32_768;
-export const MONOTONIC_START_NS = 1_000_000_000;
-/** Relative to the data directory, because the length of a socket's path is limited. */
-export const SOCKET_PATH = '../redis.sock';
-
-const KINDS = Object.entries(Frame).map(([name, kind]) => `FRAME_${name.toUpperCase()} = ${kind}`);
-
-export const LOCKSTEP_SOURCE: string = `
 #include <glob.h>
 #include <netdb.h>
 #include <sys/epoll.h>
 #include <sys/un.h>
 #include <sys/wait.h>
 
-enum { ${KINDS.join(', ')} };
 enum { CHANNEL = 3, THREADS_MAX = 64 };
 struct frame { int32_t kind, argument, length; };
 
-static char bytes[${FRAME_BYTES_MAX}];
+static char bytes[FRAME_BYTES_MAX];
 static FILE *input, *output;
 static int is_server, readable, *sockets, socket_count, threads[THREADS_MAX], thread_count = -1;
+static int last_opened = -1;
 
 static void check(int is_ok, const char *what) {
   if (is_ok) return;
@@ -92,7 +66,7 @@ static void finish(void) {
 __attribute__((constructor(102))) static void start_lockstep(void) {
   if (!getenv("ORDEAL_LOCKSTEP")) return;
   is_server = 1;
-  monotonic_ns = ${MONOTONIC_START_NS};
+  monotonic_ns = MONOTONIC_START_NS;
   fcntl(CHANNEL, F_SETFL, 0);
   input = fdopen(CHANNEL, "r");
   output = fdopen(dup(CHANNEL), "w");
@@ -114,7 +88,7 @@ static void find_threads(void) {
 
 static int is_busy(int thread) {
   char text[64] = {0};
-  pread(thread, text, sizeof text - 1, 0);
+  if (pread(thread, text, sizeof text - 1, 0) < 0) return 0;
   char *name_end = strrchr(text, ')');
   return name_end && (name_end[2] == 'R' || name_end[2] == 'D');
 }
@@ -130,18 +104,28 @@ static void await_threads(void) {
 }
 
 static void open_connection(int id) {
-  struct sockaddr_un address = {AF_UNIX, "${SOCKET_PATH}"};
+  struct sockaddr_un address = {AF_UNIX, SOCKET_PATH};
   if (id >= socket_count) sockets = realloc(sockets, (socket_count = 2 * id + 16) * sizeof(int));
+  last_opened = id;
   int fd = sockets[id] = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
   check(connect(fd, (struct sockaddr *)&address, sizeof address) == 0, "ordeal: connect");
   epoll_ctl(readable, EPOLL_CTL_ADD, fd, &(struct epoll_event){EPOLLIN, {.fd = id}});
+}
+
+/* Redis sets the options of a connection when it accepts it, in the step that opened it. */
+int setsockopt(int fd, int level, int name, const void *value, socklen_t length) {
+  int option = last_opened < 0 ? -1 : simulated_option(level, name);
+  if (option < 0) return REAL(setsockopt)(fd, level, name, value, length);
+  int32_t body[] = {option, *(const int *)value};
+  put(FRAME_OPTION, last_opened, (const char *)body, sizeof body);
+  return 0;
 }
 
 static void take_input(void) {
   struct frame frame;
   do {
     if (fread(&frame, sizeof frame, 1, input) != 1) _exit(1);
-    if (fread(bytes, 1, frame.length, input) != frame.length) _exit(1);
+    if (fread(bytes, 1, frame.length, input) != (size_t)frame.length) _exit(1);
     if (frame.kind == FRAME_TIME) memcpy((void *)&monotonic_ns, bytes, sizeof monotonic_ns);
   } while (frame.kind == FRAME_TIME);
   int id = frame.argument;
@@ -179,10 +163,9 @@ pid_t fork(void) {
 /* Redis seeds its generators with this. No real process can have an ID above 2^22. */
 pid_t getpid(void) { return is_server ? 5000000 : syscall(SYS_getpid); }
 
-int getaddrinfo(const char *host, const char *port, const struct addrinfo *hints,
-                struct addrinfo **result) {
+int getaddrinfo(const char *host, UNUSED const char *port, UNUSED const struct addrinfo *hints,
+                UNUSED struct addrinfo **result) {
   if (!host) host = "*";
   if (is_server) put(FRAME_OUTSIDE, 0, host, strlen(host));
   return EAI_FAIL;
 }
-`;
