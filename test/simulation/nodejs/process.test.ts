@@ -17,7 +17,12 @@ type Drive = (process: NodeProcess, sleep: SimulatedServers['sleep']) => Promise
 /** Runs one program for two virtual minutes. Returns its output, and how it ended. */
 async function run(file: string, options: NodeOptions = {}, drive?: Drive) {
   const { lines, failures } = await simulateServers({}, async ({ cluster, sleep }) => {
-    const command = { file, args: ['a'], env: { ONLY: '1' }, cwd: '/' };
+    const command = {
+      file,
+      args: ['a'],
+      env: { ONLY: '1', HOME: '/home/test', PATH: '/bin' },
+      cwd: '/',
+    };
     const started = cluster.spawnClient(command, options);
     await drive?.(started, sleep);
     await sleep(120_000);
@@ -76,7 +81,10 @@ const LIKE_REAL: readonly (readonly [name: string, source: string, extension?: s
 describe('a simulated process', () => {
   it.each(firstOrAll(LIKE_REAL))('matches real Node.js: %s', async (...[, source, extension]) => {
     const file = program(PRELUDE + source, extension);
-    const real = spawnSync(process.execPath, [file, 'a'], { env: { ONLY: '1' }, encoding: 'utf8' });
+    const real = spawnSync(process.execPath, [file, 'a'], {
+      env: { ONLY: '1', HOME: '/home/test', PATH: '/bin' },
+      encoding: 'utf8',
+    });
     const { lines, end } = await run(file);
     const said = (all: string[]): string[] => all.filter((line) => line.startsWith('>'));
     expect(said(lines)).toEqual(said(real.stdout.split('\n')));

@@ -2,6 +2,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { identifyProgram } from '../../../src/runtime/sim/nodejs/program-hash.ts';
+import { programFacts } from '../../../src/runtime/sim/os/program-facts.ts';
 import { softwareChanges } from '../../../src/search/software-changes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -61,6 +62,14 @@ describe('the comparison of software in a replay', () => {
     expect(softwareChanges(facts('7.0'), facts('8.0'))).toEqual([
       'the Redis version of n1, n2 changed from 7.0 to 8.0',
     ]);
+  });
+
+  it('reports a new simulator for a run of programs that stored no revision', () => {
+    const current = { ...facts('7.0'), ...programFacts(facts('7.0').programs) };
+    expect(softwareChanges(facts('7.0'), current)).toEqual([
+      expect.stringContaining('the simulator changed from revision 1 to'),
+    ]);
+    expect(softwareChanges(current, current)).toEqual([]);
   });
 
   it('reports nothing for equal facts, or for a run that stored none', () => {

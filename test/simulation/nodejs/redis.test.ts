@@ -129,8 +129,10 @@ slowDescribe('a stepped Redis', { timeout: 180_000 }, () => {
   });
 
   it.each(['process', 'thread'])('leaves nothing behind when its %s is killed', async (kind) => {
+    const preload = new URL('../../../src/runtime/sim/stepped/preload/', import.meta.url);
     const { outputFiles } = buildSync({
       ...{ entryPoints: [program('orphan.ts')], bundle: true, minify: true },
+      define: { 'import.meta.url': JSON.stringify(preload) },
       write: false,
       platform: 'node',
       format: 'esm',

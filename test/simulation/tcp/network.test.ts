@@ -69,6 +69,21 @@ describe('simulated TCP', () => {
     expect(events()).toEqual(['', 'ECONNRESET', 'ECONNRESET', 'ECONNRESET']);
   });
 
+  it('applies the keepalive parameters of the host, and a user timeout', () => {
+    const { connect, advance, inject, network } = simulatedTcp();
+    const sysctls = { 'net.ipv4.tcp_keepalive_time': '3', 'net.ipv4.tcp_keepalive_intvl': '2' };
+    network.configure('n1', { ports: {}, processes: [{ container: { sysctls } } as never] });
+    const [[prober], [writer]] = [connect(), connect()];
+    inject({ cut: true });
+    prober.socket.setOptions({ keepsAlive: true, probes: 2 });
+    writer.socket.setOptions({ userTimeoutMs: 7_000 });
+    writer.write('x');
+    advance(6_900);
+    expect([...prober.events, ...writer.events]).toEqual([]);
+    advance(200);
+    expect([...prober.events, ...writer.events]).toEqual(['ETIMEDOUT', 'ETIMEDOUT']);
+  });
+
   it('backs off across a cut, and times out as Linux does', () => {
     const { connect, dial, advance, inject, messages } = simulatedTcp();
     const [writer] = connect();

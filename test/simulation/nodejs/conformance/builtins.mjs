@@ -39,6 +39,12 @@ const WASM = Buffer.from(
 );
 
 export const checks = {
+  clocksAdvance: () =>
+    [process.hrtime.bigint, () => performance.now()].map((read) => {
+      const before = read();
+      JSON.stringify(process.versions);
+      return read() > before;
+    }),
   'date parsing': () => DATES.map((date) => [new Date(date), Date.parse(date)]),
   'date fields'() {
     const date = new Date(2020, 2, 8, 23, 30);

@@ -39,6 +39,23 @@ const checks = {
       await lookup('localhost', 4),
     ];
   },
+  async destroyDuringWrite() {
+    const [client, peer] = await pair();
+    const size = 32e6;
+    let received = 0;
+    client.write(Buffer.alloc(size));
+    client.destroy();
+    for await (const chunk of peer) received += chunk.length;
+    return [received > 0, received < size];
+  },
+  async activeResources() {
+    const server = net.createServer();
+    const count = () => process.getActiveResourcesInfo().filter((name) => name === 'TCPServerWrap');
+    await listen(server);
+    const referenced = count().length;
+    server.unref();
+    return referenced - count().length;
+  },
   async listenErrors() {
     const server = net.createServer();
     const port = await listen(server);

@@ -210,6 +210,15 @@ describe('configs', () => {
     expect(nodesOf(await loadConfig(join(folder, draft.name)))).toEqual(['a']);
   });
 
+  it('keep the host names of services that are left out', () => {
+    const { open } = project(`services:
+  a: { image: a }
+  b: { image: a, container_name: bee, networks: { default: { aliases: [sink] } } }
+  c: { image: a, profiles: [debug], hostname: sea }
+  d: { image: a, deploy: { replicas: 0 } }`);
+    expect(open({ without: ['b'] }).absentHosts).toEqual(['b', 'bee', 'sink', 'c', 'sea', 'd']);
+  });
+
   it('merge a list of files in ordeal.yaml and in compose()', async () => {
     const config = 'systems: { s: { compose: [compose.yaml, more.yaml] } }';
     const path = join(project(text, { ...files, 'ordeal.yaml': config }).folder, 'ordeal.yaml');
