@@ -3,6 +3,7 @@
 
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { basename, join, posix, relative, sep } from 'node:path';
+import { ignoredFiles } from '../deployment/ignored-files.ts';
 import type { TarEntry } from './tar.ts';
 
 export interface BuildContext {
@@ -15,13 +16,10 @@ export interface BuildContext {
 const OUTSIDE_NAME = '.ordeal.Dockerfile';
 
 /** All that is in `folder`, as the engine is sent it; `dockerfile` comes along in any case. */
-export async function buildContext(folder: string, dockerfile: string): Promise<BuildContext> {
+export function buildContext(folder: string, dockerfile: string): BuildContext {
   const file = relative(folder, dockerfile).split(sep).join('/');
-  const ignoreFile = [`${dockerfile}.dockerignore`, join(folder, '.dockerignore')].find(existsSync);
-  const { default: dockerignore } = await import('@balena/dockerignore');
-  const rules = dockerignore.default({ ignorecase: false });
-  if (ignoreFile !== undefined) rules.add(readFileSync(ignoreFile, 'utf8'));
-  const entries = entriesOf(folder, '', (name) => name === file || !rules.ignores(name));
+  const isIgnored = ignoredFiles(folder, dockerfile);
+  const entries = entriesOf(folder, '', (name) => name === file || !isIgnored(name));
   if (!file.startsWith('../')) return { entries, file };
   const content = readFileSync(dockerfile);
   const outside: TarEntry = { kind: 'text', path: OUTSIDE_NAME, mode: 0o644, content };

@@ -35,7 +35,7 @@ export async function buildImage(
   const credentials = new RegistryCredentials(variables);
   let missing: string | null = null;
   try {
-    const { entries, file } = await buildContext(context, dockerfile);
+    const { entries, file } = buildContext(context, dockerfile);
     // Podman's own builder understands the syntax.
     const buildKit = engine.isPodman ? null : await findBuildKit(variables);
     if (buildKit !== null && 'words' in buildKit) {

@@ -357,7 +357,7 @@ export const layers: readonly Layer[] = [
       'src/runtime/sim/nodejs/program-hash.ts',
     ],
     types: [],
-    packages: [],
+    packages: ['@balena/dockerignore'],
     builtins: 'all',
   },
   {
@@ -388,7 +388,7 @@ export const layers: readonly Layer[] = [
     files: 'src/runtime/docker/',
     values: [...base, 'src/node/', ...runtimeParts, 'src/runtime/disk/', 'src/runtime/sandbox/'],
     types: runtimeTypes,
-    packages: ['@balena/dockerignore', 'dockerode', 'p-limit', 'tar-stream'],
+    packages: ['dockerode', 'p-limit', 'tar-stream'],
     builtins: 'all',
   },
   {
@@ -423,7 +423,7 @@ export const layers: readonly Layer[] = [
       'src/runtime/process/speaker-host.ts',
     ],
     types: ['src/node/types.ts', ...runtimeTypes],
-    packages: [],
+    packages: ['picomatch'],
     builtins: 'all',
   },
   {

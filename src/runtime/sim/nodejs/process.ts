@@ -79,7 +79,7 @@ class LockstepProcess implements NodeProcess {
         args,
         env: {
           ...this.#identity.env,
-          TMPDIR: context.files.temporary,
+          ...(context.files.temporary !== undefined && { TMPDIR: context.files.temporary }),
           [ASSERTION_VARIABLE]: SIMULATED_ASSERTION_FILE,
           ...env,
         },

@@ -12,6 +12,7 @@ import { MessageCounter } from '../../stdio/message-counter.ts';
 import { SpeakerProtocol } from '../../stdio/speaker-protocol.ts';
 import type { ClusterAbilities, ClusterSpec } from '../../types.ts';
 import { SimServerDisks } from '../files/disks.ts';
+import { HOST_LAYOUT } from '../files/layout.ts';
 import { meanLatencyNs } from '../latency.ts';
 import { startNodeProcess } from '../nodejs/process.ts';
 import { identifyProgram } from '../nodejs/program-hash.ts';
@@ -156,7 +157,7 @@ class SpeakerCluster extends SimCluster {
         node,
         hostname: node,
         tcp: { ...network.stack(node), connect: () => null },
-        files: disks.open(node, { volumes: [], files: {} }),
+        files: disks.open(node, HOST_LAYOUT),
         refused: (refusal) => this.#refusals.add(node, refusal),
       },
       (context) => startNodeProcess(this.#command, context, { hasInput: true, inspector }),

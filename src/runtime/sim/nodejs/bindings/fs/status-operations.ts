@@ -6,6 +6,7 @@ import {
   FileFailure,
   type FileStatus,
   fail,
+  OWNER,
   type Target,
 } from '../../../files/calls.ts';
 import type { Internal } from '../internals.ts';
@@ -36,6 +37,7 @@ export function statusOperations(router: Router, native: Internal): Record<strin
   function* access(path: Path, wanted: number): Steps {
     const status = yield* statusOf(path);
     if (wanted & constants.X_OK && !(status.mode & 0o111 || isDirectory(status))) fail('EACCES');
+    if (wanted & constants.W_OK && (yield* call('isReadOnly', router.path(path)))) fail('EROFS');
   }
   const change = (syscall: string, path: Path, follows: boolean, values: AttributeChange): Steps =>
     reported(syscall, call('setAttributes', router.path(path), follows, values), path);
@@ -91,16 +93,15 @@ function encodeStatus(status: FileStatus, isBig: boolean): ArrayBufferView {
     device,
     mode,
     links,
-    uid,
-    gid,
+    uid === OWNER.uid ? (process.geteuid?.() ?? 0) : uid,
+    gid === OWNER.gid ? (process.getegid?.() ?? 0) : gid,
     0,
     BLOCK_BYTES,
     inode,
     size,
     sectors,
   ];
-  // Without a time of birth, libuv reports that of the last change.
-  for (const ns of [accessedNs, modifiedNs, changedNs, changedNs])
+  for (const ns of [accessedNs, modifiedNs, changedNs, status.createdNs])
     fields.push(ns / SECOND_NS, ns % SECOND_NS);
   return encode(fields, isBig);
 }
