@@ -78,7 +78,7 @@ export const serviceVariables: Variables = [
   ],
   ['POSTGRES_HOST_AUTH_METHOD POSTGRES_INITDB_ARGS PGPORT', 'configure a simulated PostgreSQL'],
   [
-    'NODE_OPTIONS NODE_PATH NODE_DEBUG NODE_NO_WARNINGS NODE_PENDING_DEPRECATION NODE_PRESERVE_SYMLINKS',
+    'NODE_OPTIONS NODE_PATH NODE_DEBUG NODE_NO_WARNINGS NODE_PENDING_DEPRECATION NODE_PRESERVE_SYMLINKS UV_THREADPOOL_SIZE',
     'configure a simulated Node.js program',
   ],
   ['TZ', 'the time zone of a simulated server'],

@@ -33,7 +33,7 @@ it('lists every environment variable that the sources read', () => {
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true }).map((name) => join(folder, name)),
     )
-    .filter((file) => file.endsWith('.ts'))
+    .filter((file) => /\.(ts|c)$/.test(file))
     .flatMap((file) =>
       variablesIn(readFileSync(join(root, file), 'utf8'))
         .filter((name) => !page.includes(`\`${name}\``))
