@@ -1,22 +1,24 @@
 // Reads command lines that start Node.js.
 
+import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { parseEnv } from 'node:util';
 import { InputError } from '../../../../base/errors.ts';
-import { splitCommand } from '../../../../base/split-command.ts';
+import { isFile } from '../../../../base/node-package.ts';
+import { formatNodeOptions, kindOfFlag, parseNodeOptions, splitFlags } from '../node-flags.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** The worker reads these from NODE_OPTIONS. */
-const SUPPORTED_FLAG = /^--(require=.+|enable-source-maps)$/;
-/** These change only how warnings are printed, or the heap limit, which the simulator sets. */
-const IGNORED_FLAG =
-  /^--((no|trace)-(warnings|deprecation)|trace-uncaught|max[-_](old|semi)[-_]space[-_]size=\d+)$/;
+/** Returns null if there is no such file. */
+export type ReadText = (path: string) => string | null;
 
-interface NodeArguments {
+export interface NodeArguments {
   readonly script: string;
   readonly args: readonly string[];
   readonly env: Variables;
 }
+
+const ENV_FILE = /^--env-file(-if-exists)?=(.*)$/s;
 
 export function cannotSimulate(reason: string, remedy: string): InputError {
   return new InputError({
@@ -25,45 +27,74 @@ export function cannotSimulate(reason: string, remedy: string): InputError {
   });
 }
 
+/** The project's files do not show what the container runs, but its image would. */
+export class ImageNeeded extends InputError {
+  readonly reason: string;
+  readonly remedy: string;
+
+  constructor(reason: string, remedy: string) {
+    super({ message: `cannot simulate the Node.js program: ${reason}`, hint: remedy });
+    this.reason = reason;
+    this.remedy = remedy;
+  }
+}
+
 export function isNode(program: string): boolean {
   return /^node(js|\.exe)?$/.test(basename(program));
 }
 
-/** Splits the words after `node`, and moves its flags into NODE_OPTIONS, or throws. */
-export function splitNodeArguments(words: readonly string[], env: Variables): NodeArguments {
-  const [first, ...args] = words;
-  if (first === undefined) throw cannotSimulate('node has no file to run', 'write node FILE');
-  if (!first.startsWith('-')) return { script: first, args, env };
-  if (first === '--') return splitNodeArguments(args, env);
-  const flag = ['-r', '--require'].includes(first) ? `--require=${args.shift()}` : first;
-  checkFlag(flag, 'the command');
-  const options = `${env['NODE_OPTIONS'] ?? ''} ${flag.replace(/=(.*\s.*)/, '="$1"')}`;
-  return splitNodeArguments(args, { ...env, NODE_OPTIONS: options.trim() });
+export function readText(path: string | null): string | null {
+  return path !== null && isFile(path) ? readFileSync(path, 'utf8') : null;
+}
+
+/** Splits the words after `node`, applies `--env-file`, and moves other flags into NODE_OPTIONS. */
+export function splitNodeArguments(
+  words: readonly string[],
+  variables: Variables,
+  read: ReadText = readText,
+): NodeArguments {
+  const { flags, rest } = splitFlags(words);
+  const options = flags.filter((flag) => !ENV_FILE.test(flag));
+  for (const flag of options) checkFlag(flag, 'the command');
+  const [script, ...args] = rest;
+  if (script === undefined) throw cannotSimulate('node has no file to run', 'write node FILE');
+  const env: Record<string, string> = {};
+  Object.assign(env, ...flags.map((flag) => readEnvFile(flag, read)), variables);
+  checkNodeOptions(env);
+  if (options.length > 0) {
+    env['NODE_OPTIONS'] = `${env['NODE_OPTIONS'] ?? ''} ${formatNodeOptions(options)}`.trim();
+  }
+  return { script, args, env };
+}
+
+function readEnvFile(flag: string, read: ReadText): object {
+  const [, optional, path] = ENV_FILE.exec(flag) ?? [];
+  if (path === undefined) return {};
+  const text = read(path);
+  if (text !== null || optional !== undefined) return parseEnv(text ?? '');
+  throw cannotSimulate(`${flag}: the program has no such file`, 'provide the file');
 }
 
 export function checkNodeOptions(env: Variables): void {
-  const options = env['NODE_OPTIONS']?.replace(/(?<=^|\s)(-r|--require)\s+/g, '--require=');
-  for (const flag of options?.match(/("[^"]*"|\S)+/g) ?? []) checkFlag(flag, 'NODE_OPTIONS');
+  for (const flag of parseNodeOptions(env['NODE_OPTIONS'])) checkFlag(flag, 'NODE_OPTIONS');
 }
 
 function checkFlag(flag: string, where: string): void {
-  if (SUPPORTED_FLAG.test(flag) || IGNORED_FLAG.test(flag)) return;
-  const [name] = flag.split('=');
-  throw cannotSimulate(`the flag ${name} in ${where} is not supported`, 'remove the flag');
+  const kind = kindOfFlag(flag);
+  const [name = ''] = flag.split('=');
+  if (kind === undefined) {
+    throw cannotSimulate(`the flag ${name} in ${where} is not supported`, 'remove the flag');
+  }
+  const spellings = [name, name.replace(/^--no-/, '--')];
+  if (kind === 'thread' && !spellings.some((one) => process.allowedNodeEnvironmentFlags.has(one))) {
+    throw cannotSimulate(
+      `the flag ${name} in ${where} does not exist in Node.js ${process.version}`,
+      "run Ordeal with the program's version of Node.js",
+    );
+  }
 }
 
 /** The files that `node PATH` tries, except for the main module of a directory. */
 export function mainModuleCandidates(path: string): readonly string[] {
   return [path, `${path}.js`];
-}
-
-/** The words of a shell command. Null if it needs a shell for more than splitting them. */
-export function simpleWords(line: string): readonly string[] | null {
-  if (/[$`*?~#[\\\n]/.test(line.trim())) return null;
-  try {
-    const { words, cutAt } = splitCommand(line);
-    return cutAt === null ? words : null;
-  } catch {
-    return null;
-  }
 }

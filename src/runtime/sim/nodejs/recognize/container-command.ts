@@ -1,99 +1,144 @@
-// Translates the command of a container into one that runs the project's own files.
+// Translates the command of a container into programs that run from files of this machine: those of
+// the project, or those of an extracted image.
 
-import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
-import { dirname, posix, resolve } from 'node:path';
-import { isFile } from '../../../../base/node-package.ts';
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { dirname, join, posix, resolve } from 'node:path';
+import { ancestorsOf, isFile } from '../../../../base/node-package.ts';
 import type { ServerMount, ServerProcess } from '../../../implementation.ts';
+import { formatNodeOptions, parseNodeOptions } from '../node-flags.ts';
 import type { NodeCommand } from '../types.ts';
-import {
-  cannotSimulate,
-  isNode,
-  mainModuleCandidates,
-  simpleWords,
-  splitNodeArguments,
-  type Variables,
-} from './command-line.ts';
-import {
-  BUILD_REMEDY,
-  checkLayout,
-  contains,
-  findFile,
-  type Placement,
-  placementsOf,
-} from './container-files.ts';
+import { cannotSimulate, ImageNeeded, isNode, mainModuleCandidates, type ReadText, readText, splitNodeArguments, type Variables } from './command-line.ts';
+import { BUILD_REMEDY, contains, findFile, missingOutput, type Placement, type StageFiles } from './container-files.ts';
 import type { Image } from './dockerfile.ts';
+import { type Layout, type Located, projectLayout } from './project-layout.ts';
+import { COMMAND_REMEDY, type Invocation, programsOf, readManifest } from './start-command.ts';
 
-export type RecognizedCommand = NodeCommand & {
-  /** The directories that belong on the simulated disk. */
-  readonly volumes?: string[];
-};
-
-interface Invocation {
-  readonly words: readonly string[];
-  readonly env: Variables;
+export interface ContainerFiles extends StageFiles {
+  /** Default: the layout of the project. */
+  readonly layout?: Layout;
 }
 
-interface Manifest {
-  readonly main?: unknown;
-  readonly dependencies?: Readonly<Record<string, unknown>>;
-  readonly scripts?: Readonly<Record<string, unknown>>;
+/** These commands of packages work by starting other processes, or belong into the build. */
+const TOOLS = /^(nodemon|pm2(-\w+)?|forever|concurrently|ts-node-dev|nest|tsc)$/;
+
+export function startWords(
+  image: Pick<Image, 'entrypoint' | 'command'>,
+  { args, container }: ServerProcess,
+): readonly string[] {
+  const command = args.length > 0 || container?.entrypoint ? args : image.command;
+  return [...(container?.entrypoint ?? image.entrypoint), ...command];
 }
 
-const COMMAND_REMEDY = 'set the command to node FILE';
+/** The bind mounts that may hold the program's files, outermost first. */
+export function mountedFiles({ container }: ServerProcess): readonly Placement[] {
+  return (container?.mounts ?? [])
+    .filter((mount) => !isData(mount))
+    .map(({ target, path = null, copyOf }) => ({ target, source: copyOf ?? path, place: `the mount at ${target}` }))
+    .sort((a, b) => a.target.length - b.target.length);
+}
 
-/** Null if neither the image nor the command is Node.js. */
-export function commandInContainer(image: Image, process: ServerProcess): RecognizedCommand | null {
-  const { mounts = [], entrypoint, workingDir = image.workingDir } = process.container ?? {};
-  const command = process.args.length > 0 || entrypoint ? process.args : image.command;
-  const outer = unwrap({
-    words: [...(entrypoint ?? image.entrypoint), ...command],
+/** The programs of a container, in the order in which they run. */
+export function commandsInContainer(
+  image: Image,
+  files: ContainerFiles,
+  process: ServerProcess,
+): readonly NodeCommand[] {
+  const { mounts = [], workingDir = image.workingDir } = process.container ?? {};
+  const mounted = mountedFiles(process);
+  const placements = [...files.placements, ...mounted];
+  const read: ReadText = (path) => process.files[path] ?? readText(findFile(placements, path));
+  const words = startWords(image, process);
+  // The entry point of the official image adds `node` before a flag or a script.
+  const lacksNode = image.isNodeImage && /^-|\.[cm]?[jt]s$/.test(words[0] ?? '');
+  const start: Invocation = {
+    words: lacksNode ? ['node', ...words] : words,
     env: { ...image.env, ...process.env },
-  });
-  const [first = ''] = outer.words;
-  if (!image.isNodeImage && !isNode(first) && first !== 'npm') return null;
-  const placements = placementsOf(
-    image.steps,
-    mounts.filter((mount) => !isData(mount)),
-  );
-  const inner = first === 'npm' ? npmScript(outer, readManifest(placements, workingDir)) : outer;
-  const [program = 'node', ...rest] = inner.words;
-  if (!isNode(program)) {
-    throw cannotSimulate(`expected a command that starts node, got ${program}`, COMMAND_REMEDY);
-  }
-  const { script, args, env } = splitNodeArguments(rest, inner.env);
-  const { path, file } = findMainModule(placements, posix.resolve(workingDir, script));
-  const toHost = (other: string): string =>
-    resolve(dirname(file), posix.relative(posix.dirname(path), other));
-  checkLayout(
-    placements.filter(({ target }) => target !== path),
-    toHost,
-  );
-  const volumes = [...image.volumes, ...mounts.filter(isData).map(({ target }) => target)]
-    .filter((target) => posix.basename(target) !== 'node_modules')
-    .flatMap((target) => {
-      if (contains(target, path)) {
-        throw cannotSimulate(`${path} is in the volume ${target}`, 'keep only data in volumes');
-      }
-      // A program may address a volume in its working directory by a relative path.
-      return workingDir !== '/' && contains(workingDir, target) ? [target, toHost(target)] : target;
-    });
-  const cwd = toHost(workingDir);
-  checkEnvFile(placements, workingDir, cwd);
-  const home = workingDir === '/' ? posix.dirname(path) : workingDir;
-  const container = {
-    directories: home === '/' ? [] : [{ path: home, local: toHost(home) }],
-    volumes: image.volumes,
-    parents: first === 'npm' ? ['npm'] : [],
+    cwd: workingDir,
+    parents: [],
   };
-  return { file: realpathSync(file), args, env, cwd, container, volumes: [...new Set(volumes)] };
+  const programs = programsOf(start, { read, hasBusyBox: image.hasBusyBox }).map((invocation) => {
+    const { cwd } = invocation;
+    const split = splitNodeArguments(nodeArguments(invocation), invocation.env, (path) => read(posix.resolve(cwd, path)));
+    const path = posix.resolve(cwd, split.script);
+    const main = path.includes('/node_modules/') ? null : findMainModule(placements, read, path);
+    return { ...invocation, ...split, path, main };
+  });
+  if (programs.length === 0) throw cannotSimulate('the command starts no program', COMMAND_REMEDY);
+  const volumes = [...image.volumes, ...mounts.filter(isData).map(({ target }) => target)];
+  const anchor = (): Located =>
+    programs.findLast(({ main }) => main !== null)?.main ??
+    findMainModule(placements, read, posix.join(workingDir, 'package.json'));
+  const { directories, toHost } = files.layout ?? projectLayout(anchor(), workingDir, files.placements, mounted);
+  return programs.map(({ path, main, args, env, cwd, parents }) => {
+    const holder = main === null ? undefined : volumes.find((target) => contains(target, path));
+    if (holder !== undefined) {
+      throw cannotSimulate(`${path} is in the volume ${holder}`, 'keep only data in volumes');
+    }
+    checkEnvFile(read, cwd, toHost(cwd));
+    const file = main === null ? findInPackages(path, toHost) : toHost(main.path);
+    const { createdDirectories } = files;
+    return {
+      file: existsSync(file) ? realpathSync(file) : file,
+      args,
+      env: withHostPaths(env, toHost),
+      cwd: toHost(cwd),
+      container: { directories, createdDirectories, volumes: image.volumes, user: image.user, parents },
+    };
+  });
+}
+
+/** Any program other than `node` must be the command of a package. */
+function nodeArguments({ words: [program = 'node', ...rest] }: Invocation): readonly string[] {
+  if (isNode(program)) return rest;
+  if (TOOLS.test(posix.basename(program))) throw notNode(program);
+  if (program.includes('node_modules/')) return [program, ...rest];
+  if (program.includes('/')) throw notNode(program);
+  return [`node_modules/.bin/${program}`, ...rest];
+}
+
+function notNode(program: string): Error {
+  return cannotSimulate(`expected a command that starts node, got ${program}`, COMMAND_REMEDY);
+}
+
+function findInPackages(path: string, toHost: Layout['toHost']): string {
+  const [directory = '', name = ''] = path.split(/\/node_modules\/(.*)/s);
+  const file = ancestorsOf(toHost(directory || '/'))
+    .flatMap((each) => mainModuleCandidates(join(each, 'node_modules', name)))
+    .find(isFile);
+  if (file === undefined) {
+    throw new ImageNeeded(
+      `expected node or a program of an installed package, got ${name.replace('.bin/', '')}`,
+      `install the project's packages, ${COMMAND_REMEDY}`,
+    );
+  }
+  if (!name.startsWith('.bin/')) return file;
+  const text = readText(file) ?? '';
+  if (/^#!.*\bnode\b/.test(text)) return file;
+  // pnpm writes a shell script instead of a link.
+  const target = /exec node +"\$basedir\/([^"]+)"/.exec(text)?.[1];
+  if (target === undefined) throw notNode(posix.basename(name));
+  return resolve(dirname(file), target);
+}
+
+/** A module that is loaded under two paths would run twice. */
+function withHostPaths(env: Variables, toHost: Layout['toHost']): Variables {
+  const absolute = /(?<=^--(require|import)=(file:\/\/)?)\/.*/;
+  const flags = parseNodeOptions(env['NODE_OPTIONS']);
+  const moved = flags.map((flag) => flag.replace(absolute, (path) => toHost(path)));
+  const { NODE_PATH } = env;
+  return {
+    ...env,
+    ...(flags.some((flag) => absolute.test(flag)) && { NODE_OPTIONS: formatNodeOptions(moved) }),
+    ...(NODE_PATH && { NODE_PATH: NODE_PATH.replace(/(?<=^|:)\/[^:]*/g, (path) => toHost(path)) }),
+  };
 }
 
 /** In place, `dotenv` would load a developer's settings that the container does not have. */
-function checkEnvFile(placements: readonly Placement[], workingDir: string, cwd: string): void {
+function checkEnvFile(read: ReadText, workingDir: string, cwd: string): void {
   const file = resolve(cwd, '.env');
-  if (!isFile(file) || findFile(placements, posix.join(workingDir, '.env')) !== null) return;
-  if (readManifest(placements, workingDir).dependencies?.['dotenv'] === undefined) return;
-  throw cannotSimulate(`dotenv would load ${file}, which is not in the container`, 'move the file');
+  if (!isFile(file) || read(posix.join(workingDir, '.env')) !== null) return;
+  if (readManifest(read, workingDir).dependencies?.['dotenv'] === undefined) return;
+  throw new ImageNeeded(`dotenv would load ${file}, which is not in the container`, 'move the file');
 }
 
 /** A volume, or a writable bind mount of a directory that is empty or does not exist yet. */
@@ -102,58 +147,18 @@ function isData({ path, copyOf }: ServerMount): boolean {
   return !existsSync(copyOf) || (!isFile(copyOf) && readdirSync(copyOf).length === 0);
 }
 
-/** Removes init processes, and shells that only set variables and start one program. */
-function unwrap({ words, env }: Invocation): Invocation {
-  const [first = '', ...rest] = words;
-  const [, key, value = ''] = /^(\w+)=(.*)$/s.exec(first) ?? [];
-  if (key !== undefined) return unwrap({ words: rest, env: { ...env, [key]: value } });
-  const name = posix.basename(first);
-  if (['exec', 'env', 'tini', 'dumb-init', '--'].includes(name))
-    return unwrap({ words: rest, env });
-  const isShell = ['sh', 'bash', 'ash'].includes(name) && rest[0] === '-c';
-  const inner = isShell ? simpleWords(rest[1] ?? '') : null;
-  return inner === null ? { words, env } : unwrap({ words: inner, env });
-}
-
-/** The command behind `npm start` or `npm run NAME`. */
-function npmScript({ words, env }: Invocation, { scripts }: Manifest): Invocation {
-  const [name = '', separator = '--', ...args] = words.slice(words[1] === 'run' ? 2 : 1);
-  if (!['run', 'start'].includes(words[1] ?? '') || separator !== '--') {
-    throw cannotSimulate('expected npm start or npm run NAME, without flags', COMMAND_REMEDY);
-  }
-  const hook = [`pre${name}`, `post${name}`].find((each) => scripts?.[each] !== undefined);
-  if (hook !== undefined) throw cannotSimulate(`npm would also run ${hook}`, COMMAND_REMEDY);
-  const line = scripts?.[name] ?? (name === 'start' ? 'node server.js' : null);
-  if (typeof line !== 'string') {
-    throw cannotSimulate(`package.json has no script ${name}`, COMMAND_REMEDY);
-  }
-  const inner = simpleWords(line);
-  if (inner === null) throw cannotSimulate(`the npm script ${name} needs a shell`, COMMAND_REMEDY);
-  return unwrap({ words: [...inner, ...args], env });
-}
-
-function readManifest(placements: readonly Placement[], directory: string): Manifest {
-  const file = findFile(placements, posix.join(directory, 'package.json'));
-  try {
-    return file === null ? {} : Object(JSON.parse(readFileSync(file, 'utf8')));
-  } catch {
-    throw cannotSimulate(`${file} is not valid JSON`, 'correct it');
-  }
-}
-
-/** Returns its `path` in the container, and its `file` on this machine. */
-function findMainModule(
-  placements: readonly Placement[],
-  script: string,
-): { readonly path: string; readonly file: string } {
-  const find = (base: string) =>
-    mainModuleCandidates(base).flatMap((path) => {
+function findMainModule(placements: readonly Placement[], read: ReadText, script: string): Located {
+  const find = (base: string): Located | undefined => {
+    for (const path of [...mainModuleCandidates(base), `${base}.ts`]) {
       const file = findFile(placements, path);
-      return file === null ? [] : { path, file };
-    })[0];
-  const found =
-    find(script) ??
-    find(posix.join(script, String(readManifest(placements, script).main ?? 'index.js')));
+      if (file !== null) return { path, file };
+    }
+    return undefined;
+  };
+  const found = find(script) ?? find(posix.join(script, String(readManifest(read, script).main ?? 'index')));
   if (found !== undefined) return found;
-  throw cannotSimulate(`${script} is neither copied nor mounted from the project`, BUILD_REMEDY);
+  throw (
+    missingOutput(placements, script) ??
+    new ImageNeeded(`${script} is neither copied nor mounted from the project`, BUILD_REMEDY)
+  );
 }

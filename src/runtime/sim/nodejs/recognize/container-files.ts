@@ -1,84 +1,81 @@
-// Maps the files of a container to those of the project. The simulator runs a program in place,
-// so the two must have the same layout.
+// Maps the files of a container to those of the project, through the stages of its Dockerfile.
 
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, join, posix } from 'node:path';
+import { basename, dirname, join, posix } from 'node:path';
+import type { BuildFiles } from '../../../deployment/build-files.ts';
 import { isFile } from '../../../../base/node-package.ts';
-import type { ServerMount } from '../../../implementation.ts';
-import { cannotSimulate } from './command-line.ts';
-import type { BuildStep, CopyStep } from './dockerfile.ts';
+import { ImageNeeded, readText } from './command-line.ts';
+import type { BuildStep, CopyStep, RunStep } from './dockerfile.ts';
+import { effectsOf } from './run-effects.ts';
+import { readManifest } from './start-command.ts';
 
 /** A file or directory in the container. */
 export interface Placement {
   readonly target: string;
-  /** Its path on this machine. Null if the build produces it. */
+  /** Its path on this machine. Null if only the image has it. */
   readonly source: string | null;
   readonly place: string;
+  /** The files below `source` that are not copied. */
+  readonly isIgnored?: (file: string) => boolean;
+  /** Present if a build may have written files here. */
+  readonly build?: LocalBuild;
 }
 
-export const BUILD_REMEDY = 'build the program first and mount the result, or use nodeProgram';
+/** The build steps of a stage, as a developer would run them in the project. */
+export interface LocalBuild {
+  readonly command: string;
+  readonly directory: string;
+  readonly inputs: readonly Placement[];
+}
+
+export interface StageFiles {
+  /** Later placements cover earlier ones. */
+  readonly placements: Placement[];
+  readonly createdDirectories: string[];
+}
+
+export const BUILD_REMEDY = 'build the program first and mount the result';
 
 const MANIFEST =
-  /^(package(-lock)?\.json|npm-shrinkwrap\.json|yarn\.lock|pnpm-lock\.yaml|\.npmrc)$/;
-/** Commands that install packages or prepare the system, and leave the program's files alone. */
-const PREPARATION =
-  /^(yarn( +--\S+)*$|((npm|pnpm|yarn) +(ci|i|install|prune|cache|config)|corepack +(enable|prepare)|apk|apt-get|mkdir|chown|chmod|adduser|addgroup|useradd|groupadd|cd|set)( [^>`(]*)?$|rm( +-\w+)*( +\/(var\/(lib\/apt|cache)|tmp|root\/\.)\S*)+$)/;
+  /^(package(-lock)?\.json|npm-shrinkwrap\.json|yarn\.lock|pnpm-(lock|workspace)\.yaml|\.npmrc|\.yarn(rc(\.yml)?)?)$/;
 
-/** Later placements cover earlier ones. Throws if the build may change the program. */
-export function placementsOf(
+/** `covered` lists the targets of bind mounts, which hide the image's files. */
+export function filesOf(
   steps: readonly BuildStep[],
-  mounts: readonly ServerMount[],
-): readonly Placement[] {
-  const bound = mounts
-    .flatMap(({ target, path, copyOf: source = path }) =>
-      source === undefined ? [] : { target, source, place: `the mount at ${target}` },
-    )
-    .sort((a, b) => a.target.length - b.target.length);
-  const isVisible = ({ target }: Placement): boolean =>
-    !bound.some((mount) => contains(mount.target, target));
-  const built: Placement[] = [];
+  context: BuildFiles,
+  covered: readonly string[] = [],
+): StageFiles {
+  const files: StageFiles = { placements: [], createdDirectories: [] };
+  const isVisible = ({ target }: Placement): boolean => !covered.some((one) => contains(one, target));
   for (const step of steps) {
-    const { place } = step;
-    if (step.kind === 'unsupported') {
-      throw cannotSimulate(`${place}: this form of instruction is not supported`, 'simplify it');
-    }
-    if (step.kind === 'copy') built.push(...copiedBy(step).filter(isVisible));
-    else if (step.kind === 'import') built.push(...[{ ...step, source: null }].filter(isVisible));
-    else if (!isPreparation(step.command) && !built.every(isDependency)) {
-      throw cannotSimulate(`${place}: RUN may produce or change the program's files`, BUILD_REMEDY);
-    }
+    if (step.kind === 'run') applyRun(step, files, context);
+    else files.placements.push(...placedBy(step, context).filter(isVisible));
   }
-  return [...built, ...bound];
+  return files;
 }
 
 /** The file of this machine that is at `path` in the container; null if there is none. */
 export function findFile(placements: readonly Placement[], path: string): string | null {
-  for (const { target, source, place } of placements.toReversed()) {
-    if (!contains(target, path)) continue;
-    if (source === null) throw cannotSimulate(`${place}: the build produces ${path}`, BUILD_REMEDY);
+  for (const placement of placements.toReversed()) {
+    const { target, source, place, isIgnored } = placement;
+    if (!contains(target, path) || (source === null && isDependency(placement))) continue;
+    if (source === null) throw new ImageNeeded(`${place}: the build produces ${path}`, BUILD_REMEDY);
     const file = join(source, posix.relative(target, path));
-    if (isFile(file)) return file;
+    if (isFile(file) && !isIgnored?.(file)) return file;
   }
   return null;
 }
 
-/** Throws unless every file is where `toHost` expects it. */
-export function checkLayout(
-  placements: readonly Placement[],
-  toHost: (path: string) => string,
-): void {
-  for (const placement of placements) {
-    const { target, source, place } = placement;
-    if (source === toHost(target)) continue;
-    // Node.js also finds these in a parent directory.
-    if (isDependency(placement) && (source === null || !existsSync(toHost(target)))) continue;
-    if (source === null)
-      throw cannotSimulate(`${place}: the build produces ${target}`, BUILD_REMEDY);
-    throw cannotSimulate(
-      `${place}: ${source} becomes ${target}, which changes its path relative to the program`,
-      'use the same layout in the container as in the project',
-    );
-  }
+/** The error for a path that a build should have produced; null if no build writes there. */
+export function missingOutput(placements: readonly Placement[], path: string): ImageNeeded | null {
+  const found = placements.findLast(({ build, target }) => build && contains(target, path));
+  if (found?.build === undefined || found.source === null) return null;
+  const file = join(found.source, posix.relative(found.target, path));
+  return new ImageNeeded(`the build output ${file} is missing`, buildRemedy(found.build));
+}
+
+export function buildRemedy({ command, directory }: LocalBuild): string {
+  return `run \`${command}\` in ${directory}`;
 }
 
 export function contains(directory: string, path: string): boolean {
@@ -86,38 +83,101 @@ export function contains(directory: string, path: string): boolean {
 }
 
 /** Packages, their manifests and system tools, as opposed to the program's own files. */
-function isDependency({ target }: Placement): boolean {
+export function isDependency({ target }: Pick<Placement, 'target'>): boolean {
   return (
     MANIFEST.test(posix.basename(target)) ||
-    /\/node_modules$|^(\/usr(\/local)?)?\/s?bin(\/|$)/.test(target)
+    /\/node_modules(\/|$)|^(\/usr(\/local)?)?\/(s?bin(\/|$)|lib$)|^\/etc\/(ssl|passwd|group)|\/(tini|dumb-init)$/.test(target)
   );
 }
 
-function isPreparation(command: string): boolean {
-  return command
-    .split(/[;&|]+/)
-    .every((part) => part.trim() === '' || PREPARATION.test(part.trim()));
+function applyRun(step: RunStep, files: StageFiles, context: BuildFiles): void {
+  const { place, workingDir } = step;
+  const { placements } = files;
+  const effects = effectsOf(step.command, workingDir);
+  files.createdDirectories.push(...effects.directories);
+  const seen = [...placements, ...step.mounts.flatMap((mount) => placedBy(mount, context))];
+  if (seen.every(isDependency)) return;
+  if (effects.isOpaque) {
+    throw new ImageNeeded(`${place}: RUN may produce or change the program's files`, BUILD_REMEDY);
+  }
+  const known = seen.filter(({ source }) => source !== null);
+  const manifest = findFile(known, posix.join(workingDir, 'package.json'));
+  const whole = known.findLast(({ target }) => target === workingDir)?.source;
+  const directory = manifest === null ? (whole ?? context.directory) : dirname(manifest);
+  const commands = [...(effects.installsPackages ? installBuilds(directory) : []), ...effects.builds];
+  if (commands.length === 0) return;
+  const earlier = placements.find(({ build }) => build?.directory === directory)?.build;
+  const build: LocalBuild = {
+    command: [earlier?.command ?? [], ...commands].flat().join(' && '),
+    directory,
+    inputs: known.flatMap((one) => one.build?.inputs ?? one),
+  };
+  // The output appears beside the package's files, even if .dockerignore lists it.
+  const isIgnored = (file: string): boolean => basename(file).startsWith('.env');
+  const others = placements.splice(0).filter((one) => earlier === undefined || one.build !== earlier || one.source !== directory);
+  placements.push({ target: workingDir, source: directory, place, build, isIgnored }, ...others);
 }
 
-function copiedBy({ context, patterns, target, isInto, place }: CopyStep): readonly Placement[] {
-  return patterns
-    .flatMap((pattern) => expand(context, posix.resolve('/', pattern).split('/')))
-    .map((source) => ({
-      source,
-      place,
-      target: isInto && isFile(source) ? posix.join(target, basename(source)) : target,
-    }));
+/** The scripts with which a package builds itself during its installation. */
+function installBuilds(directory: string): readonly string[] {
+  const { scripts } = readManifest(readText, directory);
+  return ['postinstall', 'prepare']
+    .filter((name) => /\b(build|compile|tsc|tsup|babel)\b/.test(String(scripts?.[name])))
+    .map((name) => `npm run ${name}`);
 }
 
-/** The existing paths that match a pattern with `*`, `?` and `[…]`, given by its segments. */
+function placedBy(step: BuildStep, context: BuildFiles): readonly Placement[] {
+  const { place } = step;
+  if (step.kind === 'import') return [{ target: step.target, source: null, place }];
+  if (step.kind !== 'copy') {
+    throw new ImageNeeded(`${place}: this form of instruction is not supported`, 'simplify it');
+  }
+  const { stage, target } = step;
+  const paths = step.patterns.map((pattern) => posix.resolve('/', pattern));
+  if (stage === undefined) {
+    const root = { target: '/', source: context.directory, place, isIgnored: context.isIgnored };
+    return paths.flatMap((path) => copiedFrom(root, path, step));
+  }
+  return paths.flatMap((path) => {
+    // The project's packages and this machine's tools stand in for those of the image.
+    if (isDependency({ target: path }) && !MANIFEST.test(posix.basename(path))) return [];
+    const { placements, createdDirectories } = filesOf(stage, context);
+    const copied = placements.flatMap((placement) => copiedFrom(placement, path, step));
+    if (copied.length > 0 || /[*?[]/.test(path) || isDependency({ target: path })) return copied;
+    const missing = missingOutput(placements, path);
+    if (missing !== null) throw missing;
+    const isEmpty = createdDirectories.includes(path) && !placements.some(({ build }) => build);
+    return isEmpty ? [] : { target, source: null, place };
+  });
+}
+
+/** The part of a placement that `path`, which may be a pattern, selects for a COPY. */
+function copiedFrom(from: Placement, path: string, { target, isInto, place }: CopyStep): readonly Placement[] {
+  const wanted = path.split('/').filter(Boolean);
+  const present = from.target.split('/').filter(Boolean);
+  if (!wanted.slice(0, present.length).every((one, index) => matches(one, present[index] ?? ''))) return [];
+  if (wanted.length < present.length || from.source === null) {
+    return [{ ...from, target: posix.join(target, ...present.slice(wanted.length)) }];
+  }
+  return expand(from.source, wanted.slice(present.length)).map((source) => {
+    const name = basename(source === from.source ? from.target : source);
+    return { ...from, source, place, target: isInto && isFile(source) ? posix.join(target, name) : target };
+  });
+}
+
+/** The existing paths that match a pattern, given by its segments. */
 function expand(path: string, [segment, ...rest]: readonly string[]): readonly string[] {
   if (!existsSync(path)) return [];
   if (segment === undefined) return [path];
   if (!/[*?[]/.test(segment) || isFile(path)) return expand(join(path, segment), rest);
-  const source = segment.replace(/\[\^?(?:a-z|A-Z|0-9|\w)+\]|\W/g, (piece) =>
+  const names = readdirSync(path).filter((name) => matches(segment, name));
+  return names.sort().flatMap((name) => expand(join(path, name), rest));
+}
+
+/** The pattern may contain `*`, `?` and `[…]`. */
+function matches(pattern: string, name: string): boolean {
+  const source = pattern.replace(/\[\^?(?:a-z|A-Z|0-9|\w)+\]|\W/g, (piece) =>
     piece.length > 1 ? piece : ({ '*': '.*', '?': '.' }[piece] ?? `\\${piece}`),
   );
-  const pattern = new RegExp(`^${source}$`);
-  const names = readdirSync(path).filter((name) => pattern.test(name));
-  return names.sort().flatMap((name) => expand(join(path, name), rest));
+  return new RegExp(`^${source}$`).test(name);
 }

@@ -8,7 +8,7 @@ import type { Variables } from './command-line.ts';
 export interface Instruction {
   /** In upper case. */
   readonly name: string;
-  /** The names of its flags, such as `from`. */
+  /** Its flags without the dashes, such as `from=build`. */
   readonly flags: readonly string[];
   readonly text: string;
   readonly place: string;
@@ -25,19 +25,26 @@ export function instructionsOf(path: string): readonly Instruction[] {
   }
   const joined: { text: string; readonly place: string }[] = [];
   let isContinued = false;
+  let heredocEnd: string | undefined;
   for (const [index, line] of readFileSync(path, 'utf8').split(/\r?\n/).entries()) {
+    const previous = joined.at(-1);
+    if (heredocEnd !== undefined && previous !== undefined) {
+      if (line.trim() === heredocEnd) heredocEnd = undefined;
+      else previous.text += `\n${line}`;
+      continue;
+    }
     // The `escape` directive changes the syntax, so it is kept as an unknown instruction.
     if (/^\s*(#(?!\s*escape\s*=)|$)/i.test(line)) continue;
     const text = line.replace(/\\\s*$/, '');
-    const previous = joined.at(-1);
     if (isContinued && previous !== undefined) previous.text += text;
     else joined.push({ text, place: `${path}:${index + 1}` });
     isContinued = text !== line;
+    heredocEnd = /\s<<-?["']?([A-Za-z_]\w*)/.exec(text)?.[1];
   }
   return joined.map(({ text: line, place }) => {
     const [, name = '', options = '', text = ''] =
       /^(\S+)\s*((?:--\S+\s+)*)(.*)$/s.exec(line.trim()) ?? [];
-    const flags = options.match(/(?<=(^|\s)--)[\w-]+/g) ?? [];
+    const flags = options.match(/(?<=(^|\s)--)\S+/g) ?? [];
     return { name: name.toUpperCase(), flags, text, place };
   });
 }

@@ -1,12 +1,16 @@
 // Reads from a Dockerfile what its image would start, and where its files come from.
 
-import { dirname, posix } from 'node:path';
+import { posix } from 'node:path';
 import type { ServerSource } from '../../../implementation.ts';
 import type { Variables } from './command-line.ts';
 import { type Instruction, instructionsOf, jsonWords, wordsOf } from './dockerfile-syntax.ts';
 
 export interface Image {
   readonly isNodeImage: boolean;
+  readonly hasBusyBox: boolean;
+  /** The images that a build needs. */
+  readonly bases: string[];
+  user?: string | undefined;
   env: Variables;
   workingDir: string;
   entrypoint: readonly string[];
@@ -17,16 +21,26 @@ export interface Image {
 
 export type BuildStep =
   | CopyStep
-  | { readonly kind: 'run'; readonly place: string; readonly command: string }
-  /** Files from another stage, an archive or a URL. */
+  | RunStep
+  /** Files from another image, an archive or a URL. */
   | { readonly kind: 'import'; readonly place: string; readonly target: string }
   | { readonly kind: 'unsupported'; readonly place: string };
+
+export interface RunStep {
+  readonly kind: 'run';
+  readonly place: string;
+  readonly command: string;
+  readonly workingDir: string;
+  /** The files of each `--mount=type=bind`. */
+  readonly mounts: readonly BuildStep[];
+}
 
 export interface CopyStep {
   readonly kind: 'copy';
   /** Such as `/shop/Dockerfile:5`. */
   readonly place: string;
-  readonly context: string;
+  /** The steps of the stage that has the files. Default: the build context has them. */
+  readonly stage?: readonly BuildStep[] | undefined;
   readonly patterns: readonly string[];
   readonly target: string;
   /** Whether the target is known to be a directory. */
@@ -39,18 +53,23 @@ interface Stage {
   readonly name: string | undefined;
   readonly image: Image;
   readonly args: Record<string, string>;
+  readonly earlier: readonly Stage[];
   hasCommand: boolean;
 }
 
-const IGNORED = ['EXPOSE', 'USER', 'LABEL', 'MAINTAINER', 'HEALTHCHECK', 'STOPSIGNAL', 'SHELL'];
+const IGNORED = ['EXPOSE', 'LABEL', 'MAINTAINER', 'HEALTHCHECK', 'STOPSIGNAL', 'SHELL'];
 
 export function plainImage(name: string): Image {
-  const isNodeImage = /^(.*\/library\/|library\/|docker\.io\/)?node([:@]|$)/.test(name);
+  const isDistroless = /\/distroless\/nodejs/.test(name);
+  const isNonRoot = isDistroless && /:(debug-)?nonroot/.test(name);
   return {
-    isNodeImage,
-    env: {},
-    workingDir: '/',
-    entrypoint: [],
+    isNodeImage: isDistroless || /^(.*\/library\/|library\/|docker\.io\/)?node([:@]|$)/.test(name),
+    hasBusyBox: name.includes('alpine'),
+    bases: name === 'scratch' ? [] : [name],
+    user: isNonRoot ? '65532' : undefined,
+    env: { PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' },
+    workingDir: isNonRoot ? '/home/nonroot' : '/',
+    entrypoint: isDistroless ? ['node'] : [],
     command: [],
     volumes: [],
     steps: [],
@@ -59,7 +78,7 @@ export function plainImage(name: string): Image {
 
 /** Never refuses a Dockerfile, which may be for another language: see the `unsupported` step. */
 export function readDockerfile(build: Build): Image {
-  const preamble: Stage = { name: undefined, image: plainImage(''), args: {}, hasCommand: false };
+  const preamble: Stage = { name: undefined, image: plainImage(''), args: {}, earlier: [], hasCommand: false };
   const stages: Stage[] = [];
   const named = (name: string) => stages.find((stage) => stage.name === name.toLowerCase());
   for (const instruction of instructionsOf(build.dockerfile)) {
@@ -73,6 +92,7 @@ export function readDockerfile(build: Build): Image {
         name: name?.toLowerCase(),
         image,
         args: { ...parent?.args },
+        earlier: [...stages],
         hasCommand: false,
       });
     } else if (!apply(instruction, stage, build, preamble.args)) {
@@ -84,12 +104,12 @@ export function readDockerfile(build: Build): Image {
 
 /** Returns whether the instruction was understood. */
 function apply(instruction: Instruction, stage: Stage, build: Build, globals: Variables): boolean {
-  const { name, text, place } = instruction;
+  const { name, text } = instruction;
   const { image } = stage;
   if (IGNORED.includes(name)) return true;
   if (name === 'RUN') {
-    image.steps.push({ kind: 'run', place, command: jsonWords(text)?.join(' ') ?? text });
-    return !text.includes('<<');
+    image.steps.push(runStep(instruction, stage));
+    return true;
   }
   if (name === 'CMD' || name === 'ENTRYPOINT') {
     // An entry point discards the command of the parent stage.
@@ -117,32 +137,55 @@ function apply(instruction: Instruction, stage: Stage, build: Build, globals: Va
     case 'WORKDIR':
       image.workingDir = posix.resolve(image.workingDir, words.join(' '));
       return true;
+    case 'USER':
+      image.user = words[0];
+      return true;
     case 'VOLUME':
       image.volumes.push(...words.map((word) => posix.resolve('/', word)));
       return true;
     case 'COPY':
     case 'ADD':
-      image.steps.push(copyStep(instruction, words, image.workingDir, build));
+      image.steps.push(copyStep(instruction, words, stage));
       return words.length >= 2 && !text.includes('<<');
     default:
       return false;
   }
 }
 
+function runStep(instruction: Instruction, stage: Stage): RunStep {
+  const { text, flags, place } = instruction;
+  const { env, workingDir } = stage.image;
+  const variables = { ...stage.args, ...env };
+  const script = text.replace(/^<<\S+\n|\\\n/g, '');
+  // Only paths are expanded: other commands are quoted in notes, and a variable may be a secret.
+  const expanded = script.replace(/\b(mkdir|cd) [^;&|\n]+/g, (part) => wordsOf(part, variables)?.join(' ') ?? part);
+  const mounts = flags.flatMap((flag) => {
+    const pairs = /^mount=(.*)/.exec(flag)?.[1]?.split(',') ?? [];
+    const options: Variables = Object.fromEntries(pairs.map((pair) => pair.split('=')));
+    const { type = 'bind', from, src = '.', source = src, dst, target = dst } = options;
+    if (type !== 'bind' || target === undefined) return [];
+    const copy = { ...instruction, flags: from === undefined ? [] : [`from=${from}`] };
+    return copyStep(copy, [source, target], stage);
+  });
+  return { kind: 'run', place, command: jsonWords(text)?.join(' ') ?? expanded, workingDir, mounts };
+}
+
 function copyStep(
   { name, flags, place }: Instruction,
   words: readonly string[],
-  workingDir: string,
-  { dockerfile, context = dirname(dockerfile) }: Build,
+  { image: { workingDir, bases }, earlier }: Stage,
 ): BuildStep {
+  const from = flags.find((flag) => flag.startsWith('from='))?.slice('from='.length);
+  const origin = from === undefined ? undefined : (earlier.find((one) => one.name === from.toLowerCase()) ?? earlier[Number(from)]);
+  if (from !== undefined) bases.push(...(origin?.image.bases ?? [from]));
   const patterns = words.slice(0, -1);
   const written = words.at(-1) ?? '';
   const target = posix.resolve(workingDir, written);
   const isFetched = name === 'ADD' && patterns.some((each) => /:|\.(tar(\.\w+)?|tgz)$/.test(each));
-  if (isFetched || flags.includes('from')) return { kind: 'import', place, target };
-  if (flags.some((flag) => !['chown', 'chmod', 'link'].includes(flag))) {
+  if (isFetched || (from !== undefined && origin === undefined)) return { kind: 'import', place, target };
+  if (flags.some((flag) => !/^(from|chown|chmod|link)(=|$)/.test(flag))) {
     return { kind: 'unsupported', place };
   }
   const isInto = /(^\.|\/\.?)$/.test(written) || target === workingDir || patterns.length > 1;
-  return { kind: 'copy', place, context, patterns, target, isInto };
+  return { kind: 'copy', place, stage: origin?.image.steps, patterns, target, isInto };
 }

@@ -1,0 +1,54 @@
+// Estimates what a RUN instruction does to a program's files, without running it.
+
+import { posix } from 'node:path';
+
+export interface RunEffects {
+  /** The commands that a developer can also run in the project, such as `npm run build`. */
+  readonly builds: readonly string[];
+  readonly installsPackages: boolean;
+  /** Whether another command may produce or change the program's files. */
+  readonly isOpaque: boolean;
+  /** The directories that `mkdir` creates. */
+  readonly directories: readonly string[];
+}
+
+const INSTALL = /^(yarn( +--\S+)*$|(npm|pnpm|yarn)( +-\S+)* +(ci|i|install|clean-install)( |$))/;
+const HARMLESS = [
+  /^(npm|pnpm|yarn)( +-\S+)* +(add|audit|cache|config|dedupe|fetch|global|prune|rebuild|set|store|workspaces +focus|-v|--version|(run +)?(test|lint))( |$)/,
+  /^(corepack|apk|apt|apt-get|yum|dnf|microdnf|update-ca-certificates|node-prune|setcap)( |$)/,
+  /^(mkdir|chown|chmod|chgrp|adduser|addgroup|(user|group)(add|mod)|node +(-v|--version))( |$)/,
+  /^(cd|set|export|echo|ls|pwd|true|exit|test|\[|fi)( |$)/,
+];
+const BUILD =
+  /^(np[mx]|pnpm|yarn|node|make|tsc|tsup|nest|nx|turbo|babel|swc|esbuild|webpack|prisma|\S*node_modules\/\S+)( |$)/;
+const FILE_TOOL = /^(rm|mv|cp|ln|touch) /;
+/** Paths of the system or of packages, and not of the program. */
+const FOREIGN_PATH =
+  /^(\/(var\/(lib\/apt|cache|log)|tmp|dev|root\/\.|etc\/(localtime|timezone)|usr\/share|(usr\/(local\/)?)?s?bin)|~\/\.)|(^|\/)(node_modules\/?|node_modules\/\.cache|\.npmrc)$/;
+
+export function effectsOf(script: string, workingDir: string): RunEffects {
+  const builds: string[] = [];
+  const directories: string[] = [];
+  let cwd = workingDir;
+  let installsPackages = false;
+  let isOpaque = false;
+  const quiet = script.replace(/\d?>>? *(&\d|[^\s;&|]+)/g, (text, target: string) =>
+    target.startsWith('&') || FOREIGN_PATH.test(target) ? '' : text,
+  );
+  for (const part of quiet.split(/[;&|\n]+/)) {
+    const written = part.trim().replace(/^(if|then|elif|else) +/, '');
+    const command = written.replace(/^(\w+=("[^"]*"|\S*) +)+/, '');
+    const [name = '', ...words] = command.replace(/["']/g, '').replace(/ -m +\d+/, '').split(/\s+/);
+    const paths = words.filter((word) => !word.startsWith('-'));
+    if (name === 'cd') cwd = posix.resolve(cwd, paths[0] ?? '');
+    if (name === 'mkdir') directories.push(...paths.map((path) => posix.resolve(cwd, path)));
+    if (/^(#|$)/.test(name)) continue;
+    if (/[>`(]/.test(command)) isOpaque = true;
+    else if (INSTALL.test(command)) installsPackages ||= !command.includes('--ignore-scripts');
+    else if (HARMLESS.some((pattern) => pattern.test(command))) continue;
+    else if (BUILD.test(command)) {
+      builds.push(cwd === workingDir ? command : `(cd ${posix.relative(workingDir, cwd)} && ${command})`);
+    } else isOpaque ||= !FILE_TOOL.test(command) || !paths.every((one) => FOREIGN_PATH.test(one));
+  }
+  return { builds, installsPackages, isOpaque, directories };
+}
