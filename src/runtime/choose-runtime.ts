@@ -4,6 +4,7 @@ import { CapabilityError, HarnessError, InputError } from '../base/errors.ts';
 import { Deployment } from './deployment/deployment.ts';
 import { describeBaseImage, ensureBaseImage, isBaseDownloaded } from './docker/base-image.ts';
 import { type Engine, findEngine } from './docker/engine.ts';
+import { openImage } from './docker/extract/open-image.ts';
 import { createDockerRuntime } from './docker/runtime.ts';
 import { ServerImages } from './docker/server-image.ts';
 import { findCommand } from './host/host-tools.ts';
@@ -46,7 +47,8 @@ export async function chooseRuntime(
     case 'process':
       return await chooseProcess(kinds, asker, null);
     case 'sim':
-      return { runtime: createSimRuntime({ keepLogs: true }), why: null };
+      await prepareSimulation(kinds, asker.progress);
+      return { runtime: createSimRuntime({ keepLogs: true, openImage }), why: null };
     case 'docker':
       return await chooseDocker(name, kinds, asker);
     case 'auto':
@@ -54,6 +56,16 @@ export async function chooseRuntime(
         ? await chooseProcess(kinds, asker, 'its nodes are local programs')
         : await chooseDocker(name, kinds, asker);
   }
+}
+
+/** Builds the images from which servers are simulated, before any run or worker thread starts. */
+export async function prepareSimulation(kinds: readonly NodeKind[], note: (text: string) => void): Promise<void> {
+  const processes = kinds
+    .flatMap((kind) => (kind.kind === 'server' ? new Deployment(kind, 'sim').all() : []))
+    .flatMap((node) => node.processes);
+  if (processes.length === 0) return;
+  const { prepareAhead } = await import('./sim/os/drivers.ts');
+  await prepareAhead(processes, openImage, note);
 }
 
 async function chooseProcess(

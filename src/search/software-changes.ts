@@ -6,6 +6,8 @@ import type { Json, JsonObject } from '../base/json.ts';
 const LABELS: Readonly<Record<string, string>> = {
   sha256: 'the hash of the program',
   program: 'the main module',
+  origin: 'the origin of the files',
+  earlier: 'the hashes of the start-up programs',
   redis: 'the Redis version',
   postgresql: 'the PostgreSQL version',
   initScripts: 'the hash of the initialization scripts',

@@ -1,6 +1,7 @@
 // What a simulation is made with.
 
 import type { Random } from '../../base/random.ts';
+import type { OpenImage } from '../deployment/image-files.ts';
 import type { MessageFate } from '../observation/message-trace.ts';
 import type { InspectorOptions } from './nodejs/types.ts';
 import type { SimProfile } from './profile.ts';
@@ -17,6 +18,8 @@ export interface SimOptions {
   /** To be done before anything else that happens at their time. */
   readonly appointments?: readonly Appointment[];
   readonly fates?: readonly MessageFate[];
+  /** Provides the files of built images. Without it, programs run from the project's files. */
+  readonly openImage?: OpenImage;
   /** Lets a debugger attach to the Node.js program of one node. */
   readonly inspect?: (InspectorOptions & { readonly node: string }) | undefined;
 }

@@ -9,6 +9,7 @@ import {
   SIMULATED_ASSERTION_FILE,
 } from '../../observation/assertion-output.ts';
 import type { ProcessContext } from '../os/types.ts';
+import { esbuildDevice } from './esbuild-device.ts';
 import { createFileDevice } from './file-device.ts';
 import type { Boot, Command, Report, Stop, WorkerEvent } from './protocol.ts';
 import { isFatalSignal } from './signals.ts';
@@ -60,6 +61,7 @@ class LockstepProcess implements NodeProcess {
     this.#random = context.random.fork('program');
     this.#startNs = context.now();
     this.#devices = {
+      esbuild: esbuildDevice,
       tcp: createTcpDevice(context, (event) => this.#emit(['tcp', event])),
       files: createFileDevice(context, (event) => this.#emit(['files', event])),
     };
@@ -167,6 +169,7 @@ class LockstepProcess implements NodeProcess {
 
   #execute(command: Command): void {
     switch (command[0]) {
+      case 'esbuild':
       case 'tcp':
       case 'files':
         this.#devices[command[0]].handle(command[1], () => undefined);

@@ -21,7 +21,7 @@ export interface Boot {
   readonly hostname: string;
   readonly ip: string;
   readonly seed: readonly [number, number, number];
-  readonly settings: Readonly<Record<DeviceName, unknown>>;
+  readonly settings: Readonly<Partial<Record<DeviceName, unknown>>>;
   readonly hasInput: boolean;
   readonly hasMessages: boolean;
   /** Runs the self-test's probe instead of the command. */

@@ -4,7 +4,7 @@ import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isFile, packageRootOf } from '../../../base/node-package.ts';
 import { buildFilesOf } from '../../deployment/build-files.ts';
-import type { ImageRequest } from '../../deployment/image-files.ts';
+import type { ImageOutcome, ImageRequest } from '../../deployment/image-files.ts';
 import type { ServerProcess, ServerSource } from '../../implementation.ts';
 import {
   cannotSimulate,
@@ -37,7 +37,10 @@ const PREFERENCE = ['node', 'command', 'build', 'image'] as const;
  * Null if the process is not a Node.js program. Throws an `InputError` if it is one, but the
  * simulator would not run the same code as the other runtimes.
  */
-export function recognize(process: ServerProcess): Recognized | null {
+export function recognize(process: ServerProcess, image: ImageOutcome | null = decisions().images.get(imageKey(process)) ?? null): Recognized | null {
+  if (image !== null && 'root' in image) {
+    return { commands: commandsInImage(image, process), builds: [], origin: 'the image' };
+  }
   const sources = PREFERENCE.flatMap((kind) => process.sources.filter((one) => one.kind === kind));
   for (const source of sources) {
     const recognized = recognizeSource(source, process);
@@ -68,10 +71,6 @@ function recognizeSource(source: ServerSource, process: ServerProcess): Recogniz
 }
 
 function recognizeContainer(source: ImageRequest['source'], process: ServerProcess): Recognized | null {
-  const extracted = decisions().images.get(imageKey(process));
-  if (extracted !== undefined && 'root' in extracted) {
-    return { commands: commandsInImage(extracted, process), builds: [], origin: 'the image' };
-  }
   const image = source.kind === 'build' ? readDockerfile(source) : plainImage(source.name);
   if (source.kind === 'image' && source.program !== undefined) image.entrypoint = [source.program];
   if (!image.isNodeImage && !mentionsNode(startWords(image, process))) return null;

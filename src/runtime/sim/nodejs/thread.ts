@@ -6,6 +6,7 @@ import type { CountedScript } from '../../../base/block-counter.ts';
 import { builtFile } from '../../../base/built-files.ts';
 import { createRealClock, sleep } from '../../../base/clock.ts';
 import { messageOf } from '../../../base/errors.ts';
+import { threadFlags } from './node-flags.ts';
 import {
   type Boot,
   type Link,
@@ -71,7 +72,7 @@ export class ProgramThread {
     const heapMb = limits?.heapMb ?? HEAP_MB;
     const variables = Object.entries(boot.command.env);
     this.#worker = new Worker(builtFile('node-worker.cjs'), {
-      execArgv: ['--expose-internals'],
+      execArgv: ['--expose-internals', ...threadFlags(boot.command.env['NODE_OPTIONS'])],
       env: Object.fromEntries(variables.filter(([name]) => STARTUP_VARIABLES.test(name))),
       resourceLimits: { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: YOUNG_MB },
       stdout: true,

@@ -17,6 +17,8 @@ export interface NodeCommand {
 export interface ContainerView {
   /** The program's files: each `path` in the container, and where it is on this machine. */
   readonly directories: readonly { readonly path: string; readonly local: string }[];
+  /** The directories that the Dockerfile creates with `mkdir`. */
+  readonly createdDirectories?: readonly string[];
   /** The paths of the image's `VOLUME` instructions. */
   readonly volumes: readonly string[];
   /** The image's `USER`. Default: root. */
@@ -50,7 +52,7 @@ export interface NodeProcess extends SimProcess {
   send(message: unknown): void;
 }
 
-export type DeviceName = 'tcp' | 'files';
+export type DeviceName = 'tcp' | 'files' | 'esbuild';
 
 /** The simulator's half of a device. All values must be structured-cloneable. */
 export interface Device<Command, Reply = unknown> {

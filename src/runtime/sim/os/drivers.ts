@@ -1,38 +1,75 @@
 // Selects the driver that runs a server's process in the simulator.
 
-import { assert, CapabilityError } from '../../../base/errors.ts';
+import { assert, CapabilityError, InputError } from '../../../base/errors.ts';
 import type { ServerProcess, ServerSource } from '../../implementation.ts';
 import { startNodeProcess } from '../nodejs/process.ts';
 import { identifyProgram } from '../nodejs/program-hash.ts';
-import { nodeCommandOf } from '../nodejs/recognize.ts';
+import { type Recognized, recognize } from '../nodejs/recognize.ts';
 import type { NodeCommand } from '../nodejs/types.ts';
+import { chooseFiles } from '../nodejs/recognize/choose-files.ts';
+import { expireDecisions } from '../nodejs/recognize/decisions.ts';
+import type { OpenImage } from '../../deployment/image-files.ts';
 import type { SimOptions } from '../sim-options.ts';
 import { postgresqlDriver } from '../stepped/postgresql/driver.ts';
 import { redisDriver } from '../stepped/redis/driver.ts';
 import type { ProcessDriver } from './types.ts';
 
-export function createDrivers({ inspect }: SimOptions): readonly ProcessDriver[] {
-  const commandOf = (process: ServerProcess): NodeCommand => {
-    const command = nodeCommandOf(process);
-    assert(command !== null, `${process.name} is a Node.js program in every incarnation`);
-    return command;
+const DATABASES: readonly ProcessDriver[] = [redisDriver, postgresqlDriver];
+
+export function createDrivers({ inspect, openImage }: SimOptions): readonly ProcessDriver[] {
+  const programsOf = (process: ServerProcess): Recognized => {
+    const recognized = recognize(process);
+    assert(recognized !== null, `${process.name} is a Node.js program in every incarnation`);
+    return recognized;
   };
   let isInspected = false;
   const nodeDriver: ProcessDriver = {
     usesFiles: true,
-    matches: (process) => nodeCommandOf(process) !== null,
+    prepare: (process) => prepareFiles(process, openImage),
+    matches: (process) => recognize(process) !== null,
     async open(_, node) {
       // The debugger has one port, so it gets the node's first Node.js process.
       const inspector = inspect?.node === node && !isInspected ? inspect : undefined;
       if (inspector !== undefined) isInspected = true;
       return {
-        identify: (process) => identifyProgram(commandOf(process)),
-        start: (process, context) => startNodeProcess(commandOf(process), context, { inspector }),
+        identify(process) {
+          const { commands, origin } = programsOf(process);
+          const identities = commands.map(identifyProgram);
+          const main = identities.pop();
+          const earlier = identities.map((one) => String(one['sha256']).slice(0, 12)).join(', ');
+          return { ...main, ...(origin && { origin }), ...(earlier && { earlier }) };
+        },
+        steps: (process) => programsOf(process).commands.length,
+        start(process, context, step = 0) {
+          const { commands } = programsOf(process);
+          const options = step === commands.length - 1 ? { inspector } : {};
+          return startNodeProcess(commands[step] as NodeCommand, context, options);
+        },
         close: async () => undefined,
       };
     },
   };
-  return [nodeDriver, redisDriver, postgresqlDriver];
+  return [nodeDriver, ...DATABASES];
+}
+
+/** Chooses the programs' files once for all runs of a command. The runs report any refusal. */
+export async function prepareAhead(
+  processes: readonly ServerProcess[],
+  openImage: OpenImage,
+  note: (text: string) => void,
+): Promise<void> {
+  expireDecisions(processes);
+  for (const process of processes) {
+    try {
+      await prepareFiles(process, openImage, note);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+    }
+  }
+}
+
+async function prepareFiles(...args: Parameters<typeof chooseFiles>): Promise<void> {
+  if (!DATABASES.some((driver) => driver.matches(args[0]))) await chooseFiles(...args);
 }
 
 /** `unsupported` lists each process that no driver matches, with its node. */

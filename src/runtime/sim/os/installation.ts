@@ -50,6 +50,12 @@ export class Installation {
     return this.#parts.deployment.describe(this.id, this.#parts, launch, life);
   }
 
+  async prepare(): Promise<void> {
+    for (const process of [...this.#versions.values()].flatMap(({ processes }) => processes)) {
+      for (const driver of this.#parts.drivers) await driver.prepare?.(process);
+    }
+  }
+
   /** The processes, in any version, that no driver can run. */
   unsupported(): readonly ServerProcess[] {
     return [...this.#versions.values()]

@@ -160,7 +160,7 @@ export class Machine {
     }
   }
 
-  #spawn(process: ServerProcess): RunningProcess {
+  #spawn(process: ServerProcess, step = 0): RunningProcess {
     const { id, installation, described } = this;
     const { world, random, network, disks, refusals, fail } = this.#parts;
     const log = new ProcessLog(id, world, this.#parts.nodes.includes(id));
@@ -168,6 +168,8 @@ export class Machine {
     reportRedirection(process.env[ASSERTION_VARIABLE], (output) =>
       world.onAssertion?.(id, world.scheduler.now, output),
     );
+    const launcher = installation.launcherOf(process);
+    const hasNext = step + 1 < (launcher.steps?.(process) ?? 1);
     return new RunningProcess(
       {
         scheduler: world.scheduler,
@@ -179,13 +181,16 @@ export class Machine {
         wallMs: () => this.wall.read(world.scheduler.now),
         output: log.output,
         refused: (refusal) => refusals.add(id, refusal),
-        exited: (reason) => this.#exited(process.name, reason, log),
+        exited: (reason) => {
+          if (!hasNext || reason !== 'exit code 0') this.#exited(process.name, reason, log);
+          else this.#running.set(process.name, this.#spawn(process, step + 1));
+        },
         stuck: (reason) => {
           this.kill(reason);
           fail(stuckError(id, reason));
         },
       },
-      (context) => installation.launcherOf(process).start(process, context),
+      (context) => launcher.start(process, context, step),
     );
   }
 

@@ -148,6 +148,7 @@ export class SimServerCluster implements Cluster {
 
   /** Does the work that takes real time. `stop` must follow, also if this rejects. */
   async prepare(): Promise<void> {
+    for (const { installation } of this.#machines) await installation.prepare();
     const unsupported = this.#machines.flatMap(({ id, installation }) =>
       installation.unsupported().map((process) => [id, process] as const),
     );

@@ -56,6 +56,8 @@ export interface SimProcess {
 export interface ProcessDriver {
   /** Whether the process keeps its data on the simulated disk, where storage faults reach it. */
   readonly usesFiles: boolean;
+  /** Does the slow work that `matches` depends on, such as building an image. */
+  prepare?(process: ServerProcess): Promise<void>;
   matches(process: ServerProcess): boolean;
   /**
    * Called once for each process of each node, before virtual time starts. Rejects with an
@@ -68,8 +70,10 @@ export interface ProcessDriver {
 export interface Launcher {
   /** Stored with the run, and compared by a replay: versions and hashes, but no secrets. */
   identify(process: ServerProcess): JsonObject;
+  /** The number of programs that the process runs in sequence, as in `a && b`. Default: 1. */
+  steps?(process: ServerProcess): number;
   /** Calls nothing in `context` that reports an end before it has returned. */
-  start(process: ServerProcess, context: ProcessContext): SimProcess;
+  start(process: ServerProcess, context: ProcessContext, step?: number): SimProcess;
   /** Removes everything that it created on this machine. */
   close(): Promise<void>;
 }

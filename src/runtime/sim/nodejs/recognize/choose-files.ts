@@ -24,12 +24,15 @@ export async function chooseFiles(
 ): Promise<void> {
   const source = server.sources.find((one) => one.kind === 'build' || one.kind === 'image');
   if (source === undefined) return;
+  const { images, expired } = decisions();
+  const key = imageKey(server);
   const local = tryRecognize(server);
   const preference = preferredFiles();
-  if (!wantsImage(local, source, preference)) return;
+  if (!wantsImage(local, source, preference)) {
+ if (expired.delete(key)) images.delete(key);
+ return; }
   const name = source.kind === 'build' ? source.dockerfile : source.name;
-  const { images } = decisions();
-  let outcome: ImageOutcome | undefined = images.get(imageKey(server));
+  let outcome: ImageOutcome | undefined = expired.has(key) ? undefined : images.get(key);
   if (outcome === undefined) {
     const bases = source.kind === 'build' ? readDockerfile(source).bases : [name];
     outcome =
@@ -42,7 +45,8 @@ export async function chooseFiles(
             accepts: (config) => local !== null || 'NODE_VERSION' in config.env || mentionsNode(startWords(config, server)),
             progress: note,
           });
-    images.set(imageKey(server), outcome);
+    images.set(key, outcome);
+expired.delete(key);
     if ('root' in outcome) note(`${name}: simulating the files of image ${outcome.id.slice(0, 12)}`);
   }
   if ('root' in outcome || (local === null && !outcome.isAccepted)) return;
@@ -70,7 +74,7 @@ function preferredFiles(): string {
 
 function tryRecognize(server: ServerProcess): Recognized | ImageNeeded | null {
   try {
-    return recognize(server);
+    return recognize(server, null);
   } catch (error) {
     if (error instanceof ImageNeeded) return error;
     throw error;
