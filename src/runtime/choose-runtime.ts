@@ -59,7 +59,10 @@ export async function chooseRuntime(
 }
 
 /** Builds the images from which servers are simulated, before any run or worker thread starts. */
-export async function prepareSimulation(kinds: readonly NodeKind[], note: (text: string) => void): Promise<void> {
+export async function prepareSimulation(
+  kinds: readonly NodeKind[],
+  note: (text: string) => void,
+): Promise<void> {
   const processes = kinds
     .flatMap((kind) => (kind.kind === 'server' ? new Deployment(kind, 'sim').all() : []))
     .flatMap((node) => node.processes);

@@ -73,7 +73,8 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     measures: readsMetrics(told),
     random,
     appointments,
-    openImage: async (request) => (await import('../runtime/docker/extract/open-image.ts')).openImage(request),
+    openImage: async (request) =>
+      (await import('../runtime/docker/extract/open-image.ts')).openImage(request),
     ...(options.inspect && { inspect: options.inspect }),
     ...(spec.fates === undefined ? {} : { fates: spec.fates }),
   });

@@ -1,8 +1,10 @@
 // What `ordeal hunt SYSTEM` does: a search with everything that the system bears.
 
 import { randomSeed } from '../../base/random.ts';
+import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryFor } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
+import { prepareSimulation } from '../../runtime/choose-runtime.ts';
 import { versionNotes } from '../../runtime/sim/nodejs/versions.ts';
 import { openCorpus } from '../../search/corpus-folder.ts';
 import { settingNotes } from '../../spec/make-spec.ts';
@@ -27,7 +29,9 @@ export async function run(
     ...settingNotes(system, first.spec),
     ...versionNotes(system.implementation),
   ];
-  for (const text of notes) output.progress([span('dim', 'note  '), ` ${text}`]);
+  const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
+  for (const text of notes) note(text);
+  await prepareSimulation([nodeKindOf(system, first.spec)], note);
   const source = system.source?.sha256;
   const folder = corpus === null ? null : openCorpus(corpus, first, version, source);
   return search(output, chosen, first, given, { budgetMs, folder });

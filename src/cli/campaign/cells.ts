@@ -45,11 +45,11 @@ export async function createCellMaker(
   const { registry, version, corpus, note } = context;
   const runtimes = new Map<RuntimeName, Runtime>();
   for (const name of new Set(cells.map(({ spec }) => spec.runtime))) {
-    if (name === 'sim') continue;
     const kinds = cells
       .filter(({ spec }) => spec.runtime === name)
       .map(({ spec }) => nodeKindOf(partsOf(spec, registry).system, spec));
     const { runtime } = await chooseRuntime(name, kinds, { progress: note, continueInside });
+    if (name === 'sim') continue;
     // Whatever takes long the first time, such as building an image, belongs to no cell.
     for (const kind of kinds) await runtime.capabilities(kind);
     runtimes.set(name, runtime);

@@ -102,25 +102,62 @@ it.each([
     { image: 'node:22', volumes: ['.:/x'], working_dir: '/x', command: 'npm start' },
     { file: '~/src/main.js', cwd: '~' },
   ],
+  [
+    'yarn',
+    COPIED,
+    { command: 'yarn start -v' },
+    { args: ['-v'], env: { npm_lifecycle_event: 'start' }, container: { parents: ['yarn', 'sh'] } },
+  ],
+  [
+    'pnpm on Alpine',
+    COPIED.replace('22', '22-alpine'),
+    { command: 'corepack pnpm run start' },
+    { container: { parents: ['pnpm'] } },
+  ],
+  [
+    'npx tsx',
+    COPIED,
+    { command: 'cross-env A=1 npx -y tsx server.js' },
+    { env: { A: '1', NODE_OPTIONS: '--import=tsx' } },
+  ],
+  [
+    'shell variables',
+    `${COPIED}ENV A="a b"\nCMD cd src && node main $A "$A" '$A' $NO \${NO:-c}`,
+    {},
+    { cwd: '~/src', args: ['a', 'b', 'a b', '$A', 'c'] },
+  ],
+  [
+    'a distroless image',
+    'FROM gcr.io/distroless/nodejs22:nonroot\nCOPY . .\nCMD ["server.js"]',
+    {},
+    { file: '~/server.js', container: { user: '65532' } },
+  ],
+  [
+    'the preparation of a system',
+    `${COPIED}RUN --mount=type=cache,target=/c <<END\nadduser a\nmkdir -p logs\nnpm prune\nEND\nUSER a`,
+    {},
+    { container: { user: 'a', createdDirectories: ['/app/logs'] } },
+  ],
 ])('reads %s', (_, dockerfile, service, expected) => {
   expect(recognize(dockerfile, service)).toMatchObject(expected);
 });
 
 it.each([
-  ['Dockerfile:5: RUN may produce', `${COPIED}RUN npm ci && npm run build`, {}],
+  ['Dockerfile:5: RUN may produce', `${COPIED}RUN npm ci && sed -i s/a/b/ server.js`, {}],
   ['Dockerfile:5: the build produces /app/server.js', `${COPIED}COPY --from=b /out .`, {}],
   ['the build produces /app/src', `${COPIED}COPY --from=b /out src`, {}],
-  ['becomes /app/config.json', `${COPIED}COPY production.json config.json`, {}],
-  ['becomes /app/config.json', COPIED, { volumes: ['./production.json:/app/config.json:ro'] }],
+  ['becomes /app/package.json', `${COPIED}COPY production.json package.json`, {}],
+  ['--env-file=.env: the program has no such', COPIED, { command: 'node --env-file .env .' }],
   ['/app/dist/a.js is neither copied nor mounted', COPIED, { command: 'node dist/a.js' }],
   ['is in the volume /app', COPIED, { volumes: ['data:/app'] }],
   ['Dockerfile:5: this form of instruction', `${COPIED}ENV A=\${B%x}`, {}],
   ['the flag --watch in the command', COPIED, { command: 'node --watch server.js' }],
-  ['the flag --import in NODE_OPTIONS', `${COPIED}ENV NODE_OPTIONS=--import=tsx`, {}],
+  ['the flag --loader in NODE_OPTIONS', `${COPIED}ENV NODE_OPTIONS=--loader=tsx`, {}],
   ['got nodemon', COPIED, { command: 'nodemon server.js' }],
-  ['got sh', `${COPIED}CMD node migrate.js && node server.js`, {}],
-  ['the npm script both needs a shell', COPIED, { command: 'npm run both' }],
-  ['npm would also run prea', COPIED, { command: 'npm run a' }],
+  ['the command needs a shell', `${COPIED}CMD node . ; node server.js`, {}],
+  ['the command needs a shell', `${COPIED}CMD node server.js | tee log`, {}],
+  ['got tsc', COPIED, { command: 'npm run both' }],
+  ['got tsc', COPIED, { command: 'npm run a' }],
 ])('refuses: %s', (message, dockerfile, service) => {
   expect(() => recognize(dockerfile, service)).toThrow(message);
 });

@@ -511,6 +511,8 @@ export const layers: readonly Layer[] = [
       'src/history/',
       'src/run/',
       ...runtimeParts,
+      // Passed to the simulator, which may not import it.
+      'src/runtime/docker/extract/open-image.ts',
       'src/runtime/sim/',
     ],
     types: [

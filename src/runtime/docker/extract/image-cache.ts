@@ -1,6 +1,17 @@
 // Keeps the extracted files of recently used images, by image id. Several processes may share it.
 
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { ownerName, stateOfOwner } from '../../../base/owner.ts';
 import type { Unpacked } from './unpack.ts';
@@ -49,7 +60,10 @@ function summaryOf(entry: string): Unpacked {
 /** Removes abandoned drafts, and the least recently used images that no running process uses. */
 function evict(cache: string): void {
   const entries = readdirSync(cache)
-    .map((name) => ({ name, usedAt: statSync(join(cache, name), { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
+    .map((name) => ({
+      name,
+      usedAt: statSync(join(cache, name), { throwIfNoEntry: false })?.mtimeMs ?? 0,
+    }))
     .sort((a, b) => b.usedAt - a.usedAt);
   let bytes = 0;
   for (const [index, { name }] of entries.entries()) {
@@ -70,7 +84,9 @@ function evict(cache: string): void {
 
 function isInUse(entry: string): boolean {
   const names = readdirSync(entry);
-  const owners = names.filter((name) => name.startsWith(USER_PREFIX)).map((name) => decodeURIComponent(name.slice(USER_PREFIX.length)));
+  const owners = names
+    .filter((name) => name.startsWith(USER_PREFIX))
+    .map((name) => decodeURIComponent(name.slice(USER_PREFIX.length)));
   // A new draft has no marker yet.
   return names.length === 0 || owners.some((owner) => stateOfOwner(owner) === 'alive');
 }

@@ -59,9 +59,16 @@ function configOf({ Config }: Docker.ImageInspectInfo, program: string | undefin
 }
 
 /** The container is never started. */
-function extract(engine: Engine, image: string, { workingDir }: ImageConfig, root: string): Promise<Unpacked> {
+function extract(
+  engine: Engine,
+  image: string,
+  { workingDir }: ImageConfig,
+  root: string,
+): Promise<Unpacked> {
   const isWanted = (path: string): boolean =>
-    !SYSTEM.test(`${path}/`) || path.startsWith(`${workingDir}/`) || /\/node_modules\/|\.sh$/.test(path);
+    !SYSTEM.test(`${path}/`) ||
+    path.startsWith(`${workingDir}/`) ||
+    /\/node_modules\/|\.sh$/.test(path);
   const options = { Image: image, Entrypoint: ['true'], HostConfig: { NetworkMode: 'none' } };
   return withThrowaway(engine, 'extracting an image', options, async (container) =>
     unpack(await container.export(), root, { isWanted, bytesMax: CACHE_BYTES_MAX }),

@@ -17,7 +17,11 @@ interface Selection {
 }
 
 /** Skips devices, owners and set-id bits. `root` must be new. */
-export async function unpack(archive: NodeJS.ReadableStream, root: string, { isWanted, bytesMax }: Selection): Promise<Unpacked> {
+export async function unpack(
+  archive: NodeJS.ReadableStream,
+  root: string,
+  { isWanted, bytesMax }: Selection,
+): Promise<Unpacked> {
   const entries = extract();
   const links = new Map<string, string>();
   const files = new Set<string>();
@@ -28,7 +32,8 @@ export async function unpack(archive: NodeJS.ReadableStream, root: string, { isW
       const path = posix.resolve('/', name);
       const local = join(root, path);
       const kind = isWanted(path) ? type : null;
-      if (kind !== null) mkdirSync(kind === 'directory' ? local : dirname(local), { recursive: true });
+      if (kind !== null)
+        mkdirSync(kind === 'directory' ? local : dirname(local), { recursive: true });
       if (kind === 'file') {
         bytes += size;
         if (bytes > bytesMax) throw new Error(`its files exceed ${bytesMax} bytes`);

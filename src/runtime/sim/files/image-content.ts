@@ -12,24 +12,11 @@ import { isWithin } from './calls.ts';
 import { contentAt } from './paths.ts';
 import type { PathPair } from './types.ts';
 
-/** The user's home directory, and the literal paths of `RUN mkdir`. */
+/** The user's home directory, and the paths of `RUN mkdir`. */
 export function imageDirectories(process: ServerProcess, { container }: NodeCommand): string[] {
   const [name] = /^(?!root\b)[a-z][\w-]*/.exec(process.user ?? container?.user ?? '') ?? [];
   const homes = name === undefined ? [] : [`/home/${name}`];
-  const build = process.sources.find((source) => source.kind === 'build');
-  if (build === undefined) return homes;
-  const { steps, workingDir } = readDockerfile(build);
-  const made = steps
-    .flatMap((step) => (step.kind === 'run' ? step.command.split(/[;&|]+/) : []))
-    .map((command) =>
-      command
-        .replace(/ -p?m +\S+|["']/g, '')
-        .trim()
-        .split(/\s+/),
-    )
-    .flatMap(([program, ...words]) => (program === 'mkdir' ? words : []))
-    .filter((word) => /^[\w./][\w./@-]*$/.test(word));
-  return [...homes, ...made.map((path) => posix.resolve(workingDir, path))];
+  return [...homes, ...(container?.createdDirectories ?? [])];
 }
 
 /** The files with which Docker fills a new volume at `path`. */

@@ -9,6 +9,7 @@ import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, dirname, join, sep } from 'node:path';
 import type { JsonObject } from '../../../base/json.ts';
+import { flagValues, parseNodeOptions } from './node-flags.ts';
 import type { NodeCommand } from './types.ts';
 
 const SPECIFIER = /\b(?:from|import|(?:import|require)\s*\()\s*['"`]([^'"`\n]+)['"`]/g;
@@ -32,11 +33,18 @@ interface Scan {
 /** Every node of every run asks, so a scan is repeated only if one of its files has changed. */
 const scans = new Map<string, Scan>();
 
-export function identifyProgram({ file }: Pick<NodeCommand, 'file'>): JsonObject {
-  let scan = scans.get(file);
+export function identifyProgram({
+  file,
+  env,
+  cwd = '/',
+}: Pick<NodeCommand, 'file'> & Partial<NodeCommand>): JsonObject {
+  const flags = parseNodeOptions(env?.['NODE_OPTIONS']);
+  const preloads = [...flagValues(flags, '--require'), ...flagValues(flags, '--import')];
+  const key = JSON.stringify([file, preloads, cwd]);
+  let scan = scans.get(key);
   if (scan === undefined || [...scan.stamps].some(([path, stamp]) => stampOf(path) !== stamp)) {
-    scan = new ProgramScanner().scan(file);
-    scans.set(file, scan);
+    scan = new ProgramScanner().scan(file, preloads, cwd);
+    scans.set(key, scan);
   }
   return { program: basename(file), sha256: scan.sha256 };
 }
@@ -47,10 +55,11 @@ class ProgramScanner {
   readonly #packageFolders = new Set<string>();
   readonly #versions = new Set<string>();
 
-  scan(main: string): Scan {
+  scan(main: string, preloads: readonly string[], cwd: string): Scan {
     const hash = createHash('sha256');
     this.#stamps.set(main, stampOf(main));
     this.#addModule(main, main);
+    for (const preload of preloads) this.#follow(preload, join(cwd, 'package.json'));
     // The set grows during the loop, in an order that depends only on the modules' text.
     for (const path of this.#modules) {
       const text = this.#read(path);
@@ -70,7 +79,7 @@ class ProgramScanner {
   }
 
   #addModule(specifier: string, from: string): void {
-    const path = resolved(specifier, from);
+    const path = resolved(specifier, from) ?? typeScriptModule(specifier, from);
     if (path !== null) this.#modules.add(path);
   }
 
@@ -115,6 +124,15 @@ function resolved(specifier: string, from: string): string | null {
   } catch {
     return null;
   }
+}
+
+/** TypeScript imports `a.ts` as `./a` or `./a.js`. */
+function typeScriptModule(specifier: string, from: string): string | null {
+  if (!specifier.startsWith('.')) return null;
+  const base = join(dirname(from), specifier.replace(/\.[cm]?jsx?$/, ''));
+  return (
+    ['.ts', '.tsx', '.mts', '.cts', '/index.ts'].map((end) => base + end).find(existsSync) ?? null
+  );
 }
 
 function packageFolder(name: string, from: string): string | null {

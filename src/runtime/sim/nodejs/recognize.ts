@@ -3,7 +3,6 @@
 import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isFile, packageRootOf } from '../../../base/node-package.ts';
-import { buildFilesOf } from '../../deployment/build-files.ts';
 import type { ImageOutcome, ImageRequest } from '../../deployment/image-files.ts';
 import type { ServerProcess, ServerSource } from '../../implementation.ts';
 import {
@@ -14,7 +13,12 @@ import {
   splitNodeArguments,
 } from './recognize/command-line.ts';
 import { commandsInContainer, mountedFiles, startWords } from './recognize/container-command.ts';
-import { filesOf, type LocalBuild, type StageFiles } from './recognize/container-files.ts';
+import {
+  buildFilesOf,
+  filesOf,
+  type LocalBuild,
+  type StageFiles,
+} from './recognize/container-files.ts';
 import { decisions, imageKey } from './recognize/decisions.ts';
 import { plainImage, readDockerfile } from './recognize/dockerfile.ts';
 import { commandsInImage } from './recognize/extracted-image.ts';
@@ -37,7 +41,10 @@ const PREFERENCE = ['node', 'command', 'build', 'image'] as const;
  * Null if the process is not a Node.js program. Throws an `InputError` if it is one, but the
  * simulator would not run the same code as the other runtimes.
  */
-export function recognize(process: ServerProcess, image: ImageOutcome | null = decisions().images.get(imageKey(process)) ?? null): Recognized | null {
+export function recognize(
+  process: ServerProcess,
+  image: ImageOutcome | null = decisions().images.get(imageKey(process)) ?? null,
+): Recognized | null {
   if (image !== null && 'root' in image) {
     return { commands: commandsInImage(image, process), builds: [], origin: 'the image' };
   }
@@ -59,7 +66,10 @@ function recognizeSource(source: ServerSource, process: ServerProcess): Recogniz
   switch (source.kind) {
     case 'node':
       checkNodeOptions(env);
-      return { commands: [{ file: source.file, args, env, cwd: packageRootOf(source.file) }], builds: [] };
+      return {
+        commands: [{ file: source.file, args, env, cwd: packageRootOf(source.file) }],
+        builds: [],
+      };
     case 'command':
       return isNode(source.path) ? { commands: [localCommand(process)], builds: [] } : null;
     case 'build':
@@ -70,7 +80,10 @@ function recognizeSource(source: ServerSource, process: ServerProcess): Recogniz
   }
 }
 
-function recognizeContainer(source: ImageRequest['source'], process: ServerProcess): Recognized | null {
+function recognizeContainer(
+  source: ImageRequest['source'],
+  process: ServerProcess,
+): Recognized | null {
   const image = source.kind === 'build' ? readDockerfile(source) : plainImage(source.name);
   if (source.kind === 'image' && source.program !== undefined) image.entrypoint = [source.program];
   if (!image.isNodeImage && !mentionsNode(startWords(image, process))) return null;

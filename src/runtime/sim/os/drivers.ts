@@ -1,14 +1,14 @@
 // Selects the driver that runs a server's process in the simulator.
 
 import { assert, CapabilityError, InputError } from '../../../base/errors.ts';
+import type { OpenImage } from '../../deployment/image-files.ts';
 import type { ServerProcess, ServerSource } from '../../implementation.ts';
 import { startNodeProcess } from '../nodejs/process.ts';
 import { identifyProgram } from '../nodejs/program-hash.ts';
-import { type Recognized, recognize } from '../nodejs/recognize.ts';
-import type { NodeCommand } from '../nodejs/types.ts';
 import { chooseFiles } from '../nodejs/recognize/choose-files.ts';
 import { expireDecisions } from '../nodejs/recognize/decisions.ts';
-import type { OpenImage } from '../../deployment/image-files.ts';
+import { type Recognized, recognize } from '../nodejs/recognize.ts';
+import type { NodeCommand } from '../nodejs/types.ts';
 import type { SimOptions } from '../sim-options.ts';
 import { postgresqlDriver } from '../stepped/postgresql/driver.ts';
 import { redisDriver } from '../stepped/redis/driver.ts';

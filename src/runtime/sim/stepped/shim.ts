@@ -3,9 +3,9 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFile, mkdir, rename, writeFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { cacheDirectory } from '../../../base/cache-directory.ts';
 import { CapabilityError, messageOf } from '../../../base/errors.ts';
 import { findBinary } from './find-binary.ts';
 
@@ -16,8 +16,7 @@ const FLAGS = ['-shared', '-fPIC', '-O1', '-w', '-fno-delete-null-pointer-checks
 export async function installShim(source: string, directory: string): Promise<string> {
   const library = join(directory, 'shim.so');
   const hash = createHash('sha256').update([process.arch, ...FLAGS, source].join('\n'));
-  const cache = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
-  const cached = join(cache, 'ordeal', `shim-${hash.digest('hex').slice(0, 16)}.so`);
+  const cached = join(cacheDirectory(), `shim-${hash.digest('hex').slice(0, 16)}.so`);
   try {
     await copyFile(cached, library);
   } catch {

@@ -14,7 +14,8 @@ export function supportTsx(kernel: Kernel): void {
   const Module = load('module');
   wrap(Module.prototype, 'load', (call, [file], module) => {
     call();
-    if (ESBUILD_MAIN.test(file)) module.exports = { ...module.exports, ...transforms(kernel, file) };
+    if (ESBUILD_MAIN.test(file))
+      module.exports = { ...module.exports, ...transforms(kernel, file) };
   });
   afterLoad('net', (net) =>
     wrap(net, 'createConnection', (call, [path]) =>

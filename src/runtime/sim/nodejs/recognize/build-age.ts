@@ -23,7 +23,8 @@ export function checkBuildAge(build: LocalBuild, mainFile: string): string | nul
   const isSkipped = (path: string): boolean =>
     path === output ||
     NOT_A_SOURCE.test(basename(path)) ||
-    (!isFile(path) && (outputsOf(dirname(path)).includes(path) || existsSync(join(path, 'history.jsonl'))));
+    (!isFile(path) &&
+      (outputsOf(dirname(path)).includes(path) || existsSync(join(path, 'history.jsonl'))));
   for (const { source, isIgnored } of inputs) {
     if (source === null || (!contains(source, directory) && isSkipped(source))) continue;
     for (const file of filesBelow(source, isSkipped)) {
@@ -34,7 +35,10 @@ export function checkBuildAge(build: LocalBuild, mainFile: string): string | nul
       const builtAt = times.get(product) ?? buildTime(product);
       times.set(product, builtAt);
       if (statSync(file).mtimeMs <= builtAt || IMPORTS_ORDEAL.test(readText(file) ?? '')) continue;
-      throw new ImageNeeded(`the build output ${product} is older than ${file}`, buildRemedy(build));
+      throw new ImageNeeded(
+        `the build output ${product} is older than ${file}`,
+        buildRemedy(build),
+      );
     }
   }
   return output;
@@ -42,13 +46,23 @@ export function checkBuildAge(build: LocalBuild, mainFile: string): string | nul
 
 /** The generated file or directory that holds the main module; undefined if that is a source. */
 function outputWith(main: string, { directory, inputs }: LocalBuild): string | undefined {
-  if (!contains(directory, main) || relative(directory, main).includes('node_modules')) return undefined;
-  const untracked = (readText(join(directory, '.gitignore')) ?? '').split('\n').map((line) => resolve(directory, `./${line.trim()}`));
+  if (!contains(directory, main) || relative(directory, main).includes('node_modules'))
+    return undefined;
+  const untracked = (readText(join(directory, '.gitignore')) ?? '')
+    .split('\n')
+    .map((line) => resolve(directory, `./${line.trim()}`));
   const isInput = (path: string): boolean =>
-    inputs.some(({ source, isIgnored }) => source !== null && (contains(path, source) || (contains(source, path) && !isIgnored?.(main))));
+    inputs.some(
+      ({ source, isIgnored }) =>
+        source !== null &&
+        (contains(path, source) || (contains(source, path) && !isIgnored?.(main))),
+    );
   const generated = ancestorsOf(main)
     .filter((path) => !contains(path, directory))
-    .findLast((path) => outputsOf(dirname(path)).includes(path) || untracked.includes(path) || !isInput(path));
+    .findLast(
+      (path) =>
+        outputsOf(dirname(path)).includes(path) || untracked.includes(path) || !isInput(path),
+    );
   return generated ?? (hasTypeScriptTwin(main) ? main : undefined);
 }
 
@@ -56,8 +70,12 @@ function outputWith(main: string, { directory, inputs }: LocalBuild): string | u
 function outputsOf(directory: string): readonly string[] {
   const manifest = readText(join(directory, 'package.json'));
   if (manifest === null) return [];
-  const settings = `${readText(join(directory, 'tsconfig.json'))}\n${manifest}`.replace(/^\s*\/\/.*/gm, '');
-  const named = settings.match(/(?<="outDir"\s*:\s*"|--out-?dir[= ]|(babel|swc) [^"]*-d )[\w./-]+/gi) ?? [];
+  const settings = `${readText(join(directory, 'tsconfig.json'))}\n${manifest}`.replace(
+    /^\s*\/\/.*/gm,
+    '',
+  );
+  const named =
+    settings.match(/(?<="outDir"\s*:\s*"|--out-?dir[= ]|(babel|swc) [^"]*-d )[\w./-]+/gi) ?? [];
   return [...named, ...OUTPUT_NAMES]
     .map((name) => resolve(directory, name))
     .filter((path) => path !== directory && existsSync(path) && !isFile(path));

@@ -29,8 +29,9 @@ export async function chooseFiles(
   const local = tryRecognize(server);
   const preference = preferredFiles();
   if (!wantsImage(local, source, preference)) {
- if (expired.delete(key)) images.delete(key);
- return; }
+    if (expired.delete(key)) images.delete(key);
+    return;
+  }
   const name = source.kind === 'build' ? source.dockerfile : source.name;
   let outcome: ImageOutcome | undefined = expired.has(key) ? undefined : images.get(key);
   if (outcome === undefined) {
@@ -42,12 +43,16 @@ export async function chooseFiles(
             source,
             server,
             required: preference === 'image' ? [] : bases,
-            accepts: (config) => local !== null || 'NODE_VERSION' in config.env || mentionsNode(startWords(config, server)),
+            accepts: (config) =>
+              local !== null ||
+              'NODE_VERSION' in config.env ||
+              mentionsNode(startWords(config, server)),
             progress: note,
           });
     images.set(key, outcome);
-expired.delete(key);
-    if ('root' in outcome) note(`${name}: simulating the files of image ${outcome.id.slice(0, 12)}`);
+    expired.delete(key);
+    if ('root' in outcome)
+      note(`${name}: simulating the files of image ${outcome.id.slice(0, 12)}`);
   }
   if ('root' in outcome || (local === null && !outcome.isAccepted)) return;
   const why = `the image is not used because ${outcome.obstacle}`;
@@ -59,7 +64,10 @@ expired.delete(key);
     for (const text of checkLocalBuilds(local)) note(`${name}: ${text}; ${why}`);
   } catch (error) {
     if (!(error instanceof ImageNeeded)) throw error;
-    throw new InputError({ message: error.message, hint: `${error.remedy}, or use another runtime; ${why}` });
+    throw new InputError({
+      message: error.message,
+      hint: `${error.remedy}, or use another runtime; ${why}`,
+    });
   }
 }
 

@@ -7,8 +7,24 @@ import { ancestorsOf, isFile } from '../../../../base/node-package.ts';
 import type { ServerMount, ServerProcess } from '../../../implementation.ts';
 import { formatNodeOptions, parseNodeOptions } from '../node-flags.ts';
 import type { NodeCommand } from '../types.ts';
-import { cannotSimulate, ImageNeeded, isNode, mainModuleCandidates, type ReadText, readText, splitNodeArguments, type Variables } from './command-line.ts';
-import { BUILD_REMEDY, contains, findFile, missingOutput, type Placement, type StageFiles } from './container-files.ts';
+import {
+  cannotSimulate,
+  ImageNeeded,
+  isNode,
+  mainModuleCandidates,
+  type ReadText,
+  readText,
+  splitNodeArguments,
+  type Variables,
+} from './command-line.ts';
+import {
+  BUILD_REMEDY,
+  contains,
+  findFile,
+  missingOutput,
+  type Placement,
+  type StageFiles,
+} from './container-files.ts';
 import type { Image } from './dockerfile.ts';
 import { type Layout, type Located, projectLayout } from './project-layout.ts';
 import { COMMAND_REMEDY, type Invocation, programsOf, readManifest } from './start-command.ts';
@@ -33,7 +49,11 @@ export function startWords(
 export function mountedFiles({ container }: ServerProcess): readonly Placement[] {
   return (container?.mounts ?? [])
     .filter((mount) => !isData(mount))
-    .map(({ target, path = null, copyOf }) => ({ target, source: copyOf ?? path, place: `the mount at ${target}` }))
+    .map(({ target, path = null, copyOf }) => ({
+      target,
+      source: copyOf ?? path,
+      place: `the mount at ${target}`,
+    }))
     .sort((a, b) => a.target.length - b.target.length);
 }
 
@@ -58,7 +78,9 @@ export function commandsInContainer(
   };
   const programs = programsOf(start, { read, hasBusyBox: image.hasBusyBox }).map((invocation) => {
     const { cwd } = invocation;
-    const split = splitNodeArguments(nodeArguments(invocation), invocation.env, (path) => read(posix.resolve(cwd, path)));
+    const split = splitNodeArguments(nodeArguments(invocation), invocation.env, (path) =>
+      read(posix.resolve(cwd, path)),
+    );
     const path = posix.resolve(cwd, split.script);
     const main = path.includes('/node_modules/') ? null : findMainModule(placements, read, path);
     return { ...invocation, ...split, path, main };
@@ -68,7 +90,8 @@ export function commandsInContainer(
   const anchor = (): Located =>
     programs.findLast(({ main }) => main !== null)?.main ??
     findMainModule(placements, read, posix.join(workingDir, 'package.json'));
-  const { directories, toHost } = files.layout ?? projectLayout(anchor(), workingDir, files.placements, mounted);
+  const { directories, toHost } =
+    files.layout ?? projectLayout(anchor(), workingDir, files.placements, mounted);
   return programs.map(({ path, main, args, env, cwd, parents }) => {
     const holder = main === null ? undefined : volumes.find((target) => contains(target, path));
     if (holder !== undefined) {
@@ -82,7 +105,13 @@ export function commandsInContainer(
       args,
       env: withHostPaths(env, toHost),
       cwd: toHost(cwd),
-      container: { directories, createdDirectories, volumes: image.volumes, user: image.user, parents },
+      container: {
+        directories,
+        createdDirectories,
+        volumes: image.volumes,
+        user: image.user,
+        parents,
+      },
     };
   });
 }
@@ -138,7 +167,10 @@ function checkEnvFile(read: ReadText, workingDir: string, cwd: string): void {
   const file = resolve(cwd, '.env');
   if (!isFile(file) || read(posix.join(workingDir, '.env')) !== null) return;
   if (readManifest(read, workingDir).dependencies?.['dotenv'] === undefined) return;
-  throw new ImageNeeded(`dotenv would load ${file}, which is not in the container`, 'move the file');
+  throw new ImageNeeded(
+    `dotenv would load ${file}, which is not in the container`,
+    'move the file',
+  );
 }
 
 /** A volume, or a writable bind mount of a directory that is empty or does not exist yet. */
@@ -155,7 +187,8 @@ function findMainModule(placements: readonly Placement[], read: ReadText, script
     }
     return undefined;
   };
-  const found = find(script) ?? find(posix.join(script, String(readManifest(read, script).main ?? 'index')));
+  const found =
+    find(script) ?? find(posix.join(script, String(readManifest(read, script).main ?? 'index')));
   if (found !== undefined) return found;
   throw (
     missingOutput(placements, script) ??

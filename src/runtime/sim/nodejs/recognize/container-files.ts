@@ -1,9 +1,9 @@
 // Maps the files of a container to those of the project, through the stages of its Dockerfile.
 
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, posix } from 'node:path';
-import type { BuildFiles } from '../../../deployment/build-files.ts';
+import { basename, dirname, join, posix, relative } from 'node:path';
 import { isFile } from '../../../../base/node-package.ts';
+import { ignoredFiles } from '../../../deployment/ignored-files.ts';
 import { ImageNeeded, readText } from './command-line.ts';
 import type { BuildStep, CopyStep, RunStep } from './dockerfile.ts';
 import { effectsOf } from './run-effects.ts';
@@ -34,10 +34,21 @@ export interface StageFiles {
   readonly createdDirectories: string[];
 }
 
+/** The files of the project that a build can copy. */
+interface BuildFiles {
+  readonly directory: string;
+  isIgnored(file: string): boolean;
+}
+
 export const BUILD_REMEDY = 'build the program first and mount the result';
 
 const MANIFEST =
   /^(package(-lock)?\.json|npm-shrinkwrap\.json|yarn\.lock|pnpm-(lock|workspace)\.yaml|\.npmrc|\.yarn(rc(\.yml)?)?)$/;
+
+export function buildFilesOf(dockerfile: string, directory = dirname(dockerfile)): BuildFiles {
+  const isIgnored = ignoredFiles(directory, dockerfile);
+  return { directory, isIgnored: (file) => isIgnored(relative(directory, file)) };
+}
 
 /** `covered` lists the targets of bind mounts, which hide the image's files. */
 export function filesOf(
@@ -46,7 +57,8 @@ export function filesOf(
   covered: readonly string[] = [],
 ): StageFiles {
   const files: StageFiles = { placements: [], createdDirectories: [] };
-  const isVisible = ({ target }: Placement): boolean => !covered.some((one) => contains(one, target));
+  const isVisible = ({ target }: Placement): boolean =>
+    !covered.some((one) => contains(one, target));
   for (const step of steps) {
     if (step.kind === 'run') applyRun(step, files, context);
     else files.placements.push(...placedBy(step, context).filter(isVisible));
@@ -59,7 +71,8 @@ export function findFile(placements: readonly Placement[], path: string): string
   for (const placement of placements.toReversed()) {
     const { target, source, place, isIgnored } = placement;
     if (!contains(target, path) || (source === null && isDependency(placement))) continue;
-    if (source === null) throw new ImageNeeded(`${place}: the build produces ${path}`, BUILD_REMEDY);
+    if (source === null)
+      throw new ImageNeeded(`${place}: the build produces ${path}`, BUILD_REMEDY);
     const file = join(source, posix.relative(target, path));
     if (isFile(file) && !isIgnored?.(file)) return file;
   }
@@ -86,7 +99,9 @@ export function contains(directory: string, path: string): boolean {
 export function isDependency({ target }: Pick<Placement, 'target'>): boolean {
   return (
     MANIFEST.test(posix.basename(target)) ||
-    /\/node_modules(\/|$)|^(\/usr(\/local)?)?\/(s?bin(\/|$)|lib$)|^\/etc\/(ssl|passwd|group)|\/(tini|dumb-init)$/.test(target)
+    /\/node_modules(\/|$)|^(\/usr(\/local)?)?\/(s?bin(\/|$)|lib$)|^\/etc\/(ssl|passwd|group)|\/(tini|dumb-init)$/.test(
+      target,
+    )
   );
 }
 
@@ -104,7 +119,10 @@ function applyRun(step: RunStep, files: StageFiles, context: BuildFiles): void {
   const manifest = findFile(known, posix.join(workingDir, 'package.json'));
   const whole = known.findLast(({ target }) => target === workingDir)?.source;
   const directory = manifest === null ? (whole ?? context.directory) : dirname(manifest);
-  const commands = [...(effects.installsPackages ? installBuilds(directory) : []), ...effects.builds];
+  const commands = [
+    ...(effects.installsPackages ? installBuilds(directory) : []),
+    ...effects.builds,
+  ];
   if (commands.length === 0) return;
   const earlier = placements.find(({ build }) => build?.directory === directory)?.build;
   const build: LocalBuild = {
@@ -114,7 +132,9 @@ function applyRun(step: RunStep, files: StageFiles, context: BuildFiles): void {
   };
   // The output appears beside the package's files, even if .dockerignore lists it.
   const isIgnored = (file: string): boolean => basename(file).startsWith('.env');
-  const others = placements.splice(0).filter((one) => earlier === undefined || one.build !== earlier || one.source !== directory);
+  const others = placements
+    .splice(0)
+    .filter((one) => earlier === undefined || one.build !== earlier || one.source !== directory);
   placements.push({ target: workingDir, source: directory, place, build, isIgnored }, ...others);
 }
 
@@ -152,16 +172,26 @@ function placedBy(step: BuildStep, context: BuildFiles): readonly Placement[] {
 }
 
 /** The part of a placement that `path`, which may be a pattern, selects for a COPY. */
-function copiedFrom(from: Placement, path: string, { target, isInto, place }: CopyStep): readonly Placement[] {
+function copiedFrom(
+  from: Placement,
+  path: string,
+  { target, isInto, place }: CopyStep,
+): readonly Placement[] {
   const wanted = path.split('/').filter(Boolean);
   const present = from.target.split('/').filter(Boolean);
-  if (!wanted.slice(0, present.length).every((one, index) => matches(one, present[index] ?? ''))) return [];
+  if (!wanted.slice(0, present.length).every((one, index) => matches(one, present[index] ?? '')))
+    return [];
   if (wanted.length < present.length || from.source === null) {
     return [{ ...from, target: posix.join(target, ...present.slice(wanted.length)) }];
   }
   return expand(from.source, wanted.slice(present.length)).map((source) => {
     const name = basename(source === from.source ? from.target : source);
-    return { ...from, source, place, target: isInto && isFile(source) ? posix.join(target, name) : target };
+    return {
+      ...from,
+      source,
+      place,
+      target: isInto && isFile(source) ? posix.join(target, name) : target,
+    };
   });
 }
 

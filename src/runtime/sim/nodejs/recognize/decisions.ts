@@ -18,8 +18,12 @@ const KEY = 'ordeal.program-files';
 
 export function decisions(): Decisions {
   if (getEnvironmentData(KEY) === undefined) {
- setEnvironmentData(KEY, { images: new Map(), checked: new Set(), expired: new Set() } satisfies Decisions);
-}
+    setEnvironmentData(KEY, {
+      images: new Map(),
+      checked: new Set(),
+      expired: new Set(),
+    } satisfies Decisions);
+  }
   return getEnvironmentData(KEY) as Decisions;
 }
 

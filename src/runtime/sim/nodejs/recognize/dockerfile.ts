@@ -78,7 +78,13 @@ export function plainImage(name: string): Image {
 
 /** Never refuses a Dockerfile, which may be for another language: see the `unsupported` step. */
 export function readDockerfile(build: Build): Image {
-  const preamble: Stage = { name: undefined, image: plainImage(''), args: {}, earlier: [], hasCommand: false };
+  const preamble: Stage = {
+    name: undefined,
+    image: plainImage(''),
+    args: {},
+    earlier: [],
+    hasCommand: false,
+  };
   const stages: Stage[] = [];
   const named = (name: string) => stages.find((stage) => stage.name === name.toLowerCase());
   for (const instruction of instructionsOf(build.dockerfile)) {
@@ -158,7 +164,10 @@ function runStep(instruction: Instruction, stage: Stage): RunStep {
   const variables = { ...stage.args, ...env };
   const script = text.replace(/^<<\S+\n|\\\n/g, '');
   // Only paths are expanded: other commands are quoted in notes, and a variable may be a secret.
-  const expanded = script.replace(/\b(mkdir|cd) [^;&|\n]+/g, (part) => wordsOf(part, variables)?.join(' ') ?? part);
+  const expanded = script.replace(
+    /\b(mkdir|cd) [^;&|\n]+/g,
+    (part) => wordsOf(part, variables)?.join(' ') ?? part,
+  );
   const mounts = flags.flatMap((flag) => {
     const pairs = /^mount=(.*)/.exec(flag)?.[1]?.split(',') ?? [];
     const options: Variables = Object.fromEntries(pairs.map((pair) => pair.split('=')));
@@ -167,7 +176,13 @@ function runStep(instruction: Instruction, stage: Stage): RunStep {
     const copy = { ...instruction, flags: from === undefined ? [] : [`from=${from}`] };
     return copyStep(copy, [source, target], stage);
   });
-  return { kind: 'run', place, command: jsonWords(text)?.join(' ') ?? expanded, workingDir, mounts };
+  return {
+    kind: 'run',
+    place,
+    command: jsonWords(text)?.join(' ') ?? expanded,
+    workingDir,
+    mounts,
+  };
 }
 
 function copyStep(
@@ -176,13 +191,17 @@ function copyStep(
   { image: { workingDir, bases }, earlier }: Stage,
 ): BuildStep {
   const from = flags.find((flag) => flag.startsWith('from='))?.slice('from='.length);
-  const origin = from === undefined ? undefined : (earlier.find((one) => one.name === from.toLowerCase()) ?? earlier[Number(from)]);
+  const origin =
+    from === undefined
+      ? undefined
+      : (earlier.find((one) => one.name === from.toLowerCase()) ?? earlier[Number(from)]);
   if (from !== undefined) bases.push(...(origin?.image.bases ?? [from]));
   const patterns = words.slice(0, -1);
   const written = words.at(-1) ?? '';
   const target = posix.resolve(workingDir, written);
   const isFetched = name === 'ADD' && patterns.some((each) => /:|\.(tar(\.\w+)?|tgz)$/.test(each));
-  if (isFetched || (from !== undefined && origin === undefined)) return { kind: 'import', place, target };
+  if (isFetched || (from !== undefined && origin === undefined))
+    return { kind: 'import', place, target };
   if (flags.some((flag) => !/^(from|chown|chmod|link)(=|$)/.test(flag))) {
     return { kind: 'unsupported', place };
   }

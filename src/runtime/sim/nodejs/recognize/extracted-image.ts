@@ -11,11 +11,16 @@ import type { Image } from './dockerfile.ts';
 
 const ENTRY_POINT = 'docker-entrypoint.sh';
 
-export function commandsInImage({ root, config }: ExtractedImage, process: ServerProcess): readonly NodeCommand[] {
+export function commandsInImage(
+  { root, config }: ExtractedImage,
+  process: ServerProcess,
+): readonly NodeCommand[] {
   const toHost = (path: string): string => join(root, path.slice(1));
   const isOfficial =
     config.entrypoint.join() === ENTRY_POINT &&
-    /set -- node "\$@"\s+fi\s+exec "\$@"\s*$/.test(readText(toHost(`/usr/local/bin/${ENTRY_POINT}`)) ?? '');
+    /set -- node "\$@"\s+fi\s+exec "\$@"\s*$/.test(
+      readText(toHost(`/usr/local/bin/${ENTRY_POINT}`)) ?? '',
+    );
   const image: Image = {
     ...config,
     entrypoint: isOfficial ? [] : config.entrypoint,
@@ -30,5 +35,9 @@ export function commandsInImage({ root, config }: ExtractedImage, process: Serve
     .map((path) => ({ path, local: toHost(path) }))
     .filter(({ local }) => existsSync(local));
   const placements = [{ target: '/', source: root, place: 'the image' }];
-  return commandsInContainer(image, { placements, createdDirectories: [], layout: { directories, toHost } }, process);
+  return commandsInContainer(
+    image,
+    { placements, createdDirectories: [], layout: { directories, toHost } },
+    process,
+  );
 }

@@ -5,7 +5,13 @@ import { dirname, join, posix, resolve } from 'node:path';
 import { isFile } from '../../../../base/node-package.ts';
 import type { ContainerView } from '../types.ts';
 import { ImageNeeded } from './command-line.ts';
-import { BUILD_REMEDY, contains, findFile, isDependency, type Placement } from './container-files.ts';
+import {
+  BUILD_REMEDY,
+  contains,
+  findFile,
+  isDependency,
+  type Placement,
+} from './container-files.ts';
 
 /** A file's `path` in the container, and the `file` on this machine. */
 export interface Located {
@@ -27,11 +33,15 @@ export function projectLayout(
   mounted: readonly Placement[],
 ): Layout {
   const toHost = (path: string): string =>
-    path === main.path ? main.file : resolve(dirname(main.file), posix.relative(posix.dirname(main.path), path));
+    path === main.path
+      ? main.file
+      : resolve(dirname(main.file), posix.relative(posix.dirname(main.path), path));
   const home = workingDir === '/' ? posix.dirname(main.path) : workingDir;
   const directories = new Map<string, string>(home === '/' ? [] : [[home, toHost(home)]]);
   const add = (path: string, local: string): void => {
-    const [outer] = [...directories].filter(([one]) => contains(one, path)).sort(([a], [b]) => b.length - a.length);
+    const [outer] = [...directories]
+      .filter(([one]) => contains(one, path))
+      .sort(([a], [b]) => b.length - a.length);
     const present = outer && join(outer[1], posix.relative(outer[0], path));
     if (present === local || !existsSync(local)) return;
     // COPY merges directories.

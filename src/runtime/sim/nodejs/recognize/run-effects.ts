@@ -38,16 +38,24 @@ export function effectsOf(script: string, workingDir: string): RunEffects {
   for (const part of quiet.split(/[;&|\n]+/)) {
     const written = part.trim().replace(/^(if|then|elif|else) +/, '');
     const command = written.replace(/^(\w+=("[^"]*"|\S*) +)+/, '');
-    const [name = '', ...words] = command.replace(/["']/g, '').replace(/ -m +\d+/, '').split(/\s+/);
+    const [name = '', ...words] = command
+      .replace(/["']/g, '')
+      .replace(/ -p?m +\S+/, '')
+      .split(/\s+/);
     const paths = words.filter((word) => !word.startsWith('-'));
     if (name === 'cd') cwd = posix.resolve(cwd, paths[0] ?? '');
-    if (name === 'mkdir') directories.push(...paths.map((path) => posix.resolve(cwd, path)));
+    if (name === 'mkdir')
+      directories.push(
+        ...paths.filter((path) => !/[${~]/.test(path)).map((path) => posix.resolve(cwd, path)),
+      );
     if (/^(#|$)/.test(name)) continue;
     if (/[>`(]/.test(command)) isOpaque = true;
     else if (INSTALL.test(command)) installsPackages ||= !command.includes('--ignore-scripts');
     else if (HARMLESS.some((pattern) => pattern.test(command))) continue;
     else if (BUILD.test(command)) {
-      builds.push(cwd === workingDir ? command : `(cd ${posix.relative(workingDir, cwd)} && ${command})`);
+      builds.push(
+        cwd === workingDir ? command : `(cd ${posix.relative(workingDir, cwd)} && ${command})`,
+      );
     } else isOpaque ||= !FILE_TOOL.test(command) || !paths.every((one) => FOREIGN_PATH.test(one));
   }
   return { builds, installsPackages, isOpaque, directories };

@@ -70,7 +70,8 @@ function expandPiece(piece: string, env: Record<string, string>): string {
   if (piece.startsWith('"')) {
     return piece.slice(1, -1).replace(QUOTED_PIECES, (inner) => expandPiece(inner, env));
   }
-  const [, name, colon, operator, fallback = ''] = /^\$\{?(\w+)(?:(:?)([-=])(.*))?\}?$/.exec(piece.replace(/\}$/, '')) ?? [];
+  const [, name, colon, operator, fallback = ''] =
+    /^\$\{?(\w+)(?:(:?)([-=])(.*))?\}?$/.exec(piece.replace(/\}$/, '')) ?? [];
   if (name === undefined) return piece;
   const value = (colon ? env[name] || undefined : env[name]) ?? fallback;
   if (operator === '=') env[name] = value;

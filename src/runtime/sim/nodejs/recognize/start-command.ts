@@ -43,21 +43,32 @@ export function mentionsNode(words: readonly string[]): boolean {
   return words
     .join(' ')
     .split(/&&|;/)
-    .map((command) => command.trim().split(/\s+/).find((word) => !start.test(word)) ?? '')
-    .some((word) => isNode(word) || /(^|\/)(np[mx]|yarn|pnpm|corepack|tsx)$|node_modules\//.test(word));
+    .map(
+      (command) =>
+        command
+          .trim()
+          .split(/\s+/)
+          .find((word) => !start.test(word)) ?? '',
+    )
+    .some(
+      (word) => isNode(word) || /(^|\/)(np[mx]|yarn|pnpm|corepack|tsx)$|node_modules\//.test(word),
+    );
 }
 
 /** The programs in the order in which they run. Each starts if the previous one has succeeded. */
 export function programsOf(invocation: Invocation, around: Surroundings): readonly Invocation[] {
   const { words, env, cwd, parents } = invocation;
-  if (parents.length > PARENTS_MAX) throw cannotSimulate('the command calls itself', COMMAND_REMEDY);
+  if (parents.length > PARENTS_MAX)
+    throw cannotSimulate('the command calls itself', COMMAND_REMEDY);
   const next = (changes: Partial<Invocation>) => programsOf({ ...invocation, ...changes }, around);
   const [first = 'node', ...rest] = words;
   const [, key, value = ''] = ASSIGNMENT.exec(first) ?? [];
   if (key !== undefined) return next({ words: rest, env: { ...env, [key]: value } });
   const name = posix.basename(first);
   if (isNode(name)) {
-    return rest[0] === '--run' ? runPackageScript('node', rest.slice(1), invocation, around) : [invocation];
+    return rest[0] === '--run'
+      ? runPackageScript('node', rest.slice(1), invocation, around)
+      : [invocation];
   }
   if (['exec', 'env', 'corepack'].includes(name)) return next({ words: rest });
   if (WRAPPERS.includes(name)) {
@@ -194,7 +205,11 @@ function runPackageScript(
     const added =
       manager === 'node'
         ? { NODE_RUN_SCRIPT_NAME: event }
-        : { ...packageVariables(manifest, cwd), npm_lifecycle_event: event, npm_lifecycle_script: line };
+        : {
+            ...packageVariables(manifest, cwd),
+            npm_lifecycle_event: event,
+            npm_lifecycle_script: line,
+          };
     const text = [line, ...(event === name ? args : [])].join(' ');
     return runShell(
       { label: `the ${manager} script ${event}`, text, execsLast: around.hasBusyBox },

@@ -5,9 +5,9 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { cacheDirectory } from '../../../../base/cache-directory.ts';
 import { CapabilityError } from '../../../../base/errors.ts';
 import type { ServerChild } from '../server-child.ts';
 import { openServerHome } from '../server-home.ts';
@@ -33,8 +33,7 @@ export async function createDataDirectory(
   const args = [...INITDB_ARGS, ...initdbArgs, `--username=${user}`];
   const key = JSON.stringify([installation, args, database, process.getuid?.()]);
   const name = createHash('sha256').update(key).digest('hex').slice(0, 16);
-  const cache = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
-  const template = join(cache, 'ordeal', 'postgresql', name);
+  const template = join(cacheDirectory(), 'postgresql', name);
   if (existsSync(template)) {
     await copy(template, target);
   } else {
