@@ -82,6 +82,17 @@ it('runs programs in sequence until one fails', async () => {
   expect((await simulateProject(folder)).lines).toEqual(['0;', '0;00;', '0;00;1;']);
 });
 
+it('hides a .env file that the image lacks', async () => {
+  const folder = plainProject('CMD node a.js', {
+    '.dockerignore': '.env',
+    '.env': 'A=developer',
+    'a.js': `const fs = require('fs');
+      console.log(fs.existsSync('.env'), fs.readdirSync('.').includes('.env'));
+      fs.readFile(__dirname + '/.env', (error) => console.log(error?.code));`,
+  });
+  expect((await simulateProject(folder)).lines).toEqual(['false false', 'ENOENT']);
+});
+
 it("applies Node's flags to the container's files", async () => {
   const flags = '--env-file=a.env --env-file-if-exists=.env --import /app/first.mjs -C live';
   const folder = plainProject(`ENV B=image\nCMD node ${flags} a.js`, {

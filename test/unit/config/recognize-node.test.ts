@@ -162,17 +162,6 @@ it.each([
   expect(() => recognize(dockerfile, service)).toThrow(message);
 });
 
-it('refuses a .env file that only the simulated program would load', () => {
-  const folder = projectWith({
-    Dockerfile: `${BASE}COPY *.js* .\nCMD node a.js`,
-    'compose.yaml': 'services: { app: { build: . } }',
-    'package.json': '{ "dependencies": { "dotenv": "16" } }',
-    '.env': 'MODE=development',
-    'a.js': '',
-  });
-  expect(() => commandOf(folder)).toThrow('dotenv would load');
-});
-
 it('ignores a build whose last stage is not Node.js', () => {
   expect(recognize(`${COPIED}FROM python\nCOPY . .\nRUN make\nCMD python a.py`)).toBeNull();
 });

@@ -12,10 +12,11 @@ const WATCHER_PIPE = /\/tsx-[^/]+\/\d+\.pipe$/;
 
 export function supportTsx(kernel: Kernel): void {
   const Module = load('module');
-  wrap(Module.prototype, 'load', (call, [file], module) => {
-    call();
+  wrap(Module.prototype, '_compile', (call, [, file], module) => {
+    const result = call();
     if (ESBUILD_MAIN.test(file))
       module.exports = { ...module.exports, ...transforms(kernel, file) };
+    return result;
   });
   afterLoad('net', (net) =>
     wrap(net, 'createConnection', (call, [path]) =>

@@ -97,7 +97,6 @@ export function commandsInContainer(
     if (holder !== undefined) {
       throw cannotSimulate(`${path} is in the volume ${holder}`, 'keep only data in volumes');
     }
-    checkEnvFile(read, cwd, toHost(cwd));
     const file = main === null ? findInPackages(path, toHost) : toHost(main.path);
     const { createdDirectories } = files;
     return {
@@ -160,17 +159,6 @@ function withHostPaths(env: Variables, toHost: Layout['toHost']): Variables {
     ...(flags.some((flag) => absolute.test(flag)) && { NODE_OPTIONS: formatNodeOptions(moved) }),
     ...(NODE_PATH && { NODE_PATH: NODE_PATH.replace(/(?<=^|:)\/[^:]*/g, (path) => toHost(path)) }),
   };
-}
-
-/** In place, `dotenv` would load a developer's settings that the container does not have. */
-function checkEnvFile(read: ReadText, workingDir: string, cwd: string): void {
-  const file = resolve(cwd, '.env');
-  if (!isFile(file) || read(posix.join(workingDir, '.env')) !== null) return;
-  if (readManifest(read, workingDir).dependencies?.['dotenv'] === undefined) return;
-  throw new ImageNeeded(
-    `dotenv would load ${file}, which is not in the container`,
-    'move the file',
-  );
 }
 
 /** A volume, or a writable bind mount of a directory that is empty or does not exist yet. */

@@ -57,6 +57,13 @@ export function projectLayout(
   };
   for (const placement of [...copied, ...mounted]) checkPlacement(placement, home, toHost);
   for (const { target, source } of copied) if (source !== null) add(target, source);
+  // In place, dotenv would load a developer's settings that the container does not have.
+  const names = existsSync(toHost(home)) ? readdirSync(toHost(home)) : [];
+  for (const name of names.filter((one) => /^\.env(\.|$)/.test(one))) {
+    const path = posix.join(home, name);
+    if (!isFile(toHost(path)) || findFile([...copied, ...mounted], path) !== null) continue;
+    directories.set(path, `${toHost(path)}.absent-from-image`);
+  }
   return { toHost, directories: [...directories].map(([path, local]) => ({ path, local })) };
 }
 

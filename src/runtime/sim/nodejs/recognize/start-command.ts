@@ -25,7 +25,6 @@ export interface Manifest {
   readonly version?: unknown;
   readonly main?: unknown;
   readonly config?: object;
-  readonly dependencies?: Readonly<Record<string, unknown>>;
   readonly scripts?: Readonly<Record<string, unknown>>;
 }
 
