@@ -17,6 +17,7 @@ describeWithEngine('a simulated image', () => {
     await ensureBaseImage(engine(), base, () => undefined);
     const folder = projectWith({
       'compose.yaml': BUILT_APP,
+      'package.json': '{}',
       Dockerfile: `FROM ${base.tag}\nWORKDIR /usr/src/app\nCOPY . .\nRUN ["node", "build.js"]\nENV A=1\nENTRYPOINT ["node", "out.js"]`,
       'build.js': `const fs = require('fs');
         fs.copyFileSync('source.js', 'out.js');

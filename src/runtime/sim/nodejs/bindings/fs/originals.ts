@@ -69,6 +69,7 @@ export class Originals {
 
   /** The name by which the program knows one of its own files; otherwise the path itself. */
   toLocal(path: string): string {
+    if (toContainer(this.#view.aliases, path) !== path) return path;
     const route = this.#routeOf(path);
     const local = route?.local === undefined ? path : rebase(path, route.path, route.local);
     return toContainer(this.#view.aliases, local) === path ? local : path;
