@@ -1,5 +1,6 @@
 // Faults that lie in wait: for a vote, a sync, an answer, whatever the system declares.
 
+import { eventNamed } from './vocabulary/node-event.ts';
 import { OVER } from '../base/clock.ts';
 import type { NodeId } from '../node/types.ts';
 import type { PlannedFault, ResolvedFault } from '../runtime/faults.ts';
@@ -28,12 +29,13 @@ export class Moments {
       this.#inWait.delete(fault.id);
       return null;
     }
-    const moment = this.#moments.find(({ name }) => name === fault.moment);
-    if (moment === undefined) return null;
+    const declared = this.#moments.find(({ name }) => name === fault.moment);
+    const event = declared?.event ?? eventNamed(fault.moment);
+    if (event === undefined) return null;
     const end = new AbortController();
     this.#inWait.set(fault.id, end);
     const { observation } = this.#cluster;
-    return observation?.next(moment.event, AbortSignal.any([signal, end.signal])) ?? null;
+    return observation?.next(event, AbortSignal.any([signal, end.signal])) ?? null;
   }
 }
 

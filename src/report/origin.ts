@@ -12,12 +12,15 @@ import { faultText } from './faults.ts';
 export const FUTURES_EXPLAINED =
   'A branch replays the run up to a given time, then continues with different random choices for the network, disks, nodes and clients, and with no further faults';
 
+export const NO_BRANCHES =
+  'One replay cannot rule out a mere change of timing; ordeal explain --thorough samples many branches';
+
 /** One for each cause, and one that says so if no fault is among them. */
 export function originSentences(
   { curve, causes }: Origin,
   faults: readonly FaultRecord[],
 ): readonly string[] {
-  const sentences = causes.map((cause) => causeSentence(cause, faults));
+  const sentences = causes.map((cause) => causeSentence(cause, faults, curve.length > 0));
   const start = curve[0] ?? { hits: 0, of: 0 };
   const fromStart = `${shareText(start)} branches from the start of the run fail without faults`;
   if (causes.some(({ what }) => what.kind !== 'message')) return sentences;
@@ -26,7 +29,7 @@ export function originSentences(
   return faults.length === 0 ? sentences : [...sentences, 'no single fault was found necessary'];
 }
 
-function causeSentence(cause: Cause, faults: readonly FaultRecord[]): string {
+function causeSentence(cause: Cause, faults: readonly FaultRecord[], hasBranches: boolean): string {
   const { what, time } = cause;
   const [withIt, without] = [shareText(cause.with), shareText(cause.without)];
   switch (what.kind) {
@@ -35,6 +38,9 @@ function causeSentence(cause: Cause, faults: readonly FaultRecord[]): string {
       const fault = faults.find(({ id }) => id === what.id);
       const text = fault === undefined ? '' : ` (${faultText(fault.kind, fault.resolved)})`;
       const began = formatMoment(fault?.injectedAt ?? time);
+      if (!hasBranches) {
+ return `without fault ${what.id}${text} at ${began}, a replay does not show this violation`;
+}
       if (what.kind === 'redundant-fault') {
         return `no single fault was found necessary: ${without} branches fail before fault ${what.id}${text} at ${began} and ${withIt} after it, but the run shows the violation without ${what.id} too`;
       }

@@ -1,6 +1,7 @@
 // `ordeal explain`: the account of a run for the terminal, longer than what a run prints at its
 // end: also why the operations cannot be put in order, and what else was found.
 
+import { codeAccountOf } from './call-sites.ts';
 import type { OverTime } from '../../checkers/checker.ts';
 import { formatMoment } from '../base/duration.ts';
 import { count } from '../base/text.ts';
@@ -16,7 +17,7 @@ import {
   linearizabilityDetails,
 } from './anomaly-details.ts';
 import { indent, type Line, span } from './line.ts';
-import { FUTURES_EXPLAINED, originSentences } from './origin.ts';
+import { FUTURES_EXPLAINED, NO_BRANCHES, originSentences } from './origin.ts';
 import { logsOfRequests, type RequestLogLine } from './request-logs.ts';
 import { type ReportedRun, verdictLines } from './terminal.ts';
 import { explain } from './terminal-failure.ts';
@@ -59,9 +60,21 @@ export function originLines(
       ? [[`not determined: ${found.unless}`]]
       : [
           ...originSentences(found, faults).map((sentence): Line => [sentence]),
-          [span('dim', FUTURES_EXPLAINED)],
+          [span('dim', found.curve.length > 0 ? FUTURES_EXPLAINED : NO_BRANCHES)],
         ];
-  return [[], [span('heading', 'Root cause')], ...lines.map((line) => indent(line, 2))];
+  const code = 'unless' in found ? [] : codeLines(found, faults);
+  return [[], [span('heading', 'Root cause')], ...lines.map((line) => indent(line, 2)), ...code];
+}
+
+function codeLines(origin: Origin, faults: readonly FaultRecord[]): Line[] {
+  const code = codeAccountOf(origin, faults);
+  if (code === null) return [];
+  return [
+    [],
+    [span('heading', 'In your code')],
+    indent([span('strong', code.title)], 2),
+    ...code.steps.map(({ when, text }) => indent([span('dim', `${when}  `), text], 2)),
+  ];
 }
 
 /** The metrics of nodes that moved most around it. */

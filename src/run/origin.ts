@@ -2,6 +2,8 @@
 // future is the run itself up to a moment, with other draws of the network, the disks, the nodes
 // and the clients from there on, and no further faults.
 
+import type { Json } from '../base/json.ts';
+import type { SourceLine } from '../runtime/observation/program-calls.ts';
 import type { Proportion } from '../base/proportion.ts';
 
 export interface Origin {
@@ -9,10 +11,23 @@ export interface Origin {
   readonly signature: string;
   /** When it was complete: nanoseconds since the start of the run, as everywhere here. */
   readonly failedAt: number;
-  /** Ascending, from the start of the run to its failure. */
+  /** Ascending, from the start of the run to its failure. Empty if replays found the cause. */
   readonly curve: readonly CurvePoint[];
   /** What made it inevitable: at most one fault, and then at most one message or interval. */
   readonly causes: readonly Cause[];
+  /** The request that the violation concerns. `operation` is the index of its invocation. */
+  readonly request?: { readonly operation: number; readonly f: string; readonly value: Json };
+  /** The calls for that request around the fault. Without one, the last calls of its targets. */
+  readonly calls?: readonly CallSite[];
+}
+
+/** A request, response or file operation of a simulated program, and the code that made it. */
+export interface CallSite {
+  readonly time: number;
+  readonly node: string;
+  readonly name: string;
+  /** Innermost first, relative to the config's directory. Empty if the caller is unknown. */
+  readonly stack: readonly SourceLine[];
 }
 
 /** How many futures of a moment fail with the same kind of violation. */

@@ -62,8 +62,8 @@ export interface PlannedFault extends FaultFields {
   /** Milliseconds after the start of the main phase at which it is healed; `at < until`. */
   readonly until: number;
   /**
-   * The name of a trigger from the system's `moments`. The fault is armed at `at` and fires when
-   * that event occurs. If it has not occurred by `until`, the fault is skipped.
+   * The name of a trigger from the system's `moments`, or a `NodeEvent`. The fault is armed at `at`
+   * and fires when that event occurs. If it has not occurred by `until`, the fault is skipped.
    */
   readonly moment?: string;
   /** The fault may find no I/O or traffic to act on, provided that another of its kind does. */

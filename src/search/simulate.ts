@@ -35,6 +35,7 @@ export interface SimulateOptions {
   readonly onMessage?: RecordMessage;
   /** Called with the cluster's facts, once it has started. */
   readonly onFacts?: (facts: JsonObject) => void;
+  readonly onCall?: SimOptions['onCall'];
   /** Lets a debugger attach to one Node.js process. */
   readonly inspect?: SimOptions['inspect'];
 }
@@ -73,6 +74,7 @@ export async function simulate(spec: RunSpec, options: SimulateOptions): Promise
     measures: readsMetrics(told),
     random,
     appointments,
+    onCall: options.onCall,
     ...(options.inspect && { inspect: options.inspect }),
     ...(spec.fates === undefined ? {} : { fates: spec.fates }),
   });

@@ -139,9 +139,12 @@ export class Confirmer {
       state.noteInconclusive(key, `${doubts[0]?.text} (${run.name})`);
       return [INCONCLUSIVE];
     }
+    const signatures = violationsOf(run.results).map(({ signature }) => signature);
+    const isNew = signatures.some((signature) => !this.#isKnown(signature, key));
+    const site = isNew ? await state.runs.siteOf(run, this.#faultOf(key).point) : undefined;
     state.ledger.settle(key, 'violated');
-    state.announce(state.violations.confirm(run, faults));
-    return violationsOf(run.results).map(({ signature }) => signature);
+    state.announce(state.violations.confirm(run, faults, site));
+    return signatures;
   }
 
   #specOf(faults: readonly PointFault[], isQuiet: boolean): Partial<RunSpec> {

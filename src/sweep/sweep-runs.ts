@@ -1,5 +1,8 @@
 // Executes the ordinary runs of a sweep, a few at a time.
 
+import type { CallSite } from '../run/origin.ts';
+import type { Point } from '../faults/vocabulary/point.ts';
+import { siteOfPoint } from '../search/call-sites/point-site.ts';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pLimit, { type LimitFunction } from 'p-limit';
@@ -80,8 +83,18 @@ export class SweepRuns {
     return running;
   }
 
+  /** The user's code at the last fault of a simulated run. The replay takes its turn like a run. */
+  async siteOf({ name }: FinishedRun, point: Point): Promise<CallSite | undefined> {
+    const { chosen, runtime, directory, signal } = this.#parts;
+    if (runtime.name !== 'sim') return undefined;
+    const options = { registry: chosen.registry, signal };
+    const replay = this.#limit(() => siteOfPoint(join(directory, name), point, options));
+    this.#running.add(replay);
+    return replay.finally(() => this.#running.delete(replay));
+  }
+
   async idle(): Promise<void> {
-    await Promise.allSettled(this.#running);
+    while (this.#running.size > 0) await Promise.allSettled(this.#running);
   }
 
   async #execute(

@@ -54,7 +54,7 @@ const violation = object({
   calls: list(call),
   run,
   foundAfterMs: time,
-});
+}, { site: object({ time, node: text, name: text, stack: list(object({ file: text, line: whole })) }) });
 
 const learned = object(
   {

@@ -1,5 +1,6 @@
 // The settings, progress and results of a sweep. The results are stored as `sweep.json`.
 
+import type { CallSite } from '../run/origin.ts';
 import type { Verdict } from '../../checkers/checker.ts';
 import type {
   Point,
@@ -68,6 +69,8 @@ export interface SweepViolation {
   readonly similar: readonly PointFault[];
   /** The calls of the failing request. Empty for files. */
   readonly calls: readonly TracedCall[];
+  /** In simulation: the user's code that made the call or file operation of the last fault. */
+  readonly site?: CallSite;
   /** The run that shows it, relative to the sweep's directory. */
   readonly run: string;
   /** Since the start of the sweep. */

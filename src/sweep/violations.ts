@@ -1,5 +1,6 @@
 // The distinct violations of a sweep. Each invalid run counts, even if no single fault explains it.
 
+import type { CallSite } from '../run/origin.ts';
 import { faultText } from '../../nemeses/parts/point-words.ts';
 import { objectIn } from '../base/json.ts';
 import { count } from '../base/text.ts';
@@ -56,10 +57,10 @@ export class Violations {
   }
 
   /** Records that these faults alone gave this run. Returns the violations that are new. */
-  confirm(run: FinishedRun, faults: readonly PointFault[]): readonly SweepViolation[] {
+  confirm(run: FinishedRun, faults: readonly PointFault[], site?: CallSite): readonly SweepViolation[] {
     const fresh = this.#describe(run, faults, `if ${clausesOf(faults)}`)
       .filter(({ signature }) => !this.addSimilar(signature, faults.at(-1) as PointFault))
-      .map((violation) => ({ ...violation, isConfirmed: true }));
+      .map((violation) => ({ ...violation, isConfirmed: true, ...(site && { site }) }));
     this.#confirmed.push(...fresh);
     return fresh;
   }

@@ -2,6 +2,8 @@
 // is a few operations and faults; what was in real time is another search
 // (src/cli/run/shrink-real.ts).
 
+import { borne } from '../../faults/assumptions.ts';
+import type { Observed } from '../../search/shrink/operation-passes.ts';
 import { join } from 'node:path';
 import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
@@ -102,7 +104,7 @@ async function shrinkSimulated(
   const isExpensive = hasOrdinaryPrograms(systemNamed(run.test.spec.system, registry));
   const attempts =
     options.attempts ?? (isExpensive ? shrinkDefaults.expensiveAttempts : shrinkDefaults.attempts);
-  const failure = { spec: specOf(run, registry), signature };
+  const failure = { spec: specOf(run, registry), signature, original: isExpensive ? observedOf(run) : undefined };
   await refuseChanged(run, registry);
   const began = hostMonotonicMs();
   const pool = new SeedPool(jobs, registry);
@@ -141,6 +143,7 @@ async function shrinkSimulated(
 /** A run that failed, with everything written out, and how it failed. */
 interface Failure {
   readonly spec: RunSpec;
+  readonly original: Observed | undefined;
   readonly signature: string;
 }
 
@@ -168,8 +171,14 @@ function shrinkIn(pool: SeedPool, failure: Failure, limits: Limits): Promise<Shr
     signal,
     onProgress,
     run: async (spec) => (await pool.attempt(spec))?.signature ?? null,
-    observe: (spec) => observe(spec, registry, signal),
+    observe: (spec, onMessage) => observe(spec, registry, signal, onMessage),
+    mayReset: borne(['connection'], system, failure.spec.options).length > 0,
   });
+}
+
+function observedOf({ directory, results }: StoredRun): Observed | undefined {
+  if (results === null) return undefined;
+  return { history: readHistoryFile(join(directory, RunFile.history)), results };
 }
 
 /** With everything written out. */

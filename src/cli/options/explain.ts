@@ -13,6 +13,7 @@ export const explainOptions = {
     shown: 'one per core',
   }),
   quick: flagRow('sim: skip counterfactual runs; show the cause only if cached'),
+  thorough: flagRow('sim: sample branches even if a replay without one fault finds the cause'),
   config: configRow,
   out: outRow,
   json: flagRow('print the result as JSON'),

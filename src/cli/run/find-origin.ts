@@ -1,6 +1,11 @@
 // Where the failure of a stored run comes from: what was found out before, or what is found out now
 // and stored with the run.
 
+import { CallTrace } from '../../search/call-sites/call-trace.ts';
+import { searchProgramOrigin } from '../../search/origin/program-origin.ts';
+import { hasServers } from '../../registry/node-kind.ts';
+import { systemNamed } from '../../registry/named.ts';
+import type { Registry } from '../../registry/registry.ts';
 import { availableParallelism } from 'node:os';
 import { InputError } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
@@ -13,6 +18,7 @@ import {
   readStoredOrigin,
   readStoredPlan,
   readStoredTest,
+  type StoredRun,
   writeRunFile,
 } from '../../run/stored-run.ts';
 import { searchOrigin } from '../../search/origin/search-origin.ts';
@@ -37,6 +43,7 @@ export interface FindOriginOptions {
   readonly config: string | null;
   /** Only what was found out before. */
   readonly quick: boolean;
+  readonly thorough: boolean;
   readonly signal: AbortSignal;
 }
 
@@ -48,10 +55,10 @@ export async function findOrigin(
   output: Output,
   directory: string,
   signature: string,
-  { jobs, config, quick, signal }: FindOriginOptions,
+  { jobs, config, quick, thorough, signal }: FindOriginOptions,
 ): Promise<Origin | null> {
   const known = readStoredOrigin(directory);
-  if (known !== null) return known;
+  if (known !== null && (quick || !thorough || known.curve.length > 0)) return known;
   const { runtime } = readStoredTest(directory).spec;
   if (runtime !== 'sim') {
     throw new InputError({
@@ -67,7 +74,7 @@ export async function findOrigin(
   });
   const registry = await registryForRun('', directory, config);
   const run = readRepeatableRun('', directory, registry);
-  await refuseChanged(run, registry);
+  const trace = await traceCalls(output, run, registry);
   noteOtherBuild(output, run);
   const spec = { ...run.test.spec, plan: run.test.spec.plan ?? readStoredPlan(directory) };
   // Reports lead with the clearest anomaly, which is not always the first.
@@ -81,19 +88,39 @@ export async function findOrigin(
     done: count(runs, 'branch', 'branches'),
     share: Math.min(0.95, runs / USUAL_RUNS),
   }));
-  const origin = await searchOrigin(
-    { spec, ...violation },
-    {
-      registry,
-      jobs: jobs ?? Math.min(JOBS_MAX, availableParallelism()),
-      signal,
-      onRun(count) {
-        runs = count;
-      },
+  const options = {
+    registry,
+    jobs: jobs ?? Math.min(JOBS_MAX, availableParallelism()),
+    signal,
+    isThorough: thorough,
+    onRun(count: number): void {
+      runs = count;
     },
-  ).finally(() => work.close());
+  };
+  const { results } = run;
+  const search =
+    trace === null || results === null
+      ? searchOrigin({ spec, ...violation }, options)
+      : searchProgramOrigin({ spec, ...violation, results, trace }, options);
+  const origin = await search.finally(() => work.close());
   if (origin !== null) store(output, directory, origin);
   return origin;
+}
+
+/** Checks that the run reproduces. For servers, the same replay records their calls. */
+async function traceCalls(output: Output, run: StoredRun, registry: Registry): Promise<CallTrace | null> {
+  const isTraceable = hasServers(systemNamed(run.test.spec.system, registry));
+  const trace = isTraceable ? new CallTrace(registry) : null;
+  try {
+    await refuseChanged(run, registry, trace?.listeners);
+    return trace;
+  } catch (error) {
+    if (trace === null) throw error;
+    await refuseChanged(run, registry);
+    const text = ' source lines are not available, because recording stacks changes this run';
+    output.progress([span('dim', 'note  '), text]);
+    return null;
+  }
 }
 
 /** What cannot be stored is told all the same. */

@@ -1,6 +1,7 @@
 // A stored run that is to be run again: unlike a run that is only judged, everything in its spec
 // has to be right.
 
+import type { SimulateOptions } from '../../search/simulate.ts';
 import { join } from 'node:path';
 import { type Build, buildText, otherBuildOf, thisBuild } from '../../base/build.ts';
 import { InputError } from '../../base/errors.ts';
@@ -64,14 +65,14 @@ export function noteOtherBuild(output: Output, { test }: StoredRun): void {
  * Checks that a failed simulation still reproduces, before a search spends hundreds of runs on it.
  * Throws an `InputError` if it does not.
  */
-export async function refuseChanged(run: StoredRun, registry: Registry): Promise<void> {
+export async function refuseChanged(run: StoredRun, registry: Registry, listeners: Pick<SimulateOptions, 'observer' | 'onCall'> = {}): Promise<void> {
   if (run.results !== null && wasInterrupted(run.results)) {
     throw new InputError({
       message: `${shownPath(run.directory)} was interrupted, so it cannot be reproduced exactly`,
       hint: 'run the same seed to its end, for example with a shorter --time-limit',
     });
   }
-  const { comparison, outcome, changes } = await replaySimulated(run, { registry });
+  const { comparison, outcome, changes } = await replaySimulated(run, { registry, ...listeners });
   const other = otherBuildOf(run.test);
   const path = shownPath(run.directory);
   if (other === null) {

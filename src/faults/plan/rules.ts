@@ -1,10 +1,13 @@
 // What a plan of the right shape can still be wrong in.
 
+import { eventNamed } from '../vocabulary/node-event.ts';
 import { nemeses, nemesisOf, OWN, pointOf } from '../../../nemeses/index.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { FaultPlan, PlannedFault, Target } from '../../runtime/faults.ts';
 import type { DiskTolerance } from '../../runtime/types.ts';
 import type { FieldProblem, Nemesis } from '../vocabulary/nemesis.ts';
+
+const EVENTS = ['sends TYPE', 'logs TEXT', 'syncs'];
 
 /** One thing that is wrong with a plan. */
 export interface PlanProblem {
@@ -50,8 +53,9 @@ export function planProblems(plan: FaultPlan, limits: PlanLimits): readonly Plan
     if (fault.until > limits.timeLimitMs) {
       complain('until', `is after the end of the run (${limits.timeLimitMs} ms)`);
     }
-    if (fault.moment !== undefined && limits.moments?.includes(fault.moment) === false) {
-      complain('moment', `is unknown: ${fault.moment} (${validValues(limits.moments)})`);
+    const { moment } = fault;
+    if (moment !== undefined && !eventNamed(moment) && limits.moments?.includes(moment) === false) {
+      complain('moment', `is unknown: ${moment} (${validValues([...limits.moments, ...EVENTS])})`);
     }
     const lengthMs = fault.until - fault.at;
     if (lengthMs > 0 && (fault.endsWhen?.marginMs ?? 0) >= lengthMs) {

@@ -1,5 +1,6 @@
 // The result of a sweep as one self-contained page.
 
+import { siteText } from '../call-sites.ts';
 import { faultText } from '../../../nemeses/parts/point-words.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
@@ -80,6 +81,7 @@ function violationSection(violation: SweepViolation, index: number, sweep: Linke
 <section class="violation" id="violation-${index + 1}"><h2>${index + 1}. ${codeSpans(text)}</h2>
 <dl class="account">${[
     entry('Anomaly', [markup`${summary} <span class="hint">${signature}</span>`]),
+    entry('Code', violation.site === undefined ? [] : [siteText(violation.site)]),
     entry('Run', [
       markup`${runLink(run, sweep)}, after ${formatElapsed(foundAfterMs)}; ${confirmationText(violation)}`,
     ]),

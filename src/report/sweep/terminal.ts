@@ -1,5 +1,6 @@
 // The result of a sweep for a terminal.
 
+import { siteText } from '../call-sites.ts';
 import { faultText, pointText } from '../../../nemeses/parts/point-words.ts';
 import { formatNumber } from '../../base/text.ts';
 import type { SweepResults, SweepViolation, TrialStatus } from '../../sweep/types.ts';
@@ -73,10 +74,11 @@ function violationLines(
   repeat: string | null,
   isVerbose: boolean,
 ): Line[] {
-  const { text, summary, isConfirmed, similar, run } = violation;
+  const { text, summary, isConfirmed, similar, run, site } = violation;
   const label = `${number}. `;
   const details: Line[] = [
     [summary],
+    ...(site === undefined ? [] : [[siteText(site)]]),
     [span(isConfirmed ? 'dim' : 'unknown', `${confirmationText(violation)} (${run})`)],
     ...abridge(
       similar.map((fault) => [span('dim', 'also if '), faultText(fault)]),

@@ -1,5 +1,6 @@
 // What a simulation is made with.
 
+import type { RecordCall } from '../observation/program-calls.ts';
 import type { Random } from '../../base/random.ts';
 import type { MessageFate } from '../observation/message-trace.ts';
 import type { InspectorOptions } from './nodejs/types.ts';
@@ -17,6 +18,8 @@ export interface SimOptions {
   /** To be done before anything else that happens at their time. */
   readonly appointments?: readonly Appointment[];
   readonly fates?: readonly MessageFate[];
+  /** Receives the calls of Node.js servers with their source lines. It slows them down. */
+  readonly onCall?: RecordCall | undefined;
   /** Lets a debugger attach to the Node.js program of one node. */
   readonly inspect?: (InspectorOptions & { readonly node: string }) | undefined;
 }

@@ -1,5 +1,6 @@
 // A run whose history is wanted, not only its verdict.
 
+import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import type { Op } from '../../history/types.ts';
 import type { Registry } from '../../registry/registry.ts';
 import type { RunSpec } from '../../run/types.ts';
@@ -11,12 +12,14 @@ export async function observe(
   spec: RunSpec,
   registry: Registry,
   signal: AbortSignal,
+  onMessage?: RecordMessage,
 ): Promise<Observed | null> {
   const history: Op[] = [];
   try {
     const { results } = await simulate(spec, {
       registry,
       signal,
+      ...(onMessage && { onMessage }),
       observer: { op: (op) => history.push(op) },
     });
     return { history, results };

@@ -3,6 +3,8 @@
 // anomaly. So what is left is not an excerpt of a history but a run that really fails, and that
 // anybody can repeat.
 
+import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
+import { isolateRequest } from './named-request.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { type AttemptOptions, Attempts } from './attempts.ts';
 import { cutFaults, cutNodes, simplifyFaults } from './fault-passes.ts';
@@ -27,7 +29,11 @@ export interface ShrinkOptions extends AttemptOptions {
   /** Whether the nodes are real programs, so that a run takes seconds and not milliseconds. */
   readonly isExpensive?: boolean;
   /** Runs a spec and keeps what came of it; null where it could not be run. */
-  readonly observe: (spec: RunSpec) => Promise<Observed | null>;
+  readonly observe: (spec: RunSpec, onMessage?: RecordMessage) => Promise<Observed | null>;
+  /** The stored run. With it, the request that its violation names is tried first. */
+  readonly original?: Observed | undefined;
+  /** Whether the system must tolerate a connection reset, which may then replace another fault. */
+  readonly mayReset?: boolean;
 }
 
 export interface Shrunk {
@@ -89,6 +95,7 @@ const EXTRA_SEEDS_BY_ROUND = [0, 1, 3];
  * operations and faults go first, and the passes that only make numbers rounder are left out.
  */
 async function shrinkSparingly(attempts: Attempts, options: ShrinkOptions): Promise<void> {
+  if (options.original && (await isolateRequest(attempts, options.original, options))) return;
   const passes: readonly Pass[] = [
     (each) => keepLeadUp(each, options.observe),
     cutFaults,

@@ -1,6 +1,7 @@
 // One incarnation of a Node.js program, as the simulator sees it: decides when its worker gets a
 // turn, and carries out the worker's commands.
 
+import { CallRecorder } from './call-sites/call-recorder.ts';
 import type { ClockTimer } from '../../../base/clock.ts';
 import { HarnessError, unreachable } from '../../../base/errors.ts';
 import type { Random } from '../../../base/random.ts';
@@ -38,6 +39,7 @@ class LockstepProcess implements NodeProcess {
   readonly #devices: Readonly<Record<DeviceName, Device<unknown>>>;
   readonly #thread: ProgramThread;
   readonly #startNs: number;
+  readonly #calls: CallRecorder | undefined;
   /** A `ready` worker can continue. Events wake an `idle` one, but not a `blocked` one. */
   #state: 'ready' | 'idle' | 'blocked' = 'ready';
   #isEnded = false;
@@ -57,6 +59,7 @@ class LockstepProcess implements NodeProcess {
   ) {
     this.#context = context;
     this.#options = options;
+    this.#calls = options.onCall && new CallRecorder(context, cwd, options.onCall);
     this.#random = context.random.fork('program');
     this.#startNs = context.now();
     this.#devices = {
@@ -80,6 +83,7 @@ class LockstepProcess implements NodeProcess {
       settings: { tcp: this.#devices.tcp.settings, files: this.#devices.files.settings },
       hasInput: options.hasInput === true,
       hasMessages: options.onMessage !== undefined,
+      recordsCalls: options.onCall !== undefined,
     };
     this.#thread = new ProgramThread(boot, options);
     this.#schedule();
@@ -146,6 +150,7 @@ class LockstepProcess implements NodeProcess {
     }
     const context = this.#context;
     this.#state = 'blocked';
+    this.#calls?.received(this.#events);
     const report = this.#thread.runTurn([
       context.now() - this.#startNs,
       context.wallMs(),
@@ -159,6 +164,7 @@ class LockstepProcess implements NodeProcess {
   }
 
   #apply([commands, stop]: Report): void {
+    this.#calls?.reported([commands, stop]);
     // A command can end the process, for example by triggering a fault.
     for (const command of commands) if (!this.#isEnded) this.#execute(command);
     if (!this.#isEnded) this.#stop(stop);

@@ -24,6 +24,8 @@ export interface Boot {
   readonly settings: Readonly<Record<DeviceName, unknown>>;
   readonly hasInput: boolean;
   readonly hasMessages: boolean;
+  /** Adds the user's stack to the commands of the devices. */
+  readonly recordsCalls?: boolean;
   /** Runs the self-test's probe instead of the command. */
   readonly isSelfTest?: boolean;
   readonly inspectorPort: number | null;

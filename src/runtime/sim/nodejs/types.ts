@@ -1,6 +1,7 @@
 // An unmodified Node.js program as a simulated process. It runs in a worker thread, in lockstep
 // with the simulator. Each device, such as TCP, has one half in the worker and one in the simulator.
 
+import type { RecordCall } from '../../observation/program-calls.ts';
 import type { SimProcess } from '../os/types.ts';
 
 export interface NodeCommand {
@@ -32,6 +33,8 @@ export interface NodeOptions {
   readonly onMessage?: (message: unknown) => void;
   /** The process runs the test's clients, so code coverage leaves it out. */
   readonly isClient?: boolean;
+  /** Receives each call of the program with its source lines. */
+  readonly onCall?: RecordCall | undefined;
   /** Lets a debugger attach to the process. */
   readonly inspector?: InspectorOptions | undefined;
   /** Overrides the CPU time of one turn and the heap size, beyond which the process is stuck. */

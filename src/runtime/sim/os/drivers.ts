@@ -11,7 +11,7 @@ import { postgresqlDriver } from '../stepped/postgresql/driver.ts';
 import { redisDriver } from '../stepped/redis/driver.ts';
 import type { ProcessDriver } from './types.ts';
 
-export function createDrivers({ inspect }: SimOptions): readonly ProcessDriver[] {
+export function createDrivers({ inspect, onCall }: SimOptions): readonly ProcessDriver[] {
   const commandOf = (process: ServerProcess): NodeCommand => {
     const command = nodeCommandOf(process);
     assert(command !== null, `${process.name} is a Node.js program in every incarnation`);
@@ -27,7 +27,7 @@ export function createDrivers({ inspect }: SimOptions): readonly ProcessDriver[]
       if (inspector !== undefined) isInspected = true;
       return {
         identify: (process) => identifyProgram(commandOf(process)),
-        start: (process, context) => startNodeProcess(commandOf(process), context, { inspector }),
+        start: (process, context) => startNodeProcess(commandOf(process), context, { inspector, onCall }),
         close: async () => undefined,
       };
     },

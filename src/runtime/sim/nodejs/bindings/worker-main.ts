@@ -1,6 +1,7 @@
 // The entry point of the worker that runs one incarnation of a program. It never returns to its
 // real event loop, so nothing that depends on the host's timing can call the program.
 
+import { installCallSites } from './call-sites.ts';
 import type { Boot, Link } from '../protocol.ts';
 import { countBlocks } from './block-coverage.ts';
 import { installBlockingWaits } from './blocking-waits.ts';
@@ -36,6 +37,7 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
     const { kernel, main } = (boot.isSelfTest ? createProbe : createMainModule)(
       createKernel(parts),
     );
+    if (boot.recordsCalls) installCallSites(kernel);
     installFence(kernel);
     installIdentity(kernel, parts);
     installStreams(kernel, parts);

@@ -1,0 +1,51 @@
+// Maps positions in running scripts to the lines of their sources.
+
+import { readFileSync, statSync } from 'node:fs';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { AnyMap, originalPositionFor, type TraceMap } from '@jridgewell/trace-mapping';
+import type { SourceLine } from '../../../observation/program-calls.ts';
+import type { Frame } from './types.ts';
+
+/** webpack names its sources `webpack://PACKAGE/PATH`, relative to the package. */
+const WEBPACK_PREFIX = /^webpack:\/\/[^/]*\//;
+
+export class SourceMaps {
+  readonly #maps = new Map<string, TraceMap>();
+  readonly #directory: URL;
+
+  /** `directory` is the program's working directory. */
+  constructor(directory: string) {
+    this.#directory = pathToFileURL(`${directory}/`);
+  }
+
+  add(script: string, link: string): void {
+    try {
+      const isInline = link.startsWith('data:');
+      const url = isInline ? urlOf(script) : new URL(link, urlOf(script));
+      // Reading a pipe or a device might never end.
+      if (!isInline && !statSync(url).isFile()) return;
+      const json = isInline ? Buffer.from(link.split(',')[1] ?? '', 'base64') : readFileSync(url);
+      this.#maps.set(script, new AnyMap(String(json), url.href));
+    } catch {
+      // Like Node.js, use the script's own lines if its map is missing or malformed.
+    }
+  }
+
+  /** Null for code that has no source file, such as a compiler's helpers. */
+  lineOf([script, line, column]: Frame): SourceLine | null {
+    const map = this.#maps.get(script);
+    try {
+      if (map === undefined) return { file: fileURLToPath(urlOf(script)), line };
+      const original = originalPositionFor(map, { line, column: column - 1 });
+      if (original.source === null) return null;
+      const url = new URL(original.source.replace(WEBPACK_PREFIX, ''), this.#directory);
+      return { file: fileURLToPath(url), line: original.line };
+    } catch {
+      return null;
+    }
+  }
+}
+
+function urlOf(script: string): URL {
+  return script.startsWith('file:') ? new URL(script) : pathToFileURL(script);
+}

@@ -1,0 +1,91 @@
+// The first pass for a violated business rule: runs the request that it names alone, and then with
+// one fault at each of that request's messages. A fault at its original time would miss, because
+// removing the other requests changes all timing.
+
+import { connection } from '../../../nemeses/connection/connection.ts';
+import { nemesisOf, pointOf } from '../../../nemeses/index.ts';
+import type { RunSpec } from '../../run/types.ts';
+import type { PlannedFault } from '../../runtime/faults.ts';
+import type { MessageEvent } from '../../runtime/observation/message-trace.ts';
+import { DEFAULT_SIM_PROFILE, type SimProfile } from '../../runtime/sim/profile.ts';
+import { OPAQUE } from '../../runtime/sim/tcp/payload-type.ts';
+import { nodeNames } from '../../system/node-names.ts';
+import { anomaliesOf, requestsOf, suspectsOf, wasDisrupted } from '../call-sites/requests.ts';
+import type { Attempts } from './attempts.ts';
+import type { Observed } from './operation-passes.ts';
+import type { ShrinkOptions } from './shrink.ts';
+
+const REQUEST_MS = 100;
+const FAULT_MS_MAX = 5_000;
+const MESSAGES_MAX = 8;
+/** A plan has whole milliseconds, so consecutive messages must be further apart than that. */
+const LATENCY_MS = 2;
+const STEADY: SimProfile = {
+  ...DEFAULT_SIM_PROFILE,
+  network: { ...DEFAULT_SIM_PROFILE.network, latency: { type: 'constant', ms: LATENCY_MS } },
+};
+
+/** Returns whether the best run now has one request and at most one fault. */
+export async function isolateRequest(
+  attempts: Attempts,
+  { history, results }: Observed,
+  { signature, observe, mayReset = false }: ShrinkOptions,
+): Promise<boolean> {
+  const { best } = attempts;
+  const requests = requestsOf(anomaliesOf(results, signature)[0], history);
+  const request = requests.find(wasDisrupted) ?? requests[0];
+  if (request === undefined || best.plan?.some(pointOf)) return false;
+  const { f, key, value = null, process } = request.invocation;
+  const thread = Number(process) % best.concurrency;
+  const step = { at: REQUEST_MS * 1e6, thread, f, value, ...(key !== undefined && { key }) };
+  const alone: RunSpec = {
+    ...best,
+    plan: [],
+    profile: STEADY,
+    timeLimitMs: Math.min(best.timeLimitMs, REQUEST_MS + best.operationTimeoutMs),
+    script: { main: [step], final: best.script?.final ?? [] },
+  };
+  const sent: MessageEvent[] = [];
+  attempts.count++;
+  const control = await observe(alone, (message) => {
+    if (message.event === 'sent') sent.push(message);
+  });
+  if (control === null) return false;
+  if (anomaliesOf(control.results, signature).length > 0)
+    return (await attempts.take([alone], 0)) !== null;
+
+  const [suspect] = suspectsOf(request, results.faults);
+  const fault = best.plan?.find(({ id }) => id === suspect?.id);
+  if (fault === undefined) return false;
+  const start = control.results.phasesNs.main ?? 0;
+  const nodes = nodeNames(best);
+  const own = sent.filter(({ src, time }) => nodes.includes(src) && time >= start + step.at);
+  const typed = own.filter(({ body }) => body.type !== OPAQUE);
+  for (const message of (typed.length > 0 ? typed : own).slice(0, MESSAGES_MAX)) {
+    const at = Math.ceil((message.time - start) / 1e6) - 1;
+    if (at >= alone.timeLimitMs) break;
+    const isResettable = mayReset && wasDisrupted(request) && nodes.includes(message.dest);
+    const faults = [...aimedAt(message, at, fault), ...(isResettable ? [resetAt(message, at)] : [])];
+    // One at a time, because the first usually fails.
+    for (const aimed of faults) {
+      const candidate = { ...alone, plan: [aimed], timeLimitMs: aimed.until + REQUEST_MS };
+      if ((await attempts.take([candidate], 0)) !== null) return true;
+    }
+  }
+  return false;
+}
+
+/** Scripts and procedures have their own timing, so they cannot be aimed. */
+function aimedAt({ body }: MessageEvent, at: number, fault: PlannedFault): readonly PlannedFault[] {
+  const { script, procedure } = nemesisOf(fault.kind);
+  if (script !== undefined || procedure !== undefined) return [];
+  const { endsWhen: _, ...fields } = fault;
+  const until = at + Math.min(FAULT_MS_MAX, fault.until - fault.at);
+  return [{ ...fields, at, until, moment: `sends ${body.type}` }];
+}
+
+/** The smallest fault that disrupts a request: one call takes effect, but its caller gets an error. */
+function resetAt({ src, dest }: MessageEvent, at: number): PlannedFault {
+  const params = { links: [{ from: src, to: dest }], effect: { type: 'reset' }, percent: 100 };
+  return { id: 'f1', kind: connection.name, at, until: at + 2 * LATENCY_MS, params };
+}
