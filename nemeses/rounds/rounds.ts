@@ -35,6 +35,7 @@ export const rounds = defineNemesis<
   nodesMin: 2,
   onRequestOnly: true,
   huntWeight: 6,
+  needsRoles: true,
   // The script avoids kills, pauses and delays if the system excludes them.
   includes: 'partition',
   mustHitOnce: true,

@@ -1,6 +1,7 @@
 // What a hunt samples in addition to a search over seeds. The default faults of `--seeds` never
 // change, so that a seed keeps its run; a hunt is free to use everything that the system supports.
 
+import { appliesTo } from './applicable.ts';
 import { findNemesis, nemeses } from '../../nemeses/index.ts';
 import { pickWeighted, type Weighted } from '../../nemeses/parts/weights.ts';
 import { createRandom, type Random } from '../base/random.ts';
@@ -30,7 +31,8 @@ export function huntNemeses(system: System, nodes = system.nodes.default): reado
 function possibleNemeses(system: System): readonly string[] {
   return chancesOf(system, simCapabilities(nodeKindOf(system)))
     .filter(({ obstacle }) => obstacle === null)
-    .map(({ name }) => name);
+    .map(({ name }) => name)
+    .filter((name) => appliesTo(findNemesis(name, system) as Nemesis, system));
 }
 
 /** The nemeses that a hunt of this system uses besides the default ones. */

@@ -217,7 +217,7 @@ async function store(
     keepMessages: true,
   });
   const { attempts } = shrunk;
-  const report = { signature, before: sizeOf(spec), after: sizeOf(shrunk.spec), attempts, wallMs };
+  const report = { signature: signatureOf(outcome.results) ?? signature, before: sizeOf(spec), after: sizeOf(shrunk.spec), attempts, wallMs };
   writeRunFile(directory, RunFile.shrunk, { shrunkFrom: from.directory, ...report });
   return { ...report, outcome };
 }

@@ -53,6 +53,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   readonly nodesMin?: number;
   /** It is for nodes that are in zones. */
   readonly needsZones?: true;
+  /** It acts on changes of role, so a hunt leaves it out for servers that declare no roles. */
+  readonly needsRoles?: true;
   /** It is for nodes that are real servers. */
   readonly needsServers?: true;
   /** Among an application's defaults, it is left out unless the rehearsal shows HTTP between services. */

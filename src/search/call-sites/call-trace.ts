@@ -14,6 +14,8 @@ const SHOWN = { before: 6, after: 4 };
 /** A sweep's file operations, where they differ from the program's system calls. */
 const SYSTEM_CALLS: Readonly<Record<string, readonly string[]>> = {
   create: ['open'],
+  remove: ['unlink'],
+  'sync-directory': ['sync'],
   truncate: ['truncate', 'open'],
 };
 

@@ -1,5 +1,6 @@
 // The requests that a violation of a business rule names, and the faults that overlapped them.
 
+import { violationsOf } from '../../run/signature.ts';
 import type { Anomaly } from '../../../checkers/checker.ts';
 import { objectIn } from '../../base/json.ts';
 import type { History, Op } from '../../history/types.ts';
@@ -17,6 +18,18 @@ export function anomaliesOf({ checkers }: RunResults, signature: string): readon
       ? result.anomalies.filter(({ kind }) => `${checker}/${kind}` === signature)
       : [],
   );
+}
+
+/** A check that keeps failing also stalls the recovery, but only its own violation names requests. */
+export function underlyingSignature(results: RunResults, signature: string): string {
+  if (signature !== 'recovery/stalled') return signature;
+  const stall = `${anomaliesOf(results, signature)[0]?.summary} `;
+  const signatures = violationsOf(results).map((violation) => violation.signature);
+  return signatures.find((each) => stall.includes(`check ${checkerOf(each)} `)) ?? signature;
+}
+
+export function checkerOf(signature: string): string {
+  return signature.slice(0, signature.lastIndexOf('/'));
 }
 
 /** In order of invocation. `history` must be complete. */

@@ -11,7 +11,7 @@ import {
   type NamedRequest,
   requestsOf,
   suspectsOf,
-  wasDisrupted,
+  wasDisrupted, checkerOf, underlyingSignature,
 } from '../call-sites/requests.ts';
 import { observe } from '../shrink/observe.ts';
 import { endingAt } from '../shrink/time-passes.ts';
@@ -32,12 +32,13 @@ export async function searchProgramOrigin(
   failure: TracedFailure,
   options: OriginOptions & { readonly isThorough: boolean },
 ): Promise<Origin | null> {
-  const { results, signature, summary, trace } = failure;
+  const { results, summary, trace } = failure;
+ const signature = underlyingSignature(results, failure.signature);
   const anomalies = anomaliesOf(results, signature);
   const anomaly = anomalies.find((each) => each.summary === summary) ?? anomalies[0];
   const requests = requestsOf(anomaly, trace.history);
   const disrupted = options.isThorough ? undefined : requests.find(wasDisrupted);
-  const fault = disrupted && (await necessaryFault(disrupted, failure, options));
+  const fault = disrupted && (await necessaryFault(disrupted, { ...failure, signature }, options));
   if (options.signal.aborted) return null;
   if (fault === undefined) {
     const origin = await searchOrigin(failure, options);
@@ -84,7 +85,7 @@ async function necessaryFault(
 }
 
 function wasChecked({ checkers }: RunResults, signature: string): boolean {
-  const result = checkers[signature.slice(0, signature.lastIndexOf('/'))];
+  const result = checkers[checkerOf(signature)];
   return result !== undefined && result.verdict !== 'unknown';
 }
 

@@ -2,6 +2,7 @@
 // one fault at each of that request's messages. A fault at its original time would miss, because
 // removing the other requests changes all timing.
 
+import { signatureOf } from '../../run/signature.ts';
 import { connection } from '../../../nemeses/connection/connection.ts';
 import { nemesisOf, pointOf } from '../../../nemeses/index.ts';
 import type { RunSpec } from '../../run/types.ts';
@@ -10,7 +11,7 @@ import type { MessageEvent } from '../../runtime/observation/message-trace.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../../runtime/sim/profile.ts';
 import { OPAQUE } from '../../runtime/sim/tcp/payload-type.ts';
 import { nodeNames } from '../../system/node-names.ts';
-import { anomaliesOf, requestsOf, suspectsOf, wasDisrupted } from '../call-sites/requests.ts';
+import { anomaliesOf, requestsOf, suspectsOf, underlyingSignature, wasDisrupted } from '../call-sites/requests.ts';
 import type { Attempts } from './attempts.ts';
 import type { Observed } from './operation-passes.ts';
 import type { ShrinkOptions } from './shrink.ts';
@@ -29,9 +30,15 @@ const STEADY: SimProfile = {
 export async function isolateRequest(
   attempts: Attempts,
   { history, results }: Observed,
-  { signature, observe, mayReset = false }: ShrinkOptions,
+  { signature: stored, observe, mayReset = false }: ShrinkOptions,
 ): Promise<boolean> {
   const { best } = attempts;
+  const signature = underlyingSignature(results, stored);
+  const take = (candidate: RunSpec, run: Observed | null): boolean => {
+    const fails = run !== null && [stored, signature].includes(signatureOf(run.results) ?? '');
+    if (fails) attempts.best = candidate;
+    return fails;
+  };
   const requests = requestsOf(anomaliesOf(results, signature)[0], history);
   const request = requests.find(wasDisrupted) ?? requests[0];
   if (request === undefined || best.plan?.some(pointOf)) return false;
@@ -51,8 +58,7 @@ export async function isolateRequest(
     if (message.event === 'sent') sent.push(message);
   });
   if (control === null) return false;
-  if (anomaliesOf(control.results, signature).length > 0)
-    return (await attempts.take([alone], 0)) !== null;
+  if (take(alone, control)) return true;
 
   const [suspect] = suspectsOf(request, results.faults);
   const fault = best.plan?.find(({ id }) => id === suspect?.id);
@@ -66,10 +72,11 @@ export async function isolateRequest(
     if (at >= alone.timeLimitMs) break;
     const isResettable = mayReset && wasDisrupted(request) && nodes.includes(message.dest);
     const faults = [...aimedAt(message, at, fault), ...(isResettable ? [resetAt(message, at)] : [])];
-    // One at a time, because the first usually fails.
     for (const aimed of faults) {
       const candidate = { ...alone, plan: [aimed], timeLimitMs: aimed.until + REQUEST_MS };
-      if ((await attempts.take([candidate], 0)) !== null) return true;
+      if (attempts.ended) return false;
+ attempts.count++;
+ if (take(candidate, await observe(candidate))) return true;
     }
   }
   return false;

@@ -1,0 +1,38 @@
+// Whether a nemesis has anything to act on in a system of simulated servers. If a hunt chose one that
+// does not, its run would be inconclusive or wasted.
+
+import { posix } from 'node:path';
+import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
+import { deploymentOf } from '../runtime/deployment/deployment.ts';
+import { type Mount, mountsOf } from '../runtime/deployment/volumes.ts';
+import { isWithin } from '../runtime/sim/files/calls.ts';
+import { nodeCommandOf } from '../runtime/sim/nodejs/recognize.ts';
+import { usualNodes } from '../system/node-names.ts';
+import type { System } from '../system/system.ts';
+
+export function appliesTo({ filesIn, needsRoles }: Nemesis, system: System): boolean {
+  if (system.implementation.kind !== 'server') return true;
+  if (needsRoles && system.roles.length === 0) return false;
+  return filesIn === undefined || storesFiles(system);
+}
+
+/** Only Node.js programs use the simulated disk. Redis and PostgreSQL do not. */
+function storesFiles({ implementation, nodes, options = [] }: System): boolean {
+  const defaults = Object.fromEntries(options.map((option) => [option.name, option.default]));
+  const deployment = deploymentOf({ implementation, nodes: usualNodes(nodes), options: defaults }, 'sim');
+  return deployment.nodes.some((id) => {
+    const { processes, directories } = deployment.planned(id);
+    return processes.some((process) => {
+      const command = nodeCommandOf(process);
+      if (command === null) return false;
+      const mounts = mountsOf(id, process, [...directories, ...(command.container?.volumes ?? [])]);
+      return mounts.some((mount) => holdsData(mount, command.file));
+    });
+  });
+}
+
+/** Development setups also mount the program and its packages. */
+function holdsData({ volume, path, isReadOnly }: Mount, program: string): boolean {
+  if (isReadOnly || posix.basename(path) === 'node_modules') return false;
+  return volume.kind !== 'copy' || !isWithin(program, volume.source);
+}
