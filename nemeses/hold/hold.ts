@@ -34,6 +34,9 @@ const SCENARIOS: readonly Weighted<readonly [readonly Action[], Target]>[] = [
   [1, [[], { select: 'all' }]],
 ];
 
+/** A restart ends a server's connections, so their held messages could never arrive. */
+const SERVER_SCENARIOS = SCENARIOS.filter(([, [actions]]) => !actions.includes('restart'));
+
 const actionSchema = { enum: [...ACTIONS] };
 const settingsSchema = {
   roundMs: { type: 'integer', minimum: 100 },
@@ -49,8 +52,9 @@ export const hold = defineNemesis<Hold, ResolvedHold>({
   includes: ['packet', 'loss', 'partition', 'kill'],
   mustHitOnce: true,
   durationMs: { minimum: 6_000, maximum: 15_000 },
-  draw(random) {
-    const [actions, targets] = pickWeighted(random, SCENARIOS);
+  draw(random, _nodes, { fileSystem }) {
+    const scenarios = fileSystem === undefined ? SCENARIOS : SERVER_SCENARIOS;
+    const [actions, targets] = pickWeighted(random, scenarios);
     const roundMs = Math.round(drawMagnitude(random, 500, 2_500));
     const withholdPercent = Math.round(drawMagnitude(random, 3, 50));
     return { targets, params: { actions, roundMs, withholdPercent, copies: true } };

@@ -1,12 +1,12 @@
 // Faults that lie in wait: for a vote, a sync, an answer, whatever the system declares.
 
-import { eventNamed } from './vocabulary/node-event.ts';
 import { OVER } from '../base/clock.ts';
 import type { NodeId } from '../node/types.ts';
 import type { PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 import type { Cluster } from '../runtime/types.ts';
 import type { Moment } from '../system/system.ts';
 import type { Action } from './timeline.ts';
+import { eventNamed } from './vocabulary/node-event.ts';
 
 export class Moments {
   readonly #cluster: Cluster;

@@ -39,8 +39,8 @@ function causeSentence(cause: Cause, faults: readonly FaultRecord[], hasBranches
       const text = fault === undefined ? '' : ` (${faultText(fault.kind, fault.resolved)})`;
       const began = formatMoment(fault?.injectedAt ?? time);
       if (!hasBranches) {
- return `without fault ${what.id}${text} at ${began}, a replay does not show this violation`;
-}
+        return `without fault ${what.id}${text} at ${began}, a replay does not show this violation`;
+      }
       if (what.kind === 'redundant-fault') {
         return `no single fault was found necessary: ${without} branches fail before fault ${what.id}${text} at ${began} and ${withIt} after it, but the run shows the violation without ${what.id} too`;
       }

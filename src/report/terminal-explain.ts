@@ -1,7 +1,6 @@
 // `ordeal explain`: the account of a run for the terminal, longer than what a run prints at its
 // end: also why the operations cannot be put in order, and what else was found.
 
-import { codeAccountOf } from './call-sites.ts';
 import type { OverTime } from '../../checkers/checker.ts';
 import { formatMoment } from '../base/duration.ts';
 import { count } from '../base/text.ts';
@@ -16,6 +15,7 @@ import {
   insideDetails,
   linearizabilityDetails,
 } from './anomaly-details.ts';
+import { codeAccountOf } from './call-sites.ts';
 import { indent, type Line, span } from './line.ts';
 import { FUTURES_EXPLAINED, NO_BRANCHES, originSentences } from './origin.ts';
 import { logsOfRequests, type RequestLogLine } from './request-logs.ts';

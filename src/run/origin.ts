@@ -3,8 +3,8 @@
 // and the clients from there on, and no further faults.
 
 import type { Json } from '../base/json.ts';
-import type { SourceLine } from '../runtime/observation/program-calls.ts';
 import type { Proportion } from '../base/proportion.ts';
+import type { SourceLine } from '../runtime/observation/program-calls.ts';
 
 export interface Origin {
   /** Of the failure that was looked into. */

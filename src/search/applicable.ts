@@ -19,7 +19,10 @@ export function appliesTo({ filesIn, needsRoles }: Nemesis, system: System): boo
 /** Only Node.js programs use the simulated disk. Redis and PostgreSQL do not. */
 function storesFiles({ implementation, nodes, options = [] }: System): boolean {
   const defaults = Object.fromEntries(options.map((option) => [option.name, option.default]));
-  const deployment = deploymentOf({ implementation, nodes: usualNodes(nodes), options: defaults }, 'sim');
+  const deployment = deploymentOf(
+    { implementation, nodes: usualNodes(nodes), options: defaults },
+    'sim',
+  );
   return deployment.nodes.some((id) => {
     const { processes, directories } = deployment.planned(id);
     return processes.some((process) => {

@@ -1,7 +1,6 @@
 // What a hunt samples in addition to a search over seeds. The default faults of `--seeds` never
 // change, so that a seed keeps its run; a hunt is free to use everything that the system supports.
 
-import { appliesTo } from './applicable.ts';
 import { findNemesis, nemeses } from '../../nemeses/index.ts';
 import { pickWeighted, type Weighted } from '../../nemeses/parts/weights.ts';
 import { createRandom, type Random } from '../base/random.ts';
@@ -13,6 +12,7 @@ import type { RunSpec } from '../run/types.ts';
 import { simCapabilities } from '../runtime/sim/sim-runtime.ts';
 import { nodeNames } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
+import { appliesTo } from './applicable.ts';
 import type { DrawnSetting } from './load.ts';
 
 /** The weight of runs with the default nemeses. See `Nemesis.huntWeight`. */

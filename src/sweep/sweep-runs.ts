@@ -1,19 +1,19 @@
 // Executes the ordinary runs of a sweep, a few at a time.
 
-import type { CallSite } from '../run/origin.ts';
-import type { Point } from '../faults/vocabulary/point.ts';
-import { siteOfPoint } from '../search/call-sites/point-site.ts';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pLimit, { type LimitFunction } from 'p-limit';
 import type { Verdict } from '../../checkers/checker.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
+import type { Point } from '../faults/vocabulary/point.ts';
 import type { executeRun } from '../launch/execute.ts';
 import { invalidOutcomeOf } from '../run/interruption.ts';
+import type { CallSite } from '../run/origin.ts';
 import { OVERLOADED } from '../run/recovery/result.ts';
 import type { RunObserver, RunPhase, RunResults, RunSpec } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
+import { siteOfPoint } from '../search/call-sites/point-site.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
 import { StartQueue } from './start-queue.ts';

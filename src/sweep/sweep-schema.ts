@@ -44,17 +44,27 @@ const call = object(
   { fault: effectSchema, isDelivery: flag, isConcurrent: flag },
 );
 
-const violation = object({
-  signature: text,
-  text,
-  summary: text,
-  faults: list(fault),
-  isConfirmed: flag,
-  similar: list(fault),
-  calls: list(call),
-  run,
-  foundAfterMs: time,
-}, { site: object({ time, node: text, name: text, stack: list(object({ file: text, line: whole })) }) });
+const violation = object(
+  {
+    signature: text,
+    text,
+    summary: text,
+    faults: list(fault),
+    isConfirmed: flag,
+    similar: list(fault),
+    calls: list(call),
+    run,
+    foundAfterMs: time,
+  },
+  {
+    site: object({
+      time,
+      node: text,
+      name: text,
+      stack: list(object({ file: text, line: whole })),
+    }),
+  },
+);
 
 const learned = object(
   {

@@ -1,6 +1,5 @@
 // The settings, progress and results of a sweep. The results are stored as `sweep.json`.
 
-import type { CallSite } from '../run/origin.ts';
 import type { Verdict } from '../../checkers/checker.ts';
 import type {
   Point,
@@ -9,6 +8,7 @@ import type {
   PointKind,
   TracedCall,
 } from '../faults/vocabulary/point.ts';
+import type { CallSite } from '../run/origin.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 
 /** The settings of `ordeal sweep` that `ordeal run` does not have, or has with another meaning. */

@@ -1,6 +1,5 @@
 // The distinct violations of a sweep. Each invalid run counts, even if no single fault explains it.
 
-import type { CallSite } from '../run/origin.ts';
 import { faultText } from '../../nemeses/parts/point-words.ts';
 import { objectIn } from '../base/json.ts';
 import { count } from '../base/text.ts';
@@ -10,6 +9,7 @@ import {
   serviceOf,
   type TracedCall,
 } from '../faults/vocabulary/point.ts';
+import type { CallSite } from '../run/origin.ts';
 import { callKey } from '../run/points/calls/call-names.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { FinishedRun } from './sweep-runs.ts';
@@ -57,7 +57,11 @@ export class Violations {
   }
 
   /** Records that these faults alone gave this run. Returns the violations that are new. */
-  confirm(run: FinishedRun, faults: readonly PointFault[], site?: CallSite): readonly SweepViolation[] {
+  confirm(
+    run: FinishedRun,
+    faults: readonly PointFault[],
+    site?: CallSite,
+  ): readonly SweepViolation[] {
     const fresh = this.#describe(run, faults, `if ${clausesOf(faults)}`)
       .filter(({ signature }) => !this.addSimilar(signature, faults.at(-1) as PointFault))
       .map((violation) => ({ ...violation, isConfirmed: true, ...(site && { site }) }));

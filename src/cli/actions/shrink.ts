@@ -2,13 +2,12 @@
 // is a few operations and faults; what was in real time is another search
 // (src/cli/run/shrink-real.ts).
 
-import { borne } from '../../faults/assumptions.ts';
-import type { Observed } from '../../search/shrink/operation-passes.ts';
 import { join } from 'node:path';
 import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
+import { borne } from '../../faults/assumptions.ts';
 import { fitsCluster } from '../../faults/plan/changes.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import { systemNamed } from '../../registry/named.ts';
@@ -24,6 +23,7 @@ import { simulateAndConfirm } from '../../search/confirm.ts';
 import { SeedPool } from '../../search/seed-pool.ts';
 import type { ShrinkProgress } from '../../search/shrink/attempts.ts';
 import { observe } from '../../search/shrink/observe.ts';
+import type { Observed } from '../../search/shrink/operation-passes.ts';
 import { type Shrunk, shrink } from '../../search/shrink/shrink.ts';
 import { type RunSize, sizeOf } from '../../search/shrink/size.ts';
 import { writtenOut } from '../../search/shrink/written-out.ts';
@@ -104,7 +104,11 @@ async function shrinkSimulated(
   const isExpensive = hasOrdinaryPrograms(systemNamed(run.test.spec.system, registry));
   const attempts =
     options.attempts ?? (isExpensive ? shrinkDefaults.expensiveAttempts : shrinkDefaults.attempts);
-  const failure = { spec: specOf(run, registry), signature, original: isExpensive ? observedOf(run) : undefined };
+  const failure = {
+    spec: specOf(run, registry),
+    signature,
+    original: isExpensive ? observedOf(run) : undefined,
+  };
   await refuseChanged(run, registry);
   const began = hostMonotonicMs();
   const pool = new SeedPool(jobs, registry);
@@ -217,7 +221,13 @@ async function store(
     keepMessages: true,
   });
   const { attempts } = shrunk;
-  const report = { signature: signatureOf(outcome.results) ?? signature, before: sizeOf(spec), after: sizeOf(shrunk.spec), attempts, wallMs };
+  const report = {
+    signature: signatureOf(outcome.results) ?? signature,
+    before: sizeOf(spec),
+    after: sizeOf(shrunk.spec),
+    attempts,
+    wallMs,
+  };
   writeRunFile(directory, RunFile.shrunk, { shrunkFrom: from.directory, ...report });
   return { ...report, outcome };
 }

@@ -1,15 +1,13 @@
 // Where the failure of a stored run comes from: what was found out before, or what is found out now
 // and stored with the run.
 
-import { CallTrace } from '../../search/call-sites/call-trace.ts';
-import { searchProgramOrigin } from '../../search/origin/program-origin.ts';
-import { hasServers } from '../../registry/node-kind.ts';
-import { systemNamed } from '../../registry/named.ts';
-import type { Registry } from '../../registry/registry.ts';
 import { availableParallelism } from 'node:os';
 import { InputError } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
 import { count } from '../../base/text.ts';
+import { systemNamed } from '../../registry/named.ts';
+import { hasServers } from '../../registry/node-kind.ts';
+import type { Registry } from '../../registry/registry.ts';
 import { findingsOf } from '../../report/account.ts';
 import { span } from '../../report/line.ts';
 import type { Origin } from '../../run/origin.ts';
@@ -21,6 +19,8 @@ import {
   type StoredRun,
   writeRunFile,
 } from '../../run/stored-run.ts';
+import { CallTrace } from '../../search/call-sites/call-trace.ts';
+import { searchProgramOrigin } from '../../search/origin/program-origin.ts';
 import { searchOrigin } from '../../search/origin/search-origin.ts';
 import { showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
@@ -108,7 +108,11 @@ export async function findOrigin(
 }
 
 /** Checks that the run reproduces. For servers, the same replay records their calls. */
-async function traceCalls(output: Output, run: StoredRun, registry: Registry): Promise<CallTrace | null> {
+async function traceCalls(
+  output: Output,
+  run: StoredRun,
+  registry: Registry,
+): Promise<CallTrace | null> {
   const isTraceable = hasServers(systemNamed(run.test.spec.system, registry));
   const trace = isTraceable ? new CallTrace(registry) : null;
   try {

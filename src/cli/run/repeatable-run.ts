@@ -1,7 +1,6 @@
 // A stored run that is to be run again: unlike a run that is only judged, everything in its spec
 // has to be right.
 
-import type { SimulateOptions } from '../../search/simulate.ts';
 import { join } from 'node:path';
 import { type Build, buildText, otherBuildOf, thisBuild } from '../../base/build.ts';
 import { InputError } from '../../base/errors.ts';
@@ -14,6 +13,7 @@ import { signatureOf } from '../../run/signature.ts';
 import { findRun, RunFile, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
 import { runsOrdinaryPrograms } from '../../search/confirm.ts';
 import { replaySimulated } from '../../search/replay.ts';
+import type { SimulateOptions } from '../../search/simulate.ts';
 import { checkPlan } from '../../spec/plan-file.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
@@ -65,7 +65,11 @@ export function noteOtherBuild(output: Output, { test }: StoredRun): void {
  * Checks that a failed simulation still reproduces, before a search spends hundreds of runs on it.
  * Throws an `InputError` if it does not.
  */
-export async function refuseChanged(run: StoredRun, registry: Registry, listeners: Pick<SimulateOptions, 'observer' | 'onCall'> = {}): Promise<void> {
+export async function refuseChanged(
+  run: StoredRun,
+  registry: Registry,
+  listeners: Pick<SimulateOptions, 'observer' | 'onCall'> = {},
+): Promise<void> {
   if (run.results !== null && wasInterrupted(run.results)) {
     throw new InputError({
       message: `${shownPath(run.directory)} was interrupted, so it cannot be reproduced exactly`,

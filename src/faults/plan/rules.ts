@@ -1,11 +1,11 @@
 // What a plan of the right shape can still be wrong in.
 
-import { eventNamed } from '../vocabulary/node-event.ts';
 import { nemeses, nemesisOf, OWN, pointOf } from '../../../nemeses/index.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { FaultPlan, PlannedFault, Target } from '../../runtime/faults.ts';
 import type { DiskTolerance } from '../../runtime/types.ts';
 import type { FieldProblem, Nemesis } from '../vocabulary/nemesis.ts';
+import { eventNamed } from '../vocabulary/node-event.ts';
 
 const EVENTS = ['sends TYPE', 'logs TEXT', 'syncs'];
 

@@ -1,10 +1,10 @@
 // Where the failure of a simulated run comes from: in sentences, as a curve over the run that the
 // script draws, and as the table that the curve is made from.
 
-import { type CodeAccount, codeAccountOf } from '../call-sites.ts';
-import type { Origin } from '../../run/origin.ts';
 import { formatMoment } from '../../base/duration.ts';
 import { intervalText } from '../../base/proportion.ts';
+import type { Origin } from '../../run/origin.ts';
+import { type CodeAccount, codeAccountOf } from '../call-sites.ts';
 import { FUTURES_EXPLAINED, NO_BRANCHES, originSentences } from '../origin.ts';
 import { type Markup, markup, nothing } from './markup.ts';
 import type { ReportData } from './report-data.ts';

@@ -1,11 +1,11 @@
 // The result of a sweep as one self-contained page.
 
-import { siteText } from '../call-sites.ts';
 import { faultText } from '../../../nemeses/parts/point-words.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
+import { siteText } from '../call-sites.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { sequenceDiagram } from '../html/drawings/sequence.ts';
 import { type Content, type Markup, markup, nothing } from '../html/markup.ts';

@@ -1,9 +1,9 @@
 // The result of a sweep for a terminal.
 
-import { siteText } from '../call-sites.ts';
 import { faultText, pointText } from '../../../nemeses/parts/point-words.ts';
 import { formatNumber } from '../../base/text.ts';
 import type { SweepResults, SweepViolation, TrialStatus } from '../../sweep/types.ts';
+import { siteText } from '../call-sites.ts';
 import { indent, type Line, span } from '../line.ts';
 import { checkersLine } from '../terminal.ts';
 import {

@@ -1,8 +1,8 @@
 // What a simulation is made with.
 
-import type { RecordCall } from '../observation/program-calls.ts';
 import type { Random } from '../../base/random.ts';
 import type { MessageFate } from '../observation/message-trace.ts';
+import type { RecordCall } from '../observation/program-calls.ts';
 import type { InspectorOptions } from './nodejs/types.ts';
 import type { SimProfile } from './profile.ts';
 

@@ -1,9 +1,10 @@
 // The requests that a violation of a business rule names, and the faults that overlapped them.
 
-import { violationsOf } from '../../run/signature.ts';
 import type { Anomaly } from '../../../checkers/checker.ts';
+import { nemesisOf } from '../../../nemeses/index.ts';
 import { objectIn } from '../../base/json.ts';
 import type { History, Op } from '../../history/types.ts';
+import { violationsOf } from '../../run/signature.ts';
 import type { FaultRecord, RunResults } from '../../run/types.ts';
 
 export interface NamedRequest {
@@ -33,7 +34,10 @@ export function checkerOf(signature: string): string {
 }
 
 /** In order of invocation. `history` must be complete. */
-export function requestsOf(anomaly: Anomaly | undefined, history: History): readonly NamedRequest[] {
+export function requestsOf(
+  anomaly: Anomaly | undefined,
+  history: History,
+): readonly NamedRequest[] {
   const { requests } = objectIn(anomaly?.details);
   return (Array.isArray(requests) ? requests : [])
     .flatMap((request): NamedRequest[] => {
@@ -54,8 +58,8 @@ export function wasDisrupted({ completion }: NamedRequest): boolean {
 }
 
 /**
- * The faults that may have disrupted a request, most likely first: those that overlapped it, from
- * the last one back, and then the later ones, because a server continues after a client's timeout.
+ * The faults that may have disrupted a request, most likely first: those that overlapped it, and then
+ * the later ones, because a server continues after a client's timeout.
  */
 export function suspectsOf(
   { invocation, completion }: NamedRequest,
@@ -66,5 +70,16 @@ export function suspectsOf(
     .filter(({ healedAt }) => healedAt >= invocation.time)
     .sort((a, b) => a.injectedAt - b.injectedAt);
   const later = possible.filter(({ injectedAt }) => injectedAt > end);
-  return [...possible.filter((fault) => !later.includes(fault)).reverse(), ...later];
+  const during = possible.filter((fault) => !later.includes(fault)).reverse();
+  return [...during.sort((a, b) => Number(breaksCalls(b)) - Number(breaksCalls(a))), ...later];
+}
+
+/** Removing a fault that only delays calls often averts a failure too, by changing its timing. */
+function breaksCalls({ kind, resolved }: FaultRecord): boolean {
+  const { script, asks } = nemesisOf(kind);
+  const { nodes = [], links = [] } = script?.scope(resolved) ?? asks(resolved);
+  return (
+    nodes.some(({ status }) => status !== 'paused') ||
+    links.some(({ exchanges }) => exchanges !== undefined)
+  );
 }

@@ -8,10 +8,12 @@ import type { FaultRecord, RunResults } from '../../run/types.ts';
 import type { CallTrace } from '../call-sites/call-trace.ts';
 import {
   anomaliesOf,
+  checkerOf,
   type NamedRequest,
   requestsOf,
   suspectsOf,
-  wasDisrupted, checkerOf, underlyingSignature,
+  underlyingSignature,
+  wasDisrupted,
 } from '../call-sites/requests.ts';
 import { observe } from '../shrink/observe.ts';
 import { endingAt } from '../shrink/time-passes.ts';
@@ -33,7 +35,7 @@ export async function searchProgramOrigin(
   options: OriginOptions & { readonly isThorough: boolean },
 ): Promise<Origin | null> {
   const { results, summary, trace } = failure;
- const signature = underlyingSignature(results, failure.signature);
+  const signature = underlyingSignature(results, failure.signature);
   const anomalies = anomaliesOf(results, signature);
   const anomaly = anomalies.find((each) => each.summary === summary) ?? anomalies[0];
   const requests = requestsOf(anomaly, trace.history);

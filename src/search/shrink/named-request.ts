@@ -2,16 +2,22 @@
 // one fault at each of that request's messages. A fault at its original time would miss, because
 // removing the other requests changes all timing.
 
-import { signatureOf } from '../../run/signature.ts';
 import { connection } from '../../../nemeses/connection/connection.ts';
 import { nemesisOf, pointOf } from '../../../nemeses/index.ts';
+import { signatureOf } from '../../run/signature.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import type { MessageEvent } from '../../runtime/observation/message-trace.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../../runtime/sim/profile.ts';
 import { OPAQUE } from '../../runtime/sim/tcp/payload-type.ts';
 import { nodeNames } from '../../system/node-names.ts';
-import { anomaliesOf, requestsOf, suspectsOf, underlyingSignature, wasDisrupted } from '../call-sites/requests.ts';
+import {
+  anomaliesOf,
+  requestsOf,
+  suspectsOf,
+  underlyingSignature,
+  wasDisrupted,
+} from '../call-sites/requests.ts';
 import type { Attempts } from './attempts.ts';
 import type { Observed } from './operation-passes.ts';
 import type { ShrinkOptions } from './shrink.ts';
@@ -71,12 +77,15 @@ export async function isolateRequest(
     const at = Math.ceil((message.time - start) / 1e6) - 1;
     if (at >= alone.timeLimitMs) break;
     const isResettable = mayReset && wasDisrupted(request) && nodes.includes(message.dest);
-    const faults = [...aimedAt(message, at, fault), ...(isResettable ? [resetAt(message, at)] : [])];
+    const faults = [
+      ...aimedAt(message, at, fault),
+      ...(isResettable ? [resetAt(message, at)] : []),
+    ];
     for (const aimed of faults) {
       const candidate = { ...alone, plan: [aimed], timeLimitMs: aimed.until + REQUEST_MS };
       if (attempts.ended) return false;
- attempts.count++;
- if (take(candidate, await observe(candidate))) return true;
+      attempts.count++;
+      if (take(candidate, await observe(candidate))) return true;
     }
   }
   return false;

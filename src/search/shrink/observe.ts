@@ -1,9 +1,9 @@
 // A run whose history is wanted, not only its verdict.
 
-import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import type { Op } from '../../history/types.ts';
 import type { Registry } from '../../registry/registry.ts';
 import type { RunSpec } from '../../run/types.ts';
+import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import { simulate } from '../simulate.ts';
 import type { Observed } from './operation-passes.ts';
 

@@ -3,12 +3,12 @@
 // anomaly. So what is left is not an excerpt of a history but a run that really fails, and that
 // anybody can repeat.
 
-import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
-import { isolateRequest } from './named-request.ts';
 import type { RunSpec } from '../../run/types.ts';
+import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import { type AttemptOptions, Attempts } from './attempts.ts';
 import { cutFaults, cutNodes, simplifyFaults } from './fault-passes.ts';
 import { keepLeadUp } from './lead-up.ts';
+import { isolateRequest } from './named-request.ts';
 import {
   cutGroups,
   cutOperations,

@@ -272,6 +272,7 @@ export const layers: readonly Layer[] = [
       'src/launch/execute.ts',
       'src/registry/node-kind.ts',
       'src/run/',
+      'src/search/call-sites/point-site.ts',
       'src/spec/',
       'src/system/variables.ts',
     ],
@@ -423,7 +424,7 @@ export const layers: readonly Layer[] = [
       'src/runtime/process/speaker-host.ts',
     ],
     types: ['src/node/types.ts', ...runtimeTypes],
-    packages: [],
+    packages: ['@jridgewell/trace-mapping'],
     builtins: 'all',
   },
   {

@@ -1,7 +1,6 @@
 // One incarnation of a Node.js program, as the simulator sees it: decides when its worker gets a
 // turn, and carries out the worker's commands.
 
-import { CallRecorder } from './call-sites/call-recorder.ts';
 import type { ClockTimer } from '../../../base/clock.ts';
 import { HarnessError, unreachable } from '../../../base/errors.ts';
 import type { Random } from '../../../base/random.ts';
@@ -10,6 +9,7 @@ import {
   SIMULATED_ASSERTION_FILE,
 } from '../../observation/assertion-output.ts';
 import type { ProcessContext } from '../os/types.ts';
+import { CallRecorder } from './call-sites/call-recorder.ts';
 import { createFileDevice } from './file-device.ts';
 import type { Boot, Command, Report, Stop, WorkerEvent } from './protocol.ts';
 import { isFatalSignal } from './signals.ts';

@@ -27,7 +27,8 @@ export function createDrivers({ inspect, onCall }: SimOptions): readonly Process
       if (inspector !== undefined) isInspected = true;
       return {
         identify: (process) => identifyProgram(commandOf(process)),
-        start: (process, context) => startNodeProcess(commandOf(process), context, { inspector, onCall }),
+        start: (process, context) =>
+          startNodeProcess(commandOf(process), context, { inspector, onCall }),
         close: async () => undefined,
       };
     },

@@ -1,11 +1,11 @@
 // The entry point of the worker that runs one incarnation of a program. It never returns to its
 // real event loop, so nothing that depends on the host's timing can call the program.
 
-import { installCallSites } from './call-sites.ts';
 import type { Boot, Link } from '../protocol.ts';
 import { countBlocks } from './block-coverage.ts';
 import { installBlockingWaits } from './blocking-waits.ts';
 import { BusyTime } from './busy-time.ts';
+import { installCallSites } from './call-sites.ts';
 import { Channel } from './channel.ts';
 import { createKernel } from './create-kernel.ts';
 import { waitForDebugger } from './debugger.ts';

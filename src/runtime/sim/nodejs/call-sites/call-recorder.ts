@@ -103,7 +103,8 @@ export class CallRecorder {
     const isBundled = call.kind === 'request' && isPackageFile(lines[0]?.file ?? '');
     const own = lines.filter(
       ({ file, line }, index) =>
-        !isPackageFile(file) && (file !== lines[index - 1]?.file || line !== lines[index - 1]?.line),
+        !isPackageFile(file) &&
+        (file !== lines[index - 1]?.file || line !== lines[index - 1]?.line),
     );
     this.#record({
       ...call,
