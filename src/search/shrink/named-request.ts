@@ -7,7 +7,7 @@ import { nemesisOf, pointOf } from '../../../nemeses/index.ts';
 import { signatureOf } from '../../run/signature.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
-import type { MessageEvent } from '../../runtime/observation/message-trace.ts';
+import type { MessageEvent, RecordMessage } from '../../runtime/observation/message-trace.ts';
 import { DEFAULT_SIM_PROFILE, type SimProfile } from '../../runtime/sim/profile.ts';
 import { OPAQUE } from '../../runtime/sim/tcp/payload-type.ts';
 import { nodeNames } from '../../system/node-names.ts';
@@ -20,7 +20,6 @@ import {
 } from '../call-sites/requests.ts';
 import type { Attempts } from './attempts.ts';
 import type { Observed } from './operation-passes.ts';
-import type { ShrinkOptions } from './shrink.ts';
 
 const REQUEST_MS = 100;
 const FAULT_MS_MAX = 5_000;
@@ -32,11 +31,19 @@ const STEADY: SimProfile = {
   network: { ...DEFAULT_SIM_PROFILE.network, latency: { type: 'constant', ms: LATENCY_MS } },
 };
 
+export interface IsolationOptions {
+  readonly signature: string;
+  /** Runs a spec and keeps its history. Resolves to null if it cannot be run. */
+  readonly observe: (spec: RunSpec, onMessage?: RecordMessage) => Promise<Observed | null>;
+  /** Whether the system must tolerate a connection reset, which may then replace another fault. */
+  readonly mayReset?: boolean;
+}
+
 /** Returns whether the best run now has one request and at most one fault. */
 export async function isolateRequest(
   attempts: Attempts,
   { history, results }: Observed,
-  { signature: stored, observe, mayReset = false }: ShrinkOptions,
+  { signature: stored, observe, mayReset = false }: IsolationOptions,
 ): Promise<boolean> {
   const { best } = attempts;
   const signature = underlyingSignature(results, stored);
@@ -73,10 +80,14 @@ export async function isolateRequest(
   const nodes = nodeNames(best);
   const own = sent.filter(({ src, time }) => nodes.includes(src) && time >= start + step.at);
   const typed = own.filter(({ body }) => body.type !== OPAQUE);
-  for (const message of (typed.length > 0 ? typed : own).slice(0, MESSAGES_MAX)) {
+  const messages = (typed.length > 0 ? typed : own).sort(
+    (a, b) => Number(isResponse(a)) - Number(isResponse(b)),
+  );
+  for (const message of messages.slice(0, MESSAGES_MAX)) {
     const at = Math.ceil((message.time - start) / 1e6) - 1;
-    if (at >= alone.timeLimitMs) break;
-    const isResettable = mayReset && wasDisrupted(request) && nodes.includes(message.dest);
+    if (at >= alone.timeLimitMs) continue;
+    const isResettable =
+      mayReset && wasDisrupted(request) && nodes.includes(message.dest) && !isResponse(message);
     const faults = [
       ...aimedAt(message, at, fault),
       ...(isResettable ? [resetAt(message, at)] : []),
@@ -89,6 +100,10 @@ export async function isolateRequest(
     }
   }
   return false;
+}
+
+function isResponse({ body }: MessageEvent): boolean {
+  return /^\d{3}$/.test(body.type);
 }
 
 /** Scripts and procedures have their own timing, so they cannot be aimed. */

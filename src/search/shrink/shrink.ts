@@ -4,11 +4,10 @@
 // anybody can repeat.
 
 import type { RunSpec } from '../../run/types.ts';
-import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import { type AttemptOptions, Attempts } from './attempts.ts';
 import { cutFaults, cutNodes, simplifyFaults } from './fault-passes.ts';
 import { keepLeadUp } from './lead-up.ts';
-import { isolateRequest } from './named-request.ts';
+import { type IsolationOptions, isolateRequest } from './named-request.ts';
 import {
   cutGroups,
   cutOperations,
@@ -23,17 +22,13 @@ import { closeGaps, cutEnd, cutStart, trimIdleTime } from './time-passes.ts';
 import { keepWaiting } from './waiting.ts';
 import { simplifyWorld } from './world-pass.ts';
 
-export interface ShrinkOptions extends AttemptOptions {
+export interface ShrinkOptions extends AttemptOptions, IsolationOptions {
   /** With fewer nodes the system promises nothing; 1 unless given. */
   readonly nodesMin?: number;
   /** Whether the nodes are real programs, so that a run takes seconds and not milliseconds. */
   readonly isExpensive?: boolean;
-  /** Runs a spec and keeps what came of it; null where it could not be run. */
-  readonly observe: (spec: RunSpec, onMessage?: RecordMessage) => Promise<Observed | null>;
   /** The stored run. With it, the request that its violation names is tried first. */
   readonly original?: Observed | undefined;
-  /** Whether the system must tolerate a connection reset, which may then replace another fault. */
-  readonly mayReset?: boolean;
 }
 
 export interface Shrunk {
@@ -53,6 +48,8 @@ type Pass = (attempts: Attempts) => Promise<void>;
  */
 export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
   const attempts = new Attempts(options);
+  if (options.original && (await isolateRequest(attempts, options.original, options)))
+    return { spec: attempts.best, attempts: attempts.count };
   await keepWaiting(attempts);
   await keepErrors(attempts, options.observe);
   await (options.isExpensive ? shrinkSparingly : shrinkThoroughly)(attempts, options);
@@ -95,7 +92,6 @@ const EXTRA_SEEDS_BY_ROUND = [0, 1, 3];
  * operations and faults go first, and the passes that only make numbers rounder are left out.
  */
 async function shrinkSparingly(attempts: Attempts, options: ShrinkOptions): Promise<void> {
-  if (options.original && (await isolateRequest(attempts, options.original, options))) return;
   const passes: readonly Pass[] = [
     (each) => keepLeadUp(each, options.observe),
     cutFaults,
