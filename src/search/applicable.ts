@@ -3,6 +3,7 @@
 
 import { posix } from 'node:path';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
+import { hasServers } from '../registry/node-kind.ts';
 import { deploymentOf } from '../runtime/deployment/deployment.ts';
 import { type Mount, mountsOf } from '../runtime/deployment/volumes.ts';
 import { isWithin } from '../runtime/sim/files/calls.ts';
@@ -11,7 +12,7 @@ import { usualNodes } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 
 export function appliesTo({ filesIn, needsRoles }: Nemesis, system: System): boolean {
-  if (system.implementation.kind !== 'server') return true;
+  if (!hasServers(system)) return true;
   if (needsRoles && system.roles.length === 0) return false;
   return filesIn === undefined || storesFiles(system);
 }
