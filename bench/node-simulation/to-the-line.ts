@@ -7,7 +7,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { findingsOf } from '../../src/report/account.ts';
+import { ruleDetails } from '../../src/report/anomaly-details.ts';
 import { codeAccountOf } from '../../src/report/call-sites.ts';
+import { signatureOf } from '../../src/run/signature.ts';
 import { findRun, readStoredRun } from '../../src/run/stored-run.ts';
 import { childCpuSeconds } from '../support/processor-time.ts';
 
@@ -30,7 +33,7 @@ function ordeal(...words: string[]) {
   return { status, result: JSON.parse(stdout), seconds: childCpuSeconds() - before };
 }
 
-/** Continues after an inconclusive seed. */
+/** Continues until a business rule is violated. */
 function hunt(seed: number): string {
   const { status } = ordeal(
     'hunt',
@@ -39,8 +42,11 @@ function hunt(seed: number): string {
   );
   if (status === 0) throw new Error('the hunt found no failure');
   const { directory, test, results } = readStoredRun(findRun(out, 'latest'));
-  console.log(`seed ${test.spec.seed}: ${results?.verdict}, ${directory}`);
-  return status === 1 ? directory : hunt(test.spec.seed + 1);
+  console.log(
+    `seed ${test.spec.seed}: ${(results && signatureOf(results)) ?? 'unknown'}, ${directory}`,
+  );
+  const breaksRule = results && findingsOf(results).some(({ anomaly }) => ruleDetails(anomaly));
+  return breaksRule ? directory : hunt(test.spec.seed + 1);
 }
 
 const failure = hunt(Number(firstSeed));

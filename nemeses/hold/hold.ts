@@ -34,8 +34,8 @@ const SCENARIOS: readonly Weighted<readonly [readonly Action[], Target]>[] = [
   [1, [[], { select: 'all' }]],
 ];
 
-/** A restart ends a server's connections, so their held messages could never arrive. */
-const SERVER_SCENARIOS = SCENARIOS.filter(([, [actions]]) => !actions.includes('restart'));
+/** A restart ends a server's connections, so restarts alone discard most held messages. */
+const SERVER_SCENARIOS = SCENARIOS.filter(([, [actions]]) => actions.join() !== 'restart');
 
 const actionSchema = { enum: [...ACTIONS] };
 const settingsSchema = {

@@ -2,12 +2,15 @@
 // does not, its run would be inconclusive or wasted.
 
 import { posix } from 'node:path';
+import { InputError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { hasServers } from '../registry/node-kind.ts';
 import { deploymentOf } from '../runtime/deployment/deployment.ts';
 import { type Mount, mountsOf } from '../runtime/deployment/volumes.ts';
+import type { ServerProcess } from '../runtime/implementation.ts';
 import { isWithin } from '../runtime/sim/files/calls.ts';
 import { nodeCommandOf } from '../runtime/sim/nodejs/recognize.ts';
+import type { NodeCommand } from '../runtime/sim/nodejs/types.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 
@@ -27,12 +30,22 @@ function storesFiles({ implementation, nodes, options = [] }: System): boolean {
   return deployment.nodes.some((id) => {
     const { processes, directories } = deployment.planned(id);
     return processes.some((process) => {
-      const command = nodeCommandOf(process);
-      if (command === null) return false;
-      const mounts = mountsOf(id, process, [...directories, ...(command.container?.volumes ?? [])]);
-      return mounts.some((mount) => holdsData(mount, command.file));
+      const program = programOf(process);
+      if (program === null) return false;
+      const mounts = mountsOf(id, process, [...directories, ...(program.container?.volumes ?? [])]);
+      return mounts.some((mount) => holdsData(mount, program.file));
     });
   });
+}
+
+function programOf(process: ServerProcess): Pick<NodeCommand, 'file' | 'container'> | null {
+  try {
+    return nodeCommandOf(process);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    // A Node.js program whose files are not known yet. The run finds them, or reports the error.
+    return { file: '' };
+  }
 }
 
 /** Development setups also mount the program and its packages. */

@@ -19,6 +19,8 @@ export interface ProgramCall {
   readonly shape?: string;
   /** Innermost first, with absolute paths. Empty if the caller is not known for certain. */
   readonly stack: readonly SourceLine[];
+  /** The directory in which the program started. */
+  readonly directory: string;
   /** The possible request ids in its data, and in the HTTP request that the node was serving. */
   readonly ids: readonly string[];
   readonly servedIds: readonly string[];

@@ -69,8 +69,10 @@ export class CallTrace {
     return isAmbiguous ? undefined : this.#siteOf(last);
   }
 
-  #siteOf({ time, node, name, stack }: ProgramCall): CallSite {
-    const lines = stack.map(({ file, line }) => ({ file: relative(this.#project, file), line }));
+  #siteOf({ time, node, name, stack, directory }: ProgramCall): CallSite {
+    // The files of an image, for example, are not in the project.
+    const base = relative(this.#project, directory).startsWith('..') ? directory : this.#project;
+    const lines = stack.map(({ file, line }) => ({ file: relative(base, file), line }));
     return { time, node, name, stack: lines };
   }
 }

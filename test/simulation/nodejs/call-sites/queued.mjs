@@ -40,6 +40,8 @@ http.get(`${url}/markagentsecond`, { agent }, drain);
 
 process.chdir(process.env.DATA);
 fs.writeFileSync('markblocking', 'x');
+// These occupy the thread pool.
+for (let job = 0; job < 8; job++) fs.writeFile('markbusy', 'x', ignore);
 fs.writeFile('markcallback', 'x', ignore);
 fs.promises.writeFile('markunawaited', 'x');
 await fs.promises.writeFile('markawaited', 'x');

@@ -21,6 +21,7 @@ const STACK_LINES_MAX = 5;
 
 export class CallRecorder {
   readonly #context: ProcessContext;
+  readonly #directory: string;
   readonly #record: RecordCall;
   readonly #maps: SourceMaps;
   readonly #decoders = new Map<number, Decoder>();
@@ -32,6 +33,7 @@ export class CallRecorder {
 
   constructor(context: ProcessContext, directory: string, record: RecordCall) {
     this.#context = context;
+    this.#directory = directory;
     this.#record = record;
     this.#maps = new SourceMaps(directory);
   }
@@ -110,6 +112,7 @@ export class CallRecorder {
       ...call,
       time: this.#context.now(),
       node: this.#context.node,
+      directory: this.#directory,
       stack: isBundled ? [] : own.slice(0, STACK_LINES_MAX),
       servedIds: isBundled ? [] : (this.#reads[caller?.read ?? -1] ?? []),
     });

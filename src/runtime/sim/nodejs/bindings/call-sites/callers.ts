@@ -1,5 +1,5 @@
 // Tracks which of the user's code the current work is done for. Frames are inherited only through
-// promises and file requests, because sockets, timers and ticks often work for several callers.
+// promises, file requests and bound functions: sockets, timers and ticks often serve several callers.
 
 import { type Caller, type Frame, isPackageFile } from '../../call-sites/types.ts';
 import { type Internal, load } from '../internals.ts';
@@ -34,7 +34,9 @@ export class Callers {
 
   constructor() {
     const init = (_id: number, type: string, _trigger: number, resource: object): void => {
-      if (INHERITS_FRAMES.has(type)) this.#inherited.set(resource, this.current());
+      // Such as `AsyncResource.bind`. The resources of handles have names in upper case.
+      const isBound = resource instanceof this.#hooks.AsyncResource && /[a-z]/.test(type);
+      if (isBound || INHERITS_FRAMES.has(type)) this.#inherited.set(resource, this.current());
       else if (INHERITS_READ.has(type))
         this.#inherited.set(resource, { frames: [], read: this.#context().read });
     };
