@@ -7,11 +7,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { findingsOf } from '../../src/report/account.ts';
 import { ruleDetails } from '../../src/report/anomaly-details.ts';
 import { codeAccountOf } from '../../src/report/call-sites.ts';
 import { signatureOf } from '../../src/run/signature.ts';
 import { findRun, readStoredRun } from '../../src/run/stored-run.ts';
+import { anomaliesOf, underlyingSignature } from '../../src/search/call-sites/requests.ts';
 import { childCpuSeconds } from '../support/processor-time.ts';
 
 const [project = '.', system = '', firstSeed = '1'] = process.argv.slice(2);
@@ -42,10 +42,9 @@ function hunt(seed: number): string {
   );
   if (status === 0) throw new Error('the hunt found no failure');
   const { directory, test, results } = readStoredRun(findRun(out, 'latest'));
-  console.log(
-    `seed ${test.spec.seed}: ${(results && signatureOf(results)) ?? 'unknown'}, ${directory}`,
-  );
-  const breaksRule = results && findingsOf(results).some(({ anomaly }) => ruleDetails(anomaly));
+  console.log(`seed ${test.spec.seed}: ${signature}, ${directory}`);
+  const breaksRule =
+    results && anomaliesOf(results, underlyingSignature(results, signature)).some(ruleDetails);
   return breaksRule ? directory : hunt(test.spec.seed + 1);
 }
 

@@ -2,6 +2,7 @@
 
 import { dirname, relative } from 'node:path';
 import { objectIn } from '../../base/json.ts';
+import { activeSecrets } from '../../base/secrets/active.ts';
 import { type Point, serviceOf } from '../../faults/vocabulary/point.ts';
 import type { Op } from '../../history/types.ts';
 import type { Registry } from '../../registry/registry.ts';
@@ -24,7 +25,7 @@ export class CallTrace {
   /** The options that make a simulation fill this trace. */
   readonly listeners: Pick<SimulateOptions, 'observer' | 'onCall'> = {
     observer: { op: (op) => this.history.push(op) },
-    onCall: (call) => this.#calls.push(call),
+    onCall: (call) => this.#calls.push({ ...call, name: redacted(call.name) }),
   };
   readonly #calls: ProgramCall[] = [];
   readonly #project: string;
@@ -75,6 +76,11 @@ export class CallTrace {
     const lines = stack.map(({ file, line }) => ({ file: relative(base, file), line }));
     return { time, node, name, stack: lines };
   }
+}
+
+/** A path or a key may contain a secret of the run in progress. */
+function redacted(name: string): string {
+  return [...activeSecrets].reduce((text, secrets) => secrets.redact(text), name);
 }
 
 function isAt(point: Point, { kind, node, name, shape }: ProgramCall): boolean {

@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildSync } from 'esbuild';
+import { buildSync, transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
 import { image } from '../../../src/config/define.ts';
 import type { ProgramCall } from '../../../src/runtime/observation/program-calls.ts';
@@ -58,6 +58,22 @@ it('names no line if an unknown package or a stream may work for another caller'
     calls.filter((call) => call.name === name).map(({ stack }) => stack[0]?.line);
   expect(linesOf('GET /late')).toEqual([undefined]);
   expect(linesOf('write log')).toEqual([7, undefined]);
+});
+
+it('reads the source map of code that a loader compiled in memory', async () => {
+  const source = `type Text = string;\nrequire('fs').mkdirSync(process.env.DATA + '/new' as Text);`;
+  const { code } = transformSync(source, {
+    loader: 'ts',
+    sourcemap: 'inline',
+    sourcefile: 'app.ts',
+  });
+  const folder = projectWith({
+    'app.ts': source,
+    'main.js': `require.extensions['.ts'] = (module, file) => module._compile(${JSON.stringify(code)}, file);
+      require('./app.ts');`,
+  });
+  const { calls } = await record({ app: join(folder, 'main.js') });
+  expect(calls[0]?.stack[0]).toEqual({ file: join(folder, 'app.ts'), line: 2 });
 });
 
 it.each(
