@@ -42,6 +42,7 @@ function hunt(seed: number): string {
   );
   if (status === 0) throw new Error('the hunt found no failure');
   const { directory, test, results } = readStoredRun(findRun(out, 'latest'));
+  const signature = (results && signatureOf(results)) ?? 'unknown';
   console.log(`seed ${test.spec.seed}: ${signature}, ${directory}`);
   const breaksRule =
     results && anomaliesOf(results, underlyingSignature(results, signature)).some(ruleDetails);

@@ -59,7 +59,7 @@ async function sweep({ reached = () => ['a', 'b', 'c'], outcome = () => ({}), ..
     planned: { spec: { system: 'app', runtime: 'sim', seed: 1 } },
     signal: new AbortController().signal,
   };
-  const state = new SweepState({ ...planned, ...settings }, {});
+  const state = new SweepState({ chosen: {}, ...planned, ...settings }, {});
   await performRuns(state);
   expect(state.failure).toBeNull();
   state.save(true);
