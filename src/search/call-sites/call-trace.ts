@@ -1,12 +1,13 @@
 // Collects the calls of a replay, and selects those that lead from a violation to the user's code.
 
-import { dirname, relative } from 'node:path';
+import { dirname, posix, relative } from 'node:path';
 import { objectIn } from '../../base/json.ts';
 import { activeSecrets } from '../../base/secrets/active.ts';
 import { type Point, serviceOf } from '../../faults/vocabulary/point.ts';
 import type { Op } from '../../history/types.ts';
 import type { Registry } from '../../registry/registry.ts';
 import type { CallSite } from '../../run/origin.ts';
+import { namePattern } from '../../run/points/files/file-pattern.ts';
 import type { ProgramCall } from '../../runtime/observation/program-calls.ts';
 import type { SimulateOptions } from '../simulate.ts';
 import type { NamedRequest } from './requests.ts';
@@ -88,5 +89,10 @@ function isAt(point: Point, { kind, node, name, shape }: ProgramCall): boolean {
   if (point.kind === 'calls')
     return kind === 'request' && name === point.call.name && (point.call.shape ?? shape) === shape;
   const operations = SYSTEM_CALLS[point.operation] ?? [point.operation];
-  return kind === 'file' && operations.some((operation) => name.startsWith(`${operation} `));
+  const [operation = '', ...file] = name.split(' ');
+  return (
+    kind === 'file' &&
+    operations.includes(operation) &&
+    namePattern(file.join(' ')) === posix.basename(point.file)
+  );
 }

@@ -31,6 +31,15 @@ it('names no line for a point that two lines reached at once', () => {
   expect(traceOf(first, second).atPoint(point, 1)).toBeUndefined();
 });
 
+it('finds a file point by its operation and its pattern', () => {
+  const point = { kind: 'files', node: 'app', operation: 'create', file: 'data/log-*' };
+  const calls = ['open log-12', 'open index', 'write log-12'].map((name) => ({
+    kind: 'file',
+    name,
+  }));
+  expect(traceOf(...calls).atPoint(point, 1).name).toBe('open log-12');
+});
+
 it('hides the secrets of the run', () => {
   const secrets = new Secrets({ values: ['correct-horse-battery'], names: [] });
   activeSecrets.add(secrets);
