@@ -6,6 +6,7 @@ import type { PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 import type { Cluster } from '../runtime/types.ts';
 import type { Moment } from '../system/system.ts';
 import type { Action } from './timeline.ts';
+import { eventNamed } from './vocabulary/node-event.ts';
 
 export class Moments {
   readonly #cluster: Cluster;
@@ -28,12 +29,13 @@ export class Moments {
       this.#inWait.delete(fault.id);
       return null;
     }
-    const moment = this.#moments.find(({ name }) => name === fault.moment);
-    if (moment === undefined) return null;
+    const declared = this.#moments.find(({ name }) => name === fault.moment);
+    const event = declared?.event ?? eventNamed(fault.moment);
+    if (event === undefined) return null;
     const end = new AbortController();
     this.#inWait.set(fault.id, end);
     const { observation } = this.#cluster;
-    return observation?.next(moment.event, AbortSignal.any([signal, end.signal])) ?? null;
+    return observation?.next(event, AbortSignal.any([signal, end.signal])) ?? null;
   }
 }
 

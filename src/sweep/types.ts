@@ -8,6 +8,7 @@ import type {
   PointKind,
   TracedCall,
 } from '../faults/vocabulary/point.ts';
+import type { CallSite } from '../run/origin.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 
 /** The settings of `ordeal sweep` that `ordeal run` does not have, or has with another meaning. */
@@ -68,6 +69,8 @@ export interface SweepViolation {
   readonly similar: readonly PointFault[];
   /** The calls of the failing request. Empty for files. */
   readonly calls: readonly TracedCall[];
+  /** In simulation: the user's code that made the call or file operation of the last fault. */
+  readonly site?: CallSite;
   /** The run that shows it, relative to the sweep's directory. */
   readonly run: string;
   /** Since the start of the sweep. */

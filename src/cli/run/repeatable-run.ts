@@ -13,6 +13,7 @@ import { signatureOf } from '../../run/signature.ts';
 import { findRun, RunFile, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
 import { runsOrdinaryPrograms } from '../../search/confirm.ts';
 import { replaySimulated } from '../../search/replay.ts';
+import type { SimulateOptions } from '../../search/simulate.ts';
 import { checkPlan } from '../../spec/plan-file.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
@@ -64,14 +65,18 @@ export function noteOtherBuild(output: Output, { test }: StoredRun): void {
  * Checks that a failed simulation still reproduces, before a search spends hundreds of runs on it.
  * Throws an `InputError` if it does not.
  */
-export async function refuseChanged(run: StoredRun, registry: Registry): Promise<void> {
+export async function refuseChanged(
+  run: StoredRun,
+  registry: Registry,
+  listeners: Pick<SimulateOptions, 'observer' | 'onCall'> = {},
+): Promise<void> {
   if (run.results !== null && wasInterrupted(run.results)) {
     throw new InputError({
       message: `${shownPath(run.directory)} was interrupted, so it cannot be reproduced exactly`,
       hint: 'run the same seed to its end, for example with a shorter --time-limit',
     });
   }
-  const { comparison, outcome, changes } = await replaySimulated(run, { registry });
+  const { comparison, outcome, changes } = await replaySimulated(run, { registry, ...listeners });
   const other = otherBuildOf(run.test);
   const path = shownPath(run.directory);
   if (other === null) {

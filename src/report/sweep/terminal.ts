@@ -3,6 +3,7 @@
 import { faultText, pointText } from '../../../nemeses/parts/point-words.ts';
 import { formatNumber } from '../../base/text.ts';
 import type { SweepResults, SweepViolation, TrialStatus } from '../../sweep/types.ts';
+import { siteText } from '../call-sites.ts';
 import { indent, type Line, span } from '../line.ts';
 import { checkersLine } from '../terminal.ts';
 import {
@@ -73,10 +74,11 @@ function violationLines(
   repeat: string | null,
   isVerbose: boolean,
 ): Line[] {
-  const { text, summary, isConfirmed, similar, run } = violation;
+  const { text, summary, isConfirmed, similar, run, site } = violation;
   const label = `${number}. `;
   const details: Line[] = [
     [summary],
+    ...(site === undefined ? [] : [[siteText(site)]]),
     [span(isConfirmed ? 'dim' : 'unknown', `${confirmationText(violation)} (${run})`)],
     ...abridge(
       similar.map((fault) => [span('dim', 'also if '), faultText(fault)]),

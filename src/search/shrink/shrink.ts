@@ -7,6 +7,7 @@ import type { RunSpec } from '../../run/types.ts';
 import { type AttemptOptions, Attempts } from './attempts.ts';
 import { cutFaults, cutNodes, simplifyFaults } from './fault-passes.ts';
 import { keepLeadUp } from './lead-up.ts';
+import { type IsolationOptions, isolateRequest } from './named-request.ts';
 import {
   cutGroups,
   cutOperations,
@@ -21,13 +22,13 @@ import { closeGaps, cutEnd, cutStart, trimIdleTime } from './time-passes.ts';
 import { keepWaiting } from './waiting.ts';
 import { simplifyWorld } from './world-pass.ts';
 
-export interface ShrinkOptions extends AttemptOptions {
+export interface ShrinkOptions extends AttemptOptions, IsolationOptions {
   /** With fewer nodes the system promises nothing; 1 unless given. */
   readonly nodesMin?: number;
   /** Whether the nodes are real programs, so that a run takes seconds and not milliseconds. */
   readonly isExpensive?: boolean;
-  /** Runs a spec and keeps what came of it; null where it could not be run. */
-  readonly observe: (spec: RunSpec) => Promise<Observed | null>;
+  /** The stored run. With it, the request that its violation names is tried first. */
+  readonly original?: Observed | undefined;
 }
 
 export interface Shrunk {
@@ -47,6 +48,8 @@ type Pass = (attempts: Attempts) => Promise<void>;
  */
 export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
   const attempts = new Attempts(options);
+  if (options.original && (await isolateRequest(attempts, options.original, options)))
+    return { spec: attempts.best, attempts: attempts.count };
   await keepWaiting(attempts);
   await keepErrors(attempts, options.observe);
   await (options.isExpensive ? shrinkSparingly : shrinkThoroughly)(attempts, options);

@@ -9,6 +9,7 @@ import {
   SIMULATED_ASSERTION_FILE,
 } from '../../observation/assertion-output.ts';
 import type { ProcessContext } from '../os/types.ts';
+import { CallRecorder } from './call-sites/call-recorder.ts';
 import { esbuildDevice } from './esbuild-device.ts';
 import { createFileDevice } from './file-device.ts';
 import { localIdentity } from './identity.ts';
@@ -48,6 +49,7 @@ class LockstepProcess implements NodeProcess {
   readonly #thread: ProgramThread;
   readonly #identity: ProcessIdentity;
   readonly #startNs: number;
+  readonly #calls: CallRecorder | undefined;
   /** A `ready` worker can continue. Events wake an `idle` one, but not a `blocked` one. */
   #state: 'ready' | 'idle' | 'blocked' = 'ready';
   #isEnded = false;
@@ -67,6 +69,7 @@ class LockstepProcess implements NodeProcess {
   ) {
     this.#context = context;
     this.#options = options;
+    this.#calls = options.onCall && new CallRecorder(context, cwd, options.onCall);
     this.#random = context.random.fork('program');
     this.#identity = options.identity ?? localIdentity(this.#random.uint32());
     this.#startNs = context.now();
@@ -95,6 +98,7 @@ class LockstepProcess implements NodeProcess {
       settings: { tcp: this.#devices.tcp.settings, files: this.#devices.files.settings },
       hasInput: options.hasInput === true,
       hasMessages: options.onMessage !== undefined,
+      recordsCalls: options.onCall !== undefined,
     };
     this.#thread = new ProgramThread(boot, options);
     this.#schedule();
@@ -165,6 +169,7 @@ class LockstepProcess implements NodeProcess {
     }
     const context = this.#context;
     this.#state = 'blocked';
+    this.#calls?.received(this.#events);
     const report = this.#thread.runTurn([
       context.now() - this.#startNs,
       context.wallMs(),
@@ -178,6 +183,7 @@ class LockstepProcess implements NodeProcess {
   }
 
   #apply([commands, stop]: Report): void {
+    this.#calls?.reported([commands, stop]);
     // A command can end the process, for example by triggering a fault.
     for (const command of commands) if (!this.#isEnded) this.#execute(command);
     if (!this.#isEnded) this.#stop(stop);

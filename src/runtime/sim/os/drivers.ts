@@ -17,7 +17,11 @@ import type { ProcessDriver } from './types.ts';
 
 const DATABASES: readonly ProcessDriver[] = [redisDriver, postgresqlDriver];
 
-export function createDrivers({ inspect, openImage }: SimOptions): readonly ProcessDriver[] {
+export function createDrivers({
+  inspect,
+  openImage,
+  onCall,
+}: SimOptions): readonly ProcessDriver[] {
   const programsOf = (process: ServerProcess): Recognized => {
     const recognized = recognize(process);
     assert(recognized !== null, `${process.name} is a Node.js program in every incarnation`);
@@ -46,7 +50,7 @@ export function createDrivers({ inspect, openImage }: SimOptions): readonly Proc
           const options = step === commands.length - 1 ? { inspector } : {};
           const command = commands[step] as NodeCommand;
           const identity = containerIdentity(process, command.container, context.hostname);
-          return startNodeProcess(command, context, { ...options, identity });
+          return startNodeProcess(command, context, { ...options, identity, onCall });
         },
         close: async () => undefined,
       };

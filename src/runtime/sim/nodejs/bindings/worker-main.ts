@@ -5,6 +5,7 @@ import type { Boot, Link } from '../protocol.ts';
 import { countBlocks } from './block-coverage.ts';
 import { installBlockingWaits } from './blocking-waits.ts';
 import { BusyTime } from './busy-time.ts';
+import { installCallSites } from './call-sites.ts';
 import { Channel } from './channel.ts';
 import { createKernel } from './create-kernel.ts';
 import { waitForDebugger } from './debugger.ts';
@@ -36,6 +37,7 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
     const { kernel, main } = (boot.isSelfTest ? createProbe : createMainModule)(
       createKernel(parts),
     );
+    if (boot.recordsCalls) installCallSites(kernel);
     installFence(kernel);
     installIdentity(parts);
     installStreams(kernel, parts);
