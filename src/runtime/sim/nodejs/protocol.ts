@@ -7,7 +7,7 @@ import type { OutputStream, Refusal } from '../os/types.ts';
 import type { DeviceName, NodeCommand } from './types.ts';
 
 /** The indexes of `Link.shared`. */
-export const SLOT = { owner: 0, hostThreadId: 1 } as const;
+export const SLOT = { owner: 0, hostThreadId: 1, nativeJobs: 2 } as const;
 /** The values of the `owner` slot: the side that may run. */
 export const OWNER = { simulator: 0, worker: 1 } as const;
 

@@ -21,7 +21,7 @@ import { turnLimitMs, WATCH_INTERVAL_MS, watchTurn } from './watchdog.ts';
 
 /** After this time, the simulator's thread returns to its event loop while it waits. */
 const BLOCKING_MS_MAX = 250;
-const CLOSE_INSPECTOR_MS_MAX = 10_000;
+const CLOSING_TURN_MS_MAX = 10_000;
 const HEAP_MB = 1_024;
 /** If one collection overshoots the heap limit by 16 MB, V8 aborts all threads. */
 const YOUNG_MB = 24;
@@ -78,7 +78,7 @@ export class ProgramThread {
       stderr: true,
     });
     const { port1, port2 } = new MessageChannel();
-    const shared = new Int32Array(new SharedArrayBuffer(8));
+    const shared = new Int32Array(new SharedArrayBuffer(4 * Object.keys(SLOT).length));
     this.#link = { shared, port: port1 };
     const inspectorPort = inspector ? (inspectorPorts.get(inspector) ?? inspector.port) : null;
     const start = (): void =>
@@ -147,15 +147,16 @@ export class ProgramThread {
   async #terminate(): Promise<void> {
     const isBetweenTurns = Atomics.load(this.#link.shared, SLOT.owner) === OWNER.simulator;
     const hasInspector = this.#limitMs === null || this.#onBlocks !== null;
-    if (hasInspector && isBetweenTurns) await this.#closeInspector();
+    const hasJobs = Atomics.load(this.#link.shared, SLOT.nativeJobs) > 0;
+    if ((hasInspector || hasJobs) && isBetweenTurns) await this.#runClosingTurn();
     await this.#worker.terminate();
     this.#link.port.close();
   }
 
-  async #closeInspector(): Promise<void> {
+  async #runClosingTurn(): Promise<void> {
     const clock = createRealClock();
     let report = this.runTurn(null);
-    while (report === null && clock.now() < CLOSE_INSPECTOR_MS_MAX * 1e6) {
+    while (report === null && clock.now() < CLOSING_TURN_MS_MAX * 1e6) {
       await sleep(clock, WATCH_INTERVAL_MS);
       report = this.#takeReport();
     }

@@ -40,6 +40,8 @@ export interface Refusal {
   readonly what: string;
   /** True for a native add-on: packages often try one, and fall back to JavaScript. */
   readonly isOptional?: boolean;
+  /** The code that tried it, such as `the package got` or `server.js`. */
+  readonly requester?: string | undefined;
 }
 
 export interface SimProcess {

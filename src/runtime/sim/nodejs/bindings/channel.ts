@@ -29,6 +29,12 @@ export class Channel {
   readonly events: WorkerEvent[] = [];
   /** Called if the simulator sends `null` instead of a turn, before it terminates the thread. */
   onClose: (() => void) | null = null;
+  /**
+   * The process has ended while an add-on had jobs on the host's threads. Terminating the thread now
+   * would abort Ordeal, so each `yield` throws until the real loop has completed them. The simulator
+   * ignores all that the program does meanwhile.
+   */
+  isUnwinding = false;
   readonly #link: Link;
   readonly #post: (message: unknown) => void;
   #commands: Command[] = [];
@@ -42,6 +48,15 @@ export class Channel {
     this.#receive();
   }
 
+  /** The number of add-on jobs on the host's threads. */
+  get nativeJobs(): number {
+    return this.#link.shared[SLOT.nativeJobs] as number;
+  }
+
+  set nativeJobs(count: number) {
+    store(this.#link.shared, SLOT.nativeJobs, count);
+  }
+
   send(command: Command): void {
     const times = this.#commands.push(command);
     if (typeof command[1] === 'string') this.#outputLength += command[1].length;
@@ -53,6 +68,7 @@ export class Channel {
 
   /** Ends the turn, and blocks until the next one. Returns the reply to a `call`. */
   yield(stop: Stop): unknown {
+    if (this.isUnwinding && this.nativeJobs > 0) throw new Error('the process has ended');
     this.#post([this.#commands, stop]);
     this.#commands = [];
     this.#outputLength = 0;
@@ -77,6 +93,7 @@ export class Channel {
     const turn: Turn | null = receiveMessageOnPort(port).message;
     if (turn === null) {
       this.onClose?.();
+      this.isUnwinding = this.nativeJobs > 0;
       this.end('exited', 'signal SIGKILL');
     }
     const [nowNs, wallMs, entropy, events, reply] = turn;

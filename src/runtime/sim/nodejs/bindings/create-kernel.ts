@@ -8,6 +8,7 @@ import type { EventLoop } from './event-loop.ts';
 import { load } from './internals.ts';
 import type { Kernel } from './kernel.ts';
 import { createRandomStream } from './random-stream.ts';
+import { findRequester } from './requester.ts';
 
 export interface KernelParts {
   readonly boot: Boot;
@@ -47,7 +48,7 @@ export function createKernel({ boot, channel, loop, busy, directory }: KernelPar
     keepAlive: (handle, isOn) => loop.keepAlive(handle, isOn),
     refuse(what, isOptional = false) {
       if (!refused.has(what))
-        channel.send(['refused', isOptional ? { what, isOptional } : { what }]);
+        channel.send(['refused', { what, isOptional, requester: findRequester() }]);
       refused.add(what);
       const error = new Error(`${what} cannot be simulated: use --runtime process or docker`);
       return Object.assign(error, { code: 'ERR_ORDEAL_REFUSED' });

@@ -6,6 +6,7 @@ import { type BusyTime, COST } from './busy-time.ts';
 import type { Channel } from './channel.ts';
 import { wrap } from './determinism/patching.ts';
 import { binding, type Internal, load, replace } from './internals.ts';
+import { RealLoop, type Steps } from './real-loop.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const { AsyncResource } = load('async_hooks');
@@ -20,6 +21,7 @@ interface Job {
 }
 
 export class EventLoop {
+  readonly real: RealLoop;
   readonly #channel: Channel;
   readonly #busy: BusyTime;
   readonly #handlers = new Map<EventSource, (event: Internal) => void>();
@@ -31,6 +33,7 @@ export class EventLoop {
   constructor(channel: Channel, busy: BusyTime) {
     this.#channel = channel;
     this.#busy = busy;
+    this.real = new RealLoop(channel);
     replace(binding('timers'), {
       getLibuvNow: () => this.#timerMs(),
       scheduleTimer: (delayMs: number) => this.#scheduleTimers(this.#timerMs() + delayMs),
@@ -70,11 +73,15 @@ export class EventLoop {
   }
 
   /** Returns when nothing keeps the process alive. */
-  run(): void {
-    while (this.isAlive()) {
+  *run(): Steps {
+    for (;;) {
+      if (this.real.hasWork()) yield;
+      if (!this.isAlive()) return;
       this.#wait();
       if (this.#timersAtNs <= this.#channel.nowNs) this.#complete(() => this.#runTimers());
+      if (this.real.hasWork()) yield;
       this.#poll();
+      if (this.real.hasWork()) yield;
       if (immediateQueue.head !== null) this.#complete(processImmediate);
     }
   }
@@ -127,7 +134,7 @@ export class EventLoop {
   }
 }
 
-/** Node's own count includes native immediates, which never run here. */
+/** Node's own count includes native immediates, which the real loop runs. */
 function hasImmediate(): boolean {
   for (let each = immediateQueue.head; each !== null; each = each._idleNext) {
     if (each.hasRef()) return true;

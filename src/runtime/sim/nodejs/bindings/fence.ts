@@ -1,9 +1,9 @@
-// Makes everything that would leave the simulation throw, except file access (see files.ts).
+// Makes everything that would leave the simulation throw, except for files.ts and add-ons.ts.
 // Importing a module always works: many packages import `tls` or `worker_threads` without using it.
 // The fence prevents accidents. It is not a sandbox.
 
-import { afterLoad, hasBuiltin } from './determinism/patching.ts';
-import { binding, type Internal, load, replace } from './internals.ts';
+import { afterLoad, hasBuiltin, wrap } from './determinism/patching.ts';
+import { binding, type Internal, replace } from './internals.ts';
 import type { Kernel } from './kernel.ts';
 
 /** Public functions, refused under their own names. Some exist only in newer versions. */
@@ -12,7 +12,6 @@ const FUNCTIONS: Readonly<Record<string, readonly string[]>> = {
   cluster: ['fork'],
   ffi: ['DynamicLibrary', 'dlopen'],
   fs: ['watch', 'watchFile'],
-  http2: ['connect', 'createServer', 'createSecureServer'],
   inspector: ['open', 'waitForDebugger'],
   module: ['register'],
   net: ['BoundSocket'],
@@ -30,17 +29,22 @@ const FUNCTIONS: Readonly<Record<string, readonly string[]>> = {
   worker_threads: ['Worker', 'postMessageToThread'],
 };
 
+const STARTS_HANDSHAKE = /^(start|receive|renegotiate|write(v|Buffer|\w+String))$/;
+
 type Close = (owner: object, names: readonly string[], what: string) => void;
 
 export function installFence(kernel: Kernel): void {
   const close: Close = (owner, names, what) => {
-    // Not an arrow function, because it also replaces classes.
-    function refused(): never {
-      throw kernel.refuse(what);
+    for (const name of names) {
+      wrap(owner, name, () => {
+        throw kernel.refuse(what);
+      });
+      // The promisified variant of `exec` would call the original.
+      Reflect.deleteProperty(Reflect.get(owner, name), Symbol.for('nodejs.util.promisify.custom'));
     }
-    for (const name of names) replace(owner, { [name]: refused });
   };
   closeNetwork(close);
+  closeTls(kernel, close);
   closeMachine(close);
   for (const [module, names] of Object.entries(FUNCTIONS)) {
     if (!hasBuiltin(module)) continue;
@@ -48,11 +52,6 @@ export function installFence(kernel: Kernel): void {
       for (const name of names) if (name in exports) close(exports, [name], `${module}.${name}`);
     });
   }
-  replace(process, {
-    dlopen(_module: unknown, path: string) {
-      throw kernel.refuse(`the native add-on ${load('path').basename(path)}`, true);
-    },
-  });
 }
 
 function closeNetwork(close: Close): void {
@@ -67,12 +66,29 @@ function closeNetwork(close: Close): void {
   const queries = Object.getOwnPropertyNames(resolver).filter((name) => name.startsWith('query'));
   close(resolver, queries, 'dns.resolve');
   close(resolver, ['getHostByAddr'], 'dns.reverse');
-  close(binding('tls_wrap'), ['wrap'], 'TLS');
+}
+
+/** A handshake uses OpenSSL's own randomness and clock. Contexts and idle sockets are harmless. */
+function closeTls(kernel: Kernel, close: Close): void {
+  const native = binding('tls_wrap');
+  wrap(native, 'wrap', (call, [, context, isServer, ...rest]) => {
+    if (isServer) throw kernel.refuse('TLS');
+    const idle = { isClosing: () => false, onreadstart: () => 0, onreadstop: () => 0 };
+    const stream = Object.assign(new (binding('js_stream').JSStream)(), idle);
+    const handle = call([stream, context, isServer, ...rest]);
+    const methods = Object.getOwnPropertyNames(native.TLSWrap.prototype);
+    close(handle, methods.filter((name) => STARTS_HANDSHAKE.test(name)), 'TLS');
+    // The native handle does not keep its stream alive. A status of 1 means "already complete".
+    return Object.assign(handle, { stream, shutdown: () => 1 });
+  });
   afterLoad('tls', (tls) => {
     close(tls, ['connect'], 'TLS');
-    close(tls.Server.prototype, ['listen'], 'TLS');
+    wrap(tls.Server.prototype, 'emit', (call, [event, socket]) => {
+      if (event !== 'connection') return call();
+      socket.on('error', () => undefined).once('data', () => socket.destroy(kernel.refuse('TLS')));
+      return true;
+    });
   });
-  afterLoad('http2', () => close(binding('http2'), ['Http2Session'], 'HTTP/2'));
 }
 
 function closeMachine(close: Close): void {

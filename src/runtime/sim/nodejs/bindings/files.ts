@@ -22,6 +22,7 @@ const UNCHANGED = [
 const PUBLIC_NAMES: Readonly<Record<string, string>> = {
   StatWatcher: 'fs.watchFile',
   FSEvent: 'fs.watch',
+  FileHandle: 'respondWithFile or respondWithFD of HTTP/2',
 };
 
 export function installFiles(kernel: Kernel): void {

@@ -31,8 +31,29 @@ function loadInternalBinding(): (name: string) => Internal {
 export function replace(owner: object, values: Readonly<Record<string, unknown>>): void {
   for (const [name, value] of Object.entries(values)) {
     if (!(name in owner)) throw new Error(`Node.js ${process.version} has no internal '${name}'`);
-    Object.defineProperty(owner, name, { value, writable: true, configurable: true });
+    const original = Object.getOwnPropertyDescriptor(owner, name)?.value;
+    const areFunctions = typeof original === 'function' && typeof value === 'function';
+    Object.defineProperty(owner, name, {
+      value: areFunctions ? shapedLike(original, value) : value,
+      writable: true,
+      configurable: true,
+    });
   }
+}
+
+/** Packages read a function's name and length, and call any ordinary function with `new`. */
+function shapedLike(original: Internal, replacement: Internal): unknown {
+  let shaped = replacement;
+  if (original.prototype !== undefined && replacement.prototype === undefined) {
+    shaped = function (this: unknown, ...args: unknown[]): unknown {
+      return Reflect.apply(replacement, this, args);
+    };
+    Object.assign(shaped, replacement, { prototype: original.prototype });
+  }
+  for (const key of ['name', 'length']) {
+    if (shaped[key] !== original[key]) Reflect.defineProperty(shaped, key, { value: original[key] });
+  }
+  return shaped;
 }
 
 /** Like `replace`, for properties that only some releases of Node.js have. */

@@ -3,6 +3,7 @@
 import type { KernelParts } from './create-kernel.ts';
 import { binding, type Internal, load, replace } from './internals.ts';
 import type { Kernel } from './kernel.ts';
+import type { Steps } from './real-loop.ts';
 
 const EXIT = { uncaught: 1, handlerThrew: 7, unsettledAwait: 13 } as const;
 
@@ -12,7 +13,7 @@ export interface Program {
   main(): void;
 }
 
-export function runProgram(main: () => void, { channel, loop }: KernelParts): never {
+export function* runProgram(main: () => void, { channel, loop }: KernelParts): Steps<never> {
   const self: Internal = process;
   const exit = (code: unknown): never => channel.end('exited', `exit code ${Number(code) & 0xff}`);
   const crash = (error: unknown, code: unknown): never => {
@@ -23,23 +24,29 @@ export function runProgram(main: () => void, { channel, loop }: KernelParts): ne
     return exit(code);
   };
   const { onGlobalUncaughtException } = load('internal/process/execution');
+  const handleUncaught = (error: unknown, isFromPromise: boolean): void => {
+    try {
+      if (!onGlobalUncaughtException(error, isFromPromise)) crash(error, self.exitCode ?? EXIT.uncaught);
+    } catch (second) {
+      crash(second, EXIT.handlerThrew);
+    }
+  };
   replace(process, {
     reallyExit: exit,
-    _fatalException(error: unknown, isFromPromise: boolean) {
+    _fatalException(error: unknown, isFromPromise: boolean): boolean {
       try {
-        return (
-          onGlobalUncaughtException(error, isFromPromise) ||
-          crash(error, self.exitCode ?? EXIT.uncaught)
-        );
+        if (!channel.isUnwinding) handleUncaught(error, isFromPromise);
       } catch (second) {
-        return crash(second, EXIT.handlerThrew);
+        if (!channel.isUnwinding) throw second;
       }
+      if (channel.isUnwinding) load('internal/async_hooks').clearAsyncIdStack();
+      return true;
     },
   });
   load('internal/async_hooks').clearAsyncIdStack();
   loop.enter(main);
   do {
-    loop.run();
+    yield* loop.run();
     loop.enter(() => self.emit('beforeExit', Number(self.exitCode ?? 0)));
   } while (loop.isAlive());
   if (isMainUnsettled()) self.exitCode ??= EXIT.unsettledAwait;

@@ -1,7 +1,8 @@
-// The entry point of the worker that runs one incarnation of a program. It never returns to its
-// real event loop, so nothing that depends on the host's timing can call the program.
+// The entry point of the worker that runs one incarnation of a program. Its real event loop runs
+// only as real-loop.ts permits, so nothing that depends on the host's timing can call the program.
 
 import type { Boot, Link } from '../protocol.ts';
+import { installAddOns } from './add-ons.ts';
 import { countBlocks } from './block-coverage.ts';
 import { installBlockingWaits } from './blocking-waits.ts';
 import { BusyTime } from './busy-time.ts';
@@ -12,7 +13,9 @@ import { installDeterminism } from './determinism.ts';
 import { EventLoop } from './event-loop.ts';
 import { installFence } from './fence.ts';
 import { installFiles } from './files.ts';
+import { installHttp2 } from './http2.ts';
 import { load } from './internals.ts';
+import { installLogTransports } from './log-transports.ts';
 import { createMainModule } from './main-module.ts';
 import { createProbe } from './probe.ts';
 import { installIdentity } from './process-identity.ts';
@@ -37,6 +40,9 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
       createKernel(parts),
     );
     installFence(kernel);
+    installAddOns(kernel, parts);
+    installLogTransports(kernel);
+    installHttp2(kernel, loop.real);
     installIdentity(kernel, parts);
     installStreams(kernel, parts);
     installSignals(kernel, parts);
@@ -45,7 +51,7 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
     installDeterminism(kernel);
     installTcp(kernel);
     installFiles(kernel);
-    runProgram(main, parts);
+    loop.real.drive(runProgram(main, parts));
   } catch (error) {
     channel.end('broken', String(error));
   }

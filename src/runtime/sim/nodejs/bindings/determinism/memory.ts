@@ -1,6 +1,6 @@
 // Hides the garbage collector's timing and the contents of uninitialized memory.
 
-import { replace } from '../internals.ts';
+import { load, replace } from '../internals.ts';
 import { wrap } from './patching.ts';
 
 export function installMemory(): void {
@@ -30,6 +30,11 @@ export function installMemory(): void {
       return tokens.get(this)?.delete(token) ?? false;
     },
   });
+
+  // The real loop would call `destroy` hooks whenever a resource has been collected.
+  wrap(load('async_hooks'), 'createHook', (call, [hooks]) =>
+    typeof hooks?.destroy === 'function' ? call([{ __proto__: hooks, destroy: undefined }]) : call(),
+  );
 
   // Node.js holds a timeout signal weakly unless it has a listener. On some versions, a collection
   // would then decide whether `AbortSignal.any([AbortSignal.timeout(…)])` fires.

@@ -8,13 +8,28 @@ export type Realm = Partial<typeof globalThis> & { readonly Temporal?: Internal 
 /** `call` invokes the original method, by default with the original arguments. */
 type Wrapper = (call: (args?: Internal[]) => Internal, args: Internal[], self: Internal) => unknown;
 
+/** The result has the original's properties and prototype, and supports `new` if the original does. */
 export function wrap(owner: Internal, name: string, wrapper: Wrapper): void {
   const original = owner[name];
-  replace(owner, {
-    [name](...args: unknown[]): unknown {
+  const { method } = {
+    method(...args: unknown[]): unknown {
       return wrapper((actual = args) => Reflect.apply(original, this, actual), args, this);
     },
-  });
+  };
+  function constructible(this: unknown, ...args: unknown[]): unknown {
+    if (new.target === undefined) return method.apply(this, args);
+    const type: Internal = new.target === constructible ? original : new.target;
+    return wrapper((actual = args) => Reflect.construct(original, actual, type), args, this);
+  }
+  const wrapped = original?.prototype === undefined ? method : constructible;
+  replace(owner, { [name]: wrapped });
+  if (typeof original !== 'function') return;
+  Object.setPrototypeOf(wrapped, Object.getPrototypeOf(original));
+  for (const key of Reflect.ownKeys(original)) {
+    if (key === 'arguments' || key === 'caller') continue;
+    const property = Object.getOwnPropertyDescriptor(original, key);
+    Object.defineProperty(wrapped, key, { ...property, configurable: key !== 'prototype' });
+  }
 }
 
 /** Patches a binding just before a module of Node's library captures its functions. */
