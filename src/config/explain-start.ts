@@ -8,6 +8,8 @@ import type { FailedStart } from '../system/system.ts';
 import type { OwnSystem } from './own.ts';
 
 const CONNECT_TIMEOUT_MS = 500;
+/** An exception, unless it says that the command's script is missing. */
+const PROGRAM_ERROR = /(Error|Exception)( \[\w+\])?: (?!Cannot find module '\/)/;
 
 export async function explainStart(
   { definition, folder, shapeOf, placeOfField }: OwnSystem,
@@ -29,7 +31,7 @@ export async function explainStart(
     }
     const remedy =
       plugAndPlayHint(exit.reason, folder) ??
-      `check its command in the definition of ${definition.name}`;
+      (PROGRAM_ERROR.test(exit.reason) ? 'the program started, and then failed with this error' : `check its command in the definition of ${definition.name}`);
     const hint = `${remedy}; full log: nodes/${exit.node}.log in the run folder`;
     return new NodeError({ message, hint });
   }

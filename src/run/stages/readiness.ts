@@ -1,7 +1,7 @@
 // Waits until the cluster serves: after it has started, and again after healing.
 
-import { CapabilityError } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
+import { startError } from '../../runtime/abilities/refusals.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -31,18 +31,16 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
     return true;
   }
   if (signals.run.aborted) return false;
-  const refused = live.refusals.filter(({ isOptional }) => !isOptional).map(({ text }) => text);
-  if (refused.length > 0) {
-    throw new CapabilityError({ message: `${system.name} did not start: ${refused.join('. ')}` });
-  }
+  if (live.refusals.some(({ isOptional }) => !isOptional)) throw startError(system.name, live.refusals);
   if (system.explainStart !== undefined) {
-    throw await system.explainStart({
+    const cause = await system.explainStart({
       waitedMs: START_TIMEOUT_MS,
       statuses: monitor.last,
       statusErrors: monitor.errors,
       exits: exits.fatal === null ? [] : [exits.fatal],
       access: (node) => monitor.accessTo(node),
     });
+    throw startError(system.name, live.refusals, cause);
   }
   run.doubts.push({
     code: 'no-recovery',

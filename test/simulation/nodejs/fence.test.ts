@@ -34,7 +34,7 @@ describe('the fence', () => {
     ]);
     const { lines, refusals } = JSON.parse(String(output));
     expect(lines.filter((line: string) => !line.startsWith('refused: '))).toEqual(['done']);
-    for (const name of ['child_process.spawn', '192.0.2.1:80', 'outside.invalid']) {
+    for (const name of ['child_process.spawn', '192.0.2.1:80', '192.0.2.1:81', 'outside.invalid']) {
       expect(refusals).toContainEqual({ text: expect.stringContaining(name), isOptional: false });
     }
     expect(refusals).toContainEqual({

@@ -145,21 +145,29 @@ export class ProgramThread {
   }
 
   async #terminate(): Promise<void> {
-    const isBetweenTurns = Atomics.load(this.#link.shared, SLOT.owner) === OWNER.simulator;
+    const { shared } = this.#link;
+    const isBetweenTurns = (): boolean => Atomics.load(shared, SLOT.owner) === OWNER.simulator;
+    const hasJobs = (): boolean => Atomics.load(shared, SLOT.nativeJobs) > 0;
+    // An add-on aborts the whole process if its job completes in a terminated thread.
+    if (hasJobs() && !isBetweenTurns()) await this.#awaitLastReport();
     const hasInspector = this.#limitMs === null || this.#onBlocks !== null;
-    const hasJobs = Atomics.load(this.#link.shared, SLOT.nativeJobs) > 0;
-    if ((hasInspector || hasJobs) && isBetweenTurns) await this.#runClosingTurn();
+    if ((hasInspector || hasJobs()) && isBetweenTurns()) await this.#runClosingTurn();
     await this.#worker.terminate();
     this.#link.port.close();
   }
 
-  async #runClosingTurn(): Promise<void> {
+  async #awaitLastReport(): Promise<Report | null> {
     const clock = createRealClock();
-    let report = this.runTurn(null);
+    let report: Report | null = null;
     while (report === null && clock.now() < CLOSING_TURN_MS_MAX * 1e6) {
       await sleep(clock, WATCH_INTERVAL_MS);
       report = this.#takeReport();
     }
+    return report;
+  }
+
+  async #runClosingTurn(): Promise<void> {
+    const report = this.runTurn(null) ?? (await this.#awaitLastReport());
     for (const command of report?.[0] ?? []) {
       if (command[0] === 'blocks') for (const script of command[1]) this.#onBlocks?.(script);
     }

@@ -1,8 +1,9 @@
 // A cluster of ordinary servers in virtual time: Node.js programs and stepped databases, connected
 // by simulated TCP.
 
+import { startError } from '../../abilities/refusals.ts';
 import type { Clock } from '../../../base/clock.ts';
-import { assert, CapabilityError, messageOf } from '../../../base/errors.ts';
+import { assert, messageOf } from '../../../base/errors.ts';
 import type { JsonObject } from '../../../base/json.ts';
 import { createRandom } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
@@ -164,10 +165,7 @@ export class SimServerCluster implements Cluster {
     try {
       await this.#startup.run(machines.map((machine) => startingMachine(machine, network)));
     } catch (cause) {
-      const refused = this.refusals.list().filter(({ isOptional }) => !isOptional);
-      if (refused.length === 0) throw cause;
-      const texts = refused.map(({ text }) => text).join('. ');
-      throw new CapabilityError({ message: `${this.#spec.system} did not start: ${texts}`, cause });
+      throw startError(this.#spec.system, this.refusals.list(), cause);
     }
   }
 

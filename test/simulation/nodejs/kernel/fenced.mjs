@@ -6,7 +6,9 @@ import dgram from 'node:dgram';
 import dns from 'node:dns/promises';
 import fs from 'node:fs';
 import http2 from 'node:http2';
-import https from 'node:https';
+import { once } from 'node:events';
+import { PassThrough } from 'node:stream';
+import pino from 'pino';
 import inspector from 'node:inspector';
 import { register } from 'node:module';
 import net from 'node:net';
@@ -21,7 +23,7 @@ resolver.setServers(['127.0.0.1']);
 const sqlite = process.getBuiltinModule('node:sqlite');
 const ffi = process.getBuiltinModule('node:ffi');
 const attempts = [
-  ['the native add-on none.node', () => process.dlopen({}, '/data/none.node')],
+  ['the native add-on none.node (it is not a readable 64-bit ELF or Mach-O library)', () => process.dlopen({}, '/data/none.node')],
   ['child_process.spawn', () => spawn('true')],
   ['child_process.spawnSync', () => spawnSync('true')],
   ['child_process.exec', () => promisify(exec)('true')],
@@ -36,10 +38,12 @@ const attempts = [
   ['dns.resolve', () => resolver.resolveMx('localhost')],
   ['dns.reverse', () => resolver.reverse('127.0.0.1')],
   ['TLS', () => tls.connect(3000, '127.0.0.1')],
-  ['TLS', () => new tls.TLSSocket(new net.Socket())],
+  ['TLS', () => new tls.TLSSocket(new net.Socket(), { isServer: true })],
+  ['TLS', () => new tls.TLSSocket(new PassThrough()).write('hello')],
   ['TLS', () => fetch('https://127.0.0.1:3000')],
-  ['TLS', () => https.createServer().listen(3000)],
-  ['http2.connect', () => http2.connect('http://127.0.0.1:3000')],
+  ['TLS', () => http2.connect('https://127.0.0.1:3000')],
+  ['respondWithFile or respondWithFD of HTTP/2', respondWithDescriptor],
+  ['child_process.spawn', () => once(pino.transport({ target: './spawning-transport.mjs' }), 'ready')],
   ['fs.watch', () => fs.watch('/data/db')],
   ['fs.watchFile', () => fs.watchFile('/data/db', () => undefined)],
   ['inspector.open', () => inspector.open(0)],
@@ -55,6 +59,21 @@ const attempts = [
 // These fail with ordinary network errors, and are recorded.
 for (const host of ['192.0.2.1', 'outside.invalid'])
   await fetch(`http://${host}`).catch(() => null);
+await once(http2.connect('http://192.0.2.1:81'), 'error');
+
+/** Native code would read the host's descriptor of this number. */
+async function respondWithDescriptor() {
+  const server = http2.createServer().listen(3001);
+  const client = http2.connect('http://127.0.0.1:3001');
+  client.request().on('error', () => undefined);
+  const [stream] = await once(server, 'stream');
+  try {
+    stream.respondWithFD(fs.openSync('/data/db/file', 'w+'));
+  } finally {
+    client.destroy();
+    server.close();
+  }
+}
 
 for (const [name, attempt] of attempts) {
   try {

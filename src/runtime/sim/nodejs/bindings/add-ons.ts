@@ -16,7 +16,7 @@ export function installAddOns(kernel: Kernel, { channel, loop }: KernelParts): v
     const { basename, resolve } = load('path');
     const path: string = resolve(file);
     const refuse = (reason: string): Error =>
-      kernel.refuse(`the native add-on ${basename(path)}, which ${reason}`, true);
+      kernel.refuse(`the native add-on ${basename(path)} (it ${reason})`, true);
     const known = knownPackage(packageOf(path));
     const fs = load('fs');
     const symbols = fs.existsSync(path) ? importedSymbols(fs.readFileSync(path)) : null;

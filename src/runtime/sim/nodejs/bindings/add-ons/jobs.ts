@@ -6,6 +6,7 @@ import type { Channel } from '../channel.ts';
 import { wrap } from '../determinism/patching.ts';
 import { type Internal, load } from '../internals.ts';
 import type { Kernel } from '../kernel.ts';
+import { threadPoolOf } from '../thread-pool.ts';
 import type { JobCost } from './known-packages.ts';
 
 const { createHook, executionAsyncId } = load('async_hooks');
@@ -71,7 +72,7 @@ export class AddOnJobs {
       return results && result instanceof Promise ? holdPromise(result, results) : result;
     } finally {
       if (call.jobs.length === 0) this.#finish();
-      else this.#kernel.later(costNs(name, args), () => this.#deliver(name, call));
+      else threadPoolOf(this.#kernel).run(costNs(name, args), () => this.#deliver(name, call));
     }
   }
 
@@ -100,7 +101,7 @@ export class AddOnJobs {
     const results = jobs.flat();
     // The result has reached the program in another way, in the host's order.
     if (results.length === 0)
-      this.#kernel.refuse(`the add-on function ${name}, whose job has no callback or promise`);
+      this.#kernel.refuse(`the add-on function ${name} (its job has no callback or promise)`);
     for (const result of results) result();
   }
 

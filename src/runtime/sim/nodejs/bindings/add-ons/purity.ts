@@ -28,14 +28,14 @@ const EFFECTS: readonly (readonly [effect: string, symbol: RegExp])[] = [
   ["can use the host's randomness", /^(getrandom|getentropy|arc4random\w*|rand(om)?|RAND_bytes)$/],
 ];
 
-/** Returns a clause that follows "which", or null if the add-on only computes. */
+/** Returns a clause that follows "it", or null if the add-on only computes. */
 export function findImpurity(symbols: readonly string[] | null): string | null {
   if (symbols === null) return 'is not a readable 64-bit ELF or Mach-O library';
   const others = symbols.filter((symbol) => !PURE.some((pattern) => pattern.test(symbol))).sort();
   for (const [effect, pattern] of EFFECTS) {
     const symbol = others.find((each) => pattern.test(each));
-    if (symbol !== undefined) return `${effect} (it imports ${symbol})`;
+    if (symbol !== undefined) return `imports ${symbol}, so it ${effect}`;
   }
-  if (others.length > 0) return `may do more than compute (it imports ${others[0]})`;
+  if (others.length > 0) return `imports ${others[0]}, so it may do more than compute`;
   return symbols.some((symbol) => symbol.startsWith('napi_')) ? null : 'does not use Node-API';
 }
