@@ -3,10 +3,10 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFile, mkdir, readFile, rename } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { cacheDirectory } from '../../../../base/cache-directory.ts';
 import { CapabilityError, messageOf } from '../../../../base/errors.ts';
 import { findBinary } from '../find-binary.ts';
 import { SOCKET_OPTION } from '../socket-options.ts';
@@ -48,8 +48,7 @@ export async function installLibrary(directory: string, preload?: Preload): Prom
   const library = join(directory, 'shim.so');
   const hash = createHash('sha256').update([process.arch, ...flagsOf(preload)].join('\n'));
   for (const path of [pathOf('shim.h'), ...sourcesOf(preload)]) hash.update(await readFile(path));
-  const cache = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
-  const cached = join(cache, 'ordeal', `shim-${hash.digest('hex').slice(0, 16)}.so`);
+  const cached = join(cacheDirectory(), `shim-${hash.digest('hex').slice(0, 16)}.so`);
   try {
     await copyFile(cached, library);
   } catch {
