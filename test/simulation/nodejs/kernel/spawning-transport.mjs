@@ -2,4 +2,5 @@
 
 import { spawn } from 'node:child_process';
 
+// biome-ignore lint/style/noDefaultExport: pino loads the default export of a transport.
 export default () => spawn('true').stdin;

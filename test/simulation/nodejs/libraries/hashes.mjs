@@ -10,8 +10,8 @@ const start = () => [
   ...Array.from({ length: 8 }, () => bcrypt.hash('fast', 4)),
   argon2.hash('a', { memoryCost: 1024 }),
   rustArgon2.hash('a', { memoryCost: 1024 }),
-  rustBcrypt.genSalt().then((salt) => bcrypt.hash('a', salt.replace(/\$\d\d\$/, '$$04$$'))),
-  rustBcrypt.hash('a', { cost: 4 }),
+  rustBcrypt.genSalt(4).then((salt) => bcrypt.hash('a', salt.replace(/\$\d\d\$/, '$$04$$'))),
+  rustBcrypt.hash('a', 4),
 ];
 const startMs = performance.now();
 await Promise.all(
