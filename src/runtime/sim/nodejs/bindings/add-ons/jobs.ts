@@ -9,7 +9,7 @@ import type { Kernel } from '../kernel.ts';
 import { threadPoolOf } from '../thread-pool.ts';
 import type { JobCost } from './known-packages.ts';
 
-const { createHook, executionAsyncId } = load('async_hooks');
+const { AsyncResource, createHook, executionAsyncId } = load('async_hooks');
 
 /** One call of an add-on's function, with the jobs that it starts. */
 interface Call {
@@ -86,7 +86,9 @@ export class AddOnJobs {
       apply: (_target, self, args): unknown => {
         const run = (): unknown => Reflect.apply(callback, self, args);
         const job = this.#running.get(executionAsyncId());
-        return job === undefined ? this.#within(undefined, run) : void job.results.push(run);
+        if (job === undefined) return this.#within(undefined, run);
+        // The async context of this call depends on the version of Node.js.
+        return void job.results.push(AsyncResource.bind(run, 'SIMULATEDJOB'));
       },
     });
   }
