@@ -51,7 +51,6 @@ const attempts = [
     () => once(pino.transport({ target: './spawning-transport.mjs' }), 'ready'),
   ],
   ['fs.watch', () => fs.watch('/data/db')],
-  ['fs.watchFile', () => fs.watchFile('/data/db', () => undefined)],
   ['inspector.open', () => inspector.open(0)],
   ['inspector.Session', () => new inspector.Session().connect()],
   ['v8.writeHeapSnapshot', () => v8.writeHeapSnapshot('/dev/null')],

@@ -76,6 +76,23 @@ print(
 print(await argon2.hash('secret', { salt: Buffer.alloc(16), memoryCost: 1024 }));
 print(await argon2.hash('secret', { salt: Buffer.alloc(1) }).catch(String));
 
+for (const bigint of [false, true]) {
+  const path = `${process.argv[2]}/watched`;
+  const publish = (text) => {
+    fs.writeFileSync(`${path}.new`, text);
+    fs.renameSync(`${path}.new`, path);
+  };
+  const watcher = fs.watchFile(path, { interval: 5, bigint }, () => undefined);
+  for (const text of [undefined, 'a', 'bb', null]) {
+    if (text === null) fs.rmSync(path);
+    else if (text) publish(text);
+    const [current, previous] = await once(watcher, 'change');
+    print(typeof current.size, Number(current.size), Number(previous.size));
+  }
+  fs.unwatchFile(path);
+}
+fs.watchFile(process.argv[2], { persistent: false }, () => undefined);
+
 const options = { base: null, timestamp: false };
 const [all, errors, custom] = ['all', 'errors', 'custom'].map(
   (name) => `${process.argv[2]}/${name}`,

@@ -11,7 +11,7 @@ const FUNCTIONS: Readonly<Record<string, readonly string[]>> = {
   child_process: ['exec', 'execFile', 'execFileSync', 'execSync', 'fork', 'spawn', 'spawnSync'],
   cluster: ['fork'],
   ffi: ['DynamicLibrary', 'dlopen'],
-  fs: ['watch', 'watchFile'],
+  fs: ['watch'],
   inspector: ['open', 'waitForDebugger'],
   module: ['register'],
   net: ['BoundSocket'],

@@ -13,6 +13,7 @@ import { waitForDebugger } from './debugger.ts';
 import { installDeterminism } from './determinism.ts';
 import { EventLoop } from './event-loop.ts';
 import { installFence } from './fence.ts';
+import { installFilePolling } from './file-polling.ts';
 import { installFiles } from './files.ts';
 import { installHttp2 } from './http2.ts';
 import { load } from './internals.ts';
@@ -43,6 +44,7 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
     if (boot.recordsCalls) installCallSites(kernel);
     installFence(kernel);
     installAddOns(kernel, parts);
+    installFilePolling();
     installLogTransports(kernel);
     installHttp2(kernel, loop.real);
     installIdentity(parts);
