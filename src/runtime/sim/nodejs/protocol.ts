@@ -67,3 +67,6 @@ export type Report = readonly [commands: readonly Command[], stop: Stop];
 
 /** Sent outside the lockstep, because it must not change the run. */
 export type Notice = { readonly inspectorUrl: string };
+
+/** Names the method of a worker's `process` that prepares it for `interruptThread`. */
+export const UNWIND_KEY = 'ordeal.unwind';

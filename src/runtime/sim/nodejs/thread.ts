@@ -6,6 +6,7 @@ import type { CountedScript } from '../../../base/block-counter.ts';
 import { builtFile } from '../../../base/built-files.ts';
 import { createRealClock, sleep } from '../../../base/clock.ts';
 import { messageOf } from '../../../base/errors.ts';
+import { interruptThread } from './interrupt-thread.ts';
 import { threadFlags } from './node-flags.ts';
 import {
   type Boot,
@@ -23,6 +24,7 @@ import { turnLimitMs, WATCH_INTERVAL_MS, watchTurn } from './watchdog.ts';
 /** After this time, the simulator's thread returns to its event loop while it waits. */
 const BLOCKING_MS_MAX = 250;
 const CLOSING_TURN_MS_MAX = 10_000;
+const UNWINDING_MS_MAX = 1_000;
 const HEAP_MB = 1_024;
 /** If one collection overshoots the heap limit by 16 MB, V8 aborts all threads. */
 const YOUNG_MB = 24;
@@ -157,10 +159,19 @@ export class ProgramThread {
     this.#link.port.close();
   }
 
+  /** A program in an endless loop would keep the jobs of its add-ons from completing. */
   async #awaitLastReport(): Promise<Report | null> {
+    const report = await this.#awaitReport(UNWINDING_MS_MAX);
+    if (report !== null) return report;
+    const wait = (): Promise<Report | null> => this.#awaitReport(CLOSING_TURN_MS_MAX);
+    const hasJobs = Atomics.load(this.#link.shared, SLOT.nativeJobs) > 0;
+    return hasJobs ? interruptThread(this.#worker.threadId, wait) : wait();
+  }
+
+  async #awaitReport(limitMs: number): Promise<Report | null> {
     const clock = createRealClock();
     let report: Report | null = null;
-    while (report === null && clock.now() < CLOSING_TURN_MS_MAX * 1e6) {
+    while (report === null && clock.now() < limitMs * 1e6) {
       await sleep(clock, WATCH_INTERVAL_MS);
       report = this.#takeReport();
     }

@@ -1,6 +1,7 @@
 // Lets the thread's real event loop run the native work of HTTP/2 sessions and add-ons. The simulated
 // loop stands still until that work is complete, so the host's timing cannot change any order.
 
+import { UNWIND_KEY } from '../protocol.ts';
 import type { Channel } from './channel.ts';
 import { binding, load } from './internals.ts';
 
@@ -28,6 +29,14 @@ export class RealLoop {
     // An immediate that never ends makes Node.js call back in each iteration.
     immediateInfo[IMMEDIATES.all]++;
     immediateInfo[IMMEDIATES.referenced]++;
+    Object.defineProperty(process, Symbol.for(UNWIND_KEY), {
+      value: (): void => {
+        this.#channel.isUnwinding = true;
+        // The interruption skips `finally` blocks, so the stack of async ids will be unbalanced.
+        const { async_hook_fields, constants } = binding('async_wrap');
+        async_hook_fields[constants.kCheck] = 0;
+      },
+    });
   }
 
   hasWork(): boolean {

@@ -19,6 +19,7 @@ interface Call {
 
 export class AddOnJobs {
   readonly #kernel: Kernel;
+  readonly #channel: Channel;
   /** By async id: the jobs that are on the host's threads. */
   readonly #running = new Map<number, { call: Call; results: (() => void)[] }>();
   readonly #hook: AsyncHook;
@@ -29,6 +30,7 @@ export class AddOnJobs {
 
   constructor(kernel: Kernel, channel: Channel) {
     this.#kernel = kernel;
+    this.#channel = channel;
     this.#hook = createHook({
       init: (id: number, type: string): void => {
         const call = this.#current ?? this.#running.get(executionAsyncId())?.call;
@@ -65,6 +67,7 @@ export class AddOnJobs {
     args: unknown[],
     costNs: JobCost,
   ): unknown {
+    if (this.#channel.isUnwinding) throw new Error('the process has ended');
     // Whether a job can still be cancelled depends on the host's threads.
     if (args.some((arg) => arg instanceof Object && 'onabort' in arg))
       throw this.#kernel.refuse(`an AbortSignal for the add-on function ${name}`);
