@@ -46,6 +46,10 @@ for (const node of [process.execPath, ...otherNodeBinaries]) {
     expect(first?.lines.at(-1)).toMatch(/^0 [2-4]\d\b/);
   });
 
+  nightlyTest(`an endless loop during an add-on job does not abort ${node}`, async () => {
+    expect(await simulate('endless-exit.mjs', 1)).toMatchObject([{ exits: ['exit code 3'] }]);
+  });
+
   test(`gRPC clients see a pause and a kill, and recover, on ${node}`, async () => {
     const [first, again] = await simulate('grpc.mjs', 1, 1);
     for (const lines of [first?.lines, first?.clients])
@@ -86,20 +90,37 @@ describe('the imports of an add-on', () => {
   });
 });
 
-slowTest('an add-on that does I/O is refused with its package and a remedy', async () => {
-  const n1 = program(`require('store')`);
-  const folder = join(dirname(n1), 'node_modules', 'store');
+/** The refusals of a program that can load a package with an add-on that does I/O. */
+async function refusalsOf(main: string, name: string, index: string) {
+  const n1 = program(main);
+  const folder = join(dirname(n1), 'node_modules', name);
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'index.js'), `require('./level.node')`);
+  writeFileSync(join(folder, 'index.js'), index);
   execFileSync('cc', ['-shared', '-fPIC', '-xc', '-', '-o', join(folder, 'level.node')], {
     input: 'int fsync(int); int save(int fd) { return fsync(fd); }',
   });
-  const { cluster } = await simulateServers({ n1 });
-  const error = startError('test', cluster.refusals.list(), new Error('n1 exited'));
+  return (await simulateServers({ n1 })).cluster.refusals.list();
+}
+
+slowTest('an add-on that does I/O is refused with its package and a remedy', async () => {
+  const index = `exports.open = () => require('./level.node')`;
+  const refusals = await refusalsOf(`require('store').open()`, 'store', index);
+  const error = startError('test', refusals, new Error('n1 exited'));
   expect(error).toBeInstanceOf(CapabilityError);
   expect(String(error)).toMatch(
     /imports fsync.*used by the package store; .*PostgreSQL.*n1 exited/,
   );
+});
+
+slowTest.each([
+  [`try { require('store') } catch {}`, 'store', `throw new Error('no build')`, false],
+  [`import('store').catch(() => null)`, 'store', `throw new Error('no build')`, false],
+  [`require('store'); try { require('none') } catch {}`, 'store', '', true],
+  [`require('sqlite3')`, 'sqlite3', '', false],
+])('only a fallback makes an add-on optional: %s', async (main, name, handler, isOptional) => {
+  const index = `try { require('./level.node') } catch { ${handler} }`;
+  const [first] = await refusalsOf(main, name, index);
+  expect(first).toEqual({ text: expect.stringContaining(`the package ${name}`), isOptional });
 });
 
 slowTest('a TLS server is refused when a client sends data', async () => {

@@ -4,6 +4,7 @@ import { importedSymbols } from './add-ons/imported-symbols.ts';
 import { AddOnJobs, ReadOnlyExport } from './add-ons/jobs.ts';
 import { costBySize, knownPackage } from './add-ons/known-packages.ts';
 import { findImpurity } from './add-ons/purity.ts';
+import { createAddOnRefuser } from './add-ons/refusals.ts';
 import type { KernelParts } from './create-kernel.ts';
 import { wrap } from './determinism/patching.ts';
 import { load } from './internals.ts';
@@ -11,17 +12,15 @@ import type { Kernel } from './kernel.ts';
 import { packageOf } from './requester.ts';
 
 export function installAddOns(kernel: Kernel, { channel, loop }: KernelParts): void {
+  const refuse = createAddOnRefuser(kernel);
   let jobs: AddOnJobs | undefined;
   wrap(process, 'dlopen', (call, [module, file, ...flags]) => {
-    const { basename, resolve } = load('path');
-    const path: string = resolve(file);
-    const refuse = (reason: string): Error =>
-      kernel.refuse(`the native add-on ${basename(path)} (it ${reason})`, true);
+    const path: string = load('path').resolve(file);
     const known = knownPackage(packageOf(path));
     const fs = load('fs');
     const symbols = fs.existsSync(path) ? importedSymbols(fs.readFileSync(path)) : null;
     const impurity = known?.isPure && symbols !== null ? null : findImpurity(symbols);
-    if (impurity !== null) throw refuse(impurity);
+    if (impurity !== null) throw refuse(path, impurity);
     call([module, path, ...flags]);
     if (!known?.seed && !symbols?.includes('napi_queue_async_work')) return;
     loop.real.enable();
@@ -32,7 +31,7 @@ export function installAddOns(kernel: Kernel, { channel, loop }: KernelParts): v
       jobs.intercept(module, 'exports', known?.costNs ?? costBySize);
     } catch (error) {
       if (!(error instanceof ReadOnlyExport)) throw error;
-      throw refuse(`may start jobs in its read-only method ${error.message}`);
+      throw refuse(path, `may start jobs in its read-only method ${error.message}`);
     }
     known?.seed?.(module.exports);
   });
