@@ -1,4 +1,4 @@
-// Ends the JavaScript that a worker is running, but leaves the thread and its real event loop alive.
+// Ends the program code that a worker is running, but leaves the thread and its real event loop alive.
 // Only the inspector can do that: the program could catch an exception.
 
 import { isMainThread } from 'node:worker_threads';
@@ -12,16 +12,18 @@ export async function interruptThread<Result>(
   const session = new (await import('node:inspector')).Session();
   if (isMainThread) session.connect();
   else session.connectToMainThread();
+  const send = (sessionId: string, method: string, params = {}): void => {
+    const message = JSON.stringify({ id: 1, method, params });
+    session.post('NodeWorker.sendMessageToWorker', { sessionId, message });
+  };
   session.on('NodeWorker.attachedToWorker', ({ params: { sessionId, workerInfo } }) => {
-    if (!workerInfo.title.startsWith(`[worker ${threadId}]`)) return;
-    const expression = `process[Symbol.for('${UNWIND_KEY}')]()`;
-    for (const request of [
-      { id: 1, method: 'Runtime.evaluate', params: { expression } },
-      { id: 2, method: 'Runtime.terminateExecution' },
-    ]) {
-      const message = JSON.stringify(request);
-      session.post('NodeWorker.sendMessageToWorker', { sessionId, message });
-    }
+    if (workerInfo.title.startsWith(`[worker ${threadId}]`))
+      send(sessionId, 'Runtime.evaluate', { expression: `process[Symbol.for('${UNWIND_KEY}')]()` });
+  });
+  session.on('NodeWorker.receivedMessageFromWorker', ({ params: { sessionId, message } }) => {
+    // In an idle thread, the termination would hit the next callback of an add-on.
+    const isInProgram = JSON.parse(message).result?.result?.value === true;
+    if (isInProgram) send(sessionId, 'Runtime.terminateExecution');
   });
   session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
   return wait().finally(() => session.disconnect());

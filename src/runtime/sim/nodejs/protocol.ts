@@ -68,5 +68,5 @@ export type Report = readonly [commands: readonly Command[], stop: Stop];
 /** Sent outside the lockstep, because it must not change the run. */
 export type Notice = { readonly inspectorUrl: string };
 
-/** Names the method of a worker's `process` that prepares it for `interruptThread`. */
+/** A method of a worker's `process`: prepares an interruption, and returns whether program code runs. */
 export const UNWIND_KEY = 'ordeal.unwind';

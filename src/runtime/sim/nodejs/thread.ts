@@ -24,7 +24,7 @@ import { turnLimitMs, WATCH_INTERVAL_MS, watchTurn } from './watchdog.ts';
 /** After this time, the simulator's thread returns to its event loop while it waits. */
 const BLOCKING_MS_MAX = 250;
 const CLOSING_TURN_MS_MAX = 10_000;
-const UNWINDING_MS_MAX = 1_000;
+const INTERRUPTIONS = { intervalMs: 1_000, max: 30 } as const;
 const HEAP_MB = 1_024;
 /** If one collection overshoots the heap limit by 16 MB, V8 aborts all threads. */
 const YOUNG_MB = 24;
@@ -161,11 +161,12 @@ export class ProgramThread {
 
   /** A program in an endless loop would keep the jobs of its add-ons from completing. */
   async #awaitLastReport(): Promise<Report | null> {
-    const report = await this.#awaitReport(UNWINDING_MS_MAX);
-    if (report !== null) return report;
-    const wait = (): Promise<Report | null> => this.#awaitReport(CLOSING_TURN_MS_MAX);
-    const hasJobs = Atomics.load(this.#link.shared, SLOT.nativeJobs) > 0;
-    return hasJobs ? interruptThread(this.#worker.threadId, wait) : wait();
+    const hasJobs = (): boolean => Atomics.load(this.#link.shared, SLOT.nativeJobs) > 0;
+    const wait = (): Promise<Report | null> => this.#awaitReport(INTERRUPTIONS.intervalMs);
+    let report = await wait();
+    for (let count = 0; report === null && hasJobs() && count < INTERRUPTIONS.max; count++)
+      report = await interruptThread(this.#worker.threadId, wait);
+    return report ?? this.#awaitReport(CLOSING_TURN_MS_MAX);
   }
 
   async #awaitReport(limitMs: number): Promise<Report | null> {

@@ -3,7 +3,8 @@
 import bcrypt from 'bcrypt';
 
 setTimeout(() => {
-  void bcrypt.hash('a', bcrypt.genSaltSync(4));
+  // The hash outlasts the loop, so later interruptions find an idle thread.
+  void bcrypt.hash('a', bcrypt.genSaltSync(16));
   for (;;) {
     try {
       process.exit(3);

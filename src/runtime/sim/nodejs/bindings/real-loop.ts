@@ -4,6 +4,7 @@
 import { UNWIND_KEY } from '../protocol.ts';
 import type { Channel } from './channel.ts';
 import { binding, load } from './internals.ts';
+import { findRequester } from './requester.ts';
 
 // The program's timers use replacements of these functions.
 const { immediateInfo, setupTimers, toggleImmediateRef } = binding('timers');
@@ -30,11 +31,12 @@ export class RealLoop {
     immediateInfo[IMMEDIATES.all]++;
     immediateInfo[IMMEDIATES.referenced]++;
     Object.defineProperty(process, Symbol.for(UNWIND_KEY), {
-      value: (): void => {
+      value: (): boolean => {
         this.#channel.isUnwinding = true;
         // The interruption skips `finally` blocks, so the stack of async ids will be unbalanced.
         const { async_hook_fields, constants } = binding('async_wrap');
         async_hook_fields[constants.kCheck] = 0;
+        return findRequester() !== undefined;
       },
     });
   }
