@@ -67,6 +67,27 @@ it('names a refusal that keeps a node from starting', async () => {
   expect(exitCode).toBe(254);
 });
 
+it('names a refusal that fails the rehearsal', async () => {
+  writeFileSync(
+    join(folder, 'late.cjs'),
+    `require('http').createServer((_, response) => {
+      try { require('dgram').createSocket('udp4'); } catch { response.writeHead(500).end(); }
+    }).listen(3000);`,
+  );
+  const app = { image: 'node', command: 'node /app/late.cjs', volumes: ['.:/app'], expose: [3000] };
+  const late = {
+    compose: { services: { app } },
+    actions: { add: { post: '/items', body: { id: '{id}' } } },
+    checks: { kept: { exactlyOnce: 'add', get: '/items', value: '$[*]' } },
+  };
+  const file = join(folder, 'late.yaml');
+  writeFileSync(file, JSON.stringify({ systems: { late } }));
+  const flags = ['--runtime', 'sim', '--seed', '1', '--out', join(folder, 'runs')];
+  const { exitCode, stderr } = await ordeal(['run', '--config', file, ...flags]);
+  expect(stderr).toMatch(/refused UDP \(dgram\), used by late.cjs; turn off/);
+  expect(exitCode).toBe(254);
+});
+
 it('is unknown if the program catches a refusal', async () => {
   const { exitCode, stdout } = await withMistake('caught');
   expect(JSON.parse(stdout).results.doubts).toEqual([

@@ -1,5 +1,6 @@
 // Tries a workload's actions and observations before the first fault.
 
+import { startError } from '../../runtime/abilities/refusals.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
@@ -15,6 +16,8 @@ export async function rehearse(run: PreparedRun, live: LiveRun): Promise<boolean
   await live.clients.interpret(rehearsal.generator, rehearsal.limitMs);
   if (live.signals.run.aborted) return false;
   const problems = rehearsal.problems();
+  if (problems.length > 0 && live.refusals.some(({ isOptional }) => !isOptional))
+    throw startError(dependencies.system.name, live.refusals);
   for (const text of problems) run.doubts.push({ code: 'rehearsal-failed', text });
   return problems.length === 0;
 }
