@@ -1,7 +1,8 @@
 // Lets the Antithesis SDK load. It imports the native add-on koffi only to look for the library of
 // the Antithesis platform, and writes to a local file if that fails.
 
-import { type Internal, load } from './internals.ts';
+import { wrap } from './determinism/patching.ts';
+import { load } from './internals.ts';
 
 const SDK_FILE = /\/antithesis-sdk[^/]*\//;
 
@@ -12,10 +13,7 @@ const koffi = {
 };
 
 export function supportAntithesisSdk(): void {
-  const Module = load('module');
-  const original = Module._load;
-  Module._load = (request: string, parent: Internal, ...rest: unknown[]): unknown =>
-    request === 'koffi' && SDK_FILE.test(parent?.filename ?? '')
-      ? koffi
-      : original.call(Module, request, parent, ...rest);
+  wrap(load('module'), '_load', (call, [request, parent]) =>
+    request === 'koffi' && SDK_FILE.test(parent?.filename ?? '') ? koffi : call(),
+  );
 }

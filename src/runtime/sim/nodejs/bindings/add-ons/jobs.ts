@@ -3,7 +3,7 @@
 
 import type { AsyncHook } from 'node:async_hooks';
 import type { Channel } from '../channel.ts';
-import { wrap } from '../determinism/patching.ts';
+import { hasBuiltin, wrap } from '../determinism/patching.ts';
 import { type Internal, load } from '../internals.ts';
 import type { Kernel } from '../kernel.ts';
 import { threadPoolOf } from '../thread-pool.ts';
@@ -81,7 +81,7 @@ export class AddOnJobs {
       apply: (_target, self, args): unknown => {
         const run = (): unknown => Reflect.apply(callback, self, args);
         const job = this.#running.get(executionAsyncId());
-        return job === undefined ? this.#within(undefined, run) : void job.results.push(run);
+        return job === undefined ? this.#within(undefined, run) : void job.results.push(inCurrentFrame(run));
       },
     });
   }
@@ -115,6 +115,17 @@ export class ReadOnlyExport extends Error {}
 
 /** The add-on chooses the type of a job. These types come from JavaScript that it has called. */
 const JAVASCRIPT_RESOURCE = /^(PROMISE|TickObject|Microtask|Timeout|Immediate|SIMULATEDJOB|TCP\w+|\w+(WRAP|REQUEST)|FSREQ\w+)$/;
+
+/** Since Node.js 24, a job's callback may lack the `AsyncLocalStorage` values of its caller. */
+function inCurrentFrame(run: () => unknown): () => void {
+  if (!hasBuiltin('internal/async_context_frame')) return run;
+  const frames = load('internal/async_context_frame');
+  const frame: unknown = frames.current();
+  return () => {
+    frames.set(frame);
+    run();
+  };
+}
 
 function holdPromise(native: Promise<unknown>, results: (() => void)[]): Promise<unknown> {
   native.catch(() => undefined);
