@@ -31,7 +31,9 @@ export async function explainStart(
     }
     const remedy =
       plugAndPlayHint(exit.reason, folder) ??
-      (PROGRAM_ERROR.test(exit.reason) ? 'the program started, and then failed with this error' : `check its command in the definition of ${definition.name}`);
+      (PROGRAM_ERROR.test(exit.reason)
+        ? 'the program started, and then failed with this error'
+        : `check its command in the definition of ${definition.name}`);
     const hint = `${remedy}; full log: nodes/${exit.node}.log in the run folder`;
     return new NodeError({ message, hint });
   }

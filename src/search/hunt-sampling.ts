@@ -12,6 +12,7 @@ import type { RunSpec } from '../run/types.ts';
 import { simCapabilities } from '../runtime/sim/sim-runtime.ts';
 import { nodeNames } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
+import { appliesTo } from './applicable.ts';
 import type { DrawnSetting } from './load.ts';
 
 /** The weight of runs with the default nemeses. See `Nemesis.huntWeight`. */
@@ -30,7 +31,8 @@ export function huntNemeses(system: System, nodes = system.nodes.default): reado
 function possibleNemeses(system: System): readonly string[] {
   return chancesOf(system, simCapabilities(nodeKindOf(system)))
     .filter(({ obstacle }) => obstacle === null)
-    .map(({ name }) => name);
+    .map(({ name }) => name)
+    .filter((name) => appliesTo(findNemesis(name, system) as Nemesis, system));
 }
 
 /** The nemeses that a hunt of this system uses besides the default ones. */

@@ -6,11 +6,14 @@ import pLimit, { type LimitFunction } from 'p-limit';
 import type { Verdict } from '../../checkers/checker.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
+import type { Point } from '../faults/vocabulary/point.ts';
 import type { executeRun } from '../launch/execute.ts';
 import { invalidOutcomeOf } from '../run/interruption.ts';
+import type { CallSite } from '../run/origin.ts';
 import { OVERLOADED } from '../run/recovery/result.ts';
 import type { RunObserver, RunPhase, RunResults, RunSpec } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
+import { siteOfPoint } from '../search/call-sites/point-site.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
 import { StartQueue } from './start-queue.ts';
@@ -80,8 +83,18 @@ export class SweepRuns {
     return running;
   }
 
+  /** The user's code at the last fault of a simulated run. The replay takes its turn like a run. */
+  async siteOf({ name }: FinishedRun, point: Point): Promise<CallSite | undefined> {
+    const { chosen, runtime, directory, signal } = this.#parts;
+    if (runtime.name !== 'sim') return undefined;
+    const options = { registry: chosen.registry, signal };
+    const replay = this.#limit(() => siteOfPoint(join(directory, name), point, options));
+    this.#running.add(replay);
+    return replay.finally(() => this.#running.delete(replay));
+  }
+
   async idle(): Promise<void> {
-    await Promise.allSettled(this.#running);
+    while (this.#running.size > 0) await Promise.allSettled(this.#running);
   }
 
   async #execute(

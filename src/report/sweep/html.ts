@@ -5,6 +5,7 @@ import { formatElapsed } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
+import { siteText } from '../call-sites.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { sequenceDiagram } from '../html/drawings/sequence.ts';
 import { type Content, type Markup, markup, nothing } from '../html/markup.ts';
@@ -80,6 +81,7 @@ function violationSection(violation: SweepViolation, index: number, sweep: Linke
 <section class="violation" id="violation-${index + 1}"><h2>${index + 1}. ${codeSpans(text)}</h2>
 <dl class="account">${[
     entry('Anomaly', [markup`${summary} <span class="hint">${signature}</span>`]),
+    entry('Code', violation.site === undefined ? [] : [siteText(violation.site)]),
     entry('Run', [
       markup`${runLink(run, sweep)}, after ${formatElapsed(foundAfterMs)}; ${confirmationText(violation)}`,
     ]),

@@ -31,7 +31,8 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
     return true;
   }
   if (signals.run.aborted) return false;
-  if (live.refusals.some(({ isOptional }) => !isOptional)) throw startError(system.name, live.refusals);
+  if (live.refusals.some(({ isOptional }) => !isOptional))
+    throw startError(system.name, live.refusals);
   if (system.explainStart !== undefined) {
     const cause = await system.explainStart({
       waitedMs: START_TIMEOUT_MS,

@@ -17,7 +17,11 @@ export interface RefusedCall {
  * The error for a system that did not start: `cause`, unless something was refused. An optional
  * refusal may be unrelated, so the message then includes the cause.
  */
-export function startError(system: string, refusals: readonly RefusedCall[], cause?: unknown): unknown {
+export function startError(
+  system: string,
+  refusals: readonly RefusedCall[],
+  cause?: unknown,
+): unknown {
   if (refusals.length === 0) return cause;
   const required = refusals.filter(({ isOptional }) => !isOptional);
   const texts = (required.length > 0 ? required : refusals).map(({ text }) => text);

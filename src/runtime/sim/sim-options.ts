@@ -1,7 +1,9 @@
 // What a simulation is made with.
 
 import type { Random } from '../../base/random.ts';
+import type { OpenImage } from '../deployment/image-files.ts';
 import type { MessageFate } from '../observation/message-trace.ts';
+import type { RecordCall } from '../observation/program-calls.ts';
 import type { InspectorOptions } from './nodejs/types.ts';
 import type { SimProfile } from './profile.ts';
 
@@ -17,6 +19,10 @@ export interface SimOptions {
   /** To be done before anything else that happens at their time. */
   readonly appointments?: readonly Appointment[];
   readonly fates?: readonly MessageFate[];
+  /** Provides the files of built images. Without it, programs run from the project's files. */
+  readonly openImage?: OpenImage;
+  /** Receives the calls of Node.js servers with their source lines. It slows them down. */
+  readonly onCall?: RecordCall | undefined;
   /** Lets a debugger attach to the Node.js program of one node. */
   readonly inspect?: (InspectorOptions & { readonly node: string }) | undefined;
 }

@@ -20,7 +20,8 @@ type Outcome = Record<'lines' | 'clients' | 'exits' | 'problems', string[]>;
 
 const { resolve } = createRequire(import.meta.url);
 const pathOf = (name: string): string => join(import.meta.dirname, 'libraries', name);
-const firstWords = (lines: string[] = []): string => lines.map((line) => line.split(' ')[0]).join(' ');
+const firstWords = (lines: string[] = []): string =>
+  lines.map((line) => line.split(' ')[0]).join(' ');
 
 for (const node of [process.execPath, ...otherNodeBinaries]) {
   const test = node === process.execPath ? slowTest : nightlyTest;
@@ -70,7 +71,17 @@ describe('the imports of an add-on', () => {
     expect(importedSymbols(file.subarray(0, 200))).toBeNull();
   });
 
-  it.each(['open64', 'time', 'getrandom', 'syscall', 'dlsym', 'uv_queue_work', 'napi_create_threadsafe_function', '_ZNSt6chrono3_V212steady_clock3nowEv', '_ZNSt13random_device9_M_getvalEv'])('must not include %s', (symbol) => {
+  it.each([
+    'open64',
+    'time',
+    'getrandom',
+    'syscall',
+    'dlsym',
+    'uv_queue_work',
+    'napi_create_threadsafe_function',
+    '_ZNSt6chrono3_V212steady_clock3nowEv',
+    '_ZNSt13random_device9_M_getvalEv',
+  ])('must not include %s', (symbol) => {
     expect(findImpurity(['napi_throw', 'malloc', symbol])).toContain(`imports ${symbol},`);
   });
 });
@@ -86,7 +97,9 @@ slowTest('an add-on that does I/O is refused with its package and a remedy', asy
   const { cluster } = await simulateServers({ n1 });
   const error = startError('test', cluster.refusals.list(), new Error('n1 exited'));
   expect(error).toBeInstanceOf(CapabilityError);
-  expect(String(error)).toMatch(/imports fsync.*used by the package store; .*PostgreSQL.*n1 exited/);
+  expect(String(error)).toMatch(
+    /imports fsync.*used by the package store; .*PostgreSQL.*n1 exited/,
+  );
 });
 
 slowTest('a TLS server is refused when a client sends data', async () => {
@@ -102,5 +115,7 @@ slowTest('a line is kept if the program exits before its transport has loaded', 
   const n1 = program(`const pino = require(${JSON.stringify(resolve('pino'))});
     pino({ transport: { target: 'pino/file' } }).error('no database');
     process.exit(1)`);
-  expect((await simulateServers({ n1 })).lines('n1')).toEqual([expect.stringContaining('no database')]);
+  expect((await simulateServers({ n1 })).lines('n1')).toEqual([
+    expect.stringContaining('no database'),
+  ]);
 });

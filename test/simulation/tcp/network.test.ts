@@ -57,7 +57,7 @@ describe('simulated TCP', () => {
     const [blocked, busy] = connect();
     busy.isReading = false;
     blocked.write('x'.repeat(1_000_000));
-    prober.socket.setKeepAlive(1_000);
+    prober.socket.setOptions({ keepsAlive: true, idleMs: 1_000, intervalMs: 1_000, probes: 10 });
     advance(30_000);
     const events = () => [silent, writer, prober, blocked].map((peer) => peer.events.join());
     n2.close(true);
@@ -69,13 +69,28 @@ describe('simulated TCP', () => {
     expect(events()).toEqual(['', 'ECONNRESET', 'ECONNRESET', 'ECONNRESET']);
   });
 
+  it('applies the keepalive parameters of the host, and a user timeout', () => {
+    const { connect, advance, inject, network } = simulatedTcp();
+    const sysctls = { 'net.ipv4.tcp_keepalive_time': '3', 'net.ipv4.tcp_keepalive_intvl': '2' };
+    network.configure('n1', { ports: {}, processes: [{ container: { sysctls } } as never] });
+    const [[prober], [writer]] = [connect(), connect()];
+    inject({ cut: true });
+    prober.socket.setOptions({ keepsAlive: true, probes: 2 });
+    writer.socket.setOptions({ userTimeoutMs: 7_000 });
+    writer.write('x');
+    advance(6_900);
+    expect([...prober.events, ...writer.events]).toEqual([]);
+    advance(200);
+    expect([...prober.events, ...writer.events]).toEqual(['ETIMEDOUT', 'ETIMEDOUT']);
+  });
+
   it('backs off across a cut, and times out as Linux does', () => {
     const { connect, dial, advance, inject, messages } = simulatedTcp();
     const [writer] = connect();
     const [prober] = connect();
     inject({ cut: true });
     writer.write('x');
-    prober.socket.setKeepAlive(5_000);
+    prober.socket.setOptions({ keepsAlive: true, idleMs: 5_000, intervalMs: 1_000, probes: 10 });
     let seconds = 0;
     const failure = (peer: Peer) => {
       for (; peer.events.length === 0 && seconds < 2_000; seconds++) advance(1_001);

@@ -272,6 +272,7 @@ export const layers: readonly Layer[] = [
       'src/launch/execute.ts',
       'src/registry/node-kind.ts',
       'src/run/',
+      'src/search/call-sites/point-site.ts',
       'src/spec/',
       'src/system/variables.ts',
     ],
@@ -357,7 +358,7 @@ export const layers: readonly Layer[] = [
       'src/runtime/sim/nodejs/program-hash.ts',
     ],
     types: [],
-    packages: [],
+    packages: ['@balena/dockerignore'],
     builtins: 'all',
   },
   {
@@ -388,7 +389,7 @@ export const layers: readonly Layer[] = [
     files: 'src/runtime/docker/',
     values: [...base, 'src/node/', ...runtimeParts, 'src/runtime/disk/', 'src/runtime/sandbox/'],
     types: runtimeTypes,
-    packages: ['@balena/dockerignore', 'dockerode', 'p-limit', 'tar-stream'],
+    packages: ['dockerode', 'p-limit', 'tar-stream'],
     builtins: 'all',
   },
   {
@@ -423,7 +424,7 @@ export const layers: readonly Layer[] = [
       'src/runtime/process/speaker-host.ts',
     ],
     types: ['src/node/types.ts', ...runtimeTypes],
-    packages: [],
+    packages: ['@jridgewell/trace-mapping', 'picomatch'],
     builtins: 'all',
   },
   {
@@ -511,6 +512,8 @@ export const layers: readonly Layer[] = [
       'src/history/',
       'src/run/',
       ...runtimeParts,
+      // Passed to the simulator, which may not import it.
+      'src/runtime/docker/extract/open-image.ts',
       'src/runtime/sim/',
     ],
     types: [

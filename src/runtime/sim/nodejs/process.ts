@@ -9,12 +9,22 @@ import {
   SIMULATED_ASSERTION_FILE,
 } from '../../observation/assertion-output.ts';
 import type { ProcessContext } from '../os/types.ts';
+import { CallRecorder } from './call-sites/call-recorder.ts';
+import { esbuildDevice } from './esbuild-device.ts';
 import { createFileDevice } from './file-device.ts';
+import { localIdentity } from './identity.ts';
 import type { Boot, Command, Report, Stop, WorkerEvent } from './protocol.ts';
-import { isFatalSignal } from './signals.ts';
+import { forwardedSignal, isFatalSignal } from './signals.ts';
 import { createTcpDevice } from './tcp-device.ts';
 import { ProgramThread } from './thread.ts';
-import type { Device, DeviceName, NodeCommand, NodeOptions, NodeProcess } from './types.ts';
+import type {
+  Device,
+  DeviceName,
+  NodeCommand,
+  NodeOptions,
+  NodeProcess,
+  ProcessIdentity,
+} from './types.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const WASM_MODULES_MAX = 16;
@@ -37,7 +47,9 @@ class LockstepProcess implements NodeProcess {
   readonly #random: Random;
   readonly #devices: Readonly<Record<DeviceName, Device<unknown>>>;
   readonly #thread: ProgramThread;
+  readonly #identity: ProcessIdentity;
   readonly #startNs: number;
+  readonly #calls: CallRecorder | undefined;
   /** A `ready` worker can continue. Events wake an `idle` one, but not a `blocked` one. */
   #state: 'ready' | 'idle' | 'blocked' = 'ready';
   #isEnded = false;
@@ -57,9 +69,12 @@ class LockstepProcess implements NodeProcess {
   ) {
     this.#context = context;
     this.#options = options;
+    this.#calls = options.onCall && new CallRecorder(context, cwd, options.onCall);
     this.#random = context.random.fork('program');
+    this.#identity = options.identity ?? localIdentity(this.#random.uint32());
     this.#startNs = context.now();
     this.#devices = {
+      esbuild: esbuildDevice,
       tcp: createTcpDevice(context, (event) => this.#emit(['tcp', event])),
       files: createFileDevice(context, (event) => this.#emit(['files', event])),
     };
@@ -68,7 +83,8 @@ class LockstepProcess implements NodeProcess {
         file,
         args,
         env: {
-          TMPDIR: context.files.temporary,
+          ...this.#identity.env,
+          ...(context.files.temporary !== undefined && { TMPDIR: context.files.temporary }),
           [ASSERTION_VARIABLE]: SIMULATED_ASSERTION_FILE,
           ...env,
         },
@@ -76,10 +92,13 @@ class LockstepProcess implements NodeProcess {
       },
       hostname: context.hostname,
       ip: context.tcp.ip,
+      identity: this.#identity,
+      startNs: this.#startNs,
       seed: [this.#random.uint32(), this.#random.uint32(), this.#random.uint32()],
       settings: { tcp: this.#devices.tcp.settings, files: this.#devices.files.settings },
       hasInput: options.hasInput === true,
       hasMessages: options.onMessage !== undefined,
+      recordsCalls: options.onCall !== undefined,
     };
     this.#thread = new ProgramThread(boot, options);
     this.#schedule();
@@ -94,8 +113,12 @@ class LockstepProcess implements NodeProcess {
     this.#schedule();
   }
 
-  signal(name: string): void {
-    if (isFatalSignal(name, this.#handledSignals.includes(name))) this.#fatalSignal ??= name;
+  signal(sent: string): void {
+    const name = forwardedSignal(sent, this.#identity);
+    if (name === null) return;
+    const isFatal = isFatalSignal(name, this.#handledSignals.includes(name), this.#identity.pid);
+    // From outside its container, SIGKILL also ends process 1.
+    if (isFatal || name === 'SIGKILL') this.#fatalSignal ??= name;
     if (name === 'SIGKILL') this.#isPaused = false;
     this.#emit(['signal', name]);
   }
@@ -146,6 +169,7 @@ class LockstepProcess implements NodeProcess {
     }
     const context = this.#context;
     this.#state = 'blocked';
+    this.#calls?.received(this.#events);
     const report = this.#thread.runTurn([
       context.now() - this.#startNs,
       context.wallMs(),
@@ -159,6 +183,7 @@ class LockstepProcess implements NodeProcess {
   }
 
   #apply([commands, stop]: Report): void {
+    this.#calls?.reported([commands, stop]);
     // A command can end the process, for example by triggering a fault.
     for (const command of commands) if (!this.#isEnded) this.#execute(command);
     if (!this.#isEnded) this.#stop(stop);
@@ -167,6 +192,7 @@ class LockstepProcess implements NodeProcess {
 
   #execute(command: Command): void {
     switch (command[0]) {
+      case 'esbuild':
       case 'tcp':
       case 'files':
         this.#devices[command[0]].handle(command[1], () => undefined);

@@ -11,7 +11,10 @@ import type { Refusal } from './types.ts';
 const REFUSALS_MAX = 10;
 const WHAT_LENGTH_MAX = 300;
 
-type NodesByFeature = Map<string, { readonly nodes: Set<NodeId>; readonly requesters: Set<string> }>;
+type NodesByFeature = Map<
+  string,
+  { readonly nodes: Set<NodeId>; readonly requesters: Set<string> }
+>;
 
 export class RefusalLog {
   readonly #required: NodesByFeature = new Map();
@@ -22,7 +25,8 @@ export class RefusalLog {
 
   add(node: NodeId, { what, isOptional, requester }: Refusal): void {
     const refused = isOptional ? this.#optional : this.#required;
-    if (!refused.has(what) && refused.size < REFUSALS_MAX) refused.set(what, { nodes: new Set(), requesters: new Set() });
+    if (!refused.has(what) && refused.size < REFUSALS_MAX)
+      refused.set(what, { nodes: new Set(), requesters: new Set() });
     refused.get(what)?.nodes.add(node);
     if (requester !== undefined) refused.get(what)?.requesters.add(requester);
   }

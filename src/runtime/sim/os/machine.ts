@@ -4,6 +4,7 @@ import type { ClockTimer } from '../../../base/clock.ts';
 import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { DeployedNode } from '../../deployment/deployment.ts';
+import { hostnameOf } from '../../deployment/hostname.ts';
 import type { LaunchTable } from '../../deployment/launch-table.ts';
 import type { ServerProcess } from '../../implementation.ts';
 import { ASSERTION_VARIABLE, reportRedirection } from '../../observation/assertion-output.ts';
@@ -160,7 +161,7 @@ export class Machine {
     }
   }
 
-  #spawn(process: ServerProcess): RunningProcess {
+  #spawn(process: ServerProcess, step = 0): RunningProcess {
     const { id, installation, described } = this;
     const { world, random, network, disks, refusals, fail } = this.#parts;
     const log = new ProcessLog(id, world, this.#parts.nodes.includes(id));
@@ -168,25 +169,29 @@ export class Machine {
     reportRedirection(process.env[ASSERTION_VARIABLE], (output) =>
       world.onAssertion?.(id, world.scheduler.now, output),
     );
-    const volumes = installation.volumesOf(described, process);
+    const launcher = installation.launcherOf(process);
+    const hasNext = step + 1 < (launcher.steps?.(process) ?? 1);
     return new RunningProcess(
       {
         scheduler: world.scheduler,
         node: id,
-        hostname: described.hostname ?? id,
+        hostname: described.hostname ?? hostnameOf(id),
         random: random.fork(`node ${id}`).fork(String(++this.#spawns)),
         tcp: network.stack(id),
-        files: disks.open(id, { volumes, files: process.files }),
+        files: disks.open(id, installation.layoutOf(described, process, disks.copies)),
         wallMs: () => this.wall.read(world.scheduler.now),
         output: log.output,
         refused: (refusal) => refusals.add(id, refusal),
-        exited: (reason) => this.#exited(process.name, reason, log),
+        exited: (reason) => {
+          if (!hasNext || reason !== 'exit code 0') this.#exited(process.name, reason, log);
+          else this.#running.set(process.name, this.#spawn(process, step + 1));
+        },
         stuck: (reason) => {
           this.kill(reason);
           fail(stuckError(id, reason));
         },
       },
-      (context) => installation.launcherOf(process).start(process, context),
+      (context) => launcher.start(process, context, step),
     );
   }
 

@@ -5,12 +5,18 @@ const EMBEDDED = 'writes its files in native code, which the simulated disk cann
 
 /** The first pattern that matches `Refusal.what` applies. */
 const ALTERNATIVES: readonly (readonly [what: RegExp, alternative: string])[] = [
-  [/^sqlite\.|^the native add-on \S*sqlite/, `SQLite ${EMBEDDED}: configure PostgreSQL for the test`],
+  [
+    /^sqlite\.|^the native add-on \S*sqlite/,
+    `SQLite ${EMBEDDED}: configure PostgreSQL for the test`,
+  ],
   [
     /^the native add-on \S*(level|rocksdb|lmdb)/,
     `this database ${EMBEDDED}: configure a store in JavaScript, Redis or PostgreSQL for the test`,
   ],
-  [/^the native add-on /, 'if the program needs it, select a JavaScript or WebAssembly version of the package'],
+  [
+    /^the native add-on /,
+    'if the program needs it, select a JavaScript or WebAssembly version of the package',
+  ],
   [/^TLS$/, 'turn off TLS for the test, for example with an http:// URL or sslmode=disable'],
   [/^cluster\./, 'start one process for each service, without the cluster module'],
   [/^worker_threads\./, 'configure the program to do this work on its main thread'],

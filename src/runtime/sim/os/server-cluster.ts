@@ -1,12 +1,12 @@
 // A cluster of ordinary servers in virtual time: Node.js programs and stepped databases, connected
 // by simulated TCP.
 
-import { startError } from '../../abilities/refusals.ts';
 import type { Clock } from '../../../base/clock.ts';
 import { assert, messageOf } from '../../../base/errors.ts';
 import type { JsonObject } from '../../../base/json.ts';
 import { createRandom } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
+import { startError } from '../../abilities/refusals.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
 import { LaunchTable } from '../../deployment/launch-table.ts';
 import { ServiceControl } from '../../lifecycle/service-control.ts';
@@ -32,6 +32,7 @@ import { Installation } from './installation.ts';
 import { Machine, type MachineParts } from './machine.ts';
 import { Notices } from './notices.ts';
 import { createSimPressure } from './pressure.ts';
+import { programFacts } from './program-facts.ts';
 import type { RunningProcess } from './running-process.ts';
 import { startingMachine } from './starting-machine.ts';
 
@@ -111,10 +112,8 @@ export class SimServerCluster implements Cluster {
     this.#parts = parts;
     const installed = { spec, deployment, host, drivers: createDrivers(options) };
     this.#machines = ids.map((id) => new Machine(new Installation(id, installed), parts));
-    for (const { id, described } of this.#machines) {
-      const names = [described.hostname ?? id, ...(described.aliases ?? [])];
-      network.addNames(id, names, described.fixedAddresses);
-    }
+    for (const { id, described } of this.#machines) network.configure(id, described);
+    network.addAbsentHosts(deployment.services.absentHosts ?? []);
 
     const machineOf = (id: NodeId): Machine => this.#machine(id);
     this.processes = createMachineProcesses(machineOf, (id) => this.#control.start(id));
@@ -144,15 +143,17 @@ export class SimServerCluster implements Cluster {
   get facts(): JsonObject {
     const identities = this.#machines.map(({ installation }) => installation.identities);
     const profile = this.#parts.world.profile as unknown as JsonObject;
-    return { node: process.version, profile, programs: Object.assign({}, ...identities) };
+    return { node: process.version, profile, ...programFacts(Object.assign({}, ...identities)) };
   }
 
   /** Does the work that takes real time. `stop` must follow, also if this rejects. */
   async prepare(): Promise<void> {
+    for (const { installation } of this.#machines) await installation.prepare();
     const unsupported = this.#machines.flatMap(({ id, installation }) =>
       installation.unsupported().map((process) => [id, process] as const),
     );
     if (unsupported.length > 0) throw cannotSimulate(this.#spec.system, unsupported);
+    this.#parts.disks.declare(this.#machines.flatMap(({ installation }) => installation.mounts()));
     await checkNodeSupport();
     for (const { installation } of this.#machines) await installation.open();
   }

@@ -12,6 +12,7 @@ import { MessageCounter } from '../../stdio/message-counter.ts';
 import { SpeakerProtocol } from '../../stdio/speaker-protocol.ts';
 import type { ClusterAbilities, ClusterSpec } from '../../types.ts';
 import { SimServerDisks } from '../files/disks.ts';
+import { HOST_LAYOUT } from '../files/layout.ts';
 import { meanLatencyNs } from '../latency.ts';
 import { startNodeProcess } from '../nodejs/process.ts';
 import { identifyProgram } from '../nodejs/program-hash.ts';
@@ -20,6 +21,7 @@ import { threadsStopped } from '../nodejs/thread.ts';
 import type { NodeCommand, NodeProcess } from '../nodejs/types.ts';
 import { RefusalLog, stuckError } from '../os/incidents.ts';
 import { Notices } from '../os/notices.ts';
+import { programFacts } from '../os/program-facts.ts';
 import { RunningProcess } from '../os/running-process.ts';
 import { DEFAULT_SIM_PROFILE } from '../profile.ts';
 import { SimCluster } from '../sim-cluster.ts';
@@ -80,7 +82,10 @@ class SpeakerCluster extends SimCluster {
 
     const { facts, processes, links, messages, observation }: SimCluster = this;
     const program = identifyProgram(this.#command);
-    this.facts = { ...facts, programs: Object.fromEntries(spec.nodes.map((id) => [id, program])) };
+    this.facts = {
+      ...facts,
+      ...programFacts(Object.fromEntries(spec.nodes.map((id) => [id, program]))),
+    };
     this.processes = { ...processes, terminate: (id) => this.#terminate(id) };
     this.observation = { next: observation.next };
     this.messages = {
@@ -152,7 +157,7 @@ class SpeakerCluster extends SimCluster {
         node,
         hostname: node,
         tcp: { ...network.stack(node), connect: () => null },
-        files: disks.open(node, { volumes: [], files: {} }),
+        files: disks.open(node, HOST_LAYOUT),
         refused: (refusal) => this.#refusals.add(node, refusal),
       },
       (context) => startNodeProcess(this.#command, context, { hasInput: true, inspector }),

@@ -4,18 +4,18 @@ import { exec, execSync, fork, spawn, spawnSync } from 'node:child_process';
 import cluster from 'node:cluster';
 import dgram from 'node:dgram';
 import dns from 'node:dns/promises';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import http2 from 'node:http2';
-import { once } from 'node:events';
-import { PassThrough } from 'node:stream';
-import pino from 'pino';
 import inspector from 'node:inspector';
 import { register } from 'node:module';
 import net from 'node:net';
+import { PassThrough } from 'node:stream';
 import tls from 'node:tls';
 import { promisify } from 'node:util';
 import v8 from 'node:v8';
 import { Worker } from 'node:worker_threads';
+import pino from 'pino';
 
 process.removeAllListeners('warning');
 const resolver = new dns.Resolver();
@@ -23,7 +23,10 @@ resolver.setServers(['127.0.0.1']);
 const sqlite = process.getBuiltinModule('node:sqlite');
 const ffi = process.getBuiltinModule('node:ffi');
 const attempts = [
-  ['the native add-on none.node (it is not a readable 64-bit ELF or Mach-O library)', () => process.dlopen({}, '/data/none.node')],
+  [
+    'the native add-on none.node (it is not a readable 64-bit ELF or Mach-O library)',
+    () => process.dlopen({}, '/data/none.node'),
+  ],
   ['child_process.spawn', () => spawn('true')],
   ['child_process.spawnSync', () => spawnSync('true')],
   ['child_process.exec', () => promisify(exec)('true')],
@@ -35,15 +38,18 @@ const attempts = [
   ['UDP (dgram)', () => dgram.createSocket('udp4')],
   ['a Unix socket or pipe', () => net.connect('\0fenced')],
   ['a Unix socket or pipe', () => net.createServer().listen('\0fenced')],
-  ['dns.resolve', () => resolver.resolveMx('localhost')],
-  ['dns.reverse', () => resolver.reverse('127.0.0.1')],
+  ['a custom DNS server', () => resolver.resolveMx('localhost')],
+  ['a custom DNS server', () => resolver.reverse('127.0.0.1')],
   ['TLS', () => tls.connect(3000, '127.0.0.1')],
   ['TLS', () => new tls.TLSSocket(new net.Socket(), { isServer: true })],
   ['TLS', () => new tls.TLSSocket(new PassThrough()).write('hello')],
   ['TLS', () => fetch('https://127.0.0.1:3000')],
   ['TLS', () => http2.connect('https://127.0.0.1:3000')],
   ['respondWithFile or respondWithFD of HTTP/2', respondWithDescriptor],
-  ['child_process.spawn', () => once(pino.transport({ target: './spawning-transport.mjs' }), 'ready')],
+  [
+    'child_process.spawn',
+    () => once(pino.transport({ target: './spawning-transport.mjs' }), 'ready'),
+  ],
   ['fs.watch', () => fs.watch('/data/db')],
   ['fs.watchFile', () => fs.watchFile('/data/db', () => undefined)],
   ['inspector.open', () => inspector.open(0)],

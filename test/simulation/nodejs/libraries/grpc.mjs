@@ -2,7 +2,12 @@
 
 import grpc from '@grpc/grpc-js';
 
-const codec = { requestSerialize: Buffer.from, requestDeserialize: String, responseSerialize: Buffer.from, responseDeserialize: String };
+const codec = {
+  requestSerialize: Buffer.from,
+  requestDeserialize: String,
+  responseSerialize: Buffer.from,
+  responseDeserialize: String,
+};
 const service = { echo: { path: '/Test/Echo', ...codec } };
 
 if (process.env.ID === 'server') {

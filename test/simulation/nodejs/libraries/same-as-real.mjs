@@ -18,7 +18,8 @@ import pino from 'pino';
 const require = createRequire(import.meta.url);
 const print = (...values) => fs.writeSync(1, `${JSON.stringify(values)}\n`);
 
-const MODULES = 'async_hooks child_process crypto dns fs module net os perf_hooks timers tls v8 vm worker_threads';
+const MODULES =
+  'async_hooks child_process crypto dns fs module net os perf_hooks timers tls v8 vm worker_threads';
 const owners = {
   ...{ Buffer, Math, Date, Atomics, WebAssembly, AbortSignal, Intl },
   process: { hrtime: process.hrtime, memoryUsage: process.memoryUsage },
@@ -67,12 +68,18 @@ print((await once(http2.connect(url), 'error'))[0].code);
 const context = new AsyncLocalStorage();
 const hash = await bcrypt.hash('secret', `$2b$04$${'.'.repeat(22)}`);
 print(hash, bcrypt.compareSync('secret', hash), await bcrypt.hash('a', 'salt').catch(String));
-print(await new Promise((resolve) => context.run(7, () => bcrypt.compare('a', hash, () => resolve(context.getStore())))));
+print(
+  await new Promise((resolve) =>
+    context.run(7, () => bcrypt.compare('a', hash, () => resolve(context.getStore()))),
+  ),
+);
 print(await argon2.hash('secret', { salt: Buffer.alloc(16), memoryCost: 1024 }));
 print(await argon2.hash('secret', { salt: Buffer.alloc(1) }).catch(String));
 
 const options = { base: null, timestamp: false };
-const [all, errors, custom] = ['all', 'errors', 'custom'].map((name) => `${process.argv[2]}/${name}`);
+const [all, errors, custom] = ['all', 'errors', 'custom'].map(
+  (name) => `${process.argv[2]}/${name}`,
+);
 const transport = pino.transport({
   targets: [
     { target: 'pino/file', options: { destination: all } },

@@ -2,7 +2,11 @@
 // a test can choose the version of Node.js, and survives a crash in native code.
 
 import { join } from 'node:path';
-import { programNode, type SimulatedServers, simulateServers } from '../../../support/simulated-servers.ts';
+import {
+  programNode,
+  type SimulatedServers,
+  simulateServers,
+} from '../../../support/simulated-servers.ts';
 
 const [name = '', ...seeds] = process.argv.slice(2);
 const file = join(import.meta.dirname, name);

@@ -77,7 +77,11 @@ function closeTls(kernel: Kernel, close: Close): void {
     const stream = Object.assign(new (binding('js_stream').JSStream)(), idle);
     const handle = call([stream, context, isServer, ...rest]);
     const methods = Object.getOwnPropertyNames(native.TLSWrap.prototype);
-    close(handle, methods.filter((name) => STARTS_HANDSHAKE.test(name)), 'TLS');
+    close(
+      handle,
+      methods.filter((name) => STARTS_HANDSHAKE.test(name)),
+      'TLS',
+    );
     // The native handle does not keep its stream alive. A status of 1 means "already complete".
     return Object.assign(handle, { stream, shutdown: () => 1 });
   });
@@ -108,9 +112,7 @@ function closeMachine(close: Close): void {
   close(binding('report'), reportWriters, 'writing a process.report');
   // Loaders of add-ons read the report. The real one has the host's environment variables.
   replace(binding('report'), { getReport: () => '{"header":{},"sharedObjects":[]}' });
-  for (const name of ['execve', 'setuid', 'setgid', 'seteuid', 'setegid', 'setgroups']) {
-    if (name in process) close(process, [name], `process.${name}`);
-  }
+  if ('execve' in process) close(process, ['execve'], 'process.execve');
   afterLoad('inspector', (inspector) => {
     close(inspector.Session.prototype, ['connect', 'connectToMainThread'], 'inspector.Session');
     // The program must behave the same with a debugger.

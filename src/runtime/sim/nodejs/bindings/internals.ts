@@ -51,7 +51,8 @@ function shapedLike(original: Internal, replacement: Internal): unknown {
     Object.assign(shaped, replacement, { prototype: original.prototype });
   }
   for (const key of ['name', 'length']) {
-    if (shaped[key] !== original[key]) Reflect.defineProperty(shaped, key, { value: original[key] });
+    if (shaped[key] !== original[key])
+      Reflect.defineProperty(shaped, key, { value: original[key] });
   }
   return shaped;
 }

@@ -15,7 +15,8 @@ export function packageOf(path: string): string | undefined {
 export function findRequester(): string | undefined {
   const [simulator, ...callers] = filesOnStack();
   const file = callers.find(
-    (each) => each !== simulator && !each.startsWith('node:') && !LOADERS.test(packageOf(each) ?? ''),
+    (each) =>
+      each !== simulator && !each.startsWith('node:') && !LOADERS.test(packageOf(each) ?? ''),
   );
   if (file === undefined) return undefined;
   const name = packageOf(file);
@@ -30,5 +31,7 @@ function filesOnStack(): string[] {
   load('internal/errors').overrideStackTrace.set(holder, (_: unknown, sites: unknown) => sites);
   Error.captureStackTrace(holder);
   Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);
-  return Array.isArray(holder.stack) ? holder.stack.flatMap((site) => site.getFileName() || []) : [];
+  return Array.isArray(holder.stack)
+    ? holder.stack.flatMap((site) => site.getFileName() || [])
+    : [];
 }

@@ -26,7 +26,8 @@ export function* runProgram(main: () => void, { channel, loop }: KernelParts): S
   const { onGlobalUncaughtException } = load('internal/process/execution');
   const handleUncaught = (error: unknown, isFromPromise: boolean): void => {
     try {
-      if (!onGlobalUncaughtException(error, isFromPromise)) crash(error, self.exitCode ?? EXIT.uncaught);
+      if (!onGlobalUncaughtException(error, isFromPromise))
+        crash(error, self.exitCode ?? EXIT.uncaught);
     } catch (second) {
       crash(second, EXIT.handlerThrew);
     }

@@ -6,6 +6,7 @@ import { installAddOns } from './add-ons.ts';
 import { countBlocks } from './block-coverage.ts';
 import { installBlockingWaits } from './blocking-waits.ts';
 import { BusyTime } from './busy-time.ts';
+import { installCallSites } from './call-sites.ts';
 import { Channel } from './channel.ts';
 import { createKernel } from './create-kernel.ts';
 import { waitForDebugger } from './debugger.ts';
@@ -39,11 +40,12 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
     const { kernel, main } = (boot.isSelfTest ? createProbe : createMainModule)(
       createKernel(parts),
     );
+    if (boot.recordsCalls) installCallSites(kernel);
     installFence(kernel);
     installAddOns(kernel, parts);
     installLogTransports(kernel);
     installHttp2(kernel, loop.real);
-    installIdentity(kernel, parts);
+    installIdentity(parts);
     installStreams(kernel, parts);
     installSignals(kernel, parts);
     installBlockingWaits(channel);

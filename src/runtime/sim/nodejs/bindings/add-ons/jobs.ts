@@ -59,7 +59,12 @@ export class AddOnJobs {
     owner[key] = holder.value;
   }
 
-  #call(name: string, native: (args: unknown[]) => unknown, args: unknown[], costNs: JobCost): unknown {
+  #call(
+    name: string,
+    native: (args: unknown[]) => unknown,
+    args: unknown[],
+    costNs: JobCost,
+  ): unknown {
     // Whether a job can still be cancelled depends on the host's threads.
     if (args.some((arg) => arg instanceof Object && 'onabort' in arg))
       throw this.#kernel.refuse(`an AbortSignal for the add-on function ${name}`);
@@ -114,7 +119,8 @@ export class AddOnJobs {
 export class ReadOnlyExport extends Error {}
 
 /** The add-on chooses the type of a job. These types come from JavaScript that it has called. */
-const JAVASCRIPT_RESOURCE = /^(PROMISE|TickObject|Microtask|Timeout|Immediate|SIMULATEDJOB|TCP\w+|\w+(WRAP|REQUEST)|FSREQ\w+)$/;
+const JAVASCRIPT_RESOURCE =
+  /^(PROMISE|TickObject|Microtask|Timeout|Immediate|SIMULATEDJOB|TCP\w+|\w+(WRAP|REQUEST)|FSREQ\w+)$/;
 
 /** Since Node.js 24, a job's callback may lack the `AsyncLocalStorage` values of its caller. */
 function inCurrentFrame(run: () => unknown): () => void {

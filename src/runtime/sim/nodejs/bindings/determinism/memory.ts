@@ -33,7 +33,9 @@ export function installMemory(): void {
 
   // The real loop would call `destroy` hooks whenever a resource has been collected.
   wrap(load('async_hooks'), 'createHook', (call, [hooks]) =>
-    typeof hooks?.destroy === 'function' ? call([{ __proto__: hooks, destroy: undefined }]) : call(),
+    typeof hooks?.destroy === 'function'
+      ? call([{ __proto__: hooks, destroy: undefined }])
+      : call(),
   );
 
   // Node.js holds a timeout signal weakly unless it has a listener. On some versions, a collection

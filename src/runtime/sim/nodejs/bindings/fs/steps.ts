@@ -8,9 +8,11 @@ import {
   type FileResult,
   fromRaw,
 } from '../../../files/calls.ts';
-import type { FileCommand, FileEvent, FileSettings } from '../../file-device.ts';
+import type { FileView } from '../../../files/types.ts';
+import type { FileCommand, FileEvent } from '../../file-device.ts';
 import { binding, type Internal, load } from '../internals.ts';
 import type { DevicePort, Kernel } from '../kernel.ts';
+import { threadPoolOf } from '../thread-pool.ts';
 
 /** Yields the calls that go to the simulator. */
 export type Steps<T = void> = Generator<FileCall, T, FileResult>;
@@ -23,9 +25,13 @@ export type Call = <Name extends keyof FileCalls>(
   ...args: Parameters<FileCalls[Name]>
 ) => Steps<ReturnType<FileCalls[Name]>>;
 
+/** Most jobs take the same time, because real concurrent calls usually keep their order. */
+const REGULAR_NS = 50_000;
+const IRREGULAR_ONE_IN = 8;
+
 export class StepRunner {
   readonly #kernel: Kernel;
-  readonly #port: DevicePort<FileSettings, FileCommand>;
+  readonly #port: DevicePort<FileView, FileCommand>;
   readonly #waiting = new Map<number, (result: FileResult) => void>();
   readonly #fs = binding('fs');
   readonly #hooks = load('async_hooks');
@@ -41,8 +47,8 @@ export class StepRunner {
     });
   }
 
-  get roots(): readonly string[] {
-    return this.#port.settings.roots;
+  get view(): FileView {
+    return this.#port.settings;
   }
 
   /** Returns a function with the three calling conventions of the binding. */
@@ -72,29 +78,36 @@ export class StepRunner {
     return new Promise((resolve, reject) => this.start(steps, resolve, reject));
   }
 
+  /** Runs all steps as one job of the thread pool. */
   start<T>(steps: Steps<T>, resolve: (value: T) => void, reject: (error: unknown) => void): void {
-    const advance = (result?: FileResult): void => {
-      let settle: () => void;
+    /** Returns the next call, or a function that reports the outcome. */
+    const advance = (result?: FileResult): FileCall | (() => void) => {
       try {
         const step = steps.next(result as FileResult);
-        if (!step.done) {
-          this.#send(step.value, advance);
-          return;
-        }
-        settle = () => resolve(step.value);
+        return step.done ? () => resolve(step.value) : step.value;
       } catch (error) {
         // Node.js reports invalid arguments synchronously.
         if (result === undefined && (error instanceof TypeError || error instanceof RangeError))
           throw error;
-        settle = () => reject(error);
+        return () => reject(error);
       }
-      if (result === undefined) this.#kernel.later(0, settle);
-      else settle();
     };
-    advance();
+    const first = advance();
+    threadPoolOf(this.#kernel).acquire(0, (sampledNs, release) => {
+      const isIrregular = this.#kernel.random('file jobs')() % IRREGULAR_ONE_IN === 0;
+      const durationNs = isIrregular ? sampledNs : REGULAR_NS;
+      const proceed = (next: typeof first, delayNs = 0): void => {
+        if (typeof next === 'function') {
+          release();
+          next();
+        } else this.#send(next, delayNs, (result) => proceed(advance(result)));
+      };
+      if (typeof first === 'function') this.#kernel.later(durationNs, () => proceed(first));
+      else proceed(first, durationNs);
+    });
   }
 
-  #send(call: FileCall, resume: (result: FileResult) => void): void {
+  #send(call: FileCall, delayNs: number, resume: (result: FileResult) => void): void {
     const id = ++this.#lastId;
     const resource = new this.#hooks.AsyncResource('FSREQCALLBACK', { requireManualDestroy: true });
     this.#waiting.set(id, (result) => {
@@ -102,7 +115,7 @@ export class StepRunner {
       resource.emitDestroy();
     });
     this.#kernel.keepAlive(this, true);
-    this.#port.send({ call, id });
+    this.#port.send({ call, id, delayNs });
   }
 }
 

@@ -40,7 +40,8 @@ function provideThreadGlobals(scope: TransportScope): void {
 
 /** The timers and connections of a transport do not keep the process alive. */
 function unreferenceHandles(scope: TransportScope): void {
-  const unreference = (call: () => Internal): unknown => (scope.getStore() ? call().unref() : call());
+  const unreference = (call: () => Internal): unknown =>
+    scope.getStore() ? call().unref() : call();
   wrap(load('net').Socket.prototype, 'connect', unreference);
   for (const owner of [globalThis, load('timers')]) {
     for (const name of ['setTimeout', 'setInterval']) wrap(owner, name, unreference);

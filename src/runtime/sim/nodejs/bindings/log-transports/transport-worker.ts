@@ -43,7 +43,10 @@ export class TransportWorker extends EventEmitter {
     port2.ref = () => port2;
     port2.postMessage = (message: object) => this.#emitLater('message', message);
     this.#port = port1;
-    const globals: ThreadGlobals = { parentPort: port2, workerData: { ...data, workerData: options } };
+    const globals: ThreadGlobals = {
+      parentPort: port2,
+      workerData: { ...data, workerData: options },
+    };
     this.#transport = scope.run(globals, () => new AsyncResource('WORKER'));
     this.ref();
     this.#inTransport(() =>
@@ -103,7 +106,8 @@ export class TransportWorker extends EventEmitter {
 
   async #flush(request: object): Promise<void> {
     const destination = this.#destination;
-    if (destination.flush?.length > 0) await load('util').promisify(destination.flush).call(destination);
+    if (destination.flush?.length > 0)
+      await load('util').promisify(destination.flush).call(destination);
     else await (destination.flush ?? destination.flushSync)?.call(destination);
     this.#emitLater('message', { ...request, code: 'FLUSHED' });
   }
