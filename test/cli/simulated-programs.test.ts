@@ -67,10 +67,11 @@ it('names a refusal that keeps a node from starting', async () => {
   expect(exitCode).toBe(254);
 });
 
-it('names a refusal that fails the rehearsal', async () => {
+it.each(['GET', 'POST'])('names a refusal that fails the first %s request', async (method) => {
   writeFileSync(
     join(folder, 'late.cjs'),
-    `require('http').createServer((_, response) => {
+    `require('http').createServer((request, response) => {
+      if (request.method !== '${method}') return response.end('[]');
       try { require('dgram').createSocket('udp4'); } catch { response.writeHead(500).end(); }
     }).listen(3000);`,
   );

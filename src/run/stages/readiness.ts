@@ -1,5 +1,6 @@
 // Waits until the cluster serves: after it has started, and again after healing.
 
+import { HarnessError } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -21,14 +22,19 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
   const setUp = (): Promise<boolean> => monitor.setUp(START_TIMEOUT_MS, signal);
   const session = run.points?.session;
   if (session) hook(monitor, 'beginPreparation', (services) => session.beginPreparation(services));
-  const isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
   const isUp = (statuses: Statuses): boolean =>
     monitor.isReady(statuses) && live.supervisor.unstable === null && !session?.isBusy;
-  // A cluster that came up only during this second wait still needs its setup.
-  if ((await monitor.until(isUp, START_TIMEOUT_MS, signal)) && (isSetUp || (await setUp()))) {
-    live.failures.noteServed();
-    run.points?.noteReady();
-    return true;
+  try {
+    const isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
+    // A cluster that came up only during this second wait still needs its setup.
+    if ((await monitor.until(isUp, START_TIMEOUT_MS, signal)) && (isSetUp || (await setUp()))) {
+      live.failures.noteServed();
+      run.points?.noteReady();
+      return true;
+    }
+  } catch (cause) {
+    const isUnrelated = signals.run.aborted || cause instanceof HarnessError;
+    throw isUnrelated ? cause : startError(system.name, live.refusals, cause);
   }
   if (signals.run.aborted) return false;
   if (live.refusals.some(({ isOptional }) => !isOptional))
