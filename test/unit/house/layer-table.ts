@@ -31,6 +31,7 @@ const callTaps = ['src/runtime/abilities/points.ts', 'src/runtime/calls/'];
 /** The parts that all runtimes share. */
 const runtimeParts = [
   'src/runtime/*',
+  'src/runtime/abilities/refusals.ts',
   'src/runtime/abilities/wrap-cluster.ts',
   'src/runtime/clocks/',
   'src/runtime/deployment/',
@@ -457,6 +458,7 @@ export const layers: readonly Layer[] = [
       'checkers/result-names.ts',
       'checkers/rules/rule.ts',
       'src/runtime/abilities/points.ts',
+      'src/runtime/abilities/refusals.ts',
       'workloads/workload.ts',
       'checkers/stats.ts',
       'checkers/windows/windowed-check.ts',

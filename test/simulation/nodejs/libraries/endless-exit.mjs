@@ -3,8 +3,8 @@
 import bcrypt from 'bcrypt';
 
 setTimeout(() => {
-  // The hash outlasts the loop, so later interruptions find an idle thread.
-  void bcrypt.hash('a', bcrypt.genSaltSync(16));
+  // The hash usually outlasts the loop, so later interruptions find an idle thread.
+  void bcrypt.hash('a', bcrypt.genSaltSync(15));
   for (;;) {
     try {
       process.exit(3);

@@ -63,7 +63,8 @@ export class TransportWorker extends EventEmitter {
     if (to !== END) this.#backlog += this.#decoder.write(this.#data.subarray(from, to));
     if (this.#destination !== null) this.#inTransport(() => this.#write());
     // The transport will never load, and these lines may explain the exit.
-    else if (to === END && (process as Internal)._exiting) process.stderr.write(this.#backlog);
+    else if (to === END && (process as Internal)._exiting)
+      this.#kernel.output('stderr', Buffer.from(this.#backlog));
   }
 
   postMessage(message: Internal, transfer?: unknown): void {
