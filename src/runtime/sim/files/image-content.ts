@@ -1,16 +1,18 @@
 // Infers files and directories of an image that is not built.
 
 import { lstatSync, readdirSync } from 'node:fs';
-import { dirname, posix } from 'node:path';
-import picomatch from 'picomatch';
-import { ignoredFiles } from '../../deployment/ignored-files.ts';
+import { posix } from 'node:path';
 import type { Mount } from '../../deployment/volumes.ts';
 import type { ServerProcess, ServerSource } from '../../implementation.ts';
+import { ImageNeeded } from '../nodejs/recognize/command-line.ts';
+import { buildFilesOf, filesOf, type Placement } from '../nodejs/recognize/container-files.ts';
 import { readDockerfile } from '../nodejs/recognize/dockerfile.ts';
 import type { NodeCommand } from '../nodejs/types.ts';
 import { isWithin } from './calls.ts';
 import { contentAt } from './paths.ts';
 import type { PathPair } from './types.ts';
+
+type Build = Extract<ServerSource, { kind: 'build' }>;
 
 /** The user's home directory, and the paths of `RUN mkdir`. */
 export function imageDirectories(process: ServerProcess, { container }: NodeCommand): string[] {
@@ -27,35 +29,47 @@ export function imageContent(
   path: string,
 ): readonly PathPair[] {
   const content = contentAt(container?.directories ?? [], path);
+  // Only an extracted image provides the root directory.
+  if (container?.directories.some((one) => one.path === '/')) return content;
   // The project's packages stand in for those that the image installs.
   if (path.endsWith('/node_modules') || content.some(({ local }) => isWithin(file, local)))
     return content;
   const build = sources.find((source) => source.kind === 'build');
-  if (build !== undefined) return content.flatMap((pair) => copiedBy(build, pair));
+  if (build !== undefined) return placementsOf(build).flatMap((one) => copiedTo(path, one));
   const isBound = mounts.some(({ volume }) => 'source' in volume && isWithin(file, volume.source));
   return isBound ? [] : content;
 }
 
 /** Leaves out the project's files that the image lacks, such as a developer's own database. */
-function copiedBy(build: Extract<ServerSource, { kind: 'build' }>, root: PathPair): PathPair[] {
-  const context = build.context ?? dirname(build.dockerfile);
-  if (!isWithin(root.local, context)) return [root];
-  const isIgnored = ignoredFiles(context, build.dockerfile);
-  const patterns = readDockerfile(build)
-    .steps.flatMap((step) => (step.kind === 'copy' ? step.patterns : []))
-    .map((pattern) => posix.join('.', pattern, '**'));
-  const isCopied = picomatch(patterns, { dot: true });
+function placementsOf(build: Build): readonly Placement[] {
+  const context = buildFilesOf(build.dockerfile, build.context);
+  const { steps } = readDockerfile(build);
+  try {
+    return filesOf(steps, context).placements.flatMap((placement) => {
+      const { source, build: step } = placement;
+      if (step === undefined || source === null) return placement;
+      // Local files count as build output only if a later stage copies their directory by name.
+      if (source === step.directory) return [];
+      return context.isIgnored(source) ? placement : { ...placement, isIgnored: context.isIgnored };
+    });
+  } catch (error) {
+    if (!(error instanceof ImageNeeded)) throw error;
+    // A bind mount covers the program, so the simulator accepted steps that it cannot follow.
+    const copies = steps.filter((step) => step.kind === 'copy' && step.stage === undefined);
+    return filesOf(copies, context).placements;
+  }
+}
+
+/** The files and empty directories that a placement puts below `volume`, relative to it. */
+function copiedTo(volume: string, { target, source, isIgnored }: Placement): PathPair[] {
   const visit = ({ path, local }: PathPair): PathPair[] => {
     const stats = lstatSync(local, { throwIfNoEntry: false });
     const names = stats?.isDirectory() ? readdirSync(local).sort() : [];
-    if (names.length > 0)
-      return names.flatMap((name) =>
-        visit({ path: posix.join(path, name), local: `${local}/${name}` }),
-      );
-    const relative = posix.relative(context, local);
-    return stats !== undefined && isCopied(`${relative}/_`) && !isIgnored(relative)
-      ? [{ path, local }]
-      : [];
+    if (names.length === 0)
+      return stats === undefined || isIgnored?.(local) ? [] : [{ path, local }];
+    return names.flatMap((name) =>
+      visit({ path: posix.join(path, name), local: `${local}/${name}` }),
+    );
   };
-  return visit(root);
+  return source === null ? [] : contentAt([{ path: target, local: source }], volume).flatMap(visit);
 }

@@ -19,6 +19,7 @@ export interface LayoutParts {
   readonly command: NodeCommand;
   readonly mounts: readonly Mount[];
   readonly copies: Copies;
+  readonly hostname: string;
 }
 
 /** The host's directories that stand in for those of a base image. */
@@ -27,6 +28,7 @@ const SYSTEM = ['/bin', '/etc', '/lib', '/usr'];
 const PRIVATE = ['/home/node', '/root', '/run', '/tmp', '/var/log', '/var/tmp'];
 const EMPTY_IN_IMAGE = ['/mnt', '/opt', '/srv', '/var/cache', '/var/lib', '/var/lock', '/var/run'];
 const HOST_ROOT = hostMount('/', '/', 'layer', 'refuse');
+const HOSTNAME_FILE = '/etc/hostname';
 const TEMPORARY = '/ordeal-tmp';
 
 /** For a process that never runs in a container, such as the clients. It reads the host's /tmp. */
@@ -55,11 +57,11 @@ export function layoutOf(parts: LayoutParts): FileLayout {
       ...tmpfs,
       ...volumes.filter(({ isNested }) => !isNested),
     ],
-    files: process.files,
+    files: { ...base.files, ...process.files },
   };
 }
 
-function containerLayout({ process, command, mounts }: LayoutParts): FileLayout {
+function containerLayout({ process, command, mounts, hostname }: LayoutParts): FileLayout {
   const directories = command.container?.directories ?? [];
   const access = process.container?.isReadOnly === true ? 'read' : 'write';
   const aliases = directories.flatMap(({ path, local }) =>
@@ -68,7 +70,13 @@ function containerLayout({ process, command, mounts }: LayoutParts): FileLayout 
   const packages = codeDirectories(command).filter(
     (one) => !aliases.some(({ path, local }) => isWithin(one, local) || isWithin(path, one)),
   );
-  const content = [...SYSTEM.map((path) => ({ path, local: path })), ...directories];
+  const content = [
+    ...SYSTEM.map((path) => ({ path, local: path })),
+    ...directories,
+    // This hides the host's file, which may be a symbolic link.
+    { path: HOSTNAME_FILE, local: `${HOSTNAME_FILE}.absent-from-image` },
+  ];
+  const fromEngine = Object.entries({ [HOSTNAME_FILE]: `${hostname}\n`, '/.dockerenv': '' });
   const isVisible = (path: string): boolean =>
     !('source' in (innermost(mounts, path, (mount) => mount.path)?.volume ?? {})) &&
     !Object.keys(process.container?.tmpfs ?? {}).some((root) => isWithin(path, root));
@@ -78,6 +86,7 @@ function containerLayout({ process, command, mounts }: LayoutParts): FileLayout 
       { path: '/', store: { id: '/', kind: 'layer', content }, access },
       ...packages.map((path) => hostMount(path, path, 'layer', access)),
     ],
+    files: Object.fromEntries(fromEngine.filter(([path]) => isVisible(path))),
     aliases: [...neighbourAliases(command, targets, packages), ...aliases],
     directories: [...PRIVATE, ...EMPTY_IN_IMAGE, ...imageDirectories(process, command)].filter(
       isVisible,

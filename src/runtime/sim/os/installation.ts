@@ -6,6 +6,7 @@ import { shortHash } from '../../../base/short-hash.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { Launch } from '../../abilities/launches.ts';
 import type { DeployedNode, Deployment } from '../../deployment/deployment.ts';
+import { hostnameOf } from '../../deployment/hostname.ts';
 import { possibleLaunches } from '../../deployment/launch-table.ts';
 import { fingerprintOf } from '../../deployment/server-versions.ts';
 import { mountsOf } from '../../deployment/volumes.ts';
@@ -103,7 +104,7 @@ export class Installation {
 
   /** As in the Docker runtime, a container is replaced only when its node's definition changes. */
   layoutOf(
-    { processes, directories }: DeployedNode,
+    { processes, directories, hostname = hostnameOf(this.id) }: DeployedNode,
     process: ServerProcess,
     copies: Copies,
   ): FileLayout {
@@ -117,7 +118,7 @@ export class Installation {
     this.#imageVolumes.set(name, kept);
     const mounts = mountsOf(this.id, process, [...directories, ...kept]);
     const container = { name, definition: JSON.stringify([processes, directories]) };
-    return { ...layoutOf({ process, command, mounts, copies }), container };
+    return { ...layoutOf({ process, command, mounts, copies, hostname }), container };
   }
 
   async close(): Promise<void> {

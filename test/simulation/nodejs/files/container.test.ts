@@ -152,6 +152,27 @@ slowTest(
   },
 );
 
+slowTest("a container has the files of earlier stages, and the engine's own files", async () => {
+  const context = project({
+    Dockerfile:
+      'FROM node:24 AS first\nCOPY . /src\nFROM node:24\nWORKDIR /app\nCOPY --from=first /src/app.js ./\nCOPY --from=first /src/data data\nCOPY fixtures seed\nVOLUME /app/data /app/seed /app/fixtures',
+    '.dockerignore': 'data/*.db',
+    'app.js': `const fs = require('fs');
+      console.log(JSON.stringify(['data', 'seed', 'fixtures'].map((path) => fs.readdirSync(path))));
+      console.log(JSON.stringify([fs.readFileSync('/etc/hostname', 'utf8'), fs.existsSync('/.dockerenv')]));`,
+    'data/a': '',
+    'data/local.db': '',
+    'fixtures/b': '',
+    'seed/local': '',
+  });
+  const sources = [{ kind: 'build', context, dockerfile: `${context}/Dockerfile` }] as const;
+  const [lines] = await run({ n1: () => service({}, { sources }) });
+  expect(lines).toEqual([
+    [['a'], ['b'], []],
+    ['n1\n', true],
+  ]);
+});
+
 slowTest('programs without an image share their package, but not /tmp', async () => {
   const root = project({
     'app.js': `const fs = require('fs');
