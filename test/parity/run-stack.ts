@@ -35,7 +35,7 @@ interface Setup {
   readonly flags?: readonly string[];
 }
 
-function composed({ store, services = {}, without }: Stack, image: string) {
+function composed({ store, services = {}, networks, without }: Stack, image: string) {
   const nodes = store === undefined ? ['app'] : ['app', 'store'];
   const programs = nodes.map((name) => [
     name,
@@ -48,7 +48,7 @@ function composed({ store, services = {}, without }: Stack, image: string) {
   ]);
   const all = { ...services, ...Object.fromEntries(programs) };
   return {
-    compose: { services: all, volumes: { data: null } },
+    compose: { services: all, networks, volumes: { data: null } },
     nodes,
     clientServices: ['app'],
     without,

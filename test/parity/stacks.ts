@@ -10,6 +10,7 @@ export interface Stack {
   readonly store?: string;
   /** Compose settings, by service. Without any, the stack also runs as a local process. */
   readonly services?: Readonly<Record<string, object>>;
+  readonly networks?: object;
   /** The service that lists the items. Default: `app`. */
   readonly reader?: string;
   readonly without?: readonly string[];
@@ -98,6 +99,20 @@ export const stacks: readonly Stack[] = [
     store:
       'const all = new Map(); serve(({ key, id }) => void all.set(key, id), () => [...all.values()]);',
     services: { app: { deploy: { replicas: 2 } } },
+    reader: 'store',
+  },
+  {
+    name: 'a service that admits one fixed address',
+    verdict: 'valid',
+    app: "serve(({ id }) => post('store', { id }), () => []);",
+    store: `
+      import { lookup } from 'node:dns/promises';
+      const items = [];
+      let isAdmitted = false;
+      serve(async ({ id }) => isAdmitted && (await lookup('app', 4)).address === '172.29.7.5' && items.push(id), () => items)
+        .on('connection', ({ remoteAddress }) => { isAdmitted ||= remoteAddress.endsWith('172.29.7.5'); });`,
+    services: { app: { networks: { default: { ipv4_address: '172.29.7.5' } } } },
+    networks: { default: { ipam: { config: [{ subnet: '172.29.7.0/24' }] } } },
     reader: 'store',
   },
   {

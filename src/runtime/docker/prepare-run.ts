@@ -4,6 +4,7 @@
 import { CapabilityError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import { disturbsClocks } from '../clocks/wrong-clocks.ts';
+import { type AddressPlan, planAddresses } from '../deployment/address-plan.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { hostnameOf } from '../deployment/hostname.ts';
 import type { LaunchSpec } from '../deployment/launch-table.ts';
@@ -12,7 +13,7 @@ import { inVersion } from '../deployment/server-versions.ts';
 import type { ServerProcess } from '../implementation.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
 import type { ClusterSpec } from '../types.ts';
-import { type AddressPlan, fixedRanges, planAddresses } from './fixed-addresses.ts';
+import { fixedRanges } from './fixed-addresses.ts';
 import { runLabels } from './labels.ts';
 import { createNetwork, type Network, type RunName } from './network.ts';
 import { fitsPlatform } from './platform.ts';

@@ -1,15 +1,11 @@
 // Puts the fixed addresses of a run in force in one sandbox.
 
 import { CapabilityError, messageOf } from '../../base/errors.ts';
+import type { AddressedMember, AddressPlan } from '../deployment/address-plan.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { restore } from '../sandbox/facilities.ts';
 import type { NodePlace } from './container-specs.ts';
-import {
-  type AddressedMember,
-  type AddressPlan,
-  addressCommands,
-  translationRules,
-} from './fixed-addresses.ts';
+import { addressCommands, translationRules } from './fixed-addresses.ts';
 
 /** Does nothing where the run has no fixed addresses. */
 export async function translateAddresses(

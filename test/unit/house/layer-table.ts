@@ -353,6 +353,7 @@ export const layers: readonly Layer[] = [
     values: [
       'src/runtime/sim/stepped/postgresql/settings.ts',
       'src/runtime/sim/stepped/redis/command-line.ts',
+      'src/runtime/sandbox/subnet.ts',
       ...base,
       'src/node/',
       'src/runtime/sim/nodejs/program-hash.ts',
@@ -424,7 +425,7 @@ export const layers: readonly Layer[] = [
       'src/runtime/process/speaker-host.ts',
     ],
     types: ['src/node/types.ts', ...runtimeTypes],
-    packages: ['@jridgewell/trace-mapping', 'picomatch'],
+    packages: ['@jridgewell/trace-mapping'],
     builtins: 'all',
   },
   {

@@ -7,6 +7,7 @@ import type { JsonObject } from '../../../base/json.ts';
 import { createRandom } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import { startError } from '../../abilities/refusals.ts';
+import { planAddresses } from '../../deployment/address-plan.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
 import { LaunchTable } from '../../deployment/launch-table.ts';
 import { ServiceControl } from '../../lifecycle/service-control.ts';
@@ -93,7 +94,7 @@ export class SimServerCluster implements Cluster {
     const world = createWorld(scheduler, spec, options, this.#logs);
     const network = new TcpNetwork(world, random.fork('network'), spec.gate?.call);
     const ids = deployment.members;
-    const addresses = new Map(ids.map((id) => [id, network.addHost(id)]));
+    const addresses = addHosts(network, deployment);
     const host = (id: NodeId): string => addresses.get(id) ?? id;
     const parts: MachineParts = {
       ...{ world, random, network, nodes: spec.nodes },
@@ -228,4 +229,16 @@ export class SimServerCluster implements Cluster {
     machine.kill(reason, true);
     if (!isRequested) void machine.start().catch(this.#parts.fail);
   }
+}
+
+/** Returns the address of each member: its first fixed one, if it has any. */
+function addHosts(network: TcpNetwork, deployment: Deployment): ReadonlyMap<NodeId, string> {
+  const { members } = planAddresses(
+    deployment.services.subnets ?? [],
+    deployment.members.map((id) => ({
+      id,
+      fixedAddresses: deployment.planned(id).fixedAddresses ?? [],
+    })),
+  );
+  return new Map(members.map(({ id, fixedAddresses: [ip] }) => [id, network.addHost(id, ip)]));
 }

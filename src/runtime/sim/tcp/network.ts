@@ -61,8 +61,8 @@ export class TcpNetwork {
   }
 
   /** Returns the host's address. Its id is also a host name. */
-  addHost(id: NodeId): string {
-    const host = this.#hosts.get(id) ?? new Host(id, addressIn(SUBNETS.hosts, this.#hosts.size));
+  addHost(id: NodeId, ip = addressIn(SUBNETS.hosts, this.#hosts.size)): string {
+    const host = this.#hosts.get(id) ?? new Host(id, ip);
     this.#hosts.set(id, host);
     this.addNames(id, [id], [host.ip]);
     return host.ip;

@@ -1,10 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { planAddresses } from '../../../../src/runtime/deployment/address-plan.ts';
 import { deploymentOf } from '../../../../src/runtime/deployment/deployment.ts';
-import {
-  fixedHosts,
-  planAddresses,
-  translationRules,
-} from '../../../../src/runtime/docker/fixed-addresses.ts';
+import { fixedHosts, translationRules } from '../../../../src/runtime/docker/fixed-addresses.ts';
 import { networkSettingsOf } from '../../../../src/runtime/docker/network-settings.ts';
 import { prepareRun } from '../../../../src/runtime/docker/prepare-run.ts';
 import { inboundRules, parseListeners } from '../../../../src/runtime/sandbox/inbound-addresses.ts';
