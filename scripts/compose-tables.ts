@@ -17,9 +17,7 @@ export function composeTables(): Texts {
 
 function settingTable(): string {
   const differing = Object.values(SETTINGS).flatMap(({ name, process, sim, simDatabase }) => {
-    const cells = [process, sim, simDatabase].map((one) =>
-      'onlyWith' in one ? `${one.kind} if faults restart nodes` : one.kind,
-    );
+    const cells = [process, sim, simDatabase].map((one) => one.kind);
     return cells.every((cell) => cell === 'applied') ? [] : [[name, ...cells]];
   });
   const heads = ['setting', 'process', 'sim: Node.js', 'sim: Redis, PostgreSQL'];

@@ -7,12 +7,13 @@ import { stacks } from './stacks.ts';
 it.each(stacks)('$name: $verdict', (stack) => expectVerdict(stack, 'sim'));
 
 it('notes the settings that it ignores, and refuses those that would change the verdict', async () => {
-  const services = { app: { mem_limit: '64m' }, cache: { image: 'redis:7', tmpfs: ['/data'] } };
-  const { exitCode, stdout, stderr } = await runStack(
-    { app: '', services, fault: ['kill', 'app'] },
-    'sim',
-  );
+  const services = {
+    app: { mem_limit: '64m', user: 'node' },
+    cache: { image: 'redis:7', volumes: ['data:/data'] },
+  };
+  const { exitCode, stdout, stderr } = await runStack({ app: '', services }, 'sim');
   expect(stderr).toContain('the sim runtime ignores memory (app)');
-  expect(stdout + stderr).toContain('does not support tmpfs (cache)');
+  expect(stderr).toContain('the sim runtime ignores file permissions (user node)');
+  expect(stdout + stderr).toContain('the volume data cannot be simulated');
   expect(exitCode).toBe(254);
 });

@@ -1,18 +1,19 @@
 // Compares the settings that a deployment uses with what its runtime does with them.
 
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { CapabilityError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { ServerProcess } from '../implementation.ts';
+import type { ServerMount, ServerProcess } from '../implementation.ts';
 import { imageOf } from '../sim/stepped/postgresql/settings.ts';
 import { redisCommandOf } from '../sim/stepped/redis/command-line.ts';
-import type { ClusterSpec } from '../types.ts';
 import type { DeployedNode, Deployment } from './deployment.ts';
 import { type Executor, SETTINGS, type Setting } from './settings.ts';
 
 type Values = Partial<Record<Setting, unknown>>;
 
-/** A database keeps no data in these directories. */
-const SCRATCH = /^(\/var)?\/(tmp|run|dev\/shm)(\/|$)/;
+const SIMULATED_SYSCTL = /^net\.ipv4\.tcp_keepalive_(time|intvl|probes)$/;
+const DATABASE_FILES = ['dump.rdb', 'appendonly.aof', 'appendonlydir', 'PG_VERSION', 'pgdata'];
 
 /** One note for each reason for which the runtime ignores settings. */
 export function ignoredSettings(deployment: Deployment): readonly string[] {
@@ -22,8 +23,8 @@ export function ignoredSettings(deployment: Deployment): readonly string[] {
 }
 
 /** Throws a `CapabilityError` that names all settings that the runtime refuses. */
-export function checkSettings(deployment: Deployment, needs?: ClusterSpec['needs']): void {
-  const texts = unapplied(deployment, 'refused', needs);
+export function checkSettings(deployment: Deployment): void {
+  const texts = unapplied(deployment, 'refused');
   if (texts.length === 0) return;
   throw new CapabilityError({
     message: `the ${deployment.runtime} runtime does not support ${texts.join('; ')}`,
@@ -32,16 +33,11 @@ export function checkSettings(deployment: Deployment, needs?: ClusterSpec['needs
 }
 
 /** Texts such as `ulimits (db), memory (app, db): REASON`. */
-function unapplied(
-  deployment: Deployment,
-  kind: 'ignored' | 'refused',
-  needs: ClusterSpec['needs'] = [],
-): readonly string[] {
+function unapplied(deployment: Deployment, kind: 'ignored' | 'refused'): readonly string[] {
   const byReason = new Map<string, Map<string, Set<NodeId>>>();
   for (const { id, setting, executor } of usedSettings(deployment)) {
     const { name, [executor]: handling } = SETTINGS[setting];
     if (handling.kind !== kind) continue;
-    if (handling.onlyWith?.some((need) => needs.includes(need)) === false) continue;
     const byName = byReason.get(handling.reason) ?? new Map<string, Set<NodeId>>();
     byReason.set(
       handling.reason,
@@ -83,15 +79,21 @@ function valuesOfNode(deployment: Deployment, node: DeployedNode): Values {
 }
 
 function valuesOfProcess(process: ServerProcess, executor: Executor): Values {
-  const { container, args, env } = process;
-  const mayHoldData = (path: string): boolean =>
-    !SCRATCH.test(path) || [...args, ...Object.values(env)].some((word) => word.includes(path));
-  const tmpfs = Object.keys(container?.tmpfs ?? {});
+  const { container } = process;
+  const sysctls = Object.keys(container?.sysctls ?? {});
   return {
     ...process,
     ...container,
-    tmpfs: executor === 'simDatabase' ? tmpfs.filter(mayHoldData) : tmpfs,
+    sysctls: sysctls.filter((name) => executor === 'process' || !SIMULATED_SYSCTL.test(name)),
+    storedData: executor === 'simDatabase' && container?.mounts?.some(holdsDatabase),
   };
+}
+
+function holdsDatabase({ target, path, copyOf: source = path }: ServerMount): boolean {
+  if (source === undefined) return false;
+  return DATABASE_FILES.some((name) =>
+    existsSync(name === basename(target) ? source : join(source, name)),
+  );
 }
 
 /** Whether the simulator would step this process as Redis or PostgreSQL. */

@@ -7,7 +7,6 @@ import type {
   ServerNode,
   ServerProcess,
 } from '../implementation.ts';
-import type { ClusterSpec } from '../types.ts';
 
 /** The simulator runs Node.js programs itself, and steps Redis and PostgreSQL from outside. */
 export type Executor = 'docker' | 'process' | 'sim' | 'simDatabase';
@@ -17,8 +16,6 @@ export type Handling =
   | {
       readonly kind: 'ignored' | 'refused';
       readonly reason: string;
-      /** If present, the setting matters only in a run that needs one of these abilities. */
-      readonly onlyWith?: ClusterSpec['needs'];
     };
 
 export interface SettingRow extends Readonly<Record<Executor, Handling>> {
@@ -40,7 +37,9 @@ export type Setting =
   | Exclude<keyof ServerImplementation, Remarks>
   | Exclude<keyof ServerNode, 'processes'>
   | Exclude<keyof ServerProcess, 'name' | 'container'>
-  | keyof ContainerSettings;
+  | keyof ContainerSettings
+  /** A bind mount that already holds the files of a database. */
+  | 'storedData';
 
 const APPLIED: Handling = { kind: 'applied' };
 const ignored = (reason: string): Handling => ({ kind: 'ignored', reason });
@@ -53,11 +52,6 @@ const NO_ADDRESSES = refused('local processes get their addresses from Ordeal');
 const NO_LIMITS = ignored('resource limits and privileges are not simulated');
 const NO_COMMANDS = ignored('a simulated service is healthy when its first port listens');
 const THIS_MACHINE = ignored('the program runs on this machine');
-const KEEPS_FILES: Handling = {
-  kind: 'refused',
-  reason: 'a simulated database would keep these files when a fault restarts it',
-  onlyWith: ['kill', 'stop', 'power-loss', 'limit-resources'],
-};
 
 function row(name: string, process: Handling, sim: Handling, simDatabase = sim): SettingRow {
   return { name, docker: APPLIED, process, sim, simDatabase };
@@ -79,7 +73,13 @@ export const SETTINGS: Readonly<Record<Setting, SettingRow>> = {
   subnets: row('subnet', NO_ADDRESSES, APPLIED),
   fixedAddresses: row('ipv4_address', NO_ADDRESSES, APPLIED),
   mounts: row('volumes', NO_MOUNTS, APPLIED),
-  tmpfs: row('tmpfs', NO_MOUNTS, APPLIED, KEEPS_FILES),
+  storedData: row(
+    'database files in a bind mount',
+    NO_MOUNTS,
+    APPLIED,
+    ignored('a simulated database starts empty'),
+  ),
+  tmpfs: row('tmpfs', NO_MOUNTS, APPLIED),
   after: row('depends_on', ignored('local processes start together'), APPLIED),
   aliases: row('aliases', NO_CONTAINER, APPLIED),
   hostname: row('hostname', NO_CONTAINER, APPLIED),

@@ -72,7 +72,7 @@ async function openUnmodified(
     return openSpeakerCluster(spec, options);
   }
   const deployment = deploymentOf(spec, 'sim');
-  checkSettings(deployment, spec.needs);
+  checkSettings(deployment);
   checkAddressChanges(spec, deployment);
   const { SimServerCluster } = await import('./os/server-cluster.ts');
   const cluster = new SimServerCluster(spec, deployment, options);

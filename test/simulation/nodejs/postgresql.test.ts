@@ -97,6 +97,36 @@ describe('a stepped PostgreSQL', { timeout: 240_000 }, () => {
     expect(run.failures).toEqual([]);
   });
 
+  slowTest('initializes a data directory in a tmpfs at each start', async () => {
+    const {
+      run: _,
+      ports,
+      ...settings
+    } = database(script(`${SCHEMA} DO $$ BEGIN RAISE LOG 'initialized'; END $$`))();
+    const process = {
+      ...settings,
+      name: 'db',
+      sources: [{ kind: 'image', name: 'postgres:15' }],
+      stop: { signal: 'SIGINT', graceMs: 0 },
+      container: { mounts: [], tmpfs: { '/var/lib/postgresql/data': '' } },
+    };
+    const { lines } = await simulateServers(
+      {},
+      async ({ cluster, sleep }) => {
+        await sleep(1_000);
+        await cluster.processes.kill('db');
+        await cluster.processes.restart('db');
+        await sleep(1_000);
+      },
+      {
+        implementation: { kind: 'server', node: () => ({ ports, processes: [process] }) },
+        nodes: ['db'],
+      },
+    );
+    expect(lines('db').filter((line) => /LOG: +initialized/.test(line))).toHaveLength(2);
+    expect(lines('db').join('\n')).not.toContain('ERROR');
+  });
+
   slowTest('does not start with an unknown setting or a failing init script', async () => {
     for (const [changes, reason] of [
       [{ args: ['-c', 'colour=red'] }, /unrecognized configuration parameter/],

@@ -5,6 +5,7 @@ import { deploymentFor } from '../../../src/registry/node-kind.ts';
 import { checkSettings, ignoredSettings } from '../../../src/runtime/deployment/check-settings.ts';
 import { Deployment } from '../../../src/runtime/deployment/deployment.ts';
 import { mountsOf } from '../../../src/runtime/deployment/volumes.ts';
+import { projectWith } from '../../support/project-files.ts';
 
 const main = { name: 'main', sources: [{ kind: 'node', file: '/app.js' }], args: [], env: {} };
 
@@ -58,19 +59,18 @@ it('refuses all unsupported settings at once, but not stubs', () => {
 });
 
 it.each([
-  ['/data', ['kill'], true],
-  ['/data', ['cut-links'], false],
-  ['/tmp', ['kill'], false],
-])('a simulated Redis with a tmpfs at %s and %j is refused: %s', (path, needs, isRefused) => {
-  const redis = {
-    sources: [{ kind: 'image', name: 'redis:7' }],
-    container: { tmpfs: { [path]: '' } },
-  };
-  const check = expect(() =>
-    checkSettings(
-      deploy('sim', () => redis),
-      needs,
-    ),
-  );
-  (isRefused ? check : check.not).toThrow('tmpfs (a, b)');
+  ['a tmpfs', () => ({ tmpfs: { '/data': '' } }), []],
+  ['keepalive sysctls', () => ({ sysctls: { 'net.ipv4.tcp_keepalive_time': '5' } }), []],
+  ['other sysctls', () => ({ sysctls: { 'net.core.somaxconn': '5' } }), ['sysctls']],
+  ['a mounted configuration', () => mounting('redis.conf'), []],
+  ['a mounted snapshot', () => mounting('dump.rdb'), ['starts empty']],
+])('accepts a simulated Redis with %s, and notes only ignored settings', (_, container, notes) => {
+  const redis = { sources: [{ kind: 'image', name: 'redis:7' }], container: container() };
+  const deployment = deploy('sim', () => redis);
+  checkSettings(deployment);
+  expect(ignoredSettings(deployment)).toEqual(notes.map((text) => expect.stringContaining(text)));
 });
+
+function mounting(file) {
+  return { mounts: [{ target: '/data', copyOf: projectWith({ [file]: '' }) }] };
+}

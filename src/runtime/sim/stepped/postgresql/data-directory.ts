@@ -1,14 +1,16 @@
 // Creates a server's data directory from a template. `initdb` takes about a second, so the template
 // is kept in the user's cache directory. It contains no password and no user data.
 
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { promisify } from 'node:util';
 import { cacheDirectory } from '../../../../base/cache-directory.ts';
 import { CapabilityError } from '../../../../base/errors.ts';
+import type { ServerProcess } from '../../../implementation.ts';
+import { innermost } from '../../files/paths.ts';
 import type { ServerChild } from '../server-child.ts';
 import { openServerHome } from '../server-home.ts';
 import type { Installation } from './installation.ts';
@@ -24,6 +26,27 @@ const INITDB_ARGS = [
 ];
 /** 2020-01-01. A fixed time keeps the history independent of when the template was made. */
 const CREATED_MS = 1_577_836_800_000;
+const DEFAULT_PATH = '/var/lib/postgresql/data';
+
+/** Whether the container would keep its data directory in a tmpfs. */
+export function isInTmpfs({ env, container }: ServerProcess, image: string): boolean {
+  // From version 18, the image's volume is the parent directory.
+  const volumes = /postgres:(9|1[0-7])\b/.test(image) ? [DEFAULT_PATH] : [];
+  const mounted = container?.mounts.map(({ target }) => target) ?? [];
+  const tmpfs = Object.keys(container?.tmpfs ?? {});
+  const holder = innermost(
+    [...volumes, ...mounted, ...tmpfs],
+    env['PGDATA'] || DEFAULT_PATH,
+    (path) => posix.resolve('/', path),
+  );
+  return holder !== undefined && tmpfs.includes(holder);
+}
+
+/** Replaces the data directory with a copy of `initial`. */
+export function resetDataDirectory(target: string, initial: string): void {
+  rmSync(target, { recursive: true, force: true });
+  execFileSync('cp', ['-a', initial, target]);
+}
 
 export async function createDataDirectory(
   target: string,

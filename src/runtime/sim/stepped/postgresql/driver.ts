@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import type { ServerProcess } from '../../../implementation.ts';
 import type { Launcher, ProcessDriver } from '../../os/types.ts';
 import { openServerHome } from '../server-home.ts';
-import { createDataDirectory } from './data-directory.ts';
+import { createDataDirectory, isInTmpfs, resetDataDirectory } from './data-directory.ts';
 import { POSTGRESQL_PRELOAD } from './frames.ts';
 import { passwordScript, readInitScripts } from './init-scripts.ts';
 import { findInstallation } from './installation.ts';
@@ -28,7 +28,9 @@ async function open(first: ServerProcess): Promise<Launcher> {
     // Rejects an unusable path before the run starts.
     controlPathOf(home);
     const installation = await findInstallation(image);
-    await createDataDirectory(dataDirectoryOf(home), installation, settings);
+    const data = dataDirectoryOf(home);
+    const initial = isInTmpfs(first, image) ? `${data}.initial` : null;
+    await createDataDirectory(initial ?? data, installation, settings);
     const sessions = [passwordScript(settings), ...scripts]
       .filter((script) => script.length > 0)
       .map((script) => encodeSession(settings, script));
@@ -42,8 +44,10 @@ async function open(first: ServerProcess): Promise<Launcher> {
         // The same binaries would run, so an upgrade would pass without being tested.
         if (imageOf(process) !== image) context.refused({ what: 'a change of the postgres image' });
         const current = readSettings(process);
+        const isNew = server === null || initial !== null;
+        if (initial !== null) resetDataDirectory(data, initial);
         server = new RealServer(home, installation, current);
-        return new PostgresProcess(server, context, current.port, sessions.splice(0));
+        return new PostgresProcess(server, context, current.port, isNew ? sessions : []);
       },
       close() {
         server?.kill();
