@@ -232,7 +232,7 @@ export class SimServerCluster implements Cluster {
 }
 
 /** Returns the address of each member: its first fixed one, if it has any. */
-function addHosts(network: TcpNetwork, deployment: Deployment): ReadonlyMap<NodeId, string> {
+function addHosts(network: TcpNetwork, deployment: Deployment): Map<NodeId, string> {
   const { members } = planAddresses(
     deployment.services.subnets ?? [],
     deployment.members.map((id) => ({
