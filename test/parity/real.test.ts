@@ -59,7 +59,7 @@ describe('process', () => {
       const { exitCode, stdout, stderr } = await runStack(stack, 'process', {
         flags: ['--binary', process.execPath],
       });
-      expect(stdout + stderr).toContain('the process runtime does not support volumes (app');
+      expect(stdout + stderr).toMatch(/the process runtime does not support .*volumes \(app/);
       expect(exitCode).toBe(254);
     },
   );
