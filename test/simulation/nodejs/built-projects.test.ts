@@ -1,6 +1,6 @@
 // Projects with a build step, a start script or a loader, simulated without Docker.
 
-import { rmSync, symlinkSync, utimesSync } from 'node:fs';
+import { rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { root } from '../../support/imports.ts';
@@ -14,6 +14,7 @@ const STAGES = `${PLAIN}RUN npm ci && npm run build\n${BASE}COPY package.json .\
 const USUAL = `${STAGES}COPY --from=0 --link /app/dist dist\nCMD node dist/main.js`;
 const NOT_SOURCES = [
   'ordeal.config.ts',
+  'vitest.config.ts',
   'client.js',
   '.git/a.ts',
   'src/a.test.ts',
@@ -70,6 +71,24 @@ it('reports stale and missing output with the build command', async () => {
   await expect(simulateProject(folder)).rejects.toMatchObject(error('dist is missing'));
 });
 
+it.each(['src/coverage/plan.ts', 'src/rules.yaml'])('counts %s as a source', async (name) => {
+  const folder = builtProject(USUAL, [name]);
+  writeFileSync(join(folder, 'dist/rules.yaml'), 'old');
+  await expect(simulateProject(folder)).rejects.toThrow(`older than ${folder}/${name}`);
+});
+
+it('ignores old output that the Dockerfile does not build', async () => {
+  const folder = builtProject(`${PLAIN}RUN npx prisma generate\nCMD node src/a.js`, ['src/a.js']);
+  expect((await simulateProject(folder)).notes).toContain("simulating the project's files");
+});
+
+it('reports a base image whose settings it does not know', async () => {
+  const folder = plainProject('FROM company/base\nWORKDIR /app\nCOPY . .\nCMD node a', {
+    'a.js': '',
+  });
+  expect((await simulateProject(folder)).notes).toContain('company/base are not simulated');
+});
+
 it('runs programs in sequence until one fails', async () => {
   const folder = plainProject('ENTRYPOINT ["./start.sh"]\nCMD ["npm", "start"]', {
     'start.sh': '#!/bin/sh\nset -e\n# Migrate.\nnode a 0\nexec "$@"\n',
@@ -82,12 +101,13 @@ it('runs programs in sequence until one fails', async () => {
   expect((await simulateProject(folder)).lines).toEqual(['0;', '0;00;', '0;00;1;']);
 });
 
-it('hides a .env file that the image lacks', async () => {
+it('hides local settings that the image lacks', async () => {
   const folder = plainProject('CMD node a.js', {
-    '.dockerignore': '.env',
+    '.dockerignore': '.env\nconfig/local.json',
+    'config/local.json': '',
     '.env': 'A=developer',
     'a.js': `const fs = require('fs');
-      console.log(fs.existsSync('.env'), fs.readdirSync('.').includes('.env'));
+      console.log(['.env', 'config/local.json'].some(fs.existsSync), fs.readdirSync('.').includes('.env'));
       fs.readFile(__dirname + '/.env', (error) => console.log(error?.code));`,
   });
   expect((await simulateProject(folder)).lines).toEqual(['false false', 'ENOENT']);

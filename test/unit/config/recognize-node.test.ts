@@ -11,6 +11,7 @@ import { projectWith } from '../../support/project-files.ts';
 
 const BASE = 'FROM node:22\nWORKDIR /app\n';
 const COPIED = `${BASE}COPY . .\nCMD ["node", "server.js"]\n`;
+const PATCHED = `${BASE}RUN npm ci && sed -i 's|a|b|' node_modules/a/b.js\n`;
 const SCRIPTS = {
   start: 'MODE=x node src/main.js',
   both: 'tsc && node a',
@@ -46,6 +47,12 @@ it('finds the programs of the shop, and leaves its database alone', () => {
 
 it.each([
   ['CMD', COPIED, {}, { file: '~/server.js', cwd: '~', args: [] }],
+  [
+    'edits of the system',
+    `${BASE}RUN sed -i 's|a|b|' /etc/apk/x 2>&1 && echo "a>b" >> .npmrc\nCOPY . .\nCMD node server`,
+    {},
+    { file: '~/server.js' },
+  ],
   ['shell form', `${COPIED}cmd exec node server \\\r\n # why\r\n "a b"`, {}, { args: ['a b'] }],
   [
     'preloaded modules',
@@ -143,6 +150,13 @@ it.each([
 });
 
 it.each([
+  ['RUN writes /app/flag', `${BASE}RUN echo 1 > flag\nCOPY . .`, {}],
+  ['RUN writes /app/node_modules/a/b.js', `${PATCHED}COPY . .`, {}],
+  [
+    'RUN writes /app/node_modules/a/b.js',
+    `${PATCHED}${COPIED}COPY --from=0 /app/node_modules node_modules`,
+    {},
+  ],
   ['Dockerfile:5: RUN may produce', `${COPIED}RUN npm ci && sed -i s/a/b/ server.js`, {}],
   ['Dockerfile:5: the build produces /app/server.js', `${COPIED}COPY --from=b /out .`, {}],
   ['the build produces /app/src', `${COPIED}COPY --from=b /out src`, {}],

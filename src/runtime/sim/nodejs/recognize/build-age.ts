@@ -10,25 +10,36 @@ const OUTPUT_NAMES = ['dist', 'build', 'out', '.next', '.output'];
 const CODE = /\.([cm]?[jt]sx?|vue|svelte|coffee|tsbuildinfo)$/;
 const COMPILED = /(?<!\.d)\.([cm]?tsx?|jsx|vue|svelte|coffee)$|\/tsconfig[^/]*\.json$/;
 const NOT_A_SOURCE =
-  /^(\.|(node_modules|coverage|tests?|__tests__|e2e)$)|\.(test|spec)\.|\.tsbuildinfo$|(^|\.)ordeal(\.|$)/;
+  /^(\.|(node_modules|tests?|__tests__|e2e)$)|\.(test|spec)\.|\.tsbuildinfo$|(^|\.)ordeal(\.|$)/;
+/** Only beside a `package.json`: deeper in the sources, these may be the names of modules. */
+const OTHER_TOOL =
+  /^coverage$|^(vitest|jest|playwright|cypress|eslint|prettier|drizzle)\.(config|setup|workspace)\./;
+/** These commands leave a package's output directory alone. */
+const GENERATOR = /\b(prisma[ :]generate|patch-package)\b/;
 const IMPORTS_ORDEAL = /(from |require\()['"]ordeal['"/]/;
 
 /** Returns the output that it checked, or null if it found none. Throws if a source is newer. */
 export function checkBuildAge(build: LocalBuild, mainFile: string): string | null {
   const { directory, inputs } = build;
   const main = join(directory, relative(realpathSync(directory), mainFile));
-  const output = outputWith(main, build) ?? outputsOf(directory)[0];
+  const compiles = !build.command.split(' && ').every((one) => GENERATOR.test(one));
+  const output = compiles ? (outputWith(main, build) ?? outputsOf(directory)[0]) : undefined;
   if (output === undefined) return null;
+  const sources = join(directory, 'src');
   const times = new Map<string, number>();
   const isSkipped = (path: string): boolean =>
     path === output ||
     NOT_A_SOURCE.test(basename(path)) ||
+    (OTHER_TOOL.test(basename(path)) && isFile(join(dirname(path), 'package.json'))) ||
     (!isFile(path) &&
       (outputsOf(dirname(path)).includes(path) || existsSync(join(path, 'history.jsonl'))));
   for (const { source, isIgnored } of inputs) {
     if (source === null || (!contains(source, directory) && isSkipped(source))) continue;
     for (const file of filesBelow(source, isSkipped)) {
-      if (!isSource(file, directory) || isIgnored?.(file)) continue;
+      const copy = join(output, relative(sources, file));
+      const isEditedAsset =
+        contains(sources, file) && existsSync(copy) && readText(copy) !== readText(file);
+      if (!(isEditedAsset || isSource(file, directory)) || isIgnored?.(file)) continue;
       // Another package of a workspace has its own output, unless it is bundled into the program.
       const owners = ancestorsOf(dirname(file)).filter((one) => !contains(one, output));
       const product = owners.flatMap(outputsOf)[0] ?? output;
@@ -37,7 +48,7 @@ export function checkBuildAge(build: LocalBuild, mainFile: string): string | nul
       if (statSync(file).mtimeMs <= builtAt || IMPORTS_ORDEAL.test(readText(file) ?? '')) continue;
       throw new ImageNeeded(
         `the build output ${product} is older than ${file}`,
-        buildRemedy(build),
+        `${buildRemedy(build)} (a clean build, if an incremental one writes nothing)`,
       );
     }
   }

@@ -29,7 +29,16 @@ export async function chooseFiles(
   const local = tryRecognize(server);
   const preference = preferredFiles();
   if (!wantsImage(local, source, preference)) {
-    if (expired.delete(key)) images.delete(key);
+    if (!expired.delete(key)) return;
+    images.delete(key);
+    if (source.kind !== 'build' || local instanceof ImageNeeded) return;
+    if (local?.commands[0]?.container === undefined) return;
+    const { isNodeImage, bases } = readDockerfile(source);
+    if (!isNodeImage && bases[0] !== undefined) {
+      note(
+        `the variables, entry point and files of the image ${bases[0]} are not simulated unless you set ${VARIABLE}=image`,
+      );
+    }
     return;
   }
   const name = source.kind === 'build' ? source.dockerfile : source.name;
@@ -111,7 +120,7 @@ function checkLocalBuilds({ commands, builds }: Recognized): ReadonlySet<string>
       notes.add(
         output === null
           ? `simulating the project's files, which may be stale unless you have run \`${build.command}\``
-          : `simulating the local build output ${output}`,
+          : `simulating the local build output ${output} in place of \`${build.command}\``,
       );
     }
     checked.add(file);

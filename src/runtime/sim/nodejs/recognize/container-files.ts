@@ -6,7 +6,7 @@ import { isFile } from '../../../../base/node-package.ts';
 import { ignoredFiles } from '../../../deployment/ignored-files.ts';
 import { ImageNeeded, readText } from './command-line.ts';
 import type { BuildStep, CopyStep, RunStep } from './dockerfile.ts';
-import { effectsOf } from './run-effects.ts';
+import { editedFiles, effectsOf } from './run-effects.ts';
 import { readManifest } from './start-command.ts';
 
 /** A file or directory in the container. */
@@ -60,7 +60,7 @@ export function filesOf(
   const isVisible = ({ target }: Placement): boolean =>
     !covered.some((one) => contains(one, target));
   for (const step of steps) {
-    if (step.kind === 'run') applyRun(step, files, context);
+    if (step.kind === 'run') applyRun(step, files, context, covered);
     else files.placements.push(...placedBy(step, context).filter(isVisible));
   }
   return files;
@@ -105,13 +105,23 @@ export function isDependency({ target }: Pick<Placement, 'target'>): boolean {
   );
 }
 
-function applyRun(step: RunStep, files: StageFiles, context: BuildFiles): void {
+function applyRun(
+  step: RunStep,
+  files: StageFiles,
+  context: BuildFiles,
+  covered: readonly string[],
+): void {
   const { place, workingDir } = step;
   const { placements } = files;
   const effects = effectsOf(step.command, workingDir);
   files.createdDirectories.push(...effects.directories);
   const seen = [...placements, ...step.mounts.flatMap((mount) => placedBy(mount, context))];
-  if (seen.every(isDependency)) return;
+  if (seen.every(isDependency)) {
+    // Most commands before the first source file prepare the system.
+    const isHidden = covered.some((one) => contains(one, workingDir));
+    if (workingDir !== '/' && !isHidden) refuseEdits(step, workingDir);
+    return;
+  }
   if (effects.isOpaque) {
     throw new ImageNeeded(`${place}: RUN may produce or change the program's files`, BUILD_REMEDY);
   }
@@ -138,6 +148,18 @@ function applyRun(step: RunStep, files: StageFiles, context: BuildFiles): void {
   placements.push({ target: workingDir, source: directory, place, build, isIgnored }, ...others);
 }
 
+/** Edits of manifests are accepted, because they usually only configure the installation. */
+function refuseEdits({ command, workingDir, place }: RunStep, directory: string): void {
+  const file = editedFiles(command, workingDir).find(
+    (path) =>
+      path !== directory &&
+      contains(directory, path) &&
+      !MANIFEST.test(posix.relative(workingDir, path)) &&
+      !path.endsWith('node_modules'),
+  );
+  if (file !== undefined) throw new ImageNeeded(`${place}: RUN writes ${file}`, BUILD_REMEDY);
+}
+
 /** The scripts with which a package builds itself during its installation. */
 function installBuilds(directory: string): readonly string[] {
   const { scripts } = readManifest(readText, directory);
@@ -159,6 +181,9 @@ function placedBy(step: BuildStep, context: BuildFiles): readonly Placement[] {
     return paths.flatMap((path) => copiedFrom(root, path, step));
   }
   return paths.flatMap((path) => {
+    if (path.endsWith('/node_modules')) {
+      for (const earlier of stage) if (earlier.kind === 'run') refuseEdits(earlier, path);
+    }
     // The project's packages and this machine's tools stand in for those of the image.
     if (isDependency({ target: path }) && !MANIFEST.test(posix.basename(path))) return [];
     const { placements, createdDirectories } = filesOf(stage, context);

@@ -57,10 +57,17 @@ export function projectLayout(
   };
   for (const placement of [...copied, ...mounted]) checkPlacement(placement, home, toHost);
   for (const { target, source } of copied) if (source !== null) add(target, source);
-  // In place, dotenv would load a developer's settings that the container does not have.
-  const names = existsSync(toHost(home)) ? readdirSync(toHost(home)) : [];
-  for (const name of names.filter((one) => /^\.env(\.|$)/.test(one))) {
-    const path = posix.join(home, name);
+  // In place, dotenv and node-config would load a developer's settings that the container lacks.
+  const matching = (directory: string, pattern: RegExp): readonly string[] => {
+    const local = toHost(directory);
+    const names = existsSync(local) && !isFile(local) ? readdirSync(local) : [];
+    return names.filter((name) => pattern.test(name)).map((name) => posix.join(directory, name));
+  };
+  const settings = [
+    ...matching(home, /^\.env(\.|$)/),
+    ...matching(posix.join(home, 'config'), /^local[.-]/),
+  ];
+  for (const path of settings) {
     if (!isFile(toHost(path)) || findFile([...copied, ...mounted], path) !== null) continue;
     directories.set(path, `${toHost(path)}.absent-from-image`);
   }

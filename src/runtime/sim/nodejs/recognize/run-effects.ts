@@ -22,6 +22,8 @@ const HARMLESS = [
 const BUILD =
   /^(np[mx]|pnpm|yarn|node|make|tsc|tsup|nest|nx|turbo|babel|swc|esbuild|webpack|prisma|\S*node_modules\/\S+)( |$)/;
 const FILE_TOOL = /^(rm|mv|cp|ln|touch) /;
+/** These commands write the file in their last argument. */
+const EDITOR = /^((sed|perl)( \S+)* (-\w*i|--in-place)|(patch|tee|touch|cp|mv) )/;
 /** Paths of the system or of packages, and not of the program. */
 const FOREIGN_PATH =
   /^(\/(var\/(lib\/apt|cache|log)|tmp|dev|root\/\.|etc\/(localtime|timezone)|usr\/share|(usr\/(local\/)?)?s?bin)|~\/\.)|(^|\/)(node_modules\/?|node_modules\/\.cache|\.npmrc)$/;
@@ -59,4 +61,23 @@ export function effectsOf(script: string, workingDir: string): RunEffects {
     } else isOpaque ||= !FILE_TOOL.test(command) || !paths.every((one) => FOREIGN_PATH.test(one));
   }
   return { builds, installsPackages, isOpaque, directories };
+}
+
+/** The files that a script visibly writes, apart from those of the system. */
+export function editedFiles(script: string, workingDir: string): readonly string[] {
+  // Quoted text, such as a program for sed, may contain separators.
+  const plain = script.replace(/'[^']*'|"(\\.|[^"\\])*"/g, (text) =>
+    text.slice(1, -1).replace(/[\s;&|<>]/g, '_'),
+  );
+  let cwd = workingDir;
+  return plain.split(/[;&|\n]+/).flatMap((part) => {
+    const command = part.replace(/\d?[<>]+ *\S*/g, '').trim();
+    const last = command.split(/\s+/).at(-1) ?? '';
+    if (command.startsWith('cd ')) cwd = posix.resolve(cwd, last);
+    const redirected = part.match(/(?<=> *)[^\s>]+/g) ?? [];
+    return [...redirected, ...(EDITOR.test(command) ? [last] : [])]
+      .filter((path) => !/^[$~]/.test(path))
+      .map((path) => posix.resolve(cwd, path))
+      .filter((path) => !FOREIGN_PATH.test(path));
+  });
 }
