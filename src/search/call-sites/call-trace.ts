@@ -73,8 +73,10 @@ export class CallTrace {
 
   #siteOf({ time, node, name, stack, directory }: ProgramCall): CallSite {
     // The files of an image, for example, are not in the project.
-    const base = relative(this.#project, directory).startsWith('..') ? directory : this.#project;
-    const lines = stack.map(({ file, line }) => ({ file: relative(base, file), line }));
+    const isOutside = (path: string): boolean => relative(this.#project, path).startsWith('..');
+    const baseOf = (file: string): string =>
+      isOutside(directory) && isOutside(file) ? directory : this.#project;
+    const lines = stack.map(({ file, line }) => ({ file: relative(baseOf(file), file), line }));
     return { time, node, name, stack: lines };
   }
 }

@@ -1,8 +1,12 @@
 // Projects with a build step, a start script or a loader, simulated without Docker.
 
 import { rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
+import type { ProgramCall } from '../../../src/runtime/observation/program-calls.ts';
+import { identifyProgram } from '../../../src/runtime/sim/nodejs/program-hash.ts';
+import { nodeCommandOf } from '../../../src/runtime/sim/nodejs/recognize.ts';
+import type { NodeCommand } from '../../../src/runtime/sim/nodejs/types.ts';
 import { root } from '../../support/imports.ts';
 import { projectWith } from '../../support/project-files.ts';
 import { BUILT_APP, simulateProject } from '../../support/simulated-project.ts';
@@ -80,6 +84,24 @@ it.each(['src/coverage/plan.ts', 'src/rules.yaml'])('counts %s as a source', asy
 it('ignores old output that the Dockerfile does not build', async () => {
   const folder = builtProject(`${PLAIN}RUN npx prisma generate\nCMD node src/a.js`, ['src/a.js']);
   expect((await simulateProject(folder)).notes).toContain("simulating the project's files");
+});
+
+it('hashes and names the original of a moved module', async () => {
+  const folder = plainProject('COPY live.js b.js\nCOPY shared lib\nCMD node a', {
+    'a.js': 'require("./b")',
+    'b.js': '',
+    'live.js': 'require("./lib")',
+    'shared/index.js': 'require("fs").mkdirSync("new")',
+  });
+  const calls: ProgramCall[] = [];
+  const { process } = await simulateProject(folder, undefined, (call) => calls.push(call));
+  expect
+    .soft(calls[0]?.stack.map(({ file }) => relative(folder, file)))
+    .toEqual(['shared/index.js', 'live.js', 'a.js']);
+  const identify = () => identifyProgram(nodeCommandOf(process) as NodeCommand);
+  const before = identify();
+  writeFileSync(join(folder, 'shared/index.js'), '');
+  expect(identify()).not.toEqual(before);
 });
 
 it('reports a base image whose settings it does not know', async () => {

@@ -63,13 +63,13 @@ class LockstepProcess implements NodeProcess {
   #fatalSignal: string | null = null;
 
   constructor(
-    { file, args, env, cwd }: NodeCommand,
+    { file, args, env, cwd, moved }: NodeCommand,
     context: ProcessContext,
     options: NodeOptions,
   ) {
     this.#context = context;
     this.#options = options;
-    this.#calls = options.onCall && new CallRecorder(context, cwd, options.onCall);
+    this.#calls = options.onCall && new CallRecorder(context, { cwd, moved }, options.onCall);
     this.#random = context.random.fork('program');
     this.#identity = options.identity ?? localIdentity(this.#random.uint32());
     this.#startNs = context.now();

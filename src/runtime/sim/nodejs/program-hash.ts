@@ -7,8 +7,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import type { JsonObject } from '../../../base/json.ts';
+import { isFile } from '../../../base/node-package.ts';
+import { originalOf } from './moved-files.ts';
 import { flagValues, parseNodeOptions } from './node-flags.ts';
 import type { NodeCommand } from './types.ts';
 
@@ -37,13 +39,14 @@ export function identifyProgram({
   file,
   env,
   cwd = '/',
+  moved,
 }: Pick<NodeCommand, 'file'> & Partial<NodeCommand>): JsonObject {
   const flags = parseNodeOptions(env?.['NODE_OPTIONS']);
   const preloads = [...flagValues(flags, '--require'), ...flagValues(flags, '--import')];
-  const key = JSON.stringify([file, preloads, cwd]);
+  const key = JSON.stringify([file, preloads, cwd, moved]);
   let scan = scans.get(key);
   if (scan === undefined || [...scan.stamps].some(([path, stamp]) => stampOf(path) !== stamp)) {
-    scan = new ProgramScanner().scan(file, preloads, cwd);
+    scan = new ProgramScanner(moved).scan(file, preloads, cwd);
     scans.set(key, scan);
   }
   return { program: basename(file), sha256: scan.sha256 };
@@ -54,6 +57,11 @@ class ProgramScanner {
   readonly #modules = new Set<string>();
   readonly #packageFolders = new Set<string>();
   readonly #versions = new Set<string>();
+  readonly #moved: NodeCommand['moved'];
+
+  constructor(moved: NodeCommand['moved']) {
+    this.#moved = moved;
+  }
 
   scan(main: string, preloads: readonly string[], cwd: string): Scan {
     const hash = createHash('sha256');
@@ -62,7 +70,7 @@ class ProgramScanner {
     for (const preload of preloads) this.#follow(preload, join(cwd, 'package.json'));
     // The set grows during the loop, in an order that depends only on the modules' text.
     for (const path of this.#modules) {
-      const text = this.#read(path);
+      const text = this.#read(originalOf(path, this.#moved));
       hash.update(`${text.length}\n${text}`);
       for (const [, specifier = ''] of text.matchAll(SPECIFIER)) this.#follow(specifier, path);
     }
@@ -79,8 +87,22 @@ class ProgramScanner {
   }
 
   #addModule(specifier: string, from: string): void {
-    const path = resolved(specifier, from) ?? typeScriptModule(specifier, from);
+    const path =
+      this.#movedModule(specifier, from) ??
+      resolved(specifier, from) ??
+      typeScriptModule(specifier, from);
     if (path !== null) this.#modules.add(path);
+  }
+
+  /** Node's resolver cannot find a module that is at its path only in the container. */
+  #movedModule(specifier: string, from: string): string | undefined {
+    if (this.#moved === undefined || !/^[./]/.test(specifier)) return undefined;
+    const base = resolve(dirname(from), specifier);
+    const found = ['', '.js', '.json', '.ts', '/index.js', '/index.ts']
+      .map((end) => base + end)
+      .concat(base.replace(/js$/, 'ts'))
+      .find((path) => isFile(originalOf(path, this.#moved)));
+    return found !== undefined && originalOf(found, this.#moved) !== found ? found : undefined;
   }
 
   #addPackage(folder: string): void {

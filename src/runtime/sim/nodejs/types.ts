@@ -11,6 +11,8 @@ export interface NodeCommand {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
+  /** The files and directories that the program loads as `path`, but that are at `local`. */
+  readonly moved?: readonly { readonly path: string; readonly local: string }[] | undefined;
   /** Present if the program stands in for a container. */
   readonly container?: ContainerView;
 }

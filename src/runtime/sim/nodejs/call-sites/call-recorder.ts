@@ -11,6 +11,7 @@ import { OPAQUE, payloadType } from '../../tcp/payload-type.ts';
 import type { FileCommand } from '../file-device.ts';
 import type { Report, WorkerEvent } from '../protocol.ts';
 import type { TcpCommand, TcpEvent } from '../tcp-protocol.ts';
+import type { NodeCommand } from '../types.ts';
 import { SourceMaps } from './source-maps.ts';
 import { type Attribution, type Caller, isPackageFile } from './types.ts';
 
@@ -31,11 +32,15 @@ export class CallRecorder {
   /** The same lists, by `Caller.read`. */
   readonly #reads: (readonly string[] | undefined)[] = [];
 
-  constructor(context: ProcessContext, directory: string, record: RecordCall) {
+  constructor(
+    context: ProcessContext,
+    command: Pick<NodeCommand, 'cwd' | 'moved'>,
+    record: RecordCall,
+  ) {
     this.#context = context;
-    this.#directory = directory;
+    this.#directory = command.cwd;
     this.#record = record;
-    this.#maps = new SourceMaps(directory);
+    this.#maps = new SourceMaps(command);
   }
 
   received(events: readonly WorkerEvent[]): void {

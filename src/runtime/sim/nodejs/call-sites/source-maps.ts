@@ -4,6 +4,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { AnyMap, originalPositionFor, type TraceMap } from '@jridgewell/trace-mapping';
 import type { SourceLine } from '../../../observation/program-calls.ts';
+import { originalOf } from '../moved-files.ts';
+import type { NodeCommand } from '../types.ts';
 import type { Frame } from './types.ts';
 
 /** webpack names its sources `webpack://PACKAGE/PATH`, relative to the package. */
@@ -12,16 +14,18 @@ const WEBPACK_PREFIX = /^webpack:\/\/[^/]*\//;
 export class SourceMaps {
   readonly #maps = new Map<string, TraceMap>();
   readonly #directory: URL;
+  readonly #moved: NodeCommand['moved'];
 
-  /** `directory` is the program's working directory. */
-  constructor(directory: string) {
-    this.#directory = pathToFileURL(`${directory}/`);
+  constructor({ cwd, moved }: Pick<NodeCommand, 'cwd' | 'moved'>) {
+    this.#directory = pathToFileURL(`${cwd}/`);
+    this.#moved = moved;
   }
 
   add(script: string, link: string): void {
     try {
       const isInline = link.startsWith('data:');
-      const url = isInline ? urlOf(script) : new URL(link, urlOf(script));
+      const original = pathToFileURL(this.#fileAt(urlOf(script)));
+      const url = isInline ? original : new URL(link, original);
       // Reading a pipe or a device might never end.
       if (!isInline && !statSync(url).isFile()) return;
       const json = isInline ? Buffer.from(link.split(',')[1] ?? '', 'base64') : readFileSync(url);
@@ -35,14 +39,18 @@ export class SourceMaps {
   lineOf([script, line, column]: Frame): SourceLine | null {
     const map = this.#maps.get(script);
     try {
-      if (map === undefined) return { file: fileURLToPath(urlOf(script)), line };
+      if (map === undefined) return { file: this.#fileAt(urlOf(script)), line };
       const original = originalPositionFor(map, { line, column: column - 1 });
       if (original.source === null) return null;
       const url = new URL(original.source.replace(WEBPACK_PREFIX, ''), this.#directory);
-      return { file: fileURLToPath(url), line: original.line };
+      return { file: this.#fileAt(url), line: original.line };
     } catch {
       return null;
     }
+  }
+
+  #fileAt(url: URL): string {
+    return originalOf(fileURLToPath(url), this.#moved);
   }
 }
 

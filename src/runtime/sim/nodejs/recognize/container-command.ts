@@ -92,6 +92,16 @@ export function commandsInContainer(
     findMainModule(placements, read, posix.join(workingDir, 'package.json'));
   const { directories, toHost } =
     files.layout ?? projectLayout(anchor(), workingDir, files.placements, mounted);
+  const moved = [
+    ...directories,
+    ...mounted.flatMap(({ target, source }) =>
+      source === null ? [] : { path: target, local: source },
+    ),
+  ]
+    // A directory beside the program may happen to have the name of the project's directory.
+    .filter(({ path }) => contains(path, workingDir) || !contains(toHost(path), toHost(workingDir)))
+    .map(({ path, local }) => ({ path: toHost(path), local }))
+    .filter(({ path, local }) => path !== local && !contains(path, local));
   return programs.map(({ path, main, args, env, cwd, parents }) => {
     const holder = main === null ? undefined : volumes.find((target) => contains(target, path));
     if (holder !== undefined) {
@@ -104,6 +114,7 @@ export function commandsInContainer(
       args,
       env: withHostPaths(env, toHost),
       cwd: toHost(cwd),
+      ...(moved.length > 0 && { moved }),
       container: {
         directories,
         createdDirectories,
