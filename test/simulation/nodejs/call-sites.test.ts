@@ -99,3 +99,27 @@ it.each(
   const { calls } = await record({ app: outfile });
   expect(calls).toMatchObject([{ name: 'mkdir new', stack: [{ file: join(folder, file), line }] }]);
 });
+
+it('follows the queue of node-redis, unless one write serves several callers', async () => {
+  // The three modules of the package that a command passes through.
+  const lib = 'node_modules/@redis/client/dist/lib';
+  const folder = projectWith({
+    [`${lib}/RESP/encoder.js`]: `exports.default = ([name]) => '*1\\r\\n$4\\r\\n' + name + '\\r\\n';`,
+    [`${lib}/client/commands-queue.js`]:
+      'module.exports = class { all = []; addCommand(args) { this.all.push(args); } };',
+    [`${lib}/client/socket.js`]: `module.exports = class {
+      write(to, queue) { to.write(queue.all.splice(0).map(require('../RESP/encoder').default).join('')); } };`,
+    'app.js': `const [queue, writer] = ['commands-queue', 'socket'].map((name) => new (require('./${lib}/client/' + name))());
+      require('net').createServer().listen(3000);
+      const socket = require('net').connect(3000, 'app', () => {
+        queue.addCommand(['INCR']);
+        writer.write(socket, queue);
+        queue.addCommand(['DECR']);
+        queue.addCommand(['LPOP']);
+        setTimeout(() => writer.write(socket, queue), 100);
+      });
+      setTimeout(process.exit, 1000);`,
+  });
+  const { calls } = await record({ app: join(folder, 'app.js') });
+  expect(calls.map(({ stack }) => stack[0]?.line)).toEqual([4, undefined, undefined]);
+});

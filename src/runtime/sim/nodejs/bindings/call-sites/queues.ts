@@ -1,5 +1,5 @@
-// Carries the caller of a request through the queues of pg, ioredis, `fetch` and `http`, which write
-// it later, often on the stack of another request.
+// Carries the caller of a request through the queues of pg, ioredis, node-redis, `fetch` and `http`,
+// which write it later, often on the stack of another request.
 
 import type { Caller } from '../../call-sites/types.ts';
 import { afterLoad, wrap } from '../determinism/patching.ts';
@@ -9,12 +9,15 @@ import { type Callers, UNKNOWN } from './callers.ts';
 interface Driver {
   /** The module that exports the class. */
   readonly file: string;
+  /** `default` is the exported function itself. */
   readonly method: string;
   readonly wrapper: (callers: Callers) => Parameters<typeof wrap>[2];
 }
 
 /** The callers of queries, commands and HTTP requests, and of the current request of a socket. */
 const owners = new WeakMap<object, Caller>();
+/** The callers of the commands that node-redis is writing. */
+let batch: Caller[] | undefined;
 
 const DRIVERS: readonly Driver[] = [
   {
@@ -54,6 +57,41 @@ const DRIVERS: readonly Driver[] = [
         return callers.runFor(caller, call);
       },
   },
+  {
+    file: '@redis/client/dist/lib/client/commands-queue.js',
+    method: 'addCommand',
+    wrapper:
+      (callers) =>
+      (call, [args]) => {
+        // A program may reuse the array while its earlier command is still queued.
+        if (Array.isArray(args)) owners.set(args, owners.has(args) ? UNKNOWN : callers.current());
+        return call();
+      },
+  },
+  {
+    file: '@redis/client/dist/lib/RESP/encoder.js',
+    method: 'default',
+    wrapper:
+      () =>
+      (call, [args]) => {
+        batch?.push(owners.get(args) ?? UNKNOWN);
+        owners.delete(args);
+        return call();
+      },
+  },
+  {
+    file: '@redis/client/dist/lib/client/socket.js',
+    // This encodes the queued commands, and sends them in one write.
+    method: 'write',
+    wrapper: () => (call) => {
+      batch = [];
+      try {
+        return call();
+      } finally {
+        batch = undefined;
+      }
+    },
+  },
 ];
 
 export function followDrivers(callers: Callers): void {
@@ -63,10 +101,16 @@ export function followDrivers(callers: Callers): void {
     const driver = DRIVERS.find(({ file }) => path.endsWith(`/node_modules/${file}`));
     if (driver === undefined) return result;
     const { prototype } = module.exports.default ?? module.exports;
-    if (typeof prototype?.[driver.method] === 'function')
-      wrap(prototype, driver.method, driver.wrapper(callers));
+    const holder = driver.method === 'default' ? module.exports : prototype;
+    if (typeof holder?.[driver.method] === 'function')
+      wrap(holder, driver.method, driver.wrapper(callers));
     return result;
   });
+}
+
+function soleCaller([first = UNKNOWN, ...others]: readonly Caller[]): Caller {
+  const keyOf = ({ read, frames }: Caller): string => `${read} ${frames.join()}`;
+  return others.every((other) => keyOf(other) === keyOf(first)) ? first : UNKNOWN;
 }
 
 export function followHttp(callers: Callers): void {
@@ -85,7 +129,7 @@ export function followHttp(callers: Callers): void {
   );
   afterLoad('net', ({ Socket }) =>
     wrap(Socket.prototype, '_writeGeneric', (call, _, socket) => {
-      const caller = owners.get(socket._httpMessage ?? socket);
+      const caller = batch ? soleCaller(batch) : owners.get(socket._httpMessage ?? socket);
       return caller === undefined ? call() : callers.runFor(caller, call);
     }),
   );
