@@ -2,9 +2,11 @@
 // does not, its run would be inconclusive or wasted.
 
 import { posix } from 'node:path';
+import { filesOfFault } from '../../nemeses/index.ts';
 import { InputError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { hasServers } from '../registry/node-kind.ts';
+import type { Doubt, RunResults } from '../run/types.ts';
 import { deploymentOf } from '../runtime/deployment/deployment.ts';
 import { type Mount, mountsOf } from '../runtime/deployment/volumes.ts';
 import type { ServerProcess } from '../runtime/implementation.ts';
@@ -14,14 +16,34 @@ import type { NodeCommand } from '../runtime/sim/nodejs/types.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 
+const IDLE_CODES: readonly Doubt['code'][] = ['no-stored-data-hit', 'fault-without-evidence'];
+
 export function appliesTo({ filesIn, needsRoles }: Nemesis, system: System): boolean {
   if (!hasServers(system)) return true;
   if (needsRoles && system.roles.length === 0) return false;
   return filesIn === undefined || storesFiles(system);
 }
 
+/** The nemeses that found nothing to act on, if that is the only reason for an `unknown` verdict. */
+export function idleNemeses({ verdict, doubts, faults }: RunResults): readonly string[] {
+  const codes = doubts.map(({ code }) => code);
+  if (
+    verdict !== 'unknown' ||
+    codes.length === 0 ||
+    !codes.every((code) => IDLE_CODES.includes(code))
+  )
+    return [];
+  return faults
+    .filter(
+      (fault) =>
+        (codes.includes('no-stored-data-hit') && filesOfFault(fault).length > 0) ||
+        faults.every(({ kind, evidence }) => kind !== fault.kind || evidence.missed),
+    )
+    .map(({ kind }) => kind);
+}
+
 /** Only Node.js programs use the simulated disk. Redis and PostgreSQL do not. */
-function storesFiles({ implementation, nodes, options = [] }: System): boolean {
+export function storesFiles({ implementation, nodes, options = [] }: System): boolean {
   const defaults = Object.fromEntries(options.map((option) => [option.name, option.default]));
   const deployment = deploymentOf(
     { implementation, nodes: usualNodes(nodes), options: defaults },

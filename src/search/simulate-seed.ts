@@ -1,12 +1,15 @@
 // One seed of a search: nothing is kept but what came of it.
 
 import { sightingsOf } from '../coverage/sightings.ts';
+import { borne } from '../faults/assumptions.ts';
 import type { History, Op } from '../history/types.ts';
+import { hasServers } from '../registry/node-kind.ts';
 import type { Registry } from '../registry/registry.ts';
 import { firstBrokenInside } from '../run/invariants/watch.ts';
 import { partsOf } from '../run/parts.ts';
 import { signatureOf } from '../run/signature.ts';
 import type { RunResults, RunSpec } from '../run/types.ts';
+import { idleNemeses } from './applicable.ts';
 import { nondeterminismOf, simulateAndConfirm } from './confirm.ts';
 import { drawHunt } from './hunt-sampling.ts';
 import { drawLoad } from './load.ts';
@@ -29,8 +32,34 @@ export function specOfSeed(
   return drawHunt(drawHuntLoad(rough, open, registry), open, system);
 }
 
-export async function simulateSeed(job: SeedJob, registry: Registry): Promise<SeedResult> {
-  const spec = specOfSeed(job, registry);
+export function simulateSeed(job: SeedJob, registry: Registry): Promise<SeedResult> {
+  return simulateSpec(specOfSeed(job, registry), job, registry);
+}
+
+/**
+ * Only a run shows whether servers write to their volumes, for example. If the hunt's own choice of
+ * nemeses made the run inconclusive, this returns the run without those nemeses.
+ */
+function replacementOf(
+  spec: RunSpec,
+  results: RunResults,
+  job: SeedJob,
+  registry: Registry,
+): RunSpec | null {
+  const isChosen = job.isHunt && job.returnsSpec && job.open?.includes('nemesis');
+  const { system } = partsOf(spec, registry);
+  if (!isChosen || spec.plan !== null || !hasServers(system)) return null;
+  const idle = idleNemeses(results);
+  const rest = spec.nemesis.filter((name) => !idle.includes(name));
+  if (rest.length === spec.nemesis.length) return null;
+  // If nothing is left beside a featured nemesis, the defaults take its place.
+  const wasAlone =
+    rest.length === 0 && spec.nemesis.some((name) => !job.spec.nemesis.includes(name));
+  const nemesis = wasAlone ? borne(job.spec.nemesis, system, spec.options) : rest;
+  return nemesis.length === 0 ? null : { ...spec, nemesis };
+}
+
+async function simulateSpec(spec: RunSpec, job: SeedJob, registry: Registry): Promise<SeedResult> {
   const history: Op[] = [];
   const run = job.confirms === true ? simulateAndConfirm : simulate;
   const { results } = await run(spec, {
@@ -42,6 +71,8 @@ export async function simulateSeed(job: SeedJob, registry: Registry): Promise<Se
       },
     },
   });
+  const replacement = replacementOf(spec, results, job, registry);
+  if (replacement !== null) return simulateSpec(replacement, job, registry);
   const last = history.at(-1)?.time ?? 0;
   const failedAt = results.verdict === 'valid' ? null : failedAtNs(results, endsOf(history));
   const insideAt = firstBrokenInside(results);

@@ -3,14 +3,17 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Body, CreateProgram, NodeEnv } from '../../src/node/types.ts';
+import { registryFor } from '../../src/registry/open.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import type { RunSpec } from '../../src/run/types.ts';
+import { DEFAULT_SIM_PROFILE } from '../../src/runtime/sim/profile.ts';
 import { simulate } from '../../src/search/simulate.ts';
-import { specOfSeed } from '../../src/search/simulate-seed.ts';
+import { simulateSeed, specOfSeed } from '../../src/search/simulate-seed.ts';
 import { planHunt } from '../../src/spec/plan-hunt.ts';
 import type { TestRequest } from '../../src/spec/request.ts';
+import { dualWriteProject } from '../support/dual-write.ts';
 import { runSpec } from '../support/run-spec.ts';
-import { slowDescribe, slowTest } from '../support/tiers.ts';
+import { nightlyTest, slowDescribe, slowTest } from '../support/tiers.ts';
 
 type Mistake = (create: CreateProgram) => CreateProgram;
 
@@ -134,5 +137,17 @@ slowDescribe('a node that syncs without having written its record', () => {
     expect(await anomalies(system, mistake, { timeLimitMs: 3_000, rate: 20 })).toContain(
       `inside/${invariant}`,
     );
+  });
+});
+
+nightlyTest('drops a storage fault if no volume is written', { timeout: 240_000 }, async () => {
+  const registry = await registryFor(['orders'], `${dualWriteProject(['/data'])}/ordeal.yaml`);
+  const { first } = planHunt({ system: 'orders', rate: 5 }, registry, 1);
+  const spec = { ...first.spec, nemesis: ['disk', 'clock'], profile: DEFAULT_SIM_PROFILE };
+  const job = { ...first, spec, returnsSpec: true };
+  expect((await simulateSeed({ ...job, open: [] }, registry)).verdict).toBe('unknown');
+  expect(await simulateSeed(job, registry)).toMatchObject({
+    verdict: 'valid',
+    spec: { nemesis: ['clock'] },
   });
 });

@@ -1,11 +1,12 @@
 // What `ordeal hunt SYSTEM` does: a search with everything that the system bears.
 
 import { randomSeed } from '../../base/random.ts';
-import { nodeKindOf } from '../../registry/node-kind.ts';
+import { hasServers, nodeKindOf } from '../../registry/node-kind.ts';
 import { registryFor } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
 import { prepareSimulation } from '../../runtime/choose-runtime.ts';
 import { versionNotes } from '../../runtime/sim/nodejs/versions.ts';
+import { storesFiles } from '../../search/applicable.ts';
 import { openCorpus } from '../../search/corpus-folder.ts';
 import { settingNotes } from '../../spec/make-spec.ts';
 import { planHunt } from '../../spec/plan-hunt.ts';
@@ -26,6 +27,9 @@ export async function run(
   const { system } = chosen;
   const notes = [
     ...lacksOf(system),
+    ...(first.open.includes('nemesis') && hasServers(system) && !storesFiles(system)
+      ? ['storage faults are left out: no Node.js node has a separate volume for its data']
+      : []),
     ...settingNotes(system, first.spec),
     ...versionNotes(system.implementation),
   ];
