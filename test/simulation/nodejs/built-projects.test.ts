@@ -1,8 +1,12 @@
 // Projects with a build step, a start script or a loader, simulated without Docker.
 
-import { rmSync, symlinkSync, utimesSync } from 'node:fs';
-import { join } from 'node:path';
+import { rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
+import type { ProgramCall } from '../../../src/runtime/observation/program-calls.ts';
+import { identifyProgram } from '../../../src/runtime/sim/nodejs/program-hash.ts';
+import { nodeCommandOf } from '../../../src/runtime/sim/nodejs/recognize.ts';
+import type { NodeCommand } from '../../../src/runtime/sim/nodejs/types.ts';
 import { root } from '../../support/imports.ts';
 import { projectWith } from '../../support/project-files.ts';
 import { BUILT_APP, simulateProject } from '../../support/simulated-project.ts';
@@ -14,6 +18,7 @@ const STAGES = `${PLAIN}RUN npm ci && npm run build\n${BASE}COPY package.json .\
 const USUAL = `${STAGES}COPY --from=0 --link /app/dist dist\nCMD node dist/main.js`;
 const NOT_SOURCES = [
   'ordeal.config.ts',
+  'vitest.config.ts',
   'client.js',
   '.git/a.ts',
   'src/a.test.ts',
@@ -70,6 +75,42 @@ it('reports stale and missing output with the build command', async () => {
   await expect(simulateProject(folder)).rejects.toMatchObject(error('dist is missing'));
 });
 
+it.each(['src/coverage/plan.ts', 'src/rules.yaml'])('counts %s as a source', async (name) => {
+  const folder = builtProject(USUAL, [name]);
+  writeFileSync(join(folder, 'dist/rules.yaml'), 'old');
+  await expect(simulateProject(folder)).rejects.toThrow(`older than ${folder}/${name}`);
+});
+
+it('ignores old output that the Dockerfile does not build', async () => {
+  const folder = builtProject(`${PLAIN}RUN npx prisma generate\nCMD node src/a.js`, ['src/a.js']);
+  expect((await simulateProject(folder)).notes).toContain("simulating the project's files");
+});
+
+it('hashes and names the original of a moved module', async () => {
+  const folder = plainProject('COPY live.js b.js\nCOPY shared lib\nCMD node a', {
+    'a.js': 'require("./b")',
+    'b.js': '',
+    'live.js': 'require("./lib")',
+    'shared/index.js': 'require("fs").mkdirSync("new")',
+  });
+  const calls: ProgramCall[] = [];
+  const { process } = await simulateProject(folder, undefined, (call) => calls.push(call));
+  expect
+    .soft(calls[0]?.stack.map(({ file }) => relative(folder, file)))
+    .toEqual(['shared/index.js', 'live.js', 'a.js']);
+  const identify = () => identifyProgram(nodeCommandOf(process) as NodeCommand);
+  const before = identify();
+  writeFileSync(join(folder, 'shared/index.js'), '');
+  expect(identify()).not.toEqual(before);
+});
+
+it('reports a base image whose settings it does not know', async () => {
+  const folder = plainProject('FROM company/base\nWORKDIR /app\nCOPY . .\nCMD node a', {
+    'a.js': '',
+  });
+  expect((await simulateProject(folder)).notes).toContain('company/base are not simulated');
+});
+
 it('runs programs in sequence until one fails', async () => {
   const folder = plainProject('ENTRYPOINT ["./start.sh"]\nCMD ["npm", "start"]', {
     'start.sh': '#!/bin/sh\nset -e\n# Migrate.\nnode a 0\nexec "$@"\n',
@@ -82,12 +123,13 @@ it('runs programs in sequence until one fails', async () => {
   expect((await simulateProject(folder)).lines).toEqual(['0;', '0;00;', '0;00;1;']);
 });
 
-it('hides a .env file that the image lacks', async () => {
+it('hides local settings that the image lacks', async () => {
   const folder = plainProject('CMD node a.js', {
-    '.dockerignore': '.env',
+    '.dockerignore': '.env\nconfig/local.json',
+    'config/local.json': '',
     '.env': 'A=developer',
     'a.js': `const fs = require('fs');
-      console.log(fs.existsSync('.env'), fs.readdirSync('.').includes('.env'));
+      console.log(['.env', 'config/local.json'].some(fs.existsSync), fs.readdirSync('.').includes('.env'));
       fs.readFile(__dirname + '/.env', (error) => console.log(error?.code));`,
   });
   expect((await simulateProject(folder)).lines).toEqual(['false false', 'ENOENT']);
