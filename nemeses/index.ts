@@ -5,7 +5,7 @@ import { assert } from '../src/base/errors.ts';
 import type { FileEvidence } from '../src/faults/vocabulary/evidence.ts';
 import type { Nemesis } from '../src/faults/vocabulary/nemesis.ts';
 import type { PointParams } from '../src/faults/vocabulary/point.ts';
-import type { Evidence, PlannedFault } from '../src/runtime/faults.ts';
+import type { Evidence, Link, PlannedFault } from '../src/runtime/faults.ts';
 import type { System } from '../src/system/system.ts';
 import { clock } from './clock/clock.ts';
 import { connection } from './connection/connection.ts';
@@ -114,4 +114,10 @@ export function nemesisOf(kind: string): Nemesis {
   const nemesis = kindNamed(kind);
   assert(nemesis !== undefined, `${kind} is a kind of fault`);
   return nemesis;
+}
+
+/** A plan's only fault: it resets every exchange on a link, after the request. */
+export function resetOn(link: Link, at: number, until: number): PlannedFault {
+  const params = { links: [link], effect: { type: 'reset' }, percent: 100 };
+  return { id: 'f1', kind: connection.name, at, until, params };
 }

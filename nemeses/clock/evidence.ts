@@ -27,13 +27,13 @@ const RATE_TOLERANCE = 0.01;
 export const clockEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'clock jump, strobe',
-    measured: ['clock'],
+    measured: ['time'],
     threshold: `the last reading of every running target is within ${CLOCK_TOLERANCE_MS} ms (plus uncertainty) of the planned offset, and closer to it than to an unchanged clock`,
     otherwise: '`n1 off by 0 ms`',
   },
   {
     fault: 'clock drift',
-    measured: ['clock'],
+    measured: ['time'],
     threshold: `as for a jump, and ${percentText(RATE_TOLERANCE)} of the time since the fault began`,
     otherwise: '`n1 off by 2 ms at 100.0 % of real speed`',
   },

@@ -13,7 +13,7 @@ import { type DiskTrouble, damageOf } from './trouble.ts';
 export const diskEvidenceRules: readonly EvidenceRule[] = [
   {
     fault: 'disk',
-    measured: ['disk'],
+    measured: ['storage'],
     threshold: 'at least one target’s disk behaved as planned',
     otherwise: '`n1 0 of 12 syncs failed`',
   },

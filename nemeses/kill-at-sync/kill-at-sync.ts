@@ -74,7 +74,7 @@ export const killAtSync = defineNemesis<KillAtSync, ResolvedKillAtSync>({
   evidenceRules: [
     {
       fault: 'kill-at-sync',
-      measured: ['state', 'disk'],
+      measured: ['state', 'storage'],
       threshold: 'at least one target is seen down or restarted; a server’s disk records the crash',
       otherwise: 'the targets that kept running',
     },

@@ -67,7 +67,7 @@ export const powerAfterSend = defineNemesis<PowerAfterSend, Resolved>({
   evidenceRules: [
     {
       fault: 'power-after-send',
-      measured: ['state', 'disk'],
+      measured: ['state', 'storage'],
       threshold: 'at least one node is seen down after its message',
       otherwise: '`no node sent a matching message`',
     },

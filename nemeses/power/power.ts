@@ -75,7 +75,7 @@ export const power = defineNemesis<PowerLoss, ResolvedPowerLoss>({
   evidenceRules: [
     {
       fault: 'power',
-      measured: ['state', 'disk'],
+      measured: ['state', 'storage'],
       threshold: 'every target is down; of servers, at least one had written to its volumes',
       otherwise: '`n1 was only killed: it has no data directory or volume`',
     },

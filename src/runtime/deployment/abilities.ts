@@ -20,6 +20,14 @@ const SIMULATED: Support = { docker: [], process: [], sim: ALL };
 const CLOCKS: Support = { ...EVERYWHERE, process: HOSTED };
 const DISKS: Support = { ...SERVERS, sim: HOSTED };
 
+const STORAGE = {
+  'power-loss': { docker: HOSTED, process: HOSTED, sim: HOSTED },
+  'kill-at-sync': DISKS,
+  'disk-faults': DISKS,
+  'file-faults': SERVERS,
+  'restore-files': SERVERS,
+} satisfies Partial<Record<AnyAbility, Support>>;
+
 const SUPPORT: Readonly<Record<AnyAbility, Support>> = {
   kill: EVERYWHERE,
   pause: EVERYWHERE,
@@ -40,11 +48,7 @@ const SUPPORT: Readonly<Record<AnyAbility, Support>> = {
   'skew-clock-offset': CLOCKS,
   'skew-clock-rate': CLOCKS,
   'limit-resources': { ...EVERYWHERE, sim: SERVER },
-  'power-loss': { docker: HOSTED, process: HOSTED, sim: HOSTED },
-  'kill-at-sync': DISKS,
-  'disk-faults': DISKS,
-  'file-faults': SERVERS,
-  'restore-files': SERVERS,
+  ...STORAGE,
 };
 
 export function abilitiesOf(runtime: RuntimeName, kind: KindName): readonly AnyAbility[] {

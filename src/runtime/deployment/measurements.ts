@@ -29,12 +29,12 @@ export const MEASUREMENTS = {
     sim: 'the network’s counters',
   },
   exchanges: { docker: RELAY, process: RELAY, sim: 'the network’s counters' },
-  clock: {
+  time: {
     docker: 'the node’s wall clock, best of 5 round trips',
     process: 'the node’s wall clock, one round trip',
     sim: 'the clock, exactly',
   },
-  disk: { docker: FILE_SYSTEM, process: FILE_SYSTEM, sim: 'the disk’s counters' },
+  storage: { docker: FILE_SYSTEM, process: FILE_SYSTEM, sim: 'the disk’s counters' },
   throttling: {
     docker: 'the control group’s counters',
     process: 'the control group’s counters',

@@ -2,8 +2,7 @@
 // one fault at each of that request's messages. A fault at its original time would miss, because
 // removing the other requests changes all timing.
 
-import { connection } from '../../../nemeses/connection/connection.ts';
-import { nemesisOf, pointOf } from '../../../nemeses/index.ts';
+import { nemesisOf, pointOf, resetOn } from '../../../nemeses/index.ts';
 import { signatureOf } from '../../run/signature.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
@@ -117,6 +116,5 @@ function aimedAt({ body }: MessageEvent, at: number, fault: PlannedFault): reado
 
 /** The smallest fault that disrupts a request: one call takes effect, but its caller gets an error. */
 function resetAt({ src, dest }: MessageEvent, at: number): PlannedFault {
-  const params = { links: [{ from: src, to: dest }], effect: { type: 'reset' }, percent: 100 };
-  return { id: 'f1', kind: connection.name, at, until: at + 2 * LATENCY_MS, params };
+  return resetOn({ from: src, to: dest }, at, at + 2 * LATENCY_MS);
 }

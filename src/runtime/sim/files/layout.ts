@@ -33,7 +33,7 @@ const TEMPORARY = '/ordeal-tmp';
 
 /** For a process that never runs in a container, such as the clients. It reads the host's /tmp. */
 export const HOST_LAYOUT: FileLayout = {
-  mounts: [HOST_ROOT, emptyMount(TEMPORARY, 'memory')],
+  mounts: [HOST_ROOT, emptyMount(TEMPORARY, 'tmpfs')],
   temporary: TEMPORARY,
 };
 
@@ -42,7 +42,7 @@ export function layoutOf(parts: LayoutParts): FileLayout {
   const base = command.container === undefined ? programLayout(command) : containerLayout(parts);
   const tmpfs = Object.entries({ '/dev/shm': '', ...process.container?.tmpfs }).map(
     ([path, options]): FileMount => ({
-      ...emptyMount(posix.resolve('/', path), 'memory'),
+      ...emptyMount(posix.resolve('/', path), 'tmpfs'),
       access: options.split(',').includes('ro') ? 'read' : 'write',
     }),
   );

@@ -108,7 +108,7 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     this.#names.makeDirectories(posix.dirname(path));
     const { volume, mount, path: real } = this.#names.locate(path, true);
     this.#calls.exempt.add(real);
-    if (isNew || mount.store.kind === 'memory') {
+    if (isNew || mount.store.kind === 'tmpfs') {
       volume.setSetup(true);
       this.#calls.open(path, O_WRONLY | O_CREAT | O_TRUNC, 0o644, 0);
       this.#calls.write(0, Buffer.from(text), 0);

@@ -39,9 +39,9 @@ export interface Store {
   readonly id: string;
   /**
    * A `volume` and a `shared` tree last for the run, and storage faults reach only a volume. A
-   * `layer` lasts as long as its container, and `memory` as long as its process.
+   * `layer` lasts as long as its container, and `tmpfs` as long as its process.
    */
-  readonly kind: 'volume' | 'shared' | 'layer' | 'memory';
+  readonly kind: 'volume' | 'shared' | 'layer' | 'tmpfs';
   /** Its path in reports. Default: that of its first mount. */
   readonly label?: string;
   /** The host's files with which it starts, by their absolute paths within the tree. */
