@@ -14,6 +14,10 @@ export const processVariables: Variables = [
   ['ORDEAL_DEBIAN_IMAGE', 'the image in which `debian(…)` runs `apt`'],
   ['ORDEAL_OPENER', 'the program that opens reports, instead of the default browser'],
   [
+    'ORDEAL_SIM_FILES',
+    '`image` or `local`: where a simulated [built project](node-simulation.md#built-projects) gets its files',
+  ],
+  [
     'ORDEAL_SIM_TURN_LIMIT_MS',
     'the real time for which a simulated process may compute without yielding',
   ],
@@ -76,10 +80,14 @@ export const serviceVariables: Variables = [
     'REDIS_ARGS VALKEY_EXTRA_FLAGS REDIS_PASSWORD VALKEY_PASSWORD',
     'the password for Redis, unless the command has `--requirepass`',
   ],
-  ['POSTGRES_HOST_AUTH_METHOD POSTGRES_INITDB_ARGS PGPORT', 'configure a simulated PostgreSQL'],
+  [
+    'POSTGRES_HOST_AUTH_METHOD POSTGRES_INITDB_ARGS PGPORT PGDATA',
+    'configure a simulated PostgreSQL',
+  ],
   [
     'NODE_OPTIONS NODE_PATH NODE_DEBUG NODE_NO_WARNINGS NODE_PENDING_DEPRECATION NODE_PRESERVE_SYMLINKS UV_THREADPOOL_SIZE',
     'configure a simulated Node.js program',
   ],
+  ['TSX_DISABLE_CACHE', 'set by Ordeal for a simulated program that uses tsx'],
   ['TZ', 'the time zone of a simulated server'],
 ];

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
 import { image } from '../../../src/config/define.ts';
 import { POSTGRESQL_PRELOAD } from '../../../src/runtime/sim/stepped/postgresql/frames.ts';
 import { compilerArguments } from '../../../src/runtime/sim/stepped/preload/library.ts';
@@ -11,15 +11,12 @@ import { simulateServers } from '../../support/simulated-servers.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { slowTest } from '../../support/tiers.ts';
 
-slowTest.each([REDIS_PRELOAD, POSTGRESQL_PRELOAD])(
-  '$file compiles without warnings',
-  async (preload) => {
-    const args = compilerArguments(join(temporaryFolder('preload'), 'shim.so'), preload);
-    expect(args).toEqual(expect.arrayContaining(['-Wall', '-Wextra']));
-    expect(args).not.toContain('-Werror');
-    expect((await execa('cc', ['-Werror', ...args])).stderr).toBe('');
-  },
-);
+it.each([REDIS_PRELOAD, POSTGRESQL_PRELOAD])('$file compiles without warnings', async (preload) => {
+  const args = compilerArguments(join(temporaryFolder('preload'), 'shim.so'), preload);
+  expect(args).toEqual(expect.arrayContaining(['-Wall', '-Wextra']));
+  expect(args).not.toContain('-Werror');
+  expect((await execa('cc', ['-Werror', ...args])).stderr).toBe('');
+});
 
 slowTest(
   'passes on the keepalive options with which databases drop a dead client',

@@ -104,7 +104,7 @@ export class NodeDisk {
       volume: stores.shared,
       shared: stores.shared,
       layer: layers,
-      memory: new Map(),
+      tmpfs: new Map(),
     };
     const visible = new Map(mounts.map((mount) => [mount.path, mount]));
     const opened = outermostFirst([...visible.values()]).map((mount): OpenMount => {
