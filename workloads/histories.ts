@@ -28,6 +28,8 @@ export interface HistorySettings {
   readonly everyModel?: boolean;
   /** Registers: a valid result may omit the models that are not required. */
   readonly requiredOnly?: boolean;
+  /** Allows a read to miss the earlier writes of its own transaction. */
+  readonly bufferedWrites?: boolean;
   /** Which pairs in real time make an edge of a cycle. */
   readonly realTimeEdges?: 'any' | 'immediate';
   /** Of registers; what the models imply unless given. */
@@ -56,7 +58,7 @@ export interface HistoryJudge {
   create(settings: HistorySettings): Checker;
 }
 
-const TRANSACTIONS = ['consistency', 'everyModel', 'realTimeEdges'] as const;
+const TRANSACTIONS = ['consistency', 'everyModel', 'realTimeEdges', 'bufferedWrites'] as const;
 const REGISTERS = [...TRANSACTIONS, 'assume', 'initial'] as const;
 
 export const historyJudges: readonly HistoryJudge[] = [
@@ -166,8 +168,14 @@ function judge(
   return { name, summary, functions, settings: [], create: () => checker, ...what };
 }
 
-function transactional({ consistency, everyModel, realTimeEdges }: HistorySettings) {
+function transactional({
+  consistency,
+  everyModel,
+  realTimeEdges,
+  bufferedWrites,
+}: HistorySettings) {
   return {
+    ...(bufferedWrites === true ? { bufferedWrites } : {}),
     ...(everyModel === true ? { everyModel } : {}),
     ...(consistency === undefined ? {} : { consistency }),
     ...(realTimeEdges === undefined ? {} : { realTimeEdges }),

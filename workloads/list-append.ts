@@ -11,7 +11,7 @@ export const listAppend: Workload = {
   name: 'list-append',
   summary: 'transactions that read and append to lists; strictly serializable by default',
   promise: 'multi-key transactions are isolated, at any level; needs list appends',
-  settings: ['consistency'],
+  settings: ['consistency', 'bufferedWrites'],
   operations: {
     txn: {
       summary: 'reads and appends to several lists in a transaction',

@@ -10,7 +10,7 @@ export const rwRegister: Workload = {
   name: 'rw-register',
   summary: 'transactions that read and write registers; strictly serializable by default',
   promise: 'multi-key transactions are isolated; needs no lists',
-  settings: ['consistency'],
+  settings: ['consistency', 'bufferedWrites'],
   operations: { txn: registerTransaction } satisfies OperationsOf<'rw-register'>,
   create: (options) => ({
     ...transactions(options, 'w'),

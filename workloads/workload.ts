@@ -11,6 +11,8 @@ import type { LoadShape } from './load-shape.ts';
 export interface WorkloadSettings {
   /** The consistency models that must all hold. The default depends on the workload. */
   readonly consistency?: readonly string[];
+  /** Allows a read to miss the earlier writes of its own transaction. */
+  readonly bufferedWrites?: boolean;
   /** Allows negative account balances. */
   readonly negativeBalances?: boolean;
   /** Allows a queue to deliver an element more than once. */
@@ -96,9 +98,13 @@ export interface Workload {
   create(options: WorkloadOptions): WorkloadRun;
 }
 
-/** The models to judge by, as the transactional checkers take them. */
+/** The options of the transaction checkers. */
 export function consistencyOf(settings: WorkloadSettings | undefined): {
   readonly consistency: readonly string[];
+  readonly bufferedWrites: boolean;
 } {
-  return { consistency: settings?.consistency ?? ['strict-serializable'] };
+  return {
+    consistency: settings?.consistency ?? ['strict-serializable'],
+    bufferedWrites: settings?.bufferedWrites === true,
+  };
 }

@@ -1,7 +1,7 @@
 // Turns what a check may throw on purpose into a verdict of `unknown` with a reason.
 
 import { type CheckBudget, MALFORMED_OPERATION } from '../checker.ts';
-import { MalformedHistory, TooLarge } from './malformed.ts';
+import { MalformedHistory, TooLarge, Unsupported } from './malformed.ts';
 import { type TransactionReport, undecided } from './report.ts';
 
 /** The check was told to stop. */
@@ -34,7 +34,8 @@ export function guarded(
     if (error instanceof MalformedHistory) {
       return undecided(error.message, { [MALFORMED_OPERATION]: error.index });
     }
-    if (error instanceof Stopped || error instanceof TooLarge) return undecided(error.message);
+    if (error instanceof Stopped || error instanceof TooLarge || error instanceof Unsupported)
+      return undecided(error.message);
     throw error;
   }
 }

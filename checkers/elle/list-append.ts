@@ -13,12 +13,13 @@ import { appendOrders } from './append-orders.ts';
 import { appendProblem } from './append-problem.ts';
 import { checkAppendReads } from './append-reads.ts';
 import { checkDirtyUpdates, checkLostUpdates } from './append-updates.ts';
+import { inEffectiveOrder } from './buffered-writes.ts';
 import { withContradictions, withFewestSessions, withKeysExplained } from './contradiction.ts';
 import { findCycles } from './cycles.ts';
 import { explainCycle } from './explain.ts';
 import { Findings } from './findings.ts';
 import { guarded } from './guard.ts';
-import { type Doubt, doubtOf, saysMore, toldByCompleted } from './half-done.ts';
+import { type Doubt, doubtOf, saysMore, toldByCompleted, withCertainKind } from './half-done.ts';
 import { orderGraph } from './order-graph.ts';
 import { type JudgeTable, judgeRepeated } from './repeated-elements.ts';
 import {
@@ -31,7 +32,13 @@ import {
 } from './report.ts';
 import { judgeSessionsAlone } from './sessions-alone.ts';
 import { timeOrder } from './time-pairs.ts';
-import { readTransactions, repeatedValue, type TransactionTable, vacuous } from './transactions.ts';
+import {
+  INFO,
+  readTransactions,
+  repeatedValue,
+  type TransactionTable,
+  vacuous,
+} from './transactions.ts';
 import { type Case, NO_VERSION_ORDER, Verdicts } from './verdicts.ts';
 import { judgesOf } from './why/judges.ts';
 import { listAppendWindows } from './windows/check-windows.ts';
@@ -46,9 +53,10 @@ import { OnlineListAppend } from './windows/online.ts';
  * unknown model or anomaly name throws RangeError.
  */
 export function checkListAppend(
-  history: Events,
+  recorded: Events,
   options: TransactionCheckOptions = {},
 ): TransactionReport {
+  const history = inEffectiveOrder(recorded, options);
   const report = judgeLists(history, options);
   if (report.verdict !== 'invalid') return report;
   const { anomalies: _, everyModel: _every, ...others } = options;
@@ -102,8 +110,9 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
     isComplete && order.isWhole && cycles.length === 0 && findings.kinds().length === 0;
   // Then read-uncommitted is decided by lists of its own, and not by the cycles that these show.
   const isHalfTold = demanded.models.length > 0 && (doubt !== undefined || saysMore(table, orders));
-  for (const cycle of cycles) {
-    if (isHalfTold && cycle.kind.startsWith('G0')) continue;
+  for (const found of cycles) {
+    if (isHalfTold && found.kind.startsWith('G0')) continue;
+    const cycle = demanded.models.length > 0 ? withCertainKind(table, found) : found;
     findings.add(cycle.kind, () => explainCycle(table, cycle, explain));
   }
   const judged: Case = {
@@ -111,7 +120,7 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
     proven: isProven ? demanded.order : undefined,
     problem: (counting, order) => {
       const time = timeOrder(table, order);
-      if (!isHalfTold || counting !== 'overwritten') {
+      if (counting !== 'overwritten' || !(isHalfTold || table.outcome.includes(INFO))) {
         return appendProblem(table, orders, time, counting);
       }
       const told = toldByCompleted(table);

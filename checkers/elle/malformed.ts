@@ -17,3 +17,6 @@ export class MalformedHistory extends Error {
 
 /** The history is within the rules, but judging it would take more memory than a check may take. */
 export class TooLarge extends Error {}
+
+/** The history is well-formed, but has operations that the checker does not support. */
+export class Unsupported extends Error {}

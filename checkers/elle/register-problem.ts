@@ -5,7 +5,7 @@ import { INITIAL, type Problem } from './decide/problem.ts';
 import { NIL_CODE } from './interner.ts';
 import { READ, showsOwnWrite, WRITE, writesOf } from './micro-ops.ts';
 import type { TimeOrder } from './time-pairs.ts';
-import { FAIL, failedWrites, OK, type TransactionTable } from './transactions.ts';
+import { FAIL, OK, type TransactionTable, unacknowledgedWrites } from './transactions.ts';
 
 /** Which reads count. */
 export type CountingReads =
@@ -40,8 +40,8 @@ export function registerProblem(
   const seenStart: number[] = [0];
   const seen: number[] = [];
   const latest = new Int32Array(mops.keys.length).fill(-1);
-  // What failed may be seen half done, and orders nothing.
-  const failed = counting === 'overwritten' ? failedWrites(table) : undefined;
+  // Under read-uncommitted, a write that may have been aborted can be read, and orders nothing.
+  const failed = counting === 'overwritten' ? unacknowledgedWrites(table) : undefined;
   const addRead = (mop: number) => {
     if (failed !== undefined && failed.get(mops.key[mop]!, mops.code[mop]!) >= 0) return;
     const before = seen.length;

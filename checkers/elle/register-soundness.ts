@@ -9,6 +9,7 @@
 import type { Events } from '../../src/history/events.ts';
 import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
+import { inEffectiveOrder } from './buffered-writes.ts';
 import { impliedModels, type Model, modelNamed, modelNames, weakest } from './models.ts';
 import type { RegisterAssumptions } from './register-orders.ts';
 import { checkResult, demandsOf, type TransactionReport } from './report.ts';
@@ -38,9 +39,10 @@ export function impliedAssumptions(
 
 /** Like `checkRwRegister`, with the assumptions that the required models imply. */
 export function checkRegisterModels(
-  history: Events,
+  recorded: Events,
   options: Omit<RegisterCheckOptions, keyof RegisterAssumptions> = {},
 ): TransactionReport {
+  const history = inEffectiveOrder(recorded, options);
   const { consistency, anomalies } = options;
   const demanded = consistency ?? (anomalies === undefined ? ['strict-serializable'] : []);
   const assumed = checkRwRegister(history, { ...options, ...impliedAssumptions(demanded) });

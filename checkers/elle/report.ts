@@ -28,6 +28,11 @@ export interface TransactionCheckOptions {
   readonly consistency?: readonly string[];
   /** Anomalies that must not occur, beyond those the models forbid. */
   readonly anomalies?: readonly string[];
+  /**
+   * Allows a read to miss the earlier writes of its own transaction, which is otherwise the anomaly
+   * `internal`. The read is then checked as if it had come before those writes.
+   */
+  readonly bufferedWrites?: boolean;
   /** Which pairs get a real-time edge. Default: `any`, which gives the shortest cycles. */
   readonly realTimeEdges?: RealTimeEdges;
   /** Whether to report on every consistency model, not only the required ones. */

@@ -8,6 +8,7 @@ import type { Json } from '../../src/base/json.ts';
 import type { Events } from '../../src/history/events.ts';
 import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
+import { inEffectiveOrder } from './buffered-writes.ts';
 import {
   withContradictions,
   withFewestSessions,
@@ -18,6 +19,7 @@ import { findCycles } from './cycles.ts';
 import { explainCycle } from './explain.ts';
 import { Findings } from './findings.ts';
 import { guarded } from './guard.ts';
+import { withCertainKind } from './half-done.ts';
 import { READ } from './micro-ops.ts';
 import type { OrderNeeded } from './models.ts';
 import { orderGraph } from './order-graph.ts';
@@ -78,9 +80,10 @@ export interface RegisterCheckOptions extends TransactionCheckOptions, RegisterA
  * malformed history gives `unknown`. An unknown model or anomaly name throws RangeError.
  */
 export function checkRwRegister(
-  history: Events,
+  recorded: Events,
   options: RegisterCheckOptions = {},
 ): TransactionReport {
+  const history = inEffectiveOrder(recorded, options);
   const report = judgeRegisters(history, options, true);
   if (report.verdict !== 'invalid') return report;
   const { anomalies: _, everyModel: _every, ...others } = options;
@@ -183,7 +186,8 @@ function inferRegisters(
   const edges = registerGraph(table, versions, versionOrder);
   const order = orderGraph(table, demands.order);
   const explain = registerExplainer(table, versions, versionOrder);
-  for (const cycle of findCycles(table, edges, order, pulse, options.realTimeEdges)) {
+  for (const found of findCycles(table, edges, order, pulse, options.realTimeEdges)) {
+    const cycle = demands.models.length > 0 ? withCertainKind(table, found) : found;
     findings.add(cycle.kind, () => explainCycle(table, cycle, explain));
   }
   return edges.count;

@@ -13,9 +13,10 @@ import type { Op, OpType } from '../../src/history/types.ts';
 import { fieldsOf } from './event-fields.ts';
 import { PairIndex } from './interner.ts';
 import { int32Column } from './large-columns.ts';
-import { MalformedHistory } from './malformed.ts';
+import { MalformedHistory, Unsupported } from './malformed.ts';
 import { MicroOpReader } from './micro-op-reader.ts';
 import { type MicroOpColumns, type TransactionKind, WRITE } from './micro-ops.ts';
+import { whyUnsupported } from './unsupported.ts';
 
 export const OK = 0;
 export const INFO = 1;
@@ -44,8 +45,26 @@ export interface TransactionTable {
   readonly ignoredCount: number;
 }
 
-/** Pairs invocations with completions and reads the transactions. Throws MalformedHistory. */
+/**
+ * Pairs invocations with completions and reads the transactions. Throws MalformedHistory or
+ * Unsupported.
+ */
 export function readTransactions(history: Events, kind: TransactionKind): TransactionTable {
+  try {
+    return tableOf(history, kind);
+  } catch (error) {
+    // A predicate looks like a malformed key, here or in a later transaction.
+    if (error instanceof MalformedHistory) for (const op of history) requireSupported(op);
+    throw error;
+  }
+}
+
+function requireSupported(op: Op): void {
+  const reason = whyUnsupported(op);
+  if (reason !== undefined) throw new Unsupported(reason);
+}
+
+function tableOf(history: Events, kind: TransactionKind): TransactionTable {
   const rows = pairEvents(history);
   const { count } = rows;
   const outcome = rows.outcome.subarray(0, count);
@@ -169,6 +188,7 @@ function pairEvents(history: Events): Rows {
     if (typeof process !== 'number') continue;
     const { type, f } = fields.kindAt(position);
     if (f !== 'txn') {
+      requireSupported(history.at(position)!);
       rows.ignoredCount += 1;
       continue;
     }
@@ -255,11 +275,11 @@ export function recoded(table: TransactionTable, code: Int32Array): TransactionT
   return { ...table, mops: { ...mops, code, writes, sameWrites: new Map() } };
 }
 
-/** The writes of transactions that failed. */
-export function failedWrites({ mops, outcome }: TransactionTable): PairIndex {
+/** The writes of transactions that failed or are indeterminate. */
+export function unacknowledgedWrites({ mops, outcome }: TransactionTable): PairIndex {
   const writes = new PairIndex(mops.count);
   for (let mop = 0; mop < mops.count; mop += 1) {
-    if (mops.kind[mop] !== WRITE || outcome[mops.txn[mop]!] !== FAIL) continue;
+    if (mops.kind[mop] !== WRITE || outcome[mops.txn[mop]!] === OK) continue;
     writes.add(mops.key[mop]!, mops.code[mop]!, mop);
   }
   return writes;

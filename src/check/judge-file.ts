@@ -25,6 +25,7 @@ import { withProcessNames } from '../history/import/process-names.ts';
 import { readHistory } from '../history/import/read-history.ts';
 import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
+import { initialHintOfColumns } from './initial-hint.ts';
 import { hintForFunctions, type ModelChoice, modelFor } from './model-names.ts';
 import { type CheckObserver, USUAL_EFFORT, watchedSource } from './watched-source.ts';
 
@@ -118,10 +119,13 @@ async function judge(
     file,
   );
   const named = withProcessNames(decided, processNames);
+  const { name, initial } = settings.model;
+  const startsEmpty = initial === undefined && ['register', 'cas-register'].includes(name);
+  const hints = startsEmpty && named.verdict === 'invalid' ? initialHintOfColumns(columns) : [];
   return {
     outcome: 'judged',
     file,
-    summary,
+    summary: { ...summary, warnings: [...summary.warnings, ...hints] },
     ...named,
     explanationText: named.explanation === null ? null : explanationText(named.explanation),
     readMs: read - started,

@@ -1,6 +1,7 @@
 // A history by itself, judged by the checkers of a workload.
 
 import {
+  type Anomaly,
   type CheckBudget,
   type Checker,
   type CheckResult,
@@ -29,6 +30,8 @@ export interface HistoryJudging {
   readonly doubts: (history: PackedHistory) => readonly Doubt[];
   /** What was decided without being asked for: a sentence each. */
   readonly notes: readonly string[];
+  /** Further notes for an invalid result: flags that the user may have forgotten. */
+  readonly hints?: (anomalies: readonly Anomaly[]) => readonly string[];
   /** How long it takes, as a multiple of reading. */
   readonly effort: number;
 }
@@ -77,7 +80,11 @@ export async function judgeHistoryFile(
     const checkers = await runCheckers(judging.checkers, history, budget);
     refuseMalformed(checkers, file, history);
     const results = resultsOfHistory(checkers, history, judging.doubts(history));
-    const { workload, notes } = judging;
+    const anomalies = Object.values(checkers).flatMap((result) =>
+      result.verdict === 'invalid' ? result.anomalies : [],
+    );
+    const { workload, hints = () => [] } = judging;
+    const notes = [...judging.notes, ...(anomalies.length > 0 ? hints(anomalies) : [])];
     return { file, workload, history, results, warnings: [...warnings, ...notes], processNames };
   } catch (error) {
     if (error instanceof InputError) return { file: path, error };

@@ -19,6 +19,7 @@ export interface SweepRequest
     | 'keys'
     | 'operationTimeoutMs'
     | 'consistency'
+    | 'bufferedWrites'
     | 'negativeBalances'
     | 'atLeastOnce'
     | 'seed'

@@ -42,6 +42,7 @@ const requestSchema: JsonObject = {
     keys: shared,
     operationTimeoutMs: shared,
     consistency: shared,
+    bufferedWrites: shared,
     negativeBalances: shared,
     atLeastOnce: shared,
     seed: shared,

@@ -92,6 +92,7 @@ export function chooseParts(
       modelsNamed(request.consistency) ??
       (inherited.consistency ?? promised.consistency)?.map((name) => modelNamed(name) ?? name) ??
       null,
+    bufferedWrites: request.bufferedWrites ?? null,
     negativeBalances: request.negativeBalances ?? null,
     atLeastOnce: request.atLeastOnce ?? null,
     maxStaleness:

@@ -42,6 +42,8 @@ export interface SpecSettings {
   readonly operationTimeoutMs?: number | undefined;
   /** For transactions: the consistency models that must hold. */
   readonly consistency?: readonly string[] | undefined;
+  /** For transactions: a read may miss the earlier writes of its own transaction. */
+  readonly bufferedWrites?: boolean | undefined;
   /** For banks: balances may be negative. */
   readonly negativeBalances?: boolean | undefined;
   /** For queues: an element may be delivered more than once. */

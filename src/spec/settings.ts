@@ -81,6 +81,7 @@ const SETTINGS: {
   operationsPerKeyMax: { flag: '--ops-per-key', ...integerFrom(1) },
   operationTimeoutMs: { flag: '--op-timeout', ...duration },
   consistency: { flag: '--consistency', ...list },
+  bufferedWrites: { flag: '--buffered-writes', ...toggle },
   negativeBalances: { flag: '--negative-balances', ...toggle },
   atLeastOnce: { flag: '--at-least-once', ...toggle },
   maxStalenessMs: { flag: '--max-staleness', ...duration },

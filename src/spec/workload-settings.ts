@@ -6,6 +6,7 @@ import { flagOf } from './settings.ts';
 
 const FLAGS: { readonly [Name in keyof WorkloadSettings]-?: string } = {
   consistency: flagOf('consistency'),
+  bufferedWrites: flagOf('bufferedWrites'),
   negativeBalances: flagOf('negativeBalances'),
   atLeastOnce: flagOf('atLeastOnce'),
   maxStaleness: flagOf('maxStalenessMs'),

@@ -274,7 +274,7 @@ describe('bad input', () => {
     ],
     ['one that is too short', same([['r']]), 'expected [name, key, value], got'],
     ['one that is too long', same([['append', 'x', 2, 3]]), 'expected [name, key, value], got'],
-    ['an unknown one', same([['delete', 'x', 2]]), '"delete"; valid values: append, r'],
+    ['an unknown one', same([['remove', 'x', 2]]), '"remove"; valid values: append, r'],
     ['no key', same([['r', null, null]]), 'it has no key'],
     ['an append of null', same([['append', 'x', null]]), 'it writes null'],
     [
@@ -386,4 +386,27 @@ test('only the terminal output of a long history omits models that were not requ
   expect((await ordeal(words)).stdout).toContain('holds: read-committed');
   const { results } = JSON.parse((await ordeal([...words, '--json'])).stdout);
   expect(results.checkers['rw-register'].statistics.strongest).toEqual(['strict-serializable']);
+});
+
+const register = (f, value) => done(value).map((event) => ({ ...event, f }));
+const startsAtZero = [...register('read', 0), ...register('write', 0)];
+
+test.each([
+  ['transactions that start at 0', done([['r', 'x', 0]]), []],
+  ['a register that starts at 0', startsAtZero, []],
+  ['a model that starts at 0', startsAtZero, ['--model', 'register']],
+  [
+    'buffered writes',
+    done([
+      ['append', 'x', 1],
+      ['r', 'x', []],
+    ]),
+    [],
+  ],
+])('a note names the flag that is missing for %s', async (name, events, flags) => {
+  const words = ['check', history(`${name}.jsonl`, events), ...flags];
+  const { exitCode, stderr } = await ordeal(words);
+  expect(exitCode).toBe(1);
+  const suggested = /, use (--.*)/.exec(stderr)[1].split(' ');
+  expect((await ordeal([...words, ...suggested])).exitCode).toBe(0);
 });

@@ -27,7 +27,7 @@ export function interleavedInWords(
   part: History,
   order: OrderNeeded,
 ): readonly string[] | undefined {
-  const pairs = pairsOf(part).filter(({ completion }) => completion?.type !== 'fail');
+  const pairs = pairsOf(part).filter(({ completion }) => completion?.type === 'ok');
   const links = [
     ...pairs.flatMap((pair) => linksSeenBy(pair, pairs)),
     ...pairs.flatMap((from) => pairs.flatMap((to) => linkInTime(from, to, order))),

@@ -7,12 +7,18 @@ import type { History, Op } from '../../../src/history/types.ts';
 import type { Operation } from '../../operations.ts';
 import { historyOf } from '../../windows/key-index.ts';
 import { NeedsWholeHistory } from '../../windows/windowed-check.ts';
+import { whyUnsupported } from '../unsupported.ts';
 
 export type MicroOp = readonly [name: Json, key: string | number, value?: Json];
 
 /** Empty for other operations. Throws `NeedsWholeHistory` if a key cannot be determined. */
-export function microOpsOf({ f, value, index }: Op): readonly MicroOp[] {
-  if (f !== 'txn') return [];
+export function microOpsOf(op: Op): readonly MicroOp[] {
+  const { f, value, index } = op;
+  if (f !== 'txn') {
+    const reason = whyUnsupported(op);
+    if (reason === undefined) return [];
+    throw new NeedsWholeHistory(reason);
+  }
   if (Array.isArray(value) && value.every(hasPlainKey)) return value;
   throw new NeedsWholeHistory(`event ${index} is not a transaction on string or number keys`);
 }

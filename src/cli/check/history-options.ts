@@ -40,6 +40,10 @@ export const historyOptions = {
     shown: 'implied by the models',
     choices: () => [...registerAssumptions, 'none'],
   }),
+  bufferedWrites: flagRow(
+    'transactions: allow reads to miss their own writes (anomaly internal)',
+    GROUP,
+  ),
   negativeBalances: flagRow('bank: allow negative balances', GROUP),
   totalAmount: valueRow<number | null>({
     placeholder: 'n',

@@ -24,6 +24,7 @@ export function historySettings(
     ...(consistency === null ? {} : { consistency }),
     ...(realTimeEdges === null ? {} : { realTimeEdges }),
     ...(assume === null ? {} : { assume }),
+    ...(options.bufferedWrites ? { bufferedWrites: true } : {}),
     ...(negativeBalances ? { negativeBalances } : {}),
     ...(options.totalAmount === null ? {} : { totalAmount: options.totalAmount }),
     ...(linearizable ? { linearizable } : {}),

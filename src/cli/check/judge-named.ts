@@ -20,6 +20,7 @@ import type { Doubt } from '../../run/types.ts';
 import { doubtRequired } from '../../run/verdict.ts';
 import type { CheckOptions } from '../options/check.ts';
 import { consistencyModels } from '../run/consistency-models.ts';
+import { flagHints } from './flag-hints.ts';
 import { historySettings } from './history-settings.ts';
 import { fitsWorkload, hasKafkaMicroOps, recogniseWorkload } from './recognise-workload.ts';
 import { judgedNames } from './workload-names.ts';
@@ -72,7 +73,12 @@ export function judgingBy(
       };
     }
     const checkers = judging.checkers.map((checker) => forRecordedValues(name, checker));
-    return { ...judging, notes, checkers };
+    return {
+      ...judging,
+      notes,
+      checkers,
+      hints: (anomalies) => flagHints(name, options, history, anomalies),
+    };
   };
 }
 

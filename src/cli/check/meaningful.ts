@@ -10,7 +10,7 @@ type Flag = keyof CheckOptions;
 
 const ALWAYS: readonly Flag[] = ['budget', 'memory', 'explain', 'json', 'out', 'verbose'];
 const OF_FILES: readonly Flag[] = [...ALWAYS, 'format', 'keyed', 'allowTruncated', 'initial'];
-const TRANSACTIONS: readonly Flag[] = ['consistency', 'realTimeEdges', 'assume'];
+const TRANSACTIONS: readonly Flag[] = ['consistency', 'realTimeEdges', 'assume', 'bufferedWrites'];
 
 const MEANINGFUL = {
   model: {

@@ -1,5 +1,6 @@
 // Recognises the workload of a history from its operations.
 
+import { isPredicateMicroOp } from '../../../checkers/elle/unsupported.ts';
 import { isJepsenKafka } from '../../../checkers/kafka-jepsen.ts';
 import { findHistoryJudge, historyJudges } from '../../../workloads/histories.ts';
 import { findWorkload, workloads } from '../../../workloads/index.ts';
@@ -101,11 +102,12 @@ function transactionalWorkload(history: PackedHistory): string | null {
     history,
     ({ form }) => form === 'transaction' || form === 'collection',
   );
-  for (const { value } of nested) {
+  for (const { f, value } of nested) {
     if (!Array.isArray(value)) continue;
     for (const item of value) {
       const [kind, , seen] = Array.isArray(item) ? item : [];
       if (kind === 'append' || (kind === 'r' && Array.isArray(seen))) return 'list-append';
+      if (f === 'txn' && isPredicateMicroOp(kind)) return 'rw-register';
       if (kind === 'w' || (kind === 'r' && seen !== null && seen !== undefined)) {
         return fitsWorkload(history, 'long-fork') ? 'long-fork' : 'rw-register';
       }

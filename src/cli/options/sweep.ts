@@ -26,7 +26,8 @@ function filter(text: string): Parsed<readonly string[]> {
 }
 
 const { runtime, nodes, image, binary, option, config, out, json } = runOptions;
-const { workload, keys, opTimeout, consistency, negativeBalances, atLeastOnce } = runOptions;
+const { workload, keys, opTimeout, consistency, bufferedWrites, negativeBalances, atLeastOnce } =
+  runOptions;
 
 export const sweepOptions = {
   points: valueRow<readonly PointKind[] | undefined>({
@@ -80,6 +81,7 @@ export const sweepOptions = {
   keys,
   opTimeout,
   consistency,
+  bufferedWrites,
   negativeBalances,
   atLeastOnce,
   out,

@@ -207,6 +207,10 @@ export const runOptions = {
     initial: null,
     shown: 'none; 10s with --like-maelstrom',
   }),
+  bufferedWrites: flagRow(
+    'transactions: allow reads to miss their own writes (anomaly internal)',
+    LOAD,
+  ),
   negativeBalances: flagRow('bank: allow negative balances, so no transfer is rejected', LOAD),
   atLeastOnce: flagRow('queues: allow duplicate delivery', LOAD),
   maxStaleness: valueRow<number | null>({

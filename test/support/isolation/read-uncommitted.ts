@@ -6,8 +6,9 @@ import { type Admit, type Order, someOrder, statesOf } from './orders.ts';
 import type { Operation } from './small-history.ts';
 import type { Member, World } from './world.ts';
 
-/** Whether a world has such an order. */
+/** Whether a world has such an order. Indeterminate transactions count as failed. */
 export function readUncommitted(world: World): boolean {
+  if (!world.members.every(({ isOk }) => isOk)) return false;
   const anywhere: Admit<null> = () => [null];
   const seen = world.isList ? seenLists(world) : [];
   if (!everybodyWrote(world)) return false;

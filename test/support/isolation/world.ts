@@ -58,8 +58,8 @@ export function worldOf(
       before: bits(chosen, (other) => precedes(other, txn)),
       written: txn.operations.reduce((set, op) => (op.writes ? set | (1 << op.key) : set), 0),
     })),
-    failed: history.transactions.flatMap(({ outcome, operations }) =>
-      outcome === 'fail' ? operations.filter(({ writes }) => writes) : [],
+    failed: history.transactions.flatMap((txn) =>
+      chosen.includes(txn) ? [] : txn.operations.filter(({ writes }) => writes),
     ),
   };
 }

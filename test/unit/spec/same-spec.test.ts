@@ -68,6 +68,7 @@ function otherSettings(system) {
 const WORKLOAD_SETTINGS = {
   consistency: ['consistency', fc.subarray(['PL-3', 'snapshot-isolation'], { minLength: 1 })],
   negativeBalances: ['negativeBalances', fc.boolean()],
+  bufferedWrites: ['bufferedWrites', fc.boolean()],
   atLeastOnce: ['atLeastOnce', fc.boolean()],
   maxStaleness: ['maxStalenessMs', between(1, 60_000)],
   maxVersionsBehind: ['maxVersionsBehind', between(0, 100)],
@@ -118,6 +119,7 @@ function argumentsOf(request) {
     'stop-on-violation': request.stopOnViolation,
     consistency: request.consistency?.join(','),
     'negative-balances': request.negativeBalances,
+    'buffered-writes': request.bufferedWrites,
     'at-least-once': request.atLeastOnce,
     'max-staleness': ms(request.maxStalenessMs),
     'max-versions-behind': request.maxVersionsBehind,

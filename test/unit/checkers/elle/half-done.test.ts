@@ -72,3 +72,22 @@ describe('an element that a failed transaction appended and another one, too', (
     expect(anomalies.map(({ kind }) => kind)).toContain('G1a');
   });
 });
+
+describe('an indeterminate transaction', () => {
+  const history = [ok(append(1), append(2), r(1, 3, 2)), ['info', [append(3)]]] as const;
+
+  it('may have failed under read-uncommitted, although its write was read', () => {
+    expect(verdictOf(...history)).toBe('valid');
+  });
+
+  it('committed under read-committed', () => {
+    const report = checkListAppend(allAtOnce(history), { consistency: ['read-committed'] });
+    expect(report).toMatchObject({ verdict: 'invalid', not: ['read-committed'] });
+    expect(report.anomalies).toMatchObject([{ kind: 'G1c', ops: [0, 1] }]);
+  });
+
+  it('does not hide a cycle of acknowledged transactions', () => {
+    const others = [ok(append(1), append(2)), ok(append(4)), ok(r(1, 4, 3, 2))];
+    expect(verdictOf(['info', [append(3)]], ...others)).toBe('invalid');
+  });
+});
