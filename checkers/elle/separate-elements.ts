@@ -9,7 +9,14 @@ import type { Json } from '../../src/base/json.ts';
 import { type AppendOrders, appendOrders, sharedWith } from './append-orders.ts';
 import { show } from './findings.ts';
 import { WRITE, writesOf } from './micro-ops.ts';
-import { FAIL, opIndex, recoded, recordedMops, type TransactionTable } from './transactions.ts';
+import {
+  FAIL,
+  INFO,
+  opIndex,
+  recoded,
+  recordedMops,
+  type TransactionTable,
+} from './transactions.ts';
 
 /** Per key that has repeated elements: the append behind each element that was seen, or -1. */
 type Appends = ReadonlyMap<number, readonly number[]>;
@@ -186,20 +193,23 @@ class ListExplainer {
   /**
    * The appends behind a list, of which the beginning is known. Only what all reads agree on has to
    * be explained. If nothing does, because appends came between those of one transaction or are
-   * missing, there is one way that comes near.
+   * missing, indeterminate transactions count as failed, as read-uncommitted allows. Failing that,
+   * there is one way that comes near. Outcomes from `aborted` on count as failed.
    */
   *explain(
     key: number,
     list: readonly Json[],
     agreed: number,
     known: readonly number[],
+    aborted: number = FAIL,
   ): Generator<readonly number[]> {
     const { mops } = this.#table;
     const codes = list.map((value) => mops.values.code(value));
     const chosen = [...known];
     const used = new Set(chosen);
     const open: number[][] = [];
-    if (known.length < agreed) open.push(this.#candidates(key, codes[known.length]!, chosen, used));
+    if (known.length < agreed)
+      open.push(this.#candidates(key, codes[known.length]!, chosen, used, aborted));
     let isExplained = false;
     for (let step = 1; open.length > 0; step += 1) {
       if (step % STEPS === 0) this.#pulse();
@@ -212,13 +222,15 @@ class ListExplainer {
       chosen.push(append);
       used.add(append);
       if (chosen.length < agreed) {
-        open.push(this.#candidates(key, codes[chosen.length]!, chosen, used));
+        open.push(this.#candidates(key, codes[chosen.length]!, chosen, used, aborted));
         continue;
       }
       isExplained = true;
       yield this.#anyAppends(key, codes, chosen);
     }
-    if (!isExplained) yield this.#anyAppends(key, codes, known);
+    if (isExplained) return;
+    if (aborted === FAIL) yield* this.explain(key, list, agreed, known, INFO);
+    else yield this.#anyAppends(key, codes, known);
   }
 
   /** Who can have appended the next element, the likeliest last; -1 for nobody who took effect. */
@@ -227,12 +239,13 @@ class ListExplainer {
     code: number,
     chosen: readonly number[],
     used: ReadonlySet<number>,
+    aborted: number,
   ): number[] {
     const { mops, outcome } = this.#table;
     const writes = writesOf(mops, key, code);
-    const only = writes[0] ?? -1;
-    if (only < 0 || outcome[mops.txn[only]!] === FAIL) return [only];
-    const last = chosen.findLast((one) => one >= 0 && outcome[mops.txn[one]!] !== FAIL) ?? -1;
+    const isAborted = (write: number): boolean => outcome[mops.txn[write]!]! >= aborted;
+    if (writes.every(isAborted)) return [writes.find((one) => !used.has(one)) ?? writes[0] ?? -1];
+    const last = chosen.findLast((one) => one >= 0 && !isAborted(one)) ?? -1;
     const due = last < 0 ? -1 : this.#next[last]!;
     if (due >= 0) return mops.code[due] === code ? [due] : [];
     return writes

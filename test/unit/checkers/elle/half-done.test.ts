@@ -80,6 +80,12 @@ describe('an indeterminate transaction', () => {
     expect(verdictOf(...history)).toBe('valid');
   });
 
+  it('may have failed where other elements repeat', () => {
+    const repeating = [ok(append(1), append(2)), ok(append(2))];
+    const reader = ok(append(3), r(2, 1, 2, 3, 6), append(5));
+    expect(verdictOf(...repeating, reader, ['info', [append(6)]])).toBe('valid');
+  });
+
   it('committed under read-committed', () => {
     const report = checkListAppend(allAtOnce(history), { consistency: ['read-committed'] });
     expect(report).toMatchObject({ verdict: 'invalid', not: ['read-committed'] });
