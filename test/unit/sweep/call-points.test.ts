@@ -53,6 +53,18 @@ describe('the points of an action', () => {
     expect(paths()).toEqual(['A', 'A, C', 'B', 'B, C']);
   });
 
+  it('differ inside and outside a transaction', () => {
+    const { act, begin, call, paths } = application();
+    for (const isAtomic of [true, false, true, false]) {
+      act(() => {
+        if (isAtomic) begin('BEGIN', { role: 'begin' })();
+        call('A', 'B');
+        if (isAtomic) begin('COMMIT', { role: 'commit' })();
+      });
+    }
+    expect(paths()).toEqual(['A', 'A, B', 'A, B, COMMIT', 'A', 'A, B']);
+  });
+
   it('cover two iterations of a loop', () => {
     const { act, call, paths } = application();
     act(() => call('A', 'A', 'A', 'A', 'B'));

@@ -8,6 +8,7 @@ import type { PointSession } from '../session.ts';
 import { callKey } from './call-names.ts';
 import { isSession, type TrackedCall } from './call-tracker.ts';
 import { Interleaving } from './interleaving.ts';
+import type { Strand } from './strand.ts';
 
 /** How many paths to one call are separate points. */
 const PATHS_MAX = { action: 64, background: 16 };
@@ -60,7 +61,8 @@ export class CallPoints {
       const id = pointId(context, SCHEMA_CHANGE.test(call.name) ? [] : previous.map(callKey));
       return { point: { ...base, id, path: previous }, effects, isMinor };
     }
-    if (fault === null) return { point: this.#usualPoint(held, base, path), effects, isMinor };
+    if (fault === null)
+      return { point: this.#usualPoint(held, base, path, strand), effects, isMinor };
     // A reconnection repeats calls of the start, such as the declaration of a queue.
     const isKnown = [context, contextOf({ phase: 'start', call })].some((each) =>
       this.#usual.has(each),
@@ -79,12 +81,13 @@ export class CallPoints {
     held: HeldCall,
     base: Omit<CallPoint, 'id' | 'path'>,
     path: CallPoint['path'],
+    strand: Strand,
   ): CallPoint {
-    const point = this.#onPath(base, this.interleaving.pathOf(base.call, held.role, path));
+    const point = this.#onPath(base, this.interleaving.pathOf(base.call, held.role, path), strand);
     const isSearch = this.#session.spec.exploration?.group === null;
     if (!isSearch || !this.interleaving.note(point)) return point;
     this.#forgetPaths(held.from);
-    return this.#usualPoint(held, base, path);
+    return this.#usualPoint(held, base, path, strand);
   }
 
   #forgetPaths(service: NodeId): void {
@@ -100,10 +103,19 @@ export class CallPoints {
     );
   }
 
-  /** A path is a set, which collapses loops and ignores the order of parallel calls. */
-  #onPath(base: Omit<CallPoint, 'id' | 'path'>, path: CallPoint['path']): CallPoint {
+  /**
+   * A path is a set, which collapses loops and ignores the order of parallel calls. The same calls
+   * inside and outside a transaction are different branches.
+   */
+  #onPath(
+    base: Omit<CallPoint, 'id' | 'path'>,
+    path: CallPoint['path'],
+    strand: Strand,
+  ): CallPoint {
     const { phase, call } = base;
-    const id = pointId(contextOf(base), path.map(callKey).sort());
+    const keys = path.map(callKey).sort();
+    const transactional = [...keys, callKey(call)].filter((key) => strand.transactional.has(key));
+    const id = pointId(contextOf(base), keys, ...transactional);
     const paths = this.#pathsOf(base);
     const pathsMax = phase === 'action' ? PATHS_MAX.action : PATHS_MAX.background;
     if (paths.size < pathsMax || this.#session.table === null) paths.add(id);

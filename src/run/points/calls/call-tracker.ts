@@ -123,6 +123,8 @@ export class CallTracker {
           : this.background.jobOf(call, request);
     this.#noteUse(call, connection, strand);
     if (strand === null) return null;
+    if (this.#transactions.has(connection)) strand.transactional.add(callKey(decoded));
+    else strand.transactional.delete(callKey(decoded));
     if (strand.phase === 'background' && !isSession(call)) {
       this.#learn(call, decoded, isHead);
       if (call.role !== 'commit' && call.protocol !== 'opaque' && strand.fault === null)

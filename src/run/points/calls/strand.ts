@@ -25,6 +25,8 @@ export class Strand {
   readonly phase: Exclude<CallPoint['phase'], 'session'>;
   readonly trace: Traced[] = [];
   readonly requests = new Set<string>();
+  /** The `callKey` of each call that was last made between a `BEGIN` and its end. */
+  readonly transactional = new Set<string>();
   origin: Origin;
   /** The calls that follow it are error handlers and retries. */
   fault: PointFault | null = null;

@@ -17,6 +17,7 @@ import {
   giveUp,
   hasArrived,
   INJECTED,
+  inImplicitTransaction,
   other,
   type Parser,
   readCString,
@@ -81,7 +82,8 @@ export class MongoParser implements Parser {
     };
     const canFail =
       opcode === OP_MSG && /read|write|commit/.test(name.role) && !document.has('getMore');
-    const call = createCall('mongodb', name, { reject: canFail ? reject : null });
+    const named = isInTransaction ? inImplicitTransaction(name) : name;
+    const call = createCall('mongodb', named, { reject: canFail ? reject : null });
     const exchange: Exchange = { call, isInTransaction, isRejected: false };
     this.#pending.set(id, exchange);
     return request(length, call);

@@ -23,6 +23,7 @@ import {
   createCall,
   giveUp,
   hasArrived,
+  inImplicitTransaction,
   type Label,
   label,
   other,
@@ -68,7 +69,7 @@ const CAPABILITY = {
   zstd: 1 << 26,
   queryAttributes: 1 << 27,
 } as const;
-const [IN_TRANSACTION, NO_BACKSLASH_ESCAPES] = [0x01, 0x200];
+const [IN_TRANSACTION, AUTOCOMMIT, NO_BACKSLASH_ESCAPES] = [0x01, 0x02, 0x200];
 /** A packet of this length continues in the next one. */
 const PACKET_BYTES_MAX = 4 + 0xffffff;
 /** MariaDB's id for the statement that was prepared last. */
@@ -98,7 +99,7 @@ export function startsMysql(data: Buffer): boolean | null {
 export class MysqlParser implements Parser {
   readonly #pending: Exchange[] = [];
   readonly #statements = new Map<number, Prepared>();
-  readonly #session: MysqlSession = { omitsEof: false, flags: 0, isUploading: false };
+  readonly #session: MysqlSession = { omitsEof: false, flags: AUTOCOMMIT, isUploading: false };
   readonly #isContinued: Record<Side, boolean> = { caller: false, callee: false };
   #offered: number | null = null;
   #hasNegotiated = false;
@@ -240,7 +241,8 @@ export class MysqlParser implements Parser {
       return { toCallee: packet(0, header, Buffer.from('ROLLBACK')) };
     };
     const reader = readResults(this.#session, /^(INSERT|UPDATE|DELETE)/.test(name.name));
-    return this.#expect(length, name, reader, canFail ? reject : null);
+    const named = this.#session.flags & AUTOCOMMIT ? name : inImplicitTransaction(name);
+    return this.#expect(length, named, reader, canFail ? reject : null);
   }
 
   #expect(

@@ -62,6 +62,13 @@ export function label(role: Label['role'], ...words: readonly string[]): Label {
   return { name: words.filter((word) => word !== '').join(' '), shape: '', role };
 }
 
+/** Distinguishes a statement in a transaction that has no `BEGIN` from the same one outside. */
+export function inImplicitTransaction(name: Label): Label {
+  return name.role === 'read' || name.role === 'write'
+    ? { ...name, shape: `${name.shape}t` }
+    : name;
+}
+
 export const CONNECT: Label = label('session', 'connect');
 
 export function request(length: number, call: Call): Span {
