@@ -1,4 +1,5 @@
-// Nothing that a release made public may disappear. docs/formats.md describes the snapshot.
+// Nothing that a release made public may disappear. test/fixtures/public-surface.txt has one public
+// name per line. Before a release, build and run `npx tsx scripts/record-surface.mjs` to extend it.
 
 import { expect, it } from 'vitest';
 import { root } from '../../support/imports.ts';

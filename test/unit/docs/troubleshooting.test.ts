@@ -1,0 +1,33 @@
+// docs/troubleshooting.md has every reason for `unknown`, and quotes only real messages.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { root } from '../../support/imports.ts';
+
+const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+
+/** The code spans in the first column of a section's tables. */
+function entriesUnder(heading: string): string[] {
+  const sections = read('docs/troubleshooting.md').split(/^## /m);
+  const cells = sections.find((text) => text.startsWith(heading))?.match(/^\|[^|]+/gm) ?? [];
+  return [...cells.join('').matchAll(/`([^`]+)`/g)].map(([, text = '']) => text);
+}
+
+it('lists each reason code exactly once', () => {
+  const [union = ''] = /interface Doubt \{[^;]+/.exec(read('src/run/types.ts')) ?? [];
+  const codes = [...union.matchAll(/\| '([^']+)'/g)].map(([, code]) => code);
+  expect(codes).toContain('interrupted');
+  expect(entriesUnder('The verdict is `unknown`').sort()).toEqual(codes.sort());
+});
+
+it('quotes start-up errors as the source words them', () => {
+  const source = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.ts'))
+    .map((path) => read(join('src', path)))
+    .join('\n')
+    .replaceAll(/\$\{[^{}]*\}/g, '…');
+  const quoted = entriesUnder('The run does not start');
+  expect(quoted).toContain('exited during startup');
+  expect(quoted.filter((text) => !source.includes(text))).toEqual([]);
+});
