@@ -277,3 +277,15 @@ it("skips MySQL 8's query attributes", () => {
     'UPDATE b: ok',
   ]);
 });
+
+it('distinguishes statements in a transaction that has no BEGIN', () => {
+  const shapes = (turns) =>
+    new Set(play(turns).calls.flatMap(({ role, shape }) => (role === 'write' ? shape : [])));
+  const update = mysql(0, '\x03UPDATE b SET v=1');
+  const manual = [mysql(0, '\x03SET autocommit=0'), mysql(1, '\0'.repeat(7))];
+  const start = [...mysqlStart(0), ...dialogue(update, MYSQL_OK)];
+  expect(shapes([...start, ...dialogue(update, MYSQL_OK)]).size).toBe(1);
+  expect(shapes([...start, ...dialogue(...manual, update, MYSQL_OK)]).size).toBe(2);
+  const commands = [{ hello: 1 }, { insert: 'c' }, { insert: 'c', autocommit: 0 }];
+  expect(shapes(commands.flatMap((one) => dialogue(mongo(one), mongo({ ok: 1 }, 1)))).size).toBe(2);
+});
