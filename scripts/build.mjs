@@ -135,7 +135,6 @@ const alone = () =>
     ...forNode,
     entryPoints: entries.alone,
     outExtension: { '.js': '.mjs' },
-    sourcemap: 'inline',
   });
 
 const commonjs = () =>

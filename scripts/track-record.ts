@@ -10,7 +10,7 @@ import type { Finding, System } from '../src/system/system.ts';
 import { systems } from '../systems/index.ts';
 
 /** How the stored document is made anew. */
-export const TRACK_RECORD_COMMAND = 'npx ordeal selftest --jobs 2 --record docs/track-record.json';
+export const TRACK_RECORD_COMMAND = 'npx ordeal selftest --jobs 2 --record bench/track-record.json';
 
 interface TrackRecord {
   readonly findings?: readonly FindingRow[];
@@ -73,7 +73,7 @@ export function trackRecord(): Table {
 }
 
 function readRecord(): TrackRecord {
-  const path = join(packageRoot(), 'docs/track-record.json');
+  const path = join(packageRoot(), 'bench/track-record.json');
   if (!existsSync(path)) return { tables: [] };
   return JSON.parse(readFileSync(path, 'utf8')) as TrackRecord;
 }

@@ -17,6 +17,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { entryPoints } from '../support/entry-points.ts';
 import { root } from '../support/imports.ts';
 import { libraryPrograms } from '../support/library-page.ts';
+import { deadLinksIn } from '../support/markdown-links.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { isThere } from './support/is-there.ts';
 
@@ -33,6 +34,9 @@ let commit = '';
 /** Made by builds and runs, or no part of what is packed. */
 const LEFT_OUT = new Set(['.git', 'coverage', 'dist', 'node_modules', 'reports', 'runs', 'types']);
 
+/** Trying an example leaves such files behind. Git ignores them, but `npm pack` does not. */
+const LEFTOVERS = ['examples/shop/runs/test.json', 'examples/shop/node_modules/pg/index.js'];
+
 beforeAll(async () => {
   await createCheckout();
   await Promise.all([
@@ -48,6 +52,7 @@ async function createCheckout(): Promise<void> {
     recursive: true,
     filter: (path) => !LEFT_OUT.has(path.slice(root.length).split('/')[0] ?? ''),
   });
+  for (const path of LEFTOVERS) cpSync(join(root, 'LICENSE'), join(checkout, path));
   const identity = ['-c', 'user.name=Test', '-c', 'user.email=test@example.invalid'];
   await at(checkout, 'git', ['init', '--quiet']);
   await at(checkout, 'git', ['add', '.']);
@@ -136,10 +141,10 @@ async function compile(cwd: string, options: Readonly<Record<string, unknown>>):
 
 describe('the tarball', () => {
   it('has what is to be used and read, and nothing else', () => {
-    const folders =
-      /^(?:clients|dist|docs|schemas|types|examples\/(?:etcd-in-python|maelstrom|vitest))\//;
+    const folders = /^(?:clients|dist|docs|schemas|types|examples|suites\/etcd)\//;
     const single = [
       'CHANGELOG.md',
+      'CONTRIBUTING.md',
       'Dockerfile',
       'LICENSE',
       'README.md',
@@ -152,11 +157,29 @@ describe('the tarball', () => {
     }
   });
 
+  it('has no dead links', () => {
+    const pages = packed.filter((path) => path.endsWith('.md'));
+    const dead = pages.flatMap((page) =>
+      deadLinksIn(join(project, 'node_modules/ordeal'), page).map((link) => ({ page, ...link })),
+    );
+    expect(dead).toEqual([]);
+  });
+
+  it("has exactly the committed files of the tutorial's shop", async () => {
+    const { stdout } = await at(checkout, 'git', ['ls-files', 'examples/shop']);
+    const shop = packed.filter((path) => path.startsWith('examples/shop/'));
+    expect(shop.sort()).toEqual(stdout.trim().split('\n').sort());
+  });
+
+  it('has only pages and images in docs/', () => {
+    expect(packed.filter((path) => /^docs\/.*(?<!\.md|\.png)$/.test(path))).toEqual([]);
+  });
+
   it('has no source maps, for there are no sources that they could point to', () => {
     expect(packed.filter((path) => path.endsWith('.map'))).toEqual([]);
     const naming = packed
-      .filter((path) => path.endsWith('.mjs'))
-      .filter((path) => /\/\/# sourceMappingURL=(?!data:)/.test(installed(path)));
+      .filter((path) => /\.[cm]?js$/.test(path))
+      .filter((path) => /^\/\/# sourceMappingURL=/m.test(installed(path)));
     expect(naming).toEqual([]);
   });
 

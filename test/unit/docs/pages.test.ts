@@ -2,13 +2,14 @@
 // what is typed exists.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, posix } from 'node:path';
+import { join, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fillMarkers, generatedPages, markersIn } from '../../../scripts/pages.ts';
 import { transcripts } from '../../../scripts/transcripts.ts';
 import { flagName } from '../../../src/cli/command.ts';
 import { commands } from '../../../src/cli/commands/index.ts';
 import { root } from '../../support/imports.ts';
+import { deadLinksIn, linksIn, withoutCodeBlocks } from '../../support/markdown-links.ts';
 
 const COLUMNS_MAX = 120;
 
@@ -33,29 +34,9 @@ function foldersIn(folder: string): readonly string[] {
 
 /** The lines of a page that are prose: no code, no tables. */
 function prose(text: string): readonly string[] {
-  const withoutCode = text.replaceAll(/^( *)```[\s\S]*?^\1```$/gm, '');
-  return withoutCode.split('\n').filter((line) => !line.startsWith('|'));
-}
-
-/** The name under which GitHub links to a heading. */
-function anchorOf(heading: string): string {
-  const text = heading.toLowerCase().replaceAll(/[^\p{L}\p{N}\- _]/gu, '');
-  return text.replaceAll(' ', '-');
-}
-
-/** Links to files of this project: the file, as a path from the root, and the place in it. */
-function linksIn(page: string): readonly { readonly path: string; readonly anchor: string }[] {
-  const text =
-    prose(read(page)).join('\n') +
-    read(page)
-      .match(/^\|.*$/gm)
-      ?.join('\n');
-  return [...text.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g)].map(
-    ([, path = '', anchor = '']) => ({
-      path: path === '' ? page : posix.normalize(posix.join(dirname(page), path)),
-      anchor,
-    }),
-  );
+  return withoutCodeBlocks(text)
+    .split('\n')
+    .filter((line) => !line.startsWith('|'));
 }
 
 /**
@@ -107,13 +88,7 @@ describe('what is made from the code', () => {
 
 describe.each(pages)('%s', (page) => {
   it('links to what is there', () => {
-    const broken = linksIn(page).filter(({ path, anchor }) => {
-      if (!existsSync(join(root, path))) return true;
-      if (anchor === '') return false;
-      const headings = [...read(path).matchAll(/^#+ (.+)$/gm)].map(([, text]) => text as string);
-      return !headings.map(anchorOf).includes(anchor);
-    });
-    expect(broken).toEqual([]);
+    expect(deadLinksIn(root, page)).toEqual([]);
   });
 
   it('names files and folders that are there', () => {
@@ -139,11 +114,11 @@ describe.each(pages)('%s', (page) => {
 describe('all pages', () => {
   it('are reached from docs/README.md, and that from README.md', () => {
     const index = ['docs/README.md', 'docs/systems/README.md']
-      .flatMap(linksIn)
+      .flatMap((page) => linksIn(root, page))
       .map(({ path }) => path);
     const own = pages.filter((page) => page.startsWith('docs/') && page !== 'docs/README.md');
     expect(own.filter((page) => !index.includes(page))).toEqual([]);
-    expect(linksIn('README.md').map(({ path }) => path)).toContain('docs/README.md');
+    expect(linksIn(root, 'README.md').map(({ path }) => path)).toContain('docs/README.md');
   });
 
   it('name the package on npm nowhere as ours', () => {
