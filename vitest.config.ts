@@ -1,8 +1,6 @@
 // The test tiers, selected with --mode: fast (the default), full and nightly. See CONTRIBUTING.md.
 
-import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { parseCLI } from 'vitest/node';
 
@@ -36,8 +34,6 @@ const PARALLEL_COMMANDS = [
 
 /** Set by scripts/run-full-tier.mjs. */
 const ALREADY_PASSED: string[] = JSON.parse(process.env['ORDEAL_TEST_EXCLUDE'] ?? '[]');
-
-const RECORDED_HISTORIES = join(import.meta.dirname, '../shared/data');
 
 /**
  * Workers are reused between files, and Node.js loads the product's modules itself: vitest's module
@@ -88,9 +84,9 @@ function projectsOf(tier: string): Project[] {
       clusters(['test/end-to-end/**/*.test.ts']),
     ];
   }
-  const hasRecordings = existsSync(RECORDED_HISTORIES);
+  const hasRecordings = Boolean(process.env['ORDEAL_TEST_HISTORIES']);
   if (!hasRecordings) {
-    process.stderr.write(`test/conformance is not run: ${RECORDED_HISTORIES} does not exist\n`);
+    process.stderr.write('test/conformance is not run: ORDEAL_TEST_HISTORIES is not set\n');
   }
   return [
     computed(hasRecordings ? [] : ['test/conformance/**']),

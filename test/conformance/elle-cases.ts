@@ -9,18 +9,17 @@ import type { RegisterCheckOptions } from '../../checkers/elle/rw-register.ts';
 import type { Json } from '../../src/base/json.ts';
 import { parseEdn } from '../../src/history/import/edn.ts';
 import type { History, Op } from '../../src/history/types.ts';
-
-const root = new URL('../../../shared/data/elle/', import.meta.url);
+import { recordedPath } from './recorded-path.ts';
 
 /** A file below the recorded histories, unpacked if it is compressed. */
 export function readText(path: string): string {
-  const bytes = readFileSync(new URL(path, root));
+  const bytes = readFileSync(recordedPath('elle', path));
   return (path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8');
 }
 
 /** The JSON files of a folder by name. */
 export function readCases(folder: string): readonly (readonly [string, RecordedCase])[] {
-  return readdirSync(new URL(`${folder}/`, root))
+  return readdirSync(recordedPath('elle', folder))
     .sort()
     .map((name) => [name.replace('.json', ''), JSON.parse(readText(`${folder}/${name}`))] as const);
 }

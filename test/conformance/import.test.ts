@@ -12,8 +12,9 @@ import { jepsenEdnLines } from '../../src/history/export/jepsen-edn.ts';
 import { operationLines } from '../../src/history/export/operations.ts';
 import { type ImportedHistory, readHistory } from '../../src/history/import/read-history.ts';
 import type { History } from '../../src/history/types.ts';
+import { recordedPath } from './recorded-path.ts';
 
-const DATA = '../shared/data';
+const DATA = recordedPath();
 
 const linearizable: Readonly<Record<string, boolean>> = JSON.parse(
   readFileSync(join(DATA, 'porcupine/expected.json'), 'utf8'),

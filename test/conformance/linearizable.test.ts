@@ -7,8 +7,9 @@ import { checkSync as checkLinearizableSync } from '../../checkers/linearizable/
 import { kv } from '../../checkers/linearizable/models/kv.ts';
 import { casRegister } from '../../checkers/linearizable/models/register.ts';
 import { readEtcdLog, readKvText } from './porcupine-data.ts';
+import { recordedPath } from './recorded-path.ts';
 
-const DATA = '../shared/data/porcupine';
+const DATA = recordedPath('porcupine');
 const expected: Record<string, boolean> = JSON.parse(
   readFileSync(join(DATA, 'expected.json'), 'utf8'),
 );

@@ -7,8 +7,9 @@ import { describe, expect, it } from 'vitest';
 import { exitCodeOfError } from '../../src/cli/exit-codes.ts';
 import type { Output } from '../../src/cli/output.ts';
 import { createProgram } from '../../src/cli/program.ts';
+import { recordedPath } from './recorded-path.ts';
 
-const DATA = '../shared/data/reported';
+const DATA = recordedPath('reported');
 
 interface Row {
   readonly file: string;

@@ -223,11 +223,9 @@ describe('files', () => {
     expect(made).toEqual(['test/support/temporary-folder.ts']);
   });
 
-  it('reach outside the project for recorded histories in conformance tests alone', () => {
+  it('do not depend on a directory beside the checkout', () => {
     const outside = ['..', 'shared'].join('/');
-    const offenders = everything
-      .filter((path) => !path.startsWith('test/conformance/'))
-      .filter((path) => readSource(path).includes(outside));
+    const offenders = everything.filter((path) => readSource(path).includes(outside));
     expect(offenders).toEqual([]);
   });
 });
