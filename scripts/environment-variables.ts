@@ -10,7 +10,7 @@ export const processVariables: Variables = [
     '`1` reaches containers through [the tunnel](engines.md), even on a local engine',
   ],
   ['ORDEAL_PUBLISH_PORTS', 'an alias of `ORDEAL_TUNNEL`'],
-  ['ORDEAL_BASE_IMAGE', 'a local base image for sandboxes and node programs'],
+  ['ORDEAL_BASE_IMAGE', 'a local base image for sandboxes and hosted nodes'],
   ['ORDEAL_DEBIAN_IMAGE', 'the image in which `debian(…)` runs `apt`'],
   ['ORDEAL_OPENER', 'the program that opens reports, instead of the default browser'],
   [

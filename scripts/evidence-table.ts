@@ -21,7 +21,7 @@ export function faultTables(): ReadonlyMap<string, string> {
       ? [name, how, 'the same', 'the same']
       : [name, how.docker, how.process, how.sim],
   );
-  const kinds = ['servers', 'bundled systems and `NodeEnv` programs', 'Maelstrom programs'];
+  const kinds = ['servers', 'hosted nodes', 'Maelstrom programs'];
   return new Map([
     ['available', table(['nemesis', ...kinds], groupedRows(available))],
     ['evidence', table(['fault', 'measures', 'took effect when', 'otherwise reports'], rules)],

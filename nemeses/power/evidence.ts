@@ -67,7 +67,7 @@ export class PowerEvidence implements EvidenceCollector {
 
 function effectOf(node: NodeId, before?: DiskStatistics, after?: DiskStatistics): Effect {
   if (after === undefined) {
-    const text = `${node} was killed, which discards all unsynced writes of a node program`;
+    const text = `${node} was killed, which discards all unsynced writes of a hosted node`;
     return { node, outcome: 'hit', text, measured: {} };
   }
   if (after.files === undefined) {

@@ -23,7 +23,7 @@ export abstract class OrdealError extends Error {
   }
 }
 
-/** The user asked for something that does not exist or cannot be: exit 254, nothing was started. */
+/** The user asked for something that does not exist or cannot be: exit 254. */
 export class UsageError extends OrdealError {
   override readonly code = 'usage';
 }
@@ -44,7 +44,7 @@ export class InputErrorList extends InputError {
   }
 }
 
-/** The runtime cannot do what is asked: exit 254, nothing was started. */
+/** The runtime cannot do what is asked: exit 254. */
 export class CapabilityError extends OrdealError {
   override readonly code = 'capability';
 }

@@ -26,7 +26,7 @@ export const exitCodeMeanings: Readonly<Record<keyof typeof exitCodes, string>> 
   invalid: 'invalid: a checker found a violation',
   unknown: 'unknown: the run was inconclusive; the output gives the reason',
   interrupted: 'interrupted; the partial run is kept',
-  usage: 'usage, configuration or input error; nothing was started',
+  usage: 'usage, configuration or input error',
   harness: 'harness failure: Ordeal could not complete the run',
 };
 

@@ -94,7 +94,7 @@ export function defineNemesis(nemesis: NemesisDefinition): NemesisDefinition {
   return nemesis;
 }
 
-/** Defines a custom node program. Pass `import.meta.url` as `module`. */
+/** Defines a custom hosted node. Pass `import.meta.url` as `module`. */
 export function defineProgram(module: string, create: CreateProgram): ProgramDefinition {
   return { module, create };
 }

@@ -102,7 +102,7 @@ export interface ClusterDefinition {
   /** System-specific options, set with `--option NAME=VALUE`. */
   readonly options?: readonly SystemOption[];
   /**
-   * Planted bugs, which a node program enables when `env.bugs` contains their names. Enable one
+   * Planted bugs, which a hosted node enables when `env.bugs` contains their names. Enable one
    * with `--bug NAME`. `ordeal selftest` verifies that each is found.
    */
   readonly bugs?: readonly PlantedBug[];
@@ -112,7 +112,7 @@ export interface ClusterDefinition {
   readonly findings?: readonly Finding[];
   /**
    * Internal invariants that must always hold, even if clients cannot observe a violation. They are
-   * checked against the results of `status` and, in the simulator, of a program's `inspect()`.
+   * checked against the results of `status` and, in the simulator, of a node's `inspect()`.
    */
   readonly invariants?: readonly Invariant[];
   /**
@@ -126,7 +126,10 @@ export interface ClusterDefinition {
   };
   /** Alerting rules, for `ordeal observe`. */
   readonly alerts?: readonly Alert[];
-  /** The nemeses for a run that specifies none. Default: partition, kill and pause. */
+  /**
+   * The nemeses for a run that specifies none. Default: partition, kill, pause and, if supported,
+   * clock. A system with `actions` has the default faults of an application.
+   */
   readonly usualNemeses?: readonly string[];
   /**
    * With `sequential`, generated faults never overlap. This suits a system that any single fault
@@ -212,7 +215,7 @@ export type MembershipHook = (member: HookLinks, node: NodeId, signal: AbortSign
 
 /** One version of a system, for rolling upgrades. */
 export interface VersionDefinition {
-  /** Passed to `node()` as `version`, and to a node program as `env.version`. */
+  /** Passed to `node()` as `version`, and to a hosted node as `env.version`. */
   readonly name: string;
   /** Replaces the `run` that `node()` returns, also in sidecars that have the same `run`. */
   readonly run?: Source | readonly Source[];
@@ -265,7 +268,7 @@ export type ClientDefinition<W extends WorkloadName> = {
   readonly close?: () => void;
 };
 
-/** A node program that uses `NodeEnv`. Runs in Docker, as a process, or in the simulator. */
+/** A hosted node: code for `NodeEnv`. Runs in Docker, as a process, or in the simulator. */
 export interface ProgramDefinition {
   /** The file that exports it: `import.meta.url`. */
   readonly module: string;
@@ -375,7 +378,7 @@ export interface Links {
   /** All addresses, by node and port name, in definition order. */
   readonly addresses: Readonly<Record<NodeId, Readonly<Record<string, Address>>>>;
   /**
-   * For node programs: sends a message and resolves to the reply. Rejects if there is no reply or
+   * For hosted nodes: sends a message and resolves to the reply. Rejects if there is no reply or
    * an error reply. A definite error counts as `fail`.
    */
   request(body: Body, node?: NodeId): Promise<Body>;
@@ -406,7 +409,7 @@ export interface HookLinks extends Links, Partial<SecretLinks> {
   /**
    * Runs a command such as `['redis-cli', 'bgsave']` on a node, and resolves to its output. Rejects
    * if the exit code is not 0. `onStderr` receives its error output when it has ended. Not
-   * available for node programs.
+   * available for hosted nodes.
    */
   exec(argv: readonly string[], node?: NodeId, onStderr?: (text: string) => void): Promise<string>;
 }

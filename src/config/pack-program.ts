@@ -16,7 +16,7 @@ export async function packProgram(program: ProgramDefinition): Promise<string> {
   if (way === null) {
     const place = placeOfField(main, readFileSync(main, 'utf8'), 'import.meta.url');
     const hint = 'write it as: export const NAME = defineProgram(import.meta.url, …)';
-    throw new InputError({ message: `${place}: this node program is not exported`, hint });
+    throw new InputError({ message: `${place}: this hosted node is not exported`, hint });
   }
   const jiti = createJiti(import.meta.url);
   const files: Record<string, PackedFile> = {};
@@ -44,7 +44,7 @@ export async function packProgram(program: ProgramDefinition): Promise<string> {
 function stranger(path: string, before: string, name: string): InputError {
   const place = `${shownFile(path)}:${before.split('\n').length}`;
   return new InputError({
-    message: `${place}: a node program can import only its own files, but this one imports '${name}'`,
+    message: `${place}: a hosted node can import only its own files, but this one imports '${name}'`,
     hint: 'a node may use only its NodeEnv; move client code into another file',
   });
 }

@@ -49,7 +49,7 @@ async function findProgram(): Promise<CreateProgram> {
   }
   const implementation = findSystem(config.system)?.implementation;
   if (implementation?.kind === 'program') return implementation.create;
-  throw new Error(`unknown node program ${config.system}`);
+  throw new Error(`unknown hosted node ${config.system}`);
 }
 
 await runHost(config, await findProgram(), createTransport(), writeLog, crash);

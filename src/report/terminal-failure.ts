@@ -88,7 +88,8 @@ function findingLines(
 /** `promise` is that of the first finding's checker. */
 function guaranteeLines(findings: readonly Finding[], promise: string | null): Line[] {
   const checkers = [...new Set(findings.map(({ checker }) => checker))];
-  if (promise !== null) return [[`violated guarantee (${checkers[0]}): ${promise}`]];
+  const source = checkers[0] === INSIDE ? 'internal invariant' : checkers[0];
+  if (promise !== null) return [[`violated guarantee (${source}): ${promise}`]];
   const names = checkers.filter((checker) => checker !== INSIDE);
   if (names.length === 0) return [];
   return [[`violated ${names.length === 1 ? 'check' : 'checks'}: ${names.join(', ')}`]];

@@ -9,7 +9,7 @@ const COMPLAINT_LENGTH_MAX = 300;
 /** Of nodes that are programs of Ordeal's kind, in any runtime. */
 export function noCommands(node: NodeId): InputError {
   return new InputError({
-    message: `${node} cannot run commands: it is a message-passing node program`,
+    message: `${node} cannot run commands: it is a hosted node or a Maelstrom program`,
     hint: "send it a message: request({ type: '…' })",
   });
 }

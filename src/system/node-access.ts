@@ -26,7 +26,7 @@ export interface NodeAccess {
   connect(node?: NodeId): Promise<Connection>;
   /** Where nodes have ports of their own. */
   endpoint(port: string, node?: NodeId): Promise<Address>;
-  /** The address at which other nodes reach a node; for a node program, its name. */
+  /** The address at which other nodes reach a node; for a hosted node, its name. */
   host(node: NodeId): string;
   /** Whether the node accepts connections on a port; see `Servers.isListening`. */
   isListening(port: string, timeoutMs: number): Promise<boolean>;

@@ -51,7 +51,7 @@ export function findSpeaker({ program }: SpeakerImplementation): string {
   if (program === null) {
     const hint =
       'specify one: ordeal run maelstrom --binary ./node, or ordeal maelstrom test --bin';
-    throw new UsageError({ message: 'no node program was specified', hint });
+    throw new UsageError({ message: 'no Maelstrom program was specified', hint });
   }
   const found = findCommand(program);
   if (found !== null) {

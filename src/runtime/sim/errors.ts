@@ -17,7 +17,7 @@ export class HostAccessError extends OrdealError {
   constructor(node: NodeId, reachedFor: string) {
     super({
       message: `node ${node} accessed the host from inside the simulation: ${reachedFor}`,
-      hint: 'a node program may only use its NodeEnv (clock, random, storage, send, log)',
+      hint: 'a hosted node may only use its NodeEnv (clock, random, storage, send, log)',
     });
     this.node = node;
     this.reachedFor = reachedFor;

@@ -138,7 +138,7 @@ export class SimNode {
     this.onDown.clear();
     for (const listener of listeners) listener(reason);
     const hint =
-      life?.startHint ?? 'a node program must start without throwing, using only its NodeEnv';
+      life?.startHint ?? 'a hosted node must start without throwing, using only its NodeEnv';
     boot?.reject(new NodeError({ message: `${this.id} did not start: ${reason}`, hint }));
   }
 

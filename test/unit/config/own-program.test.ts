@@ -42,7 +42,7 @@ async function started(create: CreateProgram): Promise<unknown> {
   return env.logged;
 }
 
-describe('a node program of the user', () => {
+describe('a hosted node of the user', () => {
   it('comes with the files that it imports, whatever they import, and with the codes of errors', async () => {
     const create = await programOf({
       'node.ts': `import { defineProgram, MaelstromError, type NodeEnv } from 'ordeal';
@@ -103,7 +103,7 @@ export const program = defineProgram(import.meta.url, () => value);`,
 export const value = () => import('${name}');`,
     };
     await expect(programOf(files)).rejects.toThrow(
-      `value.ts:2: a node program can import only its own files, but this one imports '${name}'`,
+      `value.ts:2: a hosted node can import only its own files, but this one imports '${name}'`,
     );
   });
 
@@ -114,7 +114,7 @@ export const value = () => import('${name}');`,
 const hidden = defineProgram(import.meta.url, () => ({ start() {}, receive() {} }));
 export const program = () => hidden;`,
     };
-    const message = 'node.ts:2: this node program is not exported';
+    const message = 'node.ts:2: this hosted node is not exported';
     await expect(programOf(files)).rejects.toThrow(message);
   });
 });
