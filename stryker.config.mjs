@@ -1,6 +1,4 @@
-// Mutation testing of the linearizability checker: what it is for, how to read it and what it found
-// is in docs/mutation.md. `npm run mutate -- --mutate 'checkers/linearizable/decide/*.ts'` takes a
-// part of it.
+// Mutation testing of the linearizability checker. See CONTRIBUTING.md.
 
 /** @type {import('@stryker-mutator/api/core').PartialStrykerOptions} */
 export default {

@@ -1,8 +1,6 @@
 // How many simulated seconds a second of CPU time is worth: raft-kv with 100 operations per second
 // and the default faults, by number of nodes; and what invariants and coverage take of that.
 // Checking is not counted. `npx tsx bench/sim/speed.ts [SECONDS] [JSON]`
-//
-// What limits it, and how it falls with the number of nodes: see docs/benchmarks.md.
 
 import { bundled } from '../../src/registry/registry.ts';
 import { simulate } from '../../src/search/simulate.ts';

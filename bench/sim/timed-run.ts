@@ -1,5 +1,4 @@
-// One simulated run of raft-kv, timed up to the checking. against.ts builds this very text in other
-// checkouts too, so it loads nothing but what 84d1d8e had already.
+// One simulated run of raft-kv, timed up to the checking.
 
 import type { RunSpec } from '../../src/run/types.ts';
 import { simulate } from '../../test/support/bundled.ts';

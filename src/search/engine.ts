@@ -3,7 +3,7 @@
 
 import { setFlagsFromString } from 'node:v8';
 
-/** None changes what a program computes. docs/benchmarks.md has what they gain. */
+/** None changes what a program computes. They shorten the warm-up, so short searches gain most. */
 export const ENGINE_FLAGS: readonly string[] = [
   // The default, 920, has the same chain of calls compiled anew into each of its callers.
   '--max-inlined-bytecode-size-cumulative=400',

@@ -1,26 +1,7 @@
 // What a mistake is made of, and what it may be about.
 
 /** What is got wrong; the same names for every system. */
-export type Group =
-  | 'elections'
-  | 'replication'
-  | 'commit-rules'
-  | 'snapshots'
-  | 'recovery'
-  | 'journals'
-  | 'sessions'
-  | 'reads'
-  | 'answers'
-  | 'leases'
-  | 'fencing'
-  | 'queues'
-  | 'isolation'
-  | 'atomicity'
-  | 'progress'
-  | 'late-message'
-  | 'unexercised'
-  | 'unsynced'
-  | 'leader-changes';
+export type Group = 'late-message' | 'unexercised' | 'unsynced' | 'leader-changes';
 
 export interface Mistake {
   /** Says nothing of what it is; never given to another mistake. */

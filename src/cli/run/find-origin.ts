@@ -32,7 +32,7 @@ import {
 } from './repeatable-run.ts';
 import { requireMemory } from './require-memory.ts';
 
-/** So many runs it takes mostly, going by planted bugs (bench/hunt). */
+/** So many runs it takes mostly, going by planted bugs. */
 const USUAL_RUNS = 60;
 /** More threads than this have nothing to do most of the time. */
 const JOBS_MAX = 8;

@@ -120,7 +120,7 @@ const FULL_LENGTH = { passes: 3, share: 0.8 };
 
 /**
  * How much of the whole work is done when a pass begins. Nobody knows how many rounds there will
- * be; shrinking the planted bugs (bench/hunt) went about like this.
+ * be; shrinking the planted bugs went about like this.
  */
 function shareBefore(round: number, place: number, passes: number): number {
   if (round > 0) {

@@ -5,12 +5,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { occurrences } from '../../../bench/hunt/checkout.ts';
-import { mistakes } from '../../../bench/hunt/mistakes/index.ts';
 import { timingMistakes } from '../../../bench/hunt/mistakes/timing/index.ts';
 import { packageRoot } from '../../../src/base/package-root.ts';
 
 test('every mistake changes one place of one file', () => {
-  const misfits = [...mistakes, ...timingMistakes].filter(({ file, from, to }) => {
+  const misfits = timingMistakes.filter(({ file, from, to }) => {
     const path = join(packageRoot(), 'systems', file);
     // A file that was moved away has none of them.
     const source = existsSync(path) ? readFileSync(path, 'utf8') : '';
@@ -20,5 +19,5 @@ test('every mistake changes one place of one file', () => {
 });
 
 test('every mistake has an id of its own', () => {
-  expect(new Set(mistakes.map(({ id }) => id)).size).toBe(mistakes.length);
+  expect(new Set(timingMistakes.map(({ id }) => id)).size).toBe(timingMistakes.length);
 });

@@ -41,9 +41,9 @@ it('the Job reads the mounted campaign, and writes where the unprivileged user c
 it('both the package and a checkout have everything that is copied', () => {
   const sources = argumentsOf('COPY').map((each) => each.split(' ')[0]);
   expect(sources).toContain('dist');
-  expect(['package.json', ...manifest.files]).toEqual(
-    expect.arrayContaining([...sources, 'Dockerfile']),
-  );
+  const isPacked = (path) =>
+    ['package.json', ...manifest.files].some((entry) => `${path}/`.startsWith(`${entry}/`));
+  expect([...sources, 'Dockerfile'].filter((path) => !isPacked(path))).toEqual([]);
   const ignore = dockerignore().add(read('.dockerignore'));
   expect(ignore.filter([...sources, 'node_modules'])).toEqual(sources);
 });

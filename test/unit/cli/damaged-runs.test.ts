@@ -1,5 +1,5 @@
 // What a bad disk or an editor does to a stored run is said by whoever reads it, and hurts no other
-// run. bench/damage does the same two thousand times.
+// run.
 
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
