@@ -3,31 +3,51 @@
 
 import { type CatalogueEntry, catalogue } from '../src/cli/catalogue.ts';
 import type { CatalogueName } from '../src/cli/catalogue-names.ts';
-import { type Command, flagUsage } from '../src/cli/command.ts';
-import { commands } from '../src/cli/commands/index.ts';
-import { exitCodeMeanings, exitCodes } from '../src/cli/exit-codes.ts';
 import { openRegistry } from '../src/registry/open.ts';
 import { bundled } from '../src/registry/registry.ts';
 import { suiteNames } from '../src/registry/suites.ts';
-import { findingRecord, TRACK_RECORD_COMMAND, trackRecord } from './track-record.ts';
+import { detectionRates, findingRecord, trackRecord } from './track-record.ts';
 
 /** Markdown by marker: `<!-- systems:begin -->` … `<!-- systems:end -->`. */
 export type Texts = ReadonlyMap<string, string>;
 
-/** What there is, with all that the registries say of it. */
 export function bundledTables(): Texts {
-  return tablesOf(['systems', 'workloads', 'nemeses', 'checkers', 'invariants'], wholeTable);
+  const systems = [...bundled.systems.values()].map(({ name, summary, nodes, workloads }) => [
+    `[${name}](systems/${name}.md)`,
+    summary,
+    `${nodes.default} (${nodes.minimum})`,
+    workloads.join(', '),
+  ]);
+  return new Map([
+    ['systems', table(['name', 'description', 'nodes (minimum)', 'workloads'], systems)],
+    // docs/faults.md has the runtimes, which depend on the kind of node.
+    ...tablesOf(['nemeses'], (entries) => entryTable(entries, ['lasts'])),
+    ...tablesOf(['checkers'], (entries) => entryTable(entries, [])),
+    ...tablesOf(['invariants'], invariantTable),
+  ]);
+}
+
+/** Invariants of the same systems share a heading row. */
+function invariantTable(entries: readonly CatalogueEntry[]): string {
+  const rows = entries.flatMap(({ name, summary, details }, index) => {
+    const row = [code(name), summary];
+    const isFirst = details['systems'] !== entries[index - 1]?.details['systems'];
+    return isFirst ? [[`**${details['systems']}**`, ''], row] : [row];
+  });
+  return table(['name', 'property'], rows);
 }
 
 export function plantedBugTables(): Texts {
+  const rateOf = detectionRates();
   const sections = [...bundled.systems.values()].map(({ name: system, bugs }) => {
     const rows = bugs.map(({ name, breaks, workload, nemesis }) => [
       code(name),
       breaks,
       workload,
       nemesis.join(',') || 'none',
+      rateOf(system, name),
     ]);
-    return `## ${system}\n\n${table(['name', 'guarantee and bug', 'workload', 'nemesis'], rows)}`;
+    return `## ${system}\n\n${table(['name', 'guarantee and bug', 'workload', 'nemesis', 'detected'], rows)}`;
   });
   return new Map([['bugs', sections.join('\n\n')]]);
 }
@@ -35,7 +55,8 @@ export function plantedBugTables(): Texts {
 const withDatabases = await openRegistry({ config: null, suites: suiteNames });
 
 export function findingTable(): Texts {
-  return tablesOf(['findings'], wholeTable, withDatabases);
+  const labels = ['system', 'shows', 'described in'];
+  return tablesOf(['findings'], (entries) => entryTable(entries, labels), withDatabases);
 }
 
 export function trackRecordTables(): Texts {
@@ -44,18 +65,7 @@ export function trackRecordTables(): Texts {
   return new Map([
     ['findings', text(findingRecord(databases, false))],
     ['controls', text(findingRecord(databases, true))],
-    ['track-record', `\`${TRACK_RECORD_COMMAND}\`\n\n${text(trackRecord())}`],
-  ]);
-}
-
-export function commandTables(): Texts {
-  const codes = Object.entries(exitCodes).map(([name, number]) => [
-    String(number),
-    exitCodeMeanings[name as keyof typeof exitCodes],
-  ]);
-  return new Map([
-    ['commands', commands.map(commandText).join('\n\n')],
-    ['exit-codes', table(['code', 'meaning'], codes)],
+    ['track-record', text(trackRecord())],
   ]);
 }
 
@@ -68,8 +78,7 @@ function tablesOf(
   return new Map(wanted.map(({ name, entries }) => [name, text(entries)]));
 }
 
-function wholeTable(entries: readonly CatalogueEntry[]): string {
-  const labels = [...new Set(entries.flatMap(({ details }) => Object.keys(details)))];
+function entryTable(entries: readonly CatalogueEntry[], labels: readonly string[]): string {
   return table(
     ['name', 'description', ...labels],
     entries.map(({ name, summary, details }) => [
@@ -78,28 +87,6 @@ function wholeTable(entries: readonly CatalogueEntry[]): string {
       ...labels.map((label) => details[label] ?? ''),
     ]),
   );
-}
-
-function commandText(command: Command): string {
-  const operands = command.operands.map(({ name, required, variadic }) => {
-    const shown = variadic ? `${name}…` : name;
-    return required ? ` <${shown}>` : ` [${shown}]`;
-  });
-  const rows = Object.entries(command.options).map(([key, row]) => [
-    code(flagUsage(key, row)),
-    row.summary,
-    row.kind === 'value' ? (row.shown ?? '') : '',
-  ]);
-  return [
-    `## ${code(`ordeal ${command.name}${operands.join('')}`)}`,
-    '',
-    `${command.summary.replace(/^./, (letter) => letter.toUpperCase())}.`,
-    '',
-    ...(rows.length === 0 ? [] : [table(['option', 'meaning', 'default'], rows), '']),
-    '```',
-    ...command.examples.map(({ line, what }) => `npx ordeal ${line}   # ${what}`),
-    '```',
-  ].join('\n');
 }
 
 export function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -116,7 +103,7 @@ function cell(text: string): string {
   return escaped.startsWith('`') ? escaped : escaped.replaceAll('<', '&lt;');
 }
 
-function code(text: string): string {
+export function code(text: string): string {
   return `\`${text}\``;
 }
 

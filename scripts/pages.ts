@@ -1,12 +1,12 @@
 // Which pages have parts that are made from the code, and how such a part gets into its page.
 
+import { commandTables } from './command-tables.ts';
 import { composeTables } from './compose-tables.ts';
 import { configurationTables } from './configuration-tables.ts';
 import { faultTables } from './evidence-table.ts';
 import { modelTables } from './model-tables.ts';
 import {
   bundledTables,
-  commandTables,
   findingTable,
   plantedBugTables,
   type Texts,

@@ -1,11 +1,10 @@
-// The page of workloads: which one is for what a system promises, what each holds it to, and what
-// it asks of a client.
+// The generated parts of docs/workloads.md: each workload's guarantee, checkers and operations.
 
 import type { Checker } from '../checkers/checker.ts';
 import { createRandom } from '../src/base/random.ts';
 import { workloads } from '../workloads/index.ts';
 import type { OperationShape, Workload } from '../workloads/workload.ts';
-import { type Texts, table } from './page-tables.ts';
+import { code, type Texts, table } from './page-tables.ts';
 
 export function workloadTables(): Texts {
   const rows = workloads.map(({ name, promise }) => [promise, `[${name}](#${name})`]);
@@ -16,22 +15,24 @@ export function workloadTables(): Texts {
 }
 
 function sectionOf(workload: Workload): string {
-  const { name, summary, operations } = workload;
-  const checks = checkersOf(workload).flatMap(({ name: checker, promise }) =>
-    promise === null ? [] : [[`\`${checker}\``, promise]],
-  );
+  const checkers = checkersOf(workload)
+    .filter(({ promise }) => promise !== null)
+    .map(({ name }) => code(name));
+  const operations = operationTable(workload);
+  const first = workloads.find((each) => operationTable(each) === operations) ?? workload;
   return [
-    `### ${name}`,
+    `### ${workload.name}`,
     '',
-    summary.replace(/^./, (letter) => letter.toUpperCase()).replace(/[^?]$/, '$&.'),
+    workload.summary.replace(/^./, (letter) => letter.toUpperCase()).replace(/[^?]$/, '$&.'),
+    `Checked by ${checkers.join(', ')}.`,
     '',
-    table(['checker', 'guarantee'], checks),
-    '',
-    table(
-      ['operation', 'key', 'value', 'result', '`fail` if'],
-      Object.entries(operations).map(([f, shape]) => rowOf(f, shape)),
-    ),
+    first === workload ? operations : `It has the operations of [${first.name}](#${first.name}).`,
   ].join('\n');
+}
+
+function operationTable({ operations }: Workload): string {
+  const rows = Object.entries(operations).map(([f, shape]) => rowOf(f, shape));
+  return table(['operation', 'key', 'value', 'result', '`fail` if'], rows);
 }
 
 function rowOf(f: string, shape: OperationShape): readonly string[] {
