@@ -23,7 +23,7 @@ export const processVariables: Variables = [
   ],
   ['ORDEAL_REDIS_UPGRADE', 'the server binary to which the Redis suite upgrades'],
   ['ORDEAL_SHARDS', 'the number of shards of a [campaign](campaigns.md)'],
-  ['ORDEAL_SLOT', "this task's shard, counted from 1"],
+  ['ORDEAL_SLOT', "Swarm: this task's shard, counted from 0"],
   [
     'JOB_COMPLETION_INDEX ORDEAL_SHARD_LIST',
     "Kubernetes: the pod's index, and optionally the shard for each index",
