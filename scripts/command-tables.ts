@@ -17,19 +17,20 @@ export function commandTables(): Texts {
     String(number),
     exitCodeMeanings[name as keyof typeof exitCodes],
   ]);
+  const owners = firstCommands();
   return new Map([
-    ['commands', commands.map(commandText).join('\n\n')],
+    ['commands', commands.map((command) => commandText(command, owners)).join('\n\n')],
     ['exit-codes', table(['code', 'meaning'], codes)],
   ]);
 }
 
-function commandText(command: Command): string {
+function commandText(command: Command, owners: ReadonlyMap<string, Command>): string {
   const operands = command.operands.map(({ name, required, variadic }) => {
     const shown = variadic ? `${name}…` : name;
     return required ? ` <${shown}>` : ` [${shown}]`;
   });
   const describedIn = (owner: Command): readonly OptionRow[] =>
-    optionRows(command).filter((row) => firstCommandWith(row) === owner);
+    optionRows(command).filter(({ cells }) => owners.get(cells.join()) === owner);
   const rows = describedIn(command).map(({ cells }) => cells);
   const references = commands
     .filter((other) => other !== command)
@@ -54,10 +55,14 @@ function optionRows({ options }: Command): readonly OptionRow[] {
   }));
 }
 
-/** The meaning and the default must match too. */
-function firstCommandWith({ cells }: OptionRow): Command | undefined {
-  return commands.find((command) =>
-    optionRows(command).some((row) => row.cells.join() === cells.join()),
+/** The first command with each option, keyed by its flag, meaning and default. */
+function firstCommands(): ReadonlyMap<string, Command> {
+  return new Map(
+    commands
+      .toReversed()
+      .flatMap((command) =>
+        optionRows(command).map(({ cells }) => [cells.join(), command] as const),
+      ),
   );
 }
 
