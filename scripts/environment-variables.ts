@@ -10,7 +10,7 @@ export const processVariables: Variables = [
     '`1` reaches containers through [the tunnel](engines.md), even on a local engine',
   ],
   ['ORDEAL_PUBLISH_PORTS', 'an alias of `ORDEAL_TUNNEL`'],
-  ['ORDEAL_BASE_IMAGE', 'a local base image for sandboxes and node programs'],
+  ['ORDEAL_BASE_IMAGE', 'a local base image for sandboxes and hosted nodes'],
   ['ORDEAL_DEBIAN_IMAGE', 'the image in which `debian(…)` runs `apt`'],
   ['ORDEAL_OPENER', 'the program that opens reports, instead of the default browser'],
   [
@@ -23,7 +23,7 @@ export const processVariables: Variables = [
   ],
   ['ORDEAL_REDIS_UPGRADE', 'the server binary to which the Redis suite upgrades'],
   ['ORDEAL_SHARDS', 'the number of shards of a [campaign](campaigns.md)'],
-  ['ORDEAL_SLOT', "this task's shard, counted from 1"],
+  ['ORDEAL_SLOT', "Swarm: this task's shard, counted from 0"],
   [
     'JOB_COMPLETION_INDEX ORDEAL_SHARD_LIST',
     "Kubernetes: the pod's index, and optionally the shard for each index",
