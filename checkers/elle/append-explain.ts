@@ -11,7 +11,10 @@ import { opIndex, recordedMops, type TransactionTable } from './transactions.ts'
 
 /** Explains the edges that appendGraph makes. */
 export function appendExplainer(table: TransactionTable, orders: AppendOrders): ExplainEdge {
-  return ({ from, to, relation }, first, second) => {
+  return ({ from, to, relation, span }, first, second) => {
+if (span !== undefined) {
+ return relation === RW ? missedAppend(table, ...span, first, second) : laterAppend(table, orders, ...span, first, second);
+}
     const evidence =
       relation === WW
         ? explainOverwrite(table, orders, from, to, first, second)
@@ -48,24 +51,30 @@ function explainOverwrite(
   const { mops } = table;
   for (const append of mopsOf(table, to)) {
     if (mops.kind[append] !== WRITE) continue;
-    const keyId = mops.key[append]!;
-    const before = appendOfSlot(orders, keyId, slotBefore(table, orders, append));
+    const before = appendOfSlot(orders, mops.key[append]!, slotBefore(table, orders, append));
     if (before < 0 || mops.txn[before] !== from) continue;
+    return laterAppend(table, orders, before, append, first, second);
+  }
+  return undefined;
+}
+
+function laterAppend(table: TransactionTable, { longest, position }: AppendOrders, before: number, append: number, first: string, second: string): EdgeReason {
+    const { mops } = table;
+    const [from, to] = [mops.txn[before]!, mops.txn[append]!];
     const [value, nextValue] = [valueAppendedBy(table, before), valueAppendedBy(table, append)];
-    const key = mops.keys[keyId]!;
+    const key = mops.keys[mops.key[append]!]!;
     const appended = `${second} appended ${show(nextValue)} to key ${showKey(key)}`;
-    const shows = orders.longest[keyId]!;
+    const shows = longest[mops.key[append]!]!;
     const witness = shows < 0 ? to : mops.txn[shows]!;
     const seenBy =
       witness === from || witness === to ? '' : `, as read by #${opIndex(table, witness)}`;
+    const after = position[append] === position[before]! + 1 ? 'right after' : 'after';
     const text =
-      orders.position[append]! < 0
+      position[append]! < 0
         ? `${appended}, which no transaction read, so it came after ${first}'s append of ` +
           `${show(value)}, the last element observed${seenBy}`
-        : `${appended} right after ${first} appended ${show(value)}${seenBy}`;
+        : `${appended} ${after} ${first} appended ${show(value)}${seenBy}`;
     return { text, key, value, nextValue, ...(seenBy === '' ? {} : { witness }) };
-  }
-  return undefined;
 }
 
 function explainRead(
@@ -108,7 +117,13 @@ function explainMissed(
     const read = reads.find(
       (mop) => mops.key[mop] === mops.key[append] && slotOfRead(table, orders, mop) === slot,
     );
-    if (read === undefined) continue;
+if (read !== undefined) return missedAppend(table, read, append, first, second);
+}
+return undefined;
+}
+
+function missedAppend(table: TransactionTable, read: number, append: number, first: string, second: string): EdgeReason {
+const { mops } = table;
     const value = mops.readNull[read] === 1 ? null : mops.lists.of(read);
     const nextValue = valueAppendedBy(table, append);
     const key = mops.keys[mops.key[append]!]!;
@@ -120,6 +135,4 @@ function explainMissed(
       value,
       nextValue,
     };
-  }
-  return undefined;
 }

@@ -9,6 +9,7 @@ import type { AppendOrders } from './append-orders.ts';
 import { appendOf, OUTSIDE, sharedLengths } from './append-orders.ts';
 import { EdgeList, RW, WR, WW } from './edge-list.ts';
 import { WRITE } from './micro-ops.ts';
+import type { VersionOrder } from './shortcuts.ts';
 import { FAIL, type TransactionTable } from './transactions.ts';
 
 /** Most anti-dependencies on appends to one key that nobody saw. */
@@ -56,6 +57,32 @@ export function appendGraph(table: TransactionTable, orders: AppendOrders): Appe
     }
   }
   return { edges, isComplete };
+}
+
+/**
+ * The order on which all reads of a key agree. A version is identified by a micro-operation: the
+ * append that created it, or a read of it.
+ */
+export function appendVersionOrder(table: TransactionTable, orders: AppendOrders): VersionOrder {
+  const { mops, firstMop } = table;
+  let agreed: Int32Array | undefined;
+  return {
+    versionsOf(txn, access) {
+      const found: number[] = [];
+      for (let mop = firstMop[txn]!; mop < firstMop[txn + 1]!; mop += 1) {
+        if (access === WRITE ? orders.position[mop]! >= 0 : orders.isPrefix[mop] === 1) found.push(mop);
+      }
+      return found;
+    },
+    successors(mop) {
+      agreed ??= sharedLengths(table, orders);
+      const key = mops.key[mop]!;
+      const next = mops.kind[mop] === WRITE ? orders.position[mop]! + 1 : mops.lists.lengthOf(mop);
+      const isKnown = next < agreed[key]! && orders.hasDuplicates[key] === 0;
+      return isKnown ? [orders.versions[orders.orderStart[key]! + next]!] : [];
+    },
+    writerOf: (append) => possibleWriter(table, append),
+  };
 }
 
 /**

@@ -8,7 +8,7 @@
 
 import { canonicalJson } from '../../src/base/json.ts';
 import type { AppendOrders } from './append-orders.ts';
-import { type Findings, listed, show, showKey } from './findings.ts';
+import { type Findings, listed, show, showKey, WITNESS_SIZE_MAX } from './findings.ts';
 import { type MicroOpColumns, WRITE } from './micro-ops.ts';
 import { FAIL, OK, opIndex, type TransactionTable } from './transactions.ts';
 
@@ -115,7 +115,7 @@ function addLostUpdate(table: TransactionTable, all: readonly number[], findings
       `${listed(ops)} ${ops.length === 2 ? 'both' : 'all'} read ` +
       `${show(list)} in key ${showKey(key)} and then appended to it.`,
     key,
-    ops,
+    ops: ops.slice(0, WITNESS_SIZE_MAX),
     details: { list },
   }));
 }

@@ -35,9 +35,9 @@ function peel(
   order: OrderGraph,
 ): Int32Array | undefined {
   const waysIn = int32Column(order.nodeCount);
-  for (const node of data.to) waysIn[node]! += 1;
-  for (const node of order.after) if (node >= 0) waysIn[node]! += 1;
-  for (const node of order.byInvocation.subarray(order.barrierStart[0]!)) waysIn[node]! += 1;
+  for (const targets of [data.to, order.after, order.byInvocation.subarray(order.barrierStart[0]!)]) {
+    countTargets(targets, waysIn);
+  }
   for (let node = transactionCount + 1; node < order.nodeCount; node += 1) waysIn[node]! += 1;
   const free = int32Column(order.nodeCount);
   let count = 0;
@@ -66,6 +66,10 @@ function peel(
     if (node + 1 < order.nodeCount) enter(node + 1);
   }
   return count === order.nodeCount ? undefined : waysIn;
+}
+
+function countTargets(targets: Int32Array, waysIn: Int32Array): void {
+  for (let i = 0; i < targets.length; i += 1) if (targets[i]! >= 0) waysIn[targets[i]!]! += 1;
 }
 
 class ComponentSearch {

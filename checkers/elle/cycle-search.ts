@@ -1,4 +1,4 @@
-// The shortest cycle of a kind in one component, exactly, without time limits.
+// The shortest cycle of a kind in one component.
 //
 // Every kind names a relation that its cycles must contain at least once: rw for the G-single
 // family. Take the edges a → b of that relation, grouped by b; one breadth-first search from b,
@@ -14,7 +14,8 @@
 // on the number of steps, as that problem is NP-hard.
 
 import type { CycleKind } from './cycle-kinds.ts';
-import { PROCESS, REALTIME, RW } from './edge-list.ts';
+import { PROCESS, REALTIME, RW, WR } from './edge-list.ts';
+import type { Pulse } from './limit.ts';
 import { LivingEdges } from './living-edges.ts';
 import type { LocalGraph, RealTimeOrder } from './local-graph.ts';
 import { type LocalCycle, type TriedEdges, tryCycle } from './try-cycle.ts';
@@ -28,17 +29,46 @@ const ORDERED = 1;
 const AFTER_RW = 2;
 const LAYERS = 4;
 
-/** The shortest cycle of a kind, the first one found among equals; undefined when there is none. */
-export function shortestCycle(graph: LocalGraph, kind: CycleKind): LocalCycle | undefined {
-  return new CycleSearch(graph, kind).run();
+/** The searches of one component, which share its topological orders. */
+export class CycleSearches {
+  readonly graph: LocalGraph;
+  readonly #orders = new Map<number, WalkOrder>();
+
+  constructor(graph: LocalGraph) {
+    this.graph = graph;
+  }
+
+  /** Yields ever shorter cycles of a kind. The last is a shortest one, unless `pulse` stops it. */
+  *cycles(kind: CycleKind, pulse: Pulse): Generator<LocalCycle> {
+    // The order with wr edges is usually there already, and also rules out cycles without them.
+    if (!this.#mayClose(kind, this.#order(kind, kind.walks | WR))) return;
+    yield* new CycleSearch(this.graph, kind, this.#order(kind, kind.walks), pulse).run();
+  }
+
+  #mayClose({ starts }: CycleKind, order: WalkOrder): boolean {
+    const { from, to, relation } = this.graph;
+    for (let edge = 0; edge < to.length; edge += 1) {
+      if (relation[edge] === starts && order.mayReach(to[edge]!, from[edge]!)) return true;
+    }
+    return false;
+  }
+
+  #order({ ordered }: CycleKind, relations: number): WalkOrder {
+    const walks = relations | (ordered ? PROCESS : 0);
+    const order =
+      this.#orders.get(walks) ??
+      new WalkOrder(this.graph, { walks }, ordered ? this.graph.realtime : undefined);
+    this.#orders.set(walks, order);
+    return order;
+  }
 }
 
 class CycleSearch {
   readonly #graph: LocalGraph;
   readonly #kind: CycleKind;
   readonly #living: LivingEdges;
-  /** Where time is among the walks, which edges cannot be closed; without it, `#living` knows. */
-  readonly #order: WalkOrder | undefined;
+  readonly #order: WalkOrder;
+  readonly #pulse: Pulse;
   /** Per state, the number of the search that reached it last. */
   readonly #reached: Int32Array;
   readonly #parent: Int32Array;
@@ -50,22 +80,22 @@ class CycleSearch {
   /** Relations that may be walked, those of time included. */
   readonly #walks: number;
   #search = 0;
+  /** Of the nodes that can close this search, the last in `#order`. */
+  #lastSource = -1;
   /** How many nodes, by invocation, this search has not reached by an edge of real time. */
   #notReachedInTime = 0;
   #best: LocalCycle | undefined;
   /** What is left of the steps that may be spent on trying. */
   #stepsLeft = TRIES_MAX;
 
-  constructor(graph: LocalGraph, kind: CycleKind) {
+  constructor(graph: LocalGraph, kind: CycleKind, order: WalkOrder, pulse: Pulse) {
     const states = graph.members.length * LAYERS;
     this.#graph = graph;
     this.#kind = kind;
     this.#walks = kind.walks | (kind.ordered ? PROCESS : 0);
     this.#living = new LivingEdges(graph, kind);
-    this.#order =
-      kind.ordered && graph.realtime !== undefined
-        ? new WalkOrder(graph, kind, graph.realtime)
-        : undefined;
+    this.#order = order;
+    this.#pulse = pulse;
     this.#reached = new Int32Array(states);
     this.#parent = new Int32Array(states);
     this.#relation = new Uint8Array(states);
@@ -74,25 +104,28 @@ class CycleSearch {
     this.#closes = new Int32Array(graph.members.length);
   }
 
-  run(): LocalCycle | undefined {
+  *run(): Generator<LocalCycle> {
     const { enteringStart, entering, from, relation, members } = this.#graph;
     for (let target = 0; target < members.length; target += 1) {
       this.#search += 1;
-      let sources = 0;
+      this.#lastSource = -1;
       for (let i = enteringStart[target]!; i < enteringStart[target + 1]!; i += 1) {
         const edge = entering[i]!;
         if (relation[edge] !== this.#kind.starts || !this.#living.has(edge)) continue;
-        if (this.#order?.mayReach(target, from[edge]!) === false) continue;
+        if (!this.#order.mayReach(target, from[edge]!)) continue;
         this.#closes[from[edge]!] = this.#search;
-        sources += 1;
+        if (this.#lastSource < 0 || this.#order.mayReach(this.#lastSource, from[edge]!)) {
+this.#lastSource = from[edge]!;
+}
       }
-      if (sources === 0) continue;
+      if (this.#lastSource < 0) continue;
+const before = this.#best;
       const last = this.#reachSource(target);
       if (last >= 0 && !this.#keep(last)) this.#keepByTrying(target, this.#depth[last]! + 1);
+if (this.#best !== before) yield this.#best!;
       if (this.#best?.nodes.length === 2) break;
       this.#living.removeEntering(target, this.#kind.starts);
     }
-    return this.#best;
   }
 
   /**
@@ -131,6 +164,7 @@ class CycleSearch {
     const walks = this.#walks;
     const node = (state / LAYERS) | 0;
     let tail = queueTail;
+this.#pulse(1 + start[node + 1]! - start[node]!);
     for (let edge = start[node]!; edge < start[node + 1]!; edge += 1) {
       const taken = relation[edge]!;
       if (!this.#living.has(edge) || (taken & walks) === 0) continue;
@@ -154,22 +188,26 @@ class CycleSearch {
     const node = (state / LAYERS) | 0;
     let tail = queueTail;
     if (immediate !== undefined) {
+this.#pulse(immediate.to[node]! - immediate.from[node]!);
       for (let i = immediate.from[node]!; i < immediate.to[node]!; i += 1) {
         tail = this.#enqueue(byInvocation[i]! * LAYERS + ORDERED, state, REALTIME, tail);
       }
       return tail;
     }
+const before = this.#notReachedInTime;
     while (this.#notReachedInTime > 0) {
       const next = byInvocation[this.#notReachedInTime - 1]!;
       if (invoked[next]! <= completed[node]!) break;
       this.#notReachedInTime -= 1;
       tail = this.#enqueue(next * LAYERS + ORDERED, state, REALTIME, tail);
     }
+this.#pulse(before - this.#notReachedInTime);
     return tail;
   }
 
   #enqueue(state: number, parent: number, relation: number, tail: number): number {
     if (this.#reached[state] === this.#search) return tail;
+if (!this.#order.mayReach((state / LAYERS) | 0, this.#lastSource)) return tail;
     this.#reached[state] = this.#search;
     this.#parent[state] = parent;
     this.#relation[state] = relation;
@@ -209,6 +247,7 @@ class CycleSearch {
       closes: (node) => this.#closes[node] === this.#search,
       has: (edge) => this.#living.has(edge),
       steps: this.#stepsLeft,
+pulse: this.#pulse,
     };
     for (let length = lengthMin; length < lengthMax && allows.steps > 0; length += 1) {
       const cycle = tryCycle(this.#graph, this.#kind, target, length, allows);

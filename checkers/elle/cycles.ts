@@ -2,7 +2,7 @@
 
 import { components } from './components.ts';
 import { type CycleKind, cycleKinds } from './cycle-kinds.ts';
-import { shortestCycle } from './cycle-search.ts';
+import { CycleSearches } from './cycle-search.ts';
 import { type EdgeList, PROCESS, REALTIME, RW, WR } from './edge-list.ts';
 import {
   type LocalGraph,
@@ -11,6 +11,9 @@ import {
   withImmediateTime,
 } from './local-graph.ts';
 import { boundary } from './models.ts';
+import { EXAMPLES_MAX, WITNESS_SIZE_MAX } from './findings.ts';
+import { attempt, isLong, OverAllowance, type Pulse, Stopped, withAllowance } from './limit.ts';
+import { type VersionOrder, type VersionSpan, withShortcuts } from './shortcuts.ts';
 import type { OrderGraph } from './order-graph.ts';
 import type { TransactionTable } from './transactions.ts';
 import type { LocalCycle } from './try-cycle.ts';
@@ -39,67 +42,133 @@ export interface Ring {
   readonly txns: readonly number[];
   /** The relation of each edge, as in edge-list.ts. */
   readonly relations: readonly number[];
+  /** For each edge that skips versions, the two that it connects. */
+  readonly spans: readonly (VersionSpan | undefined)[];
 }
 
+export interface CycleOptions {
+  readonly realTimeEdges?: RealTimeEdges | undefined;
+  /** Kinds on which the verdict depends. If there is such a cycle, at least one is found. */
+  readonly decisive?: ReadonlySet<string> | undefined;
+  /** Allows long cycles to be shortened. */
+  readonly versions?: VersionOrder;
+}
+
+/** The allowance of one search: passes over its component, plus its share of a fixed amount. */
+const ALLOWANCE = { passes: 4, long: 200_000, short: 50_000_000 } as const;
+
 /**
- * The shortest cycle of each kind in each component. A kind is not looked for when the cycles
- * already found in the same component rule out every model that it would. `onComponent` is called
- * before each component and may throw to stop.
+ * The shortest cycle of each kind in each component that a search finds within its allowance. A kind
+ * is skipped if short cycles of the same component already rule out every model that it would. If
+ * `pulse` stops the search, the cycles found so far are yielded before its error is thrown.
  */
-export function findCycles(
+export function* findCycles(
   table: TransactionTable,
   edges: EdgeList,
   order: OrderGraph,
-  onComponent: () => void,
-  realTimeEdges: RealTimeEdges = 'any',
-): readonly Cycle[] {
+  pulse: Pulse,
+  { realTimeEdges = 'any', decisive, versions }: CycleOptions = {},
+): Generator<Cycle> {
   const data = edges.adjacency(table.count);
   const localOf = new Int32Array(table.count).fill(-1);
-  const found: Cycle[] = [];
-  for (const members of components(table.count, data, order)) {
-    onComponent();
+  const kinds = cycleKinds(order.kind);
+  const parts = components(table.count, data, order);
+  const share = (isLong(table) ? ALLOWANCE.long : ALLOWANCE.short) / parts.length;
+  const counts = new Map<string, number>();
+  const unfinished: (readonly [CycleSearches, CycleKind])[] = [];
+  const limited = ({ to, members }: LocalGraph): Pulse =>
+    withAllowance(pulse, share + ALLOWANCE.passes * (to.length + members.length));
+  const completed = (graph: LocalGraph, kind: CycleKind, cycle: LocalCycle): Cycle => {
+    const name = kindOfCycle(cycle.relations);
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+    const isDescribed = counts.get(name)! <= EXAMPLES_MAX;
+    return {
+      kind: name,
+      ...rotated(graph, isDescribed ? shortened(graph, kind, cycle, versions) : cycle),
+      componentSize: graph.members.length,
+      neighbours: isDescribed ? neighboursOf(graph, kind, cycle, limited(graph)) : undefined,
+    };
+  };
+  for (const members of parts) {
+    pulse();
     const graph = localGraph(table, data, order, members, localOf, realTimeEdges);
-    found.push(...cyclesOfComponent(graph, order));
+    const searches = new CycleSearches(graph);
+    const found: Cycle[] = [];
+    const stopped = attempt(() => {
+      for (const kind of kinds) {
+        if (!isWanted(kind, found)) continue;
+        pulse(members.length);
+        const { cycle, stop } = shortest(searches, kind, limited(graph));
+        if (cycle !== undefined) {
+          const isNews = saysMore(kind.name, found);
+          if (isNews || cycle.nodes.length <= WITNESS_SIZE_MAX) found.push(completed(graph, kind, cycle));
+        }
+        if (stop instanceof OverAllowance) unfinished.push([searches, kind]);
+        else if (stop !== undefined) throw stop;
+      }
+    });
+    yield* found.sort((a, b) => Number(isShort(b)) - Number(isShort(a)));
+    if (stopped instanceof Stopped) throw stopped;
   }
-  return found;
+  for (const [searches, kind] of unfinished) {
+    if (decisive?.has(kind.name) !== true) continue;
+    if ([...counts.keys()].some((name) => decisive.has(name))) return;
+    const [first] = searches.cycles(kind, pulse);
+    if (first !== undefined) yield completed(searches.graph, kind, first);
+  }
 }
 
-function cyclesOfComponent(graph: LocalGraph, order: OrderGraph): Cycle[] {
-  const found: Cycle[] = [];
-  for (const kind of cycleKinds(order.kind)) {
-    if (!saysMore(kind.name, found)) continue;
-    const cycle = shortestCycle(graph, kind);
-    if (cycle === undefined) continue;
-    const name = kindOfCycle(cycle.relations);
-    found.push({
-      kind: name,
-      ...rotated(graph, cycle),
-      componentSize: graph.members.length,
-      neighbours: neighboursOf(graph, kind, name, cycle),
-    });
-  }
-  return found;
+function shortest(
+  searches: CycleSearches,
+  kind: CycleKind,
+  pulse: Pulse,
+): { readonly cycle: LocalCycle | undefined; readonly stop: Stopped | undefined } {
+  let cycle: LocalCycle | undefined;
+  const stop = attempt((): undefined => {
+    for (const shorter of searches.cycles(kind, pulse)) cycle = shorter;
+  });
+  return { cycle, stop };
+}
+
+function isShort({ txns }: Ring): boolean {
+  return txns.length <= WITNESS_SIZE_MAX;
+}
+
+/** Real time often gives a short witness where the dependencies alone give a long one. */
+function isWanted({ name }: CycleKind, found: readonly Cycle[]): boolean {
+  return saysMore(name, found) || (name.endsWith('-realtime') && !found.some(isShort));
+}
+
+function shortened(
+  graph: LocalGraph,
+  kind: CycleKind,
+  cycle: LocalCycle,
+  versions: VersionOrder | undefined,
+): LocalCycle {
+  const { nodes, relations } = cycle;
+  if (nodes.length <= WITNESS_SIZE_MAX || relations.includes(REALTIME)) return cycle;
+  const shorter = versions === undefined ? cycle : withShortcuts(graph, kind, cycle, versions);
+  return kindOfCycle(shorter.relations) === kindOfCycle(relations) ? shorter : cycle;
 }
 
 function neighboursOf(
   graph: LocalGraph,
   kind: CycleKind,
-  name: string,
-  { nodes }: LocalCycle,
+  { nodes, relations }: LocalCycle,
+  pulse: Pulse,
 ): Ring | undefined {
   const { realtime, members } = graph;
   if (!kind.ordered || realtime === undefined || realtime.immediate !== undefined) return undefined;
   if (members.length > NEIGHBOURS_SIZE_MAX) return undefined;
-  const cycle = shortestCycle(withImmediateTime(graph), kind);
-  if (cycle === undefined || cycle.nodes.length <= nodes.length) return undefined;
-  return kindOfCycle(cycle.relations) === name ? rotated(graph, cycle) : undefined;
+  const { cycle, stop } = shortest(new CycleSearches(withImmediateTime(graph)), kind, pulse);
+  if (stop !== undefined || cycle === undefined || cycle.nodes.length <= nodes.length) return undefined;
+  return kindOfCycle(cycle.relations) === kindOfCycle(relations) ? rotated(graph, cycle) : undefined;
 }
 
 /** Whether a kind would rule out a model that the cycles found so far leave standing. */
 function saysMore(kind: string, found: readonly Cycle[]): boolean {
-  const ruledOut = boundary(found.map((cycle) => cycle.kind));
-  const { not, alsoNot } = boundary([kind]);
-  return [...not, ...alsoNot].some((model) => ruledOut.rest.includes(model));
+  const { rest } = boundary(found.map((cycle) => cycle.kind));
+  return boundary([kind]).not.some((model) => rest.includes(model));
 }
 
 /** What a cycle of these edges is called; see cycle-kinds.ts. */
@@ -127,5 +196,6 @@ function rotated(graph: LocalGraph, cycle: LocalCycle): Ring {
   return {
     txns: nodes.map((_, i) => graph.members[nodes[at(i)]!]!),
     relations: relations.map((_, i) => relations[at(i)]!),
+spans: relations.map((_, i) => cycle.spans?.[at(i)]),
   };
 }

@@ -10,6 +10,7 @@ import { count } from '../../src/base/text.ts';
 import type { Cycle, Ring } from './cycles.ts';
 import { PROCESS, REALTIME, RW, WR, WW } from './edge-list.ts';
 import { type Finding, showMops } from './findings.ts';
+import type { VersionSpan } from './shortcuts.ts';
 import { opIndex, recordedMops, type TransactionTable } from './transactions.ts';
 
 /** Why one transaction precedes another, in words that follow "because". */
@@ -26,7 +27,7 @@ export interface EdgeReason {
 
 /** Explains a ww, wr or rw edge; `first` and `second` are what to call the two transactions. */
 export type ExplainEdge = (
-  edge: { readonly from: number; readonly to: number; readonly relation: number },
+  edge: { readonly from: number; readonly to: number; readonly relation: number; readonly span: VersionSpan | undefined },
   first: string,
   second: string,
 ) => EdgeReason;
@@ -83,7 +84,7 @@ function explainRing(table: TransactionTable, ring: Ring, explain: ExplainEdge) 
     const { witness, ...reason } =
       relation === PROCESS || relation === REALTIME
         ? explainTime(table, from, relation, ...names)
-        : explain({ from, to, relation }, ...names);
+        : explain({ from, to, relation, span: ring.spans[i] }, ...names);
     if (witness !== undefined) witnesses.push(opIndex(table, witness));
     return {
       from: cycle[i]!,

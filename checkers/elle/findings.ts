@@ -5,7 +5,10 @@ import type { Json } from '../../src/base/json.ts';
 import type { Anomaly } from '../checker.ts';
 
 /** How many anomalies of one kind are described unless told otherwise. */
-const EXAMPLES_MAX = 16;
+export const EXAMPLES_MAX = 16;
+
+/** A witness with more transactions is worth the search for a smaller one. */
+export const WITNESS_SIZE_MAX = 8;
 
 /** An anomaly before it is known whether there is room to describe it. */
 export interface Finding {
@@ -33,6 +36,18 @@ export class Findings {
       ...(key === undefined ? {} : { key: typeof key === 'string' ? key : JSON.stringify(key) }),
       ...(details === undefined ? {} : { details }),
     });
+  }
+
+  /** Whether an anomaly of one of these kinds was found. */
+  hasAny(kinds: ReadonlySet<string>): boolean {
+    return this.kinds().some((kind) => kinds.has(kind));
+  }
+
+  copy(): Findings {
+    const copy = new Findings();
+    copy.#anomalies.push(...this.#anomalies);
+    for (const [kind, count] of this.#counts) copy.#counts.set(kind, count);
+    return copy;
   }
 
   /** Kinds found, in the order of their names. */

@@ -7,7 +7,7 @@ import { OK, type TransactionTable } from './transactions.ts';
 export interface LocalGraph {
   /** The transaction behind each local number. */
   readonly members: Int32Array;
-  /** Edges out of local node n: start[n] up to start[n + 1]. Process edges are among them. */
+  /** Edges out of local node n: start[n] up to start[n + 1]. A process edge is the last one. */
   readonly start: Int32Array;
   readonly to: Int32Array;
   readonly from: Int32Array;
@@ -60,42 +60,41 @@ export function localGraph(
   members.forEach((txn, local) => {
     localOf[txn] = local;
   });
-  const from: number[] = [];
-  const to: number[] = [];
-  const relation: number[] = [];
+  const capacity = members.reduce((sum, txn) => sum + data.start[txn + 1]! - data.start[txn]! + 1, 0);
+  const from = new Int32Array(capacity);
+  const to = new Int32Array(capacity);
+  const relation = new Uint8Array(capacity);
   const start = new Int32Array(members.length + 1);
+  let count = 0;
+  const add = (local: number, txn: number, kind: number): void => {
+    if (txn < 0 || localOf[txn]! < 0) return;
+    from[count] = local;
+    to[count] = localOf[txn]!;
+    relation[count] = kind;
+    count += 1;
+  };
   members.forEach((txn, local) => {
     for (let edge = data.start[txn]!; edge < data.start[txn + 1]!; edge += 1) {
-      const target = localOf[data.to[edge]!]!;
-      if (target < 0) continue;
-      from.push(local);
-      to.push(target);
-      relation.push(data.relation[edge]!);
+      add(local, data.to[edge]!, data.relation[edge]!);
     }
-    const next = order.kind === 'process' ? order.after[txn]! : -1;
-    if (next >= 0 && localOf[next]! >= 0) {
-      from.push(local);
-      to.push(localOf[next]!);
-      relation.push(PROCESS);
-    }
-    start[local + 1] = from.length;
+    if (order.kind === 'process') add(local, order.after[txn]!, PROCESS);
+    start[local + 1] = count;
   });
   for (const txn of members) localOf[txn] = -1;
-  const targets = Int32Array.from(to);
   return {
     members,
     start,
-    to: targets,
-    from: Int32Array.from(from),
-    relation: Uint8Array.from(relation),
-    ...enteringEdges(targets, members.length),
+    to: to.subarray(0, count),
+    from: from.subarray(0, count),
+    relation: relation.subarray(0, count),
+    ...enteringEdges(to.subarray(0, count), members.length),
     realtime: order.kind === 'realtime' ? realTimeOrder(table, members, realTimeEdges) : undefined,
   };
 }
 
 function enteringEdges(to: Int32Array, nodeCount: number) {
   const enteringStart = new Int32Array(nodeCount + 1);
-  for (const target of to) enteringStart[target + 1]! += 1;
+  for (let edge = 0; edge < to.length; edge += 1) enteringStart[to[edge]! + 1]! += 1;
   for (let n = 0; n < nodeCount; n += 1) enteringStart[n + 1]! += enteringStart[n]!;
   const next = enteringStart.slice();
   const entering = new Int32Array(to.length);
@@ -118,9 +117,8 @@ function realTimeOrder(
     completed[local] = table.outcome[txn] === OK ? table.completed[txn]! : 0x7fffffff;
     invoked[local] = table.invoked[txn]!;
   });
-  const byInvocation = Int32Array.from(members.keys()).sort(
-    (a, b) => invoked[a]! - invoked[b]! || a - b,
-  );
+  // An array sorts nearly sorted input in linear time; a typed array does not.
+  const byInvocation = new Int32Array([...members.keys()].sort((a, b) => invoked[a]! - invoked[b]!));
   const order = { completed, invoked, byInvocation };
   return {
     ...order,

@@ -73,18 +73,24 @@ export interface Boundary {
  * Which models the anomalies rule out: those that forbid one of them, and all models that imply
  * such a model.
  */
-export function boundary(kinds: Iterable<string>): Boundary {
+export function boundary(kinds: readonly string[]): Boundary {
+  const name = kinds.join();
+  const known = boundaries.get(name);
+  if (known !== undefined) return known;
   const shown = new Set<string>();
   for (const kind of kinds) for (const implied of impliedAnomalies(kind)) shown.add(implied);
-  return ruledOut(
+  const found = ruledOut(
     modelNames.filter((model) => MODELS[model].forbids.some((kind) => shown.has(kind))),
   );
+  boundaries.set(name, found);
+  return found;
 }
+
+const boundaries = new Map<string, Boundary>();
 
 /** The same from models that are known not to hold. */
 export function ruledOut(models: readonly Model[]): Boundary {
-  const broken = new Set(models);
-  const out = modelNames.filter((model) => [...impliedModels(model)].some((m) => broken.has(m)));
+  const out = modelNames.filter((model) => models.some((one) => impliedModels(model).has(one)));
   const not = weakest(out);
   return {
     not,

@@ -13,6 +13,7 @@ import {
   versionValue,
   WRITES_FOLLOW_READS,
 } from './register-orders.ts';
+import { registerVersionOrder } from './register-graph.ts';
 import type { RegisterVersions } from './register-versions.ts';
 import type { TransactionTable } from './transactions.ts';
 
@@ -22,17 +23,19 @@ export function registerExplainer(
   versions: RegisterVersions,
   order: Adjacency,
 ): ExplainEdge {
-  const externals = (txn: number, kind: number) => {
-    const found: number[] = [];
-    for (let mop = table.firstMop[txn]!; mop < table.firstMop[txn + 1]!; mop += 1) {
-      const version = versions.external[mop]!;
-      if (version >= 0 && table.mops.kind[mop] === kind) found.push(version);
-    }
-    return found;
-  };
+  const { versionsOf: externals } = registerVersionOrder(table, versions, order);
   const keyOf = (version: number): Json => table.mops.keys[versions.key[version]!]!;
   const valueAt = (version: number) => versionValue(table, versions, version);
-  return ({ from, to, relation }, first, second): EdgeReason => {
+  return ({ from, to, relation, span }, first, second): EdgeReason => {
+const overwritten = (version: number, successor: number, because: string): EdgeReason => {
+        const [key, value, nextValue] = [keyOf(version), valueAt(version), valueAt(successor)];
+        const did = relation === WW ? 'wrote' : 'read';
+        const text =
+          `${first} ${did} ${show(value)} in key ${showKey(key)}, which ${second} overwrote with ` +
+          `${show(nextValue)} (${because})`;
+        return { text, key, value, nextValue };
+};
+if (span !== undefined) return overwritten(...span, 'by the order of the versions between them');
     if (relation === WR) {
       const read = externals(to, READ).find((version) => {
         const write = versions.writer[version]!;
@@ -48,13 +51,7 @@ export function registerExplainer(
       for (let i = order.start[version]!; i < order.start[version + 1]!; i += 1) {
         const successor = order.to[i]!;
         if (!later.has(successor)) continue;
-        const [key, value, nextValue] = [keyOf(version), valueAt(version), valueAt(successor)];
-        const did = relation === WW ? 'wrote' : 'read';
-        const because = sourceInWords(order.relation[i]!, second);
-        const text =
-          `${first} ${did} ${show(value)} in key ${showKey(key)}, which ${second} overwrote with ` +
-          `${show(nextValue)} (${because})`;
-        return { text, key, value, nextValue };
+return overwritten(version, successor, sourceInWords(order.relation[i]!, second));
       }
     }
     throw new Error('an edge of the graph has no reason');

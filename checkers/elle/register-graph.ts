@@ -5,6 +5,7 @@ import { type Adjacency, EdgeList, RW, WR, WW } from './edge-list.ts';
 import { READ } from './micro-ops.ts';
 import { INITIAL } from './register-orders.ts';
 import type { RegisterVersions } from './register-versions.ts';
+import type { VersionOrder } from './shortcuts.ts';
 import type { TransactionTable } from './transactions.ts';
 
 /**
@@ -24,10 +25,7 @@ export function registerGraph(
 ): EdgeList {
   const edges = new EdgeList(table.mops.count + (table.mops.count >> 1));
   const readers = readersByVersion(table, versions);
-  const writerOf = (version: number) => {
-    const mop = versions.writer[version]!;
-    return mop < 0 ? -1 : table.mops.txn[mop]!;
-  };
+  const { writerOf } = registerVersionOrder(table, versions, order);
   const hasOtherPredecessor = predecessorsBesidesNull(versions, order);
   const seenFrom = new Int32Array(versions.count).fill(-1);
   for (let version = 0; version < versions.count; version += 1) {
@@ -51,6 +49,24 @@ export function registerGraph(
     }
   }
   return edges;
+}
+
+export function registerVersionOrder({ mops, firstMop }: TransactionTable, versions: RegisterVersions, order: Adjacency): VersionOrder {
+  return {
+    versionsOf(txn, access) {
+      const found: number[] = [];
+      for (let mop = firstMop[txn]!; mop < firstMop[txn + 1]!; mop += 1) {
+        const version = versions.external[mop]!;
+        if (version >= 0 && mops.kind[mop] === access) found.push(version);
+      }
+      return found;
+    },
+    successors: (version) => order.to.subarray(order.start[version], order.start[version + 1]),
+    writerOf(version) {
+      const mop = versions.writer[version]!;
+      return mop < 0 ? -1 : mops.txn[mop]!;
+    },
+  };
 }
 
 /**

@@ -8,7 +8,7 @@
 import type { Json } from '../../src/base/json.ts';
 import { components } from './components.ts';
 import { type Adjacency, EdgeList } from './edge-list.ts';
-import { type Findings, show, showKey } from './findings.ts';
+import { type Findings, show, showKey, WITNESS_SIZE_MAX } from './findings.ts';
 import { WRITE } from './micro-ops.ts';
 import { precedingOnKey, timeless } from './order-graph.ts';
 import {
@@ -17,7 +17,9 @@ import {
   type Shown,
   shownVersions,
 } from './register-versions.ts';
-import { FAIL, OK, recordedMops, type TransactionTable } from './transactions.ts';
+import type { Pulse } from './limit.ts';
+import { shortVersionCycle, type VersionGraph } from './version-cycle.ts';
+import { FAIL, OK, opIndex, recordedMops, type TransactionTable } from './transactions.ts';
 
 /** What may be assumed about the order of versions. */
 export interface RegisterAssumptions {
@@ -52,13 +54,15 @@ export function registerOrders(
   versions: RegisterVersions,
   assumptions: RegisterAssumptions,
   findings: Findings,
+pulse: Pulse,
 ): Adjacency {
   const shown = shownVersions(table, versions);
   const edges = new EdgeList(versions.count + (versions.count >> 1));
   addInitial(versions, edges);
-  let accepted = edges.adjacency(versions.count);
+  let accepted: Adjacency | undefined;
   const used: number[] = [INITIAL];
   const attempt = (source: number, add: () => void) => {
+pulse(table.mops.count);
     const before = edges.count;
     add();
     const candidate = edges.adjacency(versions.count);
@@ -69,8 +73,14 @@ export function registerOrders(
       return;
     }
     edges.truncate(before);
-    const names = [...used, source].map((one) => SOURCE_NAMES.get(one)!);
-    for (const cycle of cycles) addCyclicVersions(table, versions, cycle, names, findings);
+    const sources = [...used, source];
+    const names = sources.map((one) => SOURCE_NAMES.get(one)!);
+    const graph: VersionGraph = {
+      ...{ table, versions, shown, edges: candidate },
+      usesRealTime: sources.includes(LINEARIZABLE),
+      usesProcesses: sources.includes(SEQUENTIAL),
+    };
+    for (const cycle of cycles) addCyclicVersions(graph, cycle, names, findings);
   };
   const { transactionOrder } = assumptions;
   if (transactionOrder !== undefined) {
@@ -86,7 +96,7 @@ export function registerOrders(
     const add = (before: number, after: number) => edges.add(before, after, LINEARIZABLE);
     attempt(LINEARIZABLE, () => precedingOnKey(table, shown, add));
   }
-  return accepted;
+  return accepted ?? edges.adjacency(versions.count);
 }
 
 /** The value of a version as it was recorded. */
@@ -103,21 +113,23 @@ export function versionValue(
 }
 
 function addCyclicVersions(
-  table: TransactionTable,
-  versions: RegisterVersions,
-  cycle: Int32Array,
+graph: VersionGraph,
+ component: Int32Array,
   sources: readonly string[],
   findings: Findings,
 ): void {
-  const key = table.mops.keys[versions.key[cycle[0]!]!]!;
+const { table, versions } = graph;
+  const key = table.mops.keys[versions.key[component[0]!]!]!;
   findings.add('cyclic-versions', () => {
-    const values = [...cycle].map((version) => versionValue(table, versions, version));
+const cycle = shortVersionCycle(graph, component);
+const listed = component.length > WITNESS_SIZE_MAX ? cycle.versions : [...component];
+    const values = listed.map((version) => versionValue(table, versions, version));
     return {
       summary:
         `The values ${show(values)} of key ${showKey(key)} form a cycle in the version order, ` +
         `according to ${sources.join(', ')}.`,
       key,
-      ops: [],
+      ops: cycle.txns.map((txn) => opIndex(table, txn)),
       details: { values, sources: [...sources] },
     };
   });

@@ -4,7 +4,7 @@
 
 import type { Json } from '../../src/base/json.ts';
 import { isBuiltOn, readUpdatedBy } from './append-updates.ts';
-import { type Findings, listed, show, showKey } from './findings.ts';
+import { type Findings, listed, show, showKey, WITNESS_SIZE_MAX } from './findings.ts';
 import { NIL_CODE } from './interner.ts';
 import { READ, showsOwnWrite } from './micro-ops.ts';
 import { StateTable } from './register-states.ts';
@@ -138,7 +138,7 @@ export function checkRegisterUpdates(table: TransactionTable, findings: Findings
         `${listed(ops)} ${ops.length === 2 ? 'both' : 'all'} read ` +
         `${show(value)} in key ${showKey(key)} and then wrote to that key.`,
       key,
-      ops,
+      ops: ops.slice(0, WITNESS_SIZE_MAX),
       details: { value },
     }));
   }

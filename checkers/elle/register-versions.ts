@@ -40,29 +40,31 @@ export function registerVersions(table: TransactionTable): RegisterVersions {
   const ids = new StateTable(mops);
   const external = new Int32Array(mops.count).fill(-1);
   const initial = new Int32Array(mops.keys.length).fill(-1);
-  const key: number[] = [];
-  const writer: number[] = [];
-  const holder: number[] = [];
+  const key = new Int32Array(mops.count);
+  const writer = new Int32Array(mops.count);
+  const holder = new Int32Array(mops.count);
+  let count = 0;
   for (let mop = 0; mop < mops.count; mop += 1) {
     if (!isExternal(table, mop)) continue;
     const keyId = mops.key[mop]!;
     const code = mops.code[mop]!;
-    const known = ids.add(keyId, code, key.length);
-    const version = known < 0 ? key.length : known;
+    const known = ids.add(keyId, code, count);
+    const version = known < 0 ? count : known;
     if (known < 0) {
-      key.push(keyId);
-      writer.push(-1);
-      holder.push(code === NIL_CODE ? -1 : mop);
+      count += 1;
+key[version] = keyId;
+      writer[version] = -1;
+      holder[version] = code === NIL_CODE ? -1 : mop;
       if (code === NIL_CODE) initial[keyId] = version;
     }
     external[mop] = version;
     if (mops.kind[mop] === WRITE) writer[version] = mop;
   }
   return {
-    count: key.length,
-    key: Int32Array.from(key),
-    writer: Int32Array.from(writer),
-    holder: Int32Array.from(holder),
+    count,
+    key: key.subarray(0, count),
+    writer: writer.subarray(0, count),
+    holder: holder.subarray(0, count),
     initial,
     external,
   };

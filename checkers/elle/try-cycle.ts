@@ -3,7 +3,9 @@
 
 import type { CycleKind } from './cycle-kinds.ts';
 import { PROCESS, REALTIME, RW } from './edge-list.ts';
+import type { Pulse } from './limit.ts';
 import type { LocalGraph } from './local-graph.ts';
+import type { VersionSpan } from './shortcuts.ts';
 
 /**
  * A cycle: edge i goes from nodes[i] to nodes[i + 1], the last one back to nodes[0]. Nodes are
@@ -12,7 +14,12 @@ import type { LocalGraph } from './local-graph.ts';
 export interface LocalCycle {
   readonly nodes: readonly number[];
   readonly relations: readonly number[];
+  /** For each edge that skips versions, the two that it connects. */
+  readonly spans?: readonly (VersionSpan | undefined)[];
 }
+
+/** A step costs about as much as this many edges of a breadth-first search. */
+const STEP_WORK = 10;
 
 /** What may be tried. */
 export interface TriedEdges {
@@ -22,6 +29,7 @@ export interface TriedEdges {
   readonly has: (edge: number) => boolean;
   /** Steps left; counted down. */
   steps: number;
+  readonly pulse: Pulse;
 }
 
 /**
@@ -51,6 +59,7 @@ export function tryCycle(
       if (onPath.has(next)) continue;
       if (kind.nonadjacent && relation === RW && before === RW) continue;
       allowed.steps -= 1;
+      allowed.pulse(STEP_WORK);
       if (allowed.steps <= 0) return false;
       nodes.push(next);
       relations.push(relation);
@@ -80,6 +89,7 @@ function* successors(
   const { byInvocation, invoked, completed, immediate } = graph.realtime;
   const from = immediate?.from[node] ?? 0;
   const to = immediate?.to[node] ?? byInvocation.length;
+  allowed.pulse(to - from);
   for (let place = from; place < to; place += 1) {
     const next = byInvocation[place]!;
     if (invoked[next]! > completed[node]!) yield [next, REALTIME];

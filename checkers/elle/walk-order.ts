@@ -14,15 +14,48 @@ export class WalkOrder {
   readonly #place: Int32Array;
 
   /** `realtime`: all pairs that are apart in time count, which is sound where only some do. */
-  constructor(graph: LocalGraph, { walks }: CycleKind, realtime: RealTimeOrder) {
+  constructor(graph: LocalGraph, { walks }: Pick<CycleKind, 'walks'>, realtime?: RealTimeOrder) {
+    this.#place = new Int32Array(graph.members.length).fill(NOT_PLACED);
+    if (realtime === undefined) this.#placeByCompletion(graph, walks);
+    else this.#placeInTime(graph, walks, realtime);
+  }
+
+  /** Depth-first: each node comes in its turn, or earlier if another one depends on it. */
+  #placeByCompletion(graph: LocalGraph, walks: number): void {
+    const { enteringStart, entering, from, relation, members } = graph;
+    const place = this.#place;
+    const isVisited = new Uint8Array(members.length);
+    const next = enteringStart.slice();
+    const path: number[] = [];
+    let placed = 0;
+    for (let root = 0; root < members.length; root += 1) {
+      if (isVisited[root] === 0) path.push(root);
+      while (path.length > 0) {
+        const node = path[path.length - 1]!;
+        isVisited[node] = 1;
+        if (next[node] === enteringStart[node + 1]) {
+          place[path.pop()!] = placed;
+          placed += 1;
+          continue;
+        }
+        const edge = entering[next[node]!]!;
+        next[node]! += 1;
+        if ((relation[edge]! & walks) === 0 || place[from[edge]!] !== NOT_PLACED) continue;
+        if (isVisited[from[edge]!] === 0) path.push(from[edge]!);
+        // The whole path is on a cycle or behind one.
+        else path.length = 0;
+      }
+    }
+  }
+
+  #placeInTime(graph: LocalGraph, walks: number, realtime: RealTimeOrder): void {
     const size = graph.members.length;
-    this.#place = new Int32Array(size).fill(NOT_PLACED);
     const blocking = new Int32Array(size);
     for (let edge = 0; edge < graph.to.length; edge += 1) {
       if ((graph.relation[edge]! & walks) !== 0) blocking[graph.to[edge]!]! += 1;
     }
     const { completed, invoked, byInvocation } = realtime;
-    const byCompletion = byInvocation.toSorted((a, b) => completed[a]! - completed[b]!);
+    const byCompletion = Array.from(byInvocation).sort((a, b) => completed[a]! - completed[b]!);
     const ready: number[] = [];
     let placed = 0;
     let begun = 0;

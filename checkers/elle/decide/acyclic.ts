@@ -2,6 +2,7 @@
 // transaction is two nodes, its commit and, above `nodeCount`, a place that only those steps lead
 // to and from (PolySI, VLDB 2023).
 
+import type { Pulse } from '../limit.ts';
 import { MISSED, NEXT, SAW, TIME } from './arrangement.ts';
 import { type Graph, GraphBuilder, shortCycles } from './graph.ts';
 import type { Problem } from './problem.ts';
@@ -11,7 +12,7 @@ export type Cycles = (
   graph: Graph,
   members: Int32Array,
   problem: Problem,
-  pulse: () => void,
+  pulse: Pulse,
 ) => readonly (readonly number[])[];
 
 /** No cycle at all. */
@@ -28,7 +29,7 @@ export const snapshotIsolation: Cycles = (graph, members, _problem, pulse) =>
 export const prefix: Cycles = (graph, members, _problem, pulse) =>
   split(graph, members, SAW | TIME, pulse);
 
-function split(graph: Graph, members: Int32Array, mayMissAfter: number, pulse: () => void) {
+function split(graph: Graph, members: Int32Array, mayMissAfter: number, pulse: Pulse) {
   const { nodeCount, from, to, kind } = graph;
   return cyclesOf(graph, members, 2 * nodeCount, pulse, (edge, add) => {
     if (kind[edge] === MISSED) add(nodeCount + from[edge]!, to[edge]!);
@@ -79,7 +80,7 @@ function cyclesOf(
   graph: Graph,
   members: Int32Array,
   nodeCount: number,
-  pulse: () => void,
+  pulse: Pulse,
   draw: (edge: number, add: (from: number, to: number) => void) => void,
 ): readonly (readonly number[])[] {
   const inside = new GraphBuilder(nodeCount, 2 * edgeCount(graph, members));
@@ -90,7 +91,7 @@ function cyclesOf(
 }
 
 /** The cycles of a graph whose edges stand for those of another; -1 stands for none. */
-function originals(graph: Graph, pulse: () => void): readonly (readonly number[])[] {
+function originals(graph: Graph, pulse: Pulse): readonly (readonly number[])[] {
   return shortCycles(graph, pulse).map((cycle) =>
     cycle.map((edge) => graph.why[edge]!).filter((edge) => edge >= 0),
   );

@@ -3,6 +3,7 @@
 // depends on it; until then the guess of the moment stands. What cannot be all at once becomes a
 // clause.
 
+import type { Pulse } from '../limit.ts';
 import { Clauses } from './clauses.ts';
 import { INITIAL, type Problem } from './problem.ts';
 
@@ -85,7 +86,7 @@ export class Choices {
   }
 
   /** Whether there are choices that nothing known forbids; if so, they are taken. */
-  choose(pulse: () => void): boolean {
+  choose(pulse: Pulse): boolean {
     if (!this.#clauses.solve(pulse)) return false;
     const { seenStart } = this.#problem;
     for (const [read, first] of this.#reads) {

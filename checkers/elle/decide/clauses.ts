@@ -5,6 +5,8 @@
 //
 // A literal is twice the number of its variable, plus one where the variable must be false.
 
+import type { Pulse } from '../limit.ts';
+
 const OPEN = -1;
 
 interface Clause {
@@ -76,7 +78,7 @@ export class Clauses {
   }
 
   /** Whether all clauses can hold; `isTrue` then says how. `pulse` may throw to stop. */
-  solve(pulse: () => void): boolean {
+  solve(pulse: Pulse): boolean {
     let conflicts = 0;
     this.#backTo(0);
     this.#sortVariables();
@@ -91,6 +93,7 @@ export class Clauses {
         this.#learn(conflict);
         next = 0;
         conflicts += 1;
+pulse(this.#trail.length);
         if (conflicts % RESTART === 0) {
           pulse();
           this.#backTo(0);

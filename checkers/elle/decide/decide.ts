@@ -4,6 +4,7 @@
 // takes exponential time at worst (Papadimitriou 1979). Counterparts: Cobra (OSDI 2020), PolySI
 // (VLDB 2023).
 
+import { type Pulse, OverAllowance, Stopped } from '../limit.ts';
 import {
   type Cycles,
   monotonicSnapshotRead,
@@ -61,17 +62,14 @@ export type Outcome =
   /** How many choices were open when the budget ended. */
   | { readonly verdict: 'unknown'; readonly openCount: number };
 
-/** `isOver` is asked between steps and says when to give up. */
+/** The outcome is `unknown` if the budget runs out. The end of an allowance is thrown. */
 export function decide(
   problem: Problem,
   condition: DecidedCondition,
-  isOver: () => boolean,
+  pulse: Pulse,
 ): Outcome {
   const choices = new Choices(problem);
   const arrangement = new Arrangement(problem, choices);
-  const pulse = () => {
-    if (isOver()) throw new Over();
-  };
   try {
     for (;;) {
       const found = violationsOf(arrangement, condition, pulse);
@@ -80,30 +78,30 @@ export function decide(
       for (const violation of found) choices.forbid(violation);
       if (!choices.choose(pulse)) return { verdict: 'invalid', txns: choices.contradicting() };
       pulse();
+pulse(problem.nodeCount + problem.readTxn.length + problem.writeTxn.length);
     }
   } catch (error) {
-    if (!(error instanceof Over)) throw error;
+    if (!(error instanceof Stopped) || error instanceof OverAllowance) throw error;
     return { verdict: 'unknown', openCount: choices.openCount };
   }
 }
 
-class Over extends Error {}
-
 function violationsOf(
   arrangement: Arrangement,
   condition: DecidedCondition,
-  pulse: () => void,
+  pulse: Pulse,
 ): readonly Violation[] | 'serializable' {
   const impossible = arrangement.arrange();
   if (impossible !== undefined)
     return violationsBy(arrangement, impossible, shortCycles(impossible, pulse));
   if (condition === 'read-committed' || condition === 'read-uncommitted') return [];
+  pulse(arrangement.problem.readTxn.length);
   const graph = arrangement.dependencies();
   const parts = cyclicParts(graph);
   if (parts.length === 0) return 'serializable';
   if (condition === 'cursor-stability') return missedUpdates(arrangement);
   return parts.flatMap((members) => {
-    pulse();
+    pulse(members.length);
     if (condition in VISIBLE) {
       const rule = VISIBLE[condition as keyof typeof VISIBLE];
       return missedVisible(arrangement, graph, members, rule, pulse);

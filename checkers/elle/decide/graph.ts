@@ -1,5 +1,6 @@
 // A graph whose edges remember what they rest on, and the short cycles in it.
 
+import type { Pulse } from '../limit.ts';
 import { components } from '../components.ts';
 import { timeless } from '../order-graph.ts';
 
@@ -83,7 +84,8 @@ const CYCLES_MAX = 24;
  * Short cycles, as numbers of edges: of each component the shortest through some of its nodes, each
  * cycle once. `pulse` may throw to stop.
  */
-export function shortCycles(graph: Graph, pulse: () => void): readonly (readonly number[])[] {
+export function shortCycles(graph: Graph, pulse: Pulse): readonly (readonly number[])[] {
+  pulse(graph.nodeCount + graph.to.length);
   const found: number[][] = [];
   const partOf = new Int32Array(graph.nodeCount).fill(-1);
   const parts = cyclicParts(graph);
@@ -95,7 +97,7 @@ export function shortCycles(graph: Graph, pulse: () => void): readonly (readonly
   for (const members of parts) {
     const step = Math.max(1, Math.floor(members.length / CYCLES_MAX));
     for (let i = 0; i < members.length; i += step) {
-      pulse();
+      pulse(members.length);
       const cycle = search.around(members[i]!);
       const name = [...cycle].sort((a, b) => a - b).join();
       if (known.has(name)) continue;

@@ -4,6 +4,7 @@
 //   T1 writes x = 1 and y = 1, T2 reads x = 1 and y = null: T1 is visible to T2 because of x, so
 //   that T2 has missed the write of y (no read-atomic)
 
+import type { Pulse } from '../limit.ts';
 import { type Arrangement, NEXT, SAW, TIME } from './arrangement.ts';
 import type { Violation } from './choices.ts';
 import type { Graph } from './graph.ts';
@@ -38,13 +39,12 @@ export function missedVisible(
   graph: Graph,
   members: Int32Array,
   rule: Visibility,
-  pulse: () => void,
+  pulse: Pulse,
 ): readonly Violation[] {
   const search = new Search(arrangement, graph, members, rule);
   for (const txn of members) {
     if (txn >= arrangement.problem.count) continue;
-    pulse();
-    search.judge(txn);
+    pulse(search.judge(txn));
   }
   return search.found;
 }
@@ -83,6 +83,7 @@ class Search {
   readonly #into = new Map<number, number[]>();
   /** By visible transaction: the edge that leads on from it, or the write that was overwritten. */
   #visible = new Map<number, Step>();
+#versionsPassed = 0;
 
   constructor(arrangement: Arrangement, graph: Graph, members: Int32Array, rule: Visibility) {
     this.#arrangement = arrangement;
@@ -96,16 +97,19 @@ class Search {
     }
   }
 
-  judge(txn: number): void {
+  /** Returns the work that it took. */
+  judge(txn: number): number {
     const { readStart } = this.#arrangement.problem;
     const { isGradual, seesOverwritten } = this.#rule;
     this.#visible = new Map();
+this.#versionsPassed = 0;
     if (!isGradual) this.#spread(this.#into.get(txn)!);
     if (seesOverwritten) this.#seeOverwritten(txn);
     for (let read = readStart[txn]!; read < readStart[txn + 1]!; read += 1) {
       if (isGradual) this.#spread(this.#into.get(txn)!.filter((edge) => this.#isPast(edge, read)));
       this.#judgeRead(txn, read);
     }
+return 1 + this.#visible.size + this.#versionsPassed;
   }
 
   /** Whether an edge into a transaction is there because of what it did before a read. */
@@ -133,6 +137,7 @@ class Search {
     const { problem, keyStart, rank, sequence } = this.#arrangement;
     for (let own = problem.writeStart[txn]!; own < problem.writeStart[txn + 1]!; own += 1) {
       for (let i = keyStart[problem.writeKey[own]!]!; i < rank[own]!; i += 1) {
+this.#versionsPassed += 1;
         const write = sequence[i]!;
         const writer = problem.writeTxn[write]!;
         if (this.#into.has(writer) && !this.#visible.has(writer)) {
@@ -147,6 +152,7 @@ class Search {
     const key = problem.readKey[read]!;
     const first = this.#arrangement.firstAfter(key, choices.writeOf(read));
     for (let i = first; i < keyEnd[key]!; i += 1) {
+this.#versionsPassed += 1;
       const later = problem.writeTxn[sequence[i]!]!;
       const step = later === txn ? undefined : this.#visible.get(later);
       if (step === undefined) continue;
