@@ -4,6 +4,7 @@ import type { Json } from '../../src/base/json.ts';
 import { appendOfSlot, slotBefore, slotOfRead, writerOfRead } from './append-graph.ts';
 import type { AppendOrders } from './append-orders.ts';
 import { RW, WR, WW } from './edge-list.ts';
+import { mopsOf } from './excerpt.ts';
 import type { EdgeReason, ExplainEdge } from './explain.ts';
 import { show, showEnd, showKey } from './findings.ts';
 import { WRITE } from './micro-ops.ts';
@@ -12,9 +13,11 @@ import { opIndex, recordedMops, type TransactionTable } from './transactions.ts'
 /** Explains the edges that appendGraph makes. */
 export function appendExplainer(table: TransactionTable, orders: AppendOrders): ExplainEdge {
   return ({ from, to, relation, span }, first, second) => {
-if (span !== undefined) {
- return relation === RW ? missedAppend(table, ...span, first, second) : laterAppend(table, orders, ...span, first, second);
-}
+    if (span !== undefined) {
+      return relation === RW
+        ? missedAppend(table, ...span, first, second)
+        : laterAppend(table, orders, ...span, first, second);
+    }
     const evidence =
       relation === WW
         ? explainOverwrite(table, orders, from, to, first, second)
@@ -26,12 +29,6 @@ if (span !== undefined) {
     if (evidence === undefined) throw new Error('an edge of the graph has no reason');
     return evidence;
   };
-}
-
-/** The micro-operations of a transaction on lists, as numbers. */
-function mopsOf(table: TransactionTable, txn: number): number[] {
-  const first = table.firstMop[txn]!;
-  return Array.from({ length: table.firstMop[txn + 1]! - first }, (_, i) => first + i);
 }
 
 function valueAppendedBy(table: TransactionTable, append: number): Json {
@@ -58,23 +55,30 @@ function explainOverwrite(
   return undefined;
 }
 
-function laterAppend(table: TransactionTable, { longest, position }: AppendOrders, before: number, append: number, first: string, second: string): EdgeReason {
-    const { mops } = table;
-    const [from, to] = [mops.txn[before]!, mops.txn[append]!];
-    const [value, nextValue] = [valueAppendedBy(table, before), valueAppendedBy(table, append)];
-    const key = mops.keys[mops.key[append]!]!;
-    const appended = `${second} appended ${show(nextValue)} to key ${showKey(key)}`;
-    const shows = longest[mops.key[append]!]!;
-    const witness = shows < 0 ? to : mops.txn[shows]!;
-    const seenBy =
-      witness === from || witness === to ? '' : `, as read by #${opIndex(table, witness)}`;
-    const after = position[append] === position[before]! + 1 ? 'right after' : 'after';
-    const text =
-      position[append]! < 0
-        ? `${appended}, which no transaction read, so it came after ${first}'s append of ` +
-          `${show(value)}, the last element observed${seenBy}`
-        : `${appended} ${after} ${first} appended ${show(value)}${seenBy}`;
-    return { text, key, value, nextValue, ...(seenBy === '' ? {} : { witness }) };
+function laterAppend(
+  table: TransactionTable,
+  { longest, position }: AppendOrders,
+  before: number,
+  append: number,
+  first: string,
+  second: string,
+): EdgeReason {
+  const { mops } = table;
+  const [from, to] = [mops.txn[before]!, mops.txn[append]!];
+  const [value, nextValue] = [valueAppendedBy(table, before), valueAppendedBy(table, append)];
+  const key = mops.keys[mops.key[append]!]!;
+  const appended = `${second} appended ${show(nextValue)} to key ${showKey(key)}`;
+  const shows = longest[mops.key[append]!]!;
+  const witness = shows < 0 ? to : mops.txn[shows]!;
+  const seenBy =
+    witness === from || witness === to ? '' : `, as read by #${opIndex(table, witness)}`;
+  const after = position[append] === position[before]! + 1 ? 'right after' : 'after';
+  const text =
+    position[append]! < 0
+      ? `${appended}, which no transaction read, so it came after ${first}'s append of ` +
+        `${show(value)}, the last element observed${seenBy}`
+      : `${appended} ${after} ${first} appended ${show(value)}${seenBy}`;
+  return { text, key, value, nextValue, ...(seenBy === '' ? {} : { witness }) };
 }
 
 function explainRead(
@@ -117,22 +121,28 @@ function explainMissed(
     const read = reads.find(
       (mop) => mops.key[mop] === mops.key[append] && slotOfRead(table, orders, mop) === slot,
     );
-if (read !== undefined) return missedAppend(table, read, append, first, second);
-}
-return undefined;
+    if (read !== undefined) return missedAppend(table, read, append, first, second);
+  }
+  return undefined;
 }
 
-function missedAppend(table: TransactionTable, read: number, append: number, first: string, second: string): EdgeReason {
-const { mops } = table;
-    const value = mops.readNull[read] === 1 ? null : mops.lists.of(read);
-    const nextValue = valueAppendedBy(table, append);
-    const key = mops.keys[mops.key[append]!]!;
-    return {
-      text:
-        `${first} did not see ${second}'s append of ${show(nextValue)} to key ${showKey(key)}: ` +
-        `it read ${showEnd(value)}`,
-      key,
-      value,
-      nextValue,
-    };
+function missedAppend(
+  table: TransactionTable,
+  read: number,
+  append: number,
+  first: string,
+  second: string,
+): EdgeReason {
+  const { mops } = table;
+  const value = mops.readNull[read] === 1 ? null : mops.lists.of(read);
+  const nextValue = valueAppendedBy(table, append);
+  const key = mops.keys[mops.key[append]!]!;
+  return {
+    text:
+      `${first} did not see ${second}'s append of ${show(nextValue)} to key ${showKey(key)}: ` +
+      `it read ${showEnd(value)}`,
+    key,
+    value,
+    nextValue,
+  };
 }

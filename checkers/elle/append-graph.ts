@@ -70,7 +70,8 @@ export function appendVersionOrder(table: TransactionTable, orders: AppendOrders
     versionsOf(txn, access) {
       const found: number[] = [];
       for (let mop = firstMop[txn]!; mop < firstMop[txn + 1]!; mop += 1) {
-        if (access === WRITE ? orders.position[mop]! >= 0 : orders.isPrefix[mop] === 1) found.push(mop);
+        if (access === WRITE ? orders.position[mop]! >= 0 : orders.isPrefix[mop] === 1)
+          found.push(mop);
       }
       return found;
     },

@@ -35,7 +35,11 @@ function peel(
   order: OrderGraph,
 ): Int32Array | undefined {
   const waysIn = int32Column(order.nodeCount);
-  for (const targets of [data.to, order.after, order.byInvocation.subarray(order.barrierStart[0]!)]) {
+  for (const targets of [
+    data.to,
+    order.after,
+    order.byInvocation.subarray(order.barrierStart[0]!),
+  ]) {
     countTargets(targets, waysIn);
   }
   for (let node = transactionCount + 1; node < order.nodeCount; node += 1) waysIn[node]! += 1;

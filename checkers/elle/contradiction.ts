@@ -8,16 +8,17 @@
 //   If #2 wrote before #0, #6 should have read 1 in key y, not 2: #6 read 1 in key x, which …
 
 import type { Json } from '../../src/base/json.ts';
-import { type Events, opsOf } from '../../src/history/events.ts';
 import type { History } from '../../src/history/types.ts';
 import type { Anomaly } from '../checker.ts';
 import { listed, showMops } from './findings.ts';
+import { isOver } from './limit.ts';
 import { MODELS, type Model, type ModelRecord } from './model-table.ts';
+import { NO_VERSION_ORDER } from './verdicts.ts';
 import { proofOf } from './why/cases.ts';
 import { factsOf } from './why/facts.ts';
 import { interleavedInWords } from './why/interleaved.ts';
 import type { Judges } from './why/judges.ts';
-import { type MicroOp, microOpsOf, numberOf, type Pair, pairsOf } from './why/part.ts';
+import { type MicroOp, microOpsOf, numberOf, type Pair } from './why/part.ts';
 import { smallestPart } from './why/smallest-part.ts';
 import { proofInWords } from './why/words.ts';
 
@@ -32,80 +33,62 @@ interface Contradiction {
   readonly isSmallest: boolean;
 }
 
-/** Puts the smallest contradiction into every anomaly of that kind. */
-export function withContradictions(
+/** Reduces each anomaly to the fewest transactions, and explains it, as far as the limit allows. */
+export function explained(
   anomalies: readonly Anomaly[],
-  kind: string,
-  history: Events,
+  models: readonly Model[],
   judges: Judges,
 ): readonly Anomaly[] {
   return anomalies.map((anomaly) => {
-    if (anomaly.kind !== kind) return anomaly;
-    const { model } = anomaly.details as { readonly model: Model };
-    const contradiction = explainContradiction(history, anomaly.ops, model, judges);
-    const { ops, explanation, isSmallest } = contradiction;
-    const summary =
-      `No version order explains the reads of ${listed(ops)} under ${model}` +
-      `${isSmallest ? '' : ' (the smallest set found)'}.`;
-    return { ...anomaly, summary, ops, details: { model, explanation, isSmallest } };
+    if (anomaly.kind === NO_VERSION_ORDER) return withContradiction(anomaly, judges);
+    if (models[0] === undefined || isOver(judges.pulse, 0)) return anomaly;
+    if (anomaly.kind === 'cyclic-versions')
+      return withVersionsExplained(anomaly, models[0], judges);
+    if (anomaly.kind === 'nonlinearizable') return withKeyExplained(anomaly, judges);
+    return withFewestSessions(anomaly, models, judges);
   });
 }
 
-/** More transactions than this are not looked at for one cycle of versions. */
-const WITNESSES_MAX = 200;
-
-/** Names who saw versions each of which would have to come before the other. */
-export function withVersionsExplained(
-  anomalies: readonly Anomaly[],
-  history: Events,
-  model: Model,
-  judges: Judges,
-): readonly Anomaly[] {
-  return anomalies.map((anomaly) => {
-    const { kind, key, ops, details } = anomaly;
-    if (kind !== 'cyclic-versions' || key === undefined || ops.length > 0) return anomaly;
-    const { values } = details as { readonly values: readonly Json[] };
-    const shown = new Set(values.map((value) => JSON.stringify(value)));
-    const pairs = pairsOf(onKey(history, key)).filter((pair) =>
-      microOpsOf(pair).some(([, , value]) => shown.has(JSON.stringify(value))),
-    );
-    if (pairs.length > WITNESSES_MAX) return anomaly;
-    const told = explainContradiction(history, pairs.map(numberOf), model, judges);
-    if (!told.isSmallest) return anomaly;
-    const summary = `No version order explains the reads of ${listed(told.ops)} under ${model}.`;
-    const { explanation } = told;
-    return { ...anomaly, summary, ops: told.ops, details: { values, model, explanation } };
-  });
+function withContradiction(anomaly: Anomaly, judges: Judges): Anomaly {
+  const { model } = anomaly.details as { readonly model: Model };
+  const { ops, explanation, isSmallest } = explainContradiction(anomaly.ops, model, judges);
+  const summary =
+    `No version order explains the reads of ${listed(ops)} under ${model}` +
+    `${isSmallest ? '' : ' (the smallest set found)'}.`;
+  return { ...anomaly, summary, ops, details: { model, explanation, isSmallest } };
 }
 
-/** Says of each key that is not linearizable by itself what somebody should have read of it. */
-export function withKeysExplained(
-  anomalies: readonly Anomaly[],
-  history: Events,
-  judges: Judges,
-): readonly Anomaly[] {
-  return anomalies.map((anomaly) => {
-    const { kind, key, ops, summary } = anomaly;
-    if (kind !== 'nonlinearizable' || key === undefined) return anomaly;
-    const alone = onKey(history, key);
-    const told = explainContradiction(alone, ops, 'strict-serializable', {
-      ...judges,
-      judge: (part) => judges.judge(part, 'linearizable-keys'),
-    });
-    const [begin] = summary.split(': ');
-    const { explanation, isSmallest } = told;
-    return {
-      ...anomaly,
-      summary: `${begin}: the operations of ${listed(told.ops)} on it contradict their real-time order.`,
-      ops: told.ops,
-      details: { model: 'linearizable-keys', explanation, isSmallest },
-    };
+/** Explains why each of some versions would have to come before the other. */
+function withVersionsExplained(anomaly: Anomaly, model: Model, judges: Judges): Anomaly {
+  const { values } = anomaly.details as { readonly values: readonly Json[] };
+  const { ops, explanation, isSmallest } = explainContradiction(anomaly.ops, model, judges);
+  if (!isSmallest) return anomaly;
+  const summary = `No version order explains the reads of ${listed(ops)} under ${model}.`;
+  return { ...anomaly, summary, ops, details: { values, model, explanation } };
+}
+
+/** Explains what a transaction should have read from a key that is not linearizable. */
+function withKeyExplained(anomaly: Anomaly, judges: Judges): Anomaly {
+  const { key, ops, summary } = anomaly;
+  if (key === undefined) return anomaly;
+  const told = explainContradiction(ops, 'strict-serializable', {
+    ...judges,
+    eventsFor: (some) => onKey(judges.eventsFor(some), key),
+    judge: (part) => judges.judge(part, 'linearizable-keys'),
   });
+  const [begin] = summary.split(': ');
+  const { explanation, isSmallest } = told;
+  return {
+    ...anomaly,
+    summary: `${begin}: the operations of ${listed(told.ops)} on it contradict their real-time order.`,
+    ops: told.ops,
+    details: { model: 'linearizable-keys', explanation, isSmallest },
+  };
 }
 
 /** What was done to one key; transactions that did nothing to it are left out. */
-function onKey(history: Events, key: string): History {
-  return opsOf(history).flatMap((op) => {
+function onKey(history: History, key: string): History {
+  return history.flatMap((op) => {
     if (!Array.isArray(op.value)) return op.type === 'invoke' ? [] : [op];
     const value = (op.value as unknown as readonly MicroOp[]).filter(
       ([, name]) => (typeof name === 'string' ? name : JSON.stringify(name)) === key,
@@ -115,18 +98,13 @@ function onKey(history: Events, key: string): History {
 }
 
 /** `ops` are the numbers of transactions that contradict each other, with some to spare. */
-function explainContradiction(
-  history: Events,
-  ops: readonly number[],
-  model: Model,
-  judges: Judges,
-): Contradiction {
-  const { pairs, part, isSmallest } = smallestPart(opsOf(history), ops, model, judges);
+function explainContradiction(ops: readonly number[], model: Model, judges: Judges): Contradiction {
+  const { pairs, part, isSmallest } = smallestPart(ops, model, judges);
   return {
     ops: pairs.map(numberOf),
     explanation: [
       ...whatTheyDid(pairs),
-      ...(reasons(part, pairs, model, judges.initialValue ?? null) ?? [
+      ...(reasons(part, pairs, model, judges) ?? [
         `These reads violate ${model} in every order of the writes.`,
       ]),
     ],
@@ -138,12 +116,12 @@ function reasons(
   part: History,
   pairs: readonly Pair[],
   model: Model,
-  initialValue: Json,
+  { initialValue = null, pulse }: Judges,
 ): readonly string[] | undefined {
   const record: ModelRecord = MODELS[model];
   if (record.condition === 'read-uncommitted') return interleavedInWords(part, record.order);
   const facts = factsOf(part, pairs, initialValue);
-  const proof = proofOf(facts, record);
+  const proof = proofOf(facts, record, pulse);
   return proof && proofInWords(proof, facts);
 }
 
@@ -151,28 +129,21 @@ function reasons(
  * Keeps of what breaks a model of sessions only the transactions that it takes, in the words of the
  * check that found it.
  */
-export function withFewestSessions(
-  anomalies: readonly Anomaly[],
-  history: Events,
-  models: readonly Model[],
-  judges: Judges,
-): readonly Anomaly[] {
+function withFewestSessions(anomaly: Anomaly, models: readonly Model[], judges: Judges): Anomaly {
   const ofSessions = models.filter((model) => MODELS[model].condition === 'sessions');
-  return anomalies.map((anomaly) => {
-    const broken = ofSessions.filter((model) =>
-      anomaly.kind === COMMIT_ORDER_CYCLE ? model.endsWith('-biswas-enea') : model === anomaly.kind,
-    );
-    for (const model of broken) {
-      const { pairs, part, isSmallest } = smallestPart(opsOf(history), anomaly.ops, model, judges);
-      const [told] = judges.judge(part, model).anomalies;
-      if (told === undefined) continue;
-      const more = isSmallest ? '' : ' (The smallest set found.)';
-      const details = { ...(told.details as object), model, isSmallest };
-      const summary = `${told.summary}${more}`;
-      return { ...told, kind: anomaly.kind, summary, ops: pairs.map(numberOf), details };
-    }
-    return anomaly;
-  });
+  const broken = ofSessions.filter((model) =>
+    anomaly.kind === COMMIT_ORDER_CYCLE ? model.endsWith('-biswas-enea') : model === anomaly.kind,
+  );
+  for (const model of broken) {
+    const { pairs, part, isSmallest } = smallestPart(anomaly.ops, model, judges);
+    const [told] = judges.judge(part, model).anomalies;
+    if (told === undefined) continue;
+    const more = isSmallest ? '' : ' (The smallest set found.)';
+    const details = { ...(told.details as object), model, isSmallest };
+    const summary = `${told.summary}${more}`;
+    return { ...told, kind: anomaly.kind, summary, ops: pairs.map(numberOf), details };
+  }
+  return anomaly;
 }
 
 /** Of a longer transaction what it did to keys that the others know, too. */

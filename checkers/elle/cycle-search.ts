@@ -115,14 +115,14 @@ class CycleSearch {
         if (!this.#order.mayReach(target, from[edge]!)) continue;
         this.#closes[from[edge]!] = this.#search;
         if (this.#lastSource < 0 || this.#order.mayReach(this.#lastSource, from[edge]!)) {
-this.#lastSource = from[edge]!;
-}
+          this.#lastSource = from[edge]!;
+        }
       }
       if (this.#lastSource < 0) continue;
-const before = this.#best;
+      const before = this.#best;
       const last = this.#reachSource(target);
       if (last >= 0 && !this.#keep(last)) this.#keepByTrying(target, this.#depth[last]! + 1);
-if (this.#best !== before) yield this.#best!;
+      if (this.#best !== before) yield this.#best!;
       if (this.#best?.nodes.length === 2) break;
       this.#living.removeEntering(target, this.#kind.starts);
     }
@@ -164,7 +164,7 @@ if (this.#best !== before) yield this.#best!;
     const walks = this.#walks;
     const node = (state / LAYERS) | 0;
     let tail = queueTail;
-this.#pulse(1 + start[node + 1]! - start[node]!);
+    this.#pulse(1 + start[node + 1]! - start[node]!);
     for (let edge = start[node]!; edge < start[node + 1]!; edge += 1) {
       const taken = relation[edge]!;
       if (!this.#living.has(edge) || (taken & walks) === 0) continue;
@@ -188,26 +188,26 @@ this.#pulse(1 + start[node + 1]! - start[node]!);
     const node = (state / LAYERS) | 0;
     let tail = queueTail;
     if (immediate !== undefined) {
-this.#pulse(immediate.to[node]! - immediate.from[node]!);
+      this.#pulse(immediate.to[node]! - immediate.from[node]!);
       for (let i = immediate.from[node]!; i < immediate.to[node]!; i += 1) {
         tail = this.#enqueue(byInvocation[i]! * LAYERS + ORDERED, state, REALTIME, tail);
       }
       return tail;
     }
-const before = this.#notReachedInTime;
+    const before = this.#notReachedInTime;
     while (this.#notReachedInTime > 0) {
       const next = byInvocation[this.#notReachedInTime - 1]!;
       if (invoked[next]! <= completed[node]!) break;
       this.#notReachedInTime -= 1;
       tail = this.#enqueue(next * LAYERS + ORDERED, state, REALTIME, tail);
     }
-this.#pulse(before - this.#notReachedInTime);
+    this.#pulse(before - this.#notReachedInTime);
     return tail;
   }
 
   #enqueue(state: number, parent: number, relation: number, tail: number): number {
     if (this.#reached[state] === this.#search) return tail;
-if (!this.#order.mayReach((state / LAYERS) | 0, this.#lastSource)) return tail;
+    if (!this.#order.mayReach((state / LAYERS) | 0, this.#lastSource)) return tail;
     this.#reached[state] = this.#search;
     this.#parent[state] = parent;
     this.#relation[state] = relation;
@@ -247,7 +247,7 @@ if (!this.#order.mayReach((state / LAYERS) | 0, this.#lastSource)) return tail;
       closes: (node) => this.#closes[node] === this.#search,
       has: (edge) => this.#living.has(edge),
       steps: this.#stepsLeft,
-pulse: this.#pulse,
+      pulse: this.#pulse,
     };
     for (let length = lengthMin; length < lengthMax && allows.steps > 0; length += 1) {
       const cycle = tryCycle(this.#graph, this.#kind, target, length, allows);

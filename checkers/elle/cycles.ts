@@ -4,6 +4,8 @@ import { components } from './components.ts';
 import { type CycleKind, cycleKinds } from './cycle-kinds.ts';
 import { CycleSearches } from './cycle-search.ts';
 import { type EdgeList, PROCESS, REALTIME, RW, WR } from './edge-list.ts';
+import { EXAMPLES_MAX, WITNESS_SIZE_MAX } from './findings.ts';
+import { attempt, isLong, OverAllowance, type Pulse, Stopped, withAllowance } from './limit.ts';
 import {
   type LocalGraph,
   localGraph,
@@ -11,10 +13,8 @@ import {
   withImmediateTime,
 } from './local-graph.ts';
 import { boundary } from './models.ts';
-import { EXAMPLES_MAX, WITNESS_SIZE_MAX } from './findings.ts';
-import { attempt, isLong, OverAllowance, type Pulse, Stopped, withAllowance } from './limit.ts';
-import { type VersionOrder, type VersionSpan, withShortcuts } from './shortcuts.ts';
 import type { OrderGraph } from './order-graph.ts';
+import { type VersionOrder, type VersionSpan, withShortcuts } from './shortcuts.ts';
 import type { TransactionTable } from './transactions.ts';
 import type { LocalCycle } from './try-cycle.ts';
 
@@ -47,6 +47,8 @@ export interface Ring {
 }
 
 export interface CycleOptions {
+  readonly pulse: Pulse;
+  readonly onCycle: (cycle: Cycle) => void;
   readonly realTimeEdges?: RealTimeEdges | undefined;
   /** Kinds on which the verdict depends. If there is such a cycle, at least one is found. */
   readonly decisive?: ReadonlySet<string> | undefined;
@@ -60,15 +62,15 @@ const ALLOWANCE = { passes: 4, long: 200_000, short: 50_000_000 } as const;
 /**
  * The shortest cycle of each kind in each component that a search finds within its allowance. A kind
  * is skipped if short cycles of the same component already rule out every model that it would. If
- * `pulse` stops the search, the cycles found so far are yielded before its error is thrown.
+ * `pulse` stops the search, the cycles found so far are reported before its error is thrown.
+ * Returns whether the graph is acyclic.
  */
-export function* findCycles(
+export function findCycles(
   table: TransactionTable,
   edges: EdgeList,
   order: OrderGraph,
-  pulse: Pulse,
-  { realTimeEdges = 'any', decisive, versions }: CycleOptions = {},
-): Generator<Cycle> {
+  { pulse, onCycle, realTimeEdges = 'any', decisive, versions }: CycleOptions,
+): boolean {
   const data = edges.adjacency(table.count);
   const localOf = new Int32Array(table.count).fill(-1);
   const kinds = cycleKinds(order.kind);
@@ -101,21 +103,23 @@ export function* findCycles(
         const { cycle, stop } = shortest(searches, kind, limited(graph));
         if (cycle !== undefined) {
           const isNews = saysMore(kind.name, found);
-          if (isNews || cycle.nodes.length <= WITNESS_SIZE_MAX) found.push(completed(graph, kind, cycle));
+          if (isNews || cycle.nodes.length <= WITNESS_SIZE_MAX)
+            found.push(completed(graph, kind, cycle));
         }
         if (stop instanceof OverAllowance) unfinished.push([searches, kind]);
         else if (stop !== undefined) throw stop;
       }
     });
-    yield* found.sort((a, b) => Number(isShort(b)) - Number(isShort(a)));
+    found.sort((a, b) => Number(isShort(b)) - Number(isShort(a))).forEach(onCycle);
     if (stopped instanceof Stopped) throw stopped;
   }
   for (const [searches, kind] of unfinished) {
     if (decisive?.has(kind.name) !== true) continue;
-    if ([...counts.keys()].some((name) => decisive.has(name))) return;
+    if ([...counts.keys()].some((name) => decisive.has(name))) break;
     const [first] = searches.cycles(kind, pulse);
-    if (first !== undefined) yield completed(searches.graph, kind, first);
+    if (first !== undefined) onCycle(completed(searches.graph, kind, first));
   }
+  return parts.length === 0;
 }
 
 function shortest(
@@ -161,8 +165,11 @@ function neighboursOf(
   if (!kind.ordered || realtime === undefined || realtime.immediate !== undefined) return undefined;
   if (members.length > NEIGHBOURS_SIZE_MAX) return undefined;
   const { cycle, stop } = shortest(new CycleSearches(withImmediateTime(graph)), kind, pulse);
-  if (stop !== undefined || cycle === undefined || cycle.nodes.length <= nodes.length) return undefined;
-  return kindOfCycle(cycle.relations) === kindOfCycle(relations) ? rotated(graph, cycle) : undefined;
+  if (stop !== undefined || cycle === undefined || cycle.nodes.length <= nodes.length)
+    return undefined;
+  return kindOfCycle(cycle.relations) === kindOfCycle(relations)
+    ? rotated(graph, cycle)
+    : undefined;
 }
 
 /** Whether a kind would rule out a model that the cycles found so far leave standing. */
@@ -196,6 +203,6 @@ function rotated(graph: LocalGraph, cycle: LocalCycle): Ring {
   return {
     txns: nodes.map((_, i) => graph.members[nodes[at(i)]!]!),
     relations: relations.map((_, i) => relations[at(i)]!),
-spans: relations.map((_, i) => cycle.spans?.[at(i)]),
+    spans: relations.map((_, i) => cycle.spans?.[at(i)]),
   };
 }

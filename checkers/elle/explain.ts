@@ -27,7 +27,12 @@ export interface EdgeReason {
 
 /** Explains a ww, wr or rw edge; `first` and `second` are what to call the two transactions. */
 export type ExplainEdge = (
-  edge: { readonly from: number; readonly to: number; readonly relation: number; readonly span: VersionSpan | undefined },
+  edge: {
+    readonly from: number;
+    readonly to: number;
+    readonly relation: number;
+    readonly span: VersionSpan | undefined;
+  },
   first: string,
   second: string,
 ) => EdgeReason;

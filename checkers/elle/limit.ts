@@ -27,12 +27,16 @@ export function pulseOf(budget: CheckBudget | undefined): Pulse {
   if (budget === undefined) return () => undefined;
   const until = budget.now() + budget.timeMsMax;
   let unpolled = 0;
+  let stop: Stopped | undefined;
   return (work = WORK_PER_POLL) => {
     unpolled += work;
-    if (unpolled < WORK_PER_POLL) return;
-    if (budget.signal?.aborted === true) throw new Stopped('the check was stopped');
-    if (budget.now() > until) throw new Stopped(`the check timed out after ${budget.timeMsMax} ms`);
-    unpolled = 0;
+    if (stop === undefined && unpolled >= WORK_PER_POLL) {
+      unpolled = 0;
+      if (budget.signal?.aborted === true) stop = new Stopped('the check was stopped');
+      else if (budget.now() > until)
+        stop = new Stopped(`the check timed out after ${budget.timeMsMax} ms`);
+    }
+    if (stop !== undefined) throw stop;
   };
 }
 
@@ -41,7 +45,7 @@ export function withAllowance(pulse: Pulse, allowance: number): Pulse {
   let left = allowance;
   return (work) => {
     left -= work ?? 0;
-    if (left < 0) throw new OverAllowance('too costly to rank; request a model to decide it');
+    if (left < 0) throw new OverAllowance('too costly to rank; select one with --consistency');
     pulse(work);
   };
 }
@@ -56,6 +60,6 @@ export function attempt<Result>(step: () => Result): Result | Stopped {
   }
 }
 
-export function isOver(pulse: Pulse): boolean {
-  return attempt(pulse) instanceof Stopped;
+export function isOver(pulse: Pulse, work?: number): boolean {
+  return attempt(() => pulse(work)) instanceof Stopped;
 }

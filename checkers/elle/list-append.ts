@@ -7,19 +7,21 @@ import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
 import { withWindows } from '../windows/windowed-check.ts';
 import { appendExplainer } from './append-explain.ts';
-import { appendGraph } from './append-graph.ts';
+import { appendGraph, appendVersionOrder } from './append-graph.ts';
 import { checkAppendInternal } from './append-internal.ts';
 import { appendOrders } from './append-orders.ts';
 import { appendProblem } from './append-problem.ts';
 import { checkAppendReads } from './append-reads.ts';
 import { checkDirtyUpdates, checkLostUpdates } from './append-updates.ts';
 import { inEffectiveOrder } from './buffered-writes.ts';
-import { withContradictions, withFewestSessions, withKeysExplained } from './contradiction.ts';
+import { components } from './components.ts';
+import { explained } from './contradiction.ts';
 import { findCycles } from './cycles.ts';
 import { explainCycle } from './explain.ts';
 import { Findings } from './findings.ts';
-import { guarded } from './guard.ts';
+import { guarded, keepingViolations } from './guard.ts';
 import { type Doubt, doubtOf, saysMore, toldByCompleted, withCertainKind } from './half-done.ts';
+import { type Pulse, pulseOf } from './limit.ts';
 import { orderGraph } from './order-graph.ts';
 import { type JudgeTable, judgeRepeated } from './repeated-elements.ts';
 import {
@@ -31,6 +33,7 @@ import {
   type TransactionReport,
 } from './report.ts';
 import { judgeSessionsAlone } from './sessions-alone.ts';
+import type { CheckPart } from './standing.ts';
 import { timeOrder } from './time-pairs.ts';
 import {
   INFO,
@@ -39,7 +42,7 @@ import {
   type TransactionTable,
   vacuous,
 } from './transactions.ts';
-import { type Case, NO_VERSION_ORDER, Verdicts } from './verdicts.ts';
+import { type Case, Verdicts } from './verdicts.ts';
 import { judgesOf } from './why/judges.ts';
 import { listAppendWindows } from './windows/check-windows.ts';
 import { OnlineListAppend } from './windows/online.ts';
@@ -56,68 +59,91 @@ export function checkListAppend(
   recorded: Events,
   options: TransactionCheckOptions = {},
 ): TransactionReport {
-  const history = inEffectiveOrder(recorded, options);
-  const report = judgeLists(history, options);
-  if (report.verdict !== 'invalid') return report;
-  const { anomalies: _, everyModel: _every, ...others } = options;
-  const judges = judgesOf(options.budget, (part, how) => judgeLists(part, { ...others, ...how }));
-  const told = withContradictions(report.anomalies, NO_VERSION_ORDER, history, judges);
-  const { models } = demandsOf(options);
-  const fewest = withFewestSessions(told, history, models, judges);
-  return { ...report, anomalies: withKeysExplained(fewest, history, judges) };
+  const pulse = pulseOf(options.budget);
+  return judgeLists(inEffectiveOrder(recorded, options), options, pulse, false);
 }
 
-function judgeLists(history: Events, options: TransactionCheckOptions): TransactionReport {
-  const demands = demandsOf(options);
-  return guarded(options.budget, (pulse, isOver) => {
+const checkPart: CheckPart = (part, how, pulse) => judgeLists(part, how, pulse, true);
+
+function judgeLists(
+  history: Events,
+  options: TransactionCheckOptions,
+  pulse: Pulse,
+  isPart: boolean,
+): TransactionReport {
+  const asked = demandsOf(options);
+  return guarded(() => {
     const table = readTransactions(history, 'list-append');
     pulse();
+    const judges = judgesOf({ table, kind: 'list-append', pulse }, checkPart);
+    const demands: Demands = isPart
+      ? asked
+      : { ...asked, explain: (found) => explained(found, asked.models, judges) };
     const doubt = doubtOf(table);
-    const judged: JudgeTable = (one, demanded) =>
-      judgeTable(one, { ...options, demanded, doubt, pulse, isOver });
     const isRepeated = repeatedValue(table) !== undefined;
+    const judged: JudgeTable = (one, demanded, limit) =>
+      judgeTable(one, { ...options, demanded, doubt, isRepeated, pulse: limit });
     return isRepeated
-      ? judgeRepeated(table, demands, judged, pulse, isOver)
-      : judged(table, demands);
+      ? judgeRepeated(table, demands, judged, pulse)
+      : judged(table, demands, pulse);
   });
 }
 
 interface Check extends TransactionCheckOptions {
   readonly demanded: Demands;
   readonly doubt: Doubt | undefined;
-  readonly pulse: () => void;
-  readonly isOver: () => boolean;
+  /** Whether the recorded history has repeated elements, which the table has separated. */
+  readonly isRepeated: boolean;
+  readonly pulse: Pulse;
 }
 
 /** Judges a history in which every value was appended to a key only once. */
 function judgeTable(table: TransactionTable, check: Check): TransactionReport {
-  const { demanded, doubt, pulse, isOver } = check;
+  const { demanded, doubt, pulse } = check;
   const alone = judgeSessionsAlone(table, 'list-append', demanded.models, check, pulse);
-  if (alone !== undefined) return alone;
+  if (alone !== undefined)
+    return { ...alone, anomalies: demanded.explain?.(alone.anomalies) ?? alone.anomalies };
   const orders = appendOrders(table);
   const findings = new Findings();
   checkAppendInternal(table, orders, findings);
   checkAppendReads(table, orders, findings, doubt);
   checkLostUpdates(table, orders, findings);
   checkDirtyUpdates(table, orders, findings);
-  pulse();
-  const { edges, isComplete } = appendGraph(table, orders);
-  const order = orderGraph(table, demanded.order);
-  const explain = appendExplainer(table, orders);
-  const cycles = findCycles(table, edges, order, pulse, check.realTimeEdges);
-  // Without any cycle, every order that fits the dependencies is a serial one.
-  const isProven =
-    isComplete && order.isWhole && cycles.length === 0 && findings.kinds().length === 0;
+  const areReadsSound = findings.kinds().length === 0;
   // Then read-uncommitted is decided by lists of its own, and not by the cycles that these show.
   const isHalfTold = demanded.models.length > 0 && (doubt !== undefined || saysMore(table, orders));
-  for (const found of cycles) {
-    if (isHalfTold && found.kind.startsWith('G0')) continue;
-    const cycle = demanded.models.length > 0 ? withCertainKind(table, found) : found;
-    findings.add(cycle.kind, () => explainCycle(table, cycle, explain));
-  }
+  const graph = keepingViolations(findings, demanded, () => {
+    pulse();
+    const { edges, isComplete } = appendGraph(table, orders);
+    const order = orderGraph(table, demanded.order);
+    const explain = appendExplainer(table, orders);
+    const isAcyclic = findCycles(table, edges, order, {
+      pulse,
+      realTimeEdges: check.realTimeEdges,
+      decisive: demanded.forbidden,
+      versions: appendVersionOrder(table, orders),
+      onCycle(found) {
+        if (isHalfTold && found.kind.startsWith('G0')) return;
+        const cycle = demanded.models.length > 0 ? withCertainKind(table, found) : found;
+        findings.add(cycle.kind, () => explainCycle(table, cycle, explain));
+      },
+    });
+    return { edges, isComplete, isAcyclic: isAcyclic && order.isWhole };
+  });
+  // Without any cycle, every order that fits the dependencies is a serial one.
+  const canProve = areReadsSound && graph?.isComplete === true;
   const judged: Case = {
-    ...{ table, kind: 'list-append', pulse, isOver, doubt: doubt?.why },
-    proven: isProven ? demanded.order : undefined,
+    ...{ table, kind: 'list-append', pulse, doubt: doubt?.why },
+    proven: canProve && graph.isAcyclic ? demanded.order : undefined,
+    checkPart: check.isRepeated ? undefined : checkPart,
+    quickProof(kind) {
+      if (!canProve) return false;
+      const order = orderGraph(table, kind);
+      return (
+        order.isWhole &&
+        components(table.count, graph.edges.adjacency(table.count), order).length === 0
+      );
+    },
     problem: (counting, order) => {
       const time = timeOrder(table, order);
       if (counting !== 'overwritten' || !(isHalfTold || table.outcome.includes(INFO))) {
@@ -130,7 +156,7 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
   const statistics = {
     transactions: table.count,
     microOperations: table.mops.count,
-    dependencies: edges.count,
+    dependencies: graph?.edges.count ?? 0,
     ignoredOperations: table.ignoredCount,
   };
   const verdicts = new Verdicts(judged, findings);

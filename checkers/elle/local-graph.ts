@@ -60,7 +60,10 @@ export function localGraph(
   members.forEach((txn, local) => {
     localOf[txn] = local;
   });
-  const capacity = members.reduce((sum, txn) => sum + data.start[txn + 1]! - data.start[txn]! + 1, 0);
+  const capacity = members.reduce(
+    (sum, txn) => sum + data.start[txn + 1]! - data.start[txn]! + 1,
+    0,
+  );
   const from = new Int32Array(capacity);
   const to = new Int32Array(capacity);
   const relation = new Uint8Array(capacity);
@@ -118,7 +121,9 @@ function realTimeOrder(
     invoked[local] = table.invoked[txn]!;
   });
   // An array sorts nearly sorted input in linear time; a typed array does not.
-  const byInvocation = new Int32Array([...members.keys()].sort((a, b) => invoked[a]! - invoked[b]!));
+  const byInvocation = new Int32Array(
+    [...members.keys()].sort((a, b) => invoked[a]! - invoked[b]!),
+  );
   const order = { completed, invoked, byInvocation };
   return {
     ...order,

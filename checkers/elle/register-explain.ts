@@ -5,6 +5,7 @@ import { type Adjacency, WR, WW } from './edge-list.ts';
 import type { EdgeReason, ExplainEdge } from './explain.ts';
 import { show, showKey } from './findings.ts';
 import { READ, WRITE } from './micro-ops.ts';
+import { registerVersionOrder } from './register-graph.ts';
 import {
   INITIAL,
   LINEARIZABLE,
@@ -13,7 +14,6 @@ import {
   versionValue,
   WRITES_FOLLOW_READS,
 } from './register-orders.ts';
-import { registerVersionOrder } from './register-graph.ts';
 import type { RegisterVersions } from './register-versions.ts';
 import type { TransactionTable } from './transactions.ts';
 
@@ -27,15 +27,16 @@ export function registerExplainer(
   const keyOf = (version: number): Json => table.mops.keys[versions.key[version]!]!;
   const valueAt = (version: number) => versionValue(table, versions, version);
   return ({ from, to, relation, span }, first, second): EdgeReason => {
-const overwritten = (version: number, successor: number, because: string): EdgeReason => {
-        const [key, value, nextValue] = [keyOf(version), valueAt(version), valueAt(successor)];
-        const did = relation === WW ? 'wrote' : 'read';
-        const text =
-          `${first} ${did} ${show(value)} in key ${showKey(key)}, which ${second} overwrote with ` +
-          `${show(nextValue)} (${because})`;
-        return { text, key, value, nextValue };
-};
-if (span !== undefined) return overwritten(...span, 'by the order of the versions between them');
+    const overwritten = (version: number, successor: number, because: string): EdgeReason => {
+      const [key, value, nextValue] = [keyOf(version), valueAt(version), valueAt(successor)];
+      const did = relation === WW ? 'wrote' : 'read';
+      const text =
+        `${first} ${did} ${show(value)} in key ${showKey(key)}, which ${second} overwrote with ` +
+        `${show(nextValue)} (${because})`;
+      return { text, key, value, nextValue };
+    };
+    if (span !== undefined)
+      return overwritten(...span, 'by the order of the versions between them');
     if (relation === WR) {
       const read = externals(to, READ).find((version) => {
         const write = versions.writer[version]!;
@@ -51,7 +52,7 @@ if (span !== undefined) return overwritten(...span, 'by the order of the version
       for (let i = order.start[version]!; i < order.start[version + 1]!; i += 1) {
         const successor = order.to[i]!;
         if (!later.has(successor)) continue;
-return overwritten(version, successor, sourceInWords(order.relation[i]!, second));
+        return overwritten(version, successor, sourceInWords(order.relation[i]!, second));
       }
     }
     throw new Error('an edge of the graph has no reason');

@@ -51,7 +51,11 @@ export function registerGraph(
   return edges;
 }
 
-export function registerVersionOrder({ mops, firstMop }: TransactionTable, versions: RegisterVersions, order: Adjacency): VersionOrder {
+export function registerVersionOrder(
+  { mops, firstMop }: TransactionTable,
+  versions: RegisterVersions,
+  order: Adjacency,
+): VersionOrder {
   return {
     versionsOf(txn, access) {
       const found: number[] = [];

@@ -9,6 +9,7 @@ import type { Json } from '../../src/base/json.ts';
 import { components } from './components.ts';
 import { type Adjacency, EdgeList } from './edge-list.ts';
 import { type Findings, show, showKey, WITNESS_SIZE_MAX } from './findings.ts';
+import type { Pulse } from './limit.ts';
 import { WRITE } from './micro-ops.ts';
 import { precedingOnKey, timeless } from './order-graph.ts';
 import {
@@ -17,9 +18,8 @@ import {
   type Shown,
   shownVersions,
 } from './register-versions.ts';
-import type { Pulse } from './limit.ts';
-import { shortVersionCycle, type VersionGraph } from './version-cycle.ts';
 import { FAIL, OK, opIndex, recordedMops, type TransactionTable } from './transactions.ts';
+import { shortVersionCycle, type VersionGraph } from './version-cycle.ts';
 
 /** What may be assumed about the order of versions. */
 export interface RegisterAssumptions {
@@ -54,7 +54,7 @@ export function registerOrders(
   versions: RegisterVersions,
   assumptions: RegisterAssumptions,
   findings: Findings,
-pulse: Pulse,
+  pulse: Pulse,
 ): Adjacency {
   const shown = shownVersions(table, versions);
   const edges = new EdgeList(versions.count + (versions.count >> 1));
@@ -62,7 +62,7 @@ pulse: Pulse,
   let accepted: Adjacency | undefined;
   const used: number[] = [INITIAL];
   const attempt = (source: number, add: () => void) => {
-pulse(table.mops.count);
+    pulse(table.mops.count);
     const before = edges.count;
     add();
     const candidate = edges.adjacency(versions.count);
@@ -113,16 +113,16 @@ export function versionValue(
 }
 
 function addCyclicVersions(
-graph: VersionGraph,
- component: Int32Array,
+  graph: VersionGraph,
+  component: Int32Array,
   sources: readonly string[],
   findings: Findings,
 ): void {
-const { table, versions } = graph;
+  const { table, versions } = graph;
   const key = table.mops.keys[versions.key[component[0]!]!]!;
   findings.add('cyclic-versions', () => {
-const cycle = shortVersionCycle(graph, component);
-const listed = component.length > WITNESS_SIZE_MAX ? cycle.versions : [...component];
+    const cycle = shortVersionCycle(graph, component);
+    const listed = component.length > WITNESS_SIZE_MAX ? cycle.versions : [...component];
     const values = listed.map((version) => versionValue(table, versions, version));
     return {
       summary:

@@ -9,11 +9,13 @@
 import type { Events } from '../../src/history/events.ts';
 import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
-import { inEffectiveOrder } from './buffered-writes.ts';
+import { attempt, Stopped } from './limit.ts';
 import { impliedModels, type Model, modelNamed, modelNames, weakest } from './models.ts';
+import type { RegisterAnalysis } from './register-analysis.ts';
 import type { RegisterAssumptions } from './register-orders.ts';
 import { checkResult, demandsOf, type TransactionReport } from './report.ts';
-import { checkRwRegister, judgeRegisters, type RegisterCheckOptions } from './rw-register.ts';
+import { checkRegisters, type RegisterCheckOptions } from './rw-register.ts';
+import { NO_VERSION_ORDER } from './verdicts.ts';
 
 /**
  * What may be assumed where all of `models` (names or aliases; strict-serializable unless given)
@@ -42,20 +44,53 @@ export function checkRegisterModels(
   recorded: Events,
   options: Omit<RegisterCheckOptions, keyof RegisterAssumptions> = {},
 ): TransactionReport {
-  const history = inEffectiveOrder(recorded, options);
   const { consistency, anomalies } = options;
   const demanded = consistency ?? (anomalies === undefined ? ['strict-serializable'] : []);
-  const assumed = checkRwRegister(history, { ...options, ...impliedAssumptions(demanded) });
-  if (assumed.verdict !== 'invalid') return assumed;
-  const bare = judgeRegisters(history, options, false);
-  const { standings, strongest, refuted, mayHold } =
-    options.everyModel === true ? checkRwRegister(history, options) : bare;
-  if (bare.verdict === 'invalid') return { ...bare, standings, strongest, refuted, mayHold };
-  const models = demanded.flatMap((name) => modelNamed(name) ?? []);
+  return checkRegisters(recorded, { ...options, ...impliedAssumptions(demanded) }, reportSoundly);
+}
+
+function reportSoundly(
+  analysis: RegisterAnalysis,
+  assumptions: RegisterAssumptions,
+): TransactionReport {
+  const { demands, ofReads } = analysis;
+  const { models, forbidden, order } = demands;
+  const plain = { models, forbidden, order };
+  const isEvident = ofReads.findings.hasAny(forbidden);
+  const inferred = analysis.infer(isEvident ? {} : assumptions);
+  const withoutDecisions = { ...inferred, findings: inferred.findings.copy() };
+  const decided = analysis.verdicts(inferred);
+  const assumed = analysis.report(inferred, plain, decided);
+  if (assumed.verdict !== 'invalid') {
+    return demands.everyModel === true ? analysis.report(inferred, demands, decided) : assumed;
+  }
+  // Without assumptions the graph has fewer edges, and so no new cycle.
+  const again =
+    inferred.isAcyclic === false && !isEvident ? attempt(() => analysis.infer({})) : ofReads;
+  const certain = isEvident ? withoutDecisions : again instanceof Stopped ? ofReads : again;
+  const bare = analysis.report(certain, plain);
+  const found = bare.verdict === 'invalid' ? bare.anomalies : assumed.anomalies;
+  const anomalies = demands.explain?.(found) ?? found;
   const out = modelNames.filter((model) => models.every((one) => impliedModels(model).has(one)));
+  const ranked = (): TransactionReport => {
+    const verdicts = analysis.verdicts(certain);
+    if (
+      assumed.standings.some(
+        ({ model, standing }) => models.includes(model) && standing === 'refuted',
+      )
+    ) {
+      for (const model of out) verdicts.refute(model, NO_VERSION_ORDER);
+    }
+    verdicts.decide(models, undefined);
+    verdicts.rank(anomalies);
+    return analysis.report(certain, plain, verdicts);
+  };
+  const { standings, strongest, refuted, mayHold } = demands.everyModel === true ? ranked() : bare;
+  if (bare.verdict === 'invalid') return { ...bare, standings, strongest, refuted, mayHold };
   const not = weakest(out);
   return {
     ...assumed,
+    anomalies,
     standings,
     strongest,
     not,

@@ -52,7 +52,7 @@ export function registerVersions(table: TransactionTable): RegisterVersions {
     const version = known < 0 ? count : known;
     if (known < 0) {
       count += 1;
-key[version] = keyId;
+      key[version] = keyId;
       writer[version] = -1;
       holder[version] = code === NIL_CODE ? -1 : mop;
       if (code === NIL_CODE) initial[keyId] = version;

@@ -2,6 +2,7 @@
 // way to say whose append each element was, and is refuted if it is for every way.
 
 import { Findings } from './findings.ts';
+import { attempt, isLong, isOver, type Pulse, Stopped, withAllowance } from './limit.ts';
 import { type Model, modelNames } from './models.ts';
 import { type Demands, demandsOf, judge, type TransactionReport } from './report.ts';
 import { countRepeated, separateElements } from './separate-elements.ts';
@@ -12,18 +13,24 @@ import { NO_VERSION_ORDER } from './verdicts.ts';
 /** How many ways are tried. */
 const WAYS_MAX = 1024;
 
+/** The allowance for the models that are not required, in a short history. */
+const RANKING_WORK = 50_000_000;
+
 /** Judges a table in which elements are unique. */
-export type JudgeTable = (table: TransactionTable, demands: Demands) => TransactionReport;
+export type JudgeTable = (
+  table: TransactionTable,
+  demands: Demands,
+  pulse: Pulse,
+) => TransactionReport;
 
 export function judgeRepeated(
   table: TransactionTable,
   demands: Demands,
   judgeTable: JudgeTable,
-  pulse: () => void,
-  isOver: () => boolean,
+  pulse: Pulse,
 ): TransactionReport {
   const [only, ...others] = [...firstTwo(separateElements(table, pulse))];
-  if (others.length === 0) return judgeTable(only!, demands);
+  if (others.length === 0) return judgeTable(only!, demands, pulse);
   const ways = () => separateElements(table, pulse);
   const statistics = {
     transactions: table.count,
@@ -31,11 +38,11 @@ export function judgeRepeated(
     ignoredOperations: table.ignoredCount,
   };
   if (demands.models.length === 0) {
-    const findings = inAllWays(ways(), (way) => judgeTable(way, demands));
+    const findings = inAllWays(ways(), (way) => judgeTable(way, demands, pulse));
     const reason = findings === undefined ? vacuous(table) : repeatedValue(table);
     return judge(findings ?? new Findings(), demands, demands.order, reason, statistics);
   }
-  const verdicts = new RepeatedVerdicts(table, ways, judgeTable, isOver);
+  const verdicts = new RepeatedVerdicts(table, ways, judgeTable, pulse);
   return judge(new Findings(), demands, demands.order, vacuous(table), statistics, verdicts);
 }
 
@@ -74,33 +81,49 @@ class RepeatedVerdicts implements Deciding {
   readonly #table: TransactionTable;
   readonly #ways: () => Iterable<TransactionTable>;
   readonly #judge: JudgeTable;
-  readonly #isOver: () => boolean;
+  readonly #pulse: Pulse;
   #known = new Map<Model, ModelStanding>();
 
   constructor(
     table: TransactionTable,
     ways: () => Iterable<TransactionTable>,
     judgeTable: JudgeTable,
-    isOver: () => boolean,
+    pulse: Pulse,
   ) {
     this.#table = table;
     this.#ways = ways;
     this.#judge = judgeTable;
-    this.#isOver = isOver;
+    this.#pulse = pulse;
   }
 
-  decide(wanted: readonly Model[], findings: Findings | undefined): void {
+  rank(): void {
+    const limit = withAllowance(this.#pulse, isLong(this.#table) ? 0 : RANKING_WORK);
+    const stop = attempt(() => {
+      limit(this.#table.count);
+      this.decide(modelNames, undefined, limit);
+    });
+    if (!(stop instanceof Stopped)) return;
+    for (const { model, standing } of this.standings()) {
+      if (standing === 'undecided') this.#known.set(model, { model, standing, why: stop.message });
+    }
+  }
+
+  decide(
+    wanted: readonly Model[],
+    findings: Findings | undefined,
+    pulse: Pulse = this.#pulse,
+  ): void {
     const known = new Map<Model, ModelStanding>();
     const ops = new Map<Model, Set<number>>();
     let open = wanted;
     let count = 0;
     for (const way of this.#ways()) {
-      if (count === WAYS_MAX || (count > 0 && this.#isOver())) {
+      if (count === WAYS_MAX || (count > 0 && isOver(pulse))) {
         this.#giveUp(known, count);
         break;
       }
       count += 1;
-      const report = this.#judge(way, demandsFor(open));
+      const report = this.#judge(way, demandsFor(open), pulse);
       for (const standing of report.standings) {
         known.set(standing.model, better(known.get(standing.model), standing));
       }

@@ -35,9 +35,12 @@ export interface TransactionCheckOptions {
   readonly bufferedWrites?: boolean;
   /** Which pairs get a real-time edge. Default: `any`, which gives the shortest cycles. */
   readonly realTimeEdges?: RealTimeEdges;
-  /** Whether to report on every consistency model, not only the required ones. */
+  /**
+   * Whether to rank the models that are not required. This gets a bounded amount of work, so a long
+   * history may leave some `undecided`.
+   */
   readonly everyModel?: boolean;
-  /** If the time limit is exceeded or the signal aborts, the verdict is `unknown`. */
+  /** If it ends or its signal aborts before a violation is found, the verdict is `unknown`. */
   readonly budget?: CheckBudget;
 }
 
@@ -83,6 +86,8 @@ export interface Demands {
   readonly everyModel?: boolean;
   readonly forbidden: ReadonlySet<string>;
   readonly order: OrderNeeded;
+  /** Shrinks and explains the violations. It runs before other models are ranked. */
+  readonly explain?: (anomalies: readonly Anomaly[]) => readonly Anomaly[];
 }
 
 /** Turns options into demands. */
@@ -126,7 +131,13 @@ export function judge(
   statistics: { readonly [name: string]: number },
   verdicts?: Deciding,
 ): TransactionReport {
-  const decided = verdicts === undefined ? [] : standingsOf(verdicts, demands, findings);
+  verdicts?.decide(demands.models, findings);
+  const isForbidden = ({ kind }: Anomaly) =>
+    demands.forbidden.has(kind) || verdicts?.decisive.has(kind) === true;
+  const violations = findings.anomalies().filter(isForbidden);
+  const anomalies = demands.explain?.(violations) ?? violations;
+  if (demands.everyModel === true) verdicts?.rank(anomalies);
+  const decided = verdicts?.standings() ?? [];
   // Where there was nothing to check, nothing holds.
   const standings = decided.map(
     (one): ModelStanding =>
@@ -148,9 +159,6 @@ export function judge(
   const needs = (model: Model) => MODELS[model].order;
   const isExamined = (model: Model) =>
     examined === 'realtime' || needs(model) === 'none' || needs(model) === examined;
-  const isForbidden = ({ kind }: Anomaly) =>
-    demands.forbidden.has(kind) || verdicts?.decisive.has(kind) === true;
-  const anomalies = findings.anomalies().filter(isForbidden);
   const findable: TransactionFindings = {
     anomalies,
     allowed: findings.anomalies().filter((anomaly) => !isForbidden(anomaly)),
@@ -172,17 +180,6 @@ export function judge(
     return { verdict: 'unknown', reason: `${model}: ${standing.why}`, ...findable };
   }
   return { verdict: 'valid', ...findable };
-}
-
-/** Of every model, how it stands; what was demanded is decided, everything else if asked for. */
-function standingsOf(
-  verdicts: Deciding,
-  { models, everyModel }: Demands,
-  findings: Findings,
-): readonly ModelStanding[] {
-  verdicts.decide(models, findings);
-  if (everyModel === true) verdicts.decide(modelNames, undefined);
-  return verdicts.standings();
 }
 
 /** A report that says nothing about the history but why. */

@@ -9,52 +9,24 @@ import type { Events } from '../../src/history/events.ts';
 import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
 import { inEffectiveOrder } from './buffered-writes.ts';
-import {
-  withContradictions,
-  withFewestSessions,
-  withKeysExplained,
-  withVersionsExplained,
-} from './contradiction.ts';
-import { findCycles } from './cycles.ts';
-import { explainCycle } from './explain.ts';
-import { Findings } from './findings.ts';
+import { explained } from './contradiction.ts';
 import { guarded } from './guard.ts';
-import { withCertainKind } from './half-done.ts';
-import { READ } from './micro-ops.ts';
-import type { OrderNeeded } from './models.ts';
-import { orderGraph } from './order-graph.ts';
-import { registerExplainer } from './register-explain.ts';
-import { registerGraph } from './register-graph.ts';
-import { type RegisterAssumptions, registerOrders } from './register-orders.ts';
-import { type CountingReads, registerProblem } from './register-problem.ts';
-import {
-  checkRegisterInternal,
-  checkRegisterReads,
-  checkRegisterUpdates,
-  takeAsInitial,
-} from './register-reads.ts';
-import { registerVersions } from './register-versions.ts';
+import { type Pulse, pulseOf } from './limit.ts';
+import { RegisterAnalysis } from './register-analysis.ts';
+import type { RegisterAssumptions } from './register-orders.ts';
+import { takeAsInitial } from './register-reads.ts';
 import {
   checkResult,
   type Demands,
   demandsOf,
-  judge,
   type TransactionCheckOptions,
   type TransactionReport,
 } from './report.ts';
-import { isPlainlySerial } from './serial-order.ts';
 import { judgeSessionsAlone } from './sessions-alone.ts';
-import { type TimeOrder, timeOrder } from './time-pairs.ts';
-import {
-  OK,
-  readTransactions,
-  repeatedValue,
-  type TransactionTable,
-  vacuous,
-} from './transactions.ts';
-import { type Case, NO_VERSION_ORDER, Verdicts } from './verdicts.ts';
+import type { CheckPart } from './standing.ts';
+import { readTransactions, repeatedValue } from './transactions.ts';
 import { proveWeakModels } from './weak-proof.ts';
-import { type Judges, judgesOf } from './why/judges.ts';
+import { judgesOf } from './why/judges.ts';
 
 /** The required guarantees and the allowed assumptions for register transactions. */
 export interface RegisterCheckOptions extends TransactionCheckOptions, RegisterAssumptions {
@@ -67,7 +39,8 @@ export interface RegisterCheckOptions extends TransactionCheckOptions, RegisterA
   readonly unwrittenReads?: 'anomaly' | 'allowed';
   /**
    * Allows a `valid` report to omit stronger models, allowed anomalies and some statistics. Read
-   * committed and read atomic are then checked several times faster. The verdict is the same.
+   * committed and read atomic are then checked several times faster. The check of a long history
+   * also ends with the first step that finds violations. The verdict is the same.
    */
   readonly requiredOnly?: boolean;
 }
@@ -83,67 +56,67 @@ export function checkRwRegister(
   recorded: Events,
   options: RegisterCheckOptions = {},
 ): TransactionReport {
-  const history = inEffectiveOrder(recorded, options);
-  const report = judgeRegisters(history, options, true);
-  if (report.verdict !== 'invalid') return report;
-  const { anomalies: _, everyModel: _every, ...others } = options;
-  const judges: Judges = {
-    ...judgesOf(options.budget, (part, how) => judgeRegisters(part, { ...others, ...how }, true)),
-    initialValue: options.initialValue ?? null,
-  };
-  const told = withContradictions(report.anomalies, NO_VERSION_ORDER, history, judges);
-  const { models } = demandsOf(options);
-  const [model] = models;
-  const versions = model === undefined ? told : withVersionsExplained(told, history, model, judges);
-  const fewest = withFewestSessions(versions, history, models, judges);
-  return { ...report, anomalies: withKeysExplained(fewest, history, judges) };
+  return checkRegisters(recorded, options, reportAssuming);
 }
 
-/** `isDecided` is false where only what Elle's inference finds is wanted. */
-export function judgeRegisters(
+/** Makes the report, if no quick check has decided. */
+type Conclude = (analysis: RegisterAnalysis, assumptions: RegisterAssumptions) => TransactionReport;
+
+export function checkRegisters(
+  recorded: Events,
+  options: RegisterCheckOptions,
+  conclude: Conclude,
+): TransactionReport {
+  const pulse = pulseOf(options.budget);
+  return judgeRegisters(inEffectiveOrder(recorded, options), options, {
+    pulse,
+    conclude,
+    isPart: false,
+  });
+}
+
+const reportAssuming: Conclude = (analysis, assumptions) => {
+  const inferred = analysis.infer(assumptions);
+  return analysis.report(inferred, analysis.demands, analysis.verdicts(inferred));
+};
+
+interface Mode {
+  readonly pulse: Pulse;
+  readonly conclude: Conclude;
+  readonly isPart: boolean;
+}
+
+function judgeRegisters(
   history: Events,
   options: RegisterCheckOptions,
-  isDecided: boolean,
+  { pulse, conclude, isPart }: Mode,
 ): TransactionReport {
-  const demands = demandsOf(options);
-  return guarded(options.budget, (pulse, isOver) => {
+  const asked = demandsOf(options);
+  const { initialValue = null, unwrittenReads = 'anomaly' } = options;
+  const checkPart: CheckPart = (part, how, limit) =>
+    judgeRegisters(
+      part,
+      { initialValue, unwrittenReads, ...how },
+      { pulse: limit, conclude: reportAssuming, isPart: true },
+    );
+  return guarded(() => {
     const table = readTransactions(history, 'rw-register');
     pulse();
-    const initialCode = takeAsInitial(table, options.initialValue ?? null);
+    const judges = { ...judgesOf({ table, kind: 'rw-register', pulse }, checkPart), initialValue };
+    const demands: Demands = isPart
+      ? asked
+      : { ...asked, explain: (found) => explained(found, asked.models, judges) };
+    const initialCode = takeAsInitial(table, initialValue);
     const alone = judgeSessionsAlone(table, 'rw-register', demands.models, options, pulse);
-    if (alone !== undefined) return alone;
+    if (alone !== undefined)
+      return { ...alone, anomalies: demands.explain?.(alone.anomalies) ?? alone.anomalies };
     const isTraceable = repeatedValue(table) === undefined && initialCode === undefined;
-    if (isDecided && isTraceable && needsOnlyModels(options)) {
+    if (isTraceable && needsOnlyModels(options)) {
       const proven = proveWeakModels(table, demands.models, pulse);
       if (proven !== undefined) return proven;
     }
-    const isProven =
-      isDecided &&
-      isTraceable &&
-      options.transactionOrder === undefined &&
-      isPlainlySerial(table, isOver);
-    const findings = new Findings();
-    const dependencies = isProven
-      ? countReads(table)
-      : inferRegisters(table, { demands, options, isTraceable, initialCode, pulse }, findings);
-    const orders = new Map<OrderNeeded, TimeOrder>();
-    const problem = (counting: CountingReads, order: OrderNeeded) => {
-      const time = orders.get(order) ?? timeOrder(table, order);
-      orders.set(order, time);
-      return registerProblem(table, time, { counting, initialCode });
-    };
-    const judged: Case = {
-      ...{ table, kind: 'rw-register', pulse, isOver, problem },
-      proven: isProven ? 'realtime' : undefined,
-    };
-    const verdicts = isDecided ? new Verdicts(judged, findings) : undefined;
-    const statistics = {
-      transactions: table.count,
-      microOperations: table.mops.count,
-      dependencies,
-      ignoredOperations: table.ignoredCount,
-    };
-    return judge(findings, demands, demands.order, vacuous(table), statistics, verdicts);
+    const check = { table, demands, options, isTraceable, initialCode, pulse, checkPart, isPart };
+    return conclude(new RegisterAnalysis(check), options);
   });
 }
 
@@ -157,51 +130,6 @@ function needsOnlyModels(options: RegisterCheckOptions): boolean {
     options.sequentialKeys !== true &&
     options.linearizableKeys !== true
   );
-}
-
-interface Inference {
-  readonly demands: Demands;
-  readonly options: RegisterCheckOptions;
-  /** Whether every read can have seen one write only. */
-  readonly isTraceable: boolean;
-  readonly initialCode: number | undefined;
-  readonly pulse: () => void;
-}
-
-/** Adds what single reads and Elle's cycles show; returns how many dependencies were found. */
-function inferRegisters(
-  table: TransactionTable,
-  { demands, options, isTraceable, initialCode, pulse }: Inference,
-  findings: Findings,
-): number {
-  checkRegisterInternal(table, findings);
-  checkRegisterReads(table, options.unwrittenReads === 'allowed', findings, initialCode);
-  // Whom a read depends on is open then, and with it the order of versions.
-  if (!isTraceable) return countReads(table);
-  checkRegisterUpdates(table, findings);
-  pulse();
-  const versions = registerVersions(table);
-  const versionOrder = registerOrders(table, versions, options, findings);
-  pulse();
-  const edges = registerGraph(table, versions, versionOrder);
-  const order = orderGraph(table, demands.order);
-  const explain = registerExplainer(table, versions, versionOrder);
-  for (const found of findCycles(table, edges, order, pulse, options.realTimeEdges)) {
-    const cycle = demands.models.length > 0 ? withCertainKind(table, found) : found;
-    findings.add(cycle.kind, () => explainCycle(table, cycle, explain));
-  }
-  return edges.count;
-}
-
-/** Reads that tell something of other transactions. */
-function countReads({ mops, outcome }: TransactionTable): number {
-  let count = 0;
-  for (let mop = 0; mop < mops.count; mop += 1) {
-    if (mops.kind[mop] === READ && mops.previous[mop]! < 0 && outcome[mops.txn[mop]!] === OK) {
-      count += 1;
-    }
-  }
-  return count;
 }
 
 /** Wraps `checkRwRegister` as a `Checker`. */

@@ -9,6 +9,7 @@
 // there.
 
 import { int32Column } from './large-columns.ts';
+import { isOver, type Pulse } from './limit.ts';
 import { READ } from './micro-ops.ts';
 import { OK, type TransactionTable } from './transactions.ts';
 import {
@@ -22,12 +23,17 @@ import {
 
 /**
  * Whether the transactions are known to be strictly serializable. Values must be unique for each
- * key, and null the only initial value. `isOver` says when to give up.
+ * key, and null the only initial value. The search gives up at the limit of `pulse`, or if
+ * `isHopeless` says so of the first transaction that it cannot get past.
  */
-export function isPlainlySerial(table: TransactionTable, isOver = () => false): boolean {
+export function isPlainlySerial(
+  table: TransactionTable,
+  pulse: Pulse = () => undefined,
+  isHopeless: (stalled: number) => boolean = () => false,
+): boolean {
   const versions = readVersions(table);
   if (versions === undefined) return false;
-  return new SerialSearch(table, sortVersions(table, versions)).run(isOver);
+  return new SerialSearch(table, sortVersions(table, versions)).run(pulse, isHopeless);
 }
 
 /** How many transactions may be taken back: so many, and so many more for each that there is. */
@@ -35,6 +41,11 @@ const STEPS_BACK = { least: 300_000, each: 20 } as const;
 
 /** How many are taken back between two looks at the time. */
 const STEPS_UNSEEN = 1024;
+/** The work of one step, in the units of an allowance. */
+const STEP_WORK = 10;
+
+/** Steps back without progress that count as a stall. It doubles with each false alarm. */
+const PATIENCE = 1024;
 
 const NONE = -1;
 /** A choice that has no alternative. */
@@ -133,7 +144,10 @@ class SerialSearch {
   }
 
   /** Whether there is an order that keeps to real time. */
-  run(isOver: () => boolean): boolean {
+  run(pulse: Pulse, isHopeless: (stalled: number) => boolean): boolean {
+    let furthest = -1;
+    let patience = PATIENCE;
+    let stallsAt = -1;
     let stepsBack = STEPS_BACK.least + STEPS_BACK.each * this.#table.count;
     let after = NONE;
     while (this.#byEnd.first < this.#table.count) {
@@ -144,11 +158,19 @@ class SerialSearch {
         continue;
       }
       this.#dead.add(this.#hash());
+      if (this.#byEnd.first > furthest) {
+        furthest = this.#byEnd.first;
+        stallsAt = stepsBack - patience;
+      }
       do {
         const last = this.#order.pop();
-        if (last === undefined || stepsBack === 0) return false;
+        const isLost = last === undefined || stepsBack === 0;
+        if (isLost || stepsBack === stallsAt) {
+          if (isHopeless(furthest) || isLost) return false;
+          patience *= 2;
+        }
         stepsBack -= 1;
-        if (stepsBack % STEPS_UNSEEN === 0 && isOver()) return false;
+        if (stepsBack % STEPS_UNSEEN === 0 && isOver(pulse, STEPS_UNSEEN * STEP_WORK)) return false;
         this.#takeBack(last);
         after = this.#choices.pop()!;
       } while (after === FORCED);

@@ -75,7 +75,9 @@ function shortestPath(
       const open = [earlier];
       for (const version of open) {
         for (const later of versions.successors(version)) {
-          const writer = passedVersions.has(later) ? -1 : localOf(members, versions.writerOf(later));
+          const writer = passedVersions.has(later)
+            ? -1
+            : localOf(members, versions.writerOf(later));
           if (writer < 0 || writer === from) continue;
           passedVersions.add(later);
           open.push(later);

@@ -1,9 +1,13 @@
 // How the models stand after one reading of a history, and what a check of a single model answers.
 
 import type { Json } from '../../src/base/json.ts';
+import type { History } from '../../src/history/types.ts';
+import type { Anomaly } from '../checker.ts';
 import type { Findings } from './findings.ts';
+import type { Pulse } from './limit.ts';
 import type { TransactionKind } from './micro-ops.ts';
 import type { Model } from './models.ts';
+import type { TransactionCheckOptions, TransactionReport } from './report.ts';
 import type { TransactionTable } from './transactions.ts';
 
 /** The result for one consistency model. */
@@ -21,6 +25,8 @@ export interface Deciding {
   readonly refuted: readonly Model[];
   /** Decides the wanted models; what refutes one is added to `findings`. */
   decide(wanted: readonly Model[], findings: Findings | undefined): void;
+  /** Decides as many other models as a bounded amount of work allows. */
+  rank(witnesses: readonly Anomaly[]): void;
   /** Of every model, weakest first. */
   standings(): readonly ModelStanding[];
 }
@@ -47,7 +53,14 @@ export interface DecisionInput {
   readonly table: TransactionTable;
   readonly kind: TransactionKind;
   /** Throws when the budget is used up; to be called between steps. */
-  readonly pulse: () => void;
+  readonly pulse: Pulse;
 }
+
+/** Checks a part of a history, without assumptions or explanations. */
+export type CheckPart = (
+  part: History,
+  how: Pick<TransactionCheckOptions, 'consistency' | 'everyModel'>,
+  pulse: Pulse,
+) => TransactionReport;
 
 export type Decide = (input: DecisionInput) => Decision;

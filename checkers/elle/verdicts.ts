@@ -2,11 +2,14 @@
 // taken to hold because nothing was found.
 
 import { count } from '../../src/base/text.ts';
+import type { Anomaly } from '../checker.ts';
 import { sessionChecks } from '../sessions/index.ts';
 import type { DecidedCondition, Outcome } from './decide/decide.ts';
 import { decide } from './decide/decide.ts';
 import type { Problem } from './decide/problem.ts';
+import { excerpt, transactionsOf, withSources } from './excerpt.ts';
 import type { Finding, Findings } from './findings.ts';
+import { attempt, isLong, type Pulse, Stopped, withAllowance } from './limit.ts';
 import { type Condition, MODELS, type ModelRecord } from './model-table.ts';
 import {
   impliedModels,
@@ -15,7 +18,7 @@ import {
   type OrderNeeded,
   refutingAnomalies,
 } from './models.ts';
-import type { Deciding, DecisionInput, ModelStanding } from './standing.ts';
+import type { CheckPart, Deciding, DecisionInput, ModelStanding } from './standing.ts';
 import { opIndex } from './transactions.ts';
 
 /** What was found where no order of the versions satisfies a model. */
@@ -32,8 +35,30 @@ export interface Case extends DecisionInput {
   readonly proven: OrderNeeded | undefined;
   /** Why read-uncommitted cannot be refuted, where it is open whose writes were read. */
   readonly doubt?: string | undefined;
-  readonly isOver: () => boolean;
+  /** Undefined if excerpts prove nothing, because values repeat. */
+  readonly checkPart: CheckPart | undefined;
+  /** A cheap, incomplete proof that the history is serializable in this order. */
+  quickProof?(order: OrderNeeded): boolean;
+  /** A cheap, incomplete search for operations that violate a model. */
+  quickViolation?(model: Model): readonly number[] | undefined;
 }
+
+/** The allowance for each model of a short history, and for all models on one witness. */
+const RANKING_WORK = { model: 10_000_000, witness: 100_000 } as const;
+/** The allowance for all models of a long history, in passes over it. */
+const RANKING_PASSES = 1;
+/** How many witnesses are checked against all models, and their largest size. */
+const WITNESSES = { count: 2, size: 32 } as const;
+
+/** One topological sort decides each of these. */
+const CHEAP: readonly Model[] = [
+  'strong-read-committed',
+  'strong-session-read-committed',
+  'read-committed',
+  'strong-read-uncommitted',
+  'strong-session-read-uncommitted',
+  'read-uncommitted',
+];
 
 /** Conditions without INT: a transaction may see a key change. */
 const CHANGING: ReadonlySet<Condition> = new Set([
@@ -50,6 +75,11 @@ const SERIALIZABLE = {
   process: 'strong-session-serializable',
   realtime: 'strict-serializable',
 } as const satisfies Record<OrderNeeded, Model>;
+
+/** Whether a violation of the model by an excerpt is one by the whole history. */
+export function showsInExcerpts(model: Model): boolean {
+  return MODELS[model].condition !== 'read-uncommitted';
+}
 
 /** Decides models as they are asked for; the anomalies that were found must be known before. */
 export class Verdicts implements Deciding {
@@ -75,12 +105,31 @@ export class Verdicts implements Deciding {
    */
   decide(wanted: readonly Model[], findings: Findings | undefined): void {
     for (const model of modelNames.toReversed()) {
-      if (!wanted.includes(model) || this.#known.has(model)) continue;
-      const standing = this.#decide(model, findings);
-      if (standing.standing === 'holds') this.#hold(model);
-      else this.#known.set(model, standing);
+      if (wanted.includes(model)) this.#settle(model, findings, this.#case.pulse);
     }
     for (const model of modelNames) this.#refuteWithWeaker(model);
+  }
+
+  rank(witnesses: readonly Anomaly[]): void {
+    const { table, pulse } = this.#case;
+    if (isLong(table)) {
+      attempt(() => this.#rankQuickly(witnesses));
+      const limit = withAllowance(pulse, RANKING_PASSES * this.#size());
+      for (const model of [...CHEAP, ...modelNames.toReversed()])
+        this.#settle(model, undefined, limit);
+    } else {
+      for (const model of modelNames.toReversed()) {
+        this.#settle(model, undefined, withAllowance(pulse, RANKING_WORK.model));
+      }
+    }
+    for (const model of modelNames) this.#refuteWithWeaker(model);
+  }
+
+  /** Records a violation that was shown by other means. */
+  refute(model: Model, by: string): void {
+    if (this.#known.has(model)) return;
+    this.refuted.push(model);
+    this.#known.set(model, { model, standing: 'refuted', by });
   }
 
   standings(): readonly ModelStanding[] {
@@ -88,6 +137,42 @@ export class Verdicts implements Deciding {
       (model) =>
         this.#known.get(model) ?? { model, standing: 'undecided', why: 'it was not requested' },
     );
+  }
+
+  #rankQuickly(witnesses: readonly Anomaly[]): void {
+    const { table, pulse, checkPart } = this.#case;
+    if (checkPart === undefined) return;
+    const small = witnesses.filter(({ ops }) => ops.length <= WITNESSES.size);
+    const ofEachKind = small.filter((one) => one === small.find(({ kind }) => kind === one.kind));
+    for (const { ops } of ofEachKind.slice(0, WITNESSES.count)) {
+      pulse();
+      const txns = withSources(table, transactionsOf(table, ops));
+      if (isLong({ count: txns.length })) continue;
+      const limit = withAllowance(pulse, RANKING_WORK.witness);
+      for (const one of checkPart(excerpt(table, txns), { everyModel: true }, limit).standings) {
+        if (one.standing === 'refuted' && showsInExcerpts(one.model))
+          this.refute(one.model, one.by);
+      }
+    }
+    for (const order of ['realtime', 'process', 'none'] as const) {
+      if (this.#known.has(SERIALIZABLE[order])) continue;
+      pulse();
+      if (this.#case.quickProof?.(order) === true) this.#hold(SERIALIZABLE[order]);
+    }
+  }
+
+  #settle(model: Model, findings: Findings | undefined, pulse: Pulse): void {
+    if (this.#known.has(model)) return;
+    const standing = attempt(() => this.#decide(model, findings, pulse));
+    if (standing instanceof Stopped) {
+      this.#known.set(model, { model, standing: 'undecided', why: standing.message });
+    } else if (standing.standing === 'holds') this.#hold(model);
+    else this.#known.set(model, standing);
+  }
+
+  /** The work of one pass over the history. */
+  #size(): number {
+    return this.#case.table.count + this.#case.table.mops.count;
   }
 
   #hold(model: Model): void {
@@ -105,10 +190,14 @@ export class Verdicts implements Deciding {
     }
   }
 
-  #decide(model: Model, findings: Findings | undefined): ModelStanding {
+  #decide(model: Model, findings: Findings | undefined, pulse: Pulse): ModelStanding {
+    pulse(this.#size());
     const { condition, order }: ModelRecord = MODELS[model];
-    if (condition === 'sessions') return this.#checkSessions(model, findings);
-    const outcome = this.#outcome(condition, order);
+    if (condition === 'sessions') return this.#checkSessions(model, findings, pulse);
+    const isSought = findings !== undefined && showsInExcerpts(model);
+    const ops = isSought ? this.#case.quickViolation?.(model) : undefined;
+    if (ops !== undefined) return this.#noVersionOrder(model, ops, findings);
+    const outcome = this.#outcome(condition, order, pulse);
     switch (outcome.verdict) {
       case 'valid':
         if (outcome.isSerializable && !this.#known.has(SERIALIZABLE[order])) {
@@ -119,15 +208,7 @@ export class Verdicts implements Deciding {
         if (condition === 'read-uncommitted' && this.#case.doubt !== undefined) {
           return { model, standing: 'undecided', why: this.#case.doubt };
         }
-        this.refuted.push(model);
-        // Who contradicts whom is found out for what is told (contradiction.ts).
-        this.#add(findings, {
-          kind: NO_VERSION_ORDER,
-          summary: `no version order satisfies ${model}`,
-          ops: this.#opsOf(outcome.txns),
-          details: { model },
-        });
-        return { model, standing: 'refuted', by: NO_VERSION_ORDER };
+        return this.#noVersionOrder(model, this.#opsOf(outcome.txns), findings);
       case 'unknown': {
         const { openCount } = outcome;
         const why =
@@ -139,10 +220,23 @@ export class Verdicts implements Deciding {
     }
   }
 
-  #checkSessions(model: Model, findings: Findings | undefined): ModelStanding {
+  /** contradiction.ts shrinks and explains the anomaly later. */
+  #noVersionOrder(
+    model: Model,
+    ops: readonly number[],
+    findings: Findings | undefined,
+  ): ModelStanding {
+    this.refuted.push(model);
+    const summary = `no version order satisfies ${model}`;
+    this.#add(findings, { kind: NO_VERSION_ORDER, summary, ops, details: { model } });
+    return { model, standing: 'refuted', by: NO_VERSION_ORDER };
+  }
+
+  #checkSessions(model: Model, findings: Findings | undefined, pulse: Pulse): ModelStanding {
     const check = sessionChecks[model];
     if (check === undefined) return { model, standing: 'undecided', why: 'it is not checked' };
-    const decision = check(this.#case);
+    pulse(this.#size());
+    const decision = check({ ...this.#case, pulse: (work = this.#size()) => pulse(work) });
     switch (decision.verdict) {
       case 'valid':
         return { model, standing: 'holds' };
@@ -157,13 +251,13 @@ export class Verdicts implements Deciding {
     }
   }
 
-  #outcome(condition: DecidedCondition, order: OrderNeeded): Outcome {
+  #outcome(condition: DecidedCondition, order: OrderNeeded, pulse: Pulse): Outcome {
     const name = `${condition} ${order}`;
     const known = this.#outcomes.get(name);
     if (known !== undefined) return known;
     const reads =
       condition === 'read-uncommitted' ? 'overwritten' : CHANGING.has(condition) ? 'all' : 'first';
-    const outcome = decide(this.#case.problem(reads, order), condition, this.#case.isOver);
+    const outcome = decide(this.#case.problem(reads, order), condition, pulse);
     this.#outcomes.set(name, outcome);
     return outcome;
   }

@@ -46,15 +46,21 @@ export function shortVersionCycle(graph: VersionGraph, component: Int32Array): V
   };
   const reachLater = (before: Access, list: Access[], isLater: (txn: number) => boolean): void => {
     const first = list.findLastIndex(({ txn }) => !isLater(txn)) + 1;
-    for (const after of list.splice(first)) reach(after.first, before.last, [before.txn, after.txn]);
+    for (const after of list.splice(first))
+      reach(after.first, before.last, [before.txn, after.txn]);
   };
   const expand = (from: number, byTime: Access[], byProcess: Map<number, Access[]>): void => {
     for (const before of leaving.get(from) ?? []) {
       reachLater(before, byTime, (txn) => table.invoked[txn]! > table.completed[before.txn]!);
-      reachLater(before, byProcess.get(table.process[before.txn]!) ?? [], (txn) => txn > before.txn);
+      reachLater(
+        before,
+        byProcess.get(table.process[before.txn]!) ?? [],
+        (txn) => txn > before.txn,
+      );
     }
     // The writers show the remaining edges.
-    for (let i = edges.start[from]!; i < edges.start[from + 1]!; i += 1) reach(edges.to[i]!, from, []);
+    for (let i = edges.start[from]!; i < edges.start[from + 1]!; i += 1)
+      reach(edges.to[i]!, from, []);
   };
   // Copies, because the accesses to the origin are still needed to close the cycle.
   expand(origin, [...inTime], new Map([...inProcess].map(([id, list]) => [id, [...list]])));

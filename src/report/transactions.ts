@@ -65,7 +65,7 @@ export function modelLines(results: RunResults): Line[] {
       const by = standings.find((each) => each.model === model)?.by;
       return by === undefined ? model : `${model} by ${by}`;
     });
-    const isComplete = !standings.some(({ why }) => NOT_REQUESTED.has(why));
+    const isComplete = standings.every(({ why }) => why === undefined);
     const title = isComplete ? 'strongest model that holds' : 'holds';
     return [
       ...modelsLine(title, holding, ', and all weaker models'),

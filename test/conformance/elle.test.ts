@@ -219,11 +219,11 @@ describe('the histories that are shipped with Elle and elle-cli', () => {
     });
   }
 
-  test('unfindable-g-single: the only cycle, 1,000 transactions long', () => {
+  test('unfindable-g-single: a cycle through 1,000 appends, of which two suffice', () => {
     const history = readHistoryFile('files/unfindable-g-single.jsonl.gz');
     const report = checkListAppend(history, { consistency: ['snapshot-isolation'] });
     expect(report.counts).toEqual({ 'G-single-item': 1 });
-    expect(cycleOf(report)).toHaveLength(1000);
+    expect(cycleOf(report)).toEqual([0, 1998]);
   });
 
   test('huge-scc: one component of 1,161 transactions, no cycle in the data alone', () => {

@@ -93,7 +93,7 @@ export class Clauses {
         this.#learn(conflict);
         next = 0;
         conflicts += 1;
-pulse(this.#trail.length);
+        pulse(this.#trail.length);
         if (conflicts % RESTART === 0) {
           pulse();
           this.#backTo(0);

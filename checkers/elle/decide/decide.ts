@@ -4,7 +4,7 @@
 // takes exponential time at worst (Papadimitriou 1979). Counterparts: Cobra (OSDI 2020), PolySI
 // (VLDB 2023).
 
-import { type Pulse, OverAllowance, Stopped } from '../limit.ts';
+import { OverAllowance, type Pulse, Stopped } from '../limit.ts';
 import {
   type Cycles,
   monotonicSnapshotRead,
@@ -63,11 +63,7 @@ export type Outcome =
   | { readonly verdict: 'unknown'; readonly openCount: number };
 
 /** The outcome is `unknown` if the budget runs out. The end of an allowance is thrown. */
-export function decide(
-  problem: Problem,
-  condition: DecidedCondition,
-  pulse: Pulse,
-): Outcome {
+export function decide(problem: Problem, condition: DecidedCondition, pulse: Pulse): Outcome {
   const choices = new Choices(problem);
   const arrangement = new Arrangement(problem, choices);
   try {
@@ -78,7 +74,7 @@ export function decide(
       for (const violation of found) choices.forbid(violation);
       if (!choices.choose(pulse)) return { verdict: 'invalid', txns: choices.contradicting() };
       pulse();
-pulse(problem.nodeCount + problem.readTxn.length + problem.writeTxn.length);
+      pulse(problem.nodeCount + problem.readTxn.length + problem.writeTxn.length);
     }
   } catch (error) {
     if (!(error instanceof Stopped) || error instanceof OverAllowance) throw error;

@@ -1,7 +1,7 @@
 // A graph whose edges remember what they rest on, and the short cycles in it.
 
-import type { Pulse } from '../limit.ts';
 import { components } from '../components.ts';
+import type { Pulse } from '../limit.ts';
 import { timeless } from '../order-graph.ts';
 
 /** Edges out of node n are numbered start[n] up to start[n + 1]. */

@@ -83,7 +83,7 @@ class Search {
   readonly #into = new Map<number, number[]>();
   /** By visible transaction: the edge that leads on from it, or the write that was overwritten. */
   #visible = new Map<number, Step>();
-#versionsPassed = 0;
+  #versionsPassed = 0;
 
   constructor(arrangement: Arrangement, graph: Graph, members: Int32Array, rule: Visibility) {
     this.#arrangement = arrangement;
@@ -102,14 +102,14 @@ class Search {
     const { readStart } = this.#arrangement.problem;
     const { isGradual, seesOverwritten } = this.#rule;
     this.#visible = new Map();
-this.#versionsPassed = 0;
+    this.#versionsPassed = 0;
     if (!isGradual) this.#spread(this.#into.get(txn)!);
     if (seesOverwritten) this.#seeOverwritten(txn);
     for (let read = readStart[txn]!; read < readStart[txn + 1]!; read += 1) {
       if (isGradual) this.#spread(this.#into.get(txn)!.filter((edge) => this.#isPast(edge, read)));
       this.#judgeRead(txn, read);
     }
-return 1 + this.#visible.size + this.#versionsPassed;
+    return 1 + this.#visible.size + this.#versionsPassed;
   }
 
   /** Whether an edge into a transaction is there because of what it did before a read. */
@@ -137,7 +137,7 @@ return 1 + this.#visible.size + this.#versionsPassed;
     const { problem, keyStart, rank, sequence } = this.#arrangement;
     for (let own = problem.writeStart[txn]!; own < problem.writeStart[txn + 1]!; own += 1) {
       for (let i = keyStart[problem.writeKey[own]!]!; i < rank[own]!; i += 1) {
-this.#versionsPassed += 1;
+        this.#versionsPassed += 1;
         const write = sequence[i]!;
         const writer = problem.writeTxn[write]!;
         if (this.#into.has(writer) && !this.#visible.has(writer)) {
@@ -152,7 +152,7 @@ this.#versionsPassed += 1;
     const key = problem.readKey[read]!;
     const first = this.#arrangement.firstAfter(key, choices.writeOf(read));
     for (let i = first; i < keyEnd[key]!; i += 1) {
-this.#versionsPassed += 1;
+      this.#versionsPassed += 1;
       const later = problem.writeTxn[sequence[i]!]!;
       const step = later === txn ? undefined : this.#visible.get(later);
       if (step === undefined) continue;

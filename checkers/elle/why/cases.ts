@@ -4,6 +4,7 @@
 //
 //   If #0 wrote before #2, … So #2 wrote before #0, and …
 
+import { isOver, type Pulse } from '../limit.ts';
 import type { Condition } from '../model-table.ts';
 import type { OrderNeeded } from '../models.ts';
 import type { Facts, Read } from './facts.ts';
@@ -34,11 +35,15 @@ const STEPS_MAX = 5_000_000;
 const TRANSACTIONS_MAX = 100;
 
 /** The proof with the fewest cases; undefined where none is short enough. */
-export function proofOf(facts: Facts, definition: Definition): Proof | undefined {
+export function proofOf(
+  facts: Facts,
+  definition: Definition,
+  pulse: Pulse = () => undefined,
+): Proof | undefined {
   // Every write counts there, also those that their own transaction overwrites.
   if (definition.condition === 'read-uncommitted') return undefined;
   if (facts.accounts.length > TRANSACTIONS_MAX) return undefined;
-  const search = new Search(facts, definition);
+  const search = new Search(facts, definition, pulse);
   for (let depth = 0; depth <= DEPTH_MAX; depth += 1) {
     const proof = search.prove(NOTHING_ASSUMED, depth, CASES_MAX);
     if (proof !== undefined) return proof;
@@ -55,9 +60,11 @@ class Search {
   readonly #facts: Facts;
   readonly #definition: Definition;
   readonly #effort: Effort = { left: STEPS_MAX };
+  readonly #pulse: Pulse;
   #situations = 0;
 
-  constructor(facts: Facts, definition: Definition) {
+  constructor(facts: Facts, definition: Definition, pulse: Pulse) {
+    this.#pulse = pulse;
     this.#facts = facts;
     this.#definition = definition;
   }
@@ -68,8 +75,11 @@ class Search {
       return undefined;
     const { condition, order } = this.#definition;
     const situation = new Situation(this.#facts, order, assumptions);
+    const before = this.#effort.left;
     const cycle = forbiddenCycle(situation, condition, this.#effort);
     if (cycle !== undefined) return { cycle, situation };
+    if (isOver(this.#pulse, situation.steps.length + before - this.#effort.left))
+      this.#effort.left = 0;
     if (depth === 0) return undefined;
     let best: Proof | undefined;
     for (const choice of choicesOf(situation)) {

@@ -1,11 +1,13 @@
-// Parts of a history are judged to find the fewest transactions that contradict each other. What
-// is wrong is known by then: to tell it must not take longer than to find it was allowed to.
+// Checks parts of a history, to find the fewest transactions that contradict each other.
 
 import type { Json } from '../../../src/base/json.ts';
+import { opsOf } from '../../../src/history/events.ts';
 import type { History } from '../../../src/history/types.ts';
-import type { Anomaly, CheckBudget, Verdict } from '../../checker.ts';
+import type { Anomaly, Verdict } from '../../checker.ts';
+import { eventsOf, transactionsOf, withLongestReaders, withSources } from '../excerpt.ts';
+import { isLong, type Pulse, withAllowance } from '../limit.ts';
 import type { Model } from '../models.ts';
-import type { TransactionCheckOptions, TransactionReport } from '../report.ts';
+import type { CheckPart, DecisionInput } from '../standing.ts';
 
 export interface Judges {
   /** Judges a part of the history by one model alone. */
@@ -13,31 +15,27 @@ export interface Judges {
     part: History,
     model: Model,
   ) => { readonly verdict: Verdict; readonly anomalies: readonly Anomaly[] };
-  /** Whether the time for it is over. */
-  readonly isOver: () => boolean;
+  /** The events that an explanation of these transactions may need. */
+  readonly eventsFor: (ops: readonly number[]) => History;
+  /** The limit of all explanations together. */
+  readonly pulse: Pulse;
   /** What registers hold, besides null, before their first write. */
   readonly initialValue?: Json;
 }
 
-/** Milliseconds that are enough for any explanation that somebody waits for. */
-const TELLING_MS_MAX = 10_000;
+const ALLOWANCE = { long: 300_000, short: 30_000_000 } as const;
 
-/** What a part is judged by. */
-type How = Pick<TransactionCheckOptions, 'budget' | 'consistency'>;
-
-/** After a check with that budget. */
-export function judgesOf(
-  budget: CheckBudget | undefined,
-  judge: (part: History, how: How) => TransactionReport,
-): Judges {
-  if (budget === undefined) {
-    return { judge: (part, model) => judge(part, { consistency: [model] }), isOver: () => false };
-  }
-  const until = budget.now() + Math.min(budget.timeMsMax, TELLING_MS_MAX);
-  const left = () => Math.max(0, until - budget.now());
+export function judgesOf(input: DecisionInput, checkPart: CheckPart): Judges {
+  const { table, kind } = input;
+  const allowance = isLong(table) ? ALLOWANCE.long + table.mops.count : ALLOWANCE.short;
+  const pulse = withAllowance(input.pulse, allowance);
   return {
-    judge: (part, model) =>
-      judge(part, { consistency: [model], budget: { ...budget, timeMsMax: left() } }),
-    isOver: () => left() === 0 || budget.signal?.aborted === true,
+    pulse,
+    judge: (part, model) => checkPart(part, { consistency: [model] }, pulse),
+    eventsFor(ops) {
+      if (!isLong(table) || table.mops.sameWrites.size > 0) return opsOf(table.history);
+      const txns = withSources(table, transactionsOf(table, ops));
+      return eventsOf(table, kind === 'list-append' ? withLongestReaders(table, txns) : txns);
+    },
   };
 }

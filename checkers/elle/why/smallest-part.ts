@@ -3,6 +3,7 @@
 import type { History } from '../../../src/history/types.ts';
 import type { Verdict } from '../../checker.ts';
 import { smallestSet } from '../../smallest-set.ts';
+import { isOver } from '../limit.ts';
 import type { Model } from '../models.ts';
 import type { Judges } from './judges.ts';
 import { longestReaders, type Pair, Parts, pairsOf } from './part.ts';
@@ -17,18 +18,20 @@ export interface SmallestPart {
 
 /** Parts that are judged, at most. */
 const PARTS_MAX = 399;
+/** The work of copying a transaction into a part, in the units of an allowance. */
+const TRANSACTION_WORK = 50;
 
 /** `ops` are the numbers of transactions that contradict each other, with some to spare. */
 export function smallestPart(
-  history: History,
   ops: readonly number[],
   model: Model,
-  { judge, isOver, initialValue = null }: Judges,
+  { judge, pulse, eventsFor, initialValue = null }: Judges,
 ): SmallestPart {
+  const history = eventsFor(ops);
   let all = pairsOf(history, ops);
   let parts = new Parts(history, all, initialValue);
   const judgePart = (some: readonly Pair[]): Verdict => {
-    if (isOver()) return 'unknown';
+    if (isOver(pulse) || isOver(pulse, TRANSACTION_WORK * some.length)) return 'unknown';
     const part = parts.of(some);
     // Where nothing completed, nothing can be wrong.
     return part.some(({ type }) => type === 'ok') ? judge(part, model).verdict : 'valid';

@@ -2,10 +2,12 @@
 // neither order of two writers fits.
 
 import { expect, test } from 'vitest';
-import { withContradictions } from '../../../../checkers/elle/contradiction.ts';
+import { explained } from '../../../../checkers/elle/contradiction.ts';
+import { pulseOf } from '../../../../checkers/elle/limit.ts';
 import { checkListAppend } from '../../../../checkers/elle/list-append.ts';
 import { MODELS } from '../../../../checkers/elle/model-table.ts';
 import { checkRwRegister } from '../../../../checkers/elle/rw-register.ts';
+import { readTransactions } from '../../../../checkers/elle/transactions.ts';
 import { proofOf } from '../../../../checkers/elle/why/cases.ts';
 import { factsOf } from '../../../../checkers/elle/why/facts.ts';
 import { judgesOf } from '../../../../checkers/elle/why/judges.ts';
@@ -101,18 +103,26 @@ test('to tell what is wrong does not take longer than to find it may take', () =
     ok(['r', 'x', 1], ['r', 'y', 2]),
   ]);
   let now = 0;
-  const judges = judgesOf({ timeMsMax: 1_000, memoryBytesMax: 1e9, now: () => now }, (part, how) =>
+  const pulse = pulseOf({ timeMsMax: 1_000, memoryBytesMax: 1e9, now: () => now });
+  const table = readTransactions(history, 'rw-register');
+  const judges = judgesOf({ table, kind: 'rw-register', pulse }, (part, how) =>
     checkRwRegister(part, how),
   );
   const tell = () =>
-    withContradictions(
-      [{ kind: 'open', summary: '', ops: [0, 1, 2], details: { model: 'serializable' } }],
-      'open',
-      history,
+    explained(
+      [
+        {
+          kind: 'no-version-order',
+          summary: '',
+          ops: [0, 1, 2],
+          details: { model: 'serializable' },
+        },
+      ],
+      ['serializable'],
       judges,
     )[0];
   expect(tell()?.details).toMatchObject({ isSmallest: true });
-  now = 1_000;
+  now = 1_001;
   expect(tell()?.summary).toBe(
     'No version order explains the reads of #0, #1 and #2 under serializable ' +
       '(the smallest set found).',

@@ -99,7 +99,12 @@ function search(
 ): readonly Cycle[] {
   const list = new EdgeList();
   for (const { from, to, relation: one } of edges) list.add(from, to, one);
-  return findCycles(table, list, orderGraph(table, order), () => undefined);
+  const cycles: Cycle[] = [];
+  findCycles(table, list, orderGraph(table, order), {
+    pulse: () => undefined,
+    onCycle: (cycle) => cycles.push(cycle),
+  });
+  return cycles;
 }
 
 describe.each(['none', 'process', 'realtime'] as const)('with time order %s', (order) => {
