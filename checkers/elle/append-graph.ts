@@ -67,6 +67,7 @@ export function appendVersionOrder(table: TransactionTable, orders: AppendOrders
   const { mops, firstMop } = table;
   let agreed: Int32Array | undefined;
   return {
+    count: mops.count,
     versionsOf(txn, access) {
       const found: number[] = [];
       for (let mop = firstMop[txn]!; mop < firstMop[txn + 1]!; mop += 1) {

@@ -36,7 +36,7 @@ export function appendProblem(
 }
 
 /** A transaction whose appends to a key show up in another order, or with one left out, or -1. */
-function tornTransaction(
+export function tornTransaction(
   { mops, outcome }: TransactionTable,
   { position }: AppendOrders,
   shared: Int32Array,

@@ -2,7 +2,7 @@
 // (1972), with an explicit stack, because a component can be as long as the history. Every cycle
 // lies within one component.
 
-import type { Adjacency } from './edge-list.ts';
+import type { Adjacency, EdgeList } from './edge-list.ts';
 import { int32Column } from './large-columns.ts';
 import type { OrderGraph } from './order-graph.ts';
 
@@ -23,6 +23,12 @@ export function components(
     if (waysIn[node]! > 0) search.from(node);
   }
   return search.found.sort((a, b) => a[0]! - b[0]!);
+}
+
+/** Whether some serial order is known to agree with the edges and with `order`. */
+export function canBeOrdered(edges: EdgeList, order: OrderGraph): boolean {
+  const count = order.after.length;
+  return order.isWhole && peel(count, edges.adjacency(count), order) === undefined;
 }
 
 /**

@@ -54,6 +54,15 @@ export class EdgeList {
     this.#count = count;
   }
 
+  without(relation: number): EdgeList {
+    const rest = new EdgeList(this.#count);
+    for (let i = 0; i < this.#count; i += 1) {
+      if (this.#relation[i] !== relation)
+        rest.add(this.#from[i]!, this.#to[i]!, this.#relation[i]!);
+    }
+    return rest;
+  }
+
   /** The edges by their source; `nodeCount` is one more than the largest node. */
   adjacency(nodeCount: number): Adjacency {
     const start = int32Column(nodeCount + 1);

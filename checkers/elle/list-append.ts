@@ -9,14 +9,15 @@ import { withWindows } from '../windows/windowed-check.ts';
 import { appendExplainer } from './append-explain.ts';
 import { appendGraph, appendVersionOrder } from './append-graph.ts';
 import { checkAppendInternal } from './append-internal.ts';
-import { appendOrders } from './append-orders.ts';
-import { appendProblem } from './append-problem.ts';
+import { appendOrders, sharedLengths } from './append-orders.ts';
+import { appendProblem, tornTransaction } from './append-problem.ts';
 import { checkAppendReads } from './append-reads.ts';
 import { checkDirtyUpdates, checkLostUpdates } from './append-updates.ts';
 import { inEffectiveOrder } from './buffered-writes.ts';
-import { components } from './components.ts';
+import { canBeOrdered } from './components.ts';
 import { explained } from './contradiction.ts';
 import { findCycles } from './cycles.ts';
+import { RW } from './edge-list.ts';
 import { explainCycle } from './explain.ts';
 import { Findings } from './findings.ts';
 import { guarded, keepingViolations } from './guard.ts';
@@ -109,7 +110,7 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
   checkAppendReads(table, orders, findings, doubt);
   checkLostUpdates(table, orders, findings);
   checkDirtyUpdates(table, orders, findings);
-  const areReadsSound = findings.kinds().length === 0;
+  const ofReads = findings.kinds();
   // Then read-uncommitted is decided by lists of its own, and not by the cycles that these show.
   const isHalfTold = demanded.models.length > 0 && (doubt !== undefined || saysMore(table, orders));
   const graph = keepingViolations(findings, demanded, () => {
@@ -131,17 +132,20 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
     return { edges, isComplete, isAcyclic: isAcyclic && order.isWhole };
   });
   // Without any cycle, every order that fits the dependencies is a serial one.
-  const canProve = areReadsSound && graph?.isComplete === true;
+  const canProve = ofReads.length === 0 && graph?.isComplete === true;
   const judged: Case = {
     ...{ table, kind: 'list-append', pulse, doubt: doubt?.why },
     proven: canProve && graph.isAcyclic ? demanded.order : undefined,
     checkPart: check.isRepeated ? undefined : checkPart,
-    quickProof(kind) {
-      if (!canProve) return false;
-      const order = orderGraph(table, kind);
+    quickProof({ condition, order }) {
+      if (graph === undefined) return false;
+      if (condition === 'serializable')
+        return canProve && canBeOrdered(graph.edges, orderGraph(table, order));
       return (
-        order.isWhole &&
-        components(table.count, graph.edges.adjacency(table.count), order).length === 0
+        condition === 'read-committed' &&
+        ofReads.every((kind) => kind === 'lost-update') &&
+        tornTransaction(table, orders, sharedLengths(table, orders)) < 0 &&
+        canBeOrdered(graph.edges.without(RW), orderGraph(table, order))
       );
     },
     problem: (counting, order) => {

@@ -1,6 +1,7 @@
 // The steps of a register check, cheapest first: a serial order, single reads, dependency cycles, and
 // the search for a version order. Reports under several assumptions share the steps that need none.
 
+import { canBeOrdered } from './components.ts';
 import { findCycles } from './cycles.ts';
 import { excerpt } from './excerpt.ts';
 import { explainCycle } from './explain.ts';
@@ -9,10 +10,11 @@ import { keepingViolations } from './guard.ts';
 import { withCertainKind } from './half-done.ts';
 import { isLong, type Pulse, withAllowance } from './limit.ts';
 import { READ } from './micro-ops.ts';
+import { MODELS } from './model-table.ts';
 import type { Model, OrderNeeded } from './models.ts';
 import { orderGraph } from './order-graph.ts';
 import { registerExplainer } from './register-explain.ts';
-import { registerGraph, registerVersionOrder } from './register-graph.ts';
+import { readsFrom, registerGraph, registerVersionOrder } from './register-graph.ts';
 import { type RegisterAssumptions, registerOrders } from './register-orders.ts';
 import { registerProblem } from './register-problem.ts';
 import {
@@ -50,8 +52,9 @@ export interface Inferred {
 }
 
 /** How far from a stall of the serial search a contradiction is sought, in transactions. */
-const RADII = [8, 64] as const;
-const EXCERPT_ALLOWANCE = 200_000;
+const RADII = [8, 64, 256] as const;
+/** For each transaction of the excerpt. */
+const EXCERPT_ALLOWANCE = 1_000;
 
 export class RegisterAnalysis {
   readonly demands: Demands;
@@ -75,7 +78,8 @@ export class RegisterAnalysis {
         // The general search is the better one for an excerpt that stalls.
         if (check.isPart) return true;
         this.#stalled = stalled;
-        return this.#nearbyViolation('strict-serializable') !== undefined;
+        // Valid histories stall too, so this test must stay cheap.
+        return this.#nearbyViolation('strict-serializable', RADII.slice(0, 2)) !== undefined;
       });
     if (this.#isSerial) return;
     checkRegisterInternal(table, findings);
@@ -127,6 +131,9 @@ export class RegisterAnalysis {
         ...{ table, kind: 'rw-register', pulse },
         proven: this.#isSerial ? 'realtime' : undefined,
         checkPart: isTraceable ? checkPart : undefined,
+        quickProof: ({ condition, order }) =>
+          condition === 'read-committed' &&
+          canBeOrdered(readsFrom(table), orderGraph(table, order)),
         quickViolation: (model) => this.#nearbyViolation(model),
         problem(counting, order) {
           const time = orders.get(order) ?? timeOrder(table, order);
@@ -154,13 +161,13 @@ export class RegisterAnalysis {
     return judge(findings, demands, demands.order, vacuous(table), statistics, verdicts);
   }
 
-  #nearbyViolation(model: Model): readonly number[] | undefined {
+  #nearbyViolation(model: Model, radii: readonly number[] = RADII): readonly number[] | undefined {
     const { table, pulse, checkPart } = this.#check;
     if (this.#stalled === undefined || !isLong(table)) return undefined;
-    for (const radius of RADII) {
-      const txns = suspectsAround(table, this.#stalled, radius);
+    for (const radius of radii) {
+      const txns = suspectsAround(table, this.#stalled, radius, MODELS[model].order !== 'realtime');
       if (isLong({ count: txns.length })) break;
-      const limit = withAllowance(pulse, EXCERPT_ALLOWANCE);
+      const limit = withAllowance(pulse, EXCERPT_ALLOWANCE * txns.length);
       const [anomaly] = checkPart(excerpt(table, txns), { consistency: [model] }, limit).anomalies;
       if (anomaly !== undefined) return anomaly.ops;
     }

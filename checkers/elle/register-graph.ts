@@ -6,7 +6,7 @@ import { READ } from './micro-ops.ts';
 import { INITIAL } from './register-orders.ts';
 import type { RegisterVersions } from './register-versions.ts';
 import type { VersionOrder } from './shortcuts.ts';
-import type { TransactionTable } from './transactions.ts';
+import { OK, type TransactionTable } from './transactions.ts';
 
 /**
  * Above this many readers of null times writers of a key, edges that follow from others are left
@@ -51,12 +51,24 @@ export function registerGraph(
   return edges;
 }
 
+/** The wr edges of all reads, including those of a key that their transaction has used before. */
+export function readsFrom({ mops, outcome }: TransactionTable): EdgeList {
+  const edges = new EdgeList(mops.count);
+  for (let mop = 0; mop < mops.count; mop += 1) {
+    if (mops.kind[mop] !== READ || outcome[mops.txn[mop]!] !== OK) continue;
+    const write = mops.writes.get(mops.key[mop]!, mops.code[mop]!);
+    if (write >= 0) edges.add(mops.txn[write]!, mops.txn[mop]!, WR);
+  }
+  return edges;
+}
+
 export function registerVersionOrder(
   { mops, firstMop }: TransactionTable,
   versions: RegisterVersions,
   order: Adjacency,
 ): VersionOrder {
   return {
+    count: versions.count,
     versionsOf(txn, access) {
       const found: number[] = [];
       for (let mop = firstMop[txn]!; mop < firstMop[txn + 1]!; mop += 1) {

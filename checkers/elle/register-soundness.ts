@@ -11,7 +11,7 @@ import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
 import { attempt, Stopped } from './limit.ts';
 import { impliedModels, type Model, modelNamed, modelNames, weakest } from './models.ts';
-import type { RegisterAnalysis } from './register-analysis.ts';
+import type { Inferred, RegisterAnalysis } from './register-analysis.ts';
 import type { RegisterAssumptions } from './register-orders.ts';
 import { checkResult, demandsOf, type TransactionReport } from './report.ts';
 import { checkRegisters, type RegisterCheckOptions } from './rw-register.ts';
@@ -58,19 +58,19 @@ function reportSoundly(
   const plain = { models, forbidden, order };
   const isEvident = ofReads.findings.hasAny(forbidden);
   const inferred = analysis.infer(isEvident ? {} : assumptions);
-  const withoutDecisions = { ...inferred, findings: inferred.findings.copy() };
-  const decided = analysis.verdicts(inferred);
-  const assumed = analysis.report(inferred, plain, decided);
+  // Deciding adds anomalies, which must not count as inferred ones.
+  const deciding = { ...inferred, findings: inferred.findings.copy() };
+  const decided = analysis.verdicts(deciding);
+  const assumed = analysis.report(deciding, plain, decided);
   if (assumed.verdict !== 'invalid') {
-    return demands.everyModel === true ? analysis.report(inferred, demands, decided) : assumed;
+    return demands.everyModel === true ? analysis.report(deciding, demands, decided) : assumed;
   }
-  // Without assumptions the graph has fewer edges, and so no new cycle.
-  const again =
-    inferred.isAcyclic === false && !isEvident ? attempt(() => analysis.infer({})) : ofReads;
-  const certain = isEvident ? withoutDecisions : again instanceof Stopped ? ofReads : again;
+  const certain = isEvident ? inferred : withoutAssumptions(analysis, inferred);
   const bare = analysis.report(certain, plain);
-  const found = bare.verdict === 'invalid' ? bare.anomalies : assumed.anomalies;
-  const anomalies = demands.explain?.(found) ?? found;
+  const anomalies =
+    bare.verdict === 'invalid'
+      ? bare.anomalies
+      : (demands.explain?.(assumed.anomalies) ?? assumed.anomalies);
   const out = modelNames.filter((model) => models.every((one) => impliedModels(model).has(one)));
   const ranked = (): TransactionReport => {
     const verdicts = analysis.verdicts(certain);
@@ -99,6 +99,13 @@ function reportSoundly(
     mayHold: mayHold.filter((model) => !out.includes(model)),
     notExamined: bare.notExamined.filter((model) => !out.includes(model)),
   };
+}
+
+function withoutAssumptions(analysis: RegisterAnalysis, assumed: Inferred): Inferred {
+  // The graph has fewer edges then, and so no new cycle.
+  if (assumed.isAcyclic !== false || analysis.isEnough(assumed.findings)) return analysis.ofReads;
+  const inferred = attempt(() => analysis.infer({}));
+  return inferred instanceof Stopped ? analysis.ofReads : inferred;
 }
 
 /** Wraps `checkRegisterModels` as a `Checker`. */

@@ -9,6 +9,8 @@ import type { LocalCycle } from './try-cycle.ts';
 
 /** The known order of the versions of all keys. */
 export interface VersionOrder {
+  /** Versions are numbers below this one. */
+  readonly count: number;
   /** The versions that a transaction read (READ) or wrote (WRITE). */
   versionsOf(txn: number, access: number): readonly number[];
   successors(version: number): Iterable<number>;
@@ -63,23 +65,27 @@ function shortestPath(
   goal: number,
 ): Step[] {
   const { start, to, relation: relationOf, members } = graph;
-  const reachedBy = new Map<number, Step>();
-  const passedVersions = new Set<number>();
+  const reachedBy = new Array<Step | undefined>(members.length);
+  const reached: number[] = [];
+  const isPassed = new Uint8Array(versions.count);
   const passedInProcess = new Set<number>();
+  const localOf = new Int32Array(members.at(-1)! + 1).fill(-1);
+  for (let node = 0; node < members.length; node += 1) localOf[members[node]!] = node;
   const reach = (node: number, from: number, relation: number, span?: VersionSpan): void => {
-    if (node === from || reachedBy.has(node) || (node === origin && node !== goal)) return;
-    reachedBy.set(node, { from, relation, span });
+    if (node === from || reachedBy[node] !== undefined || (node === origin && node !== goal))
+      return;
+    reachedBy[node] = { from, relation, span };
+    reached.push(node);
   };
   const skipVersions = (from: number, relation: number): void => {
     for (const earlier of versions.versionsOf(members[from]!, relation === RW ? READ : WRITE)) {
+      if (isPassed[earlier] === 1) continue;
       const open = [earlier];
       for (const version of open) {
         for (const later of versions.successors(version)) {
-          const writer = passedVersions.has(later)
-            ? -1
-            : localOf(members, versions.writerOf(later));
+          const writer = isPassed[later] === 1 ? -1 : (localOf[versions.writerOf(later)] ?? -1);
           if (writer < 0 || writer === from) continue;
-          passedVersions.add(later);
+          isPassed[later] = 1;
           open.push(later);
           reach(writer, from, relation, [earlier, later]);
         }
@@ -103,22 +109,11 @@ function shortestPath(
     if ((walks & PROCESS) !== 0) skipInProcess(from);
   };
   expand(origin, kind.starts);
-  for (const node of reachedBy.keys()) {
-    if (reachedBy.has(goal)) break;
+  for (const node of reached) {
+    if (reachedBy[goal] !== undefined) break;
     expand(node, (kind.walks & ~RW) | (kind.ordered ? PROCESS : 0));
   }
-  const path = [reachedBy.get(goal)!];
-  while (path.at(-1)!.from !== origin) path.push(reachedBy.get(path.at(-1)!.from)!);
+  const path = [reachedBy[goal]!];
+  while (path.at(-1)!.from !== origin) path.push(reachedBy[path.at(-1)!.from]!);
   return path.reverse();
-}
-
-/** The position of a transaction in the ascending `members`, or -1. */
-function localOf(members: Int32Array, txn: number): number {
-  let low = 0;
-  for (let high = members.length; low < high; ) {
-    const middle = (low + high) >> 1;
-    if (members[middle]! < txn) low = middle + 1;
-    else high = middle;
-  }
-  return members[low] === txn ? low : -1;
 }

@@ -37,16 +37,14 @@ export interface Case extends DecisionInput {
   readonly doubt?: string | undefined;
   /** Undefined if excerpts prove nothing, because values repeat. */
   readonly checkPart: CheckPart | undefined;
-  /** A cheap, incomplete proof that the history is serializable in this order. */
-  quickProof?(order: OrderNeeded): boolean;
+  /** A cheap, incomplete proof of a model that no anomaly refutes. Values must be unique. */
+  quickProof(model: ModelRecord): boolean;
   /** A cheap, incomplete search for operations that violate a model. */
   quickViolation?(model: Model): readonly number[] | undefined;
 }
 
 /** The allowance for each model of a short history, and for all models on one witness. */
 const RANKING_WORK = { model: 10_000_000, witness: 100_000 } as const;
-/** The allowance for all models of a long history, in passes over it. */
-const RANKING_PASSES = 1;
 /** How many witnesses are checked against all models, and their largest size. */
 const WITNESSES = { count: 2, size: 32 } as const;
 
@@ -114,9 +112,11 @@ export class Verdicts implements Deciding {
     const { table, pulse } = this.#case;
     if (isLong(table)) {
       attempt(() => this.#rankQuickly(witnesses));
-      const limit = withAllowance(pulse, RANKING_PASSES * this.#size());
-      for (const model of [...CHEAP, ...modelNames.toReversed()])
-        this.#settle(model, undefined, limit);
+      const onePass = withAllowance(pulse, this.#size());
+      const nothing = withAllowance(pulse, 0);
+      for (const model of [...CHEAP, ...modelNames]) {
+        this.#settle(model, undefined, CHEAP.includes(model) ? onePass : nothing);
+      }
     } else {
       for (const model of modelNames.toReversed()) {
         this.#settle(model, undefined, withAllowance(pulse, RANKING_WORK.model));
@@ -154,10 +154,10 @@ export class Verdicts implements Deciding {
           this.refute(one.model, one.by);
       }
     }
-    for (const order of ['realtime', 'process', 'none'] as const) {
-      if (this.#known.has(SERIALIZABLE[order])) continue;
+    for (const model of [...Object.values(SERIALIZABLE).reverse(), ...CHEAP]) {
+      if (this.#known.has(model)) continue;
       pulse();
-      if (this.#case.quickProof?.(order) === true) this.#hold(SERIALIZABLE[order]);
+      if (this.#case.quickProof(MODELS[model])) this.#hold(model);
     }
   }
 

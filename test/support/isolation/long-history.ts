@@ -74,7 +74,7 @@ export function longHistory(plan: LongHistory): History {
       case 'stale-read':
         return together([old]);
       case 'stale-snapshot':
-        return together([old, read(y)]);
+        return together([old, ...keys.slice(1, 5).map((key) => read(key))]);
       case 'fractured-read':
         together([toX, toY]);
         return together([read(x), read(y, -2)]);
