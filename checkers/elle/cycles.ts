@@ -14,9 +14,9 @@ import {
 } from './local-graph.ts';
 import { boundary } from './models.ts';
 import type { OrderGraph } from './order-graph.ts';
-import { type VersionOrder, type VersionSpan, withShortcuts } from './shortcuts.ts';
+import { type VersionOrder, withShortcuts } from './shortcuts.ts';
 import type { TransactionTable } from './transactions.ts';
-import type { LocalCycle } from './try-cycle.ts';
+import type { LocalCycle, VersionSpan } from './try-cycle.ts';
 
 /**
  * Larger components are not searched a second time for a cycle between immediate neighbours in

@@ -10,8 +10,8 @@ import { count } from '../../src/base/text.ts';
 import type { Cycle, Ring } from './cycles.ts';
 import { PROCESS, REALTIME, RW, WR, WW } from './edge-list.ts';
 import { type Finding, showMops } from './findings.ts';
-import type { VersionSpan } from './shortcuts.ts';
 import { opIndex, recordedMops, type TransactionTable } from './transactions.ts';
+import type { VersionSpan } from './try-cycle.ts';
 
 /** Why one transaction precedes another, in words that follow "because". */
 export interface EdgeReason {

@@ -15,6 +15,7 @@ import type { Model, OrderNeeded } from './models.ts';
 import { orderGraph } from './order-graph.ts';
 import { registerExplainer } from './register-explain.ts';
 import { readsFrom, registerGraph, registerVersionOrder } from './register-graph.ts';
+import type { RegisterCheckOptions } from './register-options.ts';
 import { type RegisterAssumptions, registerOrders } from './register-orders.ts';
 import { registerProblem } from './register-problem.ts';
 import {
@@ -22,10 +23,9 @@ import {
   checkRegisterReads,
   checkRegisterUpdates,
 } from './register-reads.ts';
-import { suspectsAround } from './register-suspects.ts';
+import { staleReadChain, suspectsAround } from './register-suspects.ts';
 import { type RegisterVersions, registerVersions } from './register-versions.ts';
 import { type Demands, judge, type TransactionReport } from './report.ts';
-import type { RegisterCheckOptions } from './rw-register.ts';
 import { isPlainlySerial } from './serial-order.ts';
 import type { CheckPart } from './standing.ts';
 import { type TimeOrder, timeOrder } from './time-pairs.ts';
@@ -52,7 +52,7 @@ export interface Inferred {
 }
 
 /** How far from a stall of the serial search a contradiction is sought, in transactions. */
-const RADII = [8, 64, 256] as const;
+const RADII = [8, 64] as const;
 /** For each transaction of the excerpt. */
 const EXCERPT_ALLOWANCE = 1_000;
 
@@ -78,8 +78,7 @@ export class RegisterAnalysis {
         // The general search is the better one for an excerpt that stalls.
         if (check.isPart) return true;
         this.#stalled = stalled;
-        // Valid histories stall too, so this test must stay cheap.
-        return this.#nearbyViolation('strict-serializable', RADII.slice(0, 2)) !== undefined;
+        return this.#nearbyViolation('strict-serializable') !== undefined;
       });
     if (this.#isSerial) return;
     checkRegisterInternal(table, findings);
@@ -161,12 +160,24 @@ export class RegisterAnalysis {
     return judge(findings, demands, demands.order, vacuous(table), statistics, verdicts);
   }
 
-  #nearbyViolation(model: Model, radii: readonly number[] = RADII): readonly number[] | undefined {
+  *#suspects(stalled: number, model: Model): Generator<readonly number[]> {
+    const { table } = this.#check;
+    for (const radius of RADII) {
+      const txns = suspectsAround(table, stalled, radius);
+      yield txns;
+      if (MODELS[model].order === 'realtime') continue;
+      yield staleReadChain(
+        table,
+        txns.reduce((a, b) => Math.max(a, b)),
+      );
+    }
+  }
+
+  #nearbyViolation(model: Model): readonly number[] | undefined {
     const { table, pulse, checkPart } = this.#check;
     if (this.#stalled === undefined || !isLong(table)) return undefined;
-    for (const radius of radii) {
-      const txns = suspectsAround(table, this.#stalled, radius, MODELS[model].order !== 'realtime');
-      if (isLong({ count: txns.length })) break;
+    for (const txns of this.#suspects(this.#stalled, model)) {
+      if (isLong({ count: txns.length })) continue;
       const limit = withAllowance(pulse, EXCERPT_ALLOWANCE * txns.length);
       const [anomaly] = checkPart(excerpt(table, txns), { consistency: [model] }, limit).anomalies;
       if (anomaly !== undefined) return anomaly.ops;

@@ -3,19 +3,14 @@
 
 import { mopsOf, withSources } from './excerpt.ts';
 import { READ } from './micro-ops.ts';
+import { readsFrom } from './register-graph.ts';
 import { FAIL, OK, type TransactionTable } from './transactions.ts';
 
 /**
  * The transactions that completed within `radius` of `stalled`. For each key that they write, also
  * the last reader of a version that is no newer, because it may be stale. And the sources of all.
- * Without real time, only a chain of reads can show that a reader is late; `withChains` adds those.
  */
-export function suspectsAround(
-  table: TransactionTable,
-  stalled: number,
-  radius: number,
-  withChains: boolean,
-): number[] {
+export function suspectsAround(table: TransactionTable, stalled: number, radius: number): number[] {
   const { mops, outcome, firstMop } = table;
   const end = Math.min(table.count, stalled + radius + 1);
   const near: number[] = [];
@@ -33,41 +28,43 @@ export function suspectsAround(
     if (mops.writes.get(key, mops.code[mop]!) < firstMop[end]!)
       lastReaders.set(key, mops.txn[mop]!);
   }
-  const readers = [...lastReaders.values()];
-  const chains =
-    withChains && readers.length > 0
-      ? chainsOfReads(
-          table,
-          near,
-          readers.reduce((a, b) => Math.max(a, b)),
-        )
-      : [];
-  return [...new Set([...withSources(table, [...near, ...readers]), ...chains])];
+  return withSources(table, [...near, ...lastReaders.values()]);
 }
 
-/** The transactions on a shortest wr path from each of the ascending `writers` to `reader`. */
-function chainsOfReads(
-  table: TransactionTable,
-  writers: readonly number[],
-  reader: number,
-): Set<number> {
-  const { mops, outcome, firstMop } = table;
-  const readBy = new Int32Array(table.count).fill(-1);
-  readBy[reader] = reader;
-  const open = [reader];
-  for (const txn of open) {
-    if (outcome[txn] !== OK || txn < writers[0]!) continue;
-    for (let mop = firstMop[txn]!; mop < firstMop[txn + 1]!; mop += 1) {
-      const write = mops.kind[mop] === READ ? mops.writes.get(mops.key[mop]!, mops.code[mop]!) : -1;
-      if (write < 0 || readBy[mops.txn[write]!]! >= 0) continue;
-      readBy[mops.txn[write]!] = txn;
-      open.push(mops.txn[write]!);
+/**
+ * Without real time, only chains of reads show that a read is stale: one from its writer to another
+ * writer of the key, and one from there to the reader. Returns those of the oldest value that `reader`
+ * read, or nothing.
+ */
+export function staleReadChain(table: TransactionTable, reader: number): number[] {
+  const { mops } = table;
+  const [stale] = mopsOf(table, reader)
+    .map((mop) => mops.writes.get(mops.key[mop]!, mops.code[mop]!))
+    .filter((write) => write >= 0)
+    .sort((a, b) => a - b);
+  if (stale === undefined) return [];
+  const { start, to } = readsFrom(table).adjacency(table.count);
+  const overwrites = new Uint8Array(table.count);
+  for (let mop = 0; mop < mops.count; mop += 1) {
+    if (mops.kind[mop] !== READ && mops.key[mop] === mops.key[stale])
+      overwrites[mops.txn[mop]!] = 1;
+  }
+  // A state is twice a transaction, plus one if the path to it has passed an overwriter.
+  const origin = 2 * mops.txn[stale]!;
+  overwrites[origin >> 1] = 0;
+  const parent = new Int32Array(2 * table.count).fill(-1);
+  const open = [origin];
+  for (const state of open) {
+    const txn = state >> 1;
+    for (let edge = start[txn]!; edge < start[txn + 1]!; edge += 1) {
+      const next = 2 * to[edge]! + ((state & 1) | overwrites[txn]!);
+      if (next === origin || parent[next]! >= 0) continue;
+      parent[next] = state;
+      open.push(next);
     }
   }
-  const chains = new Set<number>();
-  for (const writer of writers) {
-    for (let txn = readBy[writer]!; txn >= 0 && !chains.has(txn); txn = readBy[txn]!)
-      chains.add(txn);
-  }
-  return chains;
+  if (parent[2 * reader + 1]! < 0) return [];
+  const chain = new Set<number>();
+  for (let state = 2 * reader + 1; state >= 0; state = parent[state]!) chain.add(state >> 1);
+  return [...chain];
 }

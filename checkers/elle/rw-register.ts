@@ -4,7 +4,6 @@
 // much can be concluded depends on what may be assumed of the order of versions
 // (RegisterAssumptions).
 
-import type { Json } from '../../src/base/json.ts';
 import type { Events } from '../../src/history/events.ts';
 import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
@@ -13,37 +12,17 @@ import { explained } from './contradiction.ts';
 import { guarded } from './guard.ts';
 import { type Pulse, pulseOf } from './limit.ts';
 import { RegisterAnalysis } from './register-analysis.ts';
+import type { RegisterCheckOptions } from './register-options.ts';
 import type { RegisterAssumptions } from './register-orders.ts';
 import { takeAsInitial } from './register-reads.ts';
-import {
-  checkResult,
-  type Demands,
-  demandsOf,
-  type TransactionCheckOptions,
-  type TransactionReport,
-} from './report.ts';
+import { checkResult, type Demands, demandsOf, type TransactionReport } from './report.ts';
 import { judgeSessionsAlone } from './sessions-alone.ts';
 import type { CheckPart } from './standing.ts';
 import { readTransactions, repeatedValue } from './transactions.ts';
 import { proveWeakModels } from './weak-proof.ts';
 import { judgesOf } from './why/judges.ts';
 
-/** The required guarantees and the allowed assumptions for register transactions. */
-export interface RegisterCheckOptions extends TransactionCheckOptions, RegisterAssumptions {
-  /** The value, besides null, of every register before its first write. It may also be written. */
-  readonly initialValue?: Json;
-  /**
-   * By default, reading a value that was never written is the anomaly `garbage-read`. Use `allowed`
-   * if the registers had values before the history began.
-   */
-  readonly unwrittenReads?: 'anomaly' | 'allowed';
-  /**
-   * Allows a `valid` report to omit stronger models, allowed anomalies and some statistics. Read
-   * committed and read atomic are then checked several times faster. The check of a long history
-   * also ends with the first step that finds violations. The verdict is the same.
-   */
-  readonly requiredOnly?: boolean;
-}
+export type { RegisterCheckOptions };
 
 /**
  * Checks a history of register transactions: `txn` operations whose value is a list of

@@ -5,7 +5,7 @@ import type { CycleKind } from './cycle-kinds.ts';
 import { PROCESS, RW, WW } from './edge-list.ts';
 import type { LocalGraph } from './local-graph.ts';
 import { READ, WRITE } from './micro-ops.ts';
-import type { LocalCycle } from './try-cycle.ts';
+import type { LocalCycle, VersionSpan } from './try-cycle.ts';
 
 /** The known order of the versions of all keys. */
 export interface VersionOrder {
@@ -17,9 +17,6 @@ export interface VersionOrder {
   /** A transaction, or -1. */
   writerOf(version: number): number;
 }
-
-/** Two versions of a key that have others between them. */
-export type VersionSpan = readonly [earlier: number, later: number];
 
 interface Step {
   readonly from: number;

@@ -2,12 +2,11 @@
 
 import type { Json } from '../../src/base/json.ts';
 import type { History } from '../../src/history/types.ts';
-import type { Anomaly } from '../checker.ts';
+import type { Anomaly, Verdict } from '../checker.ts';
 import type { Findings } from './findings.ts';
 import type { Pulse } from './limit.ts';
 import type { TransactionKind } from './micro-ops.ts';
 import type { Model } from './models.ts';
-import type { TransactionCheckOptions, TransactionReport } from './report.ts';
 import type { TransactionTable } from './transactions.ts';
 
 /** The result for one consistency model. */
@@ -59,8 +58,12 @@ export interface DecisionInput {
 /** Checks a part of a history, without assumptions or explanations. */
 export type CheckPart = (
   part: History,
-  how: Pick<TransactionCheckOptions, 'consistency' | 'everyModel'>,
+  how: { readonly consistency?: readonly Model[]; readonly everyModel?: boolean },
   pulse: Pulse,
-) => TransactionReport;
+) => {
+  readonly verdict: Verdict;
+  readonly anomalies: readonly Anomaly[];
+  readonly standings: readonly ModelStanding[];
+};
 
 export type Decide = (input: DecisionInput) => Decision;

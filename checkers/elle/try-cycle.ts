@@ -5,7 +5,9 @@ import type { CycleKind } from './cycle-kinds.ts';
 import { PROCESS, REALTIME, RW } from './edge-list.ts';
 import type { Pulse } from './limit.ts';
 import type { LocalGraph } from './local-graph.ts';
-import type { VersionSpan } from './shortcuts.ts';
+
+/** Two versions of a key that have others between them. */
+export type VersionSpan = readonly [earlier: number, later: number];
 
 /**
  * A cycle: edge i goes from nodes[i] to nodes[i + 1], the last one back to nodes[0]. Nodes are

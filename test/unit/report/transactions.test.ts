@@ -15,7 +15,7 @@ const holds = { standing: 'holds' };
 const refuted = { standing: 'refuted', by: 'G2-item' };
 const undecided = (why: string): Json => ({ standing: 'undecided', why });
 
-it('names the strongest that holds, the weakest that is refuted, and what was not decided', () => {
+it('calls no model the strongest while another is undecided', () => {
   const standings = {
     'snapshot-isolation': holds,
     'repeatable-read': refuted,
@@ -23,7 +23,7 @@ it('names the strongest that holds, the weakest that is refuted, and what was no
   };
   const statistics = { standings, strongest: ['snapshot-isolation'], refuted: ['repeatable-read'] };
   expect(linesOf(statistics)).toEqual([
-    'strongest model that holds: snapshot-isolation, and all weaker models',
+    'holds: snapshot-isolation, and all weaker models',
     'violated: repeatable-read by G2-item, and all stronger models',
     'undecided: update-serializable: the time is spent',
   ]);

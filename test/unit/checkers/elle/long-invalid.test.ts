@@ -16,7 +16,7 @@ import { longHistory, PLANTED } from '../../../support/isolation/long-history.ts
 import { judgeByDefinition } from '../../../support/isolation/oracle.ts';
 import { randomHistory } from '../../../support/isolation/random-history.ts';
 import { smallHistory } from '../../../support/isolation/small-history.ts';
-import { firstOrAll, scaled } from '../../../support/tiers.ts';
+import { scaled, scaledRows } from '../../../support/tiers.ts';
 
 /** A budget whose clock counts how often it is read, which is a measure of work. */
 function countingBudget(timeMsMax: number) {
@@ -74,7 +74,7 @@ describe.each([
   ['rw-register', checkRegisterModels],
   ['list-append', checkListAppend],
 ] as const)('%s', (kind, check) => {
-  test.each(firstOrAll([...PLANTED]))('%s gets a true witness with little work', (anomaly) => {
+  test.each(scaledRows(PLANTED))('%s gets a true witness with little work', (anomaly) => {
     const plan = { kind, anomaly, transactions: 2_100, isPlantedAt: (at: number) => at === 2_000 };
     const history = PackedHistory.of(longHistory(plan));
     history.toArray = () => expect.unreachable('all events were built');
