@@ -3,7 +3,7 @@
 
 import { canBeOrdered } from './components.ts';
 import { findCycles } from './cycles.ts';
-import { excerpt } from './excerpt.ts';
+import { excerpt, withSources } from './excerpt.ts';
 import { explainCycle } from './explain.ts';
 import { Findings } from './findings.ts';
 import { keepingViolations } from './guard.ts';
@@ -164,7 +164,7 @@ export class RegisterAnalysis {
     const { table } = this.#check;
     for (const radius of RADII) {
       const txns = suspectsAround(table, stalled, radius);
-      yield txns;
+      yield withSources(table, txns);
       if (MODELS[model].order === 'realtime') continue;
       yield staleReadChain(
         table,

@@ -1,14 +1,14 @@
 // The search for a serial order stalls near the first anomaly. The transactions around that point
 // usually contradict each other by themselves, which is much cheaper to show than for the whole history.
 
-import { mopsOf, withSources } from './excerpt.ts';
+import { mopsOf } from './excerpt.ts';
 import { READ } from './micro-ops.ts';
 import { readsFrom } from './register-graph.ts';
 import { FAIL, OK, type TransactionTable } from './transactions.ts';
 
 /**
  * The transactions that completed within `radius` of `stalled`. For each key that they write, also
- * the last reader of a version that is no newer, because it may be stale. And the sources of all.
+ * the last reader of a version that is no newer, because it may be stale.
  */
 export function suspectsAround(table: TransactionTable, stalled: number, radius: number): number[] {
   const { mops, outcome, firstMop } = table;
@@ -28,7 +28,7 @@ export function suspectsAround(table: TransactionTable, stalled: number, radius:
     if (mops.writes.get(key, mops.code[mop]!) < firstMop[end]!)
       lastReaders.set(key, mops.txn[mop]!);
   }
-  return withSources(table, [...near, ...lastReaders.values()]);
+  return [...near, ...lastReaders.values()];
 }
 
 /**

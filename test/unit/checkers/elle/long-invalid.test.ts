@@ -5,6 +5,7 @@ import { excerpt, transactionsOf, withSources } from '../../../../checkers/elle/
 import { checkListAppend } from '../../../../checkers/elle/list-append.ts';
 import { modelNames } from '../../../../checkers/elle/models.ts';
 import { checkRegisterModels } from '../../../../checkers/elle/register-soundness.ts';
+import { staleReadChain } from '../../../../checkers/elle/register-suspects.ts';
 import { readTransactions, repeatedValue } from '../../../../checkers/elle/transactions.ts';
 import { showsInExcerpts } from '../../../../checkers/elle/verdicts.ts';
 import type { Json } from '../../../../src/base/json.ts';
@@ -68,6 +69,28 @@ describe.each([250, 2_500])('a read that is %i writes stale', (count) => {
     const { anomalies } = checkListAppend(history, { consistency: ['sequential'] });
     expect(anomalies).toMatchObject([{ kind: 'G-single-item-process', ops: [0, 2 * count] }]);
   });
+});
+
+test('a chain of reads shows a stale read without real time', () => {
+  const txns: Json[] = [
+    [
+      ['w', 'x', 1],
+      ['w', 'y', 1],
+    ],
+    [
+      ['r', 'y', 1],
+      ['w', 'x', 2],
+      ['w', 'z', 1],
+    ],
+    [['w', 'x', 3]],
+    [
+      ['r', 'x', 1],
+      ['r', 'z', 1],
+    ],
+    [['r', 'x', 1]],
+  ];
+  const table = readTransactions(oneSession(txns), 'rw-register');
+  expect([staleReadChain(table, 3), staleReadChain(table, 4)]).toEqual([[3, 1, 0], []]);
 });
 
 describe.each([
