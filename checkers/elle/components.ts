@@ -2,7 +2,7 @@
 // (1972), with an explicit stack, because a component can be as long as the history. Every cycle
 // lies within one component.
 
-import type { Adjacency } from './edge-list.ts';
+import type { Adjacency, EdgeList } from './edge-list.ts';
 import { int32Column } from './large-columns.ts';
 import type { OrderGraph } from './order-graph.ts';
 
@@ -25,6 +25,12 @@ export function components(
   return search.found.sort((a, b) => a[0]! - b[0]!);
 }
 
+/** Whether some serial order is known to agree with the edges and with `order`. */
+export function canBeOrdered(edges: EdgeList, order: OrderGraph): boolean {
+  const count = order.after.length;
+  return order.isWhole && peel(count, edges.adjacency(count), order) === undefined;
+}
+
 /**
  * Removes nodes without a way in, again and again. The ways into those that are left, or undefined
  * if none is.
@@ -35,9 +41,13 @@ function peel(
   order: OrderGraph,
 ): Int32Array | undefined {
   const waysIn = int32Column(order.nodeCount);
-  for (const node of data.to) waysIn[node]! += 1;
-  for (const node of order.after) if (node >= 0) waysIn[node]! += 1;
-  for (const node of order.byInvocation.subarray(order.barrierStart[0]!)) waysIn[node]! += 1;
+  for (const targets of [
+    data.to,
+    order.after,
+    order.byInvocation.subarray(order.barrierStart[0]!),
+  ]) {
+    countTargets(targets, waysIn);
+  }
   for (let node = transactionCount + 1; node < order.nodeCount; node += 1) waysIn[node]! += 1;
   const free = int32Column(order.nodeCount);
   let count = 0;
@@ -66,6 +76,10 @@ function peel(
     if (node + 1 < order.nodeCount) enter(node + 1);
   }
   return count === order.nodeCount ? undefined : waysIn;
+}
+
+function countTargets(targets: Int32Array, waysIn: Int32Array): void {
+  for (let i = 0; i < targets.length; i += 1) if (targets[i]! >= 0) waysIn[targets[i]!]! += 1;
 }
 
 class ComponentSearch {

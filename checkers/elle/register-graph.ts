@@ -5,7 +5,8 @@ import { type Adjacency, EdgeList, RW, WR, WW } from './edge-list.ts';
 import { READ } from './micro-ops.ts';
 import { INITIAL } from './register-orders.ts';
 import type { RegisterVersions } from './register-versions.ts';
-import type { TransactionTable } from './transactions.ts';
+import type { VersionOrder } from './shortcuts.ts';
+import { OK, type TransactionTable } from './transactions.ts';
 
 /**
  * Above this many readers of null times writers of a key, edges that follow from others are left
@@ -24,10 +25,7 @@ export function registerGraph(
 ): EdgeList {
   const edges = new EdgeList(table.mops.count + (table.mops.count >> 1));
   const readers = readersByVersion(table, versions);
-  const writerOf = (version: number) => {
-    const mop = versions.writer[version]!;
-    return mop < 0 ? -1 : table.mops.txn[mop]!;
-  };
+  const { writerOf } = registerVersionOrder(table, versions, order);
   const hasOtherPredecessor = predecessorsBesidesNull(versions, order);
   const seenFrom = new Int32Array(versions.count).fill(-1);
   for (let version = 0; version < versions.count; version += 1) {
@@ -51,6 +49,40 @@ export function registerGraph(
     }
   }
   return edges;
+}
+
+/** The wr edges of all reads, including those of a key that their transaction has used before. */
+export function readsFrom({ mops, outcome }: TransactionTable): EdgeList {
+  const edges = new EdgeList(mops.count);
+  for (let mop = 0; mop < mops.count; mop += 1) {
+    if (mops.kind[mop] !== READ || outcome[mops.txn[mop]!] !== OK) continue;
+    const write = mops.writes.get(mops.key[mop]!, mops.code[mop]!);
+    if (write >= 0) edges.add(mops.txn[write]!, mops.txn[mop]!, WR);
+  }
+  return edges;
+}
+
+export function registerVersionOrder(
+  { mops, firstMop }: TransactionTable,
+  versions: RegisterVersions,
+  order: Adjacency,
+): VersionOrder {
+  return {
+    count: versions.count,
+    versionsOf(txn, access) {
+      const found: number[] = [];
+      for (let mop = firstMop[txn]!; mop < firstMop[txn + 1]!; mop += 1) {
+        const version = versions.external[mop]!;
+        if (version >= 0 && mops.kind[mop] === access) found.push(version);
+      }
+      return found;
+    },
+    successors: (version) => order.to.subarray(order.start[version], order.start[version + 1]),
+    writerOf(version) {
+      const mop = versions.writer[version]!;
+      return mop < 0 ? -1 : mops.txn[mop]!;
+    },
+  };
 }
 
 /**

@@ -9,11 +9,13 @@
 import type { Events } from '../../src/history/events.ts';
 import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
-import { inEffectiveOrder } from './buffered-writes.ts';
+import { attempt, Stopped } from './limit.ts';
 import { impliedModels, type Model, modelNamed, modelNames, weakest } from './models.ts';
+import type { Inferred, RegisterAnalysis } from './register-analysis.ts';
 import type { RegisterAssumptions } from './register-orders.ts';
 import { checkResult, demandsOf, type TransactionReport } from './report.ts';
-import { checkRwRegister, judgeRegisters, type RegisterCheckOptions } from './rw-register.ts';
+import { checkRegisters, type RegisterCheckOptions } from './rw-register.ts';
+import { NO_VERSION_ORDER } from './verdicts.ts';
 
 /**
  * What may be assumed where all of `models` (names or aliases; strict-serializable unless given)
@@ -42,20 +44,53 @@ export function checkRegisterModels(
   recorded: Events,
   options: Omit<RegisterCheckOptions, keyof RegisterAssumptions> = {},
 ): TransactionReport {
-  const history = inEffectiveOrder(recorded, options);
   const { consistency, anomalies } = options;
   const demanded = consistency ?? (anomalies === undefined ? ['strict-serializable'] : []);
-  const assumed = checkRwRegister(history, { ...options, ...impliedAssumptions(demanded) });
-  if (assumed.verdict !== 'invalid') return assumed;
-  const bare = judgeRegisters(history, options, false);
-  const { standings, strongest, refuted, mayHold } =
-    options.everyModel === true ? checkRwRegister(history, options) : bare;
-  if (bare.verdict === 'invalid') return { ...bare, standings, strongest, refuted, mayHold };
-  const models = demanded.flatMap((name) => modelNamed(name) ?? []);
+  return checkRegisters(recorded, { ...options, ...impliedAssumptions(demanded) }, reportSoundly);
+}
+
+function reportSoundly(
+  analysis: RegisterAnalysis,
+  assumptions: RegisterAssumptions,
+): TransactionReport {
+  const { demands, ofReads } = analysis;
+  const { models, forbidden, order } = demands;
+  const plain = { models, forbidden, order };
+  const isEvident = ofReads.findings.hasAny(forbidden);
+  const inferred = analysis.infer(isEvident ? {} : assumptions);
+  // Deciding adds anomalies, which must not count as inferred ones.
+  const deciding = { ...inferred, findings: inferred.findings.copy() };
+  const decided = analysis.verdicts(deciding);
+  const assumed = analysis.report(deciding, plain, decided);
+  if (assumed.verdict !== 'invalid') {
+    return demands.everyModel === true ? analysis.report(deciding, demands, decided) : assumed;
+  }
+  const certain = isEvident ? inferred : withoutAssumptions(analysis, inferred);
+  const bare = analysis.report(certain, plain);
+  const anomalies =
+    bare.verdict === 'invalid'
+      ? bare.anomalies
+      : (demands.explain?.(assumed.anomalies) ?? assumed.anomalies);
   const out = modelNames.filter((model) => models.every((one) => impliedModels(model).has(one)));
+  const ranked = (): TransactionReport => {
+    const verdicts = analysis.verdicts(certain);
+    if (
+      assumed.standings.some(
+        ({ model, standing }) => models.includes(model) && standing === 'refuted',
+      )
+    ) {
+      for (const model of out) verdicts.refute(model, NO_VERSION_ORDER);
+    }
+    verdicts.decide(models, undefined);
+    verdicts.rank(anomalies);
+    return analysis.report(certain, plain, verdicts);
+  };
+  const { standings, strongest, refuted, mayHold } = demands.everyModel === true ? ranked() : bare;
+  if (bare.verdict === 'invalid') return { ...bare, standings, strongest, refuted, mayHold };
   const not = weakest(out);
   return {
     ...assumed,
+    anomalies,
     standings,
     strongest,
     not,
@@ -64,6 +99,13 @@ export function checkRegisterModels(
     mayHold: mayHold.filter((model) => !out.includes(model)),
     notExamined: bare.notExamined.filter((model) => !out.includes(model)),
   };
+}
+
+function withoutAssumptions(analysis: RegisterAnalysis, assumed: Inferred): Inferred {
+  // The graph has fewer edges then, and so no new cycle.
+  if (assumed.isAcyclic !== false || analysis.isEnough(assumed.findings)) return analysis.ofReads;
+  const inferred = attempt(() => analysis.infer({}));
+  return inferred instanceof Stopped ? analysis.ofReads : inferred;
 }
 
 /** Wraps `checkRegisterModels` as a `Checker`. */
