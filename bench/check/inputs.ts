@@ -1,6 +1,16 @@
 // The history files of the `ordeal check` benchmark. All are valid and generated from a fixed seed.
 
-import { closeSync, existsSync, openSync, renameSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createRandom } from '../../src/base/random.ts';
 import { historyLines } from '../../src/history/export/formats.ts';
@@ -21,14 +31,30 @@ const INPUTS = {
 
 export type InputName = keyof typeof INPUTS;
 
-/** Returns the path of an input in `directory`, and generates the file if it is missing. */
+/** A directory that is removed on exit. */
+export function scratchDirectory(): string {
+  const scratch = mkdtempSync(join(tmpdir(), 'ordeal-bench-check-'));
+  process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
+  return scratch;
+}
+
 export function inputFile(directory: string, name: InputName): string {
+  return generatedFile(directory, name, INPUTS[name]);
+}
+
+/** Returns the path of a file in `directory`, and writes `lines` to it if it is missing. */
+export function generatedFile(
+  directory: string,
+  name: string,
+  lines: () => Iterable<string>,
+): string {
+  mkdirSync(directory, { recursive: true });
   const path = join(directory, name);
   if (existsSync(path)) return path;
   const partial = `${path}.${process.pid}`;
   const file = openSync(partial, 'w');
   const block: string[] = [];
-  for (const line of INPUTS[name]()) {
+  for (const line of lines()) {
     if (block.push(`${line}\n`) === 10_000) writeFileSync(file, block.splice(0).join(''));
   }
   writeFileSync(file, block.join(''));

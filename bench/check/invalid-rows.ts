@@ -1,0 +1,48 @@
+// The workloads of the benchmark of invalid histories.
+
+import type { Random } from '../../src/base/random.ts';
+import type { History } from '../../src/history/types.ts';
+import { defaultLoad, type SimulatedLoad, simulate } from '../elle/simulate.ts';
+import * as anomalies from './anomalies.ts';
+import * as stores from './valid-histories.ts';
+
+export interface InvalidRow {
+  readonly name: string;
+  readonly flags: readonly string[];
+  readonly valid: (operations: number, random: Random) => History;
+  readonly sites: anomalies.Sites;
+}
+
+function row(
+  name: string,
+  store: (random: Random) => stores.Store,
+  sites: anomalies.Sites,
+  flags: readonly string[] = ['--workload', name],
+): InvalidRow {
+  const valid: InvalidRow['valid'] = (operations, random) =>
+    stores.concurrentHistory(store(random), operations, random);
+  return { name, flags, valid, sites };
+}
+
+function transactions(name: SimulatedLoad['kind']): InvalidRow {
+  return {
+    name,
+    flags: ['--workload', name],
+    valid: (operations, random) => simulate(defaultLoad(name, operations), random),
+    sites: anomalies.staleTransactions,
+  };
+}
+
+export const invalidRows: readonly InvalidRow[] = [
+  row('register', stores.registers, anomalies.staleReads),
+  row('cas-register', stores.casRegister, anomalies.forgottenWrites, ['--model', 'cas-register']),
+  transactions('rw-register'),
+  transactions('list-append'),
+  row('set', stores.finalSet, anomalies.lostElements),
+  row('set-full', stores.sets, anomalies.lostElements),
+  row('counter', stores.counter, anomalies.lowCounts),
+  row('bank', stores.bank, anomalies.wrongTotals),
+  row('queue', stores.queue, anomalies.repeatedDequeues),
+  row('fifo', stores.queue, anomalies.swappedDequeues, ['--model', 'queue']),
+  row('lock', stores.locks, anomalies.doubleGrants),
+];
