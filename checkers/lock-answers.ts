@@ -80,24 +80,25 @@ function refusedToHolder(grant: Grant): Anomaly[] {
   });
 }
 
-/** `grants`: those of one lock. */
+/** `grants`: those of one lock. A grant that has ended stays so, so one pass in time order suffices. */
 function refusedThoughFree(grants: readonly Grant[]): Anomaly[] {
-  return grants.flatMap(({ key, owner, asked }): Anomaly[] => {
+  const requests = grants.toSorted((a, b) => a.asked.from - b.asked.from);
+  const releases = grants.filter((grant) => releasedAt(grant) < Infinity).sort((a, b) => releasedAt(a) - releasedAt(b));
+  let last: Grant | null = null;
+  let released = 0;
+  let ended = 0;
+  return requests.flatMap(({ key, owner, asked }): Anomaly[] => {
     if (asked.invoke.f !== 'acquire' || !isRefused(asked)) return [];
-    // Who asked at the very moment of the refusal may have come first.
-    const others = grants.filter(
-      (other) => other.owner !== owner && other.asked.from <= asked.until,
-    );
-    const gaveBack = others.filter((other) => hasGivenBack(other, asked.from));
-    const last = gaveBack.reduce<Grant | null>(
-      (latest, other) => (latest === null || other.asked.from > latest.asked.from ? other : latest),
-      null,
-    );
+    for (let next = releases[released]; next && releasedAt(next) < asked.from; next = releases[++released]) {
+      if (last === null || next.asked.from > last.asked.from) last = next;
+    }
     const isOver = (other: Grant): boolean =>
       other.refused ||
-      gaveBack.includes(other) ||
+      releasedAt(other) < asked.from ||
       (last !== null && other.told !== null && other.told.until < last.asked.from);
-    if (!others.every(isOver)) return [];
+    while (ended < requests.length && isOver(requests[ended] as Grant)) ended++;
+    // A request at the very moment of the refusal may have come first.
+    if ((requests[ended]?.asked.from ?? Infinity) <= asked.until) return [];
     const before =
       last === null ? 'it had never been held' : `${last.owner}, its last holder, had released it`;
     return [
@@ -111,8 +112,8 @@ function refusedThoughFree(grants: readonly Grant[]): Anomaly[] {
   });
 }
 
-function hasGivenBack({ told, release }: Grant, before: number): boolean {
-  return told !== null && release?.completion?.type === 'ok' && release.until < before;
+function releasedAt({ told, release }: Grant): number {
+  return told !== null && release?.completion?.type === 'ok' ? release.until : Infinity;
 }
 
 /** A grant has one token, whoever is told of it, and however often. */
