@@ -61,6 +61,8 @@ export type CheckResult =
 export interface CheckBudget {
   /** The wall-clock time limit, in milliseconds. */
   readonly timeMsMax: number;
+  /** A value of `now` by which the whole check must end, even if `timeMsMax` applies to each part. */
+  readonly deadline?: number;
   /** The memory limit, in bytes. */
   readonly memoryBytesMax: number;
   /** Returns monotonic time in milliseconds. Checkers read no other clock. */

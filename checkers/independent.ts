@@ -15,6 +15,7 @@ import {
   type OnlineViolation,
 } from './checker.ts';
 import { eventLoopTurn } from './linearizable/check.ts';
+import { isPastDeadline, OUT_OF_TIME } from './time-left.ts';
 import { keyWindows } from './windows/key-windows.ts';
 import { RecentKeys } from './windows/recent-keys.ts';
 import { NeedsWholeHistory, type WindowBudget, withWindows } from './windows/windowed-check.ts';
@@ -40,11 +41,11 @@ export function independentKeys(checker: Checker, isRelevant?: KeyFilter): Check
     for (const window of keyWindows(history, budget)) {
       await results.checkKeys(window, budget);
       await eventLoopTurn();
-      if (budget.signal?.aborted !== true) continue;
+      const isLate = isPastDeadline(budget);
+      if (!isLate && budget.signal?.aborted !== true) continue;
       const partial = results.combined();
-      return partial?.verdict === 'invalid'
-        ? partial
-        : { verdict: 'unknown', reason: 'the check was cancelled' };
+      if (partial?.verdict === 'invalid') return partial;
+      return isLate ? OUT_OF_TIME : { verdict: 'unknown', reason: 'the check was cancelled' };
     }
     const combined = results.combined();
     if (combined === null) throw new NeedsWholeHistory('no key has anything to check');
@@ -117,7 +118,8 @@ class KeyResults {
       if (this.#malformed !== null) return;
       if (this.#isRelevant?.(part) === false) continue;
       const timeMsMax = Math.max(0, deadline - budget.now());
-      this.#add(key, await this.#checker.check(part, { ...budget, timeMsMax }));
+      if (isPastDeadline(budget)) this.#add(key, OUT_OF_TIME);
+      else this.#add(key, await this.#checker.check(part, { ...budget, timeMsMax }));
     }
   }
 

@@ -21,6 +21,8 @@ import { decideInThreads } from './workers.ts';
 export interface CheckOptions {
   /** The wall-clock time limit, in milliseconds. Requires `now`. Default: no limit. */
   readonly timeMsMax?: number;
+  /** A value of `now` at which to stop. Unlike `timeMsMax`, it bounds a whole explanation. */
+  readonly deadline?: number;
   /** Returns monotonic time in milliseconds. The checker reads no other clock. */
   readonly now?: () => number;
   /** The memory limit for the search, in bytes. Default: 2 GiB. */
@@ -279,8 +281,8 @@ function limitsOf(options: CheckOptions): PortfolioLimits {
 }
 
 function stopper(options: CheckOptions): () => StopReason | undefined {
-  const { now, signal, timeMsMax } = options;
-  const deadline = now === undefined || timeMsMax === undefined ? Infinity : now() + timeMsMax;
+  const { now, signal, timeMsMax = Infinity } = options;
+  const deadline = Math.min(options.deadline ?? Infinity, (now?.() ?? 0) + timeMsMax);
   return () => {
     if (signal?.aborted === true) return 'cancelled';
     if (now !== undefined && now() > deadline) return 'time';

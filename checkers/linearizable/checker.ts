@@ -13,6 +13,7 @@ import type {
   OnlineCheck,
   OnlineViolation,
 } from '../checker.ts';
+import { timeLeft } from '../time-left.ts';
 import { IDLE_EVENTS } from '../windows/recent-keys.ts';
 import { withWindows } from '../windows/windowed-check.ts';
 import {
@@ -61,8 +62,9 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
     online: () => onlineCheck(options.model),
     check: acceptsEvents(async (history, budget): Promise<CheckResult> => {
       try {
+        const deadline = budget.now() + timeLeft(budget);
         const limits: CheckOptions = {
-          timeMsMax: budget.timeMsMax,
+          deadline,
           memoryBytesMax: budget.memoryBytesMax,
           now: budget.now,
           jobs: JOBS,
@@ -75,7 +77,7 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
         const check = isColumns(history) ? checkAsync : checkInPlace;
         const decided = await check(columns, options.model, limits);
         const result = unlessNothingCompleted(decided, columns, options.model, options);
-        return checkResultOf(columns, options.model, result, budget);
+        return checkResultOf(columns, options.model, result, { ...budget, deadline });
       } catch (error) {
         if (!(error instanceof Error) || !('code' in error)) throw error;
         const place =
@@ -154,9 +156,9 @@ function anomalyOf<State>(
   columns: OperationColumns,
   model: Model<State>,
   result: Extract<LinearizabilityResult, { verdict: 'invalid' }>,
-  budget: CheckBudget,
+  { now, deadline = Infinity }: CheckBudget,
 ): Anomaly {
-  const explanation = explain(columns, model, result, { now: budget.now, timeMsMax: 5000 });
+  const explanation = explain(columns, model, result, { now, deadline, timeMsMax: 5000 });
   const { core, failing } = explanation;
   const rows = core.operations.length <= OPS_MAX ? core.operations : [failing];
   const events = rows.flatMap(({ line, returnLine }) =>

@@ -3,6 +3,7 @@
 
 import type { RecordedHistory } from '../../src/history/recorded-history.ts';
 import type { Checker, CheckResult } from '../checker.ts';
+import { isPastDeadline, OUT_OF_TIME } from '../time-left.ts';
 import { keyWindows } from '../windows/key-windows.ts';
 import { FAILED_WINDOWS_MAX, type WindowBudget } from '../windows/windowed-check.ts';
 import { type CheckStatistics, eventLoopTurn } from './check.ts';
@@ -26,6 +27,7 @@ export async function linearizableInWindows(
   const reasons: string[] = [];
   let isTested = false;
   for (const window of windows) {
+    if (isPastDeadline(budget)) return { ...OUT_OF_TIME, statistics };
     const result = await check(window, budget);
     const effort = result.statistics as unknown as CheckStatistics | undefined;
     statistics.configurations += effort?.configurations ?? 0;

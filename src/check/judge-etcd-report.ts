@@ -11,6 +11,7 @@ import { runCheckers } from '../run/run-checkers.ts';
 import type { EtcdReport } from './etcd-reports.ts';
 import { resultsOfHistory } from './history-results.ts';
 import type { HistoryFileJudgement } from './judge-history-file.ts';
+import { type CheckObserver, USUAL_EFFORT } from './watched-source.ts';
 
 const NOT_CHECKED =
   "not checked: watches (watch.json), lease expiry, the errors of failed requests, and the servers' data";
@@ -19,10 +20,12 @@ const NOT_CHECKED =
 export async function judgeEtcdReport(
   report: EtcdReport,
   budget: CheckBudget,
+  observer?: CheckObserver,
 ): Promise<HistoryFileJudgement> {
   const { name: file, files } = report;
   try {
     const { history, places } = await readEtcdHistory(files);
+    observer?.judging(Math.ceil(history.length / 2), USUAL_EFFORT);
     const checked = Object.entries(await runCheckers([etcdChecker(report)], history, budget));
     const placed = checked.map(([name, result]) => [name, withPlaces(result, places)]);
     const results = resultsOfHistory(Object.fromEntries(placed), history, []);

@@ -1,6 +1,7 @@
 // Reads one history and decides whether it is linearizable. What goes in and what comes out is
 // plain data, so that it can be done in another thread.
 
+import type { CheckBudget } from '../../checkers/checker.ts';
 import {
   checkAsync as checkLinearizable,
   type LinearizabilityResult,
@@ -12,9 +13,11 @@ import {
   type Explanation,
   explain,
   failingRowOf,
+  type InvalidResult,
 } from '../../checkers/linearizable/explain/explain.ts';
 import { explanationText } from '../../checkers/linearizable/explain/text.ts';
 import { type Model, ModelError, withArticle } from '../../checkers/linearizable/model.ts';
+import { timeLeft } from '../../checkers/time-left.ts';
 import { assert, InputError, messageOf, OrdealError } from '../base/errors.ts';
 import type { Json } from '../base/json.ts';
 import { formatNumber } from '../base/text.ts';
@@ -26,7 +29,12 @@ import { readHistory } from '../history/import/read-history.ts';
 import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
 import { hintForFunctions, type ModelChoice, modelFor } from './model-names.ts';
-import { type CheckObserver, USUAL_EFFORT, watchedSource } from './watched-source.ts';
+import {
+  type CheckObserver,
+  type Checkpoints,
+  USUAL_EFFORT,
+  watchedSource,
+} from './watched-source.ts';
 
 /** How every file is judged; plain data. */
 export interface JudgeSettings {
@@ -38,17 +46,14 @@ export interface JudgeSettings {
   readonly allowTruncated: boolean;
   readonly allowEmpty: boolean;
   readonly explains: boolean;
-  readonly timeMsMax: number;
-  readonly memoryBytesMax: number;
   /** Threads for a search that takes long; 0 where other files have the threads. */
   readonly searchJobs: number;
 }
 
 /** What a judge gets from the thread that it works in. */
 export interface JudgeTools {
-  /** Monotonic milliseconds. */
-  readonly now: () => number;
-  readonly signal?: AbortSignal | undefined;
+  readonly budget: CheckBudget;
+  readonly checkpoints?: Checkpoints<JudgedFile> | undefined;
   readonly observer?: CheckObserver | undefined;
 }
 
@@ -103,30 +108,30 @@ async function judge(
   tools: JudgeTools,
 ): Promise<JudgedFile> {
   const { format, isKeyed, allowTruncated } = settings;
-  const started = tools.now();
+  const { budget, checkpoints } = tools;
+  const started = budget.now();
   const source = watchedSource(path, file, tools.observer);
   const imported = await readHistory(source, { format, isKeyed, allowTruncated, as: 'columns' });
   assert(imported.as === 'columns', 'the history was not read in the requested form');
   const { columns, summary, processNames } = imported;
-  const read = tools.now();
+  const read = budget.now();
   tools.observer?.judging(summary.operationCount, USUAL_EFFORT);
-  const decided = await decide(
-    columns,
-    modelFor(settings.model, summary.format),
-    settings,
-    tools,
-    file,
-  );
-  const named = withProcessNames(decided, processNames);
-  return {
-    outcome: 'judged',
-    file,
-    summary,
-    ...named,
-    explanationText: named.explanation === null ? null : explanationText(named.explanation),
-    readMs: read - started,
-    checkMs: tools.now() - read,
+  const judged = (decided: Decided): JudgedFile => {
+    const named = withProcessNames(decided, processNames);
+    return {
+      outcome: 'judged',
+      file,
+      summary,
+      ...named,
+      explanationText: named.explanation === null ? null : explanationText(named.explanation),
+      readMs: read - started,
+      checkMs: budget.now() - read,
+    };
   };
+  const model = modelFor(settings.model, summary.format);
+  const limits = { ...budget, deadline: read + timeLeft(budget) };
+  const save = (decided: Decided) => checkpoints?.save(judged(decided));
+  return judged(await decide(columns, model, settings, limits, file, save));
 }
 
 type Decided = Pick<JudgedFile, 'verdict' | 'detail' | 'statistics' | 'lines' | 'explanation'>;
@@ -137,21 +142,20 @@ async function decide(
   columns: OperationColumns,
   model: Model<unknown>,
   settings: JudgeSettings,
-  tools: JudgeTools,
+  budget: CheckBudget,
   file: string,
+  save: (unexplained: Decided) => Promise<void> | undefined,
 ): Promise<Decided> {
-  const { timeMsMax, memoryBytesMax, allowEmpty, searchJobs } = settings;
+  const { allowEmpty, searchJobs } = settings;
   try {
     const decided = await checkLinearizable(columns, model, {
-      timeMsMax,
-      memoryBytesMax,
+      ...budget,
       allowEmpty,
       jobs: searchJobs,
-      now: tools.now,
-      ...(tools.signal === undefined ? {} : { signal: tools.signal }),
     });
     const result = unlessNothingCompleted(decided, columns, model, settings);
-    return decidedOf(columns, model, result, settings, tools);
+    if (result.verdict === 'invalid') await save(unexplained(columns, model, result));
+    return decidedOf(columns, model, result, settings, budget);
   } catch (error) {
     const fault = faultOf(error, file, columns.functions);
     if (fault !== null) throw fault;
@@ -182,7 +186,7 @@ function decidedOf(
   model: Model<unknown>,
   result: LinearizabilityResult,
   settings: JudgeSettings,
-  tools: JudgeTools,
+  limits: CheckBudget,
 ): Decided {
   const statistics = result.statistics as unknown as Json;
   const { verdict } = result;
@@ -195,23 +199,39 @@ function decidedOf(
       return { verdict, detail, statistics, ...NOTHING_TO_EXPLAIN };
     }
     case 'invalid': {
-      // Each check that an explanation takes may last as long as the check itself was allowed to.
-      const { timeMsMax, memoryBytesMax } = settings;
-      const limits = { timeMsMax, memoryBytesMax, now: tools.now };
       const explanation = settings.explains ? explain(columns, model, result, limits) : null;
       const told = explanation?.core ?? contradictionOf(columns, model, result, limits);
       const lines = told?.operations.map(({ line }) => line) ?? [
         columns.line[failingRowOf(columns, model, result, limits)] as number,
       ];
-      const where = result.key === undefined ? '' : `key ${JSON.stringify(result.key)}: `;
-      const why = told?.reason ?? `no valid order for ${withArticle(model.name)}`;
       return {
         verdict,
-        detail: `${where}${why}`,
+        detail: violationText(model, result, told?.reason),
         statistics,
         lines,
         explanation,
       };
     }
   }
+}
+
+function unexplained(
+  columns: OperationColumns,
+  model: Model<unknown>,
+  result: InvalidResult,
+): Decided {
+  const { verdict, conflict, failingRow, reason } = result;
+  const rows = conflict.length > 0 || failingRow < 0 ? conflict : [failingRow];
+  return {
+    verdict,
+    detail: violationText(model, result, reason),
+    statistics: result.statistics as unknown as Json,
+    lines: rows.map((row) => columns.line[row] as number),
+    explanation: null,
+  };
+}
+
+function violationText(model: Model<unknown>, { key }: InvalidResult, reason = ''): string {
+  const where = key === undefined ? '' : `key ${JSON.stringify(key)}: `;
+  return `${where}${reason || `no valid order for ${withArticle(model.name)}`}`;
 }

@@ -13,11 +13,11 @@ import type { ProcessNames } from '../history/import/process-names.ts';
 import { readPackedHistory } from '../history/import/read-history.ts';
 import type { PackedHistory } from '../history/packed/packed-history.ts';
 import { badInput } from '../history/place.ts';
-import { runCheckers } from '../run/run-checkers.ts';
+import { type CheckResults, runCheckers } from '../run/run-checkers.ts';
 import type { Doubt, RunResults } from '../run/types.ts';
 import { countOperations } from '../run/verdict.ts';
 import { resultsOfHistory } from './history-results.ts';
-import { type CheckObserver, watchedSource } from './watched-source.ts';
+import { type CheckObserver, type Checkpoints, watchedSource } from './watched-source.ts';
 
 /** What judges a history. */
 export interface HistoryJudging {
@@ -66,6 +66,7 @@ export async function judgeHistoryFile(
   path: string,
   settings: HistoryFileSettings,
   budget: CheckBudget,
+  checkpoints?: Checkpoints<JudgedHistoryFile>,
 ): Promise<HistoryFileJudgement> {
   const { format, isKeyed, allowTruncated } = settings;
   try {
@@ -74,11 +75,16 @@ export async function judgeHistoryFile(
     const { history, file, warnings, processNames } = imported;
     const judging = settings.judging(history, file);
     settings.observer?.judging(countOperations(history).invoked, judging.effort);
-    const checkers = await runCheckers(judging.checkers, history, budget);
-    refuseMalformed(checkers, file, history);
-    const results = resultsOfHistory(checkers, history, judging.doubts(history));
-    const { workload, notes } = judging;
-    return { file, workload, history, results, warnings: [...warnings, ...notes], processNames };
+    const judged = (checkers: CheckResults): JudgedHistoryFile => {
+      refuseMalformed(checkers, file, history);
+      const results = resultsOfHistory(checkers, history, judging.doubts(history));
+      const { workload, notes } = judging;
+      return { file, workload, history, results, warnings: [...warnings, ...notes], processNames };
+    };
+    const onViolation = checkpoints && ((soFar: CheckResults) => checkpoints.save(judged(soFar)));
+    const checkers = await runCheckers(judging.checkers, history, { ...budget, onViolation });
+    checkpoints?.finish();
+    return judged(checkers);
   } catch (error) {
     if (error instanceof InputError) return { file: path, error };
     throw error;
@@ -99,6 +105,7 @@ function refuseMalformed(
     const index = (statistics as { readonly [name: string]: unknown } | undefined)?.[
       MALFORMED_OPERATION
     ];
+    if (index === undefined) continue;
     for (let position = 0; position < history.length; position++) {
       const line = history.indexAt(position) === index ? history.lineAt(position) : 0;
       if (line > 0) throw badInput({ file, line }, reason);

@@ -14,6 +14,8 @@ import { createWork } from '../run/create-work.ts';
 import { wasInterrupted } from '../run/interruption.ts';
 import { concludeHistory, type JudgedRun, recordedIn } from '../run/judge.ts';
 import { workloadOf } from '../run/parts.ts';
+import type { CheckResults } from '../run/run-checkers.ts';
+import { checkRecorded } from '../run/soak/check-recorded.ts';
 import { availableBytes } from '../run/soak/memory-need.ts';
 import { readHealedFaults } from '../run/stored-faults.ts';
 import {
@@ -25,7 +27,7 @@ import {
 } from '../run/stored-run.ts';
 import type { Doubt, RunResults, RunSpec } from '../run/types.ts';
 import { NO_MEASUREMENTS } from './history-results.ts';
-import { type CheckObserver, USUAL_EFFORT } from './watched-source.ts';
+import { type CheckObserver, type Checkpoints, USUAL_EFFORT } from './watched-source.ts';
 
 /** A generous estimate of the memory for a loaded history and its check, per byte of its file. */
 const MEMORY_PER_BYTE = 8;
@@ -40,6 +42,7 @@ export interface Rejudged {
 export interface RejudgeWatch {
   warn(sentence: string): void;
   readonly observer?: CheckObserver | undefined;
+  readonly checkpoints?: Checkpoints<RunResults> | undefined;
 }
 
 /**
@@ -50,18 +53,12 @@ export async function rejudgeRun(
   directory: string,
   registry: Registry,
   budget: CheckBudget,
-  { warn, observer }: RejudgeWatch,
+  { warn, observer, checkpoints }: RejudgeWatch,
   respec: (spec: RunSpec) => RunSpec = (spec) => spec,
 ): Promise<Rejudged> {
   const { test, results: before } = readStoredRun(directory);
   const spec = respec(test.spec);
   const workload = workloadOf(spec, registry);
-  const path = join(directory, RunFile.history);
-  const options = { allowTruncated: before === null, onWarning: warn };
-  const history = fitsEasily(path, budget)
-    ? readHistoryFile(path, options)
-    : openHistory(path, options);
-  observer?.judging(history.length / 2, USUAL_EFFORT);
   const work = createWork(workload, spec);
   const run: JudgedRun = {
     spec,
@@ -70,7 +67,27 @@ export async function rejudgeRun(
     plan: readStoredPlan(directory) ?? [],
     ...(before === null ? leftByKilledRun(directory) : recordedIn(before, work)),
   };
-  const results = await concludeHistory(history, run, budget);
+  const save = async (soFar: RunResults): Promise<void> => {
+    const mayBeFromRedaction = test.hasRedactedResults && before?.verdict === 'valid';
+    if (soFar.verdict === 'invalid' && !mayBeFromRedaction) await checkpoints?.save(soFar);
+  };
+  if (checkpoints !== undefined) await save(await withoutHistory(run));
+  const path = join(directory, RunFile.history);
+  const options = { allowTruncated: before === null, onWarning: warn };
+  const history = fitsEasily(path, budget)
+    ? readHistoryFile(path, options)
+    : openHistory(path, options);
+  observer?.judging(history.length / 2, USUAL_EFFORT);
+  const onViolation =
+    checkpoints &&
+    (async (soFar: CheckResults) =>
+      save(await concludeHistory(history, run, budget, async () => soFar)));
+  const check: typeof checkRecorded = async (checkers, events, limits, windowEvents) => {
+    const checked = await checkRecorded(checkers, events, { ...limits, onViolation }, windowEvents);
+    checkpoints?.finish();
+    return checked;
+  };
+  const results = await concludeHistory(history, run, budget, check);
   if (test.hasRedactedResults && before !== null && results.verdict !== before.verdict) {
     warn(
       `the run was ${before.verdict} before the secrets in its history were replaced, and is ${results.verdict} without them`,
@@ -84,6 +101,15 @@ export async function rejudgeRun(
       return { spec, results: before, storedVerdict: before.verdict };
   }
   return { spec, results, storedVerdict: before?.verdict ?? null };
+}
+
+/** Only the results of the live run, such as a violated invariant. */
+function withoutHistory(run: JudgedRun): Promise<RunResults> {
+  const doubts: Doubt[] = [
+    ...run.measured.doubts,
+    { code: 'checker-undecided', text: 'the check of the history did not finish' },
+  ];
+  return concludeHistory([], { ...run, measured: { ...run.measured, doubts } }, null);
 }
 
 function leftByKilledRun(directory: string): Pick<JudgedRun, 'live' | 'measured'> {

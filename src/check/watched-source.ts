@@ -12,6 +12,14 @@ export interface CheckObserver {
   judging(operations: number, effort: number): void;
 }
 
+/** For a check whose process is killed if it overruns its deadline. */
+export interface Checkpoints<Result> {
+  /** Saves a violation, which is reported if the check does not finish. */
+  save(result: Result): Promise<void>;
+  /** The checkers have finished, so the process is left to report their results. */
+  finish(): void;
+}
+
 /**
  * What most checkers take, as a multiple of reading: they look at each operation a few times.
  * Measured with a million operations.

@@ -93,6 +93,7 @@ export async function concludeHistory(
   history: RecordedHistory,
   whole: JudgedRun,
   allowed: CheckBudget | null,
+  check: typeof checkRecorded = checkRecorded,
 ): Promise<RunResults> {
   const run = { ...whole, work: unreplaced(whole.work, whole.measured) };
   // After a failed rehearsal, every check would only report that it had nothing to check.
@@ -104,7 +105,7 @@ export async function concludeHistory(
   const live = (name: LiveName): readonly NamedResult[] => ownResult(run, name, run.live[name]);
   const checkers = Object.fromEntries([
     ...CAUSES.flatMap(live),
-    ...(budget === null ? [] : await checkHistory(history, run, budget)),
+    ...(budget === null ? [] : await checkHistory(history, run, budget, check)),
     ...OTHERS.flatMap(live),
     ...(budget === null ? [] : ownResult(run, AVAILABILITY, availabilityOf(history, run))),
   ]);
@@ -161,10 +162,11 @@ async function checkHistory(
   history: RecordedHistory,
   run: JudgedRun,
   budget: CheckBudget,
+  check: typeof checkRecorded,
 ): Promise<readonly NamedResult[]> {
   const { spec, work, measured } = run;
   const { liveness, stopped } = measured;
-  const results = await checkRecorded(work.checkers, history, budget, windowEventsOf(spec));
+  const results = await check(work.checkers, history, budget, windowEventsOf(spec));
   const isPremature = (name: string): boolean =>
     endedEarly(measured) &&
     name !== stopped?.checker &&

@@ -22,8 +22,7 @@ const rows: readonly Row[] = JSON.parse(readFileSync(join(DATA, 'expected.json')
 
 describe('reported histories', () => {
   it.each(rows.map((row) => [nameOf(row), row] as const))('%s', async (_name, row) => {
-    // All of them are small: what takes longer than that would be unknown after minutes as well.
-    const words = ['check', join(DATA, row.file), ...row.check.split(' '), '--budget', '5s'];
+    const words = ['check', join(DATA, row.file), ...row.check.split(' ')];
     const exit = await exitCodeOf(words);
     expect(exit, row.why).toBe(row.exit);
   });

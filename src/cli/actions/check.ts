@@ -1,5 +1,6 @@
 // `ordeal check RUN|FILE…`: checks a stored run again, or checks history files.
 
+import { hostMonotonicMs } from '../../base/clock.ts';
 import { ignoredFlagNotes, withoutAliases } from '../check/elle-cli.ts';
 import { printNotes } from '../check/notes.ts';
 import { planCheck } from '../check/plan-check.ts';
@@ -18,10 +19,11 @@ export function run(
   options: CheckOptions,
 ): Promise<ExitCode> {
   const check = async (signal: AbortSignal): Promise<ExitCode> => {
+    const startMs = hostMonotonicMs();
     const request = { names, options: withoutAliases(options) };
     const plan = await planCheck(request);
     printNotes(output, ignoredFlagNotes(options));
-    return plan.print(output, runTasks(plan, request, output, signal));
+    return plan.print(output, runTasks(plan, request, output, signal, startMs));
   };
   return interruptible(output, check, CHECKING);
 }

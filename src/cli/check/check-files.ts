@@ -15,7 +15,7 @@ import { printNotes } from './notes.ts';
 import { refuseRepeatedStdin } from './operands.ts';
 import type { CheckPlan } from './tasks/task.ts';
 
-/** A file whose check ran out of memory. */
+/** A file whose check ran out of memory or time. */
 interface AbandonedFile {
   readonly outcome: 'abandoned';
   readonly file: string;
@@ -37,9 +37,8 @@ export function planFiles(
     tasks: paths.map((path) => ({
       name: path,
       paths: [path],
-      run: ({ budget: { now, signal }, observer }) =>
-        judgeFile(path, settings, { now, signal, observer }),
-      outOfMemory: (detail) => ({
+      run: (context) => judgeFile(path, settings, context),
+      abandoned: (detail) => ({
         outcome: 'abandoned',
         file: path === '-' ? 'stdin' : path,
         detail,

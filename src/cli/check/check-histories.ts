@@ -15,9 +15,9 @@ import { modelLines } from '../../report/transactions.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { CheckOptions } from '../options/check.ts';
 import { printNotes } from './notes.ts';
-import type { CheckPlan, CheckTask } from './tasks/task.ts';
+import { type CheckPlan, type CheckTask, converting } from './tasks/task.ts';
 
-export type HistoryCheck = Omit<CheckTask<HistoryFileJudgement>, 'outOfMemory'>;
+export type HistoryCheck = Omit<CheckTask<HistoryFileJudgement>, 'abandoned'>;
 
 /** The output for one history: either `lines` or, with `--json`, `document`. */
 interface Rendered {
@@ -46,8 +46,8 @@ export function planHistories(
     unit: 'file',
     tasks: checks.map((check) => ({
       ...check,
-      run: async (context) => render(await check.run(context)),
-      outOfMemory: (reason) => render(inconclusive(check.name, reason)),
+      run: async (context) => render(await check.run(converting(context, render))),
+      abandoned: (reason) => render(inconclusive(check.name, reason)),
     })),
     async print(output, results) {
       const all: Rendered[] = [];

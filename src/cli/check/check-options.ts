@@ -67,7 +67,6 @@ export const modelOptions = {
 /** What the flags say about judging, once it is known that there is a model. */
 export function judgeSettings(
   model: string,
-  timeMsMax: number,
   options: OptionValues<typeof modelOptions> & { readonly initial: Json | undefined },
   files: number,
 ): JudgeSettings {
@@ -79,8 +78,6 @@ export function judgeSettings(
     allowTruncated,
     allowEmpty,
     explains: explain,
-    timeMsMax,
-    memoryBytesMax: searchMemoryBytes(options),
     searchJobs: files === 1 && options.jobs > 1 ? options.jobs : 0,
   };
 }

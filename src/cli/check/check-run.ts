@@ -22,12 +22,12 @@ import { printRun, runDocument, storeReport } from '../run/report.ts';
 import { printNotes } from './notes.ts';
 import type { CheckPlan, TaskContext } from './tasks/task.ts';
 
-/** The task prints its own report and returns the exit code, unless it runs out of memory. */
+/** The task prints its own report and returns the exit code, unless it is abandoned. */
 export function planRunCheck(
   directory: string,
   options: CheckOptions,
 ): CheckPlan<ExitCode | RunResults> {
-  const printInconclusive = (output: Output, results: RunResults): void => {
+  const printAbandoned = (output: Output, results: RunResults): void => {
     const document = runDocument({ spec: readStoredTest(directory).spec, results, directory });
     if (options.json) output.json(document);
     else output.result([summaryLine(document.directory, results)]);
@@ -40,13 +40,14 @@ export function planRunCheck(
         name: directory,
         paths: [join(directory, RunFile.history)],
         run: (context) => checkRun(directory, options, context),
-        outOfMemory: inconclusiveResults,
+        abandoned: inconclusiveResults,
       },
     ],
     async print(output, results) {
       for await (const result of results) {
         if (typeof result === 'number') return result;
-        printInconclusive(output, result);
+        printAbandoned(output, result);
+        if (result.verdict === 'invalid') return exitCodes.invalid;
       }
       return exitCodes.unknown;
     },
@@ -56,7 +57,7 @@ export function planRunCheck(
 async function checkRun(
   path: string,
   options: CheckOptions,
-  { output, budget, observer }: TaskContext,
+  { output, budget, observer, checkpoints }: TaskContext<RunResults>,
 ): Promise<ExitCode> {
   const warn = (sentence: string): void => printNotes(output, [sentence]);
   const test = readStoredTest(path);
@@ -66,7 +67,7 @@ async function checkRun(
     path,
     registry,
     budget,
-    { warn, observer },
+    { warn, observer, checkpoints },
     (stored) => judgedBy(stored, options.consistency, registry),
   );
   budget.signal?.throwIfAborted();

@@ -5,12 +5,16 @@ import { InputError, UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
 import { type RecordedResults, readRecordedResults } from '../../check/jepsen-results.ts';
 import type { StoredTest } from '../../check/jepsen-store.ts';
-import { type HistoryFileSettings, judgeHistoryFile } from '../../check/judge-history-file.ts';
+import {
+  type HistoryFileSettings,
+  type JudgedHistoryFile,
+  judgeHistoryFile,
+} from '../../check/judge-history-file.ts';
 import { withProcessNames } from '../../history/import/process-names.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { RunResults } from '../../run/types.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
-import type { CheckPlan, TaskContext } from './tasks/task.ts';
+import { type CheckPlan, converting, type TaskContext } from './tasks/task.ts';
 
 /** What Ordeal made of one test. */
 interface Outcome {
@@ -44,9 +48,13 @@ export function planStore(
     tasks: tests.map((test) => ({
       name: test.folder,
       paths: test.history === null ? [] : [test.history],
-      run: async (context) => rowOf(test, await outcomeOf(test, settingsOf, context)),
-      outOfMemory: (detail) =>
-        rowOf(test, { verdict: 'unknown', workload: null, detail, notes: [] }),
+      async run(context) {
+        const own = converting(context, (judged: JudgedHistoryFile) =>
+          rowOf(test, checkedOutcome(judged)),
+        );
+        return rowOf(test, await outcomeOf(test, settingsOf, own));
+      },
+      abandoned: (detail) => rowOf(test, { verdict: 'unknown', workload: null, detail, notes: [] }),
     })),
     async print(output, results) {
       const rows: Row[] = [];
@@ -73,21 +81,29 @@ export function recordedText(recorded: RecordedResults): string {
 async function outcomeOf(
   test: StoredTest,
   settingsOf: (test: StoredTest) => FileSettings,
-  { budget, observer }: TaskContext,
+  { budget, observer, checkpoints }: TaskContext<JudgedHistoryFile>,
 ): Promise<Outcome> {
   const unchecked = { workload: null, notes: [] };
   if (test.history === null) return { verdict: 'skipped', detail: 'no history', ...unchecked };
   try {
-    const judged = await judgeHistoryFile(test.history, { ...settingsOf(test), observer }, budget);
+    const judged = await judgeHistoryFile(
+      test.history,
+      { ...settingsOf(test), observer },
+      budget,
+      checkpoints,
+    );
     if ('error' in judged) throw judged.error;
-    const { results, workload, warnings: notes, processNames } = judged;
-    const detail = withProcessNames(detailOf(results), processNames);
-    return { verdict: results.verdict, workload, detail, notes };
+    return checkedOutcome(judged);
   } catch (error) {
     // A flag may fit the workloads of some tests only.
     if (!(error instanceof InputError || error instanceof UsageError)) throw error;
     return { verdict: 'error', detail: error.message, ...unchecked };
   }
+}
+
+function checkedOutcome({ results, workload, warnings, processNames }: JudgedHistoryFile): Outcome {
+  const detail = withProcessNames(detailOf(results), processNames);
+  return { verdict: results.verdict, workload, detail, notes: warnings };
 }
 
 function detailOf({ verdict, checkers, doubts }: RunResults): string {

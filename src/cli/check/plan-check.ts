@@ -26,7 +26,7 @@ export async function planCheck({ names, options }: CheckRequest): Promise<Check
     const isModel = modelNames().some((name) => name.split(':')[0] === model.split(':')[0]);
     if (!isModel) (await loadWorkloadPlans()).refuseOtherThanModel(model);
     const paths = names.flatMap((name) => historiesOf(name, options.out));
-    const settings = judgeSettings(model, options.budget, options, paths.length);
+    const settings = judgeSettings(model, options, paths.length);
     return planFiles(paths, settings, options.json);
   }
   if (names.every((name) => storedTests(name).length > 0)) {

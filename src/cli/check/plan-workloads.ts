@@ -26,7 +26,8 @@ export function planHistoryFiles(
     (path): HistoryCheck => ({
       name: path,
       paths: [path],
-      run: ({ budget, observer }) => judgeHistoryFile(path, { ...settings, observer }, budget),
+      run: ({ budget, observer, checkpoints }) =>
+        judgeHistoryFile(path, { ...settings, observer }, budget, checkpoints),
     }),
   );
   return planHistories(checks, options);
@@ -37,7 +38,7 @@ export function planEtcdReports(reports: readonly EtcdReport[], options: CheckOp
     (report): HistoryCheck => ({
       name: report.name,
       paths: report.files,
-      run: ({ budget }) => judgeEtcdReport(report, budget),
+      run: ({ budget, observer }) => judgeEtcdReport(report, budget, observer),
     }),
   );
   return planHistories(checks, options);

@@ -18,12 +18,12 @@ export const checkOptions = {
     initial: null,
     shown: 'inferred from the operations',
   }),
-  budget: valueRow({
+  budget: valueRow<number | null>({
     placeholder: 'duration',
-    summary: 'checker time limit; exceeding it gives unknown',
+    summary: 'time limit of the whole command; exceeding it gives unknown',
     parse: duration,
-    initial: DEFAULT_CHECK_TIME_MS,
-    shown: formatDuration(DEFAULT_CHECK_TIME_MS),
+    initial: null,
+    shown: `${formatDuration(DEFAULT_CHECK_TIME_MS)} for each checker`,
   }),
   initial: valueRow<Json | undefined>({
     placeholder: 'value',

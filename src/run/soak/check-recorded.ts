@@ -3,13 +3,14 @@
 
 import { checkEvents, needsArray } from '../../../checkers/accepts-events.ts';
 import type { CheckBudget, Checker, CheckResult } from '../../../checkers/checker.ts';
+import { timeLeft } from '../../../checkers/time-left.ts';
 import { NeedsWholeHistory, windowedCheckOf } from '../../../checkers/windows/windowed-check.ts';
 import { count } from '../../base/text.ts';
 import type { Events } from '../../history/events.ts';
 import { PackedHistory } from '../../history/packed/packed-history.ts';
 import { isInMemory, type RecordedHistory } from '../../history/recorded-history.ts';
 import type { History } from '../../history/types.ts';
-import { runCheckers } from '../run-checkers.ts';
+import { type CheckersBudget, runCheckers } from '../run-checkers.ts';
 import {
   availableBytes,
   BYTES_PER_EVENT,
@@ -28,11 +29,11 @@ const MEASURE_EVERY = 4_096;
 export function checkRecorded(
   checkers: readonly Checker[],
   history: RecordedHistory,
-  budget: CheckBudget,
+  shared: CheckersBudget,
   windowEvents: number,
   available: () => number = availableBytes,
 ): Promise<Record<string, CheckResult>> {
-  if (isInMemory(history)) return runCheckers(checkers, history, budget);
+  if (isInMemory(history)) return runCheckers(checkers, history, shared);
   const free = available();
   const eventsMax = free / BYTES_PER_EVENT;
   let loaded: History | null | undefined;
@@ -46,12 +47,20 @@ export function checkRecorded(
     if (loaded === undefined) loaded = load(history, available);
     return loaded;
   };
-  const checkLong = async (checker: Checker): Promise<CheckResult> => {
+  const checkLong = async (checker: Checker, budget: CheckBudget): Promise<CheckResult> => {
     const windowed = windowedCheckOf(checker);
     let why = '';
     if (windowed !== undefined && (windowed.isComplete || whole(checker) === null)) {
       try {
-        return await windowed.check(history, { ...budget, windowEvents, eventsMax });
+        return await windowed.check(history, {
+          ...budget,
+          windowEvents,
+          eventsMax,
+          // Each window reads this when it starts.
+          get timeMsMax() {
+            return timeLeft(budget);
+          },
+        });
       } catch (error) {
         if (!(error instanceof NeedsWholeHistory)) throw error;
         why = ` (${error.message})`;
@@ -60,13 +69,16 @@ export function checkRecorded(
     const events = whole(checker);
     if (events === null) return { verdict: 'unknown', reason: tooLarge(checker, history, why) };
     const timeMsMax = budget.timeMsMax * Math.ceil(events.length / EVENTS_PER_BUDGET);
-    return checkEvents(checker, events, { ...budget, timeMsMax });
+    return checkEvents(checker, events, {
+      ...budget,
+      timeMsMax: timeLeft({ ...budget, timeMsMax }),
+    });
   };
   const adapted = checkers.map((checker): Checker => {
     const { name, promise } = checker;
-    return { name, promise, check: () => checkLong(checker) };
+    return { name, promise, check: (_, budget) => checkLong(checker, budget) };
   });
-  return runCheckers(adapted, [], budget);
+  return runCheckers(adapted, [], shared);
 }
 
 /** Null if the history does not fit. Events differ too much in size to rely on an estimate. */

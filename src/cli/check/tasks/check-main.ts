@@ -1,8 +1,9 @@
 // The entry of a child process of `ordeal check`. It makes the same plan as its parent, and runs
 // the tasks that the parent requests.
 
+import { hostWallMs } from '../../../base/clock.ts';
 import { assert, InputError } from '../../../base/errors.ts';
-import type { CheckObserver } from '../../../check/watched-source.ts';
+import type { CheckObserver, Checkpoints } from '../../../check/watched-source.ts';
 import type { CheckOptions } from '../../options/check.ts';
 import type { Output } from '../../output.ts';
 import { planCheck } from '../plan-check.ts';
@@ -17,6 +18,11 @@ const output: Output = {
   progress: (what) => send({ kind: 'print', how: 'progress', what }),
   live: null,
 };
+const checkpoints: Checkpoints<unknown> = {
+  // A large message is written in several turns of the event loop, which the next checker may block.
+  save: (result) => new Promise((sent) => send({ kind: 'checkpoint', result }, sent)),
+  finish: () => send({ kind: 'checked' }),
+};
 let planned: { readonly plan: CheckPlan; readonly options: CheckOptions } | undefined;
 
 process.on('disconnect', () => process.exit());
@@ -26,11 +32,11 @@ process.on('message', (message: TaskMessage) => {
     .catch((error: unknown) => send(encodeError(error)));
 });
 
-function send(message: ChildMessage): void {
-  process.send?.(message);
+function send(message: ChildMessage, sent?: () => void): void {
+  process.send?.(message, () => sent?.());
 }
 
-async function runTask({ request, task: name }: TaskMessage): Promise<unknown> {
+async function runTask({ request, task: name, deadlineMs }: TaskMessage): Promise<unknown> {
   if (request !== undefined) planned = { plan: await planCheck(request), options: request.options };
   assert(planned !== undefined, 'the first message has the request');
   const { plan, options } = planned;
@@ -45,5 +51,8 @@ async function runTask({ request, task: name }: TaskMessage): Promise<unknown> {
       send({ kind: 'judging', operations, effort });
     },
   };
-  return task.run({ output, budget: budgetOf(options), observer });
+  const budget = budgetOf(options);
+  if (deadlineMs === undefined) return task.run({ output, budget, observer });
+  const deadline = budget.now() + deadlineMs - hostWallMs();
+  return task.run({ output, budget: { ...budget, deadline }, observer, checkpoints });
 }

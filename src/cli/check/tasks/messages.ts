@@ -9,6 +9,8 @@ export interface TaskMessage {
   /** Only in the first message. */
   readonly request?: CheckRequest;
   readonly task: string;
+  /** With `--budget`: when checkers must stop, in Unix time, which both processes share. */
+  readonly deadlineMs?: number;
 }
 
 export type ChildMessage =
@@ -16,6 +18,8 @@ export type ChildMessage =
   | { readonly kind: 'read'; readonly bytes: number }
   | { readonly kind: 'judging'; readonly operations: number; readonly effort: number }
   | { readonly kind: 'result'; readonly result: unknown }
+  | { readonly kind: 'checkpoint'; readonly result: unknown }
+  | { readonly kind: 'checked' }
   | ErrorMessage;
 
 /** Serialization drops the class of an error, which determines the exit code, and its hint. */

@@ -2,6 +2,7 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { type ClockTimer, createRealClock, hostWallMs } from '../../../base/clock.ts';
 import { HarnessError, InterruptedError } from '../../../base/errors.ts';
 import { BUG_HINT } from '../../../base/system-error.ts';
 import { runsFromSources } from '../../../base/worker-thread.ts';
@@ -12,10 +13,27 @@ import { outOfMemoryReason, type ProcessEnd } from './memory-limit.ts';
 import { type ChildMessage, decodeError, type TaskMessage } from './messages.ts';
 import { showProgress } from './progress.ts';
 import type { CheckRequest, CheckTask } from './task.ts';
+import { CHECKERS_SHARE, KILL_DELAY_MS, outOfTimeReason } from './time-limit.ts';
 
+/** A timer of more than about 24 days would fire at once. */
+const TIMER_MS_MAX = 2e9;
 const STDERR_CHARACTERS_MAX = 2 ** 16;
 /** Ctrl-C reaches the whole process group, and may end the child first. */
 const INTERRUPTS: readonly (NodeJS.Signals | null)[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+
+interface RunOptions {
+  readonly showsProgress: boolean;
+  /** The task's share of `--budget`. */
+  readonly timeMs: number | null;
+}
+
+/** What is known of a task that has not returned. */
+interface Unfinished {
+  isRead: boolean;
+  isOverdue: boolean;
+  checkpoint?: unknown;
+  killTimer?: ClockTimer;
+}
 
 export class TaskProcess {
   readonly #request: CheckRequest;
@@ -54,21 +72,27 @@ export class TaskProcess {
   /** Rejects with the task's error, or with a `HarnessError` if the process crashes. */
   async run<Result>(
     task: CheckTask<Result>,
-    { showsProgress }: { readonly showsProgress: boolean },
+    { showsProgress, timeMs }: RunOptions,
   ): Promise<Result> {
     const request = this.#state === 'new' ? { request: this.#request } : {};
     this.#state = 'busy';
     const progress = showsProgress ? showProgress(this.#output, task.paths) : undefined;
+    const unfinished = this.#watch(timeMs);
+    const deadline = timeMs === null ? {} : { deadlineMs: hostWallMs() + timeMs * CHECKERS_SHARE };
     try {
-      this.#child.send({ ...request, task: task.name } satisfies TaskMessage);
-      const reply = await Promise.race([this.#reply(progress), this.#ended]);
-      if (!('result' in reply)) return task.outOfMemory(this.#reasonOf(reply, task.name));
+      this.#child.send({ ...request, ...deadline, task: task.name } satisfies TaskMessage);
+      const reply = await Promise.race([this.#reply(progress, unfinished), this.#ended]);
+      if (!('result' in reply)) {
+        const reason = this.#reasonOf(reply, task.name, unfinished);
+        return (unfinished.checkpoint as Result | undefined) ?? task.abandoned(reason);
+      }
       this.#printStderr();
       // Garbage from this task would count against the memory budget of the next one.
-      if (this.#request.options.memory !== null) await this.close();
+      if (this.#request.options.memory !== null || unfinished.isOverdue) await this.close();
       else this.#state = 'idle';
       return reply.result as Result;
     } finally {
+      unfinished.killTimer?.cancel();
       this.#child.removeAllListeners('message');
       progress?.close();
     }
@@ -79,11 +103,27 @@ export class TaskProcess {
     await this.#ended;
   }
 
-  #reply(progress: CheckObserver | undefined): Promise<{ readonly result: unknown }> {
+  #watch(timeMs: number | null): Unfinished {
+    const unfinished: Unfinished = { isRead: false, isOverdue: false };
+    if (timeMs === null || timeMs > TIMER_MS_MAX) return unfinished;
+    unfinished.killTimer = createRealClock().setTimer(timeMs + KILL_DELAY_MS, () => {
+      unfinished.isOverdue = true;
+      this.#child.kill('SIGKILL');
+    });
+    return unfinished;
+  }
+
+  #reply(
+    progress: CheckObserver | undefined,
+    unfinished: Unfinished,
+  ): Promise<{ readonly result: unknown }> {
     return new Promise((resolve, reject) => {
       this.#child.on('message', (message: ChildMessage) => {
+        unfinished.isRead ||= message.kind === 'judging';
         if (message.kind === 'result') resolve(message);
         else if (message.kind === 'error') reject(decodeError(message));
+        else if (message.kind === 'checkpoint') unfinished.checkpoint = message.result;
+        else if (message.kind === 'checked') unfinished.killTimer?.cancel();
         else if (message.kind === 'read') progress?.read(message.bytes);
         else if (message.kind === 'judging') progress?.judging(message.operations, message.effort);
         else (this.#output[message.how] as (what: unknown) => void)(message.what);
@@ -91,8 +131,12 @@ export class TaskProcess {
     });
   }
 
-  /** Throws unless the process ran out of memory. */
-  #reasonOf(end: ProcessEnd, name: string): string {
+  /** Throws unless the process ran out of memory or time. */
+  #reasonOf(end: ProcessEnd, name: string, { isOverdue, isRead }: Unfinished): string {
+    const { budget } = this.#request.options;
+    if (isOverdue && budget !== null) {
+      return outOfTimeReason(budget, isRead ? 'during the check' : 'while reading the history');
+    }
     if (INTERRUPTS.includes(end.signal)) {
       throw new InterruptedError({ message: 'the check was interrupted' });
     }

@@ -3,16 +3,19 @@
 
 import type { CheckBudget } from '../../../../checkers/checker.ts';
 import { hostMonotonicMs } from '../../../base/clock.ts';
-import type { CheckObserver } from '../../../check/watched-source.ts';
+import type { CheckObserver, Checkpoints } from '../../../check/watched-source.ts';
+import { DEFAULT_CHECK_TIME_MS } from '../../../run/run-checkers.ts';
 import type { ExitCode } from '../../exit-codes.ts';
 import type { CheckOptions } from '../../options/check.ts';
 import type { Output } from '../../output.ts';
 import { searchMemoryBytes } from '../check-options.ts';
 
-export interface TaskContext {
+export interface TaskContext<Result> {
   readonly output: Output;
   readonly budget: CheckBudget;
   readonly observer: CheckObserver | undefined;
+  /** Only with `--budget`. */
+  readonly checkpoints?: Checkpoints<Result> | undefined;
 }
 
 export interface CheckTask<Result> {
@@ -20,9 +23,9 @@ export interface CheckTask<Result> {
   readonly name: string;
   /** The files that it reads; `-` is standard input. */
   readonly paths: readonly string[];
-  run(context: TaskContext): Promise<Result>;
-  /** The `unknown` result to report if `run` exhausts the memory. */
-  outOfMemory(reason: string): Result;
+  run(context: TaskContext<Result>): Promise<Result>;
+  /** The `unknown` result to report if `run` exhausts the memory or the time. */
+  abandoned(reason: string): Result;
 }
 
 export interface CheckPlan<Result = unknown> {
@@ -41,7 +44,21 @@ export interface CheckRequest {
   readonly options: CheckOptions;
 }
 
+/** The context for a step of a task, whose result `convert` turns into that of the task. */
+export function converting<Step, Result>(
+  { checkpoints, ...context }: TaskContext<Result>,
+  convert: (result: Step) => Result,
+): TaskContext<Step> {
+  if (checkpoints === undefined) return context;
+  const save = (result: Step): Promise<void> => checkpoints.save(convert(result));
+  return { ...context, checkpoints: { ...checkpoints, save } };
+}
+
 export function budgetOf(options: CheckOptions): CheckBudget {
   const memoryBytesMax = searchMemoryBytes(options);
-  return { timeMsMax: options.budget, memoryBytesMax, now: hostMonotonicMs };
+  return {
+    timeMsMax: options.budget ?? DEFAULT_CHECK_TIME_MS,
+    memoryBytesMax,
+    now: hostMonotonicMs,
+  };
 }
