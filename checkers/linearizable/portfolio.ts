@@ -6,6 +6,7 @@
 import type { OperationColumns } from '../../src/history/columns.ts';
 import { commitmentsOf } from './commitments/of-partition.ts';
 import { decideDirectly, directWitness } from './decide/direct.ts';
+import { wasOverwritten } from './decide/overwritten.ts';
 import type { PartitionDecision, PortfolioLimits, StopReason } from './decision.ts';
 import { orStopped, TURN_ITEMS, TURN_QUESTIONS } from './in-turns.ts';
 import type { Model, Operation } from './model.ts';
@@ -163,7 +164,11 @@ class Portfolio<State> {
     const timeline = yield* timelineInSteps(this.#columns, from, to, classes);
     const commitments = yield* commitmentsOf(this.#columns, timeline, transitions);
     const ownBytes = transitions === this.#transitions ? () => 0 : () => transitions.bytes;
-    return { partition, timeline, transitions, commitments, ownBytes };
+    const refutes =
+      this.#model.shape?.kind === 'register' && this.#limits.methods === undefined
+        ? (row: number) => wasOverwritten(this.#columns, from, to, row)
+        : undefined;
+    return { partition, timeline, transitions, commitments, ownBytes, refutes };
   }
 
   /** The table of steps that all partitions share, or one of its own for a specialized model. */

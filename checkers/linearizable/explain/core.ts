@@ -8,11 +8,13 @@ import {
   OUTCOME_FAIL,
   OUTCOME_INFO,
   OUTCOME_OK,
-  OUTCOME_REFUSED,
 } from '../../../src/history/columns.ts';
+import { isPastDeadline } from '../../time-left.ts';
 import { type CheckOptions, checkSync } from '../check.ts';
+import { needed, proves, written } from '../decide/overwritten.ts';
 import { describeState, type Model, withArticle } from '../model.ts';
 import { operationOf } from '../tables/classes.ts';
+import { conflictOfOwners } from './lock-owners.ts';
 import { prefixUntil, selectRows } from './prefix.ts';
 import { type Rest, restsOf } from './rest.ts';
 import { smallestIn, smallestOf } from './smallest.ts';
@@ -30,6 +32,8 @@ export interface Core {
 const STATE_MAX = 120;
 /** Checks spent on leaving observers out. */
 const CHECKS_MAX = 200;
+/** A larger set takes hundreds of long checks to shrink, and remains too large to read. */
+const SHRUNK_ROWS_MAX = 1_000;
 
 /** The core of a partition whose shortest failing prefix ends with the return of `failing`. */
 export function coreOf<State>(
@@ -38,9 +42,10 @@ export function coreOf<State>(
   failing: number,
   limits: CheckOptions,
 ): Core {
-  const stale = model.shape?.kind === 'register' ? staleValue(part, model, failing) : undefined;
   return (
-    stale ?? smallestCore(part, model, failing) ?? withoutObservers(part, model, failing, limits)
+    staleValue(part, model, failing) ??
+    smallestCore(part, model, failing, limits) ??
+    withoutObservers(part, model, failing, limits)
   );
 }
 
@@ -50,15 +55,16 @@ export function coreOf<State>(
  * proves another value, and that one had returned before the read was called. Illegal whatever
  * other operations there are.
  */
-function staleValue<State>(
+export function staleValue<State>(
   part: OperationColumns,
   model: Model<State>,
   failing: number,
 ): Core | undefined {
+  if (model.shape?.kind !== 'register') return undefined;
   const wanted = needed(part, failing);
   if (wanted === undefined || part.outcome[failing] !== OUTCOME_OK) return undefined;
   const call = part.call[failing] as number;
-  const initial = part.values.intern(model.shape?.kind === 'register' ? model.shape.initial : null);
+  const initial = part.values.intern(model.shape.initial);
   let latest = wanted === initial ? -Infinity : Number.NaN;
   let writer = failing;
   for (let row = 0; row < part.size; row++) {
@@ -76,19 +82,18 @@ function staleValue<State>(
       isSmallest: true,
     };
   }
-  const between = Array.from(part.call.keys()).filter(
-    (row) =>
-      (part.call[row] as number) > latest &&
-      (part.return[row] as number) < call &&
-      proves(part, row, wanted),
+  const isBetween = (called: number, row: number): boolean =>
+    called > latest && (part.return[row] as number) < call && proves(part, row, wanted);
+  const write = part.call.findIndex(
+    (called, row) => isBetween(called, row) && written(part, row) !== undefined,
   );
-  const newer = between.find((row) => written(part, row) !== undefined) ?? between[0];
-  if (newer === undefined) return undefined;
+  const newer = write >= 0 ? write : part.call.findIndex(isBetween);
+  if (newer < 0) return undefined;
   const rows = new Set([writer, newer, failing]);
   // A read proves another value only together with who wrote that.
   const other = needed(part, newer);
-  const source = Array.from(part.call.keys()).find((row) => written(part, row) === other);
-  if (other !== undefined && source !== undefined) rows.add(source);
+  const source = part.call.findIndex((_, row) => written(part, row) === other);
+  if (other !== undefined && source >= 0) rows.add(source);
   return {
     rows: [...rows].sort((a, b) => a - b),
     reason: 'the value had been overwritten before this operation was called',
@@ -102,9 +107,14 @@ function smallestCore<State>(
   part: OperationColumns,
   model: Model<State>,
   failing: number,
+  limits: CheckOptions,
 ): Core | undefined {
+  if (isPastDeadline(limits)) return undefined;
   const { columns, rows } = prefixUntil(part, part.return[failing] as number);
-  const found = smallestIn(columns, model);
+  const hasOwners = model.recipe?.name === 'owned-lock';
+  const found =
+    (hasOwners ? conflictOfOwners(columns, model, limits) : undefined) ??
+    smallestIn(columns, model, limits);
   if (found === undefined) return undefined;
   return {
     rows: found.rows.map((row) => rows[row] as number),
@@ -112,30 +122,6 @@ function smallestCore<State>(
     selfContained: true,
     isSmallest: found.isSmallest,
   };
-}
-
-/** The value that an operation needs to find; `undefined` for a write. */
-function needed(part: OperationColumns, row: number): number | undefined {
-  const f = part.functions[part.f[row] as number];
-  if (f === 'read') return part.output[row];
-  return f === 'cas' ? part.input[row] : undefined;
-}
-
-/** The value that an operation may have written. */
-function written(part: OperationColumns, row: number): number | undefined {
-  const outcome = part.outcome[row];
-  if (outcome === OUTCOME_FAIL || outcome === OUTCOME_REFUSED) return undefined;
-  const f = part.functions[part.f[row] as number];
-  if (f === 'write') return part.input[row];
-  return f === 'cas' ? part.input2[row] : undefined;
-}
-
-/** True when the register certainly held another value at some moment of this operation. */
-function proves(part: OperationColumns, row: number, value: number): boolean {
-  if (part.outcome[row] !== OUTCOME_OK) return false;
-  const found = needed(part, row);
-  const made = written(part, row);
-  return (found !== undefined && found !== value) || (made !== undefined && made !== value);
 }
 
 /** Moments of rest that are tried as a beginning, the last one first. */
@@ -152,6 +138,7 @@ function withoutObservers<State>(
   failing: number,
   limits: CheckOptions,
 ): Core {
+  if (isPastDeadline(limits)) return failingAlone(failing);
   const prefix = prefixUntil(part, part.return[failing] as number);
   const { columns } = prefix;
   const observes = (row: number) => model.observes?.(operationOf(columns, row)) === true;
@@ -183,6 +170,7 @@ function withoutObservers<State>(
   const after = rest === undefined ? model : beginningWith(model, rest.state);
   const stillIllegal = (rows: readonly number[]) =>
     isIllegal(rows, model) && isIllegal(rows, after);
+  if (kept.length > SHRUNK_ROWS_MAX) return failingAlone(failing);
   const observers = kept.filter((row) => isObserver(row) && prefix.rows[row] !== failing);
   for (let size = observers.length; size >= 1 && checks < CHECKS_MAX; size = Math.floor(size / 2)) {
     for (let at = 0; at < observers.length && checks < CHECKS_MAX; at += size) {
@@ -202,6 +190,12 @@ function withoutObservers<State>(
     selfContained: true,
     isSmallest: found.isSmallest,
   };
+}
+
+/** If no small conflict was found: the operation that cannot follow the earlier ones. */
+function failingAlone(failing: number): Core {
+  const reason = 'no valid order of the earlier and concurrent operations allows it';
+  return { rows: [failing], reason, selfContained: false, isSmallest: false };
 }
 
 /** The model without what it says about histories that begin with its own initial state. */

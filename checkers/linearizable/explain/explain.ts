@@ -10,12 +10,13 @@ import {
   OUTCOME_REFUSED,
 } from '../../../src/history/columns.ts';
 import { columnsOf, type EventsOrColumns } from '../../../src/history/event-columns.ts';
+import { isPastDeadline } from '../../time-left.ts';
 import { type CheckOptions, checkSync, type LinearizabilityResult } from '../check.ts';
 import { describeOperation, describeState, type Model, type Operation } from '../model.ts';
 import { operationOf } from '../tables/classes.ts';
-import { type Core, coreOf } from './core.ts';
+import { type Core, coreOf, staleValue } from './core.ts';
 import { elided, elidedOperation } from './elide.ts';
-import { type Linearization, longestBefore } from './longest.ts';
+import { type Linearization, longestBefore, STEPS_MAX } from './longest.ts';
 import { prefixUntil, selectRows } from './prefix.ts';
 import { failedMaker, storyOf } from './reason.ts';
 import { smallestOf } from './smallest.ts';
@@ -98,8 +99,6 @@ export interface Explanation {
 /** A result with the verdict `invalid`, as `explain` accepts it. */
 export type InvalidResult = Extract<LinearizabilityResult, { verdict: 'invalid' }>;
 
-/** Steps of a linearization that are shown. */
-const STEPS_MAX = 20;
 const PENDING_MAX = 32;
 /** Linearizations that are told of. Knossos keeps ten; nobody reads so many. */
 const LINEARIZATIONS_MAX = 5;
@@ -121,25 +120,24 @@ export function explain<State>(
   const columns = columnsOf(history);
   const bounded = { ...LIMITS, ...limits, allowEmpty: true };
   const part = selectRows(columns, result.rows);
-  const localRow = new Map(Array.from(result.rows, (row, i) => [row, i]));
-  const conflict = result.conflict.map((row) => localRow.get(row) as number);
-  const known = result.failingRow >= 0 ? (localRow.get(result.failingRow) as number) : -1;
+  const conflict = localConflict(result);
+  const known = result.rows.indexOf(result.failingRow);
   const failing = known >= 0 ? known : findFailing(part, model, conflict, bounded);
   const moment = part.return[failing] as number;
-  const prefix = prefixUntil(part, moment);
   const note = (row: number) => short(noteOf(columns, model, result.rows[row] as number));
+  // The conflict comes first, because the time may not suffice for everything.
+  const given = contradictionBy(part, model, failing, { conflict, reason: result.reason }, bounded);
+  const core = inWords(part, model, given ?? coreOf(part, model, failing, bounded), bounded, note);
   const told = longestBefore(part, model, failing, LINEARIZATIONS_MAX, bounded).map((each) => ({
     linearization: shown(each, model, note),
     pending: pendingOf(part, model, failing, each, note),
   }));
   const [first, ...alternatives] = told;
-  const given = contradictionBy(part, model, failing, { conflict, reason: result.reason }, bounded);
-  const core = inWords(part, model, given ?? coreOf(part, model, failing, bounded), bounded, note);
   return {
     model: model.name,
     ...(result.key === undefined ? {} : { key: result.key }),
     failing: note(failing),
-    prefixOperations: prefix.rows.length,
+    prefixOperations: part.call.reduce((count, call) => count + Number(call <= moment), 0),
     operations: part.size,
     ...(first === undefined ? {} : { linearization: first.linearization }),
     pending: first?.pending ?? [],
@@ -151,6 +149,15 @@ export function explain<State>(
       isSmallest: core.isSmallest,
     },
   };
+}
+
+/** The conflict as rows of its partition. */
+function localConflict({ rows, conflict }: InvalidResult): number[] {
+  const local = new Map(conflict.map((row) => [row, -1]));
+  for (let at = 0; at < rows.length; at++) {
+    if (local.has(rows[at] as number)) local.set(rows[at] as number, at);
+  }
+  return conflict.map((row) => local.get(row) as number);
 }
 
 function short(note: OperationNote): OperationNote {
@@ -184,7 +191,7 @@ function contradictionBy<State>(
   const moment = part.return[failing] as number;
   const isLate = (row: number) =>
     part.outcome[row] !== OUTCOME_INFO && (part.return[row] as number) > moment;
-  if (!conflict.some(isLate)) {
+  if (!conflict.some(isLate) || isPastDeadline(limits)) {
     return { ...smallestOf(part, model, conflict, limits), reason, selfContained: true };
   }
   const { columns, rows } = prefixUntil(part, moment);
@@ -236,7 +243,7 @@ function wouldExplain<State>(
 
 /**
  * The operations that an `invalid` result says contradict one another, and why: as few, and in the
- * same words, as in an explanation. `undefined` where only a search knows that it is invalid.
+ * same words, as in an explanation. `undefined` where it would take a search to find them.
  */
 export function contradictionOf<State>(
   history: EventsOrColumns,
@@ -244,15 +251,22 @@ export function contradictionOf<State>(
   result: InvalidResult,
   limits: CheckOptions = {},
 ): { readonly operations: readonly OperationNote[]; readonly reason: string } | undefined {
-  if (result.conflict.length === 0) return undefined;
+  if (result.conflict.length === 0 && (result.failingRow < 0 || model.shape?.kind !== 'register'))
+    return undefined;
   const columns = columnsOf(history);
   const bounded = { ...LIMITS, ...limits, allowEmpty: true };
   const part = selectRows(columns, result.rows);
-  const localRow = new Map(Array.from(result.rows, (row, i) => [row, i]));
-  const conflict = result.conflict.map((row) => localRow.get(row) as number);
+  const conflict = localConflict(result);
   const note = (row: number) => short(noteOf(columns, model, result.rows[row] as number));
-  const smallest = smallestOf(part, model, conflict, bounded);
-  const core = { ...smallest, reason: result.reason, selfContained: true };
+  const core =
+    conflict.length === 0
+      ? staleValue(part, model, result.rows.indexOf(result.failingRow))
+      : {
+          ...smallestOf(part, model, conflict, bounded),
+          reason: result.reason,
+          selfContained: true,
+        };
+  if (core === undefined) return undefined;
   const { rows, reason } = inWords(part, model, core, bounded, note);
   return { operations: rows.map(note), reason };
 }
@@ -271,12 +285,8 @@ export function failingRowOf<State>(
   if (result.failingRow >= 0) return result.failingRow;
   const columns = columnsOf(history);
   const bounded = { ...LIMITS, ...limits, allowEmpty: true };
-  const conflict = new Set(result.conflict);
-  const local = Array.from(result.rows.keys()).filter((i) =>
-    conflict.has(result.rows[i] as number),
-  );
   const part = selectRows(columns, result.rows);
-  return result.rows[findFailing(part, model, local, bounded)] as number;
+  return result.rows[findFailing(part, model, localConflict(result), bounded)] as number;
 }
 
 /**
@@ -316,14 +326,17 @@ function findFailing<State>(
     .sort((a, b) => (part.return[a] as number) - (part.return[b] as number));
   let low = 0;
   let high = returns.length - 1;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
+  // A single violation usually ends with its conflict, which saves most checks of long prefixes.
+  const guesses = conflict.length === 0 ? [] : [high - 1, high - 16];
+  while (low < high && !isPastDeadline(limits)) {
+    const guess = guesses.shift() ?? -1;
+    const middle = guess >= low ? guess : (low + high) >>> 1;
     const last = returns[middle] as number;
     const { columns } = prefixUntil(part, part.return[last] as number, (row) => row <= last);
     if (checkSync(columns, model, limits).verdict === 'invalid') high = middle;
     else low = middle + 1;
   }
-  return returns[low] as number;
+  return returns[high] as number;
 }
 
 function shown<State>(
@@ -332,7 +345,7 @@ function shown<State>(
   note: (row: number) => OperationNote,
 ): ShownLinearization {
   const omitted = Math.max(0, longest.rows.length - STEPS_MAX);
-  const states = longest.states.slice(omitted).map((state) => describeState(model, state));
+  const states = longest.states.map((state) => describeState(model, state));
   const steps = longest.rows.slice(omitted).map((row, i) => ({
     operation: note(row),
     state: elided(states[i] as string, states[i - 1]),
@@ -349,7 +362,7 @@ function pendingOf<State>(
   note: (row: number) => OperationNote,
 ): PendingNote[] {
   const moment = part.return[failing] as number;
-  const taken = new Set(longest.rows);
+  const taken = new Set(longest.rows.filter((row) => (part.return[row] as number) >= moment));
   const pending: number[] = taken.has(failing) ? [] : [failing];
   for (let row = 0; row < part.size && pending.length < PENDING_MAX; row++) {
     const called = (part.call[row] as number) <= moment && (part.return[row] as number) >= moment;

@@ -3,6 +3,7 @@
 // states, and a person who sees only one of them asks at once about the others.
 
 import type { OperationColumns } from '../../../src/history/columns.ts';
+import { isPastDeadline } from '../../time-left.ts';
 import { type CheckOptions, checkSync } from '../check.ts';
 import type { Model } from '../model.ts';
 import { DepthFirstSearch } from '../search/depth-first.ts';
@@ -12,13 +13,17 @@ import { timelineOf } from '../tables/timeline.ts';
 import { Transitions } from '../tables/transitions.ts';
 import { prefixUntil } from './prefix.ts';
 
-/** A linearization: rows, the state after each, and the last state. */
+/** A linearization: rows, the state after each of the last `STEPS_MAX`, and the last state. */
 export interface Linearization<State> {
   readonly rows: readonly number[];
   readonly states: readonly State[];
   readonly last: State;
 }
 
+/** Steps of a linearization that are shown. */
+export const STEPS_MAX = 20;
+/** In a longer prefix, the search for other linearizations costs more than the check did. */
+const ALTERNATIVES_OPERATIONS_MAX = 1_000;
 /** Configurations that are looked at for the sake of other linearizations than the first. */
 const ALTERNATIVES_CONFIGURATIONS_MAX = 50_000;
 
@@ -34,11 +39,13 @@ export function longestBefore<State>(
   count: number,
   limits: CheckOptions,
 ): readonly Linearization<State>[] {
+  if (isPastDeadline(limits)) return [];
   const moment = part.return[failing] as number;
   const { columns, rows } = prefixUntil(part, moment, (row) => row < failing);
   const order = anyOrder(columns, model, limits);
-  const first = order && replay(columns, model, order, rows);
+  const first = order && replay(columns, model, order, rows, limits);
   if (first === undefined) return [];
+  if (columns.size > ALTERNATIVES_OPERATIONS_MAX) return [first];
   const nameOf = model.identify ?? ((state: State) => JSON.stringify(state));
   const byState = new Map([[nameOf(first.last), first]]);
   for (const other of deadEnds(part, model, failing, count)) {
@@ -109,14 +116,16 @@ function replay<State>(
   model: Model<State>,
   order: readonly number[],
   rows: Int32Array,
+  limits: CheckOptions = {},
 ): Linearization<State> | undefined {
   const states: State[] = [];
   let last = model.initial();
-  for (const row of order) {
-    const next = model.step(last, operationOf(prefix, row));
+  for (let at = 0; at < order.length; at++) {
+    if (at % 256 === 0 && isPastDeadline(limits)) return undefined;
+    const next = model.step(last, operationOf(prefix, order[at] as number));
     if (next === undefined) return undefined;
     last = next;
-    states.push(last);
+    if (at >= order.length - STEPS_MAX) states.push(last);
   }
   return { rows: order.map((row) => rows[row] as number), states, last };
 }

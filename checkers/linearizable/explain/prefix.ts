@@ -40,10 +40,12 @@ export function prefixUntil(
   moment: number,
   isSeen: (row: number) => boolean = () => true,
 ): { readonly columns: OperationColumns; readonly rows: Int32Array } {
-  const rows: number[] = [];
+  const all = new Int32Array(columns.size);
+  let size = 0;
   for (let row = 0; row < columns.size; row++) {
-    if ((columns.call[row] as number) <= moment) rows.push(row);
+    if ((columns.call[row] as number) <= moment) all[size++] = row;
   }
+  const rows = all.subarray(0, size);
   const prefix = selectRows(columns, rows);
   for (let i = 0; i < rows.length; i++) {
     const returned = prefix.return[i] as number;
@@ -56,5 +58,5 @@ export function prefixUntil(
     prefix.output[i] = -1;
     prefix.return[i] = Infinity;
   }
-  return { columns: prefix, rows: Int32Array.from(rows) };
+  return { columns: prefix, rows };
 }

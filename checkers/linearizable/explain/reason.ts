@@ -96,8 +96,7 @@ export function failedMaker(part: OperationColumns, rows: readonly number[]): nu
     if (part.outcome[reader] !== OUTCOME_OK || MAKERS.has(fOf(part, reader))) continue;
     const seen = part.output[reader] as number;
     if (seen === NULL || seen === ABSENT) continue;
-    const found = Array.from(part.f.keys()).findLast((row) => {
-      const outcome = part.outcome[row];
+    const found = part.outcome.findLastIndex((outcome, row) => {
       if (outcome !== OUTCOME_FAIL && outcome !== OUTCOME_REFUSED) return false;
       if (!MAKERS.has(fOf(part, row))) return false;
       const code = (fOf(part, row) === 'cas' ? part.input2[row] : part.input[row]) as number;
@@ -105,7 +104,7 @@ export function failedMaker(part: OperationColumns, rows: readonly number[]): nu
         (part.call[row] as number) <= (part.return[reader] as number) && shows(part, seen, code)
       );
     });
-    if (found !== undefined) return found;
+    if (found >= 0) return found;
   }
   return -1;
 }

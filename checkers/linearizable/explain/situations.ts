@@ -34,6 +34,8 @@ interface Subject {
 /** Steps that are left to look at, over several searches. */
 export interface Patience {
   steps: number;
+  /** Whether the time has run out, which uses up the steps. */
+  readonly isOver?: () => boolean;
 }
 
 export class Situations<State> {
@@ -54,7 +56,7 @@ export class Situations<State> {
     this.#columns = columns;
     this.#model = model;
     this.#patience = patience;
-    this.#number(model.initial());
+    this.numberOf(model.initial());
     const events: number[] = [];
     for (let row = 0; row < columns.size; row++) {
       const outcome = columns.outcome[row];
@@ -115,6 +117,7 @@ export class Situations<State> {
         pending.delete(subject);
         continue;
       }
+      if (this.#patience.isOver?.()) this.#patience.steps = 0;
       const reached = this.#reach(now, pending, isKept, since, met);
       if (reached === undefined) return undefined;
       pending.delete(subject);
@@ -169,13 +172,13 @@ export class Situations<State> {
     let next = steps.get(state);
     if (next === undefined) {
       const after = this.#model.step(this.#states[state] as State, operation);
-      next = after === undefined ? -1 : this.#number(after);
+      next = after === undefined ? -1 : this.numberOf(after);
       steps.set(state, next);
     }
     return next;
   }
 
-  #number(state: State): number {
+  numberOf(state: State): number {
     const name = this.#model.identify?.(state) ?? JSON.stringify(state);
     const known = this.#numbers.get(name);
     if (known !== undefined) return known;

@@ -4,11 +4,14 @@
 // one pass over the operations is enough, in groups at first.
 
 import { type OperationColumns, OUTCOME_FAIL, OUTCOME_INFO } from '../../../src/history/columns.ts';
+import type { Verdict } from '../../checker.ts';
 import { smallestSet } from '../../smallest-set.ts';
+import { isPastDeadline } from '../../time-left.ts';
 import { type CheckOptions, checkSync } from '../check.ts';
 import type { Model } from '../model.ts';
 import { operationOf } from '../tables/classes.ts';
 import { selectRows } from './prefix.ts';
+import { reachableStates } from './reachable.ts';
 import { type Patience, Situations } from './situations.ts';
 
 /** Rows, ascending, and whether it is certain that none of them can be left out. */
@@ -33,6 +36,7 @@ export function smallestOf<State>(
   limits: CheckOptions,
 ): SmallestRows {
   if (model.shape?.kind === 'counter') return { rows: conflict, isSmallest: true };
+  if (isPastDeadline(limits)) return { rows: conflict, isSmallest: false };
   const options = { ...limits, allowEmpty: true, configurationsMax: CONFIGURATIONS_MAX };
   const observes = (row: number) => model.observes?.(operationOf(part, row)) === true;
   const contradict = (kept: readonly number[]) => {
@@ -50,13 +54,15 @@ export function smallestOf<State>(
   // Who wrote a newer value says more than who read it; the last read is what it is about.
   const last = conflict.findLast(observes);
   const fewer = conflict.filter((row) => row === last || !observes(row));
-  return withoutSpare(contradict(fewer) ? fewer : conflict, CHECKS_MAX, contradict);
+  return withoutSpare(contradict(fewer) ? fewer : conflict, CHECKS_MAX, contradict, limits);
 }
 
 /** Steps for all searches together; a few seconds at most. */
 const STEPS_MAX = 500_000;
 /** Operations before the failing return among which a contradiction is looked for; then all. */
-const LATEST = [60, 400, Infinity];
+const LATEST = [60, 400];
+/** From this many operations on, a search from the start of the prefix is the last resort. */
+const LONG_PREFIX = 500;
 
 /**
  * The smallest set in a history that ends with a return at which it breaks. What is taken out may
@@ -66,35 +72,77 @@ const LATEST = [60, 400, Infinity];
 export function smallestIn<State>(
   prefix: OperationColumns,
   model: Model<State>,
+  limits: CheckOptions = {},
 ): SmallestRows | undefined {
-  const patience: Patience = { steps: STEPS_MAX };
+  const atEnd = prefix.size > LONG_PREFIX ? smallestAtEnd(prefix, model, limits) : undefined;
+  if (atEnd !== undefined) return atEnd;
+  const patience: Patience = { steps: STEPS_MAX, isOver: () => isPastDeadline(limits) };
   const situations = new Situations(prefix, model, patience);
   if (!situations.isSmall) return undefined;
-  for (const count of LATEST) {
+  for (const count of [...LATEST, Infinity]) {
     const first = Math.max(0, prefix.size - count);
     const since = first === 0 ? -Infinity : (prefix.call[first - 1] as number);
     const states = first === 0 ? [0] : situations.statesUntil(since);
     if (states === undefined) return undefined;
-    const latest = Array.from({ length: prefix.size - first }, (_, i) => first + i).filter(
-      (row) => prefix.outcome[row] !== OUTCOME_INFO && prefix.outcome[row] !== OUTCOME_FAIL,
+    const found = smallestFrom(prefix, first, patience, (kept) =>
+      situations.contradict(states, since, new Set(kept)),
     );
-    const contradict = (kept: readonly number[]) =>
-      situations.contradict(states, since, new Set(kept));
-    if (contradict(latest)) {
-      const found = withoutSpare(latest, Infinity, contradict);
-      return { ...found, isSmallest: patience.steps > 0 };
-    }
-    if (first === 0 || patience.steps <= 0) return undefined;
+    if (found !== undefined || first === 0 || patience.steps <= 0) return found;
   }
   return undefined;
+}
+
+/** For a model with few states: the last operations contradict one another in all of them. */
+function smallestAtEnd<State>(
+  prefix: OperationColumns,
+  model: Model<State>,
+  limits: CheckOptions,
+): SmallestRows | undefined {
+  const reachable = reachableStates(prefix, model);
+  if (reachable === undefined) return undefined;
+  const patience: Patience = { steps: STEPS_MAX, isOver: () => isPastDeadline(limits) };
+  for (const count of [20, ...LATEST]) {
+    const since = prefix.call[prefix.size - count - 1] as number;
+    const rows = Array.from(prefix.return.keys()).filter(
+      (row) => (prefix.return[row] as number) >= since,
+    );
+    const end = selectRows(prefix, rows);
+    const situations = new Situations(end, model, patience);
+    if (!situations.isSmall) return undefined;
+    const states = reachable.map((state) => situations.numberOf(state));
+    const found = smallestFrom(end, end.size - count, patience, (kept) =>
+      situations.contradict(states, since, new Set(kept)),
+    );
+    if (found !== undefined)
+      return { ...found, rows: found.rows.map((row) => rows[row] as number) };
+  }
+  return undefined;
+}
+
+/** `undefined` unless the rows from `first` on contradict one another. */
+function smallestFrom(
+  { size, outcome }: OperationColumns,
+  first: number,
+  patience: Patience,
+  contradict: (kept: readonly number[]) => boolean,
+): SmallestRows | undefined {
+  const latest = Array.from({ length: size - first }, (_, i) => first + i).filter(
+    (row) => outcome[row] !== OUTCOME_INFO && outcome[row] !== OUTCOME_FAIL,
+  );
+  if (!contradict(latest)) return undefined;
+  return { ...withoutSpare(latest, Infinity, contradict, {}), isSmallest: patience.steps > 0 };
 }
 
 function withoutSpare(
   rows: readonly number[],
   checksMax: number,
   contradict: (kept: readonly number[]) => boolean,
+  limits: CheckOptions,
 ): SmallestRows {
-  const judge = (kept: readonly number[]) => (contradict(kept) ? 'invalid' : 'valid');
+  const judge = (kept: readonly number[]): Verdict => {
+    if (!isPastDeadline(limits) && contradict(kept)) return 'invalid';
+    return isPastDeadline(limits) ? 'unknown' : 'valid';
+  };
   const { kept, isSmallest } = smallestSet(rows, checksMax, judge);
   return { rows: kept, isSmallest };
 }

@@ -20,6 +20,8 @@ export interface Subject<State> {
   readonly commitments: Commitments | undefined;
   /** Bytes held by the table of steps, if it is this partition's own. */
   readonly ownBytes: () => number;
+  /** A quick test of whether a row is impossible in every order. False means nothing. */
+  readonly refutes?: ((row: number) => boolean) | undefined;
 }
 
 /** Both searches over one partition. */
@@ -32,6 +34,9 @@ export class Contest<State> {
   readonly #timeline: Timeline;
   readonly #transitions: Transitions<State>;
   readonly #commitments: Commitments | undefined;
+  readonly #refutes: Subject<State>['refutes'];
+  /** The last return at which a search was stuck. */
+  #stuckAt = -1;
   readonly #witness: boolean;
   /**
    * Methods that have not begun. A search holds memory, and most partitions need only the first.
@@ -45,6 +50,7 @@ export class Contest<State> {
     this.#transitions = subject.transitions;
     this.#commitments = subject.commitments;
     this.#ownBytes = subject.ownBytes;
+    this.#refutes = subject.refutes;
     this.#witness = limits.witness === true;
     const wanted = (method: Method) => limits.methods === undefined || limits.methods.has(method);
     this.#waiting = (['depth-first', 'breadth-first'] as const).filter(wanted);
@@ -76,11 +82,14 @@ export class Contest<State> {
     for (let turn = 0; turn < count && this.decision === undefined; turn++) {
       if (turn === this.#searches.length) this.#begin(this.#waiting.shift() as Method);
       const { method, search } = this.#searches[turn] as { method: Method; search: Search };
-      const before = search.looked;
+      const { looked: before, reached } = search;
       const outcome = search.run(method === 'breadth-first' ? share : steps);
       // What one of them asks the model, it asks for both.
       share = Math.max(SHARE_MIN, 3 * (search.looked - before));
-      if (outcome === 'more') continue;
+      if (outcome === 'more') {
+        if (search.reached === reached) this.#tryRefuting(method, reached);
+        continue;
+      }
       this.decision =
         outcome === 'valid'
           ? { verdict: 'valid', partition: this.partition, method, witness: this.#order(search) }
@@ -96,6 +105,14 @@ export class Contest<State> {
             };
     }
     if (this.decision !== undefined) this.#searches.length = 0;
+  }
+
+  #tryRefuting(method: Method, position: number): void {
+    if (position <= this.#stuckAt || position >= this.#timeline.returns.length) return;
+    this.#stuckAt = position;
+    const failingRow = this.#rowOfReturn(position);
+    if (this.#refutes?.(failingRow) !== true) return;
+    this.decision = { verdict: 'invalid', partition: this.partition, method, failingRow };
   }
 
   #begin(method: Method): void {
