@@ -60,7 +60,7 @@ function checkBank(history: History, options: BankOptions): CheckResult {
     const anomaly = judgeRead(op, accounts, total, options.allowNegative === true, nameOf);
     if (anomaly !== undefined) anomalies.push(anomaly);
   }
-  anomalies.push(...wronglyRefused(history));
+  for (const anomaly of wronglyRefused(history)) anomalies.push(anomaly);
   const counts: { [kind: string]: number } = {};
   for (const { kind } of anomalies) counts[kind] = (counts[kind] ?? 0) + 1;
   const statistics: Json = { 'read-count': reads.length, total, 'error-counts': counts };

@@ -9,12 +9,15 @@ import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { opNames } from './op-names.ts';
 
+/** Every later read may miss the same writes, so complete lists would have quadratic size. */
+const MISSING_MAX = 100;
+
 /**
  * Checks that a read never sees a write without the writes that preceded it. Counterpart:
  * jepsen.tests.causal-reverse.
  *
  * Operations: `write` takes a unique value; `read` returns all values written so far. Statistics:
- * `errors`, one per wrong read, with the missing writes and the number of expected writes.
+ * `errors`, one per wrong read, with up to 100 missing writes and the number of expected writes.
  */
 export const causalReverseChecker: Checker = {
   name: 'causal-reverse',
@@ -48,7 +51,11 @@ function checkCausalReverse(history: History): CheckResult {
         witness = value;
       }
     }
-    const missing = completed.slice(0, expectedCount).filter(({ value }) => !seen.has(value));
+    const missing: Write[] = [];
+    for (let at = 0; at < expectedCount && missing.length < MISSING_MAX; at++) {
+      const write = completed[at] as Write;
+      if (!seen.has(write.value)) missing.push(write);
+    }
     if (missing.length === 0) continue;
     const { value: _, ...rest } = op;
     const values = missing.map(({ value }) => JSON.parse(value) as Json);
@@ -68,15 +75,20 @@ function checkCausalReverse(history: History): CheckResult {
     : { verdict: 'valid', statistics };
 }
 
+interface Write {
+  readonly value: string;
+  readonly index: number;
+}
+
 interface WritesInTime {
   /** Acknowledged writes in the order of completion. */
-  readonly completed: readonly { readonly value: string; readonly index: number }[];
+  readonly completed: readonly Write[];
   /** Per value: how many of them were complete when its write began. */
   readonly before: ReadonlyMap<string, number>;
 }
 
 function writesInTime(history: History): WritesInTime {
-  const completed: { value: string; index: number }[] = [];
+  const completed: Write[] = [];
   const before = new Map<string, number>();
   for (const op of history as readonly Op[]) {
     if (op.f !== 'write') continue;

@@ -45,6 +45,8 @@ export const atLeastOnceChecker: Checker = {
 };
 
 const TWICE = 'delivered-twice';
+/** An anomaly names this many deliveries of an element. */
+const NAMED_MAX = 8;
 
 function judge(history: History, allowed: ReadonlySet<Anomaly['kind']>): CheckResult {
   const queues = readQueues(history);
@@ -109,7 +111,9 @@ function complete(queue: Queue, invoked: Op, op: Op): void {
   if (invoked.index > queue.last.began) queue.last = { began: invoked.index, wasEmpty };
   if (wasEmpty) return;
   const element = canonicalJson(op.value ?? null);
-  queue.taken.set(element, [...(queue.taken.get(element) ?? []), op]);
+  const deliveries = queue.taken.get(element) ?? [];
+  deliveries.push(op);
+  queue.taken.set(element, deliveries);
 }
 
 interface Judged {
@@ -124,7 +128,8 @@ function judgeQueue({ key, put, taken, doubtful, last }: Queue): Judged {
   const anomalies: Anomaly[] = [];
   const report = (kind: string, summary: string, ops: readonly Op[]) =>
     anomalies.push({ kind, key, summary, ops: ops.map(({ index }) => index) });
-  for (const [element, ops] of taken) {
+  for (const [element, deliveries] of taken) {
+    const ops = deliveries.slice(0, NAMED_MAX);
     const [first] = ops as [Op];
     const source = put.get(element);
     if (source === undefined || source.invoked.index > first.index) {
@@ -137,7 +142,7 @@ function judgeQueue({ key, put, taken, doubtful, last }: Queue): Judged {
         all,
       );
     } else if (ops.length > 1) {
-      report(TWICE, `${element} was delivered from ${key} ${ops.length} times.`, ops);
+      report(TWICE, `${element} was delivered from ${key} ${deliveries.length} times.`, ops);
     }
   }
   const missing = [...put].flatMap(([element, { completed }]) =>

@@ -46,8 +46,8 @@ export const finalCountChecker: Checker = {
     const counts = final.readings.map(({ completed }) => completed.value ?? null);
     const statistics = { certain, undecided: undecided.length, counts };
     if (wrong.length > 0) {
-      const least = Math.min(...possible);
-      const most = Math.max(...possible);
+      const least = undecided.reduce((sum, amount) => sum + Math.min(0, amount), certain);
+      const most = undecided.reduce((sum, amount) => sum + Math.max(0, amount), certain);
       const range = least === most ? `${certain}` : `between ${least} and ${most}`;
       const anomalies = wrong.map(({ process, completed }) => ({
         kind: 'wrong-count',

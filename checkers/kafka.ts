@@ -27,6 +27,8 @@ interface Log {
   /** By message its first place. */
   readonly messages: Map<string, Placed>;
   readonly polled: Set<string>;
+  /** The conflicting pairs of offset and message that were reported. Later polls repeat them. */
+  readonly conflicts: Set<string>;
   /** The place of the last message that a poll has shown. */
   last: Placed | null;
 }
@@ -98,7 +100,7 @@ function logOf(logs: Map<string, Log>, key: string): Log {
   const log: Log = {
     key,
     ...{ sends: new Map(), places: new Map(), following: new Map(), messages: new Map() },
-    ...{ polled: new Set(), last: null, end: -1 },
+    ...{ polled: new Set(), conflicts: new Set(), last: null, end: -1 },
   };
   logs.set(key, log);
   return log;
@@ -160,12 +162,17 @@ function place(log: Log, placed: Placed, say: Say, nameOf: OpNames): void {
   const { offset, message, by } = placed;
   log.end = Math.max(log.end, offset);
   const there = log.places.get(offset);
+  const first = log.messages.get(message);
+  if ((there && there.message !== message) || (first && first.offset !== offset)) {
+    const pair = `${offset} ${message}`;
+    if (log.conflicts.has(pair)) return;
+    log.conflicts.add(pair);
+  }
   if (there === undefined) log.places.set(offset, placed);
   else if (there.message !== message) {
     const summary = `At offset ${offset} of ${log.key}, ${nameOf(there.by.index)} found ${there.message} but ${nameOf(by.index)} found ${message}.`;
     say('inconsistent-offsets', log.key, summary, there.by, by);
   }
-  const first = log.messages.get(message);
   if (first === undefined) log.messages.set(message, placed);
   else if (first.offset !== offset) {
     const summary = `${message} is in ${log.key} twice: ${nameOf(first.by.index)} found it at offset ${first.offset}, and ${nameOf(by.index)} at ${offset}.`;

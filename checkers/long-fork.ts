@@ -16,6 +16,9 @@ export interface LongForkOptions {
   readonly groupSize?: number;
 }
 
+/** The number of forks can be quadratic in the number of reads, so the search ends here. */
+const FORKS_MAX = 1_000;
+
 interface GroupRead {
   readonly op: Op;
   /** Key to value, null where nothing was seen. */
@@ -27,7 +30,7 @@ interface GroupRead {
  *
  * Operations: `write` of `[['w', key, value]]`, once per key; `read` of all keys in one group,
  * `[['r', key, value | null] …]`. Statistics: the number of reads, of reads that saw nothing
- * (early) or everything (late), and the forks.
+ * (early) or everything (late), and up to 1,000 forks.
  */
 export function longForkChecker(options: LongForkOptions): Checker {
   return {
@@ -66,7 +69,9 @@ function checkLongFork(history: History, options: LongForkOptions): CheckResult 
     if (seen === 0) counts.early += 1;
     if (seen === groupSize) counts.late += 1;
     const group = [...values.keys()].sort().join(' ');
-    groups.set(group, [...(groups.get(group) ?? []), { op, values }]);
+    const reads = groups.get(group) ?? [];
+    reads.push({ op, values });
+    groups.set(group, reads);
   }
   const forks: (readonly [GroupRead, GroupRead])[] = [];
   for (const reads of groups.values()) {
@@ -98,6 +103,7 @@ function addForks(
   for (const read of reads) {
     let isNew = true;
     for (const other of distinct) {
+      if (forks.length === FORKS_MAX) return undefined;
       const more = [...read.values].filter(
         ([key, value]) => value !== null && other.values.get(key) === null,
       );

@@ -55,7 +55,8 @@ function checkSetFull(history: History, { linearizable }: SetFullOptions): Check
   const elements = new Map<string, Element>();
   const reads = new Map<Op['process'], Op>();
   const duplicated = new Map<string, number>();
-  const anomalies: Anomaly[] = [];
+  /** By kind and element: later reads repeat a wrong element, so only the first is reported. */
+  const anomalies = new Map<string, Anomaly>();
   for (const op of history) {
     if (op.f === 'add') noteAdd(elements, op, failed.has(op));
     if (op.f !== 'read') continue;
@@ -71,7 +72,7 @@ function checkSetFull(history: History, { linearizable }: SetFullOptions): Check
     }
     noteRead(elements, reads.get(op.process) ?? op, op, value, duplicated, anomalies, failed);
   }
-  return conclude(elements, duplicated, anomalies, linearizable, opNames(history));
+  return conclude(elements, duplicated, [...anomalies.values()], linearizable, opNames(history));
 }
 
 function noteAdd(elements: Map<string, Element>, op: Op, hasFailed: boolean): void {
@@ -96,7 +97,7 @@ function noteRead(
   op: Op,
   list: readonly Json[],
   duplicated: Map<string, number>,
-  anomalies: Anomaly[],
+  anomalies: Map<string, Anomaly>,
   failed: FailedCalls,
 ): void {
   const counts = new Map<string, number>();
@@ -104,16 +105,22 @@ function noteRead(
     const value = canonicalJson(one);
     counts.set(value, (counts.get(value) ?? 0) + 1);
   }
+  const report = (kind: string, value: string, what: string): void => {
+    const name = `${kind} ${value}`;
+    if (anomalies.has(name)) return;
+    anomalies.set(name, {
+      kind,
+      summary: `#${invocation.index} read ${value}${what}.`,
+      ops: [op.index],
+    });
+  };
   for (const [value, count] of counts) {
     if (count > 1) {
       duplicated.set(value, Math.max(count, duplicated.get(value) ?? 0));
-      const summary = `#${invocation.index} read ${value} ${count} times.`;
-      anomalies.push({ kind: 'duplicate-elements', summary, ops: [op.index] });
+      report('duplicate-elements', value, ` ${count} times`);
     }
     if (elements.get(value)?.isPossible !== true) {
-      const why = `which was never added${failed.clause(value)}`;
-      const summary = `#${invocation.index} read ${value}, ${why}.`;
-      anomalies.push({ kind: 'unexpected-element', summary, ops: [op.index] });
+      report('unexpected-element', value, `, which was never added${failed.clause(value)}`);
     }
   }
   for (const element of elements.values()) {

@@ -6,6 +6,9 @@ import type { History } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { opNames } from './op-names.ts';
 
+/** An anomaly names this many of the operations that returned an id. */
+const NAMED_MAX = 8;
+
 /**
  * Checks that generated ids are unique. Counterpart: jepsen.checker/unique-ids.
  *
@@ -42,8 +45,8 @@ function checkUniqueIds(history: History): CheckResult {
   const anomalies = repeated.map(
     ([value, ops]): Anomaly => ({
       kind: 'duplicate-id',
-      summary: `${value} was generated ${ops.length} times, by ${ops.slice(0, 8).map(nameOf).join(', ')}.`,
-      ops,
+      summary: `${value} was generated ${ops.length} times, by ${ops.slice(0, NAMED_MAX).map(nameOf).join(', ')}.`,
+      ops: ops.slice(0, NAMED_MAX),
     }),
   );
   const statistics: Json = {
