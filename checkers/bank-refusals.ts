@@ -22,7 +22,7 @@ interface Span {
 export function wronglyRefused(history: History): readonly Anomaly[] {
   const transfers = spansOf(history, 'transfer');
   const reads = spansOf(history, 'read').filter(({ completion }) => completion?.type === 'ok');
-  const moved = transfers.filter(({ completion }) => completion?.type !== 'fail');
+  const moved = overlapIndex(transfers.filter(({ completion }) => completion?.type !== 'fail'));
   return transfers.flatMap((refused): Anomaly[] => {
     const { completion, value } = refused;
     const { from: account, amount, opening } = value;
@@ -45,21 +45,50 @@ function leastBalance(
   account: string,
   opening: number,
   refused: Span,
-  { reads, moved }: { readonly reads: readonly Span[]; readonly moved: readonly Span[] },
+  { reads, moved }: { readonly reads: readonly Span[]; readonly moved: Overlapping },
 ): number {
   const seenBy = ({ completion }: Span): Json | undefined => fields(completion?.value)[account];
-  const read = reads.findLast(
-    (each) => each.until < refused.from && typeof seenBy(each) === 'number',
-  );
+  let at = endedBefore(reads, refused.from) - 1;
+  while (at >= 0 && typeof seenBy(reads[at] as Span) !== 'number') at--;
+  const read = reads[at];
   let least = read === undefined ? opening : Number(seenBy(read));
   // Before the first read everything that was moved counts.
   const { from: readFrom, until: readUntil } = read ?? { from: -1, until: -1 };
-  for (const { from, until, value } of moved) {
+  for (const { from, until, value } of moved(readFrom, refused.until)) {
     const amount = Number(value['amount']);
     if (value['from'] === account && until >= readFrom && from <= refused.until) least -= amount;
     if (value['to'] === account && from > readUntil && until < refused.from) least += amount;
   }
   return least;
+}
+
+/** Returns at least the spans that overlap an interval, and few others. */
+type Overlapping = (from: number, until: number) => readonly Span[];
+
+function overlapIndex(spans: readonly Span[]): Overlapping {
+  const ended = spans.slice(0, endedBefore(spans, Infinity));
+  const open = spans.slice(ended.length);
+  /** The earliest start of this span and all later ones. */
+  const starts = ended.map(({ from }) => from);
+  for (let at = starts.length - 2; at >= 0; at--)
+    starts[at] = Math.min(starts[at]!, starts[at + 1]!);
+  return (from, until) => {
+    const first = endedBefore(ended, from);
+    let end = first;
+    while ((starts[end] ?? Infinity) <= until) end++;
+    return ended.slice(first, end).concat(open);
+  };
+}
+
+/** How many of the spans, which are ordered by their ends, ended before `time`. */
+function endedBefore(spans: readonly Span[], time: number): number {
+  let [low, high] = [0, spans.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((spans[middle] as Span).until < time) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 /** By when they ended; those that did not come last. */
@@ -79,7 +108,7 @@ function spansOf(history: History, f: string): readonly Span[] {
     }
   }
   for (const invoke of open.values()) add(invoke, Number.POSITIVE_INFINITY, null);
-  return spans;
+  return spans.sort((a, b) => a.until - b.until || 0);
 }
 
 function fields(value: Json | undefined): JsonObject {

@@ -83,13 +83,19 @@ function refusedToHolder(grant: Grant): Anomaly[] {
 /** `grants`: those of one lock. A grant that has ended stays so, so one pass in time order suffices. */
 function refusedThoughFree(grants: readonly Grant[]): Anomaly[] {
   const requests = grants.toSorted((a, b) => a.asked.from - b.asked.from);
-  const releases = grants.filter((grant) => releasedAt(grant) < Infinity).sort((a, b) => releasedAt(a) - releasedAt(b));
+  const releases = grants
+    .filter((grant) => releasedAt(grant) < Infinity)
+    .sort((a, b) => releasedAt(a) - releasedAt(b));
   let last: Grant | null = null;
   let released = 0;
   let ended = 0;
   return requests.flatMap(({ key, owner, asked }): Anomaly[] => {
     if (asked.invoke.f !== 'acquire' || !isRefused(asked)) return [];
-    for (let next = releases[released]; next && releasedAt(next) < asked.from; next = releases[++released]) {
+    for (
+      let next = releases[released];
+      next && releasedAt(next) < asked.from;
+      next = releases[++released]
+    ) {
       if (last === null || next.asked.from > last.asked.from) last = next;
     }
     const isOver = (other: Grant): boolean =>

@@ -133,7 +133,7 @@ export function bank(random: Random): Store {
         balances[to]! += amount;
         return undefined;
       };
-      return { f: 'transfer', value: { from, to, amount }, apply };
+      return { f: 'transfer', value: { from, to, amount, opening: 10 }, apply };
     },
   };
 }

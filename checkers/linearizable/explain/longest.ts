@@ -61,12 +61,8 @@ function anyOrder<State>(
   limits: CheckOptions,
 ): readonly number[] | undefined {
   if (columns.size === 0) return [];
-  const result = checkSync(columns, model, { ...limits, witness: true });
-  if (result.verdict !== 'valid') return undefined;
-  const [witness] = result.witness ?? [];
-  if (witness?.rows !== undefined) return witness.rows;
-  // Not every procedure has an order to show, but this search has.
-  const options = { ...limits, witness: true, methods: ['depth-first'] as const };
+  // Only these procedures produce an order.
+  const options = { ...limits, witness: true, methods: ['chains', 'depth-first'] as const };
   const searched = checkSync(columns, model, options);
   return searched.verdict === 'valid' ? searched.witness?.[0]?.rows : undefined;
 }
