@@ -165,7 +165,7 @@ class Portfolio<State> {
     const commitments = yield* commitmentsOf(this.#columns, timeline, transitions);
     const ownBytes = transitions === this.#transitions ? () => 0 : () => transitions.bytes;
     const refutes =
-      this.#model.shape?.kind === 'register'
+      this.#model.shape?.kind === 'register' && this.#limits.methods === undefined
         ? (row: number) => wasOverwritten(this.#columns, from, to, row)
         : undefined;
     return { partition, timeline, transitions, commitments, ownBytes, refutes };
