@@ -84,6 +84,21 @@ export function* staleTransactions(history: Op[]): Iterable<Site> {
   }
 }
 
+/** A stale read of a register whose values repeat: it returns 0, which no recent operation wrote. */
+export function* staleZeros(history: Op[]): Iterable<Site> {
+  const writesZero = ({ f, value }: Op): boolean => f !== 'read' && [value].flat().at(-1) === 0;
+  const all = [...completions(history)];
+  const isBusy = new Uint8Array(history.length);
+  for (const op of all.filter(writesZero)) isBusy.fill(1, op.call, op.index + 1);
+  const writes = new Log();
+  for (const op of all) {
+    const last = writes.before(op.key, op);
+    if (op.f !== 'read') writes.add(op.key, op);
+    else if (last && !isBusy.subarray(last.call, op.index).includes(1))
+      yield returning(history, op, 0);
+  }
+}
+
 /** A read returns the initial value after a write. */
 export function* forgottenWrites(history: Op[]): Iterable<Site> {
   const writes = new Log();

@@ -35,7 +35,7 @@ function transactions(name: SimulatedLoad['kind']): InvalidRow {
 
 export const invalidRows: readonly InvalidRow[] = [
   row('register', stores.registers, anomalies.staleReads),
-  row('cas-register', stores.casRegister, anomalies.forgottenWrites, ['--model', 'cas-register']),
+  row('cas-register', stores.casRegister, anomalies.staleZeros, ['--model', 'cas-register']),
   row('strict-cas', stores.casRegister, anomalies.forgottenWrites, ['--workload', 'register']),
   transactions('rw-register'),
   transactions('list-append'),

@@ -203,10 +203,14 @@ function decidedOf(
       return { verdict, detail, statistics, ...NOTHING_TO_EXPLAIN };
     }
     case 'invalid': {
-      const explanation = settings.explains ? explain(columns, model, result, limits) : null;
-      const told = explanation?.core ?? contradictionOf(columns, model, result, limits);
+      const located =
+        result.conflict.length > 0
+          ? result
+          : { ...result, failingRow: failingRowOf(columns, model, result, limits) };
+      const explanation = settings.explains ? explain(columns, model, located, limits) : null;
+      const told = explanation?.core ?? contradictionOf(columns, model, located, limits);
       const lines = told?.operations.map(({ line }) => line) ?? [
-        columns.line[failingRowOf(columns, model, result, limits)] as number,
+        columns.line[located.failingRow] as number,
       ];
       return {
         verdict,

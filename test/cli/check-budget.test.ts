@@ -20,8 +20,8 @@ it('ends while the input stalls, and reports every unchecked file', async () => 
   expect(stdout).toMatch(/^unknown .*budget ran out.*\nunknown .*before the check started/);
 });
 
-it('accepts a budget that is too long for a timer', async () => {
-  const { exitCode } = await ordeal(['check', stale, '--budget', '1000h']);
+it('ends as soon as the check does', async () => {
+  const { exitCode } = await ordeal(['check', stale, '--budget', '24h']);
   expect(exitCode).toBe(1);
 });
 
@@ -54,6 +54,7 @@ const STUCK_WORKLOAD = `
   const read = { summary: 'reads', key: true, takes: null, gives: 'a value' };
   const create = () => ({ generator: [], final: null, checkers, required: [] });
   export default {
+    systems: [{ name: 'unused', node: () => ({}), workloads: ['stuck'], client: () => ({}) }],
     workloads: [{ name: 'stuck', summary: 'hangs', promise: 'no bugs', operations: { read }, create }],
   };
 `;

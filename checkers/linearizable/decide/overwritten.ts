@@ -30,6 +30,19 @@ export function wasOverwritten(
   return replacedFrom > -Infinity;
 }
 
+/** The first row of a partition that found an overwritten value; -1 if none is found. */
+export function firstStale(part: CheckedColumns): number {
+  let previous: number | undefined;
+  for (let row = 0; row < part.size; row++) {
+    if (part.outcome[row] !== OUTCOME_OK) continue;
+    const found = needed(part, row);
+    // In a long series of equal reads, each would scan all the earlier ones.
+    if (found !== previous && wasOverwritten(part, 0, part.size, row)) return row;
+    previous = found;
+  }
+  return -1;
+}
+
 /** The value that an operation needs to find; `undefined` for a write. */
 export function needed(part: CheckedColumns, row: number): number | undefined {
   const f = part.functions[part.f[row] as number];

@@ -12,6 +12,7 @@ import {
 import { columnsOf, type EventsOrColumns } from '../../../src/history/event-columns.ts';
 import { isPastDeadline } from '../../time-left.ts';
 import { type CheckOptions, checkSync, type LinearizabilityResult } from '../check.ts';
+import { firstStale } from '../decide/overwritten.ts';
 import { describeOperation, describeState, type Model, type Operation } from '../model.ts';
 import { operationOf } from '../tables/classes.ts';
 import { type Core, coreOf, staleValue } from './core.ts';
@@ -315,7 +316,8 @@ function findFailing<State>(
   conflict: readonly number[],
   limits: CheckOptions,
 ): number {
-  let end = -Infinity;
+  const stale = conflict.length === 0 && model.shape?.kind === 'register' ? firstStale(part) : -1;
+  let end = part.return[stale] ?? -Infinity;
   for (const row of conflict) {
     const moment = part.return[row] as number;
     if (moment !== Infinity) end = Math.max(end, moment);
@@ -327,7 +329,7 @@ function findFailing<State>(
   let low = 0;
   let high = returns.length - 1;
   // A single violation usually ends with its conflict, which saves most checks of long prefixes.
-  const guesses = conflict.length === 0 ? [] : [high - 1, high - 16];
+  const guesses = end === -Infinity ? [] : [high - 1, high - 16];
   while (low < high && !isPastDeadline(limits)) {
     const guess = guesses.shift() ?? -1;
     const middle = guess >= low ? guess : (low + high) >>> 1;

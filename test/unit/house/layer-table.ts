@@ -458,6 +458,7 @@ export const layers: readonly Layer[] = [
       'checkers/restart.ts',
       'checkers/result-names.ts',
       'checkers/rules/rule.ts',
+      'checkers/time-left.ts',
       'src/runtime/abilities/points.ts',
       'src/runtime/abilities/refusals.ts',
       'workloads/workload.ts',

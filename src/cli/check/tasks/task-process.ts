@@ -15,8 +15,6 @@ import { showProgress } from './progress.ts';
 import type { CheckRequest, CheckTask } from './task.ts';
 import { CHECKERS_SHARE, KILL_DELAY_MS, outOfTimeReason } from './time-limit.ts';
 
-/** A timer of more than about 24 days would fire at once. */
-const TIMER_MS_MAX = 2e9;
 const STDERR_CHARACTERS_MAX = 2 ** 16;
 /** Ctrl-C reaches the whole process group, and may end the child first. */
 const INTERRUPTS: readonly (NodeJS.Signals | null)[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
@@ -105,7 +103,7 @@ export class TaskProcess {
 
   #watch(timeMs: number | null): Unfinished {
     const unfinished: Unfinished = { isRead: false, isOverdue: false };
-    if (timeMs === null || timeMs > TIMER_MS_MAX) return unfinished;
+    if (timeMs === null) return unfinished;
     unfinished.killTimer = createRealClock().setTimer(timeMs + KILL_DELAY_MS, () => {
       unfinished.isOverdue = true;
       this.#child.kill('SIGKILL');
