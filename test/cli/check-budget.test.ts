@@ -53,8 +53,9 @@ const STUCK_WORKLOAD = `
   ];
   const read = { summary: 'reads', key: true, takes: null, gives: 'a value' };
   const create = () => ({ generator: [], final: null, checkers, required: [] });
+  const node = () => ({ run: { kind: 'command', path: 'true' }, ports: { client: 80 } });
   export default {
-    systems: [{ name: 'unused', node: () => ({}), workloads: ['stuck'], client: () => ({}) }],
+    systems: [{ name: 'unused', node, workloads: ['stuck'], client: () => ({}) }],
     workloads: [{ name: 'stuck', summary: 'hangs', promise: 'no bugs', operations: { read }, create }],
   };
 `;
