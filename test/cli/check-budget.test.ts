@@ -52,7 +52,8 @@ const STUCK_WORKLOAD = `
     { name: 'stuck', promise: 'nothing', check() { for (;;); } },
   ];
   const read = { summary: 'reads', key: true, takes: null, gives: 'a value' };
-  const create = () => ({ generator: [], final: null, checkers, required: [] });
+  const generator = { next: () => ({ kind: 'done' }), update: () => generator };
+  const create = () => ({ generator, final: null, checkers, required: [] });
   const node = () => ({ run: { kind: 'command', path: 'true' }, ports: { client: 80 } });
   export default {
     systems: [{ name: 'unused', node, workloads: ['stuck'], client: () => ({}) }],
