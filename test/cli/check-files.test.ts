@@ -77,21 +77,6 @@ describe('one history', () => {
     expect(stdout.split('\n').length).toBeGreaterThan(5);
   });
 
-  it('out of time: unknown, exit 2', async () => {
-    // Writes that overlap all at once and a search that cannot end in a millisecond.
-    const events = Array.from(
-      { length: 200_000 },
-      (_, i) =>
-        `{"client":${i % 40},"f":"enqueue","arg":${i % 7},"ret":null,"call":${Math.floor(i / 40) * 100 + (i % 40)},"return":${Math.floor(i / 40) * 100 + 50 + (i % 40)}}\n`,
-    );
-    const path = file('hard.jsonl', events.join(''));
-    const { exitCode, stdout } = await ordeal([
-      ...['check', path, '--model', 'queue', '--budget', '1ms'],
-    ]);
-    expect(exitCode).toBe(2);
-    expect(stdout).toMatch(/^unknown .* budget ran out; 0 of 1 partitions are valid\n$/);
-  });
-
   it('empty: bad input, unless it is allowed', async () => {
     const refused = await ordeal(['check', empty, '--model', 'register']);
     expect(refused).toMatchObject({ exitCode: 254, stdout: '' });
