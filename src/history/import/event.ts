@@ -4,6 +4,19 @@ import type { Json } from '../../base/json.ts';
 import type { PackedTransactions } from '../packed/packed-transactions.ts';
 import type { OpError, OpType } from '../types.ts';
 
+/** The usual fields of an event in Ordeal's and Jepsen's files. */
+export const COMMON_FIELDS: readonly string[] = [
+  'index',
+  'time',
+  'type',
+  'process',
+  'f',
+  'key',
+  'value',
+];
+/** The other fields that affect a well-formed event. The byte scanners skip all but these. */
+export const RARE_FIELDS: readonly string[] = ['error', 'position', 'link', 'final', 'final?'];
+
 export interface ImportedEvent {
   readonly type: OpType;
   /** A number, a name, or `nemesis`; `undefined` where the file says nothing. */

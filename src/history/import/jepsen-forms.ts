@@ -1,13 +1,14 @@
 // Jepsen's histories as files: EDN or JSON, one map after another or in one list.
 
-import type { Json } from '../../base/json.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
 import { badInput, type Place } from '../place.ts';
+import { OBJECT_START } from './ascii.ts';
 import { EdnError, parseEdn } from './edn.ts';
-import type { EventSink } from './event.ts';
+import { COMMON_FIELDS, type EventSink, RARE_FIELDS } from './event.ts';
 import { parseExactly } from './exact-numbers.ts';
 import { eventOfJepsen, isReadOfJepsen } from './jepsen-op.ts';
 import type { JsonCursor } from './json-cursor.ts';
-import type { LineReader } from './json-lines.ts';
+import { type FieldValues, ObjectLines } from './object-lines.ts';
 import { TransactionScanner } from './transaction-scanner.ts';
 
 /** Given the text of one operation in EDN, pushes its event. */
@@ -28,28 +29,48 @@ export function jsonReader(file: string, sink: EventSink): (text: string, line: 
 }
 
 /** One operation in JSON on each line. */
-export class JepsenJsonLines implements LineReader {
+export class JepsenJsonLines extends ObjectLines {
   readonly #file: string;
   readonly #sink: EventSink;
   readonly #transactions: TransactionScanner;
 
   constructor(file: string, sink: EventSink) {
+    super([...COMMON_FIELDS, ...RARE_FIELDS]);
     this.#file = file;
     this.#sink = sink;
     this.#transactions = new TransactionScanner('json', sink);
   }
 
-  scan(cursor: JsonCursor, line: number): boolean {
-    if (cursor.next() !== 0x7b) return false;
-    if (this.#transactions.readLine(cursor, line)) return true;
-    const json = cursor.value();
-    if (cursor.isLost || cursor.next() !== 0x0a) return false;
-    cursor.at++;
-    this.#sink.push(eventOfJepsen(json, { file: this.#file, line }));
+  override scan(cursor: JsonCursor, line: number): boolean {
+    if (cursor.next() !== OBJECT_START) return false;
+    return this.#transactions.readLine(cursor, line) || super.scan(cursor, line);
+  }
+
+  protected override accept(values: FieldValues, line: number): boolean {
+    const { 0: index, 1: time, 2: type, 3: process, 4: f, 5: key, 6: value } = values;
+    if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info') return false;
+    // An extra field may be the process under another name, which is an error.
+    if (this.hasExtraFields && (process === undefined || process === null)) return false;
+    const { 7: error, 8: position, 9: link, 10: final, 11: isFinal } = values;
+    const map = {
+      index,
+      time,
+      type,
+      process,
+      f,
+      key,
+      value,
+      error,
+      position,
+      link,
+      final,
+      'final?': isFinal,
+    };
+    this.read(map as JsonObject, { file: this.#file, line });
     return true;
   }
 
-  read(json: Json, place: Place): void {
+  override read(json: Json, place: Place): void {
     this.#sink.push(eventOfJepsen(json, place));
   }
 }

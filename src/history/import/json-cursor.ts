@@ -19,7 +19,7 @@ const ZERO = 0x30;
 const COLON = 0x3a;
 const BACKSLASH = 0x5c;
 /** Deeper nesting goes to JSON.parse, so that the recursion here is bounded. */
-const DEPTH_MAX = 64;
+export const DEPTH_MAX = 64;
 /** Bytes of a string that is looked up before it is made. */
 const SHORT = 32;
 

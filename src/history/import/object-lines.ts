@@ -1,28 +1,36 @@
-// Reads one JSON object per line straight from its bytes, for the `operations` and `ordeal`
-// formats. All fields go through one short loop: for a file of 100,000 lines, V8 spends as much
-// time on optimizing the reader as on running it.
+// Reads one JSON object per line straight from its bytes. All fields go through one short loop: for
+// a file of 100,000 lines, V8 spends as much time on optimizing the reader as on running it.
 
 import type { Json } from '../../base/json.ts';
 import type { Place } from '../place.ts';
+import { COMMA, NEWLINE, OBJECT_END, OBJECT_START } from './ascii.ts';
+import { scanName, skipValue } from './extra-fields.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import type { LineReader } from './json-lines.ts';
 
-const NEWLINE = 0x0a;
-const OBJECT_END = 0x7d;
-/** Three words of four bytes, which is enough for `, "process":`. */
-const LABEL_BYTES_MAX = 12;
-const LABELS_MAX = 256;
+// These limit the cache of labels. A label that is not cached is parsed each time.
+const FIELDS_MAX = 256;
+const FOLLOWERS_MAX = 16;
+const LABEL_BYTES_MAX = 256;
 
-/** The text before a value, such as `,"key":`, as three 32-bit words that may overlap. */
+const EXTRA = -1;
+const DECLINED = -2;
+
+interface Field {
+  /** The position of the field's value, or EXTRA or DECLINED. */
+  readonly slot: number;
+  /** The labels that have followed this field, as a linked list. */
+  follower: Label | undefined;
+  followerCount: number;
+}
+
+/** The text before a value, such as `,"key":`, as 32-bit words. The tail may overlap the others. */
 interface Label {
-  /** -1 for an unknown field. */
-  readonly field: number;
+  readonly field: Field;
   readonly length: number;
-  readonly middleOffset: number;
   readonly head: number;
-  readonly middle: number;
+  readonly middle: Int32Array;
   readonly tail: number;
-  /** Another label that has followed the same field. */
   readonly alternative: Label | undefined;
 }
 
@@ -30,19 +38,21 @@ interface Label {
 export type FieldValues = readonly (Json | undefined)[];
 
 export abstract class ObjectLines implements LineReader {
-  readonly #names: readonly string[];
+  readonly #fields = new Map<string, Field>();
+  readonly #lineStart = newField(EXTRA);
+  /** Stands for all extra fields beyond FIELDS_MAX. */
+  readonly #overflow = newField(EXTRA);
   readonly #values: (Json | undefined)[];
-  /** The labels that have followed each field, and finally those that have started a line. */
-  readonly #labels: (Label | undefined)[];
-  #labelCount = 0;
+  /** Whether a field of the current line was skipped. */
+  protected hasExtraFields = false;
   #bytes: Buffer | undefined;
   #view: DataView = new DataView(new ArrayBuffer(0));
 
-  /** A line with any other field is left to `read`. */
-  constructor(names: readonly string[]) {
-    this.#names = names;
+  /** A line with a `declined` field is left to `read`. Fields in neither list are skipped. */
+  constructor(names: readonly string[], declined: readonly string[] = []) {
     this.#values = names.map(() => undefined);
-    this.#labels = Array.from({ length: names.length + 1 });
+    for (const [slot, name] of names.entries()) this.#fields.set(name, newField(slot));
+    for (const name of declined) this.#fields.set(name, newField(DECLINED));
   }
 
   scan(cursor: JsonCursor, line: number): boolean {
@@ -61,56 +71,67 @@ export abstract class ObjectLines implements LineReader {
 
   #scanFields(cursor: JsonCursor): boolean {
     const values = this.#values;
-    for (let field = 0; field < values.length; field++) values[field] = undefined;
-    let previous = values.length;
-    let label = this.#labels[previous];
+    for (let slot = 0; slot < values.length; slot++) values[slot] = undefined;
+    this.hasExtraFields = false;
+    let previous = this.#lineStart;
+    let label = previous.follower;
     for (;;) {
-      if (label !== undefined && !isAt(label, this.#view, cursor)) {
+      if (label !== undefined && !skipLabel(label, this.#view, cursor)) {
         label = label.alternative;
         continue;
       }
-      label ??= this.#learn(cursor, previous);
-      if (label === undefined || label.field < 0) return false;
-      cursor.at += label.length;
-      previous = label.field;
-      values[previous] = cursor.value();
+      const field = label === undefined ? this.#parseLabel(cursor, previous) : label.field;
+      if (field === undefined || field.slot === DECLINED) return false;
+      if (field.slot === EXTRA) {
+        skipValue(cursor);
+        this.hasExtraFields = true;
+      } else values[field.slot] = cursor.value();
       if (cursor.isLost) return false;
       if (cursor.skip(OBJECT_END)) return cursor.skip(NEWLINE);
-      label = this.#labels[previous];
+      previous = field;
+      label = field.follower;
     }
   }
 
-  /** Parses the label at the cursor, and remembers it if its words cover it. */
-  #learn({ bytes, at }: JsonCursor, previous: number): Label | undefined {
-    if (this.#labelCount === LABELS_MAX) return undefined;
-    const text = bytes.toString('latin1', at, at + 4 * LABEL_BYTES_MAX);
-    const [whole = '', opener, name = ''] =
-      /^[ \t\r]*([{,])[ \t\r]*"(\w+)"[ \t\r]*:/.exec(text) ?? [];
-    if (opener !== (previous === this.#names.length ? '{' : ',')) return undefined;
-    const { length } = whole;
-    const middleOffset = Math.min(4, length - 4);
-    const label: Label = {
-      field: this.#names.indexOf(name),
-      length,
-      middleOffset,
-      head: bytes.readInt32LE(at),
-      middle: bytes.readInt32LE(at + middleOffset),
-      tail: bytes.readInt32LE(at + length - 4),
-      alternative: this.#labels[previous],
-    };
-    if (length <= LABEL_BYTES_MAX) {
-      this.#labels[previous] = label;
-      this.#labelCount++;
+  /** Moves past the label at the cursor, and caches it if there is room. */
+  #parseLabel(cursor: JsonCursor, previous: Field): Field | undefined {
+    const { bytes, at } = cursor;
+    cursor.expect(previous === this.#lineStart ? OBJECT_START : COMMA);
+    const name = scanName(cursor);
+    if (name === undefined) return undefined;
+    const fields = this.#fields;
+    if (fields.size < FIELDS_MAX && !fields.has(name)) fields.set(name, newField(EXTRA));
+    const field = fields.get(name) ?? this.#overflow;
+    if (previous.followerCount < FOLLOWERS_MAX && cursor.at - at <= LABEL_BYTES_MAX) {
+      previous.follower = labelOf(bytes.subarray(at, cursor.at), field, previous.follower);
+      previous.followerCount++;
     }
-    return label;
+    return field;
   }
 }
 
-function isAt(label: Label, view: DataView, { at, bytes }: JsonCursor): boolean {
-  return (
-    at + label.length <= bytes.length &&
-    view.getInt32(at, true) === label.head &&
-    view.getInt32(at + label.middleOffset, true) === label.middle &&
-    view.getInt32(at + label.length - 4, true) === label.tail
-  );
+function newField(slot: number): Field {
+  return { slot, follower: undefined, followerCount: 0 };
+}
+
+/** The shortest text, `,"":`, is one word. */
+function labelOf(text: Buffer, field: Field, alternative: Label | undefined): Label {
+  const { length } = text;
+  const middle = new Int32Array(Math.max(0, Math.ceil(length / 4) - 2));
+  for (let word = 0; word < middle.length; word++) middle[word] = text.readInt32LE(4 + 4 * word);
+  const [head, tail] = [text.readInt32LE(0), text.readInt32LE(length - 4)];
+  return { field, length, head, middle, tail, alternative };
+}
+
+/** Moves past the label if it is at the cursor, and returns whether it was. */
+function skipLabel(label: Label, view: DataView, cursor: JsonCursor): boolean {
+  const { at, bytes } = cursor;
+  const end = at + label.length;
+  if (end > bytes.length || view.getInt32(at, true) !== label.head) return false;
+  for (let word = 0, from = at + 4; from < end - 4; word++, from += 4) {
+    if (view.getInt32(from, true) !== label.middle[word]) return false;
+  }
+  if (view.getInt32(end - 4, true) !== label.tail) return false;
+  cursor.at = end;
+  return true;
 }

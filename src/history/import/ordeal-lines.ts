@@ -8,13 +8,11 @@ import { isObject, opOfJson } from '../op-shape.ts';
 import type { Place } from '../place.ts';
 import { isRefusal } from '../refusal.ts';
 import type { Op } from '../types.ts';
-import type { EventSink } from './event.ts';
+import { COMMON_FIELDS, type EventSink, RARE_FIELDS } from './event.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import { type FieldValues, ObjectLines } from './object-lines.ts';
 import { TransactionScanner } from './transaction-scanner.ts';
 import { wideTimeOf } from './wide-times.ts';
-
-const FIELDS = ['index', 'time', 'type', 'process', 'f', 'key', 'value'];
 
 /** Hands the events of Ordeal's history to `sink`. */
 export class OrdealLines extends ObjectLines {
@@ -23,7 +21,7 @@ export class OrdealLines extends ObjectLines {
   #position = 0;
 
   constructor(sink: EventSink) {
-    super(FIELDS);
+    super(COMMON_FIELDS, RARE_FIELDS);
     this.#sink = sink;
     this.#transactions = new TransactionScanner('json', sink);
   }

@@ -17,8 +17,9 @@ import { isJepsenBinary } from './jepsen-binary.ts';
 export function recognise(head: Buffer, file: string): FormatName {
   if (isJepsenBinary(head)) return 'jepsen-binary';
   if (isCobra(head)) return 'cobra';
-  if (isDbcop(head)) return 'dbcop';
   const text = withoutComments(head);
+  // An event may start with an extra field that has the name of dbcop's first field.
+  if (isDbcop(head) && !/^\{.*"f"\s*:/.test(text)) return 'dbcop';
   if (text === '') return head.length === 0 ? 'ordeal' : 'jepsen-edn';
   if (/^[[(]?\s*(?:\{\s*"|\{\s*\}|\]|$)/.test(text)) return recogniseJson(text);
   if (/^[[(]?\s*(?:\{\s*[:;#}]|#|\))/.test(text)) return recogniseEdn(text);

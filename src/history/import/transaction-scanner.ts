@@ -1,14 +1,15 @@
 // Reads an ordinary `txn` event from its bytes straight into packed transactions:
 //   {"index":3,"time":9,"type":"ok","process":0,"f":"txn","value":[["r",1,[5]],["append",2,7]]}
 //   {:index 3, :time 9, :type :ok, :process 0, :f :txn, :value [[:r 1 [5]] [:append 2 7]]}
-// The fields may be in any order. The scanner declines everything else, such as another field or a
-// line break, and the format's general reader then reads that event or reports the error.
+// The fields may be in any order, and JSON may have extra fields. The scanner declines everything
+// else, such as an `error` or a line break, and leaves that event to the format's general reader.
 
 import type { PackedTransactions } from '../packed/packed-transactions.ts';
 import { isRefusal } from '../refusal.ts';
 import type { OpType } from '../types.ts';
 import { NEWLINE, OBJECT_END, SPACE } from './ascii.ts';
-import type { EventSink } from './event.ts';
+import { COMMON_FIELDS, type EventSink, RARE_FIELDS } from './event.ts';
+import { scanName, skipValue } from './extra-fields.ts';
 import type { Notation } from './formats.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import { afterSeparator, afterWord, scanMicroOps } from './micro-op-scanner.ts';
@@ -16,6 +17,7 @@ import { afterSeparator, afterWord, scanMicroOps } from './micro-op-scanner.ts';
 const FIELDS: readonly string[] = ['index', 'time', 'type', 'process', 'f', 'value'];
 const [INDEX, TIME, TYPE, PROCESS, FUNCTION, VALUE] = [0, 1, 2, 3, 4, 5] as const;
 const REQUIRED = (1 << TYPE) | (1 << PROCESS) | (1 << FUNCTION) | (1 << VALUE);
+const MEANINGFUL: ReadonlySet<string> = new Set([...COMMON_FIELDS, ...RARE_FIELDS]);
 const TYPES: readonly OpType[] = ['invoke', 'ok', 'fail', 'info'];
 
 /** After so many declined events in a row, only one in so many is tried. */
@@ -105,6 +107,7 @@ export class TransactionScanner {
     for (let at = cursor.at; at >= 0; at = afterSeparator(bytes, cursor.at, this.#isEdn)) {
       cursor.at = at;
       field = skipOneOf(cursor, this.#fields, field === VALUE ? INDEX : field + 1);
+      if (field < 0 && !this.#isEdn && skipExtraField(cursor)) continue;
       if (field < 0 || (seen & (1 << field)) !== 0) return false;
       seen |= 1 << field;
       if (bytes[cursor.at] === SPACE) cursor.at++;
@@ -120,6 +123,13 @@ export class TransactionScanner {
     this.#seen = seen;
     return bytes[cursor.at++] === OBJECT_END && !cursor.isLost && (seen & REQUIRED) === REQUIRED;
   }
+}
+
+function skipExtraField(cursor: JsonCursor): boolean {
+  const name = scanName(cursor);
+  if (name === undefined || MEANINGFUL.has(name)) return false;
+  skipValue(cursor);
+  return !cursor.isLost;
 }
 
 function bytesOf(texts: readonly string[]): Words {
