@@ -39,6 +39,7 @@ if (selected.length === 0) {
 const scratch = scratchDirectory();
 const inputs = flags.inputs ?? scratch;
 const baseline = existsSync(flags.against) ? flags.against : buildCommit(flags.against);
+const timesByRow = new Map<string, readonly number[]>();
 const peaksByRow = new Map<string, readonly number[]>();
 report(`ordeal check, against ${flags.against}`, selected.flatMap(measure), flags.json ?? null);
 
@@ -71,8 +72,12 @@ function measure(row: Row): Figure[] {
   const peaks = pairs.map(({ after }) => after.peakMiB);
   peaksByRow.set(row.name, peaks);
   const reference = peaksByRow.get(row.memoryReference ?? '');
+  const times = pairs.map(({ after }) => after.cpuSeconds);
+  timesByRow.set(row.name, times);
+  const plain = timesByRow.get(row.plainReference ?? '');
   return [
     ...compared('CPU', 's', 'cpuSeconds'),
+    ...(plain === undefined ? [] : [ratio(`${row.name}: CPU / plain`, times, plain)]),
     ...compared('peak', 'MiB', 'peakMiB'),
     ...(reference === undefined ? [] : [ratio(`${row.name}: peak / --model`, peaks, reference)]),
   ];

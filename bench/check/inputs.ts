@@ -1,4 +1,5 @@
-// The history files of the `ordeal check` benchmark. All are valid and generated from a fixed seed.
+// The history files of the `ordeal check` benchmarks, generated from a fixed seed. Those named
+// `stale` or `fractured` have one anomaly near their end, and the others are valid.
 
 import {
   closeSync,
@@ -17,6 +18,9 @@ import { historyLines } from '../../src/history/export/formats.ts';
 import type { History } from '../../src/history/types.ts';
 import { defaultLoad, simulate } from '../elle/simulate.ts';
 import { registerHistory } from '../import/register-history.ts';
+import { staleReads, withAnomalies } from './anomalies.ts';
+
+type MicroOp = [kind: string, key: number, value: number];
 
 const INPUTS = {
   'register-100k.operations.jsonl': () => historyLines(registers(1e5), 'operations'),
@@ -25,6 +29,13 @@ const INPUTS = {
   'register-1m.jsonl': () => historyLines(registers(1e6), 'ordeal'),
   'sessions-100k.plume.txt': () => plumeLines(sessions(1e5)),
   'sessions-100k.jsonl': () => historyLines(sessions(1e5), 'ordeal'),
+  'register-100k-stale.operations.jsonl': () => historyLines(staleRegisters(1e5), 'operations'),
+  'register-1m-stale.operations.jsonl': () => historyLines(staleRegisters(1e6), 'operations'),
+  'sessions-100k-fractured.plume.txt': () => plumeLines(withFracturedRead(sessions(1e5))),
+  'register-100k-extra.operations.jsonl': () =>
+    withExtraFields(historyLines(registers(1e5), 'operations')),
+  'register-100k-extra.jsonl': () => withExtraFields(historyLines(registers(1e5), 'ordeal')),
+  'sessions-100k-extra.jsonl': () => withExtraFields(historyLines(sessions(1e5), 'ordeal')),
   'list-append-1m.jsonl': () =>
     historyLines(simulate(defaultLoad('list-append', 1e6), createRandom(1)), 'ordeal'),
 } as const satisfies Readonly<Record<string, () => Iterable<string>>>;
@@ -67,6 +78,14 @@ function registers(operations: number): History {
   return registerHistory({ operations, clients: 100, keys: 100 }, createRandom(1));
 }
 
+function staleRegisters(operations: number): History {
+  return withAnomalies(registers(operations), staleReads, 'late');
+}
+
+function* withExtraFields(lines: Iterable<string>): Generator<string> {
+  for (const line of lines) yield `${line.slice(0, -1)},"node":"n1","latency_ms":1.25}`;
+}
+
 /** The load of bench/elle/weak.ts: 50 sessions, 1,000 keys, 8 operations per transaction. */
 function sessions(transactions: number): History {
   return simulate(
@@ -81,6 +100,23 @@ function sessions(transactions: number): History {
     },
     createRandom(1),
   );
+}
+
+/**
+ * Adds a transaction that sees one write of another, and then a value of its second key that is 250
+ * writes older. This violates all three Biswas–Enea models.
+ */
+function withFracturedRead(history: History): History {
+  for (const op of history.slice(history.length * 0.97)) {
+    const [first, second] = (op.value as MicroOp[]).filter(([kind]) => kind === 'w').slice(-2);
+    if (op.type !== 'ok' || !first || !second || first[1] === second[1]) continue;
+    const value = [
+      ['r', first[1], first[2]],
+      ['r', second[1], second[2] - 250],
+    ];
+    return history.toSpliced(op.index + 1, 0, { ...op, value });
+  }
+  throw new Error('expected a transaction that writes two keys');
 }
 
 /** Plume's format, which AWDIT also reads. The initial value of a key is 0. */

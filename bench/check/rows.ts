@@ -8,6 +8,8 @@ export interface Row {
   readonly flags: readonly string[];
   /** An earlier row on the same file, with whose peak memory this row is also compared. */
   readonly memoryReference?: string;
+  /** An earlier row on the same history without extra fields, for a comparison of CPU time. */
+  readonly plainReference?: string;
 }
 
 function registerRows(name: string, input: InputName): Row[] {
@@ -50,5 +52,16 @@ const terminalRows: readonly Row[] = [
   },
 ];
 
+function withExtraFields(name: string, input: InputName): Row {
+  const { flags } = terminalRows.find((row) => row.name === name) as Row;
+  return { name: `${name} extra fields`, input, flags, plainReference: name };
+}
+
 /** Each name has the model, the number of operations and the file format. */
-export const rows: readonly Row[] = [...terminalRows, ...terminalRows.map(withJson)];
+export const rows: readonly Row[] = [
+  ...terminalRows,
+  withExtraFields('register 100k operations --model', 'register-100k-extra.operations.jsonl'),
+  withExtraFields('register 100k ordeal --model', 'register-100k-extra.jsonl'),
+  withExtraFields('read-committed 100k ordeal', 'sessions-100k-extra.jsonl'),
+  ...terminalRows.map(withJson),
+];
