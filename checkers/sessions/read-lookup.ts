@@ -22,7 +22,7 @@ export class ReadLookup {
   /** Only transactions with more than `few` reads can be asked for. */
   constructor(dependencies: Dependencies, few: number) {
     this.#dependencies = dependencies;
-    const { count, readStart, readKey, readWriter } = dependencies;
+    const { count, readStart, readKey } = dependencies;
     const reads: Int32Array[] = [];
     let length = 0;
     for (let txn = 0; txn < count; txn += 1) {
@@ -39,12 +39,19 @@ export class ReadLookup {
     let offset = 0;
     for (const own of reads) {
       this.#sorted.set(own, offset);
+      this.#link(offset, offset + own.length);
       offset += own.length;
     }
-    for (let slot = length - 1; slot >= 0; slot -= 1) {
+    this.#index();
+  }
+
+  /** Groups the slots of one transaction by key. */
+  #link(start: number, end: number): void {
+    const { readKey, readWriter } = this.#dependencies;
+    for (let slot = end - 1; slot >= start; slot -= 1) {
       const read = this.#sorted[slot]!;
-      const after = slot + 1 < length ? this.#sorted[slot + 1]! : -1;
-      const isLast = after < read || readKey[after] !== readKey[read];
+      const after = slot + 1 < end ? this.#sorted[slot + 1]! : -1;
+      const isLast = after < 0 || readKey[after] !== readKey[read];
       this.#end[slot] = isLast ? slot + 1 : this.#end[slot + 1]!;
       if (isLast) this.#other[slot] = -1;
       else {
@@ -52,7 +59,6 @@ export class ReadLookup {
         this.#other[slot] = isSame ? this.#other[slot + 1]! : slot + 1;
       }
     }
-    this.#index();
   }
 
   #index(): void {
