@@ -73,6 +73,8 @@ if (selected.length === 0) {
   refuse(`--only matches none of these rows:\n${available.map(({ name }) => name).join('\n')}`);
 }
 
+// Node.js parses these certificates at every start, which can take 0.1 s. The check uses no TLS.
+delete process.env['NODE_EXTRA_CA_CERTS'];
 const inputs = flags.inputs ?? mkdtempSync(join(tmpdir(), 'ordeal-bench-peers-'));
 if (flags.inputs === undefined) process.once('exit', () => rmSync(inputs, { recursive: true }));
 mkdirSync(inputs, { recursive: true });

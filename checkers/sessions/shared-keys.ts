@@ -32,10 +32,19 @@ export function addSharedKeys(
   obligations: Obligations,
 ): void {
   const { count, keyCount, readStart, readKey, readWriter, writeStart, writeKey } = dependencies;
-  const lookup = new ReadLookup(dependencies, LOOKUP_COST);
+  let lookup: ReadLookup | undefined;
   /** Per key, and per transaction: of which writer the loop below has noted that it is before. */
   const writtenBy = int32Column(keyCount).fill(-1);
   const obliged = int32Column(count).fill(-1);
+  const oblige = (writer: number, read: number): void => {
+    const other = readWriter[read]!;
+    if (other === writer) return;
+    if (other !== INITIAL) {
+      if (obliged[other] === writer) return;
+      obliged[other] = writer;
+    }
+    obligations.add(writer, other, read);
+  };
   for (let writer = 0; writer < count; writer += 1) {
     const from = readers.start[writer]!;
     const to = readers.start[writer + 1]!;
@@ -44,15 +53,6 @@ export function addSharedKeys(
     if (from === to) continue;
     for (let write = firstWrite; write < lastWrite; write += 1)
       writtenBy[writeKey[write]!] = writer;
-    const oblige = (read: number) => {
-      const other = readWriter[read]!;
-      if (other === writer) return;
-      if (other !== INITIAL) {
-        if (obliged[other] === writer) return;
-        obliged[other] = writer;
-      }
-      obligations.add(writer, other, read);
-    };
     let latest = -1;
     for (let edge = from; edge < to; edge += 1) {
       const reader = readers.to[edge]!;
@@ -63,13 +63,14 @@ export function addSharedKeys(
       const end = readStart[reader + 1]!;
       if (end - first <= LOOKUP_COST * (lastWrite - firstWrite)) {
         for (let read = first; read < end; read += 1) {
-          if (writtenBy[readKey[read]!] === writer) oblige(read);
+          if (writtenBy[readKey[read]!] === writer) oblige(writer, read);
         }
         continue;
       }
+      lookup ??= new ReadLookup(dependencies, LOOKUP_COST);
       for (let write = firstWrite; write < lastWrite; write += 1) {
         const read = lookup.next(reader, writeKey[write]!, first, writer);
-        if (read >= 0) oblige(read);
+        if (read >= 0) oblige(writer, read);
       }
     }
   }

@@ -29,6 +29,7 @@ import { SessionTransactions } from './session-transactions.ts';
 
 const PLUME = /^([rw])\((-?\d+),(-?\d+),(\d+),(-?\d+)\)$/;
 const AWDIT = /^([rw])\s+(-?\d+)\s+(-?\d+)$/;
+const SMALL_ID_LIMIT = 1 << 22;
 
 /** A number, or its digits. */
 type Integer = number | string;
@@ -77,6 +78,8 @@ abstract class SessionLines implements BlockParser {
 }
 
 export class PlumeLines extends SessionLines {
+  /** Most files number their transactions from 0, and an array is then cheaper than a map. */
+  readonly #bySmallId: number[] = [];
   readonly #byId = new Map<Integer, number>();
   #latestId: Integer = -1;
   #latest = -1;
@@ -109,12 +112,17 @@ export class PlumeLines extends SessionLines {
         transactions.add(transactions.begin(session, 'fail', lineCount), kind, key, value);
       return;
     }
-    if (id !== this.#latestId) {
-      this.#latestId = id;
-      this.#latest = this.#byId.get(id) ?? transactions.begin(session, 'ok', lineCount);
-      this.#byId.set(id, this.#latest);
-    }
+    if (id !== this.#latestId) this.#switchTo(id, session);
     transactions.add(this.#latest, kind, key, value);
+  }
+
+  #switchTo(id: Integer, session: number): void {
+    const isSmall = typeof id === 'number' && id >= 0 && id < SMALL_ID_LIMIT;
+    const known = isSmall ? this.#bySmallId[id] : this.#byId.get(id);
+    this.#latestId = id;
+    this.#latest = known ?? this.transactions.begin(session, 'ok', this.lineCount);
+    if (isSmall) this.#bySmallId[id] = this.#latest;
+    else this.#byId.set(id, this.#latest);
   }
 }
 

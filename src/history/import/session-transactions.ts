@@ -5,7 +5,7 @@
 // In all of them a key that nobody wrote reads as 0.
 
 import type { Json } from '../../base/json.ts';
-import { READ_NAME, WRITE_NAME } from '../packed/micro-op-layout.ts';
+import { MICRO_OP_WIDTH, READ_NAME, WRITE_NAME } from '../packed/micro-op-layout.ts';
 import { PackedTransactions } from '../packed/packed-transactions.ts';
 import type { EventSink } from './event.ts';
 
@@ -56,9 +56,13 @@ export class SessionTransactions {
   /** Hands everything on, now that it is known who wrote 0. */
   finish(): void {
     this.#switchTo(-1);
+    for (const txn of this.#zeroReaders) {
+      this.#markInitialReads(this.#handles[txn] as number);
+      for (const part of this.#continuations.get(txn) ?? []) this.#markInitialReads(part);
+    }
     const isShared = this.#packed === this.#sink.transactions && !this.#hasTexts;
     this.#handles.forEach((handle, txn) => {
-      const isFinal = isShared && !this.#zeroReaders.has(txn) && !this.#continuations.has(txn);
+      const isFinal = isShared && !this.#continuations.has(txn);
       this.#sink.push({
         type: this.#failed.has(txn) ? 'fail' : 'ok',
         process: this.#sessions[txn],
@@ -73,6 +77,18 @@ export class SessionTransactions {
         line: this.#lines[txn] as number,
       });
     });
+  }
+
+  /** Replaces 0 with null in the reads of keys to which 0 was never written. */
+  #markInitialReads(handle: number): void {
+    const packed = this.#packed;
+    const page = packed.pageOf(handle);
+    const end = packed.startOf(handle) + packed.sizeOf(handle) * MICRO_OP_WIDTH;
+    for (let at = packed.startOf(handle); at < end; at += MICRO_OP_WIDTH) {
+      if (packed.codes.value(page[at + 2] as number) !== 0) continue;
+      const key = packed.codes.value(page[at + 1] as number) as Json;
+      if (!this.#zeroWritten.has(key)) page[at + 2] = packed.codes.code(null);
+    }
   }
 
   #switchTo(txn: number): void {
@@ -92,9 +108,8 @@ export class SessionTransactions {
     for (const part of this.#continuations.get(txn) ?? []) {
       for (const item of this.#packed.unpack(part)) items.push(item);
     }
+    if (!this.#hasTexts) return items;
     for (const item of items) {
-      if (item[2] === 0 && !this.#zeroWritten.has(item[1] as Json)) item[2] = null;
-      if (!this.#hasTexts) continue;
       // Keys and values are all of one type.
       item[1] = String(item[1]);
       if (item[2] !== null) item[2] = String(item[2]);
