@@ -3,12 +3,7 @@
 
 import { int32Column } from '../elle/large-columns.ts';
 import { type Dependencies, INITIAL } from './dependencies.ts';
-
-/** Edges by their source: those of node n are numbered start[n] up to start[n + 1]. */
-export interface Successors {
-  readonly start: Int32Array;
-  readonly to: Int32Array;
-}
+import { type Successors, shortCycle } from './short-cycle.ts';
 
 /** Who read from whom: of each writer its reads, and the transactions that made them. */
 export interface ReadersOf extends Successors {
@@ -43,7 +38,8 @@ export function readersOf(
 /**
  * A cycle in the union of `next` (one successor or -1 for each node) and the layers, as nodes in
  * their order, or undefined. Takes away what nothing comes before, again and again; of a correct
- * history nothing is left then, and no search is needed.
+ * history nothing is left then, and no search is needed. One step of the cycle may stand for several
+ * steps of `next`.
  */
 export function findCycle(
   next: Int32Array,
@@ -81,65 +77,12 @@ export function findCycle(
       }
     }
   }
-  return freeCount === count ? undefined : cycleAmong(waysIn, next, layers);
+  return freeCount === count ? undefined : shortCycle({ waysIn, next, layers });
 }
 
 /** Adds to `counts` how often each node occurs. Negative numbers are not nodes. */
 function countEach(nodes: Int32Array, counts: Int32Array): void {
   for (let i = 0; i < nodes.length; i += 1) if (nodes[i]! >= 0) counts[nodes[i]!]! += 1;
-}
-
-/** Every node that is left has one before it that is left too, so going back ends in a cycle. */
-function cycleAmong(
-  waysIn: Int32Array,
-  next: Int32Array,
-  layers: readonly Successors[],
-): readonly number[] {
-  const before = int32Column(next.length).fill(-1);
-  for (let node = 0; node < next.length; node += 1) {
-    if (waysIn[node] === 0) continue;
-    for (const after of successors(node, next, layers)) before[after] = node;
-  }
-  const visited = new Uint8Array(next.length);
-  let node = waysIn.findIndex((ways) => ways > 0);
-  while (visited[node] === 0) {
-    visited[node] = 1;
-    node = before[node]!;
-  }
-  return shortestFrom(node, waysIn, next, layers);
-}
-
-/** The shortest cycle through a node that lies on one, breadth first. */
-function shortestFrom(
-  first: number,
-  waysIn: Int32Array,
-  next: Int32Array,
-  layers: readonly Successors[],
-): readonly number[] {
-  const from = int32Column(next.length).fill(-1);
-  const queue = [first];
-  for (const node of queue) {
-    for (const after of successors(node, next, layers)) {
-      if (after === first) {
-        const cycle = [node];
-        while (cycle[0] !== first) cycle.unshift(from[cycle[0]!]!);
-        return cycle;
-      }
-      if (waysIn[after] === 0 || from[after] !== -1) continue;
-      from[after] = node;
-      queue.push(after);
-    }
-  }
-  return [first];
-}
-
-function* successors(
-  node: number,
-  next: Int32Array,
-  layers: readonly Successors[],
-): Generator<number> {
-  if (next[node]! >= 0) yield next[node]!;
-  for (const { start, to } of layers) yield* to.subarray(start[node]!, start[node + 1]!);
 }
 
 /** Whose numbers, from start[n] up to start[n + 1], hold the one that is given; by bisection. */

@@ -87,10 +87,10 @@ function explainStep(
   [from, to]: readonly [number, number],
   knowledge: Knowledge,
 ): Step {
-  const { table, previous, readStart, readKey, readWriter, versions } = dependencies;
+  const { table, readStart, readKey, readWriter, versions } = dependencies;
   const [first, second] = [opIndex(table, from), opIndex(table, to)];
   const ends = { from: first, to: second };
-  if (previous[to] === from) {
+  if (linksBetween(dependencies, from, to, ['S']) !== undefined) {
     const text = `process ${table.process[from]} did #${first} and then #${second}`;
     return { ...ends, relation: 'process', text, key: '' };
   }

@@ -2,6 +2,7 @@
 // before that in other sessions.
 
 import { showKey } from '../elle/findings.ts';
+import { int32Column } from '../elle/large-columns.ts';
 import { OK, opIndex } from '../elle/transactions.ts';
 import type { Dependencies } from './dependencies.ts';
 
@@ -73,50 +74,39 @@ function* linksTo(dependencies: Dependencies, to: number, step: string): Generat
   }
 }
 
-/** The shortest chain, breadth first. */
+/** The shortest chain, breadth first. Any earlier transaction of a session is one link away. */
 function anyChain(
   dependencies: Dependencies,
   writer: number,
   knower: number,
 ): readonly Link[] | undefined {
-  const { previous, count } = dependencies;
-  const after = new Map<number, Link>();
+  const { previous, count, readStart, readKey, readWriter } = dependencies;
+  // Per transaction: its link towards the knower.
+  const after = int32Column(count).fill(-1);
+  const keys = int32Column(count);
+  /** 1 if the transaction and all before it in its session have been reached. */
+  const swept = new Uint8Array(count);
   const queue = [knower];
-  for (const to of queue) {
-    const session = previous[to]!;
-    const links: Link[] = [...linksTo(dependencies, to, 'R')];
-    if (session >= 0) links.push({ from: session, to, key: -1 });
-    for (const link of links) {
-      if (after.has(link.from)) continue;
-      after.set(link.from, link);
-      if (link.from === writer) return withoutStops(linksFrom(writer, knower, after, count));
-      queue.push(link.from);
+  const reach = (from: number, to: number, key: number): void => {
+    if (from < 0 || after[from] !== -1) return;
+    after[from] = to;
+    keys[from] = key;
+    queue.push(from);
+  };
+  for (let at = 0; at < queue.length && after[writer] === -1; at += 1) {
+    const to = queue[at]!;
+    for (let read = readStart[to]!; read < readStart[to + 1]!; read += 1) {
+      reach(readWriter[read]!, to, readKey[read]!);
+    }
+    for (let from = previous[to]!; from >= 0 && swept[from] === 0; from = previous[from]!) {
+      swept[from] = 1;
+      reach(from, to, -1);
     }
   }
-  return undefined;
-}
-
-function linksFrom(
-  writer: number,
-  knower: number,
-  after: ReadonlyMap<number, Link>,
-  count: number,
-): readonly Link[] {
-  const links = [after.get(writer)!];
-  while (links.at(-1)!.to !== knower && links.length < count) {
-    links.push(after.get(links.at(-1)!.to)!);
+  if (after[writer] === -1) return undefined;
+  const links: Link[] = [];
+  for (let from = writer; links.length === 0 || from !== knower; from = after[from]!) {
+    links.push({ from, to: after[from]!, key: keys[from]! });
   }
   return links;
-}
-
-/** Several steps in one session are one. */
-function withoutStops(links: readonly Link[]): readonly Link[] {
-  const merged: Link[] = [];
-  for (const link of links) {
-    const last = merged.at(-1);
-    if (last !== undefined && last.key < 0 && link.key < 0) {
-      merged[merged.length - 1] = { ...last, to: link.to };
-    } else merged.push(link);
-  }
-  return merged;
 }

@@ -3,7 +3,7 @@
 
 import { int32Column } from '../elle/large-columns.ts';
 import { TooLarge } from '../elle/malformed.ts';
-import type { Successors } from './commit-graph.ts';
+import type { Successors } from './short-cycle.ts';
 
 /** A gigabyte and a half of obligations. */
 const OBLIGATIONS_MAX = 2 ** 27;
