@@ -67,6 +67,9 @@ export class JsonLines implements BlockParser {
       return;
     }
     const place = { file: this.#file, line: this.#line + 1 };
+    if (line.includes('}\r{')) {
+      throw badInput(place, 'lines end with CR alone', 'convert the line endings to LF or CRLF');
+    }
     if (!this.#options.allowTruncated) throw cutShort(place);
     this.#options.onWarning(`${place.file}:${place.line}: ignored the truncated last line`);
   }

@@ -26,7 +26,7 @@ export function recognise(head: Buffer, file: string): FormatName {
   if (/^\[\s*\[[^\],]*,\s*"(?:invoke|ok|fail|info)"/.test(text)) return 'jepsen-json';
   if (/^[[(]?\s*\[\s*[^\s,]+[\s,]+:(?:invoke|ok|fail|info)\b/.test(text)) return 'jepsen-edn';
   if (/^\S+\s+:(?:invoke|ok|fail|info)\s/.test(text)) return 'jepsen-txt';
-  if (/^[rw]\(-?\d+,-?\d+,\d+,/.test(text)) return 'plume';
+  if (/^[rw]\(-?\d+, *-?\d+, *\d+,/.test(text)) return 'plume';
   if (/^(?:(?:-+|=+)\s+)*[rw][ \t]+-?\d+[ \t]+-?\d+\s/.test(`${text}\n`)) return 'awdit';
   if (/\bjepsen\.util\b/.test(text)) return 'jepsen-log';
   // The setup of a test can fill the whole head before the first operation is logged.

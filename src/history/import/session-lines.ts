@@ -27,7 +27,7 @@ import { isExact } from './exact-numbers.ts';
 import type { BlockParser } from './line-blocks.ts';
 import { SessionTransactions } from './session-transactions.ts';
 
-const PLUME = /^([rw])\((-?\d+),(-?\d+),(\d+),(-?\d+)\)$/;
+const PLUME = /^([rw])\((-?\d+), *(-?\d+), *(\d+), *(-?\d+)\)$/;
 const AWDIT = /^([rw])\s+(-?\d+)\s+(-?\d+)$/;
 const SMALL_ID_LIMIT = 1 << 22;
 

@@ -162,3 +162,16 @@ test('dbcop JSON is recognised with sorted keys', async () => {
     expect([format, history.valueAt(0)]).toEqual(['dbcop', [['w', 3, 1]]]);
   }
 });
+
+test('Plume lines may have spaces after commas, and transaction ids of any size', async () => {
+  for (const id of ['0', '4194304', '-2', '12345678901234567891']) {
+    const text = `w(1, 5, 0, ${id})\nr(1,5,1,8)\nr(2,0,0,${id})\n`;
+    const { history } = await readPackedHistory(sourceOf(text));
+    expect(JSON.stringify(history.valueAt(0))).toBe('[["w",1,5],["r",2,null]]');
+  }
+});
+
+test('lines that end with CR alone are not taken for one truncated line', async () => {
+  const source = sourceOf('{"type":"ok","process":0,"f":"read"}\r'.repeat(2));
+  await expect(readPackedHistory(source, { allowTruncated: true })).rejects.toThrow('CR alone');
+});
