@@ -17,15 +17,16 @@ import { isJepsenBinary } from './jepsen-binary.ts';
 export function recognise(head: Buffer, file: string): FormatName {
   if (isJepsenBinary(head)) return 'jepsen-binary';
   if (isCobra(head)) return 'cobra';
-  if (isDbcop(head)) return 'dbcop';
   const text = withoutComments(head);
+  // An event may start with an extra field that has the name of dbcop's first field.
+  if (isDbcop(head) && !/^\{.*"f"\s*:/.test(text)) return 'dbcop';
   if (text === '') return head.length === 0 ? 'ordeal' : 'jepsen-edn';
   if (/^[[(]?\s*(?:\{\s*"|\{\s*\}|\]|$)/.test(text)) return recogniseJson(text);
   if (/^[[(]?\s*(?:\{\s*[:;#}]|#|\))/.test(text)) return recogniseEdn(text);
   if (/^\[\s*\[[^\],]*,\s*"(?:invoke|ok|fail|info)"/.test(text)) return 'jepsen-json';
   if (/^[[(]?\s*\[\s*[^\s,]+[\s,]+:(?:invoke|ok|fail|info)\b/.test(text)) return 'jepsen-edn';
   if (/^\S+\s+:(?:invoke|ok|fail|info)\s/.test(text)) return 'jepsen-txt';
-  if (/^[rw]\(-?\d+,-?\d+,\d+,/.test(text)) return 'plume';
+  if (/^[rw]\(-?\d+, *-?\d+, *\d+,/.test(text)) return 'plume';
   if (/^(?:(?:-+|=+)\s+)*[rw][ \t]+-?\d+[ \t]+-?\d+\s/.test(`${text}\n`)) return 'awdit';
   if (/\bjepsen\.util\b/.test(text)) return 'jepsen-log';
   // The setup of a test can fill the whole head before the first operation is logged.
