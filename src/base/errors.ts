@@ -87,6 +87,17 @@ export function unreachable(value: never): never {
   throw new Error(`unreachable: ${JSON.stringify(value)}`);
 }
 
+/** The remedy of an expected failure. */
+export function hintOf(error: unknown): string | undefined {
+  return error instanceof OrdealError ? error.hint : undefined;
+}
+
+/** The same failure as an `InputError` whose message starts with a file or a position. */
+export function errorAt(place: string, cause: unknown): InputError {
+  const hint = hintOf(cause);
+  return new InputError({ message: `${place}: ${messageOf(cause)}`, ...(hint && { hint }), cause });
+}
+
 /** The one-line message of anything that was thrown. */
 export function messageOf(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);

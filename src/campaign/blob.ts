@@ -1,8 +1,10 @@
 // What a shard hands over: the whole plan, its own part of it, and what became of that. `ordeal
 // merge` needs nothing else, and a checksum tells it where a file was cut short or edited.
 
-import { readFileSync } from 'node:fs';
 import { InputError, messageOf } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
+import { checkJsonSize } from '../base/input/read-json.ts';
 import { unframeBlobs } from './blob-frames.ts';
 import { hashOf } from './plan.ts';
 import { CAMPAIGN_FORMAT, type CampaignPlan, type CellResult } from './types.ts';
@@ -34,23 +36,24 @@ export function makeBlob(
  * `readBlob` does.
  */
 export function readBlobs(path: string): readonly Blob[] {
-  const text = readText(path);
-  if (!/^.*ordeal-blob \d+\/\d+ /m.test(text)) return [parseBlob(path, text)];
-  return unframeBlobs(text, path).map((each) => parseBlob(path, each));
+  const text = readText(path, LIMITS.blob);
+  if (!/ordeal-blob \d+\/\d+ /.test(text)) return [parseBlob(path, text)];
+  return Array.from(unframeBlobs(text, path), (each) => parseBlob(path, each));
 }
 
 /** Throws an `InputError` where the file is no blob, was cut short, or was changed since. */
 export function readBlob(path: string): Blob {
-  return parseBlob(path, readText(path));
+  return parseBlob(path, readText(path, LIMITS.blob));
 }
 
 /** Like `readBlob`, for text. `path` names it in errors. */
 export function parseBlob(path: string, text: string): Blob {
+  checkJsonSize(text, path);
   let blob: Blob;
   try {
     blob = JSON.parse(text) as Blob;
   } catch (cause) {
-    const line = text.split('\n').length;
+    const line = lineCount(text);
     const message = `${path}:${line}: invalid or truncated blob: ${messageOf(cause)}`;
     throw new InputError({ message, hint: 'download the blob of that shard again', cause });
   }
@@ -71,10 +74,9 @@ export function parseBlob(path: string, text: string): Blob {
   throw new InputError({ message, hint: 'download the blob of that shard again' });
 }
 
-function readText(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch (cause) {
-    throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
-  }
+/** A huge text has too many lines for an array. */
+function lineCount(text: string): number {
+  let count = 1;
+  for (let at = 0; at < text.length; at++) if (text[at] === '\n') count++;
+  return count;
 }

@@ -1,7 +1,7 @@
 // The folder of a campaign, below that of its runs: `runs/campaigns/<UTC time>-<name>/` with its
 // plan, its journal and its reports. The runs themselves lie where all runs lie.
 
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { hostTimestamp } from '../base/clock.ts';
 import {
@@ -12,6 +12,9 @@ import {
   OrdealError,
   UsageError,
 } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
+import { readJsonText } from '../base/input/read-json.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import { createRunDirectory, hasBegun, RunFile } from '../run/stored-run.ts';
 import type { RunResults } from '../run/types.ts';
@@ -241,9 +244,10 @@ function readPredecessor(path: string, { out, plan, shard }: FolderOptions): Pre
 /** Throws an `InputError` unless the file holds the plan with this hash. */
 function readPlan(file: string, hash: string): CampaignPlan {
   const hint = 'restart the campaign without --resume';
+  const text = readJsonText(file, LIMITS.stored);
   let plan: CampaignPlan;
   try {
-    plan = seal(JSON.parse(readFileSync(file, 'utf8')) as CampaignPlan);
+    plan = seal(JSON.parse(text) as CampaignPlan);
   } catch (cause) {
     throw new InputError({ message: `${file} cannot be read: ${messageOf(cause)}`, hint, cause });
   }
@@ -281,7 +285,7 @@ function lock(path: string): void {
 function refuseLocked(path: string): void {
   const file = join(path, CampaignFileName.lock);
   if (!existsSync(file)) return;
-  const pid = Number(readFileSync(file, 'utf8'));
+  const pid = Number(readText(file, LIMITS.settings));
   if (Number.isSafeInteger(pid) && pid > 0 && pid !== process.pid && isAlive(pid)) {
     throw new UsageError({
       message: `${path} is locked by process ${pid}`,
@@ -340,8 +344,9 @@ interface Before {
 function judgedIn(path: string, directory: string): Attempt | null {
   const file = join(path, RunFile.results);
   if (!existsSync(file)) return null;
+  const text = readJsonText(file, LIMITS.stored);
   try {
-    const results = JSON.parse(readFileSync(file, 'utf8')) as RunResults;
+    const results = JSON.parse(text) as RunResults;
     if (results.doubts.some(({ code }) => code === 'interrupted')) return null;
     const durations = Object.values(results.durationsMs);
     const durationMs = durations.reduce((sum, each) => sum + each, 0);

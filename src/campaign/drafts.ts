@@ -86,6 +86,12 @@ export function draftCells(
     checkBugs(bugs, system, path, context.file);
     const nemesisSets = nemesisSetsOf(matrix, system, bugs, path, context);
     const served = servedBy(system, bugs, loads, path, context, huntMs !== null);
+    const added =
+      served.length * nemesisSets.length * listOf(matrix.runtimes).length * seeds.length;
+    if (drafts.length + added > CELLS_MAX) {
+      const message = `a matrix has more than ${formatNumber(CELLS_MAX)} cells`;
+      throw context.file.problem(path, message, 'use fewer seeds, or split the campaign');
+    }
     for (const workload of served) {
       for (const nemesisSet of nemesisSets) {
         for (const runtime of listOf(matrix.runtimes)) {
@@ -95,10 +101,6 @@ export function draftCells(
           }
         }
       }
-    }
-    if (drafts.length > CELLS_MAX) {
-      const message = `a matrix has more than ${formatNumber(CELLS_MAX)} cells`;
-      throw context.file.problem(path, message, 'use fewer seeds, or split the campaign');
     }
   }
   return drafts;

@@ -3,10 +3,12 @@
 // be repeated, so that a campaign goes on after a `kill -9`, or after a power failure, where it
 // was.
 
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, truncateSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, truncateSync } from 'node:fs';
 import { hostMonotonicMs } from '../base/clock.ts';
 import { HarnessError, InputError, messageOf } from '../base/errors.ts';
+import { checkJsonSize } from '../base/input/read-json.ts';
 import { writeWhole } from '../base/line-file.ts';
+import { completeLines } from '../history/text-lines.ts';
 import { type Attempt, CAMPAIGN_FORMAT } from './types.ts';
 
 /** The first line. */
@@ -43,18 +45,21 @@ export interface ReadJournal {
  * anything else is wrong.
  */
 export function readJournal(path: string): ReadJournal | null {
-  const bytes = readFileSync(path);
-  const length = bytes.lastIndexOf(0x0a) + 1;
-  if (length === 0) return null;
-  const texts = bytes.subarray(0, length).toString('utf8').split('\n').slice(0, -1);
-  const [first = '', ...rest] = texts;
-  const header = parseHeader(path, first);
-  const lines = rest.map((text, index) => {
-    const line = parseLine(path, text, index + 2);
-    if (isJournalLine(line)) return line;
-    throw damaged(`${path}:${index + 2}: invalid journal entry`);
-  });
-  return { header, lines, length };
+  let header: JournalHeader | null = null;
+  const lines: JournalLine[] = [];
+  let length = 0;
+  for (const { text, end } of completeLines(path)) {
+    length = end;
+    if (header === null) {
+      header = parseHeader(path, text);
+      continue;
+    }
+    const number = lines.length + 2;
+    const line = parseLine(path, text, number);
+    if (!isJournalLine(line)) throw damaged(`${path}:${number}: invalid journal entry`);
+    lines.push(line);
+  }
+  return header && { header, lines, length };
 }
 
 /**
@@ -62,9 +67,8 @@ export function readJournal(path: string): ReadJournal | null {
  * `readJournal`.
  */
 export function readJournalHeader(path: string): JournalHeader | null {
-  const bytes = readFileSync(path);
-  const length = bytes.indexOf(0x0a);
-  return length < 0 ? null : parseHeader(path, bytes.subarray(0, length).toString('utf8'));
+  const [first] = completeLines(path);
+  return first === undefined ? null : parseHeader(path, first.text);
 }
 
 function parseHeader(path: string, text: string): JournalHeader {
@@ -88,6 +92,7 @@ function isJournalLine(value: unknown): value is JournalLine {
 }
 
 function parseLine(path: string, text: string, line: number): unknown {
+  checkJsonSize(text, `${path}:${line}`);
   try {
     return JSON.parse(text);
   } catch (cause) {

@@ -130,16 +130,14 @@ function draftAll({ content, file }: ReadCampaign, context: PlanContext): readon
   if (content.matrix !== undefined && cells.length === 0) {
     throw file.problem(['matrix'], 'the matrix is empty', 'all of its cells are excluded');
   }
-  const all = [
-    ...cells,
-    ...(content.include ?? []).flatMap((matrix, place) => draft(matrix, ['include', place])),
-  ];
-  if (all.length <= CELLS_MAX) return withoutTakenNames(all);
-  throw file.problem(
-    [],
-    `the campaign has ${count(all.length, 'cell')}; the limit is ${formatNumber(CELLS_MAX)}`,
-    'split it into several campaigns',
-  );
+  for (const [place, matrix] of (content.include ?? []).entries()) {
+    for (const cell of draft(matrix, ['include', place])) cells.push(cell);
+    if (cells.length > CELLS_MAX) {
+      const message = `the campaign has more than ${formatNumber(CELLS_MAX)} cells`;
+      throw file.problem(['include', place], message, 'split it into several campaigns');
+    }
+  }
+  return withoutTakenNames(cells);
 }
 
 function checkIds({ file }: ReadCampaign, drafts: readonly PlacedDraft[]): void {

@@ -1,7 +1,9 @@
 // Carries a shard's failing runs in its log, so that `ordeal submit` needs no shared storage.
 
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { LIMITS } from '../base/input/limits.ts';
+import { readBytes } from '../base/input/read-file.ts';
 import { frameBlob, unframeBlob } from './blob-frames.ts';
 import { gateCell, gateOf } from './gate.ts';
 import type { CellResult, PlannedCell } from './types.ts';
@@ -93,7 +95,7 @@ function readRunFiles(directory: string): RunFiles | null {
       if (!stats.isFile()) continue;
       bytes += stats.size;
       if (bytes > RUN_BYTES_MAX) return null;
-      files[name] = readFileSync(join(directory, name), 'latin1');
+      files[name] = readBytes(join(directory, name), LIMITS.stored).toString('latin1');
     }
   } catch {
     return null;

@@ -1,5 +1,6 @@
 // Named settings of a campaign file: what they extend, and what comes of using several.
 
+import { LIMITS, overLimit } from '../base/input/limits.ts';
 import { closest } from '../base/suggest.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
 import { type CampaignFile, type FileSettings, listOf, type OneOrMore } from './file-types.ts';
@@ -25,12 +26,12 @@ export class SettingsTable {
   }
 
   #lookUp(name: string, path: FilePath): FileSettings {
-    const known = Object.keys(this.#settings);
-    if (!known.includes(name)) throw this.#unknown(name, path, known);
+    if (!Object.hasOwn(this.#settings, name)) throw this.#unknown(name, path);
     return this.#resolve(name, []);
   }
 
-  #unknown(name: string, path: FilePath, known: readonly string[]) {
+  #unknown(name: string, path: FilePath) {
+    const known = Object.keys(this.#settings);
     const near = closest(name, known);
     const choices =
       known.length === 0
@@ -52,11 +53,12 @@ export class SettingsTable {
         'remove one of these extends entries',
       );
     }
-    const known = Object.keys(this.#settings);
+    if (above.length > LIMITS.yamlDepth.max)
+      throw overLimit(this.#file.placeOf(path), LIMITS.yamlDepth);
     const { extends: parents, ...own } = this.#settings[name] ?? {};
     const all: FileSettings = {};
     for (const parent of listOf(parents)) {
-      if (!known.includes(parent)) throw this.#unknown(parent, path, known);
+      if (!Object.hasOwn(this.#settings, parent)) throw this.#unknown(parent, path);
       Object.assign(all, this.#resolve(parent, [...above, name]));
     }
     const resolved = { ...all, ...own };

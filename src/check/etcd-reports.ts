@@ -1,10 +1,11 @@
 // Finds the reports of etcd's robustness tests among the names on a command line. A report is a
 // folder with a client-N/operations.json for each client that sent requests.
 
-import { closeSync, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs';
+import { readdirSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Coverage } from '../../checkers/etcd/checker.ts';
 import { UsageError } from '../base/errors.ts';
+import { readHead } from '../base/input/read-file.ts';
 import { count } from '../base/text.ts';
 
 /** The files that are checked as one history. */
@@ -117,11 +118,9 @@ function isClient(path: string): boolean {
 }
 
 function beginsWithOperation(path: string): boolean {
-  const head = Buffer.alloc(HEAD_BYTES);
+  let head: Buffer;
   try {
-    const descriptor = openSync(path, 'r');
-    readSync(descriptor, head);
-    closeSync(descriptor);
+    head = readHead(path, HEAD_BYTES);
   } catch {
     // The reader of histories reports why the file cannot be read.
     return false;

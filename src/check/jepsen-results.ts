@@ -1,8 +1,9 @@
 // Reads the verdict in a `results.edn` of Jepsen or Maelstrom.
 
-import { readFileSync } from 'node:fs';
 import type { CheckResult } from '../../checkers/checker.ts';
 import { messageOf } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
 import type { Json } from '../base/json.ts';
 import { parseEdn } from '../history/import/edn.ts';
 import { isObject } from '../history/op-shape.ts';
@@ -21,7 +22,7 @@ export type RecordedResults =
 export function readRecordedResults(path: string): RecordedResults {
   let results: Json | undefined;
   try {
-    [results] = parseEdn(readFileSync(path, 'utf8'), (field) => field === 'valid?');
+    [results] = parseEdn(readText(path, LIMITS.stored), (field) => field === 'valid?');
   } catch (error) {
     return { verdict: null, problem: messageOf(error) };
   }

@@ -1,16 +1,9 @@
 // Finds the tests in a `store/` folder of Jepsen or Maelstrom: `store/NAME/TIMESTAMP/`.
 
-import {
-  closeSync,
-  existsSync,
-  openSync,
-  readdirSync,
-  readSync,
-  realpathSync,
-  statSync,
-} from 'node:fs';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
+import { readHead, reading } from '../base/input/read-file.ts';
 import { RunFile, readStoredRun, type StoredRun } from '../run/stored-run.ts';
 
 /** The folder of one test. */
@@ -110,15 +103,6 @@ export function recordedOptions({ folder }: StoredTest): RecordedOptions {
 
 /** Empty where there is no such file. */
 function headOf(path: string): string {
-  let descriptor: number | undefined;
-  try {
-    if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return '';
-    descriptor = openSync(path, 'r');
-    const bytes = Buffer.alloc(LOG_HEAD_BYTES);
-    return bytes.toString('utf8', 0, readSync(descriptor, bytes));
-  } catch (cause) {
-    throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
-  } finally {
-    if (descriptor !== undefined) closeSync(descriptor);
-  }
+  const isFile = reading(path, () => statSync(path, { throwIfNoEntry: false })?.isFile());
+  return isFile ? readHead(path, LOG_HEAD_BYTES).toString() : '';
 }

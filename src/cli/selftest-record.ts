@@ -1,8 +1,9 @@
 // What `ordeal selftest` measured, kept in a file: planted bugs as a whole, findings one by one, so
 // that what takes hours can be done in parts.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { InputError, messageOf } from '../base/errors.ts';
+import { existsSync, writeFileSync } from 'node:fs';
+import { LIMITS } from '../base/input/limits.ts';
+import { readJson } from '../base/input/read-json.ts';
 
 /** How often a finding was as it is known to be. */
 export interface FindingRow {
@@ -34,11 +35,7 @@ export interface SelftestRecord {
 /** Empty where there is no such file yet. Throws an `InputError` where it cannot be read. */
 export function readRecord(path: string): SelftestRecord {
   if (!existsSync(path)) return {};
-  try {
-    return JSON.parse(readFileSync(path, 'utf8'));
-  } catch (cause) {
-    throw new InputError({ message: `cannot read ${path}: ${messageOf(cause)}`, cause });
-  }
+  return readJson(path, LIMITS.stored) as SelftestRecord;
 }
 
 /** Leaves all else in the file as it is. */

@@ -1,9 +1,11 @@
 // What `ordeal init` writes: a config file for what there is in a folder, as far as that can be
 // seen.
 
-import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readHead, readText } from '../base/input/read-file.ts';
 import { chooseServices } from './compose/choose-services.ts';
 import { openProject } from './compose/open-project.ts';
 import { exposedBy } from './compose/ports.ts';
@@ -140,8 +142,9 @@ interface Manifest {
 }
 
 function readManifest(path: string): Manifest {
+  const text = readText(path, LIMITS.settings);
   try {
-    return Object(JSON.parse(readFileSync(path, 'utf8'))) as Manifest;
+    return Object(JSON.parse(text)) as Manifest;
   } catch (cause) {
     throw new InputError({ message: `${path} is not valid JSON`, hint: 'correct the file', cause });
   }
@@ -150,9 +153,7 @@ function readManifest(path: string): Manifest {
 function isProgram(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
-    return (
-      statSync(path).isFile() && readFileSync(path).subarray(0, 4).toString('latin1') === '\x7fELF'
-    );
+    return readHead(path, 4).toString('latin1') === '\x7fELF';
   } catch {
     return false;
   }

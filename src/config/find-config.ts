@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { InputError } from '../base/errors.ts';
+import { LIMITS, type Limit } from '../base/input/limits.ts';
 
 export const CONFIG_NAMES = [
   'ordeal.config.ts',
@@ -90,4 +91,10 @@ export function systemNameOf(folder: string): string {
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-');
   return name.replace(/^-+|-+$/g, '') || 'stack';
+}
+
+/** A JavaScript config may be a bundle with its dependencies. */
+export function configLimit(path: string): Limit {
+  if (/\.[cm]?ts$/.test(path)) return LIMITS.typeScriptConfig;
+  return /\.[cm]?js$/.test(path) ? LIMITS.program : LIMITS.config;
 }

@@ -1,9 +1,10 @@
 // Makes one text of a user's node program and its files, for nodes that run where those are not.
 
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { createJiti } from 'jiti';
 import { InputError } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
 import type { PackedFile, PackedProgram } from '../node/own-program.ts';
 import type { ProgramDefinition } from './definition.ts';
 import { importFile, OURS } from './import-file.ts';
@@ -14,14 +15,14 @@ export async function packProgram(program: ProgramDefinition): Promise<string> {
   const main = fileURLToPath(program.module);
   const way = wayTo(program, await importFile(main));
   if (way === null) {
-    const place = placeOfField(main, readFileSync(main, 'utf8'), 'import.meta.url');
+    const place = placeOfField(main, readText(main, LIMITS.program), 'import.meta.url');
     const hint = 'write it as: export const NAME = defineProgram(import.meta.url, …)';
     throw new InputError({ message: `${place}: this node program is not exported`, hint });
   }
   const jiti = createJiti(import.meta.url);
   const files: Record<string, PackedFile> = {};
   const pack = (path: string): void => {
-    const source = readFileSync(path, 'utf8');
+    const source = readText(path, LIMITS.program);
     const options = { source, filename: path, ts: /ts$/.test(path), async: true };
     const code = path.endsWith('.json')
       ? `exports.__esModule = true; exports.default = ${source}`

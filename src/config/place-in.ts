@@ -1,9 +1,11 @@
 // Where in a user's own files something is, as their editor opens it: `ordeal.config.ts:12:3`.
 
-import { readFileSync } from 'node:fs';
 import { dirname, relative, sep } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
+import { RefusedInputError } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
 import { type Place, placesOf } from '../base/stack.ts';
+import { configLimit } from './find-config.ts';
 
 /** A file of the user's, and what is in it. */
 export interface FoundFile {
@@ -63,9 +65,10 @@ export function shownFile(path: string): string {
 /** Throws an `InputError`. */
 export function readConfigText(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return readText(path, configLimit(path));
   } catch (cause) {
+    if (cause instanceof RefusedInputError) throw cause;
     const hint = 'pass the file that defines your systems, or omit --config';
-    throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, hint, cause });
+    throw new InputError({ message: messageOf(cause), hint, cause });
   }
 }

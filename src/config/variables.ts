@@ -1,9 +1,11 @@
 // Environment variables in a config: `${NAME}` and `${NAME:-default}`. Their values are secrets.
 // They are filled in together with the placeholders, so a value is never read as a template.
 
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError, messageOf } from '../base/errors.ts';
+import { errorAt } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
 import type { Json } from '../base/json.ts';
 import type { UsedVariable } from '../system/variables.ts';
 import { type Scope, VARIABLES, variablesIn } from './clients/template.ts';
@@ -47,9 +49,10 @@ export class ConfigVariables {
 function readEnvFile(path: string): Readonly<Record<string, string>> {
   // A Python project may have a directory of this name.
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return {};
+  const text = readText(shownFile(path), LIMITS.settings);
   try {
-    return parseEnvFile(readFileSync(path, 'utf8'), (name) => process.env[name]);
+    return parseEnvFile(text, (name) => process.env[name]);
   } catch (cause) {
-    throw new InputError({ message: `${shownFile(path)}: ${messageOf(cause)}`, cause });
+    throw errorAt(shownFile(path), cause);
   }
 }

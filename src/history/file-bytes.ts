@@ -1,7 +1,8 @@
 // Reads parts of a file that may not fit in memory. Every function throws `InputError`.
 
 import { closeSync, openSync, readSync } from 'node:fs';
-import { InputError, messageOf } from '../base/errors.ts';
+import { LIMITS, overLimit } from '../base/input/limits.ts';
+import { reading } from '../base/input/read-file.ts';
 
 const NEWLINE = 0x0a;
 const CHUNK_BYTES = 256 * 1024;
@@ -23,6 +24,7 @@ export function* fileLines(path: string, from = 0, chunkBytes = CHUNK_BYTES): Ge
     let kept = 0;
     let offset = from;
     for (;;) {
+      if (kept >= LIMITS.line.max) throw overLimit(path, LIMITS.line);
       if (kept === buffer.length) buffer = Buffer.concat([buffer], 2 * kept);
       const next = from === 0 ? null : offset + kept;
       const read = reading(path, () => readSync(file, buffer, kept, buffer.length - kept, next));
@@ -64,12 +66,4 @@ export function openRanges(path: string): ReadRange {
   };
   openFiles.register(read, file);
   return read;
-}
-
-function reading<Result>(path: string, read: () => Result): Result {
-  try {
-    return read();
-  } catch (cause) {
-    throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
-  }
 }

@@ -1,13 +1,14 @@
 // Opens the registry that a command or a thread needs. A config file is code: it is run only where
 // a system is asked for that it may define.
 
-import { readFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { assert, InputError, UsageError } from '../base/errors.ts';
+import { assert, UsageError } from '../base/errors.ts';
+import { readText } from '../base/input/read-file.ts';
 import { closest, hintFor } from '../base/suggest.ts';
 import {
   COMPOSE_NAMES,
   CONFIG_NAMES,
+  configLimit,
   type FoundConfig,
   findConfig,
   isYaml,
@@ -94,12 +95,7 @@ async function registryOfFile(name: string): Promise<Registry> {
 
 /** Whether a config file speaks of a system of these names: it may put its own in their place. */
 function isNamedIn(path: string, names: readonly string[]): boolean {
-  let text: string;
-  try {
-    text = readFileSync(path, 'utf8');
-  } catch (cause) {
-    throw new InputError({ message: `${path} cannot be read`, cause });
-  }
+  const text = readText(path, configLimit(path));
   if (COMPOSE_NAMES.includes(basename(path))) {
     // Its services are no systems.
     const [, name = systemNameOf(dirname(path))] = /^name: *['"]?([\w-]+)/m.exec(text) ?? [];

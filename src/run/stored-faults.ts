@@ -1,8 +1,10 @@
 // The faults of a run that never came to its results, from the lines that it wrote on the way.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
+import { checkJsonSize } from '../base/input/read-json.ts';
+import { completeLines } from '../history/text-lines.ts';
 import { storedProblem } from './stored-json.ts';
 import { RunFile } from './stored-run.ts';
 import type { FaultRecord } from './types.ts';
@@ -14,15 +16,14 @@ import type { FaultRecord } from './types.ts';
 export function readHealedFaults(directory: string): readonly FaultRecord[] {
   const path = join(directory, RunFile.faults);
   if (!existsSync(path)) return [];
-  // What follows the last line feed was cut short by the end of the harness.
-  const lines = readText(path).split('\n').slice(0, -1);
-  return lines.flatMap((line, index) => {
-    const { event, ...record } = parseLine(line, `${path}:${index + 1}`);
+  return Array.from(completeLines(path), ({ text }, index) => {
+    const { event, ...record } = parseLine(text, `${path}:${index + 1}`);
     return event === 'heal' ? [record] : [];
-  });
+  }).flat();
 }
 
 function parseLine(line: string, place: string): FaultRecord & { readonly event: string } {
+  checkJsonSize(line, place);
   let value: unknown;
   try {
     value = JSON.parse(line);
@@ -32,12 +33,4 @@ function parseLine(line: string, place: string): FaultRecord & { readonly event:
   const problem = storedProblem(value, 'faults');
   if (problem !== null) throw new InputError({ message: `${place}: ${problem}` });
   return value as FaultRecord & { readonly event: string };
-}
-
-function readText(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch (cause) {
-    throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
-  }
 }

@@ -1,9 +1,11 @@
 // The JSON files of a stored run, checked by the published schemas as they are read: whoever has
 // one in hand may rely on its shape, and who changed or damaged it is told where.
 
-import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError, messageOf } from '../base/errors.ts';
+import { InputError } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
+import { readJson } from '../base/input/read-json.ts';
 import type { JsonObject } from '../base/json.ts';
 import { packageRoot } from '../base/package-root.ts';
 import { problemIn, type SchemaDocuments, withPointer } from '../schema/problem.ts';
@@ -32,7 +34,7 @@ export function storedSchema(name: StoredSchema): JsonObject {
   let schema = schemas.get(name);
   if (schema === undefined) {
     const path = join(packageRoot(), 'schemas', `${name}.schema.json`);
-    schema = JSON.parse(readFileSync(path, 'utf8')) as JsonObject;
+    schema = JSON.parse(readText(path, LIMITS.program)) as JsonObject;
     schemas.set(name, schema);
   }
   return schema;
@@ -83,10 +85,5 @@ export function storedProblem(
 
 /** Throws an `InputError` where the file is no JSON. */
 export function parseStoredJson(path: string): unknown {
-  try {
-    if (!statSync(path).isFile()) throw new Error('not a regular file');
-    return JSON.parse(readFileSync(path, 'utf8'));
-  } catch (cause) {
-    throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
-  }
+  return readJson(path, LIMITS.stored);
 }

@@ -37,8 +37,38 @@ const WRAPPERS = ['if', 'propertyNames'];
 /** The order among errors at the same depth. A misspelt key also causes a missing one. */
 const FIRST = ['type', 'callable', 'const', 'enum', 'additionalProperties', 'required'];
 
+/** Collecting all errors takes quadratic time, so a value with more members gets only its first. */
+const ALL_ERRORS_MEMBERS_MAX = 10_000;
+
 export function createExplainer(schema: JsonObject, options: SchemaOptions): Explain {
-  const settings = { allErrors: true, verbose: true, code: { optimize: false } };
+  const explainers = new Map<boolean, Explain>();
+  return (value) => {
+    const allErrors = isSmall(value);
+    const explain = explainers.get(allErrors) ?? compileExplainer(schema, options, allErrors);
+    explainers.set(allErrors, explain);
+    return explain(value);
+  };
+}
+
+function isSmall(value: unknown): boolean {
+  // A set, because the values of a TypeScript config may be circular.
+  const found = new Set([value]);
+  let count = 0;
+  for (const each of found) {
+    if (typeof each !== 'object' || each === null) continue;
+    // Descriptors, so that no getter of the user's runs.
+    const members: unknown[] = Array.isArray(each)
+      ? each
+      : Object.keys(each).map((key) => Object.getOwnPropertyDescriptor(each, key)?.value);
+    count += members.length;
+    if (count > ALL_ERRORS_MEMBERS_MAX) return false;
+    for (const member of members) found.add(member);
+  }
+  return true;
+}
+
+function compileExplainer(schema: JsonObject, options: SchemaOptions, allErrors: boolean): Explain {
+  const settings = { allErrors, verbose: true, code: { optimize: false } };
   const { ajv, documents, uri } = schemaSet(schema, options, settings);
   const uris = urisOfParts(documents);
   const compile: Compile = (part) => {

@@ -1,9 +1,11 @@
 // The files of a corpus: one for each distinct failure, and one for each batch of passed seeds.
 // Hunts on several machines can share a folder, because each writes its own files atomically.
 
-import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
 import { randomSeed } from '../base/random.ts';
 import { shortHash } from '../base/short-hash.ts';
 import type { RunSpec } from '../run/types.ts';
@@ -137,9 +139,10 @@ function namesIn(path: string): readonly string[] {
   }
 }
 
+/** Null for a file that is unreadable or too large, which the hunt reports as damaged. */
 function textOf(path: string): string | null {
   try {
-    return readFileSync(path, 'utf8');
+    return readText(path, LIMITS.stored);
   } catch {
     return null;
   }

@@ -2,6 +2,8 @@
 
 import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
+import { LIMITS, overLimit } from '../base/input/limits.ts';
+import { requireRegularFile } from '../base/input/read-file.ts';
 import type { JsonObject } from '../base/json.ts';
 
 /** Bytes read at one time, so that a long history never holds up other requests for long. */
@@ -27,6 +29,7 @@ export class Tail {
   read(take: (line: JsonObject) => void): void {
     this.#isBehind = false;
     if (!existsSync(this.#path)) return;
+    requireRegularFile(this.#path);
     const file = openSync(this.#path, 'r');
     try {
       const { size } = fstatSync(file);
@@ -34,7 +37,9 @@ export class Tail {
       const length = readSync(file, chunk, 0, chunk.length, this.#position);
       this.#position += length;
       this.#isBehind = this.#position < size;
-      const lines = (this.#rest + this.#decoder.write(chunk.subarray(0, length))).split('\n');
+      const lines = this.#decoder.write(chunk.subarray(0, length)).split('\n');
+      if (this.#rest.length > LIMITS.line.max) throw overLimit(this.#path, LIMITS.line);
+      lines[0] = this.#rest + lines[0];
       this.#rest = lines.pop() ?? '';
       for (const line of lines) takeLine(line, take);
     } finally {

@@ -1,8 +1,9 @@
 // JSON files that people hand to Ordeal: read, checked against a schema, and complained about by
 // file, line and path, with what would do.
 
-import { readFileSync } from 'node:fs';
 import { InputError, messageOf } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readJsonText } from '../base/input/read-json.ts';
 import type { JsonObject } from '../base/json.ts';
 import { lineOfJsonError } from '../base/json-error.ts';
 import { clip } from '../base/text.ts';
@@ -13,12 +14,14 @@ export type ExampleFor = (path: string, value: unknown) => unknown;
 
 /** An example is there to be read: longer ones are cut. */
 const EXAMPLE_MAX = 300;
+/** Finding the line of an error parses the text some twenty times. */
+const LOCATED_LENGTH_MAX = 4 * 2 ** 20;
 
 /**
  * Throws an `InputError` where the file cannot be read, is no JSON, or is not what the schema says.
  */
 export function readJsonFile(path: string, schema: JsonObject, exampleFor: ExampleFor): unknown {
-  return checkJson(path, parse(path, readText(path)), schema, exampleFor);
+  return checkJson(path, parse(path, readJsonText(path, LIMITS.plan)), schema, exampleFor);
 }
 
 /** The same check for a value that was passed inline. `path` names its source in errors. */
@@ -37,20 +40,12 @@ export function checkJson(
   });
 }
 
-function readText(path: string): string {
-  try {
-    // Some editors on Windows start a file with a byte order mark.
-    return readFileSync(path, 'utf8').replace(/^\ufeff/, '');
-  } catch (cause) {
-    throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
-  }
-}
-
 function parse(path: string, text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    const message = `${path}:${lineOfJsonError(text)}: invalid JSON: ${messageOf(cause)}`;
+    const place = text.length > LOCATED_LENGTH_MAX ? path : `${path}:${lineOfJsonError(text)}`;
+    const message = `${place}: invalid JSON: ${messageOf(cause)}`;
     throw new InputError({ message, cause });
   }
 }

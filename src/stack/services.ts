@@ -1,8 +1,9 @@
 // A test's access to the services of a stack: addresses, commands, logs and health checks.
 
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { assert, messageOf, UsageError } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
 import { hintFor } from '../base/suggest.ts';
 import { abilityOf } from '../faults/vocabulary/ability-of.ts';
 import { deploymentFor } from '../registry/node-kind.ts';
@@ -113,7 +114,7 @@ export class Services {
   async logs(service: string): Promise<string> {
     this.#named(service);
     const path = join(this.#run.dependencies.directory ?? '', 'nodes', `${service}.log`);
-    const lines = (await readFile(path, 'utf8')).split('\n').slice(0, -1);
+    const lines = readText(path, LIMITS.program).split('\n').slice(0, -1);
     return lines
       .map((line) => {
         const { time: _, ...entry } = JSON.parse(line);

@@ -2,4 +2,5 @@
 // is parsed once.
 
 import './house/layers.ts';
+import './house/reads.ts';
 import './house/tidy.ts';

@@ -1,7 +1,6 @@
 // A campaign as a Kubernetes Indexed Job, for both `export` and `submit`. Each index runs one shard.
 // https://kubernetes.io/docs/concepts/workloads/controllers/job/#completion-mode
 
-import { InputError } from '../../base/errors.ts';
 import { shardArguments } from '../shard.ts';
 import type { CampaignPlan } from '../types.ts';
 import { DEFAULT_IMAGE, DEFAULT_REQUESTS, type PodSettings } from './pod-settings.ts';
@@ -34,20 +33,8 @@ export const SUBMISSION_LABEL = 'dev.ordeal/submission';
 const FILE_NAME = 'ordeal.campaign.yaml';
 /** A pod's host name is the Job's name and an index, and has at most 63 characters. */
 const NAME_MAX = 40;
-/** A ConfigMap holds 1 MiB, including its metadata. */
-const FILE_BYTES_MAX = 1_000_000;
 /** How long a finished Job remains if Ordeal was killed, or its laptop is asleep. */
 const TTL_SECONDS = 3_600;
-
-/** Throws an `InputError` if the campaign file does not fit into a ConfigMap. */
-export function requireSmallFile(path: string, file: string): void {
-  const bytes = Buffer.byteLength(file);
-  if (bytes <= FILE_BYTES_MAX) return;
-  throw new InputError({
-    message: `${path}: too large for a ConfigMap: expected at most ${FILE_BYTES_MAX} bytes, got ${bytes}`,
-    hint: 'use seed ranges instead of lists, or split the campaign',
-  });
-}
 
 /** `id` has at most eight characters. */
 export function jobName({ name, hash }: CampaignPlan, id: string = hash.slice(0, 8)): string {

@@ -1,12 +1,12 @@
 // What `ordeal export kubernetes|slurm FILE` does: a campaign as a job of an engine that is there
 // already. `ordeal export traces RUN`: a run as OpenTelemetry has it.
 
-import { readFileSync } from 'node:fs';
 import { UsageError } from '../../base/errors.ts';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { count } from '../../base/text.ts';
 import { slurmJob } from '../../campaign/export-slurm.ts';
-import { requireSmallFile } from '../../campaign/kubernetes/manifests.ts';
 import type { PodSettings } from '../../campaign/kubernetes/pod-settings.ts';
 import { planCampaign } from '../../campaign/plan.ts';
 import { bundled } from '../../registry/registry.ts';
@@ -64,8 +64,7 @@ export async function run(
     return exitCodes.valid;
   }
   const { kubernetesJob } = await import('../../campaign/export-kubernetes.ts');
-  const file = readFileSync(path, 'utf8');
-  requireSmallFile(path, file);
+  const file = readText(path, LIMITS.configMap);
   output.text(kubernetesJob({ ...options, plan, deadlineMs, file }));
   return exitCodes.valid;
 }

@@ -1,9 +1,10 @@
 // Prepares `ordeal submit kubernetes`.
 
-import { readFileSync } from 'node:fs';
 import { CapabilityError, UsageError } from '../../base/errors.ts';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 import { chooseCluster } from '../../campaign/kubernetes/cluster.ts';
-import { requireSmallFile, SUBMISSION_LABEL } from '../../campaign/kubernetes/manifests.ts';
+import { SUBMISSION_LABEL } from '../../campaign/kubernetes/manifests.ts';
 import { runOnKubernetes } from '../../campaign/kubernetes/submit.ts';
 import { span } from '../../report/line.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
@@ -15,8 +16,7 @@ export async function prepareKubernetes({
   options,
   output,
 }: SubmitRequest): Promise<Scheduler> {
-  const file = readFileSync(path, 'utf8');
-  requireSmallFile(path, file);
+  const file = readText(path, LIMITS.configMap);
   const dockerCell = plan.cells.find(({ spec }) => spec.runtime === 'docker');
   if (dockerCell !== undefined) {
     throw new CapabilityError({

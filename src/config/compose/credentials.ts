@@ -1,6 +1,8 @@
 // Infers the login of a database from the variables that its official image reads.
 
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 import { wordsOf } from './known-images.ts';
 import type { ComposeService } from './types.ts';
 
@@ -68,5 +70,5 @@ function secretOf({ process: { env, container, files } }: ComposeService, name: 
   const mount = container?.mounts.find((each) => each.target === target);
   const path = mount?.path ?? mount?.copyOf;
   const isFile = path !== undefined && statSync(path, { throwIfNoEntry: false })?.isFile();
-  return (isFile ? readFileSync(path, 'utf8') : files[target ?? ''])?.trimEnd() ?? env[name];
+  return (isFile ? readText(path, LIMITS.settings) : files[target ?? ''])?.trimEnd() ?? env[name];
 }

@@ -1,14 +1,15 @@
 // Parses `.env` and `env_file` with the same results as compose-go. Errors name the line but never
 // its content, which may be a secret.
 
-import { messageOf } from '../../base/errors.ts';
+import { errorAt } from '../../base/errors.ts';
+import { createMeter, LIMITS } from '../../base/input/limits.ts';
 import { interpolate, type Variables } from './interpolate.ts';
 
 type Values = Readonly<Record<string, string>>;
 
-const BLANKS_AND_COMMENTS = /(?:\s+|#[^\n]*)*/y;
+const BLANKS_OR_COMMENT = /\s+|#[^\n]*/y;
 /** `NAME=`, `export NAME=`, `NAME: `, or a name alone on its line. */
-const NAME = /(?:export[^\S\n]+)?([\p{L}\p{N}_.[\]-]*)[^\S\n]*(?:([=:])[^\S\n]*|\n|$)/uy;
+const NAME = /(?:export[^\S\n]+(?![^\S\n]))?([\p{L}\p{N}_.[\]-]*)[^\S\n]*(?:([=:])[^\S\n]*|\n|$)/uy;
 const QUOTED = /"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'/sy;
 const REST_OF_LINE = /[^\n]*/y;
 const ESCAPES: Values = {
@@ -32,6 +33,8 @@ export function parseEnvFile(content: string, outer: Variables, earlier: Values 
   const text = normalized(content);
   const found = new Map(Object.entries(earlier));
   const variables: Variables = (name) => outer(name) ?? found.get(name);
+  const meter = createMeter(LIMITS.expansion);
+  const expand = (value: string): string => interpolate(value, variables, undefined, meter);
   let offset = 0;
   const take = (pattern: RegExp): RegExpExecArray | null => {
     pattern.lastIndex = offset;
@@ -42,14 +45,15 @@ export function parseEnvFile(content: string, outer: Variables, earlier: Values 
   const takeValue = (): string => {
     if (text[offset] !== '"' && text[offset] !== "'") {
       const [beforeComment = ''] = (take(REST_OF_LINE)?.[0] ?? '').split(' #');
-      return interpolate(beforeComment.trimEnd(), variables);
+      return expand(beforeComment.trimEnd());
     }
     const [, double, single] = take(QUOTED) ?? [];
-    if (double !== undefined) return interpolate(unescaped(double), variables);
+    if (double !== undefined) return expand(unescaped(double));
     if (single === undefined) throw new Error('a quote is not closed');
     return single.replace(/\\(.)/gs, (pair, next) => (next === "'" ? next : pair));
   };
-  for (take(BLANKS_AND_COMMENTS); offset < text.length; take(BLANKS_AND_COMMENTS)) {
+  while (offset < text.length) {
+    if (take(BLANKS_OR_COMMENT) !== null) continue;
     const start = offset;
     try {
       const [, name, sign] = take(NAME) ?? [];
@@ -57,7 +61,7 @@ export function parseEnvFile(content: string, outer: Variables, earlier: Values 
       const value = sign === undefined ? outer(name) : takeValue();
       if (value !== undefined && name !== '') found.set(name, value);
     } catch (error) {
-      throw new Error(`line ${text.slice(0, start).split('\n').length}: ${messageOf(error)}`);
+      throw errorAt(`line ${text.slice(0, start).split('\n').length}`, error);
     }
   }
   return Object.fromEntries(found);

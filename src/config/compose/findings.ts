@@ -71,13 +71,11 @@ export class Findings {
 
   /** Throws one `InputError` for all problems. `without` are the services already left out. */
   throwProblems(without: readonly string[]): void {
-    const problems = [...this.#problems.values()].sort((a, b) =>
-      a.message.localeCompare(b.message, 'en', { numeric: true }),
-    );
-    const [first] = problems;
-    if (first === undefined) return;
+    if (this.#problems.size === 0) return;
+    const { compare } = new Intl.Collator('en', { numeric: true });
+    const problems = [...this.#problems.values()].sort((a, b) => compare(a.message, b.message));
     const hint = this.#refusedServices.size === 0 ? undefined : this.#leaveOutHint(without);
-    if (problems.length === 1 && hint === undefined) throw first;
+    if (problems.length === 1 && hint === undefined) throw problems[0];
     throw new InputErrorList(problems, hint);
   }
 

@@ -1,6 +1,8 @@
 // Variables in Compose files and env files: `${VAR:-default}` and its relatives, with the same
 // results as compose-go. Errors never contain the text, which may be a secret.
 
+import { createMeter, LIMITS, type Meter } from '../../base/input/limits.ts';
+
 /** The value of a variable; undefined if it is not set. */
 export type Variables = (name: string) => string | undefined;
 
@@ -12,14 +14,17 @@ const REFERENCE = /\$(?:\$|([a-z_]\w*)|\{(?:([a-z_]\w*)(?:(:?[-+?])[^\n]*)?\})?)
 
 /**
  * Replaces the variables in a text. `$$` stands for `$`, and a `$` that starts no variable is kept.
- * Throws an `Error` if a required variable is missing, or a `${` is malformed.
+ * Throws an `Error` if a required variable is missing, or a `${` is malformed. The texts of one
+ * file share a `meter`, because each variable can double the previous one.
  */
 export function interpolate(
   text: string,
   variables: Variables,
   onUnset: OnUnset = () => undefined,
+  meter: Meter = createMeter(LIMITS.expansion),
 ): string {
-  const expand = (part: string): string => interpolate(part, variables, onUnset);
+  meter(text.length);
+  const expand = (part: string): string => interpolate(part, variables, onUnset, meter);
   return text.replace(
     REFERENCE,
     (
@@ -35,6 +40,7 @@ export function interpolate(
         throw new Error('invalid variable: expected a name and a closing brace after "${"');
       }
       const value = variables(name);
+      meter(value?.length ?? 0);
       if (operator === undefined) {
         const isDeliberate = braced !== undefined || looksDeliberate(name, text[offset - 1]);
         if (value === undefined) onUnset(isDeliberate ? name : null);

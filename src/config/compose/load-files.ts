@@ -1,6 +1,7 @@
 // Loads the files of a project into one tree: follows `include` and `extends`, and merges.
 
 import { dirname } from 'node:path';
+import { createMeter, LIMITS, type Meter } from '../../base/input/limits.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { LocatedFile } from '../../yaml/located-file.ts';
 import { shownFile } from '../place-in.ts';
@@ -11,8 +12,6 @@ import { parseFile } from './parse-file.ts';
 import type { ProjectFiles, ProjectPath } from './project-file.ts';
 
 const INCLUDED = ['services', 'volumes', 'networks', 'secrets', 'configs'];
-/** Files that each include the next one twice would otherwise take exponential time. */
-const FILES_MAX = 1_000;
 
 export interface ParsedFile {
   /** The real path, by which cycles are recognized. */
@@ -22,7 +21,10 @@ export interface ParsedFile {
 
 export class FileLoader {
   readonly #files: ProjectFiles;
-  #opened = 0;
+  /** Files that each include the next one twice would otherwise take exponential time. */
+  readonly #opened: Meter = createMeter(LIMITS.projectFiles);
+  readonly #values: Meter = createMeter(LIMITS.projectValues);
+  readonly #parsed = new Map<string, LocatedFile>();
 
   constructor(files: ProjectFiles) {
     this.#files = files;
@@ -35,14 +37,13 @@ export class FileLoader {
 
   /** Parses a file of the project. Throws an `InputError`. */
   open(file: ProjectPath, origin: Origin): ParsedFile {
-    this.#opened += 1;
-    if (this.#opened > FILES_MAX)
-      throw file.at.problem(`the project refers to more than ${FILES_MAX} files`);
-    const text = this.#files.read(file, String);
-    return {
-      path: file.real,
-      content: parseFile(new LocatedFile(shownFile(file.path), text), origin),
-    };
+    this.#opened(1, file.at.place);
+    const located =
+      this.#parsed.get(file.path) ??
+      new LocatedFile(shownFile(file.path), this.#files.read(file, String, LIMITS.config));
+    this.#parsed.set(file.path, located);
+    this.#values(located.valueCount, located.path);
+    return { path: file.real, content: parseFile(located, origin) };
   }
 
   #resolved({ path, content }: ParsedFile, chain: readonly string[]): ComposeValue {

@@ -10,6 +10,7 @@ import {
   type Scalar as YamlScalar,
 } from 'yaml';
 import { messageOf } from '../../base/errors.ts';
+import { createMeter, LIMITS, type Meter, RefusedInputError } from '../../base/input/limits.ts';
 import type { FilePath, LocatedFile } from '../../yaml/located-file.ts';
 import {
   ComposeValue,
@@ -23,8 +24,9 @@ import { plainScalarText } from './plain-scalars.ts';
 
 /** `path` leads to the Compose content within the file. Throws an `InputError`. */
 export function parseFile(file: LocatedFile, origin: Origin, path: FilePath = []): ComposeValue {
-  // Rejects aliases that are unknown, circular, or expand without bound.
+  // Rejects merge keys whose values are not maps.
   file.value();
+  const meter = createMeter(LIMITS.expansion);
   const placeOf = (node: unknown): string =>
     file.placeAt(isNode(node) ? (node.range?.[0] ?? 0) : 0);
 
@@ -39,7 +41,7 @@ export function parseFile(file: LocatedFile, origin: Origin, path: FilePath = []
 
   const contentOf = (node: unknown, key: string): ValueParts['content'] => {
     if (isMap(node)) return fieldsOf(node);
-    if (isScalar(node)) return scalarOf(node, origin);
+    if (isScalar(node)) return scalarOf(node, origin, (amount) => meter(amount, file.path));
     if (!isSeq(node)) return null;
     const items = node.items.map((item) => read(item, key, placeOf(item)));
     return items.filter(({ parts }) => parts.tag !== '!reset');
@@ -70,7 +72,7 @@ export function parseFile(file: LocatedFile, origin: Origin, path: FilePath = []
   );
 }
 
-function scalarOf(node: YamlScalar, { environment }: Origin): Scalar | null {
+function scalarOf(node: YamlScalar, { environment }: Origin, meter: Meter): Scalar | null {
   if (node.value === null) return null;
   const written = node.source ?? String(node.value);
   const isPlain = node.type === 'PLAIN' && node.tag === undefined;
@@ -85,9 +87,11 @@ function scalarOf(node: YamlScalar, { environment }: Origin): Scalar | null {
         return environment[name];
       },
       (name) => unset.push(name),
+      meter,
     );
     return { text, written, unset, used, failure: null };
   } catch (error) {
+    if (error instanceof RefusedInputError) throw error;
     return { text: written, written, unset, failure: messageOf(error) };
   }
 }

@@ -1,6 +1,7 @@
 // The TCP ports on which a service listens, as far as the project shows them.
 
-import { readFileSync } from 'node:fs';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 import type { ServerSource } from '../../runtime/implementation.ts';
 import type { ComposeValue } from './compose-value.ts';
 import { usualPorts } from './known-images.ts';
@@ -52,7 +53,7 @@ function containerPorts(at: ComposeValue): readonly number[] {
 
 /** The TCP ports in the `EXPOSE` lines of a Dockerfile. */
 export function exposedBy(dockerfile: string): readonly number[] {
-  const lines = readFileSync(dockerfile, 'utf8').matchAll(/^\s*EXPOSE\s+(.+)$/gim);
+  const lines = readText(dockerfile, LIMITS.settings).matchAll(/^[^\S\r\n]*EXPOSE\s+(.+)$/gim);
   const ports = [...lines].flatMap(([, line = '']) =>
     [...line.matchAll(/\b(\d{1,5})(?!\/udp)\b/g)].map(([, port]) => Number(port)),
   );

@@ -1,14 +1,14 @@
 // Locates the paths that a Compose file names. Nothing outside the project is ever read, not even
 // through a symbolic link.
 
-import { readFileSync, readlinkSync, realpathSync, type Stats, statSync } from 'node:fs';
+import { readlinkSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { messageOf } from '../../base/errors.ts';
+import { hintOf, messageOf } from '../../base/errors.ts';
+import { createMeter, LIMITS, type Limit, type Meter, overLimit } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 import type { ComposeValue } from './compose-value.ts';
 
-/** Far more than any Compose file, env file or Dockerfile has. */
-const BYTES_MAX = 4 * 1024 * 1024;
 const LINKS_MAX = 40;
 
 export interface ProjectPath {
@@ -25,6 +25,7 @@ export interface ProjectPath {
 
 export class ProjectFiles {
   readonly #root: string;
+  readonly #bytesRead: Meter = createMeter(LIMITS.projectBytes);
 
   constructor(root: string) {
     this.#root = realPathOf(root);
@@ -55,13 +56,20 @@ export class ProjectFiles {
   }
 
   /** Applies `parse` to the text of a file of the project. Throws an `InputError`. */
-  read<T = string>(file: ProjectPath, parse: (text: string) => T): T {
+  read<T = string>(
+    file: ProjectPath,
+    parse: (text: string) => T,
+    limit: Limit = LIMITS.settings,
+  ): T {
     const path = this.require(file, 'file');
     try {
-      if (statSync(path).size > BYTES_MAX) throw new Error('the file is larger than 4 MiB');
-      return parse(readFileSync(path, 'utf8'));
+      const { size } = statSync(path);
+      // The reader would name the path, which may contain the value of a secret variable.
+      if (size > limit.max) throw overLimit(null, limit);
+      this.#bytesRead(size);
+      return parse(readText(path, limit));
     } catch (error) {
-      throw file.at.problem(`${file.shown}: ${messageOf(error)}`);
+      throw file.at.problem(`${file.shown}: ${messageOf(error)}`, hintOf(error));
     }
   }
 }

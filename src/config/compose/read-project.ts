@@ -1,6 +1,7 @@
 // Reads a Compose project. Every field is supported, left out with a note, or refused with its
 // position, and all problems are reported together.
 
+import { LIMITS, overLimit } from '../../base/input/limits.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { ComposeValue } from './compose-value.ts';
 import { checkDependencies, withLinks } from './dependencies.ts';
@@ -63,6 +64,7 @@ function projectOf(
   checkKeys(tree, FIELDS);
   const listed = new Map(tree.field('services')?.fields());
   if (listed.size === 0) throw tree.problem('the file has no services', 'add services:');
+  if (listed.size > LIMITS.projectServices.max) throw overLimit(tree.place, LIMITS.projectServices);
   for (const name of without.filter((each) => !listed.has(each))) {
     findings.report(
       tree.problem(`without: unknown service ${name}`, hintFor(name, [...listed.keys()])),

@@ -1,7 +1,8 @@
 // Encodes the fields of a form, as URL parameters or as multipart/form-data.
 
-import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readBytes } from '../../base/input/read-file.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { fill, fillText, type Scope, textOfValue } from '../clients/template.ts';
 import type { FilePart } from '../steps/definition.ts';
@@ -55,6 +56,6 @@ function partOf(name: string, part: FilePart, scope: Scope, folder: string): Buf
     Buffer.from(`${head.join('')}\r\n\r\n`),
     file === undefined
       ? Buffer.from(textOfValue(fill(content, scope) ?? null))
-      : readFileSync(resolve(folder, file)),
+      : readBytes(resolve(folder, file), LIMITS.upload),
   ]);
 }

@@ -2,6 +2,8 @@
 
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { LIMITS } from '../../base/input/limits.ts';
+import { checkFile } from '../../base/input/read-file.ts';
 import { attempt, isOutcome } from '../../system/outcome.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { targetOf } from '../clients/http-mapping.ts';
@@ -56,7 +58,10 @@ function checkBody(at: LocatedValue, folder: string): void {
     const file = part.field('file');
     if (file === null) continue;
     if (part.field('content') !== null) throw file.problem('file cannot be combined with content');
-    if (statSync(resolve(folder, file.text()), { throwIfNoEntry: false })?.isFile()) continue;
-    throw file.problem(`${file.text()} is not a file`, 'write its path relative to the config');
+    const path = resolve(folder, file.text());
+    if (!statSync(path, { throwIfNoEntry: false })?.isFile()) {
+      throw file.problem(`${file.text()} is not a file`, 'write its path relative to the config');
+    }
+    checkFile(path, LIMITS.upload);
   }
 }

@@ -3,6 +3,7 @@
 
 import { isMap, isNode, isSeq } from 'yaml';
 import { InputError } from '../../base/errors.ts';
+import { LIMITS, type Limit } from '../../base/input/limits.ts';
 import { type FilePath, LocatedFile } from '../../yaml/located-file.ts';
 import type { Ports } from '../definition.ts';
 import { type FoundFile, shownFile } from '../place-in.ts';
@@ -39,7 +40,9 @@ export class DefinitionFile extends LocatedFile {
   constructor(source: FoundFile, name: string, written: object, ports: Ports) {
     const locate = locator(source, name);
     const data = copy(written, [], { locate, ports, keepsFunctions: false });
-    super(shownFile(source.path), JSON.stringify({ systems: { [name]: data } }));
+    // Code generated these values, and they are in memory already.
+    const tokens: Limit = { ...LIMITS.configTokens, max: Number.POSITIVE_INFINITY };
+    super(shownFile(source.path), JSON.stringify({ systems: { [name]: data } }), tokens);
     this.fields = copy(written, [], { locate, ports, keepsFunctions: true });
     this.#locate = locate;
   }

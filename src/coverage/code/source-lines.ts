@@ -1,10 +1,11 @@
 // Turns V8's counts for ranges of a script into counts for the lines of its original sources.
 
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { AnyMap, eachMapping } from '@jridgewell/trace-mapping';
 import type { CountedScript } from '../../base/block-counter.ts';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readBytes } from '../../base/input/read-file.ts';
 import type { FileCounts } from './line-counts.ts';
 
 /** A word or literal in a script, and its line in the original source. */
@@ -59,7 +60,9 @@ export class SourceLines {
     try {
       const isInline = link.startsWith('data:');
       const mapUrl = isInline ? new URL(url) : new URL(link, url);
-      const json = isInline ? Buffer.from(link.split(',')[1] ?? '', 'base64') : readFile(mapUrl);
+      const json = isInline
+        ? Buffer.from(link.split(',')[1] ?? '', 'base64')
+        : readBytes(fileURLToPath(mapUrl), LIMITS.program);
       const map = new AnyMap(String(json), mapUrl.href);
       const sources = new Map(map.resolvedSources.map((source) => [source, this.#open(source)]));
       const found = [...sources.values()].flatMap((source) => source ?? []);
@@ -102,16 +105,10 @@ export class SourceLines {
 /** Null if the file cannot be read. */
 export function hashOfSource(path: string): string | null {
   try {
-    return createHash('sha256').update(readFile(path)).digest('hex');
+    return createHash('sha256').update(readBytes(path, LIMITS.program)).digest('hex');
   } catch {
     return null;
   }
-}
-
-/** Reading a pipe or a device might never end. */
-function readFile(path: string | URL): Buffer {
-  if (!statSync(path).isFile()) throw new Error(`${path} is not a regular file`);
-  return readFileSync(path);
 }
 
 function lineStarts(text: string): readonly number[] {

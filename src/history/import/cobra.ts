@@ -5,16 +5,9 @@
 //
 // What was read is told by the number of its write, and the initial state by three of its own.
 
-import {
-  closeSync,
-  existsSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  readSync,
-  statSync,
-} from 'node:fs';
+import { createReadStream, existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { readHead } from '../../base/input/read-file.ts';
 import { badInput } from '../place.ts';
 import type { EventSink } from './event.ts';
 import { SessionTransactions } from './session-transactions.ts';
@@ -32,25 +25,14 @@ const HEAD_BYTES = 10;
 export function isLogFolder(path: string): boolean {
   if (!existsSync(path) || !statSync(path).isDirectory()) return false;
   const logs = logsIn(path);
-  return logs.length > 0 && logs.every((log) => isCobra(headOf(join(path, log))));
-}
-
-/** As much as it takes to recognise a log. */
-function headOf(path: string): Buffer {
-  const head = Buffer.alloc(HEAD_BYTES);
-  const file = openSync(path, 'r');
-  try {
-    return head.subarray(0, readSync(file, head));
-  } finally {
-    closeSync(file);
-  }
+  return logs.length > 0 && logs.every((log) => isCobra(readHead(join(path, log), HEAD_BYTES)));
 }
 
 /** The logs of a folder as one stream. */
 export async function* logChunks(folder: string): AsyncGenerator<Buffer> {
   for (const log of logsIn(folder)) {
     yield Buffer.from(NEXT_CLIENT);
-    yield readFileSync(join(folder, log));
+    yield* createReadStream(join(folder, log));
   }
 }
 
@@ -69,32 +51,45 @@ export function isCobra(head: Buffer): boolean {
 }
 
 /** Hands on every transaction, and gives their number. */
-export function readCobra(bytes: Buffer, file: string, sink: EventSink): number {
+export async function readCobra(
+  chunks: AsyncIterable<Buffer>,
+  file: string,
+  sink: EventSink,
+): Promise<number> {
   const transactions = new SessionTransactions(sink);
   let session = 0;
   let txn: number | null = null;
   let count = 0;
-  for (let at = 0; at < bytes.length; ) {
-    const letter = String.fromCharCode(bytes[at++] as number);
-    if (letter === NEXT_CLIENT && txn === null) {
-      session++;
-      continue;
+  const corrupt = (): Error => {
+    const id = txn === null ? count + 1 : count;
+    return badInput({ file, line: id }, `transaction ${id} is corrupt or truncated`);
+  };
+  /** Returns the start of a record that the next chunk continues. */
+  const readRecords = (bytes: Buffer): Buffer => {
+    for (let at = 0; at < bytes.length; ) {
+      const letter = String.fromCharCode(bytes[at++] as number);
+      if (letter === NEXT_CLIENT && txn === null) {
+        session++;
+        continue;
+      }
+      const length = 8 * (NUMBERS[letter] ?? 0);
+      if (length === 0 || (letter === 'S') !== (txn === null)) throw corrupt();
+      if (at + length > bytes.length) return bytes.subarray(at - 1);
+      const number = (index: number): bigint => bytes.readBigUInt64BE(at + 8 * index);
+      if (txn === null) txn = transactions.begin(session, 'ok', ++count);
+      else if (letter === 'C') txn = null;
+      else if (letter === 'W') transactions.add(txn, 'w', String(number(1)), String(number(0)));
+      else {
+        const write = number(1);
+        transactions.add(txn, 'r', String(number(2)), INITIAL.has(write) ? 0 : String(write));
+      }
+      at += length;
     }
-    const length = 8 * (NUMBERS[letter] ?? 0);
-    if (length === 0 || at + length > bytes.length || (letter === 'S') !== (txn === null)) {
-      const id = txn === null ? count + 1 : count;
-      throw badInput({ file, line: id }, `transaction ${id} is corrupt or truncated`);
-    }
-    const number = (index: number): bigint => bytes.readBigUInt64BE(at + 8 * index);
-    if (txn === null) txn = transactions.begin(session, 'ok', ++count);
-    else if (letter === 'C') txn = null;
-    else if (letter === 'W') transactions.add(txn, 'w', String(number(1)), String(number(0)));
-    else {
-      const write = number(1);
-      transactions.add(txn, 'r', String(number(2)), INITIAL.has(write) ? 0 : String(write));
-    }
-    at += length;
-  }
+    return Buffer.alloc(0);
+  };
+  let rest: Buffer = Buffer.alloc(0);
+  for await (const chunk of chunks) rest = readRecords(Buffer.concat([rest, chunk]));
+  if (rest.length > 0) throw corrupt();
   if (txn !== null) throw badInput({ file, line: count }, `transaction ${count} is unterminated`);
   transactions.finish();
   return count;

@@ -6,6 +6,8 @@
 //   5 numbers  text  start  end  sessions of transactions of events
 //   an event: is a write: 1  variable: 8  value: 8  succeeded: 1;  after the events: committed: 1
 
+import { LIMITS } from '../../base/input/limits.ts';
+import { decodeText } from '../../base/input/read-file.ts';
 import type { Json } from '../../base/json.ts';
 import { parseJsonLine } from '../jsonl.ts';
 import { isObject } from '../op-shape.ts';
@@ -51,7 +53,7 @@ export function readDbcop(bytes: Buffer, file: string, sink: EventSink): number 
 }
 
 function readJson(bytes: Buffer, file: string, take: Take): void {
-  const text = bytes.toString('utf8');
+  const text = decodeText(bytes, file, LIMITS.jsonHistory);
   const place = { file, line: 1 };
   const json = parseJsonLine(text, place);
   checkExact(json, text, place);
@@ -109,7 +111,9 @@ function readBincode(bytes: Buffer, file: string, take: Take): void {
     }
     for (let session = 0, sessions = number(); session < sessions; session++) {
       for (let left = number(); left > 0; left--) {
-        const events = Array.from({ length: number() }, event);
+        // The length may be corrupt, so it must not size an array.
+        const events: ReturnType<typeof event>[] = [];
+        for (let unread = number(); unread > 0; unread--) events.push(event());
         const isCommitted = isTrue();
         // What an event of a committed transaction failed to do, it did not do.
         take(session, isCommitted ? events.filter(({ isDone }) => isDone) : events, isCommitted);

@@ -6,6 +6,7 @@
 //   [0 :invoke :read nil]\n[0 :ok …]      an operation may be a vector, too
 
 import { isUtf8 } from 'node:buffer';
+import { LIMITS, overLimit } from '../../base/input/limits.ts';
 import { badInput, shortened } from '../place.ts';
 import type { Notation } from './formats.ts';
 import { JsonCursor } from './json-cursor.ts';
@@ -57,6 +58,7 @@ export class FormSplitter implements BlockParser {
   #line = 1;
   #formLine = 1;
   #pieces: Buffer[] = [];
+  #piecesBytes = 0;
   readonly #cursor = new JsonCursor();
 
   /** `emit` is given the text of each operation and the line on which it starts. */
@@ -89,6 +91,11 @@ export class FormSplitter implements BlockParser {
     }
     // Blocks are reused by the reader, so the beginning of an unfinished form is copied.
     if (this.#isInForm()) this.#pieces.push(Buffer.from(bytes.subarray(from, end)));
+    this.#piecesBytes =
+      (this.#pieces.length > 1 ? this.#piecesBytes : 0) + (this.#pieces.at(-1)?.length ?? 0);
+    if (this.#piecesBytes > LIMITS.line.max) {
+      throw overLimit(`${this.#file}:${this.#formLine}`, LIMITS.line);
+    }
   }
 
   unfinishedLine(bytes: Buffer, start: number, end: number): void {

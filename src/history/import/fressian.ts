@@ -3,6 +3,7 @@
 // tag of its own is given to who knows the tag. Written after the table of codes of
 // https://github.com/Datomic/fressian.
 
+import { expandedBytesMax } from '../../base/input/limits.ts';
 import { canonicalJson, type Json } from '../../base/json.ts';
 import { sorted } from './edn.ts';
 import { isExact } from './exact-numbers.ts';
@@ -50,6 +51,10 @@ export class FressianReader {
   readonly #readTag: TagReader;
   #at = 0;
   #depth = 0;
+  /** The bytes that each cached object would take without references. */
+  readonly #cachedBytes: number[] = [];
+  #referencedBytes = 0;
+  readonly #referencedBytesMax: number;
   /** Objects that are referred to later, and tags with their number of parts. */
   #cached: Json[] = [];
   #structs: (readonly [string, number])[] = [];
@@ -57,6 +62,7 @@ export class FressianReader {
   constructor(bytes: Buffer, readTag: TagReader) {
     this.#bytes = bytes;
     this.#readTag = readTag;
+    this.#referencedBytesMax = expandedBytesMax(bytes.length);
   }
 
   get hasMore(): boolean {
@@ -161,13 +167,21 @@ export class FressianReader {
   #cachedAt(index: number): Json {
     const value = this.#cached[index];
     if (value === undefined) throw new FressianError(`unknown cache index ${index}`);
+    this.#referencedBytes += this.#cachedBytes[index] ?? 0;
+    if (this.#referencedBytes > this.#referencedBytesMax) {
+      throw new FressianError(
+        `cache references exceed the limit of ${this.#referencedBytesMax / 2 ** 20} MiB`,
+      );
+    }
     return value;
   }
 
   #cache(): Json {
     const index = this.#cached.push(null) - 1;
+    const start = this.#at + this.#referencedBytes;
     const value = this.value();
     this.#cached[index] = value;
+    this.#cachedBytes[index] = this.#at + this.#referencedBytes - start;
     return value;
   }
 

@@ -51,6 +51,7 @@ class Blocks {
   readonly #bytes: Buffer;
   readonly #places = new Map<number, number>();
   readonly #root: number;
+  readonly #visited = new Set<number>();
 
   constructor(bytes: Buffer) {
     this.#bytes = bytes;
@@ -77,6 +78,9 @@ class Blocks {
   }
 
   *#operationsOf(id: number): Generator<Json> {
+    // Blocks that each list the next one twice would take exponential time.
+    if (this.#visited.has(id)) throw new FressianError(`block ${id} is used twice`);
+    this.#visited.add(id);
     const { type, data } = this.#block(id);
     if (type === BLOCK.stream) yield* valuesIn(data);
     else if (type === BLOCK.vector) {

@@ -1,7 +1,7 @@
 // Cuts a stream of chunks into blocks of whole lines, copying only the one line that straddles two
 // chunks.
 
-import { InputError } from '../../base/errors.ts';
+import { LIMITS, overLimit } from '../../base/input/limits.ts';
 
 /** Takes whole lines. */
 export interface BlockParser {
@@ -15,8 +15,6 @@ export interface BlockParser {
 }
 
 const NEWLINE = 0x0a;
-/** A longer line is not a line of a history, and would have to be held in memory whole. */
-const LINE_BYTES_MAX = 1 << 28;
 
 /** Feeds `parser` everything in `chunks`. `file` is for complaints. */
 export async function feedLines(
@@ -31,7 +29,7 @@ export async function feedLines(
     if (last < 0) {
       pieces.push(chunk);
       pending += chunk.length;
-      if (pending > LINE_BYTES_MAX) throw lineTooLong(file);
+      if (pending > LIMITS.line.max) throw overLimit(file, LIMITS.line);
       continue;
     }
     let start = 0;
@@ -47,11 +45,4 @@ export async function feedLines(
   if (pending === 0) return;
   const joined = Buffer.concat([...pieces, Buffer.from('\n')]);
   parser.unfinishedLine(joined, 0, joined.length);
-}
-
-function lineTooLong(file: string): InputError {
-  return new InputError({
-    message: `${file}: a line is longer than ${LINE_BYTES_MAX >> 20} MiB`,
-    hint: 'a history must have one event or operation per line',
-  });
 }

@@ -1,5 +1,7 @@
 // One reader for each format: from an opened source to columns or ops.
 
+import { LIMITS } from '../../base/input/limits.ts';
+import { readStream } from '../../base/input/read-file.ts';
 import { ColumnsBuilder } from '../columns.ts';
 import { eventsOfColumns, historyOfColumns } from '../columns-events.ts';
 import { HistoryError } from '../history-error.ts';
@@ -109,11 +111,15 @@ async function readEvents(
     case 'porcupine-kv':
       return readForms(source, 'edn', sink, options);
     case 'jepsen-binary':
-      return readJepsenBinary(await allOf(source.chunks), name, sink);
+      return readJepsenBinary(
+        await readStream(source.chunks, name, LIMITS.wholeHistory),
+        name,
+        sink,
+      );
     case 'cobra':
-      return readCobra(await allOf(source.chunks), name, sink);
+      return readCobra(source.chunks, name, sink);
     case 'dbcop':
-      return readDbcop(await allOf(source.chunks), name, sink);
+      return readDbcop(await readStream(source.chunks, name, LIMITS.wholeHistory), name, sink);
     case 'plume':
     case 'awdit': {
       const lines = format === 'plume' ? new PlumeLines(name, sink) : new AwditLines(name, sink);
@@ -130,13 +136,6 @@ async function readEvents(
       return log.lineCount;
     }
   }
-}
-
-/** For formats that are read out of order. */
-async function allOf(chunks: AsyncIterable<Buffer>): Promise<Buffer> {
-  const all: Buffer[] = [];
-  for await (const chunk of chunks) all.push(Buffer.from(chunk));
-  return Buffer.concat(all);
 }
 
 async function readJsonLines(

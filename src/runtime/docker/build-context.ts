@@ -1,8 +1,10 @@
 // What the engine may copy from while it builds an image: a folder, without what `.dockerignore`
 // leaves out.
 
-import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readlinkSync, statSync } from 'node:fs';
 import { basename, join, posix, relative, sep } from 'node:path';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readBytes } from '../../base/input/read-file.ts';
 import { ignoredFiles } from '../deployment/ignored-files.ts';
 import type { TarEntry } from './tar.ts';
 
@@ -21,7 +23,7 @@ export function buildContext(folder: string, dockerfile: string): BuildContext {
   const isIgnored = ignoredFiles(folder, dockerfile);
   const entries = entriesOf(folder, '', (name) => name === file || !isIgnored(name));
   if (!file.startsWith('../')) return { entries, file };
-  const content = readFileSync(dockerfile);
+  const content = readBytes(dockerfile, LIMITS.settings);
   const outside: TarEntry = { kind: 'text', path: OUTSIDE_NAME, mode: 0o644, content };
   return { entries: [...entries, outside], file: OUTSIDE_NAME };
 }

@@ -1,9 +1,10 @@
 // Builds a Dockerfile: with BuildKit, as Compose does, or else with the builder of the engine's API.
 
-import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type Docker from 'dockerode';
 import { InputError, messageOf } from '../../base/errors.ts';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 import { shortHash } from '../../base/short-hash.ts';
 import { sanitize } from '../../base/text.ts';
 import type { ServerSource } from '../implementation.ts';
@@ -46,7 +47,7 @@ export async function buildImage(
       await runBuildKit(engine, [...buildKit.words, ...flags], packTar(entries), variables);
       return name;
     }
-    if (buildKit !== null && needsBuildKit(readFileSync(dockerfile, 'utf8'))) {
+    if (buildKit !== null && needsBuildKit(readText(dockerfile, LIMITS.settings))) {
       missing = buildKit.reason;
     }
     const options = {

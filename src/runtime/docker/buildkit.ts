@@ -15,9 +15,9 @@ const VERSION_DEADLINE_MS = 20_000;
 const OUTPUT_KEPT = 16 * 1024;
 
 const BUILDKIT_SYNTAX = [
-  /^\s*(RUN|COPY|ADD)(\s+--\S+)*\s+--(mount|network|security|chmod|link|parents|exclude|checksum)\b/im,
-  /^\s*(RUN|COPY|ADD)\s(.*\s)?<<-?["']?\w/im,
-  /^\s*FROM\s+--platform=\$/im,
+  /^[^\S\r\n]*(RUN|COPY|ADD)(\s+--\S+)*\s+--(mount|network|security|chmod|link|parents|exclude|checksum)\b/im,
+  /^[^\S\r\n]*(RUN|COPY|ADD)\s(.*\s)?<<-?["']?\w/im,
+  /^[^\S\r\n]*FROM\s+--platform=\$/im,
 ];
 
 /** Whether a Dockerfile has syntax that the engine's classic builder rejects. */

@@ -3,9 +3,11 @@
 // that engines are known to make. https://docs.docker.com/engine/manage-resources/contexts/
 
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { unescape as decode } from 'node:querystring';
+import { LIMITS, RefusedInputError } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 
 /** One place to try. */
 export type EngineAddress =
@@ -177,8 +179,9 @@ function configDirectory(environment: AddressEnvironment): string {
  */
 function readJson(path: string): Readonly<Record<string, unknown>> | null {
   try {
-    return asRecord(JSON.parse(readFileSync(path, 'utf8'))) ?? null;
-  } catch {
+    return asRecord(JSON.parse(readText(path, LIMITS.settings))) ?? null;
+  } catch (error) {
+    if (error instanceof RefusedInputError) throw error;
     return null;
   }
 }

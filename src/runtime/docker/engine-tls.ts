@@ -1,12 +1,14 @@
 // The TLS settings for an engine, from the files that the `docker` command reads.
 
 import { X509Certificate } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
 import { epochMsOf, hostWallMs, timestampOf } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readBytes } from '../../base/input/read-file.ts';
 import type { TcpAddress } from './engine-address.ts';
 
 /** Null without TLS. Each file is optional; without `ca.pem`, the usual authorities are trusted. */
@@ -14,7 +16,7 @@ export function tlsOptions({ host, certificates, verifies }: TcpAddress): Connec
   if (certificates === null) return null;
   const [ca, cert, key] = ['ca', 'cert', 'key'].map((name) => {
     const path = join(certificates, `${name}.pem`);
-    return existsSync(path) ? readFileSync(path) : undefined;
+    return existsSync(path) ? readBytes(path, LIMITS.settings) : undefined;
   });
   return { ca, cert, key, rejectUnauthorized: verifies, ...(!isIP(host) && { servername: host }) };
 }
@@ -25,7 +27,7 @@ export function certificateProblem(folder: string): string | null {
     const path = join(folder, name);
     if (!existsSync(path)) return `the certificate ${path} does not exist`;
     try {
-      const endMs = epochMsOf(new X509Certificate(readFileSync(path)).validTo);
+      const endMs = epochMsOf(new X509Certificate(readBytes(path, LIMITS.settings)).validTo);
       if (endMs < hostWallMs()) return `the certificate ${path} expired at ${timestampOf(endMs)}`;
     } catch (error) {
       return `the certificate ${path} cannot be read: ${messageOf(error)}`;

@@ -2,9 +2,11 @@
 // file of the user. Tasks of a Swarm are made of it; nodes under test never are.
 
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { HarnessError } from '../../base/errors.ts';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readBytes, readText } from '../../base/input/read-file.ts';
 import { packageRoot } from '../../base/package-root.ts';
 import { describeBaseImage, ensureBaseImage } from './base-image.ts';
 import { commitImage } from './commit-image.ts';
@@ -36,7 +38,7 @@ export async function ensureHarnessImage(
 ): Promise<HarnessImage> {
   const base = describeBaseImage(engine);
   const entries = packageEntries(packageRoot());
-  const content = readFileSync(file);
+  const content = readBytes(file, LIMITS.config);
   const tag = `ordeal-harness:${hashOf(base.tag, entries, content)}`;
   const name = `${FILES}/${basename(file)}`;
   await ensureBaseImage(engine, base, progress);
@@ -108,7 +110,7 @@ function packageEntries(root: string): readonly TarEntry[] {
   const visit = (folder: string): void => {
     if (folders.has(folder)) return;
     folders.add(folder);
-    const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
+    const manifest = JSON.parse(readText(join(folder, 'package.json'), LIMITS.settings)) as {
       readonly dependencies?: Readonly<Record<string, string>>;
     };
     for (const name of Object.keys(manifest.dependencies ?? {})) {

@@ -3,9 +3,10 @@
 // https://docs.docker.com/reference/cli/docker/login/#credential-stores
 
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { LIMITS, RefusedInputError } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 
 /** As the engine's API takes them. */
 export interface Credentials {
@@ -85,10 +86,11 @@ export class RegistryCredentials {
 
   #read(path: string): Fields {
     try {
-      return fieldsOf(JSON.parse(readFileSync(path, 'utf8')));
+      return fieldsOf(JSON.parse(readText(path, LIMITS.settings)));
     } catch (error) {
+      if (error instanceof RefusedInputError) throw error;
       // The parser's message quotes the file.
-      const { code = 'invalid JSON' } = error as NodeJS.ErrnoException;
+      const { code = 'invalid JSON' } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
       if (code !== 'ENOENT') this.#problems.add(`${path} cannot be read (${code})`);
       return {};
     }

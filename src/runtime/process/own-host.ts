@@ -1,9 +1,11 @@
 // The host that comes with Ordeal: it gives a node program its world, and can skew its clock.
 
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { builtFile } from '../../base/built-files.ts';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 import type { HostConfig } from '../../node/host.ts';
 import type { Body, Message, MetricValues, NodeId } from '../../node/types.ts';
 import type { Clocks } from '../abilities/clocks.ts';
@@ -58,7 +60,7 @@ export class OwnHost implements NodeHost {
 
   async #readStored(node: NodeId, name: string): Promise<string | null> {
     const path = join(this.#storageOf(node), name);
-    return existsSync(path) ? readFile(path, 'utf8') : null;
+    return existsSync(path) ? readText(path, LIMITS.program) : null;
   }
 
   #storageOf(node: NodeId): string {

@@ -1,7 +1,8 @@
 // Runs a program that speaks Maelstrom's protocol as a local process.
 
-import { closeSync, existsSync, openSync, readSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { InputError, UsageError } from '../../base/errors.ts';
+import { readHead } from '../../base/input/read-file.ts';
 import type { NodeId } from '../../node/types.ts';
 import { findCommand } from '../host/host-tools.ts';
 import type { SpeakerImplementation } from '../implementation.ts';
@@ -68,12 +69,6 @@ export function findSpeaker({ program }: SpeakerImplementation): string {
 
 /** Whether it is a script without a first line for the kernel: a shell would try to run it. */
 function isNameless(path: string): boolean {
-  const file = openSync(path, 'r');
-  try {
-    const start = Buffer.alloc(2);
-    readSync(file, start);
-    return /^[\x20-\x7e\s]{2}$/.test(start.toString('latin1')) && start.toString() !== '#!';
-  } finally {
-    closeSync(file);
-  }
+  const start = readHead(path, 2).toString('latin1');
+  return /^[\x20-\x7e\s]{2}$/.test(start) && start !== '#!';
 }

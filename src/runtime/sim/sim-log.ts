@@ -1,8 +1,10 @@
 // The logs of simulated nodes. Lines are written in large blocks, because a simulation should not
 // wait for a disk. Their format is that of src/runtime/observation/node-log.ts.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 import type { Json } from '../../base/json.ts';
 import { redactRecord } from '../../base/secrets/redact-json.ts';
 import type { Secrets } from '../../base/secrets/secrets.ts';
@@ -80,7 +82,7 @@ class SimLog {
   }
 
   text(): string {
-    const written = this.#hasFile ? readFileSync(this.#path as string, 'utf8') : '';
+    const written = this.#hasFile ? readText(this.#path as string, LIMITS.program) : '';
     return written + this.#unwritten;
   }
 

@@ -103,7 +103,7 @@ const mistakes: readonly {
   {
     what: 'an anchor that holds itself',
     text: `name: x\nsettings: &a\n  b: *a\n${matrix}`,
-    at: '1:1',
+    at: '3:6',
     message: /alias to itself/,
   },
   {

@@ -122,7 +122,7 @@ export const layers: readonly Layer[] = [
     builtins: [],
   },
   { files: 'src/history/', values: base, types: [], packages: ['fzstd'], builtins: 'all' },
-  { files: 'src/yaml/', values: base, types: [], packages: ['yaml'], builtins: ['node:fs'] },
+  { files: 'src/yaml/', values: base, types: [], packages: ['yaml'], builtins: [] },
   { files: 'src/schema/', values: base, types: [], packages: ['ajv'], builtins: 'all' },
   { files: 'src/generator/', values: base, types: ['src/history/'], packages: [], builtins: [] },
   {
@@ -548,6 +548,7 @@ export const layers: readonly Layer[] = [
       'src/run/',
       'src/search/',
       'src/faults/vocabulary/point.ts',
+      'src/history/text-lines.ts',
       'src/spec/choose-parts.ts',
       'src/sweep/',
     ],

@@ -3,8 +3,9 @@
 // process, the command can still report `unknown`, show progress and handle Ctrl-C. Small
 // histories are checked without one, which saves its start-up time.
 
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { getHeapStatistics } from 'node:v8';
+import { readHead } from '../../../base/input/read-file.ts';
 import { compressionOf, MAGIC_BYTES } from '../../../history/import/decompress.ts';
 import { openSource } from '../../../history/import/source.ts';
 
@@ -48,12 +49,5 @@ async function uncompressedBytes(path: string, limit: number): Promise<number> {
 }
 
 function isCompressed(path: string): boolean {
-  const head = Buffer.alloc(MAGIC_BYTES);
-  const file = openSync(path, 'r');
-  try {
-    readSync(file, head, { position: 0 });
-    return compressionOf(head) !== null;
-  } finally {
-    closeSync(file);
-  }
+  return compressionOf(readHead(path, MAGIC_BYTES)) !== null;
 }

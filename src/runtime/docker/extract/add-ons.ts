@@ -1,7 +1,9 @@
 // Finds the native add-ons of an image that this machine cannot load.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { LIMITS } from '../../../base/input/limits.ts';
+import { readBytes } from '../../../base/input/read-file.ts';
 
 /** The values of `e_machine` in an ELF header. */
 const MACHINES: Readonly<Record<string, number>> = { x64: 62, arm64: 183 };
@@ -13,7 +15,7 @@ export function findForeignAddOn(root: string, paths: readonly string[]): string
   const foreign: string[] = [];
   const hasMusl = existsSync('/etc/alpine-release');
   for (const path of paths) {
-    const bytes = readFileSync(join(root, path));
+    const bytes = readBytes(join(root, path), LIMITS.program);
     // The container would not load a build for another operating system either.
     if (bytes.toString('latin1', 1, 4) !== 'ELF') continue;
     const fits =

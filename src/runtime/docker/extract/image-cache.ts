@@ -5,7 +5,6 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
-  readFileSync,
   realpathSync,
   renameSync,
   rmSync,
@@ -13,6 +12,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { LIMITS } from '../../../base/input/limits.ts';
+import { readText } from '../../../base/input/read-file.ts';
 import { ownerName, stateOfOwner } from '../../../base/owner.ts';
 import type { Unpacked } from './unpack.ts';
 
@@ -54,7 +55,7 @@ function markUsed(entry: string): void {
 }
 
 function summaryOf(entry: string): Unpacked {
-  return JSON.parse(readFileSync(join(entry, SUMMARY), 'utf8'));
+  return JSON.parse(readText(join(entry, SUMMARY), LIMITS.stored));
 }
 
 /** Removes abandoned drafts, and the least recently used images that no running process uses. */

@@ -5,9 +5,11 @@
 // covers no path, so it survives moving the project, and no other file, such as a stored run.
 
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, dirname, join, resolve, sep } from 'node:path';
+import { LIMITS, RefusedInputError } from '../../../base/input/limits.ts';
+import { readText } from '../../../base/input/read-file.ts';
 import type { JsonObject } from '../../../base/json.ts';
 import { isFile } from '../../../base/node-package.ts';
 import { originalOf } from './moved-files.ts';
@@ -131,8 +133,9 @@ class ProgramScanner {
   #read(path: string): string {
     this.#stamps.set(path, stampOf(path));
     try {
-      return readFileSync(path, 'utf8');
-    } catch {
+      return readText(path, LIMITS.program);
+    } catch (error) {
+      if (error instanceof RefusedInputError) throw error;
       return '';
     }
   }

@@ -1,8 +1,9 @@
 // Finds the JavaScript that a Maelstrom program runs.
 
-import { closeSync, openSync, readSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { CapabilityError, InputError } from '../../../base/errors.ts';
+import { readHead } from '../../../base/input/read-file.ts';
 import type { JsonObject } from '../../../base/json.ts';
 import { isFile } from '../../../base/node-package.ts';
 import type { SpeakerImplementation } from '../../implementation.ts';
@@ -49,11 +50,5 @@ export function nodeWordsOf(speaker: SpeakerImplementation): readonly string[] {
 }
 
 function startOf(path: string): string {
-  const file = openSync(path, 'r');
-  try {
-    const bytes = Buffer.alloc(SHEBANG_BYTES_MAX);
-    return bytes.toString('utf8', 0, readSync(file, bytes));
-  } finally {
-    closeSync(file);
-  }
+  return readHead(path, SHEBANG_BYTES_MAX).toString();
 }

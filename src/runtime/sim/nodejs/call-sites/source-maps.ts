@@ -1,8 +1,9 @@
 // Maps positions in running scripts to the lines of their sources.
 
-import { readFileSync, statSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { AnyMap, originalPositionFor, type TraceMap } from '@jridgewell/trace-mapping';
+import { LIMITS } from '../../../../base/input/limits.ts';
+import { readBytes } from '../../../../base/input/read-file.ts';
 import type { SourceLine } from '../../../observation/program-calls.ts';
 import { originalOf } from '../moved-files.ts';
 import type { NodeCommand } from '../types.ts';
@@ -26,9 +27,9 @@ export class SourceMaps {
       const isInline = link.startsWith('data:');
       const original = pathToFileURL(this.#fileAt(urlOf(script)));
       const url = isInline ? original : new URL(link, original);
-      // Reading a pipe or a device might never end.
-      if (!isInline && !statSync(url).isFile()) return;
-      const json = isInline ? Buffer.from(link.split(',')[1] ?? '', 'base64') : readFileSync(url);
+      const json = isInline
+        ? Buffer.from(link.split(',')[1] ?? '', 'base64')
+        : readBytes(fileURLToPath(url), LIMITS.program);
       this.#maps.set(script, new AnyMap(String(json), url.href));
     } catch {
       // Like Node.js, use the script's own lines if its map is missing or malformed.

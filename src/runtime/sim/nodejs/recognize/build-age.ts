@@ -82,7 +82,7 @@ function outputsOf(directory: string): readonly string[] {
   const manifest = readText(join(directory, 'package.json'));
   if (manifest === null) return [];
   const settings = `${readText(join(directory, 'tsconfig.json'))}\n${manifest}`.replace(
-    /^\s*\/\/.*/gm,
+    /^[^\S\r\n]*\/\/.*/gm,
     '',
   );
   const named =

@@ -1,9 +1,10 @@
 // Reads command lines that start Node.js.
 
-import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseEnv } from 'node:util';
 import { InputError } from '../../../../base/errors.ts';
+import { LIMITS } from '../../../../base/input/limits.ts';
+import { readBytes } from '../../../../base/input/read-file.ts';
 import { isFile } from '../../../../base/node-package.ts';
 import { formatNodeOptions, kindOfFlag, parseNodeOptions, splitFlags } from '../node-flags.ts';
 
@@ -44,7 +45,11 @@ export function isNode(program: string): boolean {
 }
 
 export function readText(path: string | null): string | null {
-  return path !== null && isFile(path) ? readFileSync(path, 'utf8') : null;
+  if (path === null || !isFile(path)) return null;
+  const isSettings = /^(package\.json|tsconfig\.json|\.gitignore|\.env\..*|.*\.env)$/.test(
+    basename(path),
+  );
+  return readBytes(path, isSettings ? LIMITS.settings : LIMITS.program).toString();
 }
 
 /** Splits the words after `node`, applies `--env-file`, and moves other flags into NODE_OPTIONS. */

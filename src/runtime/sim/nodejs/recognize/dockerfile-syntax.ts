@@ -1,7 +1,8 @@
 // Splits a Dockerfile into instructions, and those into words.
 
-import { readFileSync } from 'node:fs';
 import { InputError } from '../../../../base/errors.ts';
+import { createMeter, LIMITS, type Meter, overLimit } from '../../../../base/input/limits.ts';
+import { readText } from '../../../../base/input/read-file.ts';
 import { isFile } from '../../../../base/node-package.ts';
 import type { Variables } from './command-line.ts';
 
@@ -12,6 +13,8 @@ export interface Instruction {
   readonly flags: readonly string[];
   readonly text: string;
   readonly place: string;
+  /** Limits the text that variables add, in the whole file. */
+  readonly meter: Meter;
 }
 
 const WORD = /(?:\\.|'[^']*'|"(?:[^"\\]|\\.)*"|\$\{[^}]*\}|[^\s\\'"])+/g;
@@ -26,7 +29,7 @@ export function instructionsOf(path: string): readonly Instruction[] {
   const joined: { text: string; readonly place: string }[] = [];
   let isContinued = false;
   let heredocEnd: string | undefined;
-  for (const [index, line] of readFileSync(path, 'utf8').split(/\r?\n/).entries()) {
+  for (const [index, line] of readText(path, LIMITS.settings).split(/\r?\n/).entries()) {
     const previous = joined.at(-1);
     if (heredocEnd !== undefined && previous !== undefined) {
       if (line.trim() === heredocEnd) heredocEnd = undefined;
@@ -41,11 +44,19 @@ export function instructionsOf(path: string): readonly Instruction[] {
     isContinued = text !== line;
     heredocEnd = /\s<<-?["']?([A-Za-z_]\w*)/.exec(text)?.[1];
   }
+  if (joined.length > LIMITS.instructions.max) throw overLimit(path, LIMITS.instructions);
+  const expanded = createMeter(LIMITS.expansion);
   return joined.map(({ text: line, place }) => {
     const [, name = '', options = '', text = ''] =
       /^(\S+)\s*((?:--\S+\s+)*)(.*)$/s.exec(line.trim()) ?? [];
     const flags = options.match(/(?<=(^|\s)--)\S+/g) ?? [];
-    return { name: name.toUpperCase(), flags, text, place };
+    return {
+      name: name.toUpperCase(),
+      flags,
+      text,
+      place,
+      meter: (amount) => expanded(amount, place),
+    };
   });
 }
 
@@ -60,7 +71,11 @@ export function jsonWords(text: string): readonly string[] | null {
 }
 
 /** Removes quotes, and substitutes `$A`, `${A}`, `${A:-b}` and `${A:+b}`. Null for other forms. */
-export function wordsOf(text: string, variables: Variables): readonly string[] | null {
+export function wordsOf(
+  text: string,
+  variables: Variables,
+  meter: Meter,
+): readonly string[] | null {
   let isUnderstood = text.replace(WORD, '').trim() === '';
   const expand = (piece: string): string => {
     if (piece.startsWith('\\')) return piece.slice(1);
@@ -69,6 +84,7 @@ export function wordsOf(text: string, variables: Variables): readonly string[] |
     const [, name = '', operator, other = ''] = VARIABLE.exec(piece) ?? [];
     isUnderstood &&= name !== '';
     const value = variables[name] ?? '';
+    meter(value.length);
     return operator === '+' ? value && other : value || other;
   };
   const words = (jsonWords(text) ?? text.match(WORD) ?? []).map((word) =>

@@ -76,7 +76,7 @@ export function plainImage(name: string): Image {
   };
 }
 
-/** Never refuses a Dockerfile, which may be for another language: see the `unsupported` step. */
+/** Accepts any instruction, as the file may be for another language: see the `unsupported` step. */
 export function readDockerfile(build: Build): Image {
   const preamble: Stage = {
     name: undefined,
@@ -90,7 +90,7 @@ export function readDockerfile(build: Build): Image {
   for (const instruction of instructionsOf(build.dockerfile)) {
     const stage = stages.at(-1) ?? preamble;
     if (instruction.name === 'FROM') {
-      const [base = '', , name] = wordsOf(instruction.text, preamble.args) ?? [];
+      const [base = '', , name] = wordsOf(instruction.text, preamble.args, instruction.meter) ?? [];
       const parent = named(base);
       const image = structuredClone(parent?.image ?? plainImage(base));
       image.steps.push(...preamble.image.steps);
@@ -124,7 +124,7 @@ function apply(instruction: Instruction, stage: Stage, build: Build, globals: Va
     image[name === 'CMD' ? 'command' : 'entrypoint'] = jsonWords(text) ?? ['sh', '-c', text];
     return true;
   }
-  const words = wordsOf(text, { ...stage.args, ...image.env });
+  const words = wordsOf(text, { ...stage.args, ...image.env }, instruction.meter);
   if (words === null) return false;
   const pairs = words.map((word) => word.split(/=(.*)/s, 2) as [string, string?]);
   switch (name) {
@@ -166,7 +166,7 @@ function runStep(instruction: Instruction, stage: Stage): RunStep {
   // Only paths are expanded: other commands are quoted in notes, and a variable may be a secret.
   const expanded = script.replace(
     /\b(mkdir|cd) [^;&|\n]+/g,
-    (part) => wordsOf(part, variables)?.join(' ') ?? part,
+    (part) => wordsOf(part, variables, instruction.meter)?.join(' ') ?? part,
   );
   const mounts = flags.flatMap((flag) => {
     const pairs = /^mount=(.*)/.exec(flag)?.[1]?.split(',') ?? [];

@@ -1,7 +1,9 @@
 // The first start of the `postgres` image: the password, and /docker-entrypoint-initdb.d.
 
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { LIMITS } from '../../../../base/input/limits.ts';
+import { readText } from '../../../../base/input/read-file.ts';
 import type { ServerProcess } from '../../../implementation.ts';
 import { type Settings, unsupported } from './settings.ts';
 import { quoteName, type Statement, splitScript } from './sql-script.ts';
@@ -17,7 +19,7 @@ export function readInitScripts({ files, container }: ServerProcess): Statement[
     if (source === undefined) throw unsupported(`a volume at ${mount.target}`);
     if (!existsSync(source)) continue;
     for (const name of statSync(source).isDirectory() ? readdirSync(source) : ['']) {
-      readers.set(join(mount.target, name), () => readFileSync(join(source, name), 'utf8'));
+      readers.set(join(mount.target, name), () => readText(join(source, name), LIMITS.program));
     }
   }
   return [...readers]

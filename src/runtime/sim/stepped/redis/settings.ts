@@ -1,8 +1,14 @@
 // Turns the arguments and the configuration file of a Redis server into those of a stepped one.
 
-import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { CapabilityError, InputError } from '../../../../base/errors.ts';
+import {
+  createMeter,
+  LIMITS,
+  type Meter,
+  RefusedInputError,
+} from '../../../../base/input/limits.ts';
+import { readText } from '../../../../base/input/read-file.ts';
 import type { ServerProcess } from '../../../implementation.ts';
 import { redisCommandOf } from './command-line.ts';
 import { SOCKET_PATH } from './frames.ts';
@@ -99,6 +105,7 @@ function withIncludes(
   lines: readonly string[],
   process: ServerProcess,
   depth: number,
+  meter: Meter = createMeter(LIMITS.settings),
 ): readonly string[] {
   return lines.flatMap((line) => {
     if (nameOf(line) !== 'include') return line.trim();
@@ -106,7 +113,9 @@ function withIncludes(
     if (depth === INCLUDE_DEPTH_MAX) {
       throw new InputError({ message: `${path}: Redis includes are nested too deeply` });
     }
-    return withIncludes(readServerFile(path, process).split('\n'), process, depth + 1);
+    const text = readServerFile(path, process);
+    meter(text.length, path);
+    return withIncludes(text.split('\n'), process, depth + 1, meter);
   });
 }
 
@@ -135,8 +144,9 @@ function readServerFile(name: string, process: ServerProcess): string {
   if (mounted === undefined && !isLocal) throw new InputError(problem);
   try {
     const below = posix.relative(mount?.target ?? '/', path);
-    return readFileSync(mounted === undefined ? name : join(mounted, below), 'utf8');
+    return readText(mounted === undefined ? name : join(mounted, below), LIMITS.settings);
   } catch (cause) {
+    if (cause instanceof RefusedInputError) throw cause;
     throw new InputError({ ...problem, cause });
   }
 }
