@@ -70,7 +70,8 @@ export function linkNodes(document: Document, placeAt: PlaceAt, values: Limit): 
     size.values += inner.values;
     size.characters += inner.characters;
     size.depth = Math.max(size.depth, inner.depth + 1);
-    if (size.values > values.max) throw overLimit(placeOf(child), values);
+    if (size.values > values.max)
+      throw overLimit(placeOf(child), { ...values, unit: 'values', subject: 'expanded aliases' });
     if (size.characters > LIMITS.expansion.max) throw overLimit(placeOf(child), LIMITS.expansion);
     if (inner.depth > depth.max) throw overLimit(placeOf(child), depth);
   };

@@ -4,6 +4,7 @@
 import { type Document, isMap, isNode, isPair, isScalar, isSeq, type YAMLMap } from 'yaml';
 import { InputError, messageOf } from '../base/errors.ts';
 import { LIMITS, type Limit } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
 import type { PlaceAt } from './link-nodes.ts';
 import { parseYaml } from './parse-yaml.ts';
 
@@ -20,7 +21,11 @@ export class LocatedFile {
   readonly #fields = new Map<YAMLMap, ReadonlyMap<unknown, unknown>>();
 
   /** Throws an `InputError` if the text is not YAML, refers to itself, or exceeds a limit. */
-  constructor(path: string, text: string, tokens: Limit = LIMITS.configTokens) {
+  constructor(
+    path: string,
+    text: string = readText(path, LIMITS.config),
+    tokens: Limit = LIMITS.configTokens,
+  ) {
     const { document, placeAt, valueCount } = parseYaml(path, text, tokens);
     this.path = path;
     this.document = document;

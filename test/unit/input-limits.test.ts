@@ -142,7 +142,11 @@ describe('YAML', () => {
       `- &a0 1\n${numbered(200, (n) => `- &a${n + 1} [*a${n}]\n`)}`,
       LIMITS.yamlDepth,
     ],
-    ['aliases of an empty list', doubled('[]', 40), LIMITS.configTokens],
+    [
+      'aliases of an empty list',
+      doubled('[]', 40),
+      { ...LIMITS.configTokens, unit: 'values', subject: 'expanded aliases' },
+    ],
     ['aliases of a long text', doubled('x'.repeat(100_000), 8), LIMITS.expansion],
   ])('with too many %s is refused', (_, text, limit) => {
     expect(() => new LocatedFile('a.yaml', text)).toThrow(over(limit));

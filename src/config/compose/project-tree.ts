@@ -1,8 +1,6 @@
 // Finds the files that make up a project, as Compose does, and returns their merged content.
 
 import { basename, delimiter } from 'node:path';
-import { LIMITS } from '../../base/input/limits.ts';
-import { readText } from '../../base/input/read-file.ts';
 import { type FilePath, LocatedFile } from '../../yaml/located-file.ts';
 import { COMPOSE_NAMES } from '../find-config.ts';
 import { shownFile } from '../place-in.ts';
@@ -63,10 +61,7 @@ export function readTree(
     // The user named these files, so they may be anywhere.
     const named = (overrides ?? []).map((each) => ({
       path: beside(each).real,
-      content: parseFile(
-        new LocatedFile(shownFile(each), readText(shownFile(each), LIMITS.config)),
-        origin,
-      ),
+      content: parseFile(new LocatedFile(shownFile(each)), origin),
     }));
     return { tree: loader.load([main, ...named]), environment };
   }

@@ -43,6 +43,6 @@ describe('the record of self-tests', () => {
   it('is refused where it is something else', () => {
     const path = join(temporaryFolder('record'), 'record.json');
     writeFileSync(path, 'no record');
-    expect(() => readRecord(path)).toThrow(`cannot read ${path}`);
+    expect(() => readRecord(path)).toThrow(`${path} cannot be read`);
   });
 });

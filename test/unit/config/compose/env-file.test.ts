@@ -11,7 +11,7 @@ it.each([
   ['A=secret${', 'line 1: invalid variable: expected a name and a closing brace after "${"'],
   ['A\0=\0', 'expected UTF-8 text, found UTF-16 or binary data'],
 ])('%j is refused without showing its content', (text, message) => {
-  expect(() => parseEnvFile(text, outer)).toThrow(new Error(message));
+  expect(() => parseEnvFile(text, outer)).toThrow(expect.objectContaining({ message }));
 });
 
 it('names the line in a raw file', () => {
