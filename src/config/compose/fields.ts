@@ -102,6 +102,7 @@ export function checkKeys(
       findings.note(value, `${field} is ignored: a test does not use it`);
       continue;
     }
+    if (findings.isFull) return;
     // A mistake in the indentation can turn `PASSWORD=…` into a key.
     const shown = /^[\w.-]+$/.test(name) ? field : 'this key';
     const near = closest(name, [...supported, ...ignored]);

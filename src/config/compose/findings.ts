@@ -9,6 +9,8 @@ interface Placed {
   readonly place: string;
 }
 
+const PROBLEMS_MAX = 1_000;
+
 export class Findings {
   /** The variables of the shell that the project uses. */
   readonly variables: UsedVariable[] = [];
@@ -34,6 +36,11 @@ export class Findings {
 
   note({ place }: Placed, text: string): void {
     this.#notes.set(text, (this.#notes.get(text) ?? new Set<string>()).add(place));
+  }
+
+  /** Whether there are so many problems that finding more would only delay the refusal. */
+  get isFull(): boolean {
+    return this.#problems.size >= PROBLEMS_MAX;
   }
 
   report(problem: InputError): void {
