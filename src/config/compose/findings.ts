@@ -9,6 +9,8 @@ interface Placed {
   readonly place: string;
 }
 
+const PROBLEMS_MAX = 1_000;
+
 export class Findings {
   /** The variables of the shell that the project uses. */
   readonly variables: UsedVariable[] = [];
@@ -34,6 +36,11 @@ export class Findings {
 
   note({ place }: Placed, text: string): void {
     this.#notes.set(text, (this.#notes.get(text) ?? new Set<string>()).add(place));
+  }
+
+  /** Whether there are so many problems that finding more would only delay the refusal. */
+  get isFull(): boolean {
+    return this.#problems.size >= PROBLEMS_MAX;
   }
 
   report(problem: InputError): void {
@@ -71,13 +78,11 @@ export class Findings {
 
   /** Throws one `InputError` for all problems. `without` are the services already left out. */
   throwProblems(without: readonly string[]): void {
-    const problems = [...this.#problems.values()].sort((a, b) =>
-      a.message.localeCompare(b.message, 'en', { numeric: true }),
-    );
-    const [first] = problems;
-    if (first === undefined) return;
+    if (this.#problems.size === 0) return;
+    const { compare } = new Intl.Collator('en', { numeric: true });
+    const problems = [...this.#problems.values()].sort((a, b) => compare(a.message, b.message));
     const hint = this.#refusedServices.size === 0 ? undefined : this.#leaveOutHint(without);
-    if (problems.length === 1 && hint === undefined) throw first;
+    if (problems.length === 1 && hint === undefined) throw problems[0];
     throw new InputErrorList(problems, hint);
   }
 
