@@ -45,6 +45,9 @@ export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Prom
   });
 }
 
+/** One `AbortError` for all work that finished in time, because capturing a stack is slow. */
+let finishedReason: unknown;
+
 /**
  * Work with an end: its signal comes in any case, at the latest then. Rejects where the work takes
  * longer, and once `outer` aborts.
@@ -57,15 +60,20 @@ export async function within<T>(
 ): Promise<T> {
   const end = new AbortController();
   const signal = outer === undefined ? end.signal : AbortSignal.any([outer, end.signal]);
+  let isInTime = false;
   const tooLate = sleep(clock, timeoutMs, signal).then(() => {
+    if (isInTime) throw finishedReason;
     throw new Error(`it took longer than ${timeoutMs / 1_000} s`);
   });
   // Whoever was in time has nobody left to listen to this.
   tooLate.catch(() => undefined);
   try {
-    return await Promise.race([work(signal), tooLate]);
+    const result = await Promise.race([work(signal), tooLate]);
+    isInTime = true;
+    finishedReason ??= AbortSignal.abort().reason;
+    return result;
   } finally {
-    end.abort();
+    end.abort(isInTime ? finishedReason : undefined);
   }
 }
 

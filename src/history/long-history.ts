@@ -33,6 +33,8 @@ export class LongHistory implements IndexedHistory {
   readonly #path: string;
   readonly #eventsInMemoryMax: number;
   readonly #counts = { invoke: 0, ok: 0, fail: 0, info: 0 };
+  /** Every `f`, `type` and named `process` so far. A search for another word reads nothing. */
+  readonly #words = new Set<string>();
   readonly #ends: BlockEnd[] = [];
   /** The number of blocks that are only in the file. `#recent` acts as the block after them. */
   #released = 0;
@@ -61,7 +63,9 @@ export class LongHistory implements IndexedHistory {
 
   push(op: Op): void {
     this.#recent.push(op);
-    if (op.process !== 'nemesis') this.#counts[op.type]++;
+    this.#words.add(op.f).add(op.type);
+    if (op.process === 'nemesis') this.#words.add(op.process);
+    else this.#counts[op.type]++;
   }
 
   /** Declares that the first `bytes` bytes of the file hold exactly the events so far. */
@@ -110,10 +114,12 @@ export class LongHistory implements IndexedHistory {
   }
 
   *mentioning(word: string): Generator<Op> {
-    const quoted = JSON.stringify(word);
+    if (!this.#words.has(word)) return;
+    // A search is slow if its first character is as frequent as the opening quote.
+    const ending = JSON.stringify(word).slice(1);
     for (let block = 0; block < this.#released; block++) {
       const text = this.#textOf(block);
-      if (text.includes(quoted)) yield* this.#parse(text, (line) => line.includes(quoted));
+      if (text.includes(ending)) yield* this.#parse(text, ending);
     }
     yield* this.#recent;
   }
@@ -129,7 +135,7 @@ export class LongHistory implements IndexedHistory {
   #eventsOf(block: number): History {
     if (block === this.#released) return this.#recent;
     if (this.#lastRead?.block === block) return this.#lastRead.events;
-    const events = this.#parse(this.#textOf(block), (line) => line.includes('{'));
+    const events = this.#parseAll(this.#textOf(block));
     const first = this.#startOf(block).events;
     const isIntact =
       events.length === this.#startOf(block + 1).events - first &&
@@ -143,10 +149,20 @@ export class LongHistory implements IndexedHistory {
     return (this.#read as ReadRange)(this.#startOf(block).bytes, this.#startOf(block + 1).bytes);
   }
 
-  /** The lines were written or validated by this process, so their shape is not checked again. */
-  #parse(text: string, isWanted: (line: string) => boolean): History {
+  #parseAll(text: string): History {
     try {
-      return JSON.parse(`[${text.split('\n').filter(isWanted).join(',')}]`) as Op[];
+      return JSON.parse(`[${text.trimEnd().replaceAll('\n', ',')}]`) as Op[];
+    } catch {
+      // A stored history may have blank lines.
+      return this.#parse(text, '{');
+    }
+  }
+
+  /** The lines were written or validated by this process, so their shape is not checked again. */
+  #parse(text: string, wanted: string): History {
+    const lines = text.split('\n').filter((line) => line.includes(wanted));
+    try {
+      return JSON.parse(`[${lines.join(',')}]`) as Op[];
     } catch {
       throw this.#changed();
     }

@@ -18,7 +18,7 @@ export type EventCounts = Readonly<Record<OpType, number>>;
 export interface IndexedHistory extends RecordedHistory {
   positionAt(time: number): number;
   countBefore(position: number): EventCounts;
-  /** All events that contain the string `word`, and possibly others. */
+  /** All events whose `process`, `f` or `type` is `word`, and possibly others. */
   mentioning(word: string): Iterable<Op>;
 }
 

@@ -40,18 +40,18 @@ export function createRecorder(
 ): Recorder {
   const stored = file === null ? null : new LongHistory(file.path, eventsInMemoryMax);
   const history: LongHistory | Op[] = stored ?? [];
-  let gathered: string[] = [];
+  let gathered = '';
   const gather = (event: Unplaced): Op => {
     const op = placed(history.length, clock.now(), event);
-    if (file !== null) gathered.push(formatOp(op));
+    if (file !== null) gathered += gathered === '' ? formatOp(op) : `\n${formatOp(op)}`;
     history.push(op);
     onRecord(op);
     return op;
   };
   const handOver = (): void => {
-    if (gathered.length === 0) return;
-    const lines = gathered.join('\n');
-    gathered = [];
+    if (gathered === '') return;
+    const lines = gathered;
+    gathered = '';
     file?.write(lines);
     if (stored?.isBlockDue !== true) return;
     // Events that the disk refused stay in memory, so a violation among them is still found.

@@ -4,7 +4,12 @@
 import { NOT_OFFERED, type Workload } from '../../workloads/workload.ts';
 import { clip, count, formatNumber } from '../base/text.ts';
 import { isExpectedError } from '../history/expected-error.ts';
-import { eventsDuring, type RecordedHistory, someEvent } from '../history/recorded-history.ts';
+import {
+  countEvents,
+  eventsDuring,
+  type RecordedHistory,
+  someEvent,
+} from '../history/recorded-history.ts';
 import type { Op } from '../history/types.ts';
 import type { Doubt, FaultRecord, RunResults } from './types.ts';
 
@@ -35,12 +40,16 @@ export function doubtFailureRate(
   history: RecordedHistory,
   context: FailureRateContext,
 ): readonly Doubt[] {
+  // A long history has these counts at hand, and need not be read again.
+  const { fail, info } = countEvents(history);
+  if (fail + info < ERRORS_MIN) return [];
   let counted = 0;
   const errors = new ErrorGroups();
   for (const op of undisturbedCompletions(history, quietPeriods(context))) {
     const code = op.error?.code ?? '';
     if (code === NOT_OFFERED || (context.hasProfile && UNANSWERED.has(code))) continue;
-    counted++;
+    // From here on, even all errors of the run would not be a majority.
+    if (++counted >= 2 * (fail + info)) return [];
     const canBeRefused = context.operations[op.f]?.refused !== undefined;
     if (op.type !== 'ok' && !isExpectedError(op, canBeRefused)) errors.add(op);
   }

@@ -9,7 +9,6 @@ import { type Clock, type ClockTimer, sleep } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import type { GeneratedOp, Generator, GeneratorContext } from '../generator/generator.ts';
 import type { Recorder, Unplaced } from '../history/recorder.ts';
-import type { Op } from '../history/types.ts';
 import type { Client, Completion, Invocation } from '../system/system.ts';
 import type { ClientRenewal } from './clients/renewal.ts';
 
@@ -38,6 +37,11 @@ export function createThreads(concurrency: number): Threads {
 
 export interface InterpreterOptions {
   readonly clock: Clock;
+  /**
+   * Lets consecutive waits for the same time share a timer, because the host's timers are costly.
+   * Not for simulations, where the order in which timers were set breaks ties between events.
+   */
+  readonly reusesTimer?: boolean;
   readonly generator: Generator;
   readonly threads: Threads;
   readonly recorder: Recorder;
@@ -79,29 +83,24 @@ interface Finished {
 class Interpreter {
   readonly #options: InterpreterOptions;
   readonly #busy = new Map<number, GeneratedOp>();
-  #free: readonly number[] = [];
+  /** Ascending. It is replaced on each change, because a generator may keep its context. */
+  #free: readonly number[];
   /** Invoked, but not begun: all of one turn begin once it is written down that they do. */
   #invoked: { readonly thread: number; readonly op: GeneratedOp }[] = [];
   #finished: Finished[] = [];
   #generator: Generator;
   /** As the signal says, which is slow to ask for every operation. */
   #isAborted: boolean;
-  /** Of the last wait. */
+  /** The timer of the last wait, and its time while it is pending. */
   #timer: ClockTimer | null = null;
+  #timerUntil: number | null = null;
   #goOn: (() => void) | null = null;
 
   constructor(options: InterpreterOptions) {
     this.#options = options;
     this.#generator = options.generator;
     this.#isAborted = options.signal.aborted;
-    this.#noteFree();
-  }
-
-  #noteFree(): void {
-    const free: number[] = [];
-    const { length } = this.#options.threads.processes;
-    for (let thread = 0; thread < length; thread++) if (!this.#busy.has(thread)) free.push(thread);
-    this.#free = free;
+    this.#free = [...options.threads.processes.keys()];
   }
 
   async run(): Promise<Interpreted> {
@@ -115,6 +114,7 @@ class Interpreter {
       await this.#drain();
       return { ended, rest: this.#generator };
     } finally {
+      this.#cancelTimer();
       this.#options.recorder.handOver();
       this.#options.signal.removeEventListener('abort', onAbort);
     }
@@ -125,14 +125,14 @@ class Interpreter {
     for (;;) {
       this.#takeFinished();
       this.#renewClients();
-      const context = this.#context();
+      const context = this.#context(clock.now());
       if (this.#isAborted || context.time >= deadline) return false;
       const step = this.#generator.next(context);
       if (step.kind === 'done') return true;
       if (step.kind === 'pending') {
         this.#generator = step.rest;
         await this.#wait(Math.min(step.wake ?? deadline, deadline));
-      } else if (step.op.time > clock.now()) {
+      } else if (step.op.time > context.time && step.op.time > clock.now()) {
         // The step is thrown away: whatever happens until then may change the generator's mind.
         await this.#wait(Math.min(step.op.time, deadline));
       } else {
@@ -162,17 +162,16 @@ class Interpreter {
     return this.#isAborted && this.#options.mayAbandon();
   }
 
-  #context(): GeneratorContext {
-    const { clock, threads } = this.#options;
-    return { time: clock.now(), free: this.#free, processes: threads.processes };
+  #context(time: number): GeneratorContext {
+    return { time, free: this.#free, processes: this.#options.threads.processes };
   }
 
   #invoke(op: GeneratedOp, context: GeneratorContext): void {
     const thread = context.processes.indexOf(op.process);
     this.#busy.set(thread, op);
-    this.#noteFree();
+    this.#free = this.#free.filter((other) => other !== thread);
     const event = this.#options.recorder.gather(begun(op));
-    this.#generator = this.#generator.update(this.#context(), event);
+    this.#generator = this.#generator.update(this.#context(event.time), event);
     this.#invoked.push({ thread, op });
   }
 
@@ -227,9 +226,11 @@ class Interpreter {
     const { recorder } = this.#options;
     const event = recorder.gather(completed(op, completion));
     this.#busy.delete(thread);
-    this.#noteFree();
+    const place = this.#free.findLastIndex((other) => other < thread) + 1;
+    // A custom generator may have named a process that does not exist.
+    if (thread >= 0) this.#free = this.#free.toSpliced(place, 0, thread);
     if (completion.type === 'info') this.#retire(thread, op.process);
-    this.#generator = this.#generator.update(this.#context(), event as Op);
+    this.#generator = this.#generator.update(this.#context(event.time), event);
   }
 
   #renewClients(): void {
@@ -255,16 +256,30 @@ class Interpreter {
   #wait(until: number): Promise<void> {
     this.#begin();
     if (this.#finished.length > 0) return Promise.resolve();
-    const { clock } = this.#options;
+    if (until !== this.#timerUntil) this.#setTimer(until);
     return new Promise<void>((resolve) => {
-      this.#timer = clock.setTimer((until - clock.now()) / 1e6, resolve);
       this.#goOn = resolve;
     });
   }
 
+  #setTimer(until: number): void {
+    const { clock } = this.#options;
+    this.#cancelTimer();
+    this.#timerUntil = until;
+    this.#timer = clock.setTimer((until - clock.now()) / 1e6, () => {
+      this.#timerUntil = null;
+      this.#goOn?.();
+    });
+  }
+
+  #cancelTimer(): void {
+    if (this.#timerUntil !== null) this.#timer?.cancel();
+    this.#timerUntil = null;
+  }
+
   /** Does nothing where the last wait is over. */
   #wake(): void {
-    this.#timer?.cancel();
+    if (this.#options.reusesTimer !== true) this.#cancelTimer();
     this.#goOn?.();
   }
 }

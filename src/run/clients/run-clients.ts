@@ -106,6 +106,7 @@ export class RunClients {
     const { clock } = cluster;
     return interpret({
       clock,
+      reusesTimer: spec.runtime !== 'sim',
       generator,
       threads: this.#threads,
       recorder,

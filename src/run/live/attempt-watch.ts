@@ -47,7 +47,7 @@ export class AttemptWatch {
       return;
     }
     const { count = 0, attempts = 0, attemptsMax = 0 } = this.#actions.get(f) ?? {};
-    const made = 1 + retriesIn(notes?.attempts ?? []);
+    const made = notes?.attempts === undefined ? 1 : 1 + retriesIn(notes.attempts);
     this.#actions.set(f, {
       name: f,
       count: count + 1,

@@ -80,3 +80,16 @@ it('reads CRLF, empty lines and the truncated end of a killed run', () => {
   expect([...openHistory(path, { allowTruncated: true }, 7)]).toEqual(events);
   expect(() => openHistory(path, {}, 7)).toThrow('the last line is truncated');
 });
+
+it('finds events by their function or type, in a file with blank lines', () => {
+  const { path, recorder } = record();
+  recorder.close();
+  writeFileSync(path, readFileSync(path, 'utf8').replaceAll('\n', '\r\n\n'));
+  const history = openHistory(path, {}, 7);
+  expect([...history]).toEqual(events);
+  for (const field of ['f', 'type'] as const) {
+    for (const word of ['read', 'fail', 'txn']) {
+      expect([...eventsWith(history, field, word)]).toEqual([...eventsWith(events, field, word)]);
+    }
+  }
+});
