@@ -1,6 +1,6 @@
 // Runs in a node's sandbox: finds the TCP ports on which the node accepts connections from others.
 
-import { closeSync, existsSync, openSync, readFileSync, readSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import type { Clock } from '../../base/clock.ts';
 
 /** Each table of sockets, and the file that counts them. The second is absent without IPv6. */
@@ -29,7 +29,8 @@ export function watchListeningPorts(
   report: (ports: readonly number[]) => void,
 ): () => void {
   const tables = TABLES.filter(({ rows }) => existsSync(rows));
-  const countAll = (): readonly number[] => tables.map(({ count }) => countSockets(count));
+  const counters = tables.map(({ count }) => openSocketCounter(count));
+  const countAll = (): readonly number[] => counters.map((count) => count());
   let reported: string | null = null;
   let last = { counts: '', at: 0, restNs: 0 };
   const check = (): void => {
@@ -54,8 +55,14 @@ export function watchListeningPorts(
   return check;
 }
 
-function countSockets(path: string): number {
-  return Number(/^TCP6?: inuse (\d+)/m.exec(readFileSync(path, 'latin1'))?.[1]);
+/** The file stays open, because opening it costs ten times as much as reading it again. */
+function openSocketCounter(path: string): () => number {
+  const file = openSync(path, 'r');
+  const buffer = Buffer.alloc(READ_BYTES);
+  return () => {
+    const text = buffer.toString('latin1', 0, readSync(file, buffer, 0, buffer.length, 0));
+    return Number(/^TCP6?: inuse (\d+)/m.exec(text)?.[1]);
+  };
 }
 
 /** The listening ports in rows of /proc/net/tcp or tcp6, sorted, without those on loopback. */
