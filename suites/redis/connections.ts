@@ -42,6 +42,8 @@ export class Connections {
   readonly #open = new Map<string, Redis>();
   /** Includes those in their handshake, which would continue when a paused server resumes. */
   readonly #all = new Set<Redis>();
+  /** The connections of the last lookup, if there is only one node. */
+  #only: { readonly sentinel: Redis; readonly primary: Redis } | null = null;
   #isClosed = false;
 
   constructor(links: Links) {
@@ -72,10 +74,15 @@ export class Connections {
   /** The primary, as the sentinel beside this client's node knows it, or who says that it is. */
   async primary(): Promise<Redis> {
     if (this.#links.options['primary'] === 'asked') return this.#whoeverLeads();
+    // A single node cannot fail over, so the answer holds until a connection breaks.
+    const only = this.#only;
+    if (only?.sentinel.status === 'ready' && only.primary.status === 'ready') return only.primary;
     const sentinel = await this.to('sentinel');
     const answer = (await sentinel.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'main')) as string[];
     const node = this.#links.nodes[Number(answer[1]) - FIRST_PORT];
-    return await this.to('redis', node);
+    const primary = await this.to('redis', node);
+    if (this.nodes.length === 1) this.#only = { sentinel, primary };
+    return primary;
   }
 
   async #whoeverLeads(): Promise<Redis> {

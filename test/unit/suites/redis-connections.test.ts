@@ -29,3 +29,24 @@ it('opens no connection after it was closed', async () => {
   connections.close();
   await expect(connecting).rejects.toThrow('the time was up');
 });
+
+it.each([
+  { nodes: ['n1'], expected: [1, 1, 2, 3] },
+  { nodes: ['n1', 'n2'], expected: [1, 2, 3, 4] },
+])('looks up the primary of $nodes whenever it may have changed', async ({ nodes, expected }) => {
+  let lookups = 0;
+  const call = async () => {
+    lookups++;
+    return ['n1', '6379'];
+  };
+  const clients = { sentinel: { status: '', call }, redis: { status: '' } };
+  const connections = new Connections({ home: 'n1', nodes, options: {} });
+  connections.to = async (port) => Object.assign(clients[port], { status: 'ready' });
+  const counts = [];
+  for (const broken of [null, null, clients.sentinel, clients.redis]) {
+    if (broken !== null) broken.status = 'end';
+    expect(await connections.primary()).toBe(clients.redis);
+    counts.push(lookups);
+  }
+  expect(counts).toEqual(expected);
+});
