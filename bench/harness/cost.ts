@@ -1,0 +1,146 @@
+// Compares the CPU time per operation of a live run with that of a bare ioredis loop. Linux only.
+//
+//   npm run build && npx tsx bench/harness/cost.ts [--runtime docker,process] [--seconds 12]
+//     [--appendfsync always] [--ordeal OTHER/bin/ordeal.mjs] [--json FILE]
+//
+// Ordeal's cost is the difference between a long and a short run, from start to exit, so it includes
+// the check and the report. It counts the command and its sandbox agents, but not Redis. The bare
+// loop uses the server of a third, idle run, so both sides have the same server and network path.
+
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { execa } from 'execa';
+import { type Figure, report } from '../support/measure.ts';
+import { cpuSeconds } from '../support/processor-time.ts';
+
+interface Usage {
+  readonly seconds: number;
+  readonly operations: number;
+}
+
+interface StartedRun {
+  readonly pid: number;
+  readonly directory: string;
+  readonly ended: Promise<{ readonly failed: boolean; readonly stdout: string }>;
+}
+
+const LOAD = { concurrency: 10, keys: 5, operationsPerKey: 200 };
+const SAMPLE_MS = 20;
+
+const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
+const { values: flags } = parseArgs({
+  options: {
+    runtime: { type: 'string', default: 'docker,process' },
+    seconds: { type: 'string', default: '12' },
+    appendfsync: { type: 'string', default: 'always' },
+    ordeal: { type: 'string', default: pathOf('../../bin/ordeal.mjs') },
+    json: { type: 'string' },
+  },
+});
+const folder = mkdtempSync(join(tmpdir(), 'ordeal-cost-'));
+
+/** Resolves when the main phase begins. */
+async function startRun(runtime: string, rate: string, seconds: number): Promise<StartedRun> {
+  const out = mkdtempSync(join(folder, 'runs-'));
+  const words = [
+    `run redis --nodes 1 --workload set --nemesis none --seed 1 --runtime ${runtime}`,
+    `--rate ${rate} --time-limit ${Math.round(seconds * 1_000)}ms --concurrency ${LOAD.concurrency}`,
+    `--keys ${LOAD.keys} --ops-per-key ${LOAD.operationsPerKey}`,
+    `--option appendfsync=${flags.appendfsync}`,
+  ].flatMap((line) => line.split(' '));
+  const child = execa(process.execPath, [flags.ordeal, ...words, '--out', out], { reject: false });
+  for await (const line of createInterface(child.stderr)) {
+    if (!line.startsWith('main ')) continue;
+    const [name = ''] = readdirSync(join(out, 'redis'));
+    return { pid: child.pid as number, directory: join(out, 'redis', name), ended: child };
+  }
+  throw new Error(`the run did not start: ${(await child).stderr}`);
+}
+
+/** The command, its descendants and the processes in its containers, without Redis. */
+async function processesOf({ pid }: StartedRun, runtime: string): Promise<readonly number[]> {
+  const lines = execa({ lines: true });
+  const family = new Set([pid]);
+  if (runtime === 'docker') {
+    const ids = await lines`docker ps --quiet --filter label=dev.ordeal.pid=${pid}`;
+    const roots = await lines`docker inspect --format {{.State.Pid}} ${ids.stdout}`;
+    for (const root of roots.stdout) family.add(Number(root));
+  }
+  const table = (await lines`ps -e -o pid=,ppid=,args=`).stdout.map((row) => {
+    const [id, parent, program = ''] = row.trim().split(/\s+/);
+    return { id: Number(id), parent: Number(parent), program };
+  });
+  for (const member of family) {
+    for (const { id, parent } of table) if (parent === member) family.add(id);
+  }
+  return table
+    .filter(({ id, program }) => family.has(id) && !program.includes('redis-server'))
+    .map(({ id }) => id);
+}
+
+async function measureOrdeal(runtime: string, seconds: number): Promise<Usage> {
+  const run = await startRun(runtime, 'unlimited', seconds);
+  const used = new Map((await processesOf(run, runtime)).map((pid) => [pid, 0]));
+  if (used.size < 2) throw new Error('the sandbox agent was not found');
+  while (cpuSeconds(run.pid) !== null) {
+    for (const [pid, last] of used) used.set(pid, cpuSeconds(pid) ?? last);
+    await sleep(SAMPLE_MS);
+  }
+  const { failed, stdout } = await run.ended;
+  if (failed) throw new Error(`the run was not valid: ${stdout}`);
+  const results = JSON.parse(readFileSync(join(run.directory, 'results.json'), 'utf8'));
+  return {
+    seconds: [...used.values()].reduce((sum, each) => sum + each),
+    operations: results.operations.invoked,
+  };
+}
+
+async function measureBareClient(runtime: string, seconds: number): Promise<Usage> {
+  const run = await startRun(runtime, '0', seconds + 600);
+  try {
+    const { facts } = JSON.parse(readFileSync(join(run.directory, 'test.json'), 'utf8'));
+    const host: unknown = facts.nodes.n1.address;
+    if (typeof host !== 'string') throw new Error('the run did not store the address of its node');
+    const settings = JSON.stringify({ ...LOAD, host, seconds });
+    const { stdout } = await execa(process.execPath, [pathOf('bare-client.mjs'), settings]);
+    return JSON.parse(stdout) as Usage;
+  } finally {
+    process.kill(run.pid, 'SIGINT');
+    await run.ended;
+  }
+}
+
+async function compare(runtime: string, seconds: number): Promise<readonly Figure[]> {
+  const short = await measureOrdeal(runtime, seconds / 4);
+  const bare = await measureBareClient(runtime, seconds / 3);
+  const long = await measureOrdeal(runtime, seconds);
+  const ordealUs = ((long.seconds - short.seconds) / (long.operations - short.operations)) * 1e6;
+  const bareUs = (bare.seconds / bare.operations) * 1e6;
+  const figure = (name: string, unit: string, value: number): Figure => ({
+    name: `${runtime}: ${name}`,
+    unit,
+    values: [value],
+  });
+  return [
+    figure('short run', 'ops', short.operations),
+    figure('long run', 'ops', long.operations),
+    figure('Ordeal, CPU per further operation', 'µs', ordealUs),
+    figure('bare ioredis, CPU per operation', 'µs', bareUs),
+    figure('ratio (target: at most 3)', '×', ordealUs / bareUs),
+  ];
+}
+
+try {
+  const figures: Figure[] = [];
+  for (const runtime of flags.runtime.split(',')) {
+    figures.push(...(await compare(runtime, Number(flags.seconds))));
+  }
+  report('harness cost', figures, flags.json ?? null);
+} finally {
+  rmSync(folder, { recursive: true, force: true });
+}
