@@ -90,7 +90,7 @@ export class OwnClient implements Client {
           resolve(indeterminate('timeout', `no answer within ${timeoutMs} ms`));
         });
       });
-      void work({ signal: end.signal, timeoutMs, process }).then((completion) => {
+      void work(createCall(end, timeoutMs, process)).then((completion) => {
         timer.cancel();
         if (isOver && completion.type === 'ok' && !idempotent) answeredLate(f);
         resolve(completion);
@@ -147,6 +147,29 @@ export class OwnClient implements Client {
     const { workload, blame } = this.#parts;
     blame({ where: `${workload.name}.${f}`, f: kind === 'given' ? f : null, error });
   }
+}
+
+const CONTROLLER: unique symbol = Symbol('controller');
+
+/** All calls share these accessors, and therefore one hidden class. */
+const LAZY_SIGNAL: PropertyDescriptor = {
+  enumerable: true,
+  configurable: true,
+  get(this: { readonly [CONTROLLER]: AbortController }): AbortSignal {
+    return this[CONTROLLER].signal;
+  },
+  set(value: AbortSignal): void {
+    Object.defineProperty(this, 'signal', { value, writable: true, enumerable: true });
+  },
+};
+
+/**
+ * Node.js creates a controller's signal on first use. That is slow, and many clients need none.
+ * `signal` is an own property, so that `{ ...call }` includes it.
+ */
+function createCall(controller: AbortController, timeoutMs: number, process: number): Call {
+  const call = Object.defineProperty({ timeoutMs, process }, CONTROLLER, { value: controller });
+  return Object.defineProperty(call, 'signal', LAZY_SIGNAL) as Call;
 }
 
 /** What an operation gives, in words, where this is something else; null where it is that. */
