@@ -44,12 +44,15 @@ export function openLineFile(path: string, { gather = false }: LineFileOptions =
   let { size } = fstatSync(file);
   let gathered = '';
   const handOver = (): void => {
-    const bytes = Buffer.from(gathered);
+    const text = gathered;
     gathered = '';
-    if (file === null) return;
+    if (file === null || text === '') return;
     try {
-      writeWhole(file, bytes);
-      size += bytes.length;
+      // Writing a string saves the allocation of a buffer.
+      const length = Buffer.byteLength(text);
+      const written = writeSync(file, text);
+      if (written < length) writeWhole(file, Buffer.from(text).subarray(written));
+      size += length;
     } catch (cause) {
       cutBackTo(file, size);
       throw new HarnessError({
