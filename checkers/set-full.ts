@@ -29,6 +29,8 @@ interface Element {
   /** Invocations of the latest read that showed it and of the latest that did not. */
   lastPresent: Op | undefined;
   lastAbsent: Op | undefined;
+  /** The last read in which `noteRegularRead` found it. */
+  foundIn: Op | undefined;
 }
 
 type Fate =
@@ -52,6 +54,7 @@ export function setFullChecker(options: SetFullOptions): Checker {
 
 function checkSetFull(history: History, { linearizable }: SetFullOptions): CheckResult {
   const failed = failedCalls(history, 'add');
+  const scalars = new Map<Json, Element>();
   const elements = new Map<string, Element>();
   const reads = new Map<Op['process'], Op>();
   const duplicated = new Map<string, number>();
@@ -69,6 +72,7 @@ function checkSetFull(history: History, { linearizable }: SetFullOptions): Check
         statistics: { [MALFORMED_OPERATION]: op.index },
       };
     }
+    if (noteRegularRead(elements, scalars, reads.get(op.process) ?? op, op, value)) continue;
     noteRead(elements, reads.get(op.process) ?? op, op, value, duplicated, anomalies, failed);
   }
   return conclude(elements, duplicated, anomalies, linearizable, opNames(history));
@@ -85,9 +89,32 @@ function noteAdd(elements: Map<string, Element>, op: Op, hasFailed: boolean): vo
       known: undefined,
       lastPresent: undefined,
       lastAbsent: undefined,
+      foundIn: undefined,
     });
   }
   if (op.type === 'ok' && element !== undefined) element.known ??= op;
+}
+
+/**
+ * A fast path for `noteRead`. Returns false, and notes nothing, if the read has a duplicate or an
+ * unexpected element. `scalars` caches elements by value, which saves formatting them as text.
+ */
+function noteRegularRead(
+  elements: ReadonlyMap<string, Element>,
+  scalars: Map<Json, Element>,
+  invocation: Op,
+  op: Op,
+  list: readonly Json[],
+): boolean {
+  for (const one of list) {
+    const cached = scalars.get(one);
+    const element = cached ?? elements.get(canonicalJson(one));
+    if (element?.isPossible !== true || element.foundIn === op) return false;
+    if (cached === undefined && typeof one !== 'object') scalars.set(one, element);
+    element.foundIn = op;
+  }
+  for (const element of elements.values()) observe(element, element.foundIn === op, invocation, op);
+  return true;
 }
 
 function noteRead(
@@ -117,11 +144,15 @@ function noteRead(
     }
   }
   for (const element of elements.values()) {
-    if (counts.has(element.value)) {
-      element.known ??= op;
-      element.lastPresent = later(element.lastPresent, invocation);
-    } else element.lastAbsent = later(element.lastAbsent, invocation);
+    observe(element, counts.has(element.value), invocation, op);
   }
+}
+
+function observe(element: Element, isPresent: boolean, invocation: Op, op: Op): void {
+  if (isPresent) {
+    element.known ??= op;
+    element.lastPresent = later(element.lastPresent, invocation);
+  } else element.lastAbsent = later(element.lastAbsent, invocation);
 }
 
 function later(a: Op | undefined, b: Op): Op {
