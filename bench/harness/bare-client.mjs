@@ -18,7 +18,7 @@ async function drive(client, isDone) {
 
 await Promise.all(clients.map((client) => drive(client, () => sent >= WARM_UP_OPERATIONS)));
 const before = process.cpuUsage();
-const end = AbortSignal.timeout(seconds * 1_000);
+const end = AbortSignal.timeout(Math.round(seconds * 1_000));
 await Promise.all(clients.map((client) => drive(client, () => end.aborted)));
 const { user, system } = process.cpuUsage(before);
 const usage = { seconds: (user + system) / 1e6, operations: sent - WARM_UP_OPERATIONS };
