@@ -3,6 +3,7 @@
 
 import { sessionChecks } from '../sessions/index.ts';
 import { Findings } from './findings.ts';
+import { attempt, Stopped } from './limit.ts';
 import type { TransactionKind } from './micro-ops.ts';
 import { MODELS } from './model-table.ts';
 import { impliedModels, type Model, modelNames, weakest } from './models.ts';
@@ -24,8 +25,16 @@ export function judgeSessionsAlone(
   const known = new Map<Model, ModelStanding>();
   let reason: string | undefined;
   for (const model of models) {
-    const decision = sessionChecks[model]?.({ table, kind, pulse });
-    pulse();
+    const result = attempt(() => {
+      pulse();
+      return sessionChecks[model]?.({ table, kind, pulse });
+    });
+    // A violation of an earlier model stands when the budget ends.
+    if (result instanceof Stopped && findings.kinds().length === 0) throw result;
+    const decision =
+      result instanceof Stopped
+        ? ({ verdict: 'unknown', reason: result.message } as const)
+        : result;
     if (decision === undefined) return undefined;
     if (decision.verdict === 'unknown') {
       reason ??= `${model}: ${decision.reason}`;
