@@ -6,6 +6,7 @@
 // What may have been taken away counts, however late; what was put in counts once it was answered.
 
 import type { Json, JsonObject } from '../src/base/json.ts';
+import { firstPosition } from '../src/history/recorded-history.ts';
 import { isRefusal } from '../src/history/refusal.ts';
 import type { History, Op } from '../src/history/types.ts';
 import type { Anomaly } from './checker.ts';
@@ -82,13 +83,7 @@ function overlapIndex(spans: readonly Span[]): Overlapping {
 
 /** How many of the spans, which are ordered by their ends, ended before `time`. */
 function endedBefore(spans: readonly Span[], time: number): number {
-  let [low, high] = [0, spans.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((spans[middle] as Span).until < time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstPosition(spans.length, (at) => (spans[at] as Span).until >= time);
 }
 
 /** By when they ended; those that did not come last. */

@@ -4,9 +4,9 @@
 // peak memory is that of the larger one: it omits the idle parent, about 55 MiB of resident memory.
 
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Figure } from '../support/measure.ts';
+import { timed } from '../support/timed.ts';
 
 export interface Usage {
   readonly cpuSeconds: number;
@@ -20,16 +20,11 @@ export function usageOf(
   verdict: 'valid' | 'invalid' = 'valid',
 ): Usage {
   const command = [process.execPath, join(tree, 'bin/ordeal.mjs'), ...words];
-  const { error, status, stdout, stderr } = spawnSync('time', ['-f', '%U %S %M', ...command], {
-    encoding: 'utf8',
-    maxBuffer: Infinity,
-  });
-  if (error !== undefined) refuse(`cannot run GNU time: ${error.message}`);
+  const { status, stdout, stderr, cpuSeconds, peakMiB } = timed(command);
   const failure = `expected ${verdict} from ${command.join(' ')}\n${stdout.slice(0, 2_000)}${stderr}`;
   assert.equal(status, verdict === 'valid' ? 0 : 1, failure);
   assert(new RegExp(`\\b${verdict}\\b`).test(stdout), failure);
-  const [user = NaN, system = NaN, peakKiB = NaN] = stderr.trim().split(/\s/).slice(-3).map(Number);
-  return { cpuSeconds: user + system, peakMiB: peakKiB / 1024 };
+  return { cpuSeconds, peakMiB };
 }
 
 export function ratio(

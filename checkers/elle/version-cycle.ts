@@ -1,6 +1,7 @@
 // Finds a few transactions that show a cycle among the versions of a register. Real time and the
 // order of a process are transitive, so a stale read needs only the write, one later write and the read.
 
+import { groupBy } from '../group-by.ts';
 import type { Adjacency } from './edge-list.ts';
 import type { RegisterVersions, Shown } from './register-versions.ts';
 import { OK, type TransactionTable } from './transactions.ts';
@@ -32,9 +33,9 @@ export function shortVersionCycle(graph: VersionGraph, component: Int32Array): V
   const members = new Set(component);
   const accesses = accessesOf(graph, versions.key[component[0]!]!, members);
   const committed = accesses.filter(({ txn }) => table.outcome[txn] === OK);
-  const leaving = grouped(committed, ({ last }) => last);
+  const leaving = groupBy(committed, ({ last }) => last);
   // Each access is taken from the end of these lists once, which keeps the search linear.
-  const inProcess = grouped(graph.usesProcesses ? committed : [], ({ txn }) => table.process[txn]!);
+  const inProcess = groupBy(graph.usesProcesses ? committed : [], ({ txn }) => table.process[txn]!);
   const inTime = graph.usesRealTime
     ? accesses.toSorted((a, b) => table.invoked[a.txn]! - table.invoked[b.txn]!)
     : [];
@@ -89,14 +90,4 @@ function accessesOf({ shown }: VersionGraph, key: number, members: ReadonlySet<n
     if (members.has(access.first) || members.has(access.last)) accesses.push(access);
   }
   return accesses;
-}
-
-function grouped(all: readonly Access[], idOf: (one: Access) => number): Map<number, Access[]> {
-  const groups = new Map<number, Access[]>();
-  for (const access of all) {
-    const group = groups.get(idOf(access));
-    if (group === undefined) groups.set(idOf(access), [access]);
-    else group.push(access);
-  }
-  return groups;
 }
