@@ -1,6 +1,6 @@
 // Each reader refuses input beyond its limit, and reads everything up to it.
 
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -73,6 +73,14 @@ describe('a file', () => {
     expect(() => readText(dirname(pipe), tiny)).toThrow('found a directory');
     expect(() => readText('/dev/zero', LIMITS.blob)).toThrow(over(LIMITS.device));
     expect(() => [...linesFrom('/dev/zero')]).toThrow('found a device');
+  });
+
+  it('may be a pipe if it is a YAML config', async () => {
+    const pipe = at('piped.yaml');
+    execFileSync('mkfifo', [pipe]);
+    const config = 'name: piped\nservices: {a: {image: a, ports: [80]}}';
+    execFile('sh', ['-c', 'echo "$0" > "$1"', config, pipe]);
+    expect((await loadConfig(pipe)).systems.has('piped')).toBe(true);
   });
 
   it.each<[string, Limit, (path: string, folder: string) => unknown]>([

@@ -11,8 +11,10 @@ export interface Limit {
   /** Default: bytes. */
   readonly unit?: string;
   readonly remedy: string;
-  /** Only for files that the user names and that are read once. Others could block forever. */
+  /** Only for files that the user names, because a pipe without a writer blocks forever. */
   readonly allowsPipe?: true;
+  /** The content of a pipe is kept for later reads. */
+  readonly isReread?: true;
 }
 
 const MIB = 2 ** 20;
@@ -26,6 +28,8 @@ export const LIMITS = {
     subject: 'a YAML config or Compose file',
     max: 4 * MIB,
     remedy: `${CHECK_PATH}, and move large data into separate files`,
+    allowsPipe: true,
+    isReread: true,
   },
   configTokens: {
     subject: 'a YAML config or Compose file',

@@ -1,16 +1,20 @@
 // Reads a whole file, up to a limit. Every function throws an `InputError` that names the file.
 
 import { closeSync, openSync, readFileSync, readSync, type Stats, statSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { InputError, messageOf } from '../errors.ts';
 import { createMeter, LIMITS, type Limit, overLimit, RefusedInputError } from './limits.ts';
 
 const CHUNK_BYTES = 64 * 1024;
+/** A pipe gives its content once, but some files are read by several parts of Ordeal. */
+const pipeContents = new Map<string, Buffer>();
 
 export function readBytes(path: string, limit: Limit): Buffer {
   return reading(path, () => {
     const stats = checkFile(path, limit);
     // The files in /proc have no size.
     if (stats.isFile() && stats.size > 0) return readFileSync(path);
+    if (stats.isFIFO() && limit.isReread) return readPipeOnce(path, stats, limit);
     const isDevice = stats.isCharacterDevice() || stats.isBlockDevice();
     return readToEnd(path, isDevice && LIMITS.device.max < limit.max ? LIMITS.device : limit);
   });
@@ -74,6 +78,13 @@ export function reading<Result>(path: string, read: () => Result): Result {
     if (cause instanceof InputError) throw cause;
     throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
   }
+}
+
+function readPipeOnce(path: string, stats: Stats, limit: Limit): Buffer {
+  const key = `${stats.ino} ${resolve(path)}`;
+  const content = pipeContents.get(key) ?? readToEnd(path, limit);
+  pipeContents.set(key, content);
+  return content;
 }
 
 function readToEnd(path: string, limit: Limit): Buffer {
