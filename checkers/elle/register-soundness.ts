@@ -62,7 +62,12 @@ function reportSoundly(
   const deciding = { ...inferred, findings: inferred.findings.copy() };
   const decided = analysis.verdicts(deciding);
   const assumed = analysis.report(deciding, plain, decided);
+  const out = modelNames.filter((model) => models.every((one) => impliedModels(model).has(one)));
   if (assumed.verdict !== 'invalid') {
+    const usesTime = assumptions.sequentialKeys || assumptions.linearizableKeys;
+    if (usesTime && assumed.allowed.length > 0) {
+      return rankWithoutTime(analysis, assumed, out);
+    }
     return demands.everyModel === true ? analysis.report(deciding, demands, decided) : assumed;
   }
   const certain = isEvident ? inferred : withoutAssumptions(analysis, inferred);
@@ -71,7 +76,6 @@ function reportSoundly(
     bare.verdict === 'invalid'
       ? bare.anomalies
       : (demands.explain?.(assumed.anomalies) ?? assumed.anomalies);
-  const out = modelNames.filter((model) => models.every((one) => impliedModels(model).has(one)));
   const ranked = (): TransactionReport => {
     const verdicts = analysis.verdicts(certain);
     if (
@@ -99,6 +103,28 @@ function reportSoundly(
     mayHold: mayHold.filter((model) => !out.includes(model)),
     notExamined: bare.notExamined.filter((model) => !out.includes(model)),
   };
+}
+
+/**
+ * An allowed cycle may rest on versions that were ordered by time. It then refutes only the
+ * `stronger` models, which imply that order too.
+ */
+function rankWithoutTime(
+  analysis: RegisterAnalysis,
+  assumed: TransactionReport,
+  stronger: readonly Model[],
+): TransactionReport {
+  const inferred = attempt(() => analysis.infer({ writesFollowReads: true }));
+  const timeless = inferred instanceof Stopped ? analysis.ofReads : inferred;
+  const verdicts = analysis.verdicts(timeless);
+  for (const one of assumed.standings) {
+    if (one.standing === 'holds') verdicts.hold(one.model);
+    if (one.standing === 'refuted' && stronger.includes(one.model))
+      verdicts.refute(one.model, one.by);
+  }
+  const ranked = analysis.report(timeless, { ...analysis.demands, models: [] }, verdicts);
+  const { not, alsoNot, mayHold, notExamined, standings, strongest, refuted } = ranked;
+  return { ...assumed, not, alsoNot, mayHold, notExamined, standings, strongest, refuted };
 }
 
 function withoutAssumptions(analysis: RegisterAnalysis, assumed: Inferred): Inferred {

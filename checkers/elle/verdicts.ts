@@ -94,7 +94,7 @@ export class Verdicts implements Deciding {
       const by = kinds.find((kind) => refutingAnomalies(model).has(kind));
       if (by !== undefined) this.#known.set(model, { model, standing: 'refuted', by });
     }
-    if (judged.proven !== undefined) this.#hold(SERIALIZABLE[judged.proven]);
+    if (judged.proven !== undefined) this.hold(SERIALIZABLE[judged.proven]);
   }
 
   /**
@@ -157,7 +157,7 @@ export class Verdicts implements Deciding {
     for (const model of [...Object.values(SERIALIZABLE).reverse(), ...CHEAP]) {
       if (this.#known.has(model)) continue;
       pulse();
-      if (this.#case.quickProof(MODELS[model])) this.#hold(model);
+      if (this.#case.quickProof(MODELS[model])) this.hold(model);
     }
   }
 
@@ -166,7 +166,7 @@ export class Verdicts implements Deciding {
     const standing = attempt(() => this.#decide(model, findings, pulse));
     if (standing instanceof Stopped) {
       this.#known.set(model, { model, standing: 'undecided', why: standing.message });
-    } else if (standing.standing === 'holds') this.#hold(model);
+    } else if (standing.standing === 'holds') this.hold(model);
     else this.#known.set(model, standing);
   }
 
@@ -175,7 +175,8 @@ export class Verdicts implements Deciding {
     return this.#case.table.count + this.#case.table.mops.count;
   }
 
-  #hold(model: Model): void {
+  /** Records that a model holds, and with it all that it implies. */
+  hold(model: Model): void {
     for (const implied of impliedModels(model)) {
       if (!this.#known.has(implied))
         this.#known.set(implied, { model: implied, standing: 'holds' });
@@ -201,7 +202,7 @@ export class Verdicts implements Deciding {
     switch (outcome.verdict) {
       case 'valid':
         if (outcome.isSerializable && !this.#known.has(SERIALIZABLE[order])) {
-          this.#hold(SERIALIZABLE[order]);
+          this.hold(SERIALIZABLE[order]);
         }
         return { model, standing: 'holds' };
       case 'invalid':

@@ -40,6 +40,38 @@ function inTurn(...values: Json[]): History {
   );
 }
 
+test.each([false, true])(
+  'write skew by real time leaves serializability standing',
+  (everyModel) => {
+    const events = inTurn(
+      [['w', 'x', 1]],
+      [['w', 'y', 1]],
+      [
+        ['r', 'x', 1],
+        ['w', 'y', 2],
+      ],
+      [
+        ['r', 'y', 1],
+        ['w', 'x', 2],
+      ],
+    );
+    // The last two transactions overlap.
+    const history = [0, 1, 2, 3, 4, 6, 5, 7].map((at, index) => ({ ...events[at], index }));
+    expect(checkRegisterModels(history, { consistency: ['serializable'] }).verdict).toBe('valid');
+    const report = checkRegisterModels(history, {
+      consistency: ['strong-snapshot-isolation'],
+      everyModel,
+    });
+    expect(report).toMatchObject({
+      verdict: 'valid',
+      not: ['strict-serializable'],
+      counts: { 'G2-item': 1 },
+    });
+    expect(report.mayHold).toContain('serializable');
+    expect(report.strongest).toContain('strong-snapshot-isolation');
+  },
+);
+
 test('a stale read rules out strict serializability, and nothing that allows it', () => {
   const history = inTurn([['w', 'x', 1]], [['w', 'x', 2]], [['r', 'x', 1]]);
   const report = checkRegisterModels(history);
