@@ -1,9 +1,11 @@
 // `--budget` bounds the whole of `ordeal check`. The slow work here never ends by itself.
 
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';
@@ -23,6 +25,18 @@ it('ends while the input stalls, and reports every unchecked file', async () => 
 it('ends as soon as the check does', async () => {
   const { exitCode } = await ordeal(['check', stale, '--budget', '24h']);
   expect(exitCode).toBe(1);
+});
+
+it('leaves no process waiting for input when the command is killed', async () => {
+  const args = [join(root, 'bin/ordeal.mjs'), 'check', pipe, '--budget', '24h'];
+  const command = spawn(process.execPath, args);
+  const writer = await open(pipe, 'w');
+  onTestFinished(() => writer.close());
+  // This exceeds the pipe's buffer, so the child is reading when the write returns.
+  await writer.writeFile('\n'.repeat(2 ** 17));
+  command.kill('SIGKILL');
+  // The child shares standard output, which closes only when both processes have ended.
+  expect(await once(command, 'close')).toEqual([null, 'SIGKILL']);
 });
 
 nightlyTest(

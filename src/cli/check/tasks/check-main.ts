@@ -25,7 +25,8 @@ const checkpoints: Checkpoints<unknown> = {
 };
 let planned: { readonly plan: CheckPlan; readonly options: CheckOptions } | undefined;
 
-process.on('disconnect', () => process.exit());
+// `process.exit` would wait for a pending read, which never returns from a stalled pipe.
+process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
 process.on('message', (message: TaskMessage) => {
   runTask(message)
     .then((result) => send({ kind: 'result', result }))
