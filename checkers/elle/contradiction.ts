@@ -60,11 +60,15 @@ function withContradiction(anomaly: Anomaly, judges: Judges): Anomaly {
 
 /** Explains why each of some versions would have to come before the other. */
 function withVersionsExplained(anomaly: Anomaly, model: Model, judges: Judges): Anomaly {
-  const { values } = anomaly.details as { readonly values: readonly Json[] };
   const { ops, explanation, isSmallest } = explainContradiction(anomaly.ops, model, judges);
   if (!isSmallest) return anomaly;
   const summary = `No version order explains the reads of ${listed(ops)} under ${model}.`;
-  return { ...anomaly, summary, ops, details: { values, model, explanation } };
+  return {
+    ...anomaly,
+    summary,
+    ops,
+    details: { ...(anomaly.details as object), model, explanation },
+  };
 }
 
 /** Explains what a transaction should have read from a key that is not linearizable. */

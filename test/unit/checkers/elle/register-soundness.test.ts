@@ -75,6 +75,12 @@ test.each([false, true])(
 test('a stale read rules out strict serializability, and nothing that allows it', () => {
   const history = inTurn([['w', 'x', 1]], [['w', 'x', 2]], [['r', 'x', 1]]);
   const report = checkRegisterModels(history);
+  expect(Object.keys(report.anomalies[0].details)).toEqual([
+    'values',
+    'sources',
+    'model',
+    'explanation',
+  ]);
   expect([report.verdict, report.not, report.alsoNot]).toEqual([
     'invalid',
     ['strict-serializable'],
