@@ -182,3 +182,50 @@ describe('coverage', () => {
     expect((await ordeal('coverage', '--json')).json).toEqual(json);
   });
 });
+
+describe('stored-7bfbb3a', () => {
+  it('lists, checks, explains, reports and serves every run', async () => {
+    const { ordeal, folder, printed, runs, out, serving } = unpack('stored-7bfbb3a');
+    const listed = (await ordeal('runs', '--json')).json.runs;
+    expect(
+      listed.map((run) => ({ ...run, directory: relative(folder, run.directory) })),
+    ).toMatchObject(printed('runs').runs);
+    expect(runs).toHaveLength(8);
+    const config = ['--config', join(folder, 'ordeal.yaml')];
+    for (const { directory, test, results } of runs) {
+      const { verdict, operations } = results;
+      for (const words of [['check'], ['explain', '--quick']]) {
+        const { json } = await ordeal(...words, directory, ...config, '--json');
+        expect(json).toMatchObject({ verdict, spec: test.spec, results: { operations } });
+      }
+      expect((await ordeal('report', directory)).exitCode).toBe(0);
+      const page = await serving((get) => get(`/runs/${relative(out, directory)}/`));
+      expect(page.text).toContain('<dt>Ordeal</dt><dd>0.2.0');
+    }
+    const { json } = await ordeal('coverage', '--json');
+    expect(json.systems.map(({ system }) => system)).toEqual(['raft-kv', 'till']);
+  });
+
+  it('replays the bundled system byte for byte', async () => {
+    const { ordeal, runs } = unpack('stored-7bfbb3a');
+    const bundled = runs.filter(({ test }) => test.spec.system === 'raft-kv');
+    expect(bundled).toHaveLength(6);
+    for (const { directory } of bundled) {
+      const { json } = await ordeal('replay', directory, '--json');
+      expect(historyOf(json.directory)).toBe(historyOf(directory));
+    }
+  });
+
+  it('merges its blobs and resumes its campaign', async () => {
+    const { ordeal, folder, printed } = unpack('stored-7bfbb3a');
+    const blobs = [join(folder, 'blob-1.json'), join(folder, 'blob-2.json')];
+    const merged = printed('merge');
+    expect((await ordeal('merge', ...blobs, '--json')).json).toMatchObject({
+      ...merged,
+      cells: cellsOf(merged),
+    });
+    const { json } = await ordeal('campaign', join(folder, 'small.yaml'), '--resume', '--json');
+    const cells = cellsOf(printed('campaign')).map((cell) => ({ ...cell, keptFrom: '0.2.0' }));
+    expect(json).toMatchObject({ exitCode: 0, cells });
+  });
+});
