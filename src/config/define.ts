@@ -67,29 +67,17 @@ export function defineSystem<const W extends WorkloadName>(
   return system as SystemDefinition<W>;
 }
 
-/**
- * Defines a custom workload: the operations that clients perform, and their checkers.
- *
- * @experimental
- */
+/** Defines a custom workload: the operations that clients perform, and their checkers. */
 export function defineWorkload(workload: Workload): Workload {
   return workload;
 }
 
-/**
- * Defines a custom checker for use in a workload: a pure function from a history to a result.
- *
- * @experimental
- */
+/** Defines a custom checker for use in a workload: a pure function from a history to a result. */
 export function defineChecker(checker: Checker): Checker {
   return checker;
 }
 
-/**
- * Defines a custom fault.
- *
- * @experimental
- */
+/** Defines a custom fault. */
 export function defineNemesis(nemesis: NemesisDefinition): NemesisDefinition {
   return nemesis;
 }

@@ -47,11 +47,7 @@ export interface NodeClock {
   setTimer(delayMs: number, callback: () => void): Timer;
 }
 
-/**
- * A string that is computed on demand. It must be the same every time.
- *
- * @experimental
- */
+/** A string that is computed on demand. It must be the same every time. */
 export interface LazyText {
   text(): string;
 }
@@ -71,8 +67,6 @@ export interface Storage {
   /**
    * Variants of `append` and `replace` for text that is expensive to compute. Available on
    * simulated storage, which does not need the text until the file is read.
-   *
-   * @experimental
    */
   readonly lazily?: {
     append(name: string, part: LazyText): void;

@@ -8,11 +8,7 @@ import type { Message, NodeId } from '../node/types.ts';
 /** Under which name what invariants found stands among the results of checkers. */
 export const INSIDE = 'inside';
 
-/**
- * A live view of one incarnation of a simulated node. It is not a copy: do not modify it.
- *
- * @experimental
- */
+/** A live view of one incarnation of a simulated node. It is not a copy: do not modify it. */
 export interface InspectedNode {
   readonly id: NodeId;
   /** The node's incarnation, starting at 1. */
@@ -56,22 +52,14 @@ export type InsideDetails = {
  * Called each time a node starts. Returns a check to run after each of the node's steps, or null if
  * there is nothing to check. Most steps change nothing relevant, so the check should test for that
  * first.
- *
- * @experimental
  */
 export type WatchLife = (node: InspectedNode) => LookInside | null;
 
-/**
- * Returns a violation, or null if there is none. `time` is the run's time in nanoseconds.
- *
- * @experimental
- */
+/** Returns a violation, or null if there is none. `time` is the run's time in nanoseconds. */
 export type LookInside = (time: number) => Objection | null;
 
 /**
  * Tracks one incarnation of a node for several invariants. The returned function is called once
  * after each step, before their checks. It returns false to skip them if nothing relevant changed.
- *
- * @experimental
  */
 export type FollowLife = (node: InspectedNode) => () => boolean;

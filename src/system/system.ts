@@ -190,11 +190,7 @@ export interface Duty {
   readonly undone: LookAtStatuses;
 }
 
-/**
- * Checks one file in each node's storage, after the nodes are killed at the end of a run.
- *
- * @experimental
- */
+/** Checks one file in each node's storage, after the nodes are killed at the end of a run. */
 export interface LookAtFiles {
   readonly name: string;
   /** `files` covers the nodes that have the file. `statuses` holds each node's last status. */

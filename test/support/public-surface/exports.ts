@@ -5,37 +5,52 @@ import { join } from 'node:path';
 import ts from 'typescript';
 
 export function exportLines({ root, manifest }) {
-  const entries = Object.entries(manifest.exports).flatMap(([path, target]) =>
-    target.types === undefined ? [] : [[join('ordeal', path), sourceOf(root, target.types)]],
+  const entries = entriesOf(manifest, (types) => sourceOf(root, types));
+  const { checker, exportsOf } = compile(root, [...entries.values()]);
+  return [...entries].flatMap(([entry, source]) =>
+    exportsOf(source).flatMap(({ name, symbol, isValue, isType }) => [
+      ...(isValue ? [`value ${entry} ${name}`] : []),
+      ...(isType ? [`type ${entry} ${name}`] : []),
+      ...membersOf(symbol, checker).map((member) => `type ${entry} ${name}.${member}`),
+    ]),
   );
+}
+
+/** The file of each entry point. `locate` gets the path of its declarations. */
+export function entriesOf(manifest, locate) {
+  return new Map(
+    Object.entries(manifest.exports).flatMap(([path, { types }]) =>
+      types === undefined ? [] : [[join('ordeal', path), locate(types)]],
+    ),
+  );
+}
+
+export function compile(root, files) {
   const { compilerOptions } = ts.parseConfigFileTextToJson(
     'tsconfig.json',
     readFileSync(join(root, 'tsconfig.json'), 'utf8'),
   ).config;
   const { options } = ts.convertCompilerOptionsFromJson({ ...compilerOptions, types: [] }, root);
-  const program = ts.createProgram(
-    entries.map(([, source]) => source),
-    options,
-  );
+  const program = ts.createProgram(files, options);
   const checker = program.getTypeChecker();
-  return entries.flatMap(([entry, source]) => {
-    const module = checker.getSymbolAtLocation(program.getSourceFile(source));
-    return checker.getExportsOfModule(module).flatMap((exported) => {
+  const exportsOf = (file) => {
+    const module = checker.getSymbolAtLocation(program.getSourceFile(file));
+    return checker.getExportsOfModule(module).map((exported) => {
       const isAlias = exported.flags & ts.SymbolFlags.Alias;
       const symbol = isAlias ? checker.getAliasedSymbol(exported) : exported;
       const isValue = symbol.flags & ts.SymbolFlags.Value && !isTypeOnly(exported);
-      const name = `${entry} ${exported.name}`;
-      return [
-        ...(isValue ? [`value ${name}`] : []),
-        ...(symbol.flags & ts.SymbolFlags.Type ? [`type ${name}`] : []),
-        ...membersOf(symbol, checker).map((member) => `type ${name}.${member}`),
-      ];
+      return { name: exported.name, symbol, isValue, isType: symbol.flags & ts.SymbolFlags.Type };
     });
-  });
+  };
+  return { checker, exportsOf };
+}
+
+export function isOurs({ declarations = [] }) {
+  return declarations.some((each) => !each.getSourceFile().fileName.includes('node_modules'));
 }
 
 /** `./types/src/library/elle.d.ts` is generated from `src/library/elle.ts`. */
-function sourceOf(root, declarations) {
+export function sourceOf(root, declarations) {
   const source = join(root, declarations.replace(/^\.\/\w+\/(.*)\.d\.ts$/, '$1.ts'));
   if (!existsSync(source)) throw new Error(`found no source for ${declarations}`);
   return source;
@@ -49,8 +64,6 @@ function isTypeOnly(exported) {
 function membersOf(symbol, checker) {
   if (!(symbol.flags & ts.SymbolFlags.Type)) return [];
   const type = checker.getDeclaredTypeOfSymbol(symbol);
-  const isOurs = ({ declarations = [] }) =>
-    declarations.some((each) => !each.getSourceFile().fileName.includes('node_modules'));
   return (type.isUnion() ? type.types : [type])
     .flatMap((each) => checker.getPropertiesOfType(each))
     .filter(isOurs)

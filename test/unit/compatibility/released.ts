@@ -12,8 +12,8 @@ const today = await openCheckout(root);
 
 export const readJson = (...path) => JSON.parse(readFileSync(join(...path), 'utf8'));
 
-/** A new copy of an archive, which a test may change. */
-export function unpack(name) {
+/** The folder of a new copy of an archive, which a test may change. */
+export function extract(name) {
   const parent = temporaryFolder('released');
   execFileSync('tar', [
     'xzf',
@@ -21,7 +21,11 @@ export function unpack(name) {
     '-C',
     parent,
   ]);
-  const folder = join(parent, name);
+  return join(parent, name);
+}
+
+export function unpack(name) {
+  const folder = extract(name);
   const out = join(folder, 'runs');
   return {
     folder,
