@@ -6,6 +6,9 @@
 // match have only their socket tables, in which a closed connection stays for a minute at the end
 // that closed it first.
 
+import { isIPv4 } from 'node:net';
+import { parseSocketRows, SOCKET_STATES } from './socket-rows.ts';
+
 /** A TCP socket, with IPv4 addresses in dotted form. */
 export interface SocketEnds {
   readonly localPort: number;
@@ -45,23 +48,17 @@ export function parseAccepted(text: string): readonly Omit<SocketEnds, 'remotePo
   }));
 }
 
-const LISTEN = '0A';
-/** SYN_SENT and CLOSE: no connection was established, or that is no longer known. */
-const UNCONNECTED = ['02', '07'];
-/** IPv4 addresses have 8 digits. Those that are mapped into IPv6 have this prefix. */
-const SOCKET_LINE = /^ *\d+: \w+:(\w{4}) (?:0{16}FFFF0000|(0{24}))?(\w{8}):(\w{4}) (\w{2}) /gm;
+/** No connection was established, or that is no longer known. */
+const UNCONNECTED: readonly string[] = [SOCKET_STATES.synSent, SOCKET_STATES.closed];
 
-/** Parses the files of `SOCKET_PATHS`, as a little-endian machine writes them. */
+/** Parses the files of `SOCKET_PATHS`. */
 export function parseSockets(text: string): SocketTable {
   const listening = new Set<number>();
   const connections: SocketEnds[] = [];
-  for (const match of text.matchAll(SOCKET_LINE)) {
-    const [, local = '', isIpv6, address = '', remote = '', state = ''] = match;
-    const localPort = Number.parseInt(local, 16);
-    if (state === LISTEN) listening.add(localPort);
-    else if (isIpv6 === undefined && !UNCONNECTED.includes(state)) {
-      const remoteAddress = Buffer.from(address, 'hex').reverse().join('.');
-      connections.push({ localPort, remoteAddress, remotePort: Number.parseInt(remote, 16) });
+  for (const { localPort, remoteAddress, remotePort, state } of parseSocketRows(text)) {
+    if (state === SOCKET_STATES.listening) listening.add(localPort);
+    else if (isIPv4(remoteAddress) && !UNCONNECTED.includes(state)) {
+      connections.push({ localPort, remoteAddress, remotePort });
     }
   }
   return { listening, connections };

@@ -3,9 +3,11 @@
 // other addresses gets a rule for its port.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { isIPv4 } from 'node:net';
 import { createRealClock, sleep } from '../../base/clock.ts';
 import { readListeners } from './listening-ports.ts';
 import { runTool } from './run-tool.ts';
+import { parseSocketRows, SOCKET_STATES } from './socket-rows.ts';
 
 export const INBOUND_CHAIN = 'ordeal-inbound';
 
@@ -26,19 +28,13 @@ export interface Listener {
 const POLL_MS = 100;
 /** Two changes may leave the number of sockets as it was. */
 const POLLS_PER_READ_MAX = 10;
-/** The states in /proc/net of a listening TCP socket and of an unconnected UDP socket. */
-const LISTENING = { tcp: '0A', udp: '07' } as const;
-const SOCKET_LINE = /^ *\d+: (?:0{32}|(?:0{16}FFFF0000)?(\w{8})):(\w{4}) \w+:\w{4} (\w\w) /gm;
+const LISTENING = { tcp: SOCKET_STATES.listening, udp: SOCKET_STATES.closed } as const;
 
-/** Reads /proc/net/tcp, udp, tcp6 or udp6. Java binds IPv4 addresses through IPv6 sockets. */
+/** The IPv4 listeners in /proc/net/tcp, udp, tcp6 or udp6. */
 export function parseListeners(protocol: Listener['protocol'], table: string): readonly Listener[] {
-  return [...table.matchAll(SOCKET_LINE)]
-    .filter(([, , , state]) => state === LISTENING[protocol])
-    .map(([, address = '00000000', port = '']) => ({
-      protocol,
-      address: Buffer.from(address, 'hex').reverse().join('.'),
-      port: Number.parseInt(port, 16),
-    }));
+  return parseSocketRows(table)
+    .filter(({ state, localAddress }) => state === LISTENING[protocol] && isIPv4(localAddress))
+    .map(({ localAddress, localPort }) => ({ protocol, address: localAddress, port: localPort }));
 }
 
 /** The whole chain, as input of `iptables-restore --noflush`. */

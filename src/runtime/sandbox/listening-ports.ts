@@ -2,13 +2,13 @@
 
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import type { Clock } from '../../base/clock.ts';
+import { parseSocketRows, SOCKET_STATES } from './socket-rows.ts';
 
 /** Each table of sockets, and the file that counts them. The second is absent without IPv6. */
 const TABLES = [
   { rows: '/proc/net/tcp', count: '/proc/net/sockstat' },
   { rows: '/proc/net/tcp6', count: '/proc/net/sockstat6' },
 ];
-const LISTEN = '0A';
 /** About one row. The kernel lists listeners first, and scans no further than it is read. */
 const READ_BYTES = 160;
 const POLL_MS = 25;
@@ -20,8 +20,7 @@ const POLL_MS = 25;
 const REST_FACTOR = 25;
 const REST_NS_MAX = 200e6;
 const UNREAD_NS_MAX = 1e9;
-/** 127.0.0.0/8, the same mapped to IPv6, and ::1, as a little-endian kernel prints them. */
-const LOOPBACK = /^(?:(?:0{16}FFFF0000)?[0-9A-F]{6}7F|0{24}01000000)$/;
+const LOOPBACK = /^(?:127\.|(?:0000:){7}0001$)/;
 
 /** Reports the ports now and after each change. Returns a function that checks at once. */
 export function watchListeningPorts(
@@ -67,11 +66,12 @@ function openSocketCounter(path: string): () => number {
 
 /** The listening ports in rows of /proc/net/tcp or tcp6, sorted, without those on loopback. */
 export function parseListeningPorts(rows: string): readonly number[] {
-  const ports = rows.split('\n').flatMap((row) => {
-    const [, local = '', , state] = row.trim().split(/\s+/);
-    const [address = '', port = ''] = local.split(':');
-    return state === LISTEN && !LOOPBACK.test(address) ? [Number.parseInt(port, 16)] : [];
-  });
+  const ports = parseSocketRows(rows)
+    .filter(
+      ({ state, localAddress }) =>
+        state === SOCKET_STATES.listening && !LOOPBACK.test(localAddress),
+    )
+    .map(({ localPort }) => localPort);
   return [...new Set(ports)].sort((a, b) => a - b);
 }
 
