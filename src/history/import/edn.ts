@@ -116,7 +116,9 @@ class EdnReader {
 
   #required(expected: string): Json {
     const start = this.#at;
+    this.#enter(0);
     const form = this.form(NEVER);
+    this.#depth--;
     if (form === undefined) throw new EdnError(start, `expected ${expected}`);
     return form;
   }
@@ -144,7 +146,8 @@ class EdnReader {
       const before = this.incomparable;
       const value = this.form(CLOSE_BRACE);
       if (value === undefined) throw new EdnError(start, 'a map has a key without a value');
-      const name = typeof key === 'string' ? key : canonicalJson(key);
+      const name = keyName(key);
+      if (name === null) throw new EdnError(start, 'keys are nested too deeply');
       if (Object.hasOwn(map, name)) throw new EdnError(start, 'a map has a duplicate key');
       if (this.incomparable !== before && isOutermost && !this.#isRead(name)) {
         this.incomparable = before;
@@ -169,10 +172,8 @@ class EdnReader {
     const tag = tokenAt(this.#text, this.#at);
     if (next === '#') return this.#symbolic(tag);
     if (!/^#[A-Za-z]/.test(tag)) throw new EdnError(this.#at, `unknown dispatch ${tag}`);
-    this.#enter(tag.length);
-    const value = this.#required(`a value after ${tag}`);
-    this.#depth--;
-    return value;
+    this.#at += tag.length;
+    return this.#required(`a value after ${tag}`);
   }
 
   /** `##Inf`, `##-Inf` and `##NaN`; only the last is not even equal to itself. */
@@ -233,6 +234,16 @@ class EdnReader {
 }
 
 const ORDINARY = { writable: true, enumerable: true, configurable: true } as const;
+
+/** Each map within a key doubles the escapes of the keys inside it. These are eight levels. */
+const DEEP_KEY = `${'\\'.repeat(255)}"`;
+
+/** The text of a map's key; null if it has too many levels of keys. */
+export function keyName(key: Json): string | null {
+  if (typeof key === 'string') return key;
+  const name = canonicalJson(key);
+  return name.includes(DEEP_KEY) ? null : name;
+}
 
 /** The items of a set in an order that depends on nothing but them. */
 export function sorted(items: readonly Json[]): Json[] {

@@ -4,8 +4,8 @@
 // https://github.com/Datomic/fressian.
 
 import { expandedBytesMax } from '../../base/input/limits.ts';
-import { canonicalJson, type Json } from '../../base/json.ts';
-import { sorted } from './edn.ts';
+import type { Json } from '../../base/json.ts';
+import { keyName, sorted } from './edn.ts';
 import { isExact } from './exact-numbers.ts';
 
 /** What is wrong with Fressian data. */
@@ -103,7 +103,7 @@ export class FressianReader {
       case 0xee:
         return this.#openList();
       case 0xef: {
-        const struct = [String(this.value()), this.#count()] as const;
+        const struct = [scalarText(this.value()), this.#count()] as const;
         this.#structs.push(struct);
         return this.#struct(struct);
       }
@@ -207,9 +207,9 @@ export class FressianReader {
   #text(code: number): string {
     let text = '';
     let next = code;
-    for (; next === 0xe2; next = this.#byte()) text += this.#take(this.#count()).toString('utf8');
+    for (; next === 0xe2; next = this.#byte()) text += decodeString(this.#take(this.#count()));
     const length = next === 0xe3 ? this.#count() : next - 0xda;
-    return text + this.#take(length).toString('utf8');
+    return text + decodeString(this.#take(length));
   }
 
   /** Bytes likewise; as digits in base 16. */
@@ -235,17 +235,19 @@ function plainValue(tag: string, parts: readonly Json[]): Json {
   switch (tag) {
     case 'key':
     case 'sym':
-      return first === null ? second : `${first}/${second}`;
+      return first === null ? second : `${scalarText(first)}/${scalarText(second)}`;
     case 'map':
-      return mapOf(first as readonly Json[]);
+      return mapOf(itemsOf(first));
     case 'set':
     case 'persistent-hash-set':
     case 'persistent-sorted-set':
-      return sorted((first ?? []) as readonly Json[]);
+      return sorted(itemsOf(first ?? []));
     case 'bigint':
-      return exactly(BigInt.asIntN(4 * String(first).length, BigInt(`0x${first || '0'}`)));
+      return exactly(integerOf(first));
+    case 'bigdec':
+      return finite(Number(`${integerOf(first)}e${-Number(scalarText(second))}`));
     case 'ratio':
-      return `${first}/${second}`;
+      return `${scalarText(first)}/${scalarText(second)}`;
     case 'map-entry':
     case 'record':
       return [first, second];
@@ -254,11 +256,47 @@ function plainValue(tag: string, parts: readonly Json[]): Json {
   }
 }
 
+/** Fressian encodes each half of a surrogate pair in three bytes, which UTF-8 forbids. */
+function decodeString(bytes: Buffer): string {
+  let text = '';
+  let from = 0;
+  for (
+    let at = bytes.indexOf(0xed);
+    at >= 0 && at + 2 < bytes.length;
+    at = bytes.indexOf(0xed, from)
+  ) {
+    const unit =
+      0xd000 | ((bytes.readUInt8(at + 1) & 0x3f) << 6) | (bytes.readUInt8(at + 2) & 0x3f);
+    text += bytes.toString('utf8', from, at) + String.fromCharCode(unit);
+    from = at + 3;
+  }
+  return text + bytes.toString('utf8', from);
+}
+
+function scalarText(part: Json): string {
+  if (typeof part === 'string' || typeof part === 'number') return String(part);
+  throw new FressianError('expected a name or a number in a tagged value');
+}
+
+function itemsOf(part: Json): readonly Json[] {
+  if (Array.isArray(part)) return part;
+  throw new FressianError('expected a list in a map or a set');
+}
+
+/** `part` has the bytes of a two's complement number, in base 16. */
+function integerOf(part: Json): bigint {
+  if (typeof part !== 'string' || /[^\da-f]/.test(part)) {
+    throw new FressianError('expected bytes in a big number');
+  }
+  return BigInt.asIntN(4 * part.length, BigInt(`0x0${part}`));
+}
+
 function mapOf(items: readonly Json[]): Json {
   const entries: [string, Json][] = [];
   for (let at = 0; at + 1 < items.length; at += 2) {
-    const key = items[at] as Json;
-    entries.push([typeof key === 'string' ? key : canonicalJson(key), items[at + 1] as Json]);
+    const name = keyName(items[at] as Json);
+    if (name === null) throw new FressianError('keys are nested too deeply');
+    entries.push([name, items[at + 1] as Json]);
   }
   return Object.fromEntries(entries);
 }

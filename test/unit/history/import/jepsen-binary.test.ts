@@ -3,6 +3,7 @@
 
 import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { FressianReader } from '../../../../src/history/import/fressian.ts';
 import { readHistory } from '../../../../src/history/import/read-history.ts';
 import { outcomeOf, sourceOf } from './sources.ts';
 
@@ -94,4 +95,15 @@ describe('test.jepsen', () => {
       expect(await outcomeOf(damaged)).toMatch(/^InputError: file: corrupt after \d operations?: /);
     }
   });
+});
+
+it.each([
+  ['e161eda0bdedb880', 'a😀'],
+  ['e203eda0bdddedb881', '😁'],
+  ['dfed959cc3a9', '한é'],
+  ['c7d10f01', 1.5],
+  ['c7d10f00', 15],
+  ['c7d1f1ff', -150],
+])('reads the Fressian %s as %j', (hex, value) => {
+  expect(new FressianReader(Buffer.from(hex, 'hex'), () => undefined).value()).toBe(value);
 });

@@ -83,7 +83,7 @@ export function wordsOf(
     if (piece.startsWith('"')) return piece.slice(1, -1).replace(QUOTED_PIECE, expand);
     const [, name = '', operator, other = ''] = VARIABLE.exec(piece) ?? [];
     isUnderstood &&= name !== '';
-    const value = variables[name] ?? '';
+    const value = (Object.hasOwn(variables, name) && variables[name]) || '';
     meter(value.length);
     return operator === '+' ? value && other : value || other;
   };
