@@ -133,7 +133,10 @@ class RepeatedVerdicts implements Deciding {
         for (const anomaly of report.anomalies) for (const op of anomaly.ops) blamed.add(op);
       }
       open = wanted.filter((model) => known.get(model)?.standing !== 'holds');
-      if (open.length === 0) break;
+      if (open.length > 0) continue;
+      // An assignment that was not tried may satisfy the other models.
+      for (const [model, { standing }] of known) if (standing === 'refuted') known.delete(model);
+      break;
     }
     for (const [model, standing] of known) {
       const before = this.#known.get(model)?.standing ?? 'undecided';

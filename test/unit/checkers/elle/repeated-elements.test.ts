@@ -56,3 +56,18 @@ test('what an indeterminate transaction read counts once somebody saw its append
   const seen = checkListAppend(allAtOnce([writer, reader, ok(r('y', [1]))]));
   expect(seen.anomalies.map(({ kind }) => kind)).toContain('G1b');
 });
+
+test.each([false, true])(
+  'one assignment of writers refutes no model (everyModel: %s)',
+  (everyModel) => {
+    const writers = [ok(append('x', 1), append('y', 1)), ok(append('x', 1), append('z', 1))];
+    for (const [seen, missed] of [
+      ['y', 'z'],
+      ['z', 'y'],
+    ] as const) {
+      const history = allAtOnce([...writers, ok(r('x', [1]), r(seen, [1]), r(missed, null))]);
+      const report = checkListAppend(history, { consistency: ['read-committed'], everyModel });
+      expect(report.refuted).toEqual([]);
+    }
+  },
+);
