@@ -2,20 +2,76 @@
 // is no anomaly there, but it still depends on other transactions. It is therefore checked as if it
 // had come before the writes that it missed.
 
-import type { Json } from '../../src/base/json.ts';
+import { canonicalJson, type Json } from '../../src/base/json.ts';
 import type { Events } from '../../src/history/events.ts';
 import type { Op } from '../../src/history/types.ts';
+import { hasOverlappingCalls } from './excerpt.ts';
 import { sameValue } from './interner.ts';
-import type { TransactionCheckOptions } from './report.ts';
+import { type TransactionCheckOptions, type TransactionReport, undecided } from './report.ts';
 
 type MicroOp = readonly Json[];
 
+/** How to treat a read that returns the value of its transaction's latest write. */
+type Reading = 'seen' | 'missed' | 'ignored';
+
 /** With `bufferedWrites`, moves each write after the reads of its transaction that missed it. */
 export function inEffectiveOrder(history: Events, options: TransactionCheckOptions): Events {
-  return options.bufferedWrites === true ? Array.from(history, reordered) : history;
+  return options.bufferedWrites === true ? Array.from(history, (op) => reordered(op)) : history;
 }
 
-function reordered(op: Op): Op {
+/**
+ * A list that ends in its reader's append is ambiguous if another transaction appended the same
+ * element. Either reading can prove the history valid, but a violation must not depend on that list.
+ */
+export function checkBufferedLists(
+  history: Events,
+  check: (history: Events) => TransactionReport,
+): TransactionReport {
+  const report = check(Array.from(history, (op) => reordered(op)));
+  if (report.verdict !== 'invalid') return report;
+  const repeated = repeatedAppends(history);
+  if (repeated.size === 0) return report;
+  let ambiguous: number | undefined;
+  const readAs = (reading: Reading): Op[] =>
+    Array.from(history, (op) =>
+      reordered(op, (write) => {
+        if (!repeated.has(canonicalJson(write))) return 'seen';
+        ambiguous ??= op.index;
+        return reading;
+      }),
+    );
+  const missed = readAs('missed');
+  if (ambiguous === undefined) return report;
+  const ifMissed = check(missed);
+  if (ifMissed.verdict === 'valid') return ifMissed;
+  const certain = hasOverlappingCalls(missed) ? undefined : check(readAs('ignored'));
+  if (certain !== undefined && certain.verdict !== 'valid') return certain;
+  return undecided(
+    `operation ${ambiguous} read an element that both it and another transaction appended, so it ` +
+      'may or may not have seen its buffered write; append unique elements',
+    report.statistics,
+  );
+}
+
+/** The appends that several transactions have in common, as JSON. */
+function repeatedAppends(history: Events): Set<string> {
+  const [requested, completed, repeated] = [
+    new Set<string>(),
+    new Set<string>(),
+    new Set<string>(),
+  ];
+  for (const { f, type, value } of history) {
+    if (f !== 'txn' || !Array.isArray(value)) continue;
+    const known = type === 'invoke' ? requested : completed;
+    const appends = value.filter((mop) => Array.isArray(mop) && mop[0] === 'append');
+    for (const append of new Set(appends.map((mop) => canonicalJson(mop)))) {
+      (known.has(append) ? repeated : known).add(append);
+    }
+  }
+  return repeated;
+}
+
+function reordered(op: Op, readingOf: (write: MicroOp) => Reading = () => 'seen'): Op {
   const { f, type, value } = op;
   if (f !== 'txn' || type === 'invoke') return op;
   if (!Array.isArray(value) || !value.every(Array.isArray)) return op;
@@ -31,7 +87,9 @@ function reordered(op: Op): Op {
     const writes = buffered.filter((write) => sameValue(write[1], mop[1]));
     const isOther = (other: MicroOp): boolean => !writes.includes(other);
     if (writes.length === 0) continue;
-    if (returns(mop, writes.at(-1)!)) buffered = buffered.filter(isOther);
+    const reading = returns(mop, writes.at(-1)!) ? readingOf(writes.at(-1)!) : 'missed';
+    if (reading === 'ignored') mops.pop();
+    else if (reading === 'seen') buffered = buffered.filter(isOther);
     else mops = [...mops.filter(isOther), ...writes];
   }
   return { ...op, value: mops };

@@ -91,7 +91,7 @@ export function excerpt(table: TransactionTable, txns: readonly number[]): Histo
 }
 
 /** Such calls are paired with completions by their micro-operations, which an excerpt changes. */
-function hasOverlappingCalls(events: History): boolean {
+export function hasOverlappingCalls(events: History): boolean {
   const waiting = new Set<Op['process']>();
   for (const { type, process } of events) {
     if (type !== 'invoke') waiting.delete(process);

@@ -13,7 +13,7 @@ import { appendOrders, sharedLengths } from './append-orders.ts';
 import { appendProblem, tornTransaction } from './append-problem.ts';
 import { checkAppendReads } from './append-reads.ts';
 import { checkDirtyUpdates, checkLostUpdates } from './append-updates.ts';
-import { inEffectiveOrder } from './buffered-writes.ts';
+import { checkBufferedLists } from './buffered-writes.ts';
 import { canBeOrdered } from './components.ts';
 import { explained } from './contradiction.ts';
 import { findCycles } from './cycles.ts';
@@ -61,7 +61,8 @@ export function checkListAppend(
   options: TransactionCheckOptions = {},
 ): TransactionReport {
   const pulse = pulseOf(options.budget);
-  return judgeLists(inEffectiveOrder(recorded, options), options, pulse, false);
+  const check = (history: Events): TransactionReport => judgeLists(history, options, pulse, false);
+  return options.bufferedWrites === true ? checkBufferedLists(recorded, check) : check(recorded);
 }
 
 const checkPart: CheckPart = (part, how, pulse) => judgeLists(part, how, pulse, true);

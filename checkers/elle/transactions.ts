@@ -220,16 +220,21 @@ function pairEvents(history: Events): Rows {
  */
 function takeInvocation(history: Events, invocations: number[], completion: number): number {
   if (invocations.length <= 1) return invocations.pop() ?? -1;
-  const asked = request(history.at(completion)!);
-  const same = invocations.findLastIndex((position) => request(history.at(position)!) === asked);
+  const latestWithSame = (describe: (op: Op) => string): number => {
+    const asked = describe(history.at(completion)!);
+    return invocations.findLastIndex((position) => describe(history.at(position)!) === asked);
+  };
+  const exact = latestWithSame((op) => request(op).join());
+  // `bufferedWrites` reorders the micro-operations of a completion.
+  const same = exact >= 0 ? exact : latestWithSame((op) => request(op).sort().join());
   return invocations.splice(same, 1)[0] ?? -1;
 }
 
 /** What a transaction asks for, whatever it reads. */
-function request(op: Op): string {
-  if (!Array.isArray(op.value)) return '';
-  return JSON.stringify(
-    op.value.map((mop) => (Array.isArray(mop) && mop[0] === 'r' ? mop.slice(0, 2) : mop)),
+function request(op: Op): string[] {
+  if (!Array.isArray(op.value)) return [];
+  return op.value.map((mop) =>
+    JSON.stringify(Array.isArray(mop) && mop[0] === 'r' ? mop.slice(0, 2) : mop),
   );
 }
 

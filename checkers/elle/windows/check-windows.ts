@@ -35,12 +35,14 @@ export function listAppendWindows(
   check: CheckLists,
   options: TransactionCheckOptions,
 ): WindowedCheck {
+  const { bufferedWrites = false } = options;
   const isComplete = demandsOf(options).models.includes(STRICT);
   return {
     isComplete,
     async check(history, budget) {
       const requested = (window: History) => check(window, { budget, ...options });
-      const strict = (window: History) => check(window, { budget, consistency: [STRICT] });
+      const strict = (window: History) =>
+        check(window, { budget, bufferedWrites, consistency: [STRICT] });
       return checkResult(
         await checkWindows(history, budget, requested, isComplete ? null : strict),
       );

@@ -36,3 +36,41 @@ describe.each([
     expect(buffered(history).verdict).toBe('invalid');
   });
 });
+
+describe('with bufferedWrites, a list that ends in a repeated element', () => {
+  const append = ['append', 'x', 1];
+  const read = (length) => ['r', 'x', Array(length).fill(1)];
+
+  it.each([
+    ['may miss its own append', [ok(append, read(1))], 'valid'],
+    ['may show its own append', [ok(append, read(2))], 'valid'],
+    ['is no violation if both occur', [ok(append, read(1)), ok(append, read(3))], 'unknown'],
+    ['hides no stale read', [ok(append, read(1)), ok(read(1))], 'invalid'],
+  ])('%s', (_name, txns, verdict) => {
+    const history = oneAfterTheOther([ok(append), ...txns]);
+    expect(checkListAppend(history, { bufferedWrites: true }).verdict).toBe(verdict);
+  });
+});
+
+it('pairs a reordered completion with its call where the calls of a process overlap', () => {
+  const write = [
+    ['w', 'x', 1],
+    ['r', 'x', null],
+  ];
+  const history = [
+    ['invoke', 0, write],
+    ['invoke', 1, [['r', 'x', null]]],
+    ['ok', 1, [['r', 'x', 1]]],
+    ['invoke', 0, [['w', 'y', 1]]],
+    ['ok', 0, write],
+    ['ok', 0, [['w', 'y', 1]]],
+  ].map(([type, process, value], index) => ({
+    index,
+    time: index,
+    type,
+    process,
+    f: 'txn',
+    value,
+  }));
+  expect(checkRegisterModels(history, { bufferedWrites: true }).verdict).toBe('valid');
+});

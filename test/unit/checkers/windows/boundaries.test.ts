@@ -170,3 +170,9 @@ it('releases the state of idle keys only', () => {
   expect([keys.peek('k14'), keys.peek('k19'), keys.peek('k20')]).toEqual([null, 19, undefined]);
   expect(keys.use('k0', () => 1)).toBeNull();
 });
+
+it('proves a weaker model in windows where writes are buffered', async () => {
+  const history = spread(txn('ok', append('x'), read('x')), txn('ok', read('x', 1)));
+  const checker = listAppendChecker({ consistency: ['serializable'], bufferedWrites: true });
+  expect((await windowedCheckOf(checker).check(history, budget)).verdict).toBe('valid');
+});
