@@ -1,95 +1,78 @@
-// Power loss on each kind of Compose volume: named, anonymous, shared, and nested bind mounts.
+// The volumes of a server: those that Ordeal adds, and those that its image declares.
 
-import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { DockerCluster } from '../../src/runtime/docker/cluster.ts';
+import { commitImage } from '../../src/runtime/docker/commit-image.ts';
+import { imageChanges } from '../../src/runtime/docker/labels.ts';
 import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
-import { findPayload } from '../../src/runtime/docker/package-files.ts';
 import { ServerImages } from '../../src/runtime/docker/server-image.ts';
+import { packTar } from '../../src/runtime/docker/tar.ts';
+import { withThrowaway } from '../../src/runtime/docker/throwaway.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { newRunId } from './support/cluster.ts';
-import { describeWithEngine, engine } from './support/engine.ts';
+import { buildPayload, describeWithEngine, engine } from './support/engine.ts';
 import { specFor } from './support/spec.ts';
 
-describeWithEngine('volumes on the file system for storage faults', () => {
-  let project = '';
-  let cluster: DockerCluster;
-  const each = async (id, paths, expression) => {
-    const script = `JSON.stringify(${JSON.stringify(paths)}.map((path) => ${expression}))`;
-    const signal = AbortSignal.timeout(30_000);
-    return JSON.parse(await cluster.servers.execute(id, ['node', '-p', script], signal));
+/** Starts one node, whose container is replaced at each restart. */
+async function start(changes, settings = {}) {
+  const runId = newRunId();
+  const name = `ordeal-test-volumes:${runId}`;
+  const base = await ensureNodeImage(engine(), await buildPayload('parrot'), () => undefined);
+  await withThrowaway(engine(), name, { Image: base.id }, async (container) => {
+    const content = 'app2:x:1:1::/:\napp:x:1234:1234::/:\n';
+    await container.putArchive(
+      packTar([{ kind: 'text', path: 'etc/passwd', mode: 0o644, content }]),
+      { path: '/' },
+    );
+    await commitImage(container, name, [...imageChanges(), ...changes]);
+  });
+  onTestFinished(() => engine().docker.getImage(name).remove());
+  const node = ({ data, life }) => ({
+    processes: [
+      {
+        name: 'service',
+        sources: [{ kind: 'image', name }],
+        args: ['node', '-e', 'setInterval(() => {}, 1e6)'],
+        env: { DATA: data('state'), LIFE: String(life) },
+        files: {},
+        stop: { signal: 'SIGTERM', graceMs: 1_000 },
+        container: { capAdd: [], capDrop: [], ulimits: [], tmpfs: {}, mounts: [], ...settings },
+      },
+    ],
+    ports: {},
+  });
+  const cluster = new DockerCluster(engine(), base, new ServerImages(engine(), () => undefined), {
+    ...specFor(['a'], temporaryFolder('run'), runId),
+    implementation: { kind: 'server', node },
+  });
+  onTestFinished(() => cluster.stop());
+  await cluster.start();
+  return {
+    restart: () => cluster.processes.kill('a').then(() => cluster.processes.restart('a')),
+    evaluate: (code) =>
+      cluster.servers.execute('a', ['node', '-p', code], AbortSignal.timeout(60_000)),
   };
-  const append = (id, ...paths) => each(id, paths, `fs.appendFileSync(path, '+new')`);
-  const read = (id, ...paths) =>
-    each(id, paths, `fs.existsSync(path) && fs.readFileSync(path, 'utf8')`);
-  const cyclePower = async (...ids) => {
-    await Promise.all(ids.map((id) => cluster.disks.cutPower(id, 'lost')));
-    await Promise.all(ids.map((id) => cluster.processes.restart(id)));
-  };
+}
 
-  beforeAll(async () => {
-    project = realpathSync(temporaryFolder('project'));
-    mkdirSync(join(project, 'db'));
-    writeFileSync(join(project, 'db/seed'), 'seed');
-    const image = await ensureNodeImage(engine(), findPayload(), () => undefined);
-    const shared = { target: '/shared', volume: 'shared' };
-    const mounts = {
-      db: [
-        shared,
-        { target: '/data', volume: 'named' },
-        { target: '/anonymous' },
-        { target: '/db', copyOf: join(project, 'db') },
-      ],
-      app: [shared, { target: '/app', copyOf: project }],
-    };
-    const node = ({ id }) => ({
-      ports: {},
-      processes: [
-        {
-          name: 'service',
-          sources: [{ kind: 'image', name: image.tag }],
-          args: ['node', '-e', 'setInterval(() => {}, 1000)'],
-          ...{ env: {}, files: {}, stop: { signal: 'SIGTERM', graceMs: 0 } },
-          container: { capAdd: [], capDrop: [], ulimits: [], tmpfs: {}, mounts: mounts[id] },
-        },
-      ],
+describeWithEngine("a server's volumes", () => {
+  it.each(['app', '1234'])(
+    'belong to the user %s, and keep the mode that it sets',
+    async (user) => {
+      const { evaluate, restart } = await start([`USER ${user}`]);
+      await evaluate('fs.chmodSync(process.env.DATA, 0o700)');
+      await restart();
+      expect(await evaluate('fs.statSync(process.env.DATA).mode.toString(8)')).toBe('40700\n');
+    },
+  );
+
+  it('of the image give way to a tmpfs or a mount at the same path', async () => {
+    const { evaluate, restart } = await start(['VOLUME /scratch /kept/'], {
+      tmpfs: { '/scratch': '' },
+      mounts: [{ target: '/kept', volume: 'kept' }],
     });
-    cluster = new DockerCluster(engine(), image, new ServerImages(engine(), () => undefined), {
-      ...specFor(['db', 'app'], temporaryFolder('run'), newRunId()),
-      implementation: { kind: 'server', node },
-      needs: ['power-loss'],
-    });
-    await cluster.start();
-    await cluster.disks.checkpoint();
-  });
-
-  afterAll(async () => {
-    expect(await cluster.stop()).toEqual([]);
-    expect(readFileSync(join(project, 'db/seed'), 'utf8')).toBe('seed');
-  });
-
-  it('keep their initial content, and lose the unsynced writes of their own node', async () => {
-    const paths = ['/data/clock/offset', '/anonymous/file', '/db/seed', '/shared/file'];
-    await append('db', ...paths);
-    await append('app', '/app/file');
-    await cyclePower('db');
-    expect(await read('db', ...paths)).toEqual(['+0 x1\n', false, 'seed', '+new']);
-    expect(await read('app', '/app/file', '/app/db/seed')).toEqual(['+new', 'seed']);
-    expect((await cluster.disks.diskStatistics('db', false)).files).toMatchObject({
-      volumes: 4,
-      shared: ['/shared'],
-      losses: [{ lostBytes: 12, fileCount: 3 }],
-    });
-  });
-
-  it('that are shared lose power with their last writer', async () => {
-    await append('app', '/shared/other', '/app/other');
-    await cyclePower('db', 'app');
-    expect(await read('app', '/shared/other', '/app/other', '/app/db/seed')).toEqual([
-      false,
-      false,
-      'seed',
-    ]);
+    const files = "['/scratch/a', '/kept/a']";
+    await evaluate(`${files}.map((path) => fs.writeFileSync(path, ''))`);
+    await restart();
+    expect(await evaluate(`${files}.filter(fs.existsSync).join()`)).toBe('/kept/a\n');
   });
 });

@@ -1,7 +1,6 @@
 // A node's own container through its lives: started, killed, paused, watched. The engine's view of
 // it is the truth.
 
-import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 import { InputError, messageOf } from '../../base/errors.ts';
 import type { MetricValues } from '../../node/types.ts';
@@ -10,6 +9,7 @@ import type { ControlGroup } from '../host/with-pressure.ts';
 import { type NodeLog, quoteLog } from '../observation/node-log.ts';
 import type { NodeState } from '../types.ts';
 import { attach } from './attach.ts';
+import { readContainerFile } from './container-file.ts';
 import { containerGroup } from './container-group.ts';
 import { containerMetrics } from './container-metrics.ts';
 import { createDemultiplexer } from './demultiplex.ts';
@@ -18,7 +18,6 @@ import { statusOf } from './engine-errors.ts';
 import { freeze } from './freeze.ts';
 import type { Resources } from './resources.ts';
 import { runInside } from './run-inside.ts';
-import { firstFileOf } from './tar.ts';
 import { waitForExit } from './wait-for-exit.ts';
 
 interface End {
@@ -129,13 +128,8 @@ export class NodeContainer {
   }
 
   /** A file of it, also while it is down; null where there is none. */
-  async readFile(path: string): Promise<string | null> {
-    const archive = this.#container.getArchive({ path }).then(buffer, (error) => {
-      if (statusOf(error) === 404) return null;
-      throw error;
-    });
-    const bytes = await call(`reading ${path} of ${this.#id}`, archive);
-    return bytes === null ? null : ((await firstFileOf(bytes))?.toString('utf8') ?? null);
+  readFile(path: string): Promise<string | null> {
+    return call(`reading ${path} of ${this.#id}`, readContainerFile(this.#container, path));
   }
 
   /** Asks it to end, and has the engine kill it after `graceMs`; resolves when it is gone. */

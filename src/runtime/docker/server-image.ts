@@ -1,5 +1,6 @@
 // Images of systems that are not Ordeal's: taken as they are, pulled or built by the engine.
 
+import { posix } from 'node:path';
 import { assert, CapabilityError, InputError, messageOf } from '../../base/errors.ts';
 import type { ServerNode, ServerProcess, ServerSource } from '../implementation.ts';
 import { describeBaseImage, ensureBaseImage } from './base-image.ts';
@@ -92,7 +93,7 @@ export class ServerImages {
       id: found.Id,
       name,
       bytes: found.Size,
-      volumes: Object.keys(volumes ?? {}),
+      volumes: Object.keys(volumes ?? {}).map((path) => posix.resolve('/', path)),
       env: found.Config.Env ?? [],
       user: user ?? '',
       healthcheck: commandOf(health?.Test ?? []),

@@ -43,6 +43,7 @@ import {
 } from './server-specs.ts';
 import { packTar, type TarEntry } from './tar.ts';
 import { translateAddresses } from './translate-addresses.ts';
+import { VolumeOwners } from './volume-owners.ts';
 
 const HEALTH_CHECK_MS = 30_000;
 
@@ -77,6 +78,7 @@ export class ServerNode implements ClusterNode, StartingService {
   readonly #images = new Set<string>();
   /** By process, the volumes of all its images so far. A later image may not declare them. */
   readonly #imageVolumes = new Map<string, readonly string[]>();
+  readonly #owners = new VolumeOwners();
   #lives = 0;
   #graceMs = 0;
   #ports: ServerDescription['ports'];
@@ -218,7 +220,8 @@ export class ServerNode implements ClusterNode, StartingService {
         createContainer(engine, serverSpec(place, made)),
       ),
     );
-    const entries = [...ownedFolders(made), ...writtenFiles(made)];
+    const owned = await call(what, this.#owners.entriesFor(made, container));
+    const entries = [...owned, ...writtenFiles(made)];
     if (entries.length > 0) {
       await call(what, container.putArchive(packTar(entries), { path: '/' }));
     }
@@ -320,19 +323,6 @@ export class ServerNode implements ClusterNode, StartingService {
     this.#clock?.close();
     this.sandbox.agent.close();
   }
-}
-
-/** New volumes belong to root; a server that runs as somebody else could not write to them. */
-function ownedFolders({ process, image, folders }: ServerContainer): readonly TarEntry[] {
-  const owner = Number.parseInt(process.user ?? image.user, 10);
-  // The engine writes to no read-only container. Its volumes keep the image's owners.
-  if (!(owner > 0) || process.container?.isReadOnly === true) return [];
-  return folders.map((folder) => ({
-    kind: 'directory',
-    path: folder.slice(1),
-    mode: 0o755,
-    owner,
-  }));
 }
 
 function writtenFiles({ process }: ServerContainer): readonly TarEntry[] {
