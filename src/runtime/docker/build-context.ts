@@ -1,7 +1,7 @@
 // What the engine may copy from while it builds an image: a folder, without what `.dockerignore`
 // leaves out.
 
-import { existsSync, readdirSync, readlinkSync, statSync } from 'node:fs';
+import { existsSync, opendirSync, readdirSync, readlinkSync, statSync } from 'node:fs';
 import { basename, join, posix, relative, sep } from 'node:path';
 import { LIMITS } from '../../base/input/limits.ts';
 import { readBytes } from '../../base/input/read-file.ts';
@@ -45,6 +45,7 @@ function entriesOf(
     // With the runs of yesterday in it, every run would have another image.
     if (path === 'runs' && isRunStore(source)) return [];
     if (found.isDirectory()) {
+      if (!isWanted(path) && !canList(source)) return [];
       const inside = entriesOf(folder, path, isWanted);
       const { mode } = statSync(source);
       if (inside.length === 0 && !isWanted(path)) return [];
@@ -56,4 +57,14 @@ function entriesOf(
     const { mode, size } = statSync(source);
     return [{ kind: 'file', path, mode: mode & 0o777, source, size }];
   });
+}
+
+/** A database's bind-mounted directory often belongs to the user of its container. */
+function canList(folder: string): boolean {
+  try {
+    opendirSync(folder).closeSync();
+    return true;
+  } catch {
+    return false;
+  }
 }

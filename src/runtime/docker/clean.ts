@@ -37,7 +37,7 @@ export interface CleanResult {
 
 /** What the names of a run's containers begin with. */
 const NAME_PREFIX = 'ordeal-';
-const OWN_TAG = /^ordeal-(base|node|harness|debian):/;
+const OWN_TAG = /^ordeal-(base|node|harness|debian|own):/;
 
 /** A harness that died in the middle of a request leaves an engine that still carries it out. */
 const PASSES_MAX = 10;
@@ -128,10 +128,10 @@ async function removeMounts(engine: Engine, due: readonly Leftover[]): Promise<r
 }
 
 async function findImages(engine: Engine): Promise<readonly Leftover[]> {
-  // Older versions gave images the label of everything else.
+  // Older versions gave images the label of everything else. Builds of a user's Dockerfile have none.
   const listed = await Promise.all(
-    [IMAGE_LABEL, TOOL_LABEL].map((label) =>
-      call('listing images', engine.docker.listImages({ filters: { label: [label] } })),
+    [{ label: [IMAGE_LABEL] }, { label: [TOOL_LABEL] }, { reference: ['ordeal-own'] }].map(
+      (filters) => call('listing images', engine.docker.listImages({ filters })),
     ),
   );
   // By tag, so that the base goes when the last image on it has gone; nameless ones by id. An image

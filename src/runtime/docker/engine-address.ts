@@ -171,7 +171,7 @@ function defaultSockets(environment: AddressEnvironment): readonly EngineAddress
 }
 
 function configDirectory(environment: AddressEnvironment): string {
-  return environment.variables['DOCKER_CONFIG'] ?? join(environment.homeDirectory, '.docker');
+  return environment.variables['DOCKER_CONFIG'] || join(environment.homeDirectory, '.docker');
 }
 
 /**

@@ -39,6 +39,7 @@ export async function runInside(
     const take = createDemultiplexer((kind, content) => void said[kind].push(Buffer.from(content)));
     stream.on('data', take);
     stream.on('error', reject);
+    if (signal.aborted) give();
     stream.on('close', () => {
       signal.removeEventListener('abort', give);
       resolve();

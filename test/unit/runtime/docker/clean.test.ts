@@ -126,7 +126,13 @@ describe('clean', () => {
   });
 
   it('removes the base image only when the images on it are gone', async () => {
-    const tags = ['ordeal-base:1', 'ordeal-node:1', 'ordeal-debian:1', 'users-image:1'];
+    const tags = [
+      'ordeal-base:1',
+      'ordeal-node:1',
+      'ordeal-debian:1',
+      'ordeal-own:1',
+      'users-image:1',
+    ];
     const refusals: FakeAnswer[] = [[409, { message: 'in use' }]];
     fake = await startFakeEngine(({ method, path }) => {
       if (path === '/images/json') return [200, tags.map((tag) => ({ Id: tag, RepoTags: [tag] }))];
@@ -135,7 +141,7 @@ describe('clean', () => {
     });
     await clean(await fake.open(), { ...gentle, images: true });
     expect(fake.requests.filter((request) => request.startsWith('DELETE'))).toEqual(
-      ['node', 'node', 'debian', 'base'].map((name) => `DELETE /images/ordeal-${name}:1`),
+      ['node', 'node', 'debian', 'own', 'base'].map((name) => `DELETE /images/ordeal-${name}:1`),
     );
   });
 

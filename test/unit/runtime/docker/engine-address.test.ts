@@ -90,6 +90,7 @@ describe('contexts', () => {
     writeContext('colima', 'unix:///colima.sock');
     writeConfig('{"currentContext":"colima"}');
     expect(found(search({}))).toEqual(['unix:///colima.sock']);
+    expect(found(search({ DOCKER_CONFIG: '' }))).toEqual(['unix:///colima.sock']);
   });
 
   it('are chosen by DOCKER_CONTEXT before config.json', () => {

@@ -24,3 +24,18 @@ it('returns the output and the exit code of a shell command', async () => {
 it.each([0, 3])('rejects output that ends after %i bytes', async (bytes) => {
   await expect(run('echo 60; echo 40', bytes)).rejects.toThrow('lost its output');
 });
+
+it('gives up on a command whose time ends while the engine starts it', async () => {
+  const limit = new AbortController();
+  const stream = new Readable({ read: () => undefined });
+  const start = async () => {
+    limit.abort(new Error('too late'));
+    return stream;
+  };
+  const outcome = runInside({ exec: async () => ({ start }) }, ['sleep'], limit.signal).catch(
+    String,
+  );
+  await new Promise(setImmediate);
+  expect(stream.destroyed).toBe(true);
+  expect(await outcome).toContain('too late');
+});

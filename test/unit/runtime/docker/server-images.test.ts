@@ -1,6 +1,6 @@
 // Pulls and builds, with a fake engine, a fake credential helper and a fake `docker` command.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -185,6 +185,22 @@ describe('a build', () => {
     ['RUN tar --exclude=x -cf a.tar .', false],
   ])('needs BuildKit for %j: %s', (text, expected) => {
     expect(needsBuildKit(text)).toBe(expected);
+  });
+
+  it('skips an ignored directory that only a container can read', () => {
+    const context = temporaryFolder('context');
+    chmodSync(context, 0o755);
+    mkdirSync(join(context, 'pgdata'), { mode: 0 });
+    writeFileSync(join(context, '.dockerignore'), 'pgdata\n');
+    const user = process.geteuid();
+    if (user === 0) process.seteuid(65534);
+    try {
+      const { entries } = buildContext(context, join(context, 'Dockerfile'));
+      expect(entries.map(({ path }) => path)).toEqual(['.dockerignore']);
+    } finally {
+      process.seteuid(user);
+      chmodSync(join(context, 'pgdata'), 0o700);
+    }
   });
 
   it('takes a Dockerfile from outside its context, with its own ignore file', () => {
