@@ -127,7 +127,7 @@ export class RegisterAnalysis {
     const orders = new Map<OrderNeeded, TimeOrder>();
     return new Verdicts(
       {
-        ...{ table, kind: 'rw-register', pulse },
+        ...{ table, kind: 'rw-register', pulse, initialCode },
         proven: this.#isSerial ? 'realtime' : undefined,
         checkPart: isTraceable ? checkPart : undefined,
         quickProof: ({ condition, order }) =>

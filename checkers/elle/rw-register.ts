@@ -86,7 +86,14 @@ function judgeRegisters(
       ? asked
       : { ...asked, explain: (found) => explained(found, asked.models, judges) };
     const initialCode = takeAsInitial(table, initialValue);
-    const alone = judgeSessionsAlone(table, 'rw-register', demands.models, options, pulse);
+    const alone = judgeSessionsAlone(
+      table,
+      'rw-register',
+      demands.models,
+      options,
+      pulse,
+      initialCode,
+    );
     if (alone !== undefined)
       return { ...alone, anomalies: demands.explain?.(alone.anomalies) ?? alone.anomalies };
     const isTraceable = repeatedValue(table) === undefined && initialCode === undefined;

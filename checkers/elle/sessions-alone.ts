@@ -18,6 +18,7 @@ export function judgeSessionsAlone(
   models: readonly Model[],
   options: TransactionCheckOptions,
   pulse: () => void,
+  initialCode?: number,
 ): TransactionReport | undefined {
   const isAlone = models.length > 0 && models.every((one) => MODELS[one].condition === 'sessions');
   if (!isAlone || options.anomalies !== undefined || table.outcome.indexOf(0) < 0) return undefined;
@@ -27,7 +28,7 @@ export function judgeSessionsAlone(
   for (const model of models) {
     const result = attempt(() => {
       pulse();
-      return sessionChecks[model]?.({ table, kind, pulse });
+      return sessionChecks[model]?.({ table, kind, pulse, initialCode });
     });
     // A violation of an earlier model stands when the budget ends.
     if (result instanceof Stopped && findings.kinds().length === 0) throw result;

@@ -51,6 +51,8 @@ export type Decision =
 export interface DecisionInput {
   readonly table: TransactionTable;
   readonly kind: TransactionKind;
+  /** The initial value of registers, if a read of it may also have seen a write. */
+  readonly initialCode?: number | undefined;
   /** Throws when the budget is used up; to be called between steps. */
   readonly pulse: Pulse;
 }

@@ -47,11 +47,12 @@ function deciding(
     if (reason !== undefined) return { verdict: 'unknown', reason };
     return decisionOf(table, findings);
   };
-  return ({ table, kind, pulse }) => {
+  return ({ table, kind, pulse, initialCode }) => {
     const repeated = repeatedValue(table);
-    if (repeated === undefined) return decide(table, kind);
-    if (kind !== 'rw-register') return { verdict: 'unknown', reason: repeated };
-    return decideChoices(separateValues(table), (one) => decide(one, kind), pulse);
+    if (repeated === undefined && initialCode === undefined) return decide(table, kind);
+    if (repeated !== undefined && kind !== 'rw-register')
+      return { verdict: 'unknown', reason: repeated };
+    return decideChoices(separateValues(table, initialCode), (one) => decide(one, kind), pulse);
   };
 }
 

@@ -2,6 +2,7 @@
 // them. Here every such write gets a value of its own, and every choice of what the reads saw makes
 // a table in which values are unique.
 
+import { NIL_CODE } from '../elle/interner.ts';
 import { type MicroOpColumns, READ, WRITE, writesOf } from '../elle/micro-ops.ts';
 import { OK, recoded, type TransactionTable } from '../elle/transactions.ts';
 
@@ -15,17 +16,20 @@ export interface SeparatedValues {
   table(choice: number): TransactionTable;
 }
 
-export function separateValues(table: TransactionTable): SeparatedValues {
+/** A read of `initialCode` may also have seen the initial state. */
+export function separateValues(table: TransactionTable, initialCode?: number): SeparatedValues {
   const { mops } = table;
   const code = mops.code.slice();
   const codesOf = codesOfRepeated(mops);
   const open: { readonly read: number; readonly codes: readonly number[] }[] = [];
   for (let mop = 0; mop < mops.count; mop += 1) {
     const codes = codesOf.get(mops.writes.get(mops.key[mop]!, mops.code[mop]!));
-    if (codes === undefined) continue;
-    if (mops.kind[mop] === WRITE) code[mop] = codes.get(mops.txn[mop]!) ?? code[mop]!;
+    const mayBeInitial = mops.code[mop] === initialCode;
+    if (codes === undefined && !mayBeInitial) continue;
+    if (mops.kind[mop] === WRITE) code[mop] = codes?.get(mops.txn[mop]!) ?? code[mop]!;
     else if (table.outcome[mops.txn[mop]!] === OK) {
-      const seen = possibleCodes(mops, mop, codes);
+      const written = codes === undefined ? [code[mop]!] : possibleCodes(mops, mop, codes);
+      const seen = mayBeInitial ? [...written, NIL_CODE] : written;
       code[mop] = seen[0]!;
       if (seen.length > 1) open.push({ read: mop, codes: seen });
     }

@@ -26,6 +26,17 @@ describe.each([
     expect(buffered(history).verdict).toBe('valid');
   });
 
+  it('finds a stale read among overlapping calls of one process', () => {
+    const [slow, slowEnd, writer, writerEnd, reader, readerEnd] = oneAfterTheOther([
+      ok([write, 'y', 1], ['r', 'y', null]),
+      ok(w(1)),
+      ok(r()),
+    ]);
+    const events = [slow, writer, writerEnd, reader, slowEnd, readerEnd];
+    const history = events.map((op, index) => ({ ...op, index, process: 0 }));
+    expect(buffered(history).verdict).toBe('invalid');
+  });
+
   it.each([
     ['a stale read', oneAfterTheOther([ok(w(1)), ok(w(2)), ok(w(3), r(1))])],
     ['a lost update', allAtOnce([ok(w(1), r()), ok(w(2), r())])],
