@@ -1,10 +1,9 @@
 // Builds with BuildKit through the `docker` command. BuildKit needs a session with its client, in
 // which the command also supplies the user's registry credentials.
 
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { promisify } from 'node:util';
 import { clip } from '../../base/text.ts';
 import type { Engine } from './engine.ts';
 import { IMAGE_DEADLINE_MS } from './engine-progress.ts';
@@ -33,8 +32,9 @@ export async function findBuildKit(variables: NodeJS.ProcessEnv): Promise<BuildK
   if (/^(0|false)$/i.test(variables['DOCKER_BUILDKIT'] ?? '')) {
     return { reason: 'DOCKER_BUILDKIT disables BuildKit' };
   }
+  const { execa } = await import('execa');
   const ask = (...words: string[]): Promise<string | null> =>
-    promisify(execFile)('docker', words, { env: variables, timeout: VERSION_DEADLINE_MS }).then(
+    execa('docker', words, { env: variables, extendEnv: false, timeout: VERSION_DEADLINE_MS }).then(
       ({ stdout }) => stdout,
       () => null,
     );

@@ -2,11 +2,10 @@
 // Debian 12 and otherwise in a container, so the image has the same files either way. Nothing is
 // installed on this machine, and no script of a package runs.
 
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { InputError, messageOf } from '../../base/errors.ts';
 import { shortHash } from '../../base/short-hash.ts';
 import { sanitize } from '../../base/text.ts';
@@ -34,7 +33,6 @@ const BUILD_DIRECTORY = '/ordeal-build';
 
 /** Whom it runs as: servers that refuse to be root are content, and so are the others. */
 const NOBODY = 65534;
-const OUTPUT_MAX = 64 * 1024 * 1024;
 
 /** Start scripts use these, but no package depends on them, because every Debian has them. */
 const TOOLS = 'dash bash coreutils findutils grep hostname mawk sed';
@@ -113,7 +111,8 @@ async function buildOnHost(build: Build, name: string): Promise<string> {
   try {
     build.progress(`downloading ${packages.join(' ')} with dependencies (once)`);
     const words = ['-c', UNPACK, 'sh', ...packages];
-    await promisify(execFile)('sh', words, { cwd, maxBuffer: OUTPUT_MAX }).catch((cause) => {
+    const { execa } = await import('execa');
+    await execa('sh', words, { cwd, stdout: 'ignore' }).catch((cause) => {
       throw new InputError({
         message: reasonIn(cause.stderr || messageOf(cause)),
         hint: 'run apt-get update to fetch the package list, or use --image to select an existing image',

@@ -1,8 +1,6 @@
 // Whether this machine's apt can supply the packages of an image.
 
-import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
-import { promisify } from 'node:util';
 
 /**
  * The release that apt downloads from, such as `debian 12` or `ubuntu 24.04`. Null if there is no
@@ -10,8 +8,9 @@ import { promisify } from 'node:util';
  */
 export async function hostAptRelease(architecture: string): Promise<string | null> {
   if (process.platform !== 'linux') return null;
+  const { execa } = await import('execa');
   const run = async (program: string, ...words: readonly string[]): Promise<string> =>
-    (await promisify(execFile)(program, words)).stdout.trim();
+    (await execa(program, words)).stdout.trim();
   try {
     const own = await run('dpkg', '--print-architecture');
     if ((ENGINE_NAMES[own] ?? own) !== architecture) return null;

@@ -2,10 +2,8 @@
 // that are here, and every shared library they need. So an image is built without a registry, and
 // holds exactly the Node.js that the user runs.
 
-import { execFile } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
-import { promisify } from 'node:util';
 import { HarnessError } from '../../base/errors.ts';
 import { findCommand } from '../host/host-tools.ts';
 import type { TarEntry } from './tar.ts';
@@ -134,23 +132,15 @@ function libraryFolders(): readonly string[] {
 
 /** Paths under which the dynamic linker finds what these programs need, itself included. */
 async function sharedLibraries(paths: readonly string[]): Promise<readonly string[]> {
-  let output: string;
-  try {
-    output = (await promisify(execFile)('ldd', [...paths])).stdout;
-  } catch (error) {
-    // ldd exits with 1 where one of several files is statically linked, and still lists the others.
-    const failure = error as { readonly code?: unknown; readonly stdout?: unknown };
-    if (failure.code !== 1 || typeof failure.stdout !== 'string') {
-      throw new HarnessError({
-        message:
-          'the image cannot be built: ldd, which lists the libraries of node, could not be run',
-        hint: 'install ldd (on Debian: apt-get install libc-bin)',
-        cause: error,
-      });
-    }
-    output = failure.stdout;
-  }
-  return librariesIn(output);
+  const { execa } = await import('execa');
+  const result = await execa('ldd', paths, { reject: false });
+  // ldd exits with 1 where one of several files is statically linked, and still lists the others.
+  if (result.exitCode === 0 || result.exitCode === 1) return librariesIn(result.stdout);
+  throw new HarnessError({
+    message: 'the image cannot be built: ldd, which lists the libraries of node, could not be run',
+    hint: 'install ldd (on Debian: apt-get install libc-bin)',
+    cause: result,
+  });
 }
 
 /** Parses the output of `ldd`, whose paths may contain spaces. */

@@ -2,7 +2,6 @@
 // through its credential helpers. They go to the engine in a request header, and nowhere else.
 // https://docs.docker.com/reference/cli/docker/login/#credential-stores
 
-import { execFile } from 'node:child_process';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { LIMITS, RefusedInputError } from '../../base/input/limits.ts';
@@ -106,28 +105,24 @@ export class RegistryCredentials {
   }
 
   /** Empty where the helper fails. Its output may hold secrets, so no message includes it. */
-  #ask(helper: string, action: 'get' | 'list', input: string): Promise<Fields> {
+  async #ask(helper: string, action: 'get' | 'list', input: string): Promise<Fields> {
     const program = `docker-credential-${helper}`;
-    const options = { env: this.#variables, timeout: HELPER_DEADLINE_MS };
-    return new Promise((resolve) => {
-      const fail = (how: string): void => {
-        this.#problems.add(`the credential helper ${program} ${how}`);
-        resolve({});
-      };
-      const child = execFile(program, [action], options, (error, output) => {
-        if (error?.code === 'ENOENT') return fail('is not installed');
-        if (error?.killed) return fail('did not respond');
-        if (error !== null && output.includes('credentials not found')) return resolve({});
-        if (error !== null) return fail(`failed (${error.code ?? error.signal})`);
-        try {
-          resolve(fieldsOf(JSON.parse(output)));
-        } catch {
-          fail('returned invalid JSON');
-        }
-      });
-      child.stdin?.on('error', () => undefined);
-      child.stdin?.end(input);
-    });
+    const fail = (how: string): Fields => {
+      this.#problems.add(`the credential helper ${program} ${how}`);
+      return {};
+    };
+    const { execa } = await import('execa');
+    const options = { env: this.#variables, extendEnv: false, timeout: HELPER_DEADLINE_MS };
+    const result = await execa(program, [action], { ...options, input, reject: false });
+    if (result.code === 'ENOENT') return fail('is not installed');
+    if (result.timedOut) return fail('did not respond');
+    if (result.failed && result.stdout?.includes('credentials not found')) return {};
+    if (result.failed) return fail(`failed (${result.exitCode ?? result.signal ?? result.code})`);
+    try {
+      return fieldsOf(JSON.parse(result.stdout));
+    } catch {
+      return fail('returned invalid JSON');
+    }
   }
 }
 

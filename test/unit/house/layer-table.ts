@@ -391,7 +391,7 @@ export const layers: readonly Layer[] = [
     files: 'src/runtime/docker/',
     values: [...base, 'src/node/', ...runtimeParts, 'src/runtime/disk/', 'src/runtime/sandbox/'],
     types: runtimeTypes,
-    packages: ['dockerode', 'p-limit', 'tar-stream'],
+    packages: ['dockerode', 'execa', 'p-limit', 'tar-stream'],
     builtins: 'all',
   },
   {
