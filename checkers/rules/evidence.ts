@@ -19,6 +19,11 @@ interface Evidence {
   readonly doubt?: string;
 }
 
+/** False if the rows did not have the form that the condition needs. */
+export function wasChecked({ verdict, statistics }: CheckResult): boolean {
+  return verdict !== 'unknown' || statistics !== undefined;
+}
+
 /** Adds the statistics `judged` and `warnings` to the result of the deciding observation. */
 export function withEvidence(
   result: CheckResult,
@@ -26,7 +31,7 @@ export function withEvidence(
   log: RuleLog,
   observation: Observation,
 ): CheckResult {
-  if (result.verdict === 'unknown' && result.statistics === undefined) return result;
+  if (!wasChecked(result)) return result;
   const counts = objectIn(result.statistics);
   const holds = result.verdict === 'valid';
   const { saw, warning, doubt } = evidenceOf(rule, log, observation, counts, holds);

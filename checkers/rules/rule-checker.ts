@@ -6,7 +6,7 @@ import { objectIn } from '../../src/base/json.ts';
 import type { Checker, CheckResult } from '../checker.ts';
 import { type RecordedFault, recordedFaults } from '../fault-windows.ts';
 import { checkEffects, showsEffect } from './effects.ts';
-import { withEvidence } from './evidence.ts';
+import { wasChecked, withEvidence } from './evidence.ts';
 import { checkNoRows } from './no-rows.ts';
 import type { Observation, Rule } from './rule.ts';
 import { RuleLog } from './rule-log.ts';
@@ -35,13 +35,20 @@ function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFault[]): 
   const { observations, final } = log.observed(name);
   // Otherwise each observation would search all the others for an effect.
   const isBlind = 'action' in condition && !showsEffect(observations, log.identified(condition));
+  const checked: Observation[] = [];
   if (everyMs !== null && !isBlind) {
+    let doubted: CheckResult | null = null;
     let heldAt = 0;
     for (const observation of observations) {
       const result = checkObservation(rule, log, observation, faults, heldAt);
-      if (result.verdict === 'invalid') return withEvidence(result, rule, log, observation);
       if (result.verdict === 'valid') heldAt = observation.time;
+      if (wasChecked(result)) checked.push(observation);
+      if (result.verdict !== 'invalid') continue;
+      const violation = withEvidence(result, rule, log, observation);
+      if (violation.verdict === 'invalid') return violation;
+      doubted ??= violation;
     }
+    if (doubted !== null) return doubted;
   }
   const last = observations.at(-1);
   if (final?.type !== 'ok' || last === undefined) {
@@ -51,8 +58,8 @@ function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFault[]): 
   const result = withEvidence(checkObservation(rule, log, last, faults), rule, log, last);
   if (result.verdict !== 'valid') return result;
   const isDuringRun = (each: Observation): boolean =>
-    each.invoked > log.firstAction && each.phase === 'main' && hasList(name, log, each);
-  if (everyMs !== null && !observations.some(isDuringRun)) {
+    each.invoked > log.firstAction && each.phase === 'main';
+  if (everyMs !== null && !checked.some(isDuringRun)) {
     return { verdict: 'unknown', reason: 'no periodic observation succeeded during the run' };
   }
   if (log.watchedMs(name) >= watchMs) return result;

@@ -334,3 +334,15 @@ it.each([
   ];
   expect(check({ kind: 'noRows' }, events).verdict).toBe(verdict);
 });
+
+it('a periodic rule needs an observation during the run that it could check', () => {
+  const events = [observe([4, 6]), A, observe([4, null]), final([3, 7])];
+  expect(check(SUM, events, 1).verdict).toBe('unknown');
+});
+
+it('a list that may be a first page does not hide a later duplicate', () => {
+  const [invoke, ok] = observe(['a']);
+  const events = [A, order('b', 'ok'), invoke, { ...ok, notes: { total: 2 } }];
+  expect(check(ONCE, [...events, final(['a', 'b', 'b'])], 1).verdict).toBe('invalid');
+  expect(check(ONCE, [...events, final(['a', 'b'])], 1).verdict).toBe('unknown');
+});
