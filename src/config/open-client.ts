@@ -37,6 +37,7 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
     options: settled(definition, context.options),
     endpoint: (node, port) => context.endpoint(node, port),
     connect: (node) => context.connect(node),
+    speaksMaelstrom: 'speaks' in definition.node,
     secrets: () => context.access().secrets,
     asks(node) {
       asked.add(node);
@@ -71,7 +72,7 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
     ...{ context, workload, functions, asked, blame },
     close() {
       try {
-        if (typeof close === 'function') void Promise.resolve(close()).catch(blameClose);
+        if (typeof close === 'function') void Promise.resolve(close.call(made)).catch(blameClose);
       } catch (error) {
         blameClose(error);
       }

@@ -17,6 +17,8 @@ export interface LinksParts {
   readonly timeoutMs: number;
   readonly endpoint: (node: NodeId, port: string) => Promise<Address>;
   readonly connect: (node: NodeId) => Promise<Connection>;
+  /** In Maelstrom's protocol, unlike in hosted nodes, custom error codes are indeterminate. */
+  readonly speaksMaelstrom?: boolean;
   readonly secrets?: () => Secrets | undefined;
   /** Told of each node that a function turns to. */
   readonly asks: (node: NodeId) => void;
@@ -117,7 +119,7 @@ export async function openLinks(parts: LinksParts): Promise<OpenLinks> {
         throw new RequestError('unreachable', String(error), true);
       });
       const reply = await connection.request(body, timeoutMs);
-      if (reply.kind === 'reply') return resultOf(reply.body);
+      if (reply.kind === 'reply') return resultOf(reply.body, parts);
       // The next request gets a connection of its own.
       connection.close();
       connections.delete(node);
@@ -140,9 +142,10 @@ async function addressesOf(
   return Object.fromEntries(await Promise.all(found));
 }
 
-function resultOf(body: Body): Body {
+function resultOf(body: Body, { speaksMaelstrom }: LinksParts): Body {
   if (body.type !== 'error') return body;
   const code = typeof body['code'] === 'number' ? body['code'] : MaelstromError.crash;
   const [name] = Object.entries(MaelstromError).find(([, number]) => number === code) ?? [];
-  throw new RequestError(name ?? `error-${code}`, String(body['text'] ?? ''), isDefinite(code));
+  const definite = isDefinite(code) && (name !== undefined || !speaksMaelstrom);
+  throw new RequestError(name ?? `error-${code}`, String(body['text'] ?? ''), definite);
 }

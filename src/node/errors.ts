@@ -20,8 +20,8 @@ export const MaelstromError = {
 const INDEFINITE: ReadonlySet<number> = new Set([MaelstromError.timeout, MaelstromError.crash]);
 
 /**
- * Whether an error reply with this code says that the operation did not happen. Codes of 1000 and
- * up are a system's own.
+ * Whether a hosted node's error reply says that the operation did not happen. Codes of 1000 and up
+ * are a system's own refusals.
  */
 export function isDefinite(code: number): boolean {
   return !INDEFINITE.has(code);

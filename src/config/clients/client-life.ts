@@ -27,6 +27,8 @@ export interface LifeParts {
   readonly folder: string;
   /** Told once, when it ended or had to be ended because of a mistake of its own. */
   readonly onMistake: (text: string) => void;
+  /** Parses a line. Returns the text if it is not JSON. */
+  readonly read: (line: string) => Json;
   readonly onAnswer: () => void;
 }
 
@@ -137,7 +139,7 @@ export class ClientLife {
 
   #read(line: string): void {
     if (this.#isOver) return;
-    const answer = parseAnswer(line);
+    const answer = parseAnswer(this.#parts.read(line));
     if (answer === null) {
       const right =
         'expected a line such as {"id": 7, "type": "ok", "value": 5}; write logs to stderr';
@@ -179,14 +181,8 @@ interface ClientAnswer {
   readonly outcome: Outcome<Json | undefined>;
 }
 
-function parseAnswer(line: string): ClientAnswer | null {
-  let answer: JsonObject;
-  try {
-    answer = Object(JSON.parse(line)) as JsonObject;
-  } catch {
-    return null;
-  }
-  const { id, type, value, error } = answer;
+function parseAnswer(answer: Json): ClientAnswer | null {
+  const { id, type, value, error } = Object(answer) as JsonObject;
   if (typeof id !== 'number') return null;
   if (type === 'ok') return { id, outcome: ok(value) };
   if (type !== 'fail' && type !== 'info') return null;

@@ -7,9 +7,9 @@ import type { Json, JsonObject } from '../../base/json.ts';
 import { clip } from '../../base/text.ts';
 import { attempt, type Call, fail, info, isOutcome, type Outcome } from '../../system/outcome.ts';
 import type { ClientLinks } from '../definition.ts';
-import { matches } from '../http/match.ts';
+import { fillMatch, matches } from '../http/match.ts';
 import { fillRequest } from '../http/request.ts';
-import { readAnswer } from '../http/responses.ts';
+import { answerReaderFor } from '../http/responses.ts';
 import { type HttpResponse, wholeText } from '../http/send.ts';
 import { redacted } from '../own-links.ts';
 import { ConfigVariables } from '../variables.ts';
@@ -77,7 +77,7 @@ function perform(operation: Operation, words: readonly unknown[]): Promise<unkno
       signal,
     );
     const text = wholeText(response);
-    const answer = readAnswer(text);
+    const answer = answerReaderFor(links.workload.name)(text);
     const undecided = (): Outcome<never> =>
       info(
         'redirected',
@@ -102,14 +102,20 @@ function perform(operation: Operation, words: readonly unknown[]): Promise<unkno
   });
 }
 
-function holdsResult({ request, shape }: Operation, scope: Scope, answer: Json): boolean {
-  const found = resultIn(request, scope, answer);
-  return found !== undefined && (shape.fits?.(found) ?? true);
+function holdsResult(operation: Operation, scope: Scope, answer: Json): boolean {
+  const found = resultIn(operation, scope, answer);
+  return found !== undefined && (operation.shape.fits?.(found) ?? true);
 }
 
-function resultIn({ value, parse }: HttpRequest, scope: Scope, answer: Json): Json | undefined {
+function resultIn(
+  { request: { value, parse }, links }: Pick<Operation, 'request' | 'links'>,
+  scope: Scope,
+  answer: Json,
+): Json | undefined {
   const found = take(value ?? '$', answer, scope);
-  return found !== undefined && parse === true ? parsed(found) : found;
+  return found !== undefined && parse === true
+    ? parsed(found, answerReaderFor(links.workload.name))
+    : found;
 }
 
 /** What names in braces stand for. */
@@ -155,14 +161,15 @@ function outcomeOf(
   const shown = clip(redacted(links, JSON.stringify(answer)), SHOWN_LENGTH);
   const absent = [request.absent ?? []].flat();
   const refusals = [request.fail ?? []].flat() as readonly (number | JsonObject)[];
-  if (refusals.some((each) => matches(each, response, answer))) return fail('refused', shown);
+  if (refusals.some((each) => matches(fillMatch(each, scope), response, answer)))
+    return fail('refused', shown);
   if (absent.includes(status)) return nothingOf(shape);
   if (matches({ status: mapping.definite ?? [] }, response, answer))
     return fail(`http-${status}`, shown);
   const isOk = request.ok === undefined ? response.ok : [request.ok].flat().includes(status);
   if (!isOk) throw new Error(`it answered with status ${status}: ${shown}`);
   if (shape.gives === null) return undefined;
-  const found = resultIn(request, scope, answer);
+  const found = resultIn({ request, links }, scope, answer);
   if (found !== undefined) return found;
   if (absent.includes('missing')) return nothingOf(shape);
   throw new InputError({
@@ -187,9 +194,9 @@ function take(template: Json, answer: Json, scope: Scope): Json | undefined {
 }
 
 /** Of a list, each of its texts. */
-function parsed(found: Json): Json {
-  if (Array.isArray(found)) return found.map(parsed);
-  return typeof found === 'string' ? readAnswer(found) : found;
+function parsed(found: Json, read: (text: string) => Json): Json {
+  if (Array.isArray(found)) return found.map((each) => parsed(each, read));
+  return typeof found === 'string' ? read(found) : found;
 }
 
 /** What an operation gives where there is nothing: null if it may, else an empty list, or 0. */

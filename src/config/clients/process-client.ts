@@ -8,6 +8,7 @@ import { keysOf, problemIn, withDottedPath } from '../../schema/problem.ts';
 import type { ClientRun } from '../../system/client-run.ts';
 import { type Call, isOutcome, type Outcome, ok } from '../../system/outcome.ts';
 import type { ClientLinks } from '../definition.ts';
+import { answerReaderFor } from '../http/responses.ts';
 import { type ClientLife, startLife } from './client-life.ts';
 import type { ClientMaker } from './client-maker.ts';
 import { Program } from './program.ts';
@@ -111,7 +112,7 @@ async function perform(
 /** All that the clients of a run are served by. */
 class ProgramsOfRun {
   readonly #settings: ProcessClientSettings;
-  readonly #links: Pick<ClientLinks, 'folder' | 'run'>;
+  readonly #links: Pick<ClientLinks, 'folder' | 'run' | 'workload'>;
   readonly #all: Program[] = [];
   /** Those without a client. */
   readonly #idle: Program[] = [];
@@ -119,7 +120,10 @@ class ProgramsOfRun {
   /** What they did wrong before there was any answer. */
   readonly #fruitless: string[] = [];
 
-  constructor(settings: ProcessClientSettings, links: Pick<ClientLinks, 'folder' | 'run'>) {
+  constructor(
+    settings: ProcessClientSettings,
+    links: Pick<ClientLinks, 'folder' | 'run' | 'workload'>,
+  ) {
     this.#settings = settings;
     this.#links = links;
     const end = (): void => {
@@ -142,7 +146,7 @@ class ProgramsOfRun {
   }
 
   async #start(): Promise<ClientLife> {
-    const { folder, run } = this.#links;
+    const { folder, run, workload } = this.#links;
     if (this.#fruitless.length >= FRUITLESS_MAX) {
       const message = `the client program failed ${FRUITLESS_MAX} times before its first response: ${this.#fruitless.at(-1)}`;
       const hint = 'docs/clients.md describes the protocol';
@@ -150,6 +154,7 @@ class ProgramsOfRun {
     }
     return startLife({
       ...{ command: this.#settings.command, folder },
+      read: answerReaderFor(workload.name),
       onMistake: (text) => {
         run.misspoke(text);
         if (!this.#hasAnswered) this.#fruitless.push(text);

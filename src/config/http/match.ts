@@ -4,11 +4,23 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Json, objectIn } from '../../base/json.ts';
 import { REPLACED_HEADER } from '../../base/replaced-response.ts';
 import { pathFrom, valueAt } from '../clients/json-path.ts';
+import { fill, fillText, type Scope } from '../clients/template.ts';
 import type { ResponseMatch } from '../steps/definition.ts';
 import type { HttpResponse } from './send.ts';
 
 /** The fields of a condition that are not JSON paths. */
 export const MATCH_FIELDS = ['status', 'location', 'contains'];
+
+/** Keeps a field whose placeholder has no value: without it, the condition would match more. */
+export function fillMatch(match: ResponseMatch, scope: Scope): ResponseMatch {
+  if (typeof match === 'number') return match;
+  return Object.fromEntries(
+    Object.entries(match).map(([key, template]) => {
+      const value = fill(template, scope);
+      return [fillText(key, scope), value === undefined ? template : value];
+    }),
+  );
+}
 
 /** All fields of a condition must match. One without a status matches below `statusLimit`. */
 export function matches(

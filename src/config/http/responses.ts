@@ -27,6 +27,11 @@ export function readExactly(text: string): Json {
   );
 }
 
+/** Rounding would make distinct ids equal. Other workloads may compute with large numbers. */
+export function answerReaderFor(workload: string): (text: string) => Json {
+  return workload === 'unique-ids' ? readExactly : readAnswer;
+}
+
 /** Describes a body without its values, which may be secrets: `{ user: { name, token } }`. */
 export function outlineOf(body: Json): string {
   const outline = (value: Json | undefined, depth: number): string => {

@@ -4,8 +4,7 @@ import { type Json, objectIn } from '../../base/json.ts';
 import { namesCredential } from '../../base/secrets/credential-name.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { fill } from '../clients/template.ts';
-import { detailsOf, MATCH_FIELDS, matches } from '../http/match.ts';
+import { detailsOf, fillMatch, MATCH_FIELDS, matches } from '../http/match.ts';
 import { outlineOf, protocolError, readExactly, responseText } from '../http/responses.ts';
 import { type HttpResponse, TOO_LARGE } from '../http/send.ts';
 import { redacted } from '../own-links.ts';
@@ -76,8 +75,8 @@ export function readConditions(at: LocatedValue, context: StepContext): Classify
     }
     /** 2 for a match of the body or location, 1 for one of the status alone, and 0 for none. */
     const rank = (list: readonly ResponseMatch[], statusLimit: number): number =>
-      (fill(list as Json, scope) as readonly ResponseMatch[])
-        .filter((match) => matches(match, http, body, statusLimit))
+      list
+        .filter((match) => matches(fillMatch(match, scope), http, body, statusLimit))
         .reduce<number>((best, match) => Math.max(best, detailsOf(match).length > 0 ? 2 : 1), 0);
     // A login form answers with a redirect.
     const isUsual = http.ok || (role === 'session' && (status === 302 || status === 303));

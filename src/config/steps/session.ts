@@ -4,7 +4,7 @@ import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { Scope } from '../clients/template.ts';
-import { matches } from '../http/match.ts';
+import { fillMatch, matches } from '../http/match.ts';
 import { fillHeaders } from '../http/request.ts';
 import { asPreparation } from '../preparation.ts';
 import type { SessionDefinition } from '../rules/definition.ts';
@@ -35,8 +35,8 @@ export function readSession(at: LocatedValue, system: SystemContext): ReadSessio
   const names = [...context.names, ...capturedBy(steps)];
   const usesIn = (field: LocatedValue): readonly string[] =>
     readTemplate(field, field.value as Json, { ...context, names });
-  const basicAuth = at.field('basicAuth');
-  if (basicAuth !== null) usesIn(basicAuth);
+  for (const field of [at.field('basicAuth'), at.field('renewOn')])
+    if (field !== null) usesIn(field);
   const early = (at.field('headers')?.fields() ?? []).filter(
     ([, field]) => !usesIn(field).some((name) => capturedBy(steps).includes(name)),
   );
@@ -99,7 +99,10 @@ export class Session implements Logins {
   expiry(identity: Identity, step: Step, { reply }: StepResult): ReturnType<Logins['expiry']> {
     if (reply?.http === undefined) return null;
     const { http, body } = reply;
-    const isListed = this.#read.renewOn.some((match) => matches(match, http, body));
+    const scope = { ...this.#scope(), ...identity.captures };
+    const isListed = this.#read.renewOn.some((match) =>
+      matches(fillMatch(match, scope), http, body),
+    );
     // With `ok: 302`, a redirect to the login page would acknowledge the action.
     const namesTarget = [(step.at.value as StepDefinition).ok]
       .flat()

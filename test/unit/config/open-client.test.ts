@@ -4,6 +4,7 @@
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { registryOf } from '../../../src/config/load-config.ts';
 import { openClient } from '../../../src/config/open-client.ts';
 import { openLinks } from '../../../src/config/own-links.ts';
 import { placeIn } from '../../../src/config/place-in.ts';
@@ -12,10 +13,13 @@ import {
   defineSystem,
   image,
   info,
+  maelstrom,
+  processClient,
   type WorkloadClients,
 } from '../../../src/library/ordeal.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import type { Completion } from '../../../src/system/system.ts';
+import { clientsOf } from '../../support/own-client.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 
 const here = fileURLToPath(import.meta.url);
@@ -165,4 +169,50 @@ it('a client that was given up gets no further address', async () => {
   expect(links.url('http')).toBe('http://127.0.0.1:80');
   links.close();
   expect(() => links.url('http')).toThrow('this client was abandoned');
+});
+
+const address = { host: '127.0.0.1', port: 1 };
+
+it('calls close as a method of the client', async () => {
+  const made = {
+    isOpen: true,
+    close() {
+      this.isOpen = false;
+    },
+  };
+  (await clientsOf(() => made, { workload: 'counter', address }).open()).close();
+  expect(made.isOpen).toBe(false);
+});
+
+it('keeps all digits of an id from a client program', async () => {
+  const script = `for n in 1 2; do read line; echo '{"id":'$n',"type":"ok","value":9007199254740993}'; done; read line`;
+  const clients = clientsOf(processClient({ command: ['sh', '-c', script] }), {
+    workload: 'unique-ids',
+    address,
+  });
+  const completion = await (await clients.open()).invoke({ f: 'generate' });
+  clients.end();
+  expect(completion).toEqual({ type: 'ok', value: '9007199254740993' });
+});
+
+it.each([
+  [11, 'fail'],
+  [13, 'info'],
+  [500, 'info'],
+  [1000, 'info'],
+])('error %d of a Maelstrom program is %s', async (code, type) => {
+  const { systems } = registryOf({ systems: [maelstrom('kv')] }, { path: here, text: '' });
+  const client = await systems.get('kv').openClient({
+    process: 0,
+    nodes: ['n0'],
+    clock: createVirtualClock(),
+    timeoutMs: TIMEOUT_MS,
+    workload: 'register',
+    options: {},
+    asks: () => undefined,
+    connect: async () => ({
+      request: async () => ({ kind: 'reply', body: { type: 'error', code } }),
+    }),
+  });
+  expect((await client.invoke({ f: 'write', key: 'k1', value: 1 })).type).toBe(type);
 });

@@ -74,6 +74,22 @@ const cases: Readonly<Record<string, Case>> = {
     answer: [200, { all: ['1', '2'] }],
     outcome: { type: 'ok', value: [1, 2] },
   },
+  'an id of 64 bits': {
+    workload: 'unique-ids',
+    request: { post: '/ids', value: '$.id' },
+    operation: { f: 'generate' },
+    sent: 'POST /ids ',
+    answer: [200, '{"id":9007199254740993}'],
+    outcome: { type: 'ok', value: '9007199254740993' },
+  },
+  'a refusal with a placeholder': {
+    workload: 'counter',
+    request: { post: '/{key}', body: '{value}', fail: { '$.rejected': '{value}' } },
+    operation: { f: 'add', key: 'k1', value: 3 },
+    sent: 'POST /k1 3',
+    answer: [200, { rejected: 3 }],
+    outcome: { type: 'fail' },
+  },
   'an empty queue': {
     workload: 'queue',
     request: { delete: '/queues/{key}/first', value: '$.element', absent: 'missing' },

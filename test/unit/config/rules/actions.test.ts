@@ -26,6 +26,7 @@ it.each([
   [[reply(500, { state: 'declined' })], STATES, 'info'],
   [[reply(409, { state: 'paid' })], STATES, 'info'],
   [[{ id: 7 }], { ok: { '$.id': '{id}' } }, 'ok'],
+  [[{ id: 7 }], { ok: { '$.ref': '{id.absent}' } }, 'info'],
   [['a b'], { ok: { contains: 'a' }, fail: { contains: 'b' } }, 'info'],
   [[cut], {}, 'ok'],
   [[cut], { fail: STATES.fail }, 'info'],
@@ -211,6 +212,15 @@ describe('a session', () => {
     expect(urls(received)).toEqual(['/7']);
     await act([login('b'), 200]);
     expect(urls(received)).toEqual(['/login/1', '/7']);
+  });
+
+  it('is renewed by a condition with a placeholder', async () => {
+    const { act, received } = await rulesClient({
+      session: { ...session, renewOn: { '$.expired': '{t}' } },
+      trial: [login('trial')],
+    });
+    await act([login('a'), { expired: 'a' }, login('b'), 200]);
+    expect(urls(received)).toEqual(['/login/1', '/7', '/login/1', '/7']);
   });
 
   it('ends after two failures of a script', async () => {
