@@ -57,6 +57,7 @@ export function readDatabaseStep(
   const [query] = DATABASE_KINDS.flatMap((kind) => at.field(kind) ?? []);
   assert(query !== undefined, 'a database step has a query');
   checkQuery(query);
+  if (expectsNoRows && query.key === 'mongo' && query.isList) refuseDiscardedReads(query);
   const { database, services } = findDatabase(at, query, targets);
   const instances = services.flatMap((service) => {
     const port = findPort(at, service, database);
@@ -112,6 +113,15 @@ function checkQuery(query: LocatedValue): void {
     throw error instanceof InputError
       ? query.problem(`${query.key}: ${error.message}`, error.hint)
       : error;
+  }
+}
+
+function refuseDiscardedReads(commands: LocatedValue): void {
+  for (const at of commands.items().slice(0, -1)) {
+    const [name = ''] = Object.keys(at.value as JsonObject);
+    const writes = /"\$(out|merge)":/.test(JSON.stringify(at.value));
+    if (writes || !['find', 'distinct', 'aggregate'].includes(name)) continue;
+    throw at.problem('noRows would see only the last reply', 'write one check for each command');
   }
 }
 

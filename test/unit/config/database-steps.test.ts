@@ -34,6 +34,7 @@ it.each([
   ['may omit documents', { mongo: { find: 'a', singleBatch: true } }, MONGO],
   ['too many digits', { mongo: { find: 'a', filter: { n: 2 ** 60 } } }, MONGO],
   ['driver cannot be used', { ...FIND, driver: 'mysql' }, MONGO],
+  ['only the last', { ...FIND, noRows: 'always', mongo: [{ find: 'a' }, { find: 'b' }] }, MONGO],
   ['has no port 1', { ...FIND, port: 1 }, MONGO],
 ])('reports "%s" with the line', (message, step, services) => {
   expect(() => databaseStep(step, services)).toThrow(new RegExp(`^ordeal.yaml:\\d+.*${message}`));
