@@ -83,9 +83,14 @@ function variablesOf({
   placeOfField,
 }: OwnSystem): readonly UsedVariable[] {
   const ofClient = (definition.client as ClientMaker | undefined)?.variables?.(folder) ?? [];
+  const { variables: ofJoining = [] } = (definition.membership?.env ?? {}) as Pick<
+    OwnSystem,
+    'variables'
+  >;
   // A client that is made from plain data knows no positions.
   return [
     ...variables,
+    ...ofJoining,
     ...ofClient.map((each) => ({ ...each, place: each.place || placeOfField(each.name) })),
   ];
 }

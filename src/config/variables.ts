@@ -34,8 +34,9 @@ export class ConfigVariables {
   }
 
   valueOf(name: string): string | undefined {
+    if (Object.hasOwn(process.env, name)) return process.env[name];
     this.#fromFile ??= readEnvFile(join(this.#folder, '.env'));
-    return [process.env, this.#fromFile].find((each) => Object.hasOwn(each, name))?.[name];
+    return Object.hasOwn(this.#fromFile, name) ? this.#fromFile[name] : undefined;
   }
 
   /** The part of a template's scope that has the values of all used variables. */
@@ -48,7 +49,7 @@ export class ConfigVariables {
 
 function readEnvFile(path: string): Readonly<Record<string, string>> {
   // A Python project may have a directory of this name.
-  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return {};
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== false) return {};
   const text = readText(shownFile(path), LIMITS.settings);
   try {
     return parseEnvFile(text, (name) => process.env[name]);

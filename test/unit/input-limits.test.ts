@@ -75,6 +75,16 @@ describe('a file', () => {
     expect(() => [...linesFrom('/dev/zero')]).toThrow('found a device');
   });
 
+  it('does not count as absent if it is a pipe named .env', async () => {
+    const folder = projectWith({ 'compose.yaml': 'name: a\nservices: {a: {image: a}}' });
+    execFileSync('mkfifo', [join(folder, '.env')]);
+    const variables = new ConfigVariables(folder);
+    expect(variables.valueOf('PATH')).toBeDefined();
+    expect(() => variables.valueOf('ORDEAL_TEST_UNSET')).toThrow('found a pipe');
+    const { systems } = await loadConfig(join(folder, 'compose.yaml'));
+    expect(systems.get('a').notes.join()).toContain('.env is ignored');
+  });
+
   it('may be a pipe if it is a YAML config', async () => {
     const pipe = at('piped.yaml');
     execFileSync('mkfifo', [pipe]);

@@ -56,7 +56,10 @@ export function guardMembership(
   const listing = guard.at('members');
   return {
     ...definition,
-    ...(env && { env: (place) => guard.at('env').call(() => env(place), 'env') }),
+    ...(env && {
+      // Keeps the `variables` of a function that was read from YAML.
+      env: Object.assign((place: NodePlace) => guard.at('env').call(() => env(place), 'env'), env),
+    }),
     async members(member, signal) {
       const result = asMembers(listing.check(await members(member, signal), 'members'));
       const { voters, learners = [], outgoing = [] } = result;

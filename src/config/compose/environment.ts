@@ -8,6 +8,18 @@ import type { ComposeContext } from './types.ts';
 
 type Values = Readonly<Record<string, string>>;
 
+/** The optional `.env` of a project, if it can be read. A pipe without a writer would block. */
+export function optionalEnvFile(file: ProjectPath): readonly ProjectPath[] {
+  const { kind, at, shown } = file;
+  if (kind === 'special') {
+    at.parts.origin.findings.note(
+      at,
+      `${shown} is ignored: it is not a regular file; set its variables in the shell`,
+    );
+  }
+  return kind === 'file' ? [file] : [];
+}
+
 /** Adds the variables of files such as `.env`. Those of `environment` take precedence. */
 export function withEnvFiles(
   environment: Environment,

@@ -6,7 +6,7 @@ import { hintFor } from '../../base/suggest.ts';
 import { LocatedFile } from '../../yaml/located-file.ts';
 import { shownFile } from '../place-in.ts';
 import type { ComposeValue, Origin } from './compose-value.ts';
-import { withEnvFiles } from './environment.ts';
+import { optionalEnvFile, withEnvFiles } from './environment.ts';
 import { extendService, mergeFiles } from './merge.ts';
 import { parseFile } from './parse-file.ts';
 import type { ProjectFiles, ProjectPath } from './project-file.ts';
@@ -93,7 +93,7 @@ export class FileLoader {
         .field('env_file')
         ?.oneOrMore()
         .filter((name) => name.text() !== '/dev/null')
-        .map((name) => this.#files.locate(name)) ?? (dotEnv.kind === 'file' ? [dotEnv] : []);
+        .map((name) => this.#files.locate(name)) ?? optionalEnvFile(dotEnv);
     const { origin } = entry.parts;
     const environment = withEnvFiles(origin.environment, envFiles, this.#files);
     const parsed = paths.map((path) => this.open(path, { ...origin, folder, environment }));

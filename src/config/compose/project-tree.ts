@@ -5,7 +5,7 @@ import { type FilePath, LocatedFile } from '../../yaml/located-file.ts';
 import { COMPOSE_NAMES } from '../find-config.ts';
 import { shownFile } from '../place-in.ts';
 import type { ComposeValue, Environment, Origin } from './compose-value.ts';
-import { withEnvFiles } from './environment.ts';
+import { optionalEnvFile, withEnvFiles } from './environment.ts';
 import type { Findings } from './findings.ts';
 import { FileLoader } from './load-files.ts';
 import { parseFile } from './parse-file.ts';
@@ -41,7 +41,7 @@ export function readTree(
     parseFile(file, { folder, environment, findings }, path);
   const start = parse(source.environment);
   const beside = (name: string): ProjectPath => files.locate(start, name, name);
-  const dotEnv = [beside('.env')].filter(({ kind }) => kind === 'file');
+  const dotEnv = optionalEnvFile(beside('.env'));
   const variables = withEnvFiles(source.environment, dotEnv, files);
   const name = parse(variables).field('name')?.scalar?.text ?? basename(folder);
   const projectName = name

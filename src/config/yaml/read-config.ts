@@ -152,7 +152,7 @@ function readChanges(
   const versions = readVersions(system, file, folder);
   return {
     ...(maintenance && { maintenance }),
-    ...(membership && { membership: readMembership(membership) }),
+    ...(membership && { membership: readMembership(membership, folder) }),
     ...(versions && { versions }),
   };
 }

@@ -7,12 +7,13 @@ import type { Members } from '../../system/changes.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { fillText, namesIn } from '../clients/template.ts';
 import type { MembershipDefinition, MembershipHook } from '../definition.ts';
+import { ConfigVariables } from '../variables.ts';
 
 /** Other braces belong to the command, as in a shell variable or `awk '{print}'`. */
 const PLACEHOLDER = /(?<!\$)\{(node|host)\}/g;
 
 /** `at` must match the schema. Throws an `InputError` with the position. */
-export function readMembership(at: LocatedValue): MembershipDefinition {
+export function readMembership(at: LocatedValue, folder: string): MembershipDefinition {
   const { spares, minimum } = at.value as { readonly spares: string[]; readonly minimum?: number };
   const members = at.field('members') as LocatedValue;
   const remove = at.field('remove') as LocatedValue;
@@ -21,6 +22,7 @@ export function readMembership(at: LocatedValue): MembershipDefinition {
     const hint = 'the command runs in any member, so it must name the node to remove';
     throw remove.problem('remove: expected {node} or {host} in the command', hint);
   }
+  const variables = new ConfigVariables(folder);
   return {
     spares,
     ...(minimum === undefined ? {} : { minimum }),
@@ -29,7 +31,7 @@ export function readMembership(at: LocatedValue): MembershipDefinition {
     ...(add && { add: hookOf(add) }),
     ...(promote && { promote: hookOf(promote) }),
     remove: hookOf(remove),
-    env: readEnvironment(at),
+    env: Object.assign(readEnvironment(at, variables), { variables: variables.used }),
   };
 }
 
@@ -64,20 +66,30 @@ function parseMembers(output: string, nodes: readonly NodeId[], at: LocatedValue
   return { voters, learners };
 }
 
-function readEnvironment(at: LocatedValue): NonNullable<MembershipDefinition['env']> {
+function readEnvironment(
+  at: LocatedValue,
+  variables: ConfigVariables,
+): NonNullable<MembershipDefinition['env']> {
   const formatAt = at.field('memberFormat');
-  const format = formatAt === null ? '{node}' : templateOf(formatAt, ['node', 'host']);
-  const variables = (at.field('environment')?.fields() ?? []).map(
-    ([name, value]) => [name, templateOf(value, ['node', 'host', 'members'])] as const,
+  const format = formatAt === null ? '{node}' : templateOf(formatAt, ['node', 'host'], variables);
+  const templates = (at.field('environment')?.fields() ?? []).map(
+    ([name, value]) => [name, templateOf(value, ['node', 'host', 'members'], variables)] as const,
   );
   return ({ id, joining = [], host }) => {
-    const members = joining.map((node) => fillText(format, { node, host: host(node) })).join(',');
-    const scope = { node: id, host: host(id), members };
-    return Object.fromEntries(variables.map(([name, value]) => [name, fillText(value, scope)]));
+    const members = joining
+      .map((node) => fillText(format, { ...variables.scope, node, host: host(node) }))
+      .join(',');
+    const scope = { ...variables.scope, node: id, host: host(id), members };
+    return Object.fromEntries(templates.map(([name, value]) => [name, fillText(value, scope)]));
   };
 }
 
-function templateOf(at: LocatedValue, known: readonly string[]): string {
+function templateOf(
+  at: LocatedValue,
+  known: readonly string[],
+  variables: ConfigVariables,
+): string {
+  variables.use(at.text(), at.place, known);
   const unknown = namesIn(at.text()).find((name) => !known.includes(name));
   if (unknown === undefined) return at.text();
   throw at.problem(`${at.key}: unknown placeholder {${unknown}}`, hintFor(unknown, known));

@@ -237,6 +237,12 @@ describe('membership', () => {
     );
   });
 
+  it('fills in the variables of a node that joins', () => {
+    const system = commands({ environment: { TOKEN: `\${ORDEAL_TEST_UNSET:-default}` } });
+    expect(processesOf(system, 'extra-1', { joining: ['a'] })[0].env.TOKEN).toBe('default');
+    expect(system.variables()).toMatchObject([{ name: 'ORDEAL_TEST_UNSET' }]);
+  });
+
   it('runs commands in a member, and leaves other braces alone', async () => {
     const access = accessTo(['kv-1'], 'extra-1');
     const { membership } = commands({
