@@ -139,7 +139,7 @@ function checkShape(
   const place = placeOfPath(file, [owner, ...keys, ...wordsTo(value, keysOf(found.path))]);
   throw new InputError({
     message: `${place}: ${owner}: ${withDottedPath({ ...found, path })}`,
-    hint: found.hint ?? found.description ?? 'docs/your-system.md describes the fields',
+    hint: found.hint ?? found.description ?? 'docs/configuration.md describes the fields',
   });
 }
 
