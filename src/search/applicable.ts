@@ -5,23 +5,25 @@ import { posix } from 'node:path';
 import { filesOfFault } from '../../nemeses/index.ts';
 import { InputError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
-import { hasServers } from '../registry/node-kind.ts';
+import { deploymentFor, hasServers, type NodeRequest } from '../registry/node-kind.ts';
 import type { Doubt, RunResults } from '../run/types.ts';
-import { deploymentOf } from '../runtime/deployment/deployment.ts';
 import { type Mount, mountsOf } from '../runtime/deployment/volumes.ts';
 import type { ServerProcess } from '../runtime/implementation.ts';
 import { isWithin } from '../runtime/sim/files/calls.ts';
 import { nodeCommandOf } from '../runtime/sim/nodejs/recognize.ts';
 import type { NodeCommand } from '../runtime/sim/nodejs/types.ts';
-import { usualNodes } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 
 const IDLE_CODES: readonly Doubt['code'][] = ['no-stored-data-hit', 'fault-without-evidence'];
 
-export function appliesTo({ filesIn, needsRoles }: Nemesis, system: System): boolean {
+export function appliesTo(
+  { filesIn, needsRoles }: Nemesis,
+  system: System,
+  run: NodeRequest,
+): boolean {
   if (!hasServers(system)) return true;
   if (needsRoles && system.roles.length === 0) return false;
-  return filesIn === undefined || storesFiles(system);
+  return filesIn === undefined || storesFiles(system, run);
 }
 
 /** The nemeses that found nothing to act on, if that is the only reason for an `unknown` verdict. */
@@ -43,12 +45,9 @@ export function idleNemeses({ verdict, doubts, faults }: RunResults): readonly s
 }
 
 /** Only Node.js programs use the simulated disk. Redis and PostgreSQL do not. */
-export function storesFiles({ implementation, nodes, options = [] }: System): boolean {
-  const defaults = Object.fromEntries(options.map((option) => [option.name, option.default]));
-  const deployment = deploymentOf(
-    { implementation, nodes: usualNodes(nodes), options: defaults },
-    'sim',
-  );
+export function storesFiles(system: System, run: NodeRequest): boolean {
+  const deployment = deploymentFor(system, { ...run, runtime: 'sim' });
+  if (deployment === null) return false;
   return deployment.nodes.some((id) => {
     const { processes, directories } = deployment.planned(id);
     return processes.some((process) => {

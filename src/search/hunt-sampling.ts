@@ -7,7 +7,7 @@ import { createRandom, type Random } from '../base/random.ts';
 import { borne } from '../faults/assumptions.ts';
 import { chancesOf, nemesesFor } from '../faults/possible.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
-import { hasServers, nodeKindOf } from '../registry/node-kind.ts';
+import { hasServers, type NodeRequest, nodeKindOf } from '../registry/node-kind.ts';
 import type { RunSpec } from '../run/types.ts';
 import { simCapabilities } from '../runtime/sim/sim-runtime.ts';
 import { nodeNames } from '../system/node-names.ts';
@@ -23,16 +23,18 @@ const SERVER_RATE_DIVISOR = 5;
 const featuredBySystem = new WeakMap<System, readonly Nemesis[]>();
 
 /** The default nemeses of a hunt, without those that its nodes do not support. */
-export function huntNemeses(system: System, nodes = system.nodes.default): readonly string[] {
-  const possible = possibleNemeses({ ...system, nodes: { ...system.nodes, default: nodes } });
-  return nemesesFor(system).filter((name) => possible.includes(name));
+export function huntNemeses(system: System, run: NodeRequest): readonly string[] {
+  const possible = possibleNemeses({ ...system, nodes: { ...system.nodes, default: run.nodes } });
+  return nemesesFor(system).filter(
+    (name) =>
+      possible.includes(name) && appliesTo(findNemesis(name, system) as Nemesis, system, run),
+  );
 }
 
 function possibleNemeses(system: System): readonly string[] {
   return chancesOf(system, simCapabilities(nodeKindOf(system)))
     .filter(({ obstacle }) => obstacle === null)
-    .map(({ name }) => name)
-    .filter((name) => appliesTo(findNemesis(name, system) as Nemesis, system));
+    .map(({ name }) => name);
 }
 
 /** The nemeses that a hunt of this system uses besides the default ones. */
@@ -78,6 +80,7 @@ function withBareQuorums(spec: RunSpec, system: System): RunSpec {
 function drawNemeses(spec: RunSpec, system: System, random: Random): readonly string[] {
   const cluster = { system, nodes: nodeNames(spec) };
   const choices = featuredNemeses(system)
+    .filter((nemesis) => appliesTo(nemesis, system, spec))
     .filter(
       ({ nodesMin = 1, procedure }) => spec.nodes >= nodesMin && !procedure?.obstacle(cluster),
     )

@@ -9,6 +9,7 @@ import { HUNT_SEEDS_MAX } from '../search/seeds.ts';
 import { type Chosen, chooseParts } from './choose-parts.ts';
 import { makeSpec } from './make-spec.ts';
 import type { TestRequest } from './request.ts';
+import { systemOptionsFrom } from './system-options.ts';
 
 export interface PlannedHunt {
   readonly chosen: Chosen;
@@ -18,9 +19,12 @@ export interface PlannedHunt {
 
 /** `seed` is used if the request has none. Throws like `chooseParts`. */
 export function planHunt(given: TestRequest, registry: Registry, seed: number): PlannedHunt {
+  const system = systemNamed(given.system, registry);
+  const nodes = given.nodes ?? system.nodes.default;
+  const options = systemOptionsFrom(given.options ?? {}, system);
   const request: TestRequest = {
     ...given,
-    nemesis: given.nemesis ?? huntNemeses(systemNamed(given.system, registry), given.nodes),
+    nemesis: given.nemesis ?? huntNemeses(system, { nodes, options }),
     runtime: 'sim',
     seeds: HUNT_SEEDS_MAX,
     search: 'guided',

@@ -27,7 +27,7 @@ export async function run(
   const { system } = chosen;
   const notes = [
     ...lacksOf(system),
-    ...(first.open.includes('nemesis') && hasServers(system) && !storesFiles(system)
+    ...(first.open.includes('nemesis') && hasServers(system) && !storesFiles(system, first.spec)
       ? ['storage faults are left out: no Node.js node has a separate volume for its data']
       : []),
     ...settingNotes(system, first.spec),
