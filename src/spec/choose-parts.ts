@@ -87,10 +87,14 @@ export function chooseParts(
   const workload = workloadNamed(workloadName, system, registry);
   const promised = promisedSettings(system, workload, { options, nodes });
   const hasStaleness = workload.settings?.includes('maxStaleness') === true;
+  const hasModels = workload.settings?.includes('consistency') === true;
+  // The experiment's models were chosen for its own workload.
+  const consistency =
+    hasModels || request.workload === undefined ? inherited.consistency : undefined;
   const requested = {
     consistency:
       modelsNamed(request.consistency) ??
-      (inherited.consistency ?? promised.consistency)?.map((name) => modelNamed(name) ?? name) ??
+      (consistency ?? promised.consistency)?.map((name) => modelNamed(name) ?? name) ??
       null,
     bufferedWrites: request.bufferedWrites ?? null,
     negativeBalances: request.negativeBalances ?? null,
@@ -108,7 +112,7 @@ export function chooseParts(
   const zones = request.zones === undefined ? undefined : readZones(request.zones, names);
   return {
     request,
-    inherited,
+    inherited: { ...inherited, consistency },
     registry,
     system,
     workload,

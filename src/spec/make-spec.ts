@@ -92,6 +92,9 @@ export function makeSpec(
     nemeses,
     notes: [
       ...notes,
+      ...(request.nemesisIntervalMs !== undefined && (request.plan ?? spec.plan) !== null
+        ? ['--nemesis-interval is ignored: the run has a written fault plan']
+        : []),
       ...secretNotes(spec, chosen),
       ...(capabilities === null ? [] : settingNotes(system, spec)),
     ],

@@ -193,3 +193,15 @@ describe('the command that repeats a run', () => {
     expect(shellQuote('')).toBe("''");
   });
 });
+
+it("leaves out a bug's consistency model if the requested workload has none", () => {
+  const bug = bundled.systems.get('zab-kv').bugs.find(({ consistency }) => consistency);
+  const { spec, taken } = plan({ bug: bug.name, workload: 'lock' }, 'sim', 'zab-kv');
+  expect(spec.settings).toBeUndefined();
+  expect(taken).not.toContain('--consistency');
+});
+
+it('notes that a written plan overrides the interval', () => {
+  const { notes } = plan({ plan: 'plan.json', nemesisInterval: '5s' });
+  expect(notes.join()).toContain('--nemesis-interval is ignored');
+});
