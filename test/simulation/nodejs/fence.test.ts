@@ -43,6 +43,13 @@ describe('the fence', () => {
     });
   });
 
+  it("records a database's add-on after an optional one with the same file name", async () => {
+    const n1 = program(`for (const name of ['msgpackr-extract', 'lmdb'])
+      try { process.dlopen({}, '/data/node_modules/' + name + '/node.napi.node') } catch {}`);
+    const { cluster } = await simulateServers({ n1 });
+    expect(cluster.refusals.list().map(({ isOptional }) => isOptional)).toEqual([false, true]);
+  });
+
   it('hides a real server on the loopback interface', async () => {
     const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
     onTestFinished(() => void server.close());

@@ -56,9 +56,11 @@ export function createKernel({ boot, channel, loop, busy, directory }: KernelPar
     later: (delayNs, callback) => loop.later(delayNs, callback),
     keepAlive: (handle, isOn) => loop.keepAlive(handle, isOn),
     refuse(what, isOptional = false) {
-      if (!refused.has(what))
+      // The add-ons of different packages often have the same file name.
+      const key = `${isOptional} ${what}`;
+      if (!refused.has(key))
         channel.send(['refused', { what, isOptional, requester: findRequester() }]);
-      refused.add(what);
+      refused.add(key);
       const error = new Error(`${what} cannot be simulated: use --runtime process or docker`);
       return Object.assign(error, { code: 'ERR_ORDEAL_REFUSED' });
     },
