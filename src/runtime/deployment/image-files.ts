@@ -9,6 +9,7 @@ export interface ImageConfig {
   readonly command: readonly string[];
   readonly volumes: readonly string[];
   readonly user: string | undefined;
+  readonly stopSignal?: string | undefined;
 }
 
 export interface ImageRequest {

@@ -1,10 +1,12 @@
 // A simulated program's user, pid, signals and host names. The expected values are Docker's.
 
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { openProject } from '../../../src/config/compose/open-project.ts';
 import type { ServerImplementation, ServerProcess } from '../../../src/runtime/implementation.ts';
 import { containerIdentity } from '../../../src/runtime/sim/nodejs/identity.ts';
 import { forwardedSignal } from '../../../src/runtime/sim/nodejs/signals.ts';
+import { projectWith } from '../../support/project-files.ts';
 import { simulateServers } from '../../support/simulated-servers.ts';
 import { slowTest } from '../../support/tiers.ts';
 import { program } from './kernel/programs.ts';
@@ -46,7 +48,40 @@ function simulate(
   return simulateServers({}, drive, { implementation, nodes: Object.keys(services) });
 }
 
+function builtService(instructions: string, files: Record<string, string>, settings = {}) {
+  const folder = projectWith({
+    Dockerfile: `FROM node:24\nWORKDIR /app\nCOPY . .\nCMD ["node", "main.js"]\n${instructions}`,
+    'compose.yaml': JSON.stringify({ services: { app: { build: '.', ...settings } } }),
+    ...files,
+  });
+  return openProject(join(folder, 'compose.yaml')).services.get('app')?.process as ServerProcess;
+}
+
 describe('a program in a container', () => {
+  it.each([
+    ['STOPSIGNAL SIGINT', {}, 'SIGINT'],
+    ['STOPSIGNAL 2', {}, 'SIGINT'],
+    ['STOPSIGNAL SIGINT', { stop_signal: 'term' }, 'SIGTERM'],
+    ['SHELL ["/bin/bash", "-o", "pipefail", "-c"]\nCMD node main.js', {}, 'SIGTERM'],
+  ])('with %j and %j is stopped by %s', async (instructions, settings, signal) => {
+    const source = `${IDLE} for (const name of ['SIGINT', 'SIGTERM'])
+      process.on(name, () => console.log(name));`;
+    const app = builtService(instructions, { 'main.js': source }, settings);
+    const { lines } = await simulate({ app }, async ({ cluster, sleep }) => {
+      await sleep(100);
+      await cluster.processes.terminate('app');
+    });
+    expect(lines('app')).toEqual([signal]);
+  });
+
+  it("prefers the container's variables to those of --env-file", async () => {
+    const app = builtService('CMD ["node", "--env-file=app.env", "main.js"]', {
+      'main.js': 'const { HOSTNAME, HOME, A } = process.env; console.log(HOSTNAME, HOME, A);',
+      'app.env': 'HOSTNAME=localhost\nHOME=/home/me\nA=1',
+    });
+    expect((await simulate({ app })).lines('app')).toEqual(['app /root 1']);
+  });
+
   slowTest.each([
     [{}, '1 0 0 0 /root root'],
     [{ user: 'node:33', hasInit: true }, '7 1 1000 33 /home/node node'],

@@ -55,6 +55,7 @@ function configOf({ Config }: Docker.ImageInspectInfo, program: string | undefin
     command: program === undefined ? (Config.Cmd ?? []) : [],
     volumes: Object.keys(Config.Volumes ?? {}),
     user: Config.User || undefined,
+    stopSignal: 'StopSignal' in Config ? String(Config.StopSignal) : undefined,
   };
 }
 

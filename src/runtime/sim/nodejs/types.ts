@@ -27,6 +27,8 @@ export interface ContainerView {
   readonly volumes: readonly string[];
   /** The image's `USER`. Default: root. */
   readonly user?: string | undefined;
+  /** The image's `STOPSIGNAL`. */
+  readonly stopSignal?: string | undefined;
   /** The programs that stay between the engine and Node.js, such as `tini`, `npm` or `sh`. */
   readonly parents: readonly string[];
 }
@@ -36,6 +38,8 @@ export interface ProcessIdentity {
   readonly pid: number;
   /** Its ancestors, from process 1 to its parent. */
   readonly parents: readonly { readonly name: string; readonly pid: number }[];
+  /** The signal that the engine sends in place of SIGTERM. */
+  readonly stopSignal?: string | undefined;
   /** The variables that are set unless the definition overrides them. */
   readonly env: Readonly<Record<string, string>>;
 }

@@ -36,6 +36,8 @@ export interface ContainerFiles extends StageFiles {
 
 /** These commands of packages work by starting other processes, or belong into the build. */
 const TOOLS = /^(nodemon|pm2(-\w+)?|forever|concurrently|ts-node-dev|nest|tsc)$/;
+/** Every container has these variables, so `--env-file` cannot set them. */
+const ENGINE_VARIABLES = ['HOSTNAME', 'HOME'];
 
 export function startWords(
   image: Pick<Image, 'entrypoint' | 'command'>,
@@ -83,7 +85,10 @@ export function commandsInContainer(
     );
     const path = posix.resolve(cwd, split.script);
     const main = path.includes('/node_modules/') ? null : findMainModule(placements, read, path);
-    return { ...invocation, ...split, path, main };
+    const variables = Object.entries(split.env).filter(
+      ([name]) => name in invocation.env || !ENGINE_VARIABLES.includes(name),
+    );
+    return { ...invocation, ...split, env: Object.fromEntries(variables), path, main };
   });
   if (programs.length === 0) throw cannotSimulate('the command starts no program', COMMAND_REMEDY);
   const volumes = [...image.volumes, ...mounts.filter(isData).map(({ target }) => target)];
@@ -120,6 +125,7 @@ export function commandsInContainer(
         createdDirectories,
         volumes: image.volumes,
         user: image.user,
+        stopSignal: image.stopSignal,
         parents,
       },
     };

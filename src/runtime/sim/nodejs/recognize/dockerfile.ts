@@ -11,6 +11,9 @@ export interface Image {
   /** The images that a build needs. */
   readonly bases: string[];
   user?: string | undefined;
+  stopSignal?: string | undefined;
+  /** Runs the shell form of a command. Default: `sh`. */
+  shell?: 'sh' | 'bash';
   env: Variables;
   workingDir: string;
   entrypoint: readonly string[];
@@ -57,7 +60,7 @@ interface Stage {
   hasCommand: boolean;
 }
 
-const IGNORED = ['EXPOSE', 'LABEL', 'MAINTAINER', 'HEALTHCHECK', 'STOPSIGNAL', 'SHELL'];
+const IGNORED = ['EXPOSE', 'LABEL', 'MAINTAINER', 'HEALTHCHECK'];
 
 export function plainImage(name: string): Image {
   const isDistroless = /\/distroless\/nodejs/.test(name);
@@ -113,6 +116,10 @@ function apply(instruction: Instruction, stage: Stage, build: Build, globals: Va
   const { name, text } = instruction;
   const { image } = stage;
   if (IGNORED.includes(name)) return true;
+  if (name === 'SHELL') {
+    image.shell = jsonWords(text)?.some((word) => posix.basename(word) === 'bash') ? 'bash' : 'sh';
+    return true;
+  }
   if (name === 'RUN') {
     image.steps.push(runStep(instruction, stage));
     return true;
@@ -121,7 +128,8 @@ function apply(instruction: Instruction, stage: Stage, build: Build, globals: Va
     // An entry point discards the command of the parent stage.
     if (!stage.hasCommand) image.command = [];
     stage.hasCommand ||= name === 'CMD';
-    image[name === 'CMD' ? 'command' : 'entrypoint'] = jsonWords(text) ?? ['sh', '-c', text];
+    const { shell = 'sh' } = image;
+    image[name === 'CMD' ? 'command' : 'entrypoint'] = jsonWords(text) ?? [shell, '-c', text];
     return true;
   }
   const words = wordsOf(text, { ...stage.args, ...image.env }, instruction.meter);
@@ -145,6 +153,9 @@ function apply(instruction: Instruction, stage: Stage, build: Build, globals: Va
       return true;
     case 'USER':
       image.user = words[0];
+      return true;
+    case 'STOPSIGNAL':
+      image.stopSignal = words[0];
       return true;
     case 'VOLUME':
       image.volumes.push(...words.map((word) => posix.resolve('/', word)));
