@@ -335,3 +335,29 @@ test('logs are written at the end, where they are asked for', async () => {
   const lines = (await readFile(join(directory, 'nodes', 'n1.log'), 'utf8')).trim().split('\n');
   expect(lines.map((line) => JSON.parse(line).event)).toEqual(['boot', 'started', 'down']);
 });
+
+test('a crash is reported even if other nodes were still booting', async () => {
+  const cluster = await startSimulation((env) => ({
+    start() {
+      env.clock.setTimer(1, () => {
+        throw new Error('early');
+      });
+    },
+    receive: () => undefined,
+  }));
+  const exited: string[] = [];
+  cluster.onNodeExit(({ node }) => exited.push(node));
+  await sleepVirtually(cluster, 100);
+  await cluster.stop();
+  expect(exited.sort()).toEqual(['n1', 'n2', 'n3']);
+});
+
+test('start may return a value that is not a promise, as in the other runtimes', async () => {
+  const cluster = await startSimulation((env) => {
+    const start: () => void = () => env.clock.setTimer(1, () => undefined);
+    return { start, receive: () => undefined };
+  });
+  const { status } = await cluster.nodeState('n1');
+  await cluster.stop();
+  expect(status).toBe('running');
+});

@@ -29,6 +29,7 @@ import { DamageAtlas } from './atlas.ts';
 import { SimHolds } from './hold/holds.ts';
 import { holdHostGuard } from './host-guard.ts';
 import { SimNetwork } from './network.ts';
+import { Notices } from './os/notices.ts';
 import { DEFAULT_SIM_PROFILE } from './profile.ts';
 import { createVirtualClock, Scheduler, scheduleForHarness } from './scheduler.ts';
 import type { CreateLife } from './sim-life.ts';
@@ -76,14 +77,16 @@ export class SimCluster implements Cluster {
   protected readonly world: World;
   readonly #nodes: ReadonlyMap<NodeId, SimNode>;
   readonly #logs: SimLogs | null;
-  readonly #exitCallbacks: ((exit: NodeExit) => void)[] = [];
-  readonly #failureCallbacks: ((error: Error) => void)[] = [];
+  readonly #exits: Notices<NodeExit>;
+  protected readonly failures: Notices<Error>;
   #releaseGuard: (() => void) | null = null;
 
   constructor(spec: ClusterSpec, createLife: CreateLife, options: SimOptions) {
     const profile = options.profile ?? DEFAULT_SIM_PROFILE;
     const random = (options.random ?? createRandom(spec.seed)).fork('sim');
-    const scheduler = new Scheduler((error) => this.#fail(error));
+    const scheduler = new Scheduler((error) => this.failures.sendNow(error));
+    this.#exits = new Notices(scheduler);
+    this.failures = new Notices(scheduler);
     for (const { at, act } of options.appointments ?? []) scheduleForHarness(scheduler, at, act);
     this.#spec = spec;
     this.nodes = spec.nodes;
@@ -171,21 +174,15 @@ export class SimCluster implements Cluster {
   }
 
   onNodeExit(callback: (exit: NodeExit) => void): void {
-    this.#exitCallbacks.push(callback);
+    this.#exits.listen(callback);
   }
 
   onFailure(callback: (error: Error) => void): void {
-    this.#failureCallbacks.push(callback);
+    this.failures.listen(callback);
   }
 
   #exited(exit: NodeExit): void {
-    scheduleForHarness(this.world.scheduler, 0, () => {
-      for (const callback of this.#exitCallbacks) callback(exit);
-    });
-  }
-
-  #fail(error: Error): void {
-    for (const callback of this.#failureCallbacks) callback(error);
+    scheduleForHarness(this.world.scheduler, 0, () => this.#exits.sendNow(exit));
   }
 
   async stop(): Promise<readonly string[]> {

@@ -93,7 +93,7 @@ export class SimLife implements GuardedNode, Life {
       const starting = program.start();
       if (starting === undefined) this.#begin(started);
       else
-        void starting.then(
+        void Promise.resolve(starting).then(
           () => this.#begin(started),
           (cause) => this.#fail(cause),
         );

@@ -21,6 +21,12 @@ export class Notices<Notice> {
     this.#deliverSoon();
   }
 
+  /** For a caller that is already in an event of the harness. */
+  sendNow(notice: Notice): void {
+    this.#pending.push(notice);
+    if (this.#listeners.length > 0) this.#deliver();
+  }
+
   listen(listener: (notice: Notice) => void): void {
     this.#listeners.push(listener);
     this.#deliverSoon();
@@ -28,10 +34,12 @@ export class Notices<Notice> {
 
   #deliverSoon(): void {
     if (this.#listeners.length === 0 || !this.hasPending) return;
-    scheduleForHarness(this.#scheduler, 0, () => {
-      for (const notice of this.#pending.splice(0)) {
-        for (const listener of this.#listeners) listener(notice);
-      }
-    });
+    scheduleForHarness(this.#scheduler, 0, () => this.#deliver());
+  }
+
+  #deliver(): void {
+    for (const notice of this.#pending.splice(0)) {
+      for (const listener of this.#listeners) listener(notice);
+    }
   }
 }

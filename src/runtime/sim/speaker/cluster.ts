@@ -20,7 +20,6 @@ import { checkNodeSupport } from '../nodejs/self-test.ts';
 import { threadsStopped } from '../nodejs/thread.ts';
 import type { NodeCommand, NodeProcess } from '../nodejs/types.ts';
 import { RefusalLog, stuckError } from '../os/incidents.ts';
-import { Notices } from '../os/notices.ts';
 import { programFacts } from '../os/program-facts.ts';
 import { RunningProcess } from '../os/running-process.ts';
 import { DEFAULT_SIM_PROFILE } from '../profile.ts';
@@ -60,7 +59,6 @@ class SpeakerCluster extends SimCluster {
   readonly #inspect: SimOptions['inspect'];
   readonly #protocol: SpeakerProtocol;
   readonly #lines: LineChecker;
-  readonly #stuck = new Notices<Error>(this.world.scheduler);
   readonly #counter = new MessageCounter();
   readonly #messageIds = { next: 1 };
   /** Null until a link is cut. */
@@ -103,11 +101,6 @@ class SpeakerCluster extends SimCluster {
     };
   }
 
-  override onFailure(callback: (error: Error) => void): void {
-    super.onFailure(callback);
-    this.#stuck.listen(callback);
-  }
-
   override async stop(): Promise<readonly string[]> {
     const problems = await super.stop();
     await threadsStopped();
@@ -137,7 +130,7 @@ class SpeakerCluster extends SimCluster {
       counter: this.#counter,
       messageIds: this.#messageIds,
       spawn: (hooks) => this.#spawn(id, hooks),
-      stuck: (reason) => this.#stuck.send(stuckError(id, reason)),
+      stuck: (reason) => this.failures.send(stuckError(id, reason)),
     });
   }
 
