@@ -2,8 +2,8 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { buildSync } from 'esbuild';
@@ -13,6 +13,7 @@ import { Conversation } from '../../../src/runtime/sim/stepped/redis/conversatio
 import { redisDriver } from '../../../src/runtime/sim/stepped/redis/driver.ts';
 import { redisSettingsOf } from '../../../src/runtime/sim/stepped/redis/settings.ts';
 import { type SimulatedNode, simulateServers } from '../../support/simulated-servers.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { slowDescribe } from '../../support/tiers.ts';
 
 const program = (name: string): string => fileURLToPath(new URL(`redis/${name}`, import.meta.url));
@@ -47,6 +48,22 @@ describe('the definition of a Redis server', () => {
   });
 
   it.each([
+    ['/var/lib/redis', '/var', true],
+    ['/var', '/var/lib/redis', false],
+  ])('with a volume at %s and a tmpfs at %s keeps its data: %s', (target, tmpfs, isKept) => {
+    const container = { mounts: [{ target }], tmpfs: { [tmpfs]: '' } };
+    const process = { ...service(['/etc/redis.conf']), container };
+    expect(redisSettingsOf(process, 'db').keepsData).toBe(isKept);
+  });
+
+  it('reads its file from the innermost mount', () => {
+    const path = join(temporaryFolder('redis'), 'redis.conf');
+    writeFileSync(path, 'port 7001');
+    const container = { mounts: [{ target: '/data/redis.conf', path }, { target: '/data' }] };
+    expect(redisSettingsOf({ ...service(['redis.conf']), container }, 'db').port).toBe(7001);
+  });
+
+  it.each([
     [['--replicaof', 'other', '6379'], 'db: Redis replication cannot be simulated'],
     [['--cluster-enabled yes'], 'Redis Cluster'],
     [['/etc/redis.conf', '--sentinel'], 'Redis Sentinel'],
@@ -72,6 +89,14 @@ it('refuses commands but not values, wherever the stream is split', () => {
     }
     expect(refused).toEqual(['MIGRATE']);
   }
+});
+
+it('does not take a value with a heading for the reply to INFO', () => {
+  const conversation = new Conversation(() => undefined);
+  conversation.request(Buffer.from('GET note\r\nINFO\r\n'));
+  const note = '$16\r\n# Shopping\r\nmilk\r\n';
+  const replies = conversation.reply(Buffer.from(`${note}$23\r\n# CPU\r\nused_cpu_sys:1\r\n\r\n`));
+  expect(String(replies)).toBe(`${note}$7\r\n# CPU\r\n\r\n`);
 });
 
 slowDescribe('a stepped Redis', { timeout: 180_000 }, () => {

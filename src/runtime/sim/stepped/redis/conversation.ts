@@ -7,7 +7,8 @@ const REFUSED =
 /** The lines of INFO that depend only on the simulation. */
 const STABLE_INFO =
   /^(?:$|# |db\d+:|errorstat_|cmdstat_|(?:redis_version|redis_mode|arch_bits|run_id|uptime_in_\w+|hz|(?:connected|blocked)_clients|maxmemory|maxmemory_policy|(?:async_)?loading|aof_enabled|\w+_in_progress|\w+_status|rdb_changes_since_last_save|rdb_last_save_time|total_connections_received|total_commands_processed|(?:expired|evicted)_keys|keyspace_\w+|pubsub_\w+|role|connected_slaves|master_repl\w+|cluster_enabled):)/;
-const INFO_REPLY = /([$=])(\d+)\r\n(txt:)?(?=# [A-Z][A-Za-z ]+\r\n)/g;
+const INFO_REPLY =
+  /([$=])(\d+)\r\n(txt:)?(?=# (?:Server|Clients|Memory|Persistence|Threads|Stats|Replication|CPU|Modules|(?:Command|Error|Latency)stats|Cluster|Keyspace|Keysizes|Hotkeys|Debug)\r\n)/g;
 /** Longer than the name of every command and subcommand. */
 const WORD_LENGTH_MAX = 32;
 

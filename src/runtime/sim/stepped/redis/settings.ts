@@ -10,6 +10,7 @@ import {
 } from '../../../../base/input/limits.ts';
 import { readText } from '../../../../base/input/read-file.ts';
 import type { ServerProcess } from '../../../implementation.ts';
+import { mountAt } from '../mounts.ts';
 import { redisCommandOf } from './command-line.ts';
 import { SOCKET_PATH } from './frames.ts';
 
@@ -86,7 +87,7 @@ export function redisSettingsOf(process: ServerProcess, node: string): RedisSett
     port,
     config: [...kept, ...STEPPED, aclFile ? `aclfile ${ACL_PATH}` : ''].join('\n'),
     acl: aclFile ? readServerFile(aclFile, process) : '',
-    keepsData: !Object.keys(process.container?.tmpfs ?? {}).some((at) => isWithin(directory, at)),
+    keepsData: mountAt(process, directory)?.isTmpfs !== true,
   };
 }
 
@@ -134,7 +135,7 @@ function readServerFile(name: string, process: ServerProcess): string {
   const path = pathIn(process, name);
   const written = process.files[path];
   if (written !== undefined) return written;
-  const mount = process.container?.mounts.findLast(({ target }) => isWithin(path, target));
+  const mount = mountAt(process, path);
   const mounted = mount?.path ?? mount?.copyOf;
   const problem = {
     message: `cannot read the Redis configuration file ${name}`,
@@ -153,8 +154,4 @@ function readServerFile(name: string, process: ServerProcess): string {
 
 function pathIn({ container }: ServerProcess, name: string): string {
   return posix.resolve(container?.workingDir ?? '/data', name);
-}
-
-function isWithin(path: string, directory: string): boolean {
-  return !posix.relative(directory, path).startsWith('..');
 }
