@@ -127,6 +127,22 @@ describe('a stepped PostgreSQL', { timeout: 240_000 }, () => {
     expect(lines('db').join('\n')).not.toContain('ERROR');
   });
 
+  slowTest(
+    'applies ALTER SYSTEM from an init script, unless an argument overrides it',
+    async () => {
+      const sql = [
+        "default_transaction_isolation = 'serializable'",
+        'max_prepared_transactions = 7',
+        "timezone = 'Asia/Tokyo'",
+        "shared_buffers = '16MB'",
+        "work_mem = '9MB'",
+      ].map((setting) => `ALTER SYSTEM SET ${setting};`);
+      const db = database(script(sql.join('\n')));
+      const { lines } = await simulateServers({ ...nodes('settings'), db });
+      expect(lines('app')).toEqual(['serializable', '7', 'Asia/Tokyo', '16MB', '5MB']);
+    },
+  );
+
   slowTest('does not start with an unknown setting or a failing init script', async () => {
     for (const [changes, reason] of [
       [{ args: ['-c', 'colour=red'] }, /unrecognized configuration parameter/],

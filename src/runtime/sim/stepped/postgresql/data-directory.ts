@@ -4,13 +4,13 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
-import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname, join, posix } from 'node:path';
+import { appendFile, mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { cacheDirectory } from '../../../../base/cache-directory.ts';
 import { CapabilityError } from '../../../../base/errors.ts';
 import type { ServerProcess } from '../../../implementation.ts';
-import { innermost } from '../../files/paths.ts';
+import { mountAt } from '../mounts.ts';
 import type { ServerChild } from '../server-child.ts';
 import { openServerHome } from '../server-home.ts';
 import type { Installation } from './installation.ts';
@@ -28,18 +28,21 @@ const INITDB_ARGS = [
 const CREATED_MS = 1_577_836_800_000;
 const DEFAULT_PATH = '/var/lib/postgresql/data';
 
+/** These save CPU. A service may override them. */
+const DEFAULTS = {
+  autovacuum: 'off',
+  max_parallel_workers: '0',
+  max_logical_replication_workers: '0',
+  jit: 'off',
+  shared_buffers: '32MB',
+  log_checkpoints: 'off',
+};
+
 /** Whether the container would keep its data directory in a tmpfs. */
-export function isInTmpfs({ env, container }: ServerProcess, image: string): boolean {
+export function isInTmpfs(process: ServerProcess, image: string): boolean {
   // From version 18, the image's volume is the parent directory.
   const volumes = /postgres:(9|1[0-7])\b/.test(image) ? [DEFAULT_PATH] : [];
-  const mounted = container?.mounts.map(({ target }) => target) ?? [];
-  const tmpfs = Object.keys(container?.tmpfs ?? {});
-  const holder = innermost(
-    [...volumes, ...mounted, ...tmpfs],
-    env['PGDATA'] || DEFAULT_PATH,
-    (path) => posix.resolve('/', path),
-  );
-  return holder !== undefined && tmpfs.includes(holder);
+  return mountAt(process, process.env['PGDATA'] || DEFAULT_PATH, volumes)?.isTmpfs === true;
 }
 
 /** Replaces the data directory with a copy of `initial`. */
@@ -51,7 +54,7 @@ export function resetDataDirectory(target: string, initial: string): void {
 export async function createDataDirectory(
   target: string,
   installation: Installation,
-  { user, database, initdbArgs, authMethod }: Settings,
+  { user, database, initdbArgs, authMethod, timezone }: Settings,
 ): Promise<void> {
   const args = [...INITDB_ARGS, ...initdbArgs, `--username=${user}`];
   const key = JSON.stringify([installation, args, database, process.getuid?.()]);
@@ -66,6 +69,11 @@ export async function createDataDirectory(
   }
   const rules = `host all all 127.0.0.1/32 trust\nhost all all all ${authMethod}\n`;
   await writeFile(join(target, 'pg_hba.conf'), rules);
+  // On the command line, these would override ALTER SYSTEM.
+  const lines = Object.entries({ ...DEFAULTS, timezone }).map(
+    ([key, value]) => `${key} = '${value.replace(/['\\]/g, '$&$&')}'\n`,
+  );
+  await appendFile(join(target, 'postgresql.conf'), lines.join(''));
 }
 
 async function initialize(

@@ -8,7 +8,7 @@ import { createDataDirectory, isInTmpfs, resetDataDirectory } from './data-direc
 import { POSTGRESQL_PRELOAD } from './frames.ts';
 import { passwordScript, readInitScripts } from './init-scripts.ts';
 import { findInstallation } from './installation.ts';
-import { PostgresProcess } from './process.ts';
+import { PostgresProcess, type SetupStep } from './process.ts';
 import { controlPathOf, dataDirectoryOf, RealServer } from './real-server.ts';
 import { imageOf, readSettings } from './settings.ts';
 import { encodeSession } from './wire.ts';
@@ -31,9 +31,11 @@ async function open(first: ServerProcess): Promise<Launcher> {
     const data = dataDirectoryOf(home);
     const initial = isInTmpfs(first, image) ? `${data}.initial` : null;
     await createDataDirectory(initial ?? data, installation, settings);
-    const sessions = [passwordScript(settings), ...scripts]
+    const setup: SetupStep[] = [passwordScript(settings), ...scripts]
       .filter((script) => script.length > 0)
       .map((script) => encodeSession(settings, script));
+    // The image always restarts the server after the scripts. Only changed settings need that.
+    if (scripts.flat().some(({ sql }) => /^alter\s+system\b/i.test(sql))) setup.push('restart');
     let server: RealServer | null = null;
     return {
       identify: () => ({
@@ -46,8 +48,11 @@ async function open(first: ServerProcess): Promise<Launcher> {
         const current = readSettings(process);
         const isNew = server === null || initial !== null;
         if (initial !== null) resetDataDirectory(data, initial);
-        server = new RealServer(home, installation, current);
-        return new PostgresProcess(server, context, current.port, isNew ? sessions : []);
+        const spawn = (): RealServer => {
+          server = new RealServer(home, installation, current);
+          return server;
+        };
+        return new PostgresProcess(spawn, context, current.port, isNew ? setup : []);
       },
       close() {
         server?.kill();

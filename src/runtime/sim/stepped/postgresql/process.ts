@@ -9,23 +9,29 @@ import type { StepResult } from './lockstep.ts';
 import type { RealServer } from './real-server.ts';
 import { hasError, watchForReplication } from './wire.ts';
 
+/** The session of an init script, or a clean restart. */
+export type SetupStep = Buffer | 'restart';
+
 export class PostgresProcess implements SimProcess {
-  readonly #server: RealServer;
+  readonly #spawn: () => RealServer;
   readonly #context: ProcessContext;
   readonly #port: number;
   /** Received bytes that keep the receive window closed until the next step. */
   readonly #unread = new Map<TcpSocket, number>();
+  #server: RealServer;
+  #isRestarting = false;
   #afterStep: (() => void) | null;
   #timer: ClockTimer | null = null;
   #isPaused = false;
   #isStepDue = false;
 
-  /** `sessions` are the init scripts, which run before the server accepts clients. */
-  constructor(server: RealServer, context: ProcessContext, port: number, sessions: Buffer[]) {
-    this.#server = server;
+  /** `setup` runs before the server accepts clients. */
+  constructor(spawn: () => RealServer, context: ProcessContext, port: number, setup: SetupStep[]) {
+    this.#spawn = spawn;
+    this.#server = spawn();
     this.#context = context;
     this.#port = port;
-    this.#afterStep = this.#initialize.bind(this, sessions);
+    this.#afterStep = this.#initialize.bind(this, setup);
     this.#requestStep();
   }
 
@@ -53,11 +59,17 @@ export class PostgresProcess implements SimProcess {
     this.#server.kill();
   }
 
-  #initialize([session, ...rest]: readonly Buffer[]): void {
+  #initialize([session, ...rest]: readonly SetupStep[]): void {
     if (session === undefined) {
       const address = { ip: '0.0.0.0', port: this.#port };
       const listener = this.#context.tcp.listen(address, (socket) => this.#accept(socket));
       if (typeof listener === 'string') this.#context.exited(`${listener} on port ${this.#port}`);
+      return;
+    }
+    if (session === 'restart') {
+      this.#isRestarting = true;
+      this.#afterStep = this.#initialize.bind(this, rest);
+      this.signal('SIGINT');
       return;
     }
     const output: Buffer[] = [];
@@ -73,6 +85,13 @@ export class PostgresProcess implements SimProcess {
       },
     });
     connection.write(session);
+    this.#requestStep();
+  }
+
+  #restart(): void {
+    this.kill();
+    this.#isRestarting = false;
+    this.#server = this.#spawn();
     this.#requestStep();
   }
 
@@ -137,12 +156,14 @@ export class PostgresProcess implements SimProcess {
     for (const [peer, chunks] of sent) peer.write(Buffer.concat(chunks));
     for (const peer of closed) peer.close();
     if (hasExited) {
-      context.exited(this.#server.endReason ?? 'exit');
+      if (this.#isRestarting) this.#restart();
+      else context.exited(this.#server.endReason ?? 'exit');
       return;
     }
     this.#timer?.cancel();
     const delayNs = this.#server.lockstep.wakeUs * 1_000 - context.now();
     if (Number.isFinite(delayNs)) this.#timer = context.after(delayNs, () => this.#requestStep());
+    if (this.#isRestarting) return;
     const next = this.#afterStep;
     this.#afterStep = null;
     next?.();

@@ -16,16 +16,6 @@ import type { Settings } from './settings.ts';
 const STEP_MS_MAX = 60_000;
 const SOCKET_PATH_BYTES_MAX = 107;
 
-/** These save CPU. A service may override them. */
-const DEFAULTS = {
-  autovacuum: 'off',
-  max_parallel_workers: '0',
-  max_logical_replication_workers: '0',
-  jit: 'off',
-  shared_buffers: '32MB',
-  log_checkpoints: 'off',
-};
-
 /** These keep the server inside its directory and its log inside the simulation. */
 const FIXED = {
   listen_addresses: '',
@@ -60,7 +50,7 @@ export class RealServer {
     // A killed server never gets another turn, so its lock is stale even before it has gone.
     rmSync(join(data, 'postmaster.pid'), { force: true });
     this.#control = new ControlSocket(socket);
-    const args = Object.entries({ ...DEFAULTS, ...parameters, ...FIXED }).map(
+    const args = Object.entries({ ...parameters, ...FIXED }).map(
       ([name, value]) => `--${name}=${value}`,
     );
     const env = { PGDATA: data, PGPORT: String(port), [CONTROL_VARIABLE]: socket };

@@ -10,6 +10,7 @@ export interface Settings {
   readonly authMethod: string;
   readonly initdbArgs: readonly string[];
   readonly port: number;
+  readonly timezone: string;
   /** Configuration parameters, by name. */
   readonly parameters: Readonly<Record<string, string>>;
 }
@@ -54,10 +55,8 @@ export function readSettings({ env, args, container }: ServerProcess): Settings 
       hint: 'set POSTGRES_PASSWORD, or POSTGRES_HOST_AUTH_METHOD=trust',
     });
   }
-  const parameters: Record<string, string> = {
-    timezone: env['TZ'] || 'UTC',
-    ...readParameters(args),
-  };
+  const parameters = readParameters(args);
+  const timezone = env['TZ'] || 'UTC';
   const portText = parameters['port'] ?? (env['PGPORT'] || '5432');
   const port = Number(portText);
   if (!(Number.isInteger(port) && port > 0 && port < 65_536)) {
@@ -65,7 +64,7 @@ export function readSettings({ env, args, container }: ServerProcess): Settings 
   }
   const initdbArgs = readInitdbArgs(env['POSTGRES_INITDB_ARGS'] ?? '');
   const database = env['POSTGRES_DB'] || user;
-  return { user, password, database, authMethod, initdbArgs, port, parameters };
+  return { user, password, database, authMethod, initdbArgs, port, timezone, parameters };
 }
 
 function readParameters(args: readonly string[]): Record<string, string> {
