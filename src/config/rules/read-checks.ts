@@ -79,6 +79,19 @@ export function readCheck(
       hint,
     );
   }
+  // In text, only the matches show whether a page is empty.
+  const isText = settings.value !== null && settings.value.path == null;
+  if (
+    noRows !== undefined &&
+    isText &&
+    settings.uses.length > 0 &&
+    !settings.uses.includes('cursor')
+  ) {
+    throw at.problem(
+      `${at.key}: noRows would stop at the first page without a match`,
+      'follow the link to the next page with next, instead of {page} or {offset}',
+    );
+  }
   const timeoutMs = Math.max(neededMs(steps), isPaged ? PAGED_MS : 0);
   return { rule, steps, observe: observeRows(steps, settings), timeoutMs, at };
 }

@@ -110,3 +110,11 @@ it.each([
   const { observe } = await rulesClient({ check: { exactlyOnce: 'act', command } });
   expect(await observe().catch((error) => error)).toMatchObject(expected);
 });
+
+it('refuses noRows on numbered pages whose end it cannot tell from a page without matches', async () => {
+  const check = { noRows: 'eventually', get: '/{page}', value: { css: 'td.stuck' } };
+  const observing = rulesClient({ check, trial: ['<td>fine'] }).then(({ observe }) =>
+    observe('<td>fine', '<td>fine', '<td class=stuck>7'),
+  );
+  await expect(observing).rejects.toThrow('would stop at the first page without a match');
+});
