@@ -1,4 +1,4 @@
-// What the built command loads. bench/start measures the time; these tests are not timed.
+// What the built command loads.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
