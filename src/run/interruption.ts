@@ -4,7 +4,7 @@ import type { CheckResult } from '../../checkers/checker.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { count } from '../base/text.ts';
 import { violationsOf } from './signature.ts';
-import type { RunOutcome, RunResults } from './types.ts';
+import type { Doubt, RunOutcome, RunResults } from './types.ts';
 
 export class InterruptedRunError extends InterruptedError {
   readonly outcome: RunOutcome;
@@ -38,10 +38,13 @@ function wasCutShort(results: Pick<RunResults, 'doubts'>): boolean {
   return wasInterrupted(results) || results.doubts.some(({ endedRun }) => endedRun);
 }
 
-/** Whether the run was cut short, or had no final reads because its system did not recover. */
+const ABORTING: readonly Doubt['code'][] = ['disk-full', 'record-lost', 'node-stuck'];
+
+/** Whether the run was cut short, or a failure prevented its final reads. */
 export function endedEarly(results: Pick<RunResults, 'doubts' | 'faults' | 'phasesNs'>): boolean {
   const isDown = results.faults.some(({ recovery }) => recovery?.outcome === 'not-recovered');
-  return wasCutShort(results) || (isDown && results.phasesNs.final === undefined);
+  const wasAborted = results.doubts.some(({ code }) => ABORTING.includes(code));
+  return wasCutShort(results) || ((isDown || wasAborted) && results.phasesNs.final === undefined);
 }
 
 /** Turns a violation that the rest of the run might have resolved into `unknown`. */

@@ -102,3 +102,21 @@ it.each([
   const run = runWith([{ ...checker('custom', INVALID), ...fields }], {}, { doubts });
   expect((await concludeHistory(history, run, budget)).verdict).toBe(verdict);
 });
+
+it.each(['disk-full', 'record-lost', 'node-stuck'] as const)(
+  'after %s, a loss counts only if the run reached its final reads',
+  async (code) => {
+    const verdictWith = async (phasesNs) => {
+      const run = runWith(
+        [checker('custom', INVALID)],
+        {},
+        { doubts: [{ code, text: '' }], phasesNs },
+      );
+      return (await concludeHistory(history, run, budget)).verdict;
+    };
+    expect([await verdictWith({}), await verdictWith({ final: 1 })]).toEqual([
+      'unknown',
+      'invalid',
+    ]);
+  },
+);
