@@ -1,13 +1,12 @@
 // Executes one planned run on its runtime, for the command line and the library alike.
 
-import { rmSync } from 'node:fs';
 import { InterruptedError, messageOf } from '../base/errors.ts';
 import { packageVersion } from '../base/package-root.ts';
 import type { NodeId } from '../node/types.ts';
 import { serveMetrics } from '../run/metrics/endpoint.ts';
 import type { MetricLine } from '../run/metrics/metric-log.ts';
 import { runTest } from '../run/run.ts';
-import { hasBegun } from '../run/stored-run.ts';
+import { cleanUpFailedStart } from '../run/stored-run.ts';
 import type { RunObserver, RunOutcome } from '../run/types.ts';
 import type { RecordMessage } from '../runtime/observation/message-trace.ts';
 import type { Runtime } from '../runtime/types.ts';
@@ -58,7 +57,7 @@ export async function executeRun(
       version: packageVersion(),
     });
   } catch (error) {
-    if (!hasBegun(directory)) rmSync(directory, { recursive: true, force: true });
+    cleanUpFailedStart(directory);
     // An error caused by the teardown after an interruption is not a failure of its own.
     if (!signal.aborted || error instanceof InterruptedError) throw error;
     throw new InterruptedError({ message: `interrupted: ${messageOf(error)}`, cause: error });

@@ -164,6 +164,15 @@ export function hasBegun(directory: string): boolean {
   return [RunFile.history, RunFile.results].some((file) => existsSync(join(directory, file)));
 }
 
+/** Removes a run that has not begun, unless a node has logged why. That run becomes `latest`. */
+export function cleanUpFailedStart(directory: string): void {
+  if (hasBegun(directory)) return;
+  const nodes = join(directory, 'nodes');
+  const logs = existsSync(nodes) ? readdirSync(nodes).filter((name) => name.endsWith('.log')) : [];
+  if (logs.some((name) => lstatSync(join(nodes, name)).size > 0)) pointLatest(directory);
+  else rmSync(directory, { recursive: true, force: true });
+}
+
 /** A stored run that was found. */
 export interface StoredRun {
   readonly directory: string;

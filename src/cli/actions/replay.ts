@@ -1,14 +1,13 @@
 // What `ordeal replay RUN` does: does a stored run again. A simulation that this build made must
 // come out the same, event by event.
 
-import { rmSync } from 'node:fs';
 import { buildText, otherBuildOf } from '../../base/build.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { count } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
 import { readShownEvents } from '../../report/stored/shown-events.ts';
-import { createRunDirectory, hasBegun, type StoredRun } from '../../run/stored-run.ts';
+import { cleanUpFailedStart, createRunDirectory, type StoredRun } from '../../run/stored-run.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import type { Comparison } from '../../search/compare-histories.ts';
 import { runsOrdinaryPrograms } from '../../search/confirm.ts';
@@ -95,8 +94,7 @@ async function replaySimulation(
     };
     return replaySimulated(run, options).finally(view.close);
   }).finally(() => {
-    // Refused before anything was started: there is nothing to keep.
-    if (!hasBegun(directory)) rmSync(directory, { recursive: true, force: true });
+    cleanUpFailedStart(directory);
   });
   storeReport(output, directory, outcome?.results);
   const otherBuild = otherBuildOf(run.test);

@@ -10,7 +10,12 @@ import type { Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
 import { runTest } from '../../run/run.ts';
-import { createRunDirectory, hasBegun, RunFile, type StoredRun } from '../../run/stored-run.ts';
+import {
+  cleanUpFailedStart,
+  createRunDirectory,
+  RunFile,
+  type StoredRun,
+} from '../../run/stored-run.ts';
 import type { RunObserver, RunOutcome, RunSpec } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { readPlanFile } from '../../spec/plan-file.ts';
@@ -55,8 +60,8 @@ export async function prepareAgain(
       try {
         return await runTest(spec, { ...parts, ...options, runtime, directory: folder, version });
       } catch (error) {
-        // Refused before anything was started: there is nothing to keep.
-        if (onlyWhole || !hasBegun(folder)) rmSync(folder, { recursive: true, force: true });
+        if (onlyWhole) rmSync(folder, { recursive: true, force: true });
+        else cleanUpFailedStart(folder);
         throw error;
       }
     },
