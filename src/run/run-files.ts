@@ -43,7 +43,7 @@ export class RunFiles {
       write: (line) => this.#try(() => file?.write(line)),
       flush: () => this.#try(() => file?.flush()) ?? null,
       close: () =>
-        this.#try(() => {
+        this.#guard(() => {
           file?.close();
           // What is written to a file that was removed goes nowhere, and is no error.
           if (existsSync(path)) return;
@@ -65,10 +65,15 @@ export class RunFiles {
   }
 
   #try<Result>(act: () => Result): Result | undefined {
-    if (this.#refused) return undefined;
+    return this.#refused ? undefined : this.#guard(act);
+  }
+
+  /** Reports only the first error. */
+  #guard<Result>(act: () => Result): Result | undefined {
     try {
       return act();
     } catch (error) {
+      if (this.#refused) return undefined;
       this.#refused = true;
       this.#onRefusal(doubtOfRefusal(error));
       return undefined;

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { HarnessError } from '../../../src/base/errors.ts';
+import { RunFiles } from '../../../src/run/run-files.ts';
 import { readStoredRun } from '../../../src/run/stored-run.ts';
 import { simulate } from '../../support/bundled.ts';
 import { refuseWrites } from '../../support/full-disk.ts';
@@ -78,4 +79,15 @@ it('a run whose history was removed is unknown, though there was room for a resu
   const { results } = await simulate(runSpec({ timeLimitMs: 500 }), { directory, observer });
   const text = expect.stringMatching(/history\.jsonl was removed during the run$/);
   expect(results).toMatchObject({ verdict: 'unknown', doubts: [{ code: 'record-lost', text }] });
+});
+
+it('closes the other files, with their gathered lines, after one was refused', () => {
+  const directory = fullFor('others', 'status.jsonl');
+  const codes: string[] = [];
+  const files = new RunFiles(directory, ({ code }) => codes.push(code));
+  files.openJson('history.jsonl', { gather: true })(1);
+  files.openJson('status.jsonl')(2);
+  files.close();
+  expect(readFileSync(join(directory, 'history.jsonl'), 'utf8')).toBe('1\n');
+  expect(codes).toEqual(['disk-full']);
 });
