@@ -197,6 +197,8 @@ class Interpreter {
         const text = messageOf(error);
         return this.#finish(thread, op, { type: 'fail', error: { code: 'no-client', text } });
       }
+      // The drain has retired this process, and its thread may have another client by now.
+      if (this.#busy.get(thread) !== op) return client.close();
       clients[thread] = client;
     }
     try {

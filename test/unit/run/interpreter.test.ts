@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Generator, GeneratorContext, Step } from '../../../src/generator/generator.ts';
 import { createRecorder } from '../../../src/history/recorder.ts';
 import type { Op } from '../../../src/history/types.ts';
@@ -182,4 +182,22 @@ describe('the interpreter', () => {
       '300 fail 0 1',
     ]);
   });
+});
+
+it('closes a client that opens after its operation was abandoned, and sends nothing', async () => {
+  const clock = createVirtualClock();
+  const threads = createThreads(1);
+  const client = { invoke: vi.fn(), close: vi.fn() };
+  const opening = answerAfter(clock, 10_000, { type: 'ok' }).then(() => client);
+  const ended = interpret({
+    ...{ clock, threads, generator: writes(1, 0), operationTimeoutMs: 1000, deadline: 1e9 },
+    recorder: createRecorder(clock, null, () => undefined),
+    open: () => opening,
+    signal: new AbortController().signal,
+    mayAbandon: () => false,
+  });
+  await clock.runUntilSettled(Promise.all([ended, opening]));
+  expect(threads.clients).toEqual([null]);
+  expect(client.invoke).not.toHaveBeenCalled();
+  expect(client.close).toHaveBeenCalledOnce();
 });
