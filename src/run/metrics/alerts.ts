@@ -58,7 +58,7 @@ export function parseRule(text: string): Rule {
     limit,
     duration,
   ] = RULE.exec(text.trim()) ?? [];
-  const change = part === undefined ? counted : Number(part);
+  const change = part === undefined ? counted?.toLowerCase() : Number(part);
   const opened = Number(aggregate !== '') + Number(change !== undefined);
   const closed = Number(first === ')') + Number(second === ')');
   const forMs = duration === undefined ? 0 : parseDuration(duration);
@@ -70,7 +70,7 @@ export function parseRule(text: string): Rule {
   }
   const compare = comparisons[comparison] as (one: number, other: number) => boolean;
   const isBroken = (value: number): boolean => compare(value, Number(limit));
-  const combine = aggregates[aggregate];
+  const combine = aggregates[aggregate.toLowerCase()];
   return {
     forMs,
     series: name,

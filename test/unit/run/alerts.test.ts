@@ -123,3 +123,8 @@ it('takes no rate of what a node had counted before it was paused', () => {
   const lines = told.map((values, second) => ({ time: second * 1e9, node: 'n1', values }));
   expect(firingsOf(parseRule('rate(sent_total) > 10'), lines)).toEqual([]);
 });
+
+it('reads the names of functions in any case', () => {
+  expect(on('SUM(up) < 1', read('up', { n1: [1], n2: [0] }))).toEqual([]);
+  expect(on('RATE(sent) < 1', read('sent', { n1: [5, 5] }))).toEqual([[1, 1]]);
+});
