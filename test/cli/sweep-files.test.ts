@@ -12,18 +12,27 @@ const CONFIG = join(import.meta.dirname, 'swept-store', 'ordeal.config.ts');
 const FLAGS = ['--config', CONFIG, '--runtime', 'sim', '--points', 'files', '--seed', '1'];
 const TIMEOUT_MS = 600_000;
 
-async function sweep(bug: string, ...more: string[]): Promise<SweepResults> {
+async function sweep(bug: string, ...more: string[]): Promise<SweepResults & { out: string }> {
   const out = temporaryFolder('sweep-files');
   await ordeal(['sweep', 'store', ...FLAGS, '--option', `bug=${bug}`, '--out', out, ...more]);
-  return JSON.parse(readFileSync(join(out, 'latest', 'sweep.json'), 'utf8'));
+  return { ...JSON.parse(readFileSync(join(out, 'latest', 'sweep.json'), 'utf8')), out };
 }
 
 const COMPACTION =
   '`set-full` fails if n1 is killed before `create /data/db/snapshot.new` (n1, in compact)';
 
 it('finds and confirms a loss in a maintenance command', async () => {
-  const { violations } = await sweep('compaction', '--bail', '--only', 'create /data/db/snapshot');
+  const { violations, out } = await sweep(
+    'compaction',
+    '--bail',
+    '--only',
+    'create /data/db/snapshot',
+  );
   expect(violations).toMatchObject([{ text: COMPACTION, isConfirmed: true }]);
+  const results = readFileSync(join(out, 'latest', violations[0].run, 'results.json'), 'utf8');
+  expect(JSON.parse(results).faults[0].evidence.summary).toMatch(
+    /; then n1 is killed at [\d.]+ s$/,
+  );
 });
 
 const BUGS: Readonly<Record<string, RegExp>> = {

@@ -193,6 +193,16 @@ export class PointSession {
     await this.restart(service);
   }
 
+  /** Adds a further crash of the trial to the evidence of its latest fault, which must be healed. */
+  recordCrash(service: NodeId, power?: PowerFate): void {
+    const record = this.records.findLast(({ id }) => id === this.trial.at(-1)?.id);
+    if (record === undefined) return;
+    const crash = `${service} ${power === undefined ? 'is killed' : 'loses power'}`;
+    const summary = `${record.evidence.summary}; then ${crash} at ${(this.clock.now() / 1e9).toFixed(3)} s`;
+    // The fault log holds the same record.
+    Object.assign(record.evidence, { summary });
+  }
+
   /** Leaves a service down if the controller holds it down. */
   async restart(service: NodeId): Promise<void> {
     await (this.faults?.retry(service) ?? this.#control?.restart(service));

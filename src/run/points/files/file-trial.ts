@@ -97,7 +97,9 @@ export class FileTrial {
   async #crash(node: NodeId, power: PowerFate | undefined): Promise<void> {
     this.#session.forbidExit(node);
     await this.#session.idle();
-    if (this.#isAlive) await this.#session.crash(node, power);
+    if (!this.#isAlive) return;
+    this.#session.recordCrash(node, power);
+    await this.#session.crash(node, power);
   }
 
   async #recover(node: NodeId): Promise<void> {
@@ -138,6 +140,7 @@ export class FileTrial {
     if (others.length === 0 || coreOf(system, session.spec) !== 'majority') return;
     await this.#awaitReady(all);
     if (!this.#isAlive) return;
+    for (const other of others) session.recordCrash(other);
     await Promise.all(others.map((other) => session.kill(other)));
     await readBack(this.#stepper, workload);
     const hasServed = await this.#awaitWrite();
