@@ -54,6 +54,8 @@ export interface Stall {
   /** False if the observation may be at fault instead of the system. */
   readonly isCertain: boolean;
   readonly ops: readonly number[];
+  /** The check whose violation would explain the stall, because no new request was affected. */
+  readonly explainedBy?: string;
 }
 
 /** One thing that is wrong in an observation. */

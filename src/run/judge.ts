@@ -15,6 +15,7 @@ import type { FaultPlan } from '../runtime/faults.ts';
 import { INSIDE } from '../system/invariant.ts';
 import { doubtFailureRate } from './failure-rate.ts';
 import { endedEarly, unconfirmed, wasInterrupted } from './interruption.ts';
+import { withoutExplained } from './recovery/result.ts';
 import { doubtLinks } from './service-results.ts';
 import { checkRecorded } from './soak/check-recorded.ts';
 import { windowEventsOf } from './soak/memory-need.ts';
@@ -102,10 +103,12 @@ export async function concludeHistory(
     : allowed;
   const { doubts: known, ...measured } = run.measured;
   assert(budget !== null || known.length > 0, 'an unchecked run has a reason for unknown');
-  const live = (name: LiveName): readonly NamedResult[] => ownResult(run, name, run.live[name]);
+  const checked = budget === null ? [] : await checkHistory(history, run, budget, check);
+  const own = { ...run.live, [RECOVERY]: withoutExplained(run.live[RECOVERY], new Map(checked)) };
+  const live = (name: LiveName): readonly NamedResult[] => ownResult(run, name, own[name]);
   const checkers = Object.fromEntries([
     ...CAUSES.flatMap(live),
-    ...(budget === null ? [] : await checkHistory(history, run, budget, check)),
+    ...checked,
     ...OTHERS.flatMap(live),
     ...(budget === null ? [] : ownResult(run, AVAILABILITY, availabilityOf(history, run))),
   ]);

@@ -25,8 +25,11 @@ function open() {
 
 it('aims a fault at a message, and shrinks and explains the failure', LONG, async () => {
   const { text, json, read, killAt } = open();
-  const { exitCode, directory } = await killAt('sends POST /orders');
+  const { exitCode, directory, results } = await killAt('sends POST /orders');
   expect(exitCode).toBe(1);
+  // The row stays behind, but no worker has stalled.
+  expect(results.faults[0].recovery.outcome).toBe('not-recovered');
+  expect(results.checkers.recovery).toBeUndefined();
 
   const { origin } = await json('explain', directory);
   expect(origin.causes).toMatchObject([{ what: { kind: 'fault', id: 'f1' } }]);

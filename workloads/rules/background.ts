@@ -8,7 +8,8 @@ import {
   OBSERVE_PROGRESS,
   type Rule,
 } from '../../checkers/rules/rule.ts';
-import type { Json } from '../../src/base/json.ts';
+import { type Json, objectIn } from '../../src/base/json.ts';
+import { requestIdsIn } from '../../src/base/request-ids.ts';
 import { clip, count } from '../../src/base/text.ts';
 import type { OpTemplate } from '../../src/generator/template.ts';
 import type { Op } from '../../src/history/types.ts';
@@ -144,7 +145,9 @@ class EffectWatch extends RuleWatch implements BackgroundWatch {
 class BacklogWatch extends RuleWatch implements BackgroundWatch {
   readonly needsRequests = false;
   readonly #unacknowledged: Set<string>;
+  readonly #requests = new Set<string>();
   #previous: readonly string[] = [];
+  #hasChanged = false;
 
   constructor(rule: Rule, actions: readonly string[]) {
     super(rule);
@@ -154,10 +157,12 @@ class BacklogWatch extends RuleWatch implements BackgroundWatch {
   completed(invocation: Op, completion: Op): void {
     const { f, key, type, time, value } = completion;
     if (type === 'ok') this.#unacknowledged.delete(f);
+    this.#requests.add(String(objectIn(invocation.value)['id']));
     if (f !== OBSERVE || key !== this.check || !this.note(invocation, completion)) return;
     const rows = (value as readonly Json[]).map((row) => JSON.stringify(row));
     // A row that only changes, such as a growing count, is no sign of progress.
     if (rows.length === 0 || rows.length < this.#previous.length) this.progressAt ??= time;
+    this.#hasChanged ||= this.#previous.length > 0 && rows.join() !== this.#previous.join();
     this.#previous = rows;
   }
 
@@ -167,6 +172,13 @@ class BacklogWatch extends RuleWatch implements BackgroundWatch {
 
   stall(since: number): Stall {
     const text = `the rows of the check ${this.check} remained, such as ${clip(this.#previous[0] ?? '', 80)}`;
-    return this.ifObserved(since, { text, isCertain: true, ops: [] });
+    const hasSpread =
+      this.#hasChanged || requestIdsIn(this.#previous.join()).some((id) => this.#requests.has(id));
+    return this.ifObserved(since, {
+      text,
+      isCertain: true,
+      ops: [],
+      ...(!hasSpread && { explainedBy: this.check }),
+    });
   }
 }

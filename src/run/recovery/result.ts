@@ -3,6 +3,7 @@
 import type { Anomaly, CheckResult } from '../../../checkers/checker.ts';
 import { JUDGED } from '../../../checkers/recovery.ts';
 import { nemesisOf } from '../../../nemeses/index.ts';
+import { objectIn } from '../../base/json.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import type { Crash, Doubt, FaultRecord } from '../types.ts';
 import { wasStoppedWithOthers } from './crashes.ts';
@@ -65,7 +66,7 @@ function failureFinding(
   { faults, obstacle, waitedMs, starvation, stall }: FailedRecovery,
   { isGuaranteed, exemption }: RecoveryFacts,
 ): Anomaly | Doubt {
-  const { kind, text, isCertain, ops, exit } = obstacle;
+  const { kind, text, isCertain, ops, exit, explainedBy } = obstacle;
   const waited = `${Math.round(waitedMs / 100) / 10} s`;
   const summary =
     faults.length === 0
@@ -78,9 +79,22 @@ function failureFinding(
   const details = {
     faults: faults.map(({ id }) => id),
     time: (faults.at(-1) as FaultRecord).healedAt,
+    ...(explainedBy !== undefined && { explainedBy }),
     ...(exit && { node: exit.node, lastLines: exit.lastLines ?? [] }),
   };
   return { kind, summary, ops: ops.toSorted((a, b) => a - b), details };
+}
+
+/** Leaves out a stall that only repeats the violation of a check. Null if nothing else remains. */
+export function withoutExplained(
+  result: CheckResult | null | undefined,
+  checks: ReadonlyMap<unknown, CheckResult>,
+): CheckResult | null {
+  if (result?.verdict !== 'invalid') return result ?? null;
+  const anomalies = result.anomalies.filter(
+    ({ details }) => checks.get(objectIn(details)['explainedBy'])?.verdict !== 'invalid',
+  );
+  return anomalies.length === 0 ? null : { ...result, anomalies };
 }
 
 /** An exit that nothing restarted is already a reason for `unknown`. */

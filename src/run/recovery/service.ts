@@ -52,6 +52,8 @@ export interface Obstacle {
   readonly isCertain: boolean;
   readonly ops: readonly number[];
   readonly exit?: NodeExit;
+  /** See `Stall.explainedBy`. */
+  readonly explainedBy?: string;
 }
 
 interface Subject {
