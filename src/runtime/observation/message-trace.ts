@@ -69,14 +69,16 @@ export class MessageTrace {
     this.#record = record;
   }
 
-  sent(message: Message): TracedMessage {
+  sent({ src, dest, body }: Message): TracedMessage {
     const id = this.#sent++;
     const tell = (event: MessageEvent['event'], reason?: string): void =>
       this.#record({
         time: this.#clock.now(),
         event,
         id,
-        ...message,
+        src,
+        dest,
+        body,
         ...(reason === undefined ? {} : { reason }),
       });
     tell('sent');

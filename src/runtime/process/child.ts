@@ -70,10 +70,15 @@ export class Child {
     child.stderr.setEncoding('utf8').on('data', (chunk: string) => log.write(chunk));
     // A write to a node that has just died is a lost message, not an error.
     child.stdin.on('error', () => undefined);
+    // A worker that holds the pipes would hide a crash. After code 0, it may be the real node.
+    child.on('exit', (code) => {
+      if (code !== 0 && !this.#isLeaving) this.#signal('SIGKILL');
+    });
     this.#exited = new Promise((resolve) => {
       // `close`, not `exit`: the last words on stderr come before it.
       child.on('close', (code, signal) => {
         this.#ended = true;
+        this.#signal('SIGKILL');
         const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
         events.exit(
           this.#killed || this.#isLeaving,

@@ -51,6 +51,8 @@ export class ProcessCluster implements Cluster {
   readonly #host: NodeHost;
   readonly #events = new NodeEvents();
   readonly #exitCallbacks: ((exit: NodeExit) => void)[] = [];
+  /** Exits before the first callback, such as while another node is still starting. */
+  readonly #unheard: NodeExit[] = [];
   #stopping = false;
 
   constructor(spec: ClusterSpec) {
@@ -127,11 +129,13 @@ export class ProcessCluster implements Cluster {
 
   #exited(exit: NodeExit): void {
     if (this.#stopping) return;
+    if (this.#exitCallbacks.length === 0) this.#unheard.push(exit);
     for (const callback of this.#exitCallbacks) callback(exit);
   }
 
   onNodeExit(callback: (exit: NodeExit) => void): void {
     this.#exitCallbacks.push(callback);
+    for (const exit of this.#unheard.splice(0)) callback(exit);
   }
 
   onFailure(): void {
