@@ -44,6 +44,8 @@ interface Started {
 export class CommandLife {
   readonly #parts: LifeParts;
   readonly #children: Started[] = [];
+  /** The names of the processes that are starting or running. */
+  readonly #running = new Set<string>();
   #isOver = false;
   #isAsked = false;
 
@@ -63,7 +65,11 @@ export class CommandLife {
 
   /** Resolves when all processes are in the node's network, where faults reach them. */
   async start(processes: readonly ServerProcess[]): Promise<void> {
-    for (const process of processes) await this.#startProcess(process);
+    for (const process of processes) {
+      if (this.#running.has(process.name)) continue;
+      this.#running.add(process.name);
+      await this.#startProcess(process);
+    }
   }
 
   async #startProcess(description: ServerProcess): Promise<void> {
@@ -107,6 +113,7 @@ export class CommandLife {
     this.#children.push(started);
     void ended.then(async (how) => {
       hasEnded = true;
+      this.#running.delete(name);
       if (isMain) this.#isOver = true;
       if (this.#isAsked || started.isAsked) return;
       // Its last words may still be on their way; what it has left behind may go on talking.

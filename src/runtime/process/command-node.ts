@@ -3,6 +3,7 @@
 
 import { execFile } from 'node:child_process';
 import { chmodSync, rmSync } from 'node:fs';
+import { constants } from 'node:os';
 import { assert } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import { CommandExitError, explainCommand } from '../../system/explain-command.ts';
@@ -24,6 +25,8 @@ import { LocalAssertions } from './local-assertions.ts';
 import { type LocalAgent, startAgent } from './namespace.ts';
 import { type LocalStorage, NodeFolder } from './node-folder.ts';
 import { prepareStubHosts } from './stubs.ts';
+
+const OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
 
 export interface CommandNodeParts {
   readonly id: NodeId;
@@ -56,6 +59,8 @@ export class CommandNode {
   readonly #assertions: LocalAssertions;
   #life: CommandLife | null = null;
   #lives = 0;
+  /** Words before a command that give it the node's volumes and host names. */
+  #enter: readonly string[] | null = null;
   /** Of the latest start. */
   #launch: Launch;
   /** Null before the first start. */
@@ -91,15 +96,20 @@ export class CommandNode {
     this.#ports = described.ports;
     await this.#noteVersion(described);
     await this.#folder.prepare(described.directories, described.processes);
-    const { id, spec, storage, deployment, hostOf, marks } = this.#parts;
-    const prefix = [
-      ...(spec.commandPrefix?.(id) ?? []),
-      ...(storage?.disk.enter ?? []),
-      ...prepareStubHosts(deployment.services, hostOf, marks.ORDEAL_FOLDER),
-    ];
+    const { id, spec } = this.#parts;
+    const prefix = [...(spec.commandPrefix?.(id) ?? []), ...this.#enterMounts()];
     this.#life = new CommandLife({ ...this.#parts, prefix, assertions: this.#assertions });
     this.#processes = described.processes;
     await this.#life.start(described.processes.filter(({ name }) => !this.#kept.has(name)));
+  }
+
+  #enterMounts(): readonly string[] {
+    const { storage, deployment, hostOf, marks } = this.#parts;
+    this.#enter ??= [
+      ...(storage?.disk.enter ?? []),
+      ...prepareStubHosts(deployment.services, hostOf, marks.ORDEAL_FOLDER),
+    ];
+    return this.#enter;
   }
 
   async #noteVersion({ processes }: ServerNode): Promise<void> {
@@ -160,18 +170,19 @@ export class CommandNode {
   ): Promise<string> {
     const [main] = this.#describe().processes;
     const account = await findAccount(main?.user);
-    const enter = this.#parts.storage?.disk.enter ?? [];
-    const words = [...enter, ...startAs(account, this.local.pid), ...argv];
+    const words = [...this.#enterMounts(), ...startAs(account, this.local.pid), ...argv];
     const env = { ...process.env, ...main?.env, ...this.#parts.marks };
+    const options = { env, signal, maxBuffer: OUTPUT_BYTES_MAX };
     return await new Promise((resolve, reject) => {
-      execFile(words[0] ?? '', words.slice(1), { env, signal }, (error, stdout, stderr) => {
+      const child = execFile(words[0] ?? '', words.slice(1), options, (error, stdout, stderr) => {
         onStderr?.(stderr);
-        if (error === null) resolve(stdout);
-        else if (signal.aborted) reject(signal.reason);
-        else if (typeof error.code === 'number') {
-          reject(new CommandExitError(argv, error.code, stdout, stderr));
-        } else reject(explainCommand(argv, `exited with code ${error.code}`, stderr));
+        if (error === null) return resolve(stdout);
+        if (signal.aborted) return reject(signal.reason);
+        const code = error.signal ? 128 + constants.signals[error.signal] : error.code;
+        if (typeof code === 'number') reject(new CommandExitError(argv, code, stdout, stderr));
+        else reject(explainCommand(argv, `failed with ${code}`, stderr));
       });
+      child.stdin?.destroy();
     });
   }
 
