@@ -4,10 +4,13 @@
 
 const HEADER_BYTES = 8;
 
-/** Feed it the stream's chunks; it hands on each piece of content as it comes, without copying. */
+/**
+ * Feed it the stream's chunks; it hands on each piece of content as it comes, without copying, and
+ * returns whether the last frame is complete.
+ */
 export function createDemultiplexer(
   onContent: (kind: 'stdout' | 'stderr', content: Buffer) => void,
-): (chunk: Buffer) => void {
+): (chunk: Buffer) => boolean {
   let header = Buffer.alloc(0);
   let kind: 'stdout' | 'stderr' = 'stdout';
   let remaining = 0;
@@ -24,10 +27,11 @@ export function createDemultiplexer(
       const missing = HEADER_BYTES - header.length;
       header = Buffer.concat([header, rest.subarray(0, missing)]);
       rest = rest.subarray(missing);
-      if (header.length < HEADER_BYTES) return;
+      if (header.length < HEADER_BYTES) return false;
       kind = header[0] === 2 ? 'stderr' : 'stdout';
       remaining = header.readUInt32BE(4);
       header = Buffer.alloc(0);
     }
+    return remaining === 0 && header.length === 0;
   };
 }

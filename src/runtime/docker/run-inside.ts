@@ -30,6 +30,7 @@ export async function runInside(
   const stream: Duplex = await execution.start({ hijack: true, stdin: false });
   const said = { stdout: [] as Buffer[], stderr: [] as Buffer[] };
   const textOf = (kind: keyof typeof said): string => Buffer.concat(said[kind]).toString();
+  let isWhole = true;
   await new Promise<void>((resolve, reject) => {
     const give = (): void => {
       stream.destroy();
@@ -37,7 +38,9 @@ export async function runInside(
     };
     signal.addEventListener('abort', give, { once: true });
     const take = createDemultiplexer((kind, content) => void said[kind].push(Buffer.from(content)));
-    stream.on('data', take);
+    stream.on('data', (chunk: Buffer) => {
+      isWhole = take(chunk);
+    });
     stream.on('error', reject);
     if (signal.aborted) give();
     stream.on('close', () => {
@@ -49,6 +52,7 @@ export async function runInside(
   onStderr?.(textOf('stderr'));
   const stdout = textOf('stdout');
   if (code) throw new CommandExitError(argv, code, stdout.replace(END_MARK, ''), textOf('stderr'));
-  if (code === 0 && (!hasShell || stdout.includes(END_MARK))) return stdout.replace(END_MARK, '');
+  if (code === 0 && (hasShell ? stdout.includes(END_MARK) : isWhole))
+    return stdout.replace(END_MARK, '');
   throw explainCommand(argv, 'lost its output: the connection to the engine was closed', '');
 }

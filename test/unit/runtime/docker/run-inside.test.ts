@@ -13,7 +13,8 @@ function run(script, bytes = 255) {
       inspect: async () => ({ ExitCode: status }),
     };
   };
-  return runInside({ exec }, ['sh', '-c', script], new AbortController().signal);
+  const argv = Array.isArray(script) ? script : ['sh', '-c', script];
+  return runInside({ exec }, argv, new AbortController().signal);
 }
 
 it('returns the output and the exit code of a shell command', async () => {
@@ -38,4 +39,9 @@ it('gives up on a command whose time ends while the engine starts it', async () 
   await new Promise(setImmediate);
   expect(stream.destroyed).toBe(true);
   expect(await outcome).toContain('too late');
+});
+
+it('rejects the output of a command without a shell if it ends inside a frame', async () => {
+  expect(await run(['echo', '6040'])).toBe('6040\n');
+  await expect(run(['echo', '6040'], 2)).rejects.toThrow('lost its output');
 });
