@@ -1,7 +1,7 @@
 // Why a system of the user's own does not come to serve: what the definition says, held against
 // what is there.
 
-import { NodeError, type OrdealError } from '../base/errors.ts';
+import { InputError, NodeError, type OrdealError } from '../base/errors.ts';
 import { plugAndPlayHint } from '../base/node-package.ts';
 import type { NodeId } from '../node/types.ts';
 import type { FailedStart } from '../system/system.ts';
@@ -27,7 +27,7 @@ export async function explainStart(
     ) {
       const hint =
         'a one-off job cannot be a node: list only long-running services, such as nodes: [kv1, kv2]';
-      return new NodeError({ message, hint });
+      return new InputError({ message, hint });
     }
     const remedy =
       plugAndPlayHint(exit.reason, folder) ??
@@ -35,7 +35,7 @@ export async function explainStart(
         ? 'the program started, and then failed with this error'
         : `check its command in the definition of ${definition.name}`);
     const hint = `${remedy}; full log: nodes/${exit.node}.log in the run folder`;
-    return new NodeError({ message, hint });
+    return new InputError({ message, hint });
   }
   const waited = `${definition.name} did not become ready within ${waitedMs / 1_000} s`;
   const [silent] = [...statuses].find(([, status]) => status === null) ?? [];

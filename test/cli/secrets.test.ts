@@ -147,8 +147,8 @@ nightlyTest('hides the variables of an HTTP mapping', async () => {
 });
 
 nightlyTest('hides a password in the errors of a failed start and a failed login', async () => {
-  for (const [bug, code] of Object.entries({ start: 255, login: 254 })) {
-    const { output } = await project()(`run shop --runtime sim ${QUICK} --option bug=${bug}`, code);
+  for (const bug of ['start', 'login']) {
+    const { output } = await project()(`run shop --runtime sim ${QUICK} --option bug=${bug}`, 254);
     expect(output).toContain('[redacted-1');
   }
 });

@@ -218,7 +218,7 @@ describe('a database', () => {
 describe('bad input', () => {
   it('a service that never stays up ends the run with its error', async () => {
     const { exitCode, error } = await run(project('never-starts', { restart: 'always' }), KILLS);
-    expect(exitCode).toBe(255);
+    expect(exitCode).toBe(254);
     expect(error.message).toMatch(/worker.*unreadable state/s);
   });
 
