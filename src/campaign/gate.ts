@@ -78,8 +78,9 @@ export function gateCell(cell: PlannedCell, result: CellResult, today: string): 
     const judged = { status: 'not-run', signature: `not run: ${result.reason}`, text } as const;
     return { id, ...judged, ...none, ways: [{ ...judged, ...none }] };
   }
+  const hunted = cell.hunt === undefined ? null : result.attempts;
   const judged = tellingOf(withoutContinued(result.attempts)).map((attempt) =>
-    judge(cell, attempt, today),
+    judge(cell, attempt, today, hunted),
   );
   const [worst] = [...judged].sort((a, b) => severity(a.status) - severity(b.status));
   if (worst === undefined) throw new Error(`cell ${id} ran without an attempt`);
@@ -137,7 +138,10 @@ function severity(status: CellStatus): number {
   return cellStatuses.indexOf(status);
 }
 
-function judge(cell: PlannedCell, attempt: Attempt, today: string): Judged {
+/** All attempts of a hunt, which together are one result; null for other cells. */
+type HuntAttempts = readonly Attempt[] | null;
+
+function judge(cell: PlannedCell, attempt: Attempt, today: string, hunted: HuntAttempts): Judged {
   const { end } = attempt;
   const { system } = cell.spec;
   const base = { telling: attempt, known: null };
@@ -154,7 +158,7 @@ function judge(cell: PlannedCell, attempt: Attempt, today: string): Judged {
     case 'refused':
       return { ...base, status: 'not-run', signature: 'not run: refused', text: end.text };
     case 'judged':
-      return { ...base, ...judgeVerdict(cell, end, system, today) };
+      return { ...base, ...judgeVerdict(cell, end, system, today, hunted) };
     default:
       return unreachable(end);
   }
@@ -165,6 +169,7 @@ function judgeVerdict(
   end: RunEnd & { readonly kind: 'judged' },
   system: string,
   today: string,
+  hunted: HuntAttempts,
 ): Omit<Judged, 'telling'> {
   const { verdict, signature, text } = end;
   const named = `${system} ${signature ?? 'unnamed'}`;
@@ -177,7 +182,7 @@ function judgeVerdict(
     const missed = 'expected to be invalid, but no checker found a violation';
     return { status: 'missed', signature: `${system} missed`, text: missed, known: null };
   }
-  if (verdict === 'invalid') return judgeInvalid(known, end, system, today);
+  if (verdict === 'invalid') return judgeInvalid(known, end, system, today, hunted);
   const [entry] = known;
   if (entry === undefined) return { status: 'valid', signature: null, text: '', known: null };
   const strict = known.find((each) => each.strict);
@@ -192,10 +197,12 @@ function judgeVerdict(
  */
 function judgeInvalid(
   known: readonly KnownFailure[],
-  { signature, others = [], text, doubts }: RunEnd & { readonly kind: 'judged' },
+  end: RunEnd & { readonly kind: 'judged' },
   system: string,
   today: string,
+  hunted: HuntAttempts,
 ): Omit<Judged, 'telling'> {
+  const { signature, others = [], text, doubts } = end;
   const first = { signature, summary: text };
   let excuse: KnownFailure | null = null;
   for (const violation of [first, ...others]) {
@@ -220,12 +227,12 @@ function judgeInvalid(
       known: null,
     };
   }
-  const gap = Object.values(SweepDoubt).find((code) => doubts.includes(code));
-  if (gap !== undefined) {
-    const unsaid = `${excuse?.issue ?? ''} is a known failure, but the sweep is incomplete`;
-    return { status: 'unknown', signature: `unknown: ${gap}`, text: unsaid, known: null };
+  const gap = gapOf(doubts, hunted);
+  if (gap !== null) {
+    const unsaid = `${excuse?.issue ?? ''} is a known failure, but the ${gap.of} is incomplete`;
+    return { status: 'unknown', signature: `unknown: ${gap.code}`, text: unsaid, known: null };
   }
-  const shown = [signature, ...others.map((other) => other.signature)];
+  const shown = (hunted ?? [{ end }]).flatMap((attempt) => signaturesOf(attempt.end));
   const gone = known.find(
     (each) => each.strict && each.signature && !shown.includes(each.signature),
   );
@@ -236,6 +243,20 @@ function judgeInvalid(
     text,
     known: excuse,
   };
+}
+
+/** Why a cell may have further violations that it did not reach. */
+function gapOf(
+  doubts: readonly string[],
+  hunted: HuntAttempts,
+): { readonly of: string; readonly code: string } | null {
+  if (hunted?.some(isEndOfHunt) === false) return { of: 'hunt', code: 'hunt-unfinished' };
+  const code = Object.values(SweepDoubt).find((each) => doubts.includes(each));
+  return code === undefined ? null : { of: 'sweep', code };
+}
+
+function signaturesOf(end: RunEnd): readonly (string | null)[] {
+  return end.kind === 'judged' ? [end, ...(end.others ?? [])].map((each) => each.signature) : [];
 }
 
 /** The entry for a signature: one that has not expired, if there is one. */

@@ -83,7 +83,10 @@ class Runner {
 
   constructor(options: RunnerOptions) {
     this.#options = options;
-    for (const attempts of options.before.values()) this.#runs += attempts.length;
+    // A hunt is one run, however many findings it stores.
+    const isFinding = ({ end }: Attempt): boolean =>
+      end.kind === 'judged' && end.spec !== undefined;
+    this.#runs = [...options.before.values()].flat().filter((each) => !isFinding(each)).length;
   }
 
   async run(): Promise<readonly CellResult[]> {

@@ -52,12 +52,12 @@ const hunted: Hunted = {
 const whole = judged('valid', { hunt: hunted });
 
 /** Runs the hunt, which finds one run; returns what came of it, and what was written down. */
-async function run(end: () => RunEnd, before: readonly Attempt[] = []) {
+async function run(end: () => RunEnd, before: readonly Attempt[] = [], runs: number | null = null) {
   const written: RunEnd[] = [];
   const options: RunnerOptions = {
     cells: planOf(hunts('1')).plan.cells,
     before: new Map([[cell?.id ?? '', before]]),
-    budget: { timeMs: null, runs: null, failures: null },
+    budget: { timeMs: null, runs, failures: null },
     jobs: { sim: 1, cluster: 1 },
     ...{ retries: 0, bail: false, today: '2026-06-15' },
     store: {
@@ -127,5 +127,30 @@ describe('what a hunt finds', () => {
     const [one = '', two = ''] = plan.cells.map(({ id }) => id);
     const { cells } = summaryOf(plan, [ran(one, kept, whole), ran(two, whole)]);
     expect(cells.map(({ status }) => status)).toEqual(['found', 'missed']);
+  });
+});
+
+it('the findings of an earlier session do not use up the run budget', async () => {
+  const before = [{ end: judged('invalid', { spec: found }), durationMs: 1, directory: null }];
+  expect((await run(() => whole, before, 1)).written).toContain(whole);
+});
+
+describe('a hunt with known failures', () => {
+  const finding = (signature: string) => judged('invalid', { signature, spec: found });
+  const statusOf = (strict: boolean, ...ends: RunEnd[]) => {
+    const entry = { match: { seed: 1 }, issue: 'https://x.org', expires: '2027-01-01', strict };
+    const known = ['a/a', 'b/b'].map((signature) => ({ ...entry, signature }));
+    const { plan } = planOf(`${hunts('1')}\nknown: ${JSON.stringify(known)}`);
+    return summaryOf(plan, [ran(cell.id, ...ends)]).cells[0]?.status;
+  };
+
+  it.each([false, true])('is unknown if it did not finish (strict: %s)', (strict) => {
+    expect(statusOf(strict, finding('a/a'))).toBe('unknown');
+    expect(statusOf(strict, finding('a/a'), finding('c/c'))).toBe('invalid');
+  });
+
+  it('may reproduce each strict one in a different run', () => {
+    expect(statusOf(true, finding('a/a'), finding('b/b'), whole)).toBe('known');
+    expect(statusOf(true, finding('a/a'), whole)).toBe('fixed');
   });
 });
