@@ -56,7 +56,7 @@ export interface DraftContext {
   readonly file: LocatedFile;
   readonly settings: SettingsTable;
   /** What is used where neither a matrix nor a planted bug names nemeses. */
-  readonly defaultNemesis: (system: System) => readonly string[];
+  readonly defaultNemesis: (system: System, nodes?: number) => readonly string[];
 }
 
 /**

@@ -231,11 +231,17 @@ function isDate(text: string): boolean {
 
 function workOf({ file }: ReadCampaign, draft: CellDraft, context: PlanContext): CellWork {
   try {
-    return context.workOf(draft);
+    return context.workOf({ ...draft, nemesis: nemesesOf(draft, context) });
   } catch (error) {
     if (!(error instanceof OrdealError)) throw error;
     throw file.problem(draft.path, `cell ${cellId(draft)}: ${messageOf(error)}`, error.hint);
   }
+}
+
+/** The defaults depend on `nodes`, which an override may set after the cell has its id. */
+function nemesesOf(draft: CellDraft, context: PlanContext): readonly string[] {
+  const system = draft.hasDefaultNemesis && findSystem(draft.system, context.registry);
+  return system ? context.defaultNemesis(system, draft.settings.nodes) : draft.nemesis;
 }
 
 /** Timers hold no longer time than 2^31 ms, or about 24 days. */

@@ -21,8 +21,8 @@ export function planContext(version: string, registry: Registry): PlanContext {
 }
 
 /** A plan is the same on every machine, so it leaves out `clock`, which not all of them support. */
-function defaultNemesis(system: System): readonly string[] {
-  const { nemeses } = defaultNemeses(null, { system, nodes: system.nodes.default, options: {} });
+function defaultNemesis(system: System, nodes: number = system.nodes.default): readonly string[] {
+  const { nemeses } = defaultNemeses(null, { system, nodes, options: {} });
   const names = nemeses.map(({ name }) => name);
   if (names.length !== 1 || names[0] !== 'clock') return names.filter((name) => name !== 'clock');
   throw new UsageError({

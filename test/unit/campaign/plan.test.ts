@@ -122,3 +122,11 @@ describe('a plan', () => {
     expect(idsOf(json)).toContain('raft-kv/register/none/sim/1');
   });
 });
+
+it.each([', nodes: 1 }', ' }\noverrides: [{ match: { seed: 1 }, set: { nodes: 1 } }]'])(
+  'the default nemeses follow the nodes of the cell: %j',
+  (rest) => {
+    const { plan } = planOf(`name: x\nmatrix: { systems: raft-kv, runtimes: sim, seeds: 1${rest}`);
+    expect(plan.cells[0]?.spec.nemesis).toEqual(['kill', 'pause']);
+  },
+);
