@@ -65,6 +65,8 @@ class Follower {
   readonly #job: SwarmJob;
   readonly #submission: Submission;
   readonly #lost = new Set<number>();
+  /** The unsuccessful tasks whose logs were requested. */
+  readonly #collected = new Set<string>();
   /** When each node was first seen to be lost. */
   readonly #lostSince = new Map<string, number>();
 
@@ -104,6 +106,7 @@ class Follower {
   ): Promise<void> {
     const { attemptsMax } = this.#job;
     const shard = this.#submission.nameOf(slot + 1);
+    for (const task of tasks) await this.#collectStopped(task);
     const done = tasks.find(({ state }) => state === 'complete');
     if (done !== undefined && !gone(done.node)) {
       // After a problem, the next poll reads the log again.
@@ -125,6 +128,18 @@ class Follower {
     } else if (tasks.every((task) => failed.includes(task) || gone(task.node))) {
       this.#lose(slot, `${shard} is lost: its node is unreachable`);
     }
+  }
+
+  /** A stopped task prints its results so far, and a retry need not find its violations again. */
+  async #collectStopped({ id, slot, state, node }: JobTask): Promise<void> {
+    if (state !== 'failed' && state !== 'shutdown') return;
+    if (node === null || this.#lostSince.has(node) || this.#collected.has(id)) return;
+    this.#collected.add(id);
+    const submission = this.#submission;
+    await taskLog(this.#engine, id, LOG_DEADLINE_MS).then(
+      (log) => submission.receive(slot + 1, log, false),
+      (error) => submission.note(`${submission.nameOf(slot + 1)}: ${messageOf(error)}`),
+    );
   }
 
   #lose(slot: number, text: string): void {
