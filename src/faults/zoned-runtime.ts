@@ -42,9 +42,14 @@ export function inZones(runtime: Runtime, initial: Zones): Runtime {
         },
         signal,
       );
-      const links = abilityOf(cluster, 'links');
-      await links.setLinks(withZones([], zones));
-      return apart(cluster, zones, await measure(links, initial));
+      try {
+        const links = abilityOf(cluster, 'links');
+        await links.setLinks(withZones([], zones));
+        return apart(cluster, zones, await measure(links, initial));
+      } catch (error) {
+        await cluster.stop();
+        throw error;
+      }
     },
   };
 }
