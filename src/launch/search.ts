@@ -34,7 +34,8 @@ export function runSearch(
     seeds: Array.from({ length: request.seeds ?? 1 }, (_, place) => spec.seed + place),
     jobs: request.jobs ?? 1,
     stopAtFirst: request.bail ?? false,
-    corpus: request.search === 'guided' ? new Corpus(folder) : null,
+    corpus: folder && new Corpus(folder),
+    returnsSpec: request.search === 'guided',
   });
 }
 

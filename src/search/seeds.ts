@@ -26,6 +26,8 @@ export interface SearchOptions {
   readonly jobs: number;
   /** Chooses the runs, from the first of `seeds` on, and saves their outcomes. */
   readonly corpus?: Corpus | null;
+  /** Adds the spec to each failure. A hunt, or a search with a corpus, always does. */
+  readonly returnsSpec?: boolean;
   /** Starts no more seeds but the first once so much time has gone by; absent: it tries all. */
   readonly budgetMs?: number;
   /** Starts no more seeds after one that is not valid. */
@@ -61,7 +63,7 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
       const job = { spec: corpus?.next(first) ?? { ...spec, seed }, roughness, open, isHunt };
       const told = await pool.run({
         ...job,
-        returnsSpec: corpus !== null,
+        returnsSpec: isHunt || corpus !== null || options.returnsSpec === true,
         confirms: true,
         coversCode,
       });

@@ -23,7 +23,6 @@ export function planHunt(given: TestRequest, registry: Registry, seed: number): 
     nemesis: given.nemesis ?? huntNemeses(systemNamed(given.system, registry), given.nodes),
     runtime: 'sim',
     seeds: HUNT_SEEDS_MAX,
-    search: 'guided',
   };
   const chosen = chooseParts(request, registry);
   const { spec, open } = makeSpec(chosen, { runtime: 'sim', capabilities: null, seed });
