@@ -51,7 +51,10 @@ export function rhythmOf(hold: ResolvedHold): Rhythm {
     const lastsMs = action === 'restart' ? DOWN_MS : Math.round(roundMs * ISOLATED_SHARE);
     const asks: Asks =
       action === 'restart'
-        ? { ...collecting, nodes: nodes.map((node) => ({ node, status: 'down' })) }
+        ? {
+            ...collecting,
+            nodes: nodes.map((node) => ({ node, status: 'down', mustRestart: true })),
+          }
         : holdAsks(hold, nodes);
     return [
       { at: roundMs - lastsMs, asks },

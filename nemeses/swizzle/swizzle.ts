@@ -58,8 +58,8 @@ export const swizzle = defineNemesis<Targeted, { readonly cuts: readonly TimedCu
     {
       fault: 'swizzle',
       measured: ['drops'],
-      threshold: 'every link dropped something while it was cut',
-      otherwise: 'the links that dropped nothing',
+      threshold: 'some link dropped something while it was cut',
+      otherwise: '`messages dropped on 0 of 8 links, …`',
     },
   ],
   text: ({ cuts }) => swizzleText(cuts),

@@ -231,7 +231,7 @@ export class FaultController {
     return turns.begin((turn) => turn.step(null, () => active.apply(null)));
   }
 
-  /** The nodes that must start on whatever a storage fault left of their data. */
+  /** The nodes that must start on whatever a fault left of their data. */
   mustRestart(): readonly NodeId[] {
     return this.#parts.disturbance.mustRestart();
   }
@@ -258,10 +258,10 @@ export class FaultController {
    * after a while.
    */
   excuses(exit: NodeExit): boolean {
-    const { node, reason } = exit;
+    const { node } = exit;
     const { disturbance } = this.#parts;
     disturbance.noteCrash(node);
-    if (!disturbance.mayCrash(node, reason) && !this.#procedures.excuses(exit)) return false;
+    if (!disturbance.mayCrash(node, exit) && !this.#procedures.excuses(exit)) return false;
     reviveLater(node, this.#parts, () => this.#isReviving);
     return true;
   }

@@ -9,7 +9,8 @@ import type { ClockState } from '../runtime/abilities/clocks.ts';
 import type { DiskDamage } from '../runtime/abilities/disks.ts';
 import type { LinkState } from '../runtime/abilities/links.ts';
 import type { Processes } from '../runtime/abilities/processes.ts';
-import type { Cluster } from '../runtime/types.ts';
+import type { Cluster, NodeExit } from '../runtime/types.ts';
+import { NodeHealth } from './node-health.ts';
 import type { OwnFaults } from './own-faults.ts';
 import { Roster } from './roster.ts';
 import { Throttles } from './throttles.ts';
@@ -17,6 +18,7 @@ import type { Places } from './turns.ts';
 import { abilityOf } from './vocabulary/ability-of.ts';
 import type { Asks } from './vocabulary/asks.ts';
 import {
+  checksRestart,
   clockOf,
   diskOf,
   linksOf,
@@ -28,13 +30,6 @@ import {
   unsyncedOf,
   type WantedStatus,
 } from './wanted.ts';
-
-/** How long after the end of a disk's trouble any crash of the node may still be due to it. */
-const TROUBLE_LINGERS_NS = 10e9;
-/** A damaged server is beyond repair after this many exits on a disk that works. */
-const DAMAGED_EXITS_MAX = 3;
-/** How a node says that its disk refused to sync. */
-export const DISK_REFUSED = /\bStorageError\b/;
 
 /**
  * Brings a cluster to the state that all asks together call for, changing only what differs from
@@ -51,21 +46,9 @@ export class Disturbance {
   readonly #clocks = new Map<NodeId, { readonly state: ClockState; readonly since: number }>();
   #links = '[]';
   readonly #disks = new Map<NodeId, string>();
-  /** Nodes that were told to die at a sync, and not started since. */
-  readonly #doomed = new Set<NodeId>();
-  /** Until when (nanoseconds) a node may crash because its disk refused a sync. */
-  readonly #troubled = new Map<NodeId, number>();
-  /** Nodes that lost synced data: they may refuse to start. */
-  readonly #damaged = new Set<NodeId>();
-  /** Those of them that did refuse. */
-  readonly #beyondRepair = new Set<NodeId>();
-  /** Nodes that crashed by themselves, and were not started since. */
-  readonly #crashed = new Set<NodeId>();
+  readonly #health = new Map<NodeId, NodeHealth>();
   /** The power losses that were already injected. */
-  readonly #cut = new Set<PowerAsk>();
-  /** Nodes that had a power loss, and servers that had I/O errors or a crash during a sync. */
-  readonly #interrupted = new Set<NodeId>();
-  readonly #damagedExits = new Map<NodeId, number>();
+  readonly #cut = new WeakSet<PowerAsk>();
 
   constructor(cluster: Cluster, own: OwnFaults, roster: Roster = new Roster(cluster.nodes)) {
     this.#roster = roster;
@@ -84,17 +67,23 @@ export class Disturbance {
     return this.#cluster.servers !== undefined;
   }
 
-  /** The nodes that must start on whatever a storage fault left of their data. */
+  #healthOf(node: NodeId): NodeHealth {
+    const health = this.#health.get(node) ?? new NodeHealth(this.#hasServers);
+    this.#health.set(node, health);
+    return health;
+  }
+
+  /** The nodes that must start on whatever a fault left of their data. */
   mustRestart(): readonly NodeId[] {
-    return this.undamaged().filter(
-      (node) => this.#interrupted.has(node) && this.#roster.active.includes(node),
+    return this.#cluster.nodes.filter(
+      (node) => this.#healthOf(node).mustRestart && this.#roster.active.includes(node),
     );
   }
 
   /** The nodes that should be executing now. */
   running(): readonly NodeId[] {
     return this.#roster.active.filter(
-      (node) => this.#statusBefore(node) === 'running' && !this.#crashed.has(node),
+      (node) => this.#statusBefore(node) === 'running' && !this.#healthOf(node).isCrashed,
     );
   }
 
@@ -102,18 +91,18 @@ export class Disturbance {
    * The nodes that a fault can still do something to: all but those that will not start any more.
    */
   worthHitting(): readonly NodeId[] {
-    const nodes = this.#roster.active.filter((node) => !this.#beyondRepair.has(node));
+    const nodes = this.#roster.active.filter((node) => !this.#healthOf(node).isBeyondRepair);
     return nodes.length > 0 ? nodes : this.#roster.active;
   }
 
   /** Whether none of these nodes will start any more, so that nothing else can be done to them. */
   areGone(nodes: readonly NodeId[]): boolean {
-    return nodes.length > 0 && nodes.every((node) => this.#beyondRepair.has(node));
+    return nodes.length > 0 && nodes.every((node) => this.#healthOf(node).isBeyondRepair);
   }
 
   /** The nodes whose disks are as they should be, but for what was not synced. */
   undamaged(): readonly NodeId[] {
-    return this.#cluster.nodes.filter((node) => !this.#damaged.has(node));
+    return this.#cluster.nodes.filter((node) => !this.#healthOf(node).isDamaged);
   }
 
   /**
@@ -178,15 +167,7 @@ export class Disturbance {
     const text = JSON.stringify(state);
     if (text === (this.#disks.get(node) ?? '{}')) return;
     // Recorded first: a server may exit on an I/O error before `setDisk` resolves.
-    const refuses =
-      state.full === true ||
-      (state.syncFailPercent ?? state.readFailPercent ?? state.writeFailPercent) !== undefined;
-    if (refuses && this.#hasServers) this.#interrupted.add(node);
-    if (refuses) this.#troubled.set(node, Number.POSITIVE_INFINITY);
-    else if (this.#troubled.get(node) === Number.POSITIVE_INFINITY) {
-      this.#troubled.set(node, this.#cluster.clock.now() + TROUBLE_LINGERS_NS);
-    }
-    if (state.syncLiePercent !== undefined || state.dropsPages === true) this.#damaged.add(node);
+    this.#healthOf(node).noteDisk(state, this.#cluster.clock.now());
     await abilityOf(this.#cluster, 'disks').setDisk(node, state);
     this.#disks.set(node, text);
   }
@@ -194,7 +175,7 @@ export class Disturbance {
   /** Damages what a node has synced. */
   async damage(node: NodeId, damage: DiskDamage): Promise<void> {
     const done = await abilityOf(this.#cluster, 'disks').damageDisk(node, damage);
-    if (typeof done === 'string') this.#damaged.add(node);
+    if (typeof done === 'string') this.#healthOf(node).isDamaged = true;
   }
 
   async relocate(node: NodeId): Promise<void> {
@@ -204,10 +185,10 @@ export class Disturbance {
   async #cutPower(ask: PowerAsk): Promise<void> {
     const { node, power } = ask;
     this.#cut.add(ask);
-    this.#interrupted.add(node);
+    this.#healthOf(node).restartCheck = 'always';
     // Set first, so that healing restarts the node even if the call fails halfway.
     this.#status.set(node, 'down');
-    this.#doomed.delete(node);
+    this.#healthOf(node).isDoomed = false;
     // A node program buffers unsynced writes in its process, so a kill loses them.
     const isProgram = this.#cluster.disks === undefined && !this.#hasServers;
     if (isProgram) await this.#processes.kill(node);
@@ -222,30 +203,30 @@ export class Disturbance {
     const after = this.#roster.active.includes(node) ? statusOf(node, asks) : 'down';
     if (before === after) return;
     if (after === 'down' || after === 'stopped') {
+      if (checksRestart(node, asks)) this.#healthOf(node).restartCheck ??= 'if-crashed';
       if (runsOutOfMemory(node, asks))
         await abilityOf(this.#cluster, 'pressure').exhaustMemory(node);
       else if (after === 'down') await this.#processes.kill(node);
       else await this.#processes.terminate(node);
-      this.#doomed.delete(node);
+      this.#healthOf(node).isDoomed = false;
     } else {
-      const isReprieved = after === 'running' && this.#doomed.has(node);
+      const isReprieved = after === 'running' && this.#healthOf(node).isDoomed;
       if (before === 'down' || before === 'stopped' || isReprieved) await this.#restart(node);
       if (after === 'paused') await this.#processes.pause(node);
       else if (before === 'paused') await this.#processes.resume(node);
-      if (after === 'doomed' && !this.#doomed.has(node)) {
+      if (after === 'doomed' && !this.#healthOf(node).isDoomed) {
         await abilityOf(this.#cluster, 'disks').killAtSync?.(node, unsyncedOf(node, asks));
-        this.#doomed.add(node);
-        if (this.#hasServers) this.#interrupted.add(node);
+        this.#healthOf(node).noteDoom();
       }
     }
     this.#status.set(node, after);
   }
 
   async #restart(node: NodeId): Promise<void> {
-    this.#doomed.delete(node);
+    this.#healthOf(node).isDoomed = false;
     try {
       await this.#processes.restart(node);
-      this.#crashed.delete(node);
+      this.#healthOf(node).isCrashed = false;
     } catch (error) {
       // A damaged node may refuse to start. Other exits are left to the restart check.
       if (!this.mayCrash(node) && !(await this.#exitedAtStart(node, error))) {
@@ -253,41 +234,31 @@ export class Disturbance {
         if (report === undefined) throw error;
         report(messageOf(error));
       }
-      this.#crashed.add(node);
-      if (this.#damaged.has(node)) this.#beyondRepair.add(node);
+      this.#healthOf(node).noteFailedStart();
     }
   }
 
   async #exitedAtStart(node: NodeId, error: unknown): Promise<boolean> {
-    if (!(error instanceof NodeError) || !this.#interrupted.has(node)) return false;
+    if (!(error instanceof NodeError) || this.#healthOf(node).restartCheck === null) return false;
     return (await this.#cluster.nodeState(node)).status === 'down';
   }
 
   /** To be told of every crash that no fault of ours was meant to bring about. */
   noteCrash(node: NodeId): void {
-    this.#crashed.add(node);
-    // The restart of a server succeeds at once; its refusal to start arrives later, as an exit.
-    const isDiskFailing = this.#troubled.get(node) === Number.POSITIVE_INFINITY;
-    if (!this.#hasServers || !this.#damaged.has(node) || isDiskFailing) return;
-    const exits = (this.#damagedExits.get(node) ?? 0) + 1;
-    this.#damagedExits.set(node, exits);
-    if (exits >= DAMAGED_EXITS_MAX) this.#beyondRepair.add(node);
+    this.#healthOf(node).noteCrash();
   }
 
   /** As `revive`, even if the node seemed beyond repair. */
   retry(node: NodeId): Promise<void> {
-    this.#beyondRepair.delete(node);
+    this.#healthOf(node).isBeyondRepair = false;
     return this.revive(node);
   }
 
   /**
    * Whether a crash of this node is what a fault of its disk calls for, and no fault of the node's.
    */
-  mayCrash(node: NodeId, reason = ''): boolean {
-    const until = this.#troubled.get(node);
-    if (this.#damaged.has(node)) return true;
-    // A node that was paused hears of a sync that failed once it goes on, however late that is.
-    return until !== undefined && (until >= this.#cluster.clock.now() || DISK_REFUSED.test(reason));
+  mayCrash(node: NodeId, exit?: NodeExit): boolean {
+    return this.#healthOf(node).mayCrash(this.#cluster.clock.now(), exit);
   }
 
   /** What a supervisor does after a crash: starts the node again, where no fault keeps it down. */
@@ -296,8 +267,8 @@ export class Disturbance {
     if (
       wanted === 'down' ||
       wanted === 'stopped' ||
-      this.#doomed.has(node) ||
-      this.#beyondRepair.has(node)
+      this.#healthOf(node).isDoomed ||
+      this.#healthOf(node).isBeyondRepair
     )
       return;
     if ((await this.#cluster.nodeState(node)).status !== 'down') return;

@@ -38,6 +38,10 @@ export function runsOutOfMemory(node: NodeId, all: readonly Asks[]): boolean {
   return asksOf(node, all, 'nodes').some((ask) => 'outOfMemory' in ask);
 }
 
+export function checksRestart(node: NodeId, all: readonly Asks[]): boolean {
+  return asksOf(node, all, 'nodes').some((ask) => 'mustRestart' in ask);
+}
+
 export type PowerAsk = Extract<NodeAsk, { readonly power: unknown }>;
 
 /** The power losses that hold a node down. */

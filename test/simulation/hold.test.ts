@@ -7,11 +7,14 @@ import { checkCapabilities } from '../../src/faults/capabilities.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { CreateProgram } from '../../src/node/types.ts';
 import { bundled } from '../../src/registry/registry.ts';
+import { signatureOf } from '../../src/run/signature.ts';
 import type { HoldRule } from '../../src/runtime/abilities/holds.ts';
 import type { MessageEvent } from '../../src/runtime/observation/message-trace.ts';
 import { SimHolds } from '../../src/runtime/sim/hold/holds.ts';
 import { simCapabilities } from '../../src/runtime/sim/sim-runtime.ts';
 import { simulate } from '../../src/search/simulate.ts';
+import { raftKv } from '../../systems/raft-kv/index.ts';
+import { createRaftKv } from '../../systems/raft-kv/node.ts';
 import { runSpec } from '../support/run-spec.ts';
 import { simulatedTcp } from '../support/simulated-tcp.ts';
 import { sleepVirtually, startSimulation } from './support/clusters.ts';
@@ -36,6 +39,31 @@ it('delivers after each kind of change, and replays exactly', async () => {
     /: [1-9]\d* after a restart, [1-9]\d* after a role change, [1-9]\d* after a later request/,
   );
   expect((await simulate(spec, { registry: bundled })).results.faults).toEqual(results.faults);
+});
+
+it.each([
+  [Infinity, 'invalid', 'restart/exit-on-own-data'],
+  [1, 'unknown', null],
+])('a node that fails %d starts after a restart is %s', async (failures, verdict, signature) => {
+  let starts = 0;
+  const create: CreateProgram = (env) => {
+    if (++starts > 3 && starts <= 3 + failures) throw new Error('bad record');
+    return createRaftKv(env);
+  };
+  const system = {
+    ...raftKv,
+    invariants: [],
+    implementation: { kind: 'program', create } as const,
+  };
+  const registry = { ...bundled, systems: new Map([[system.name, system]]) };
+  const spec = runSpec({
+    nodes: 3,
+    rate: 5,
+    timeLimitMs: 2_000,
+    plan: [{ ...FAULT, until: 1_500 }],
+  });
+  const { results } = await simulate(spec, { registry });
+  expect([results.verdict, signatureOf(results)]).toEqual([verdict, signature]);
 });
 
 it('is inconclusive if nothing was late', async () => {

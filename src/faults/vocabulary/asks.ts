@@ -35,6 +35,8 @@ export type NodeAsk =
     }
   /** It is down. If it was running, the kernel kills it for lack of memory. */
   | { readonly node: NodeId; readonly status: 'down'; readonly outOfMemory: true }
+  /** It is killed. If it then cannot start, the restart check reports a violation. */
+  | { readonly node: NodeId; readonly status: 'down'; readonly mustRestart: true }
   /** It runs up to its next sync, and is down from then on. */
   | { readonly node: NodeId; readonly status: 'doomed'; readonly unsynced: UnsyncedFate };
 

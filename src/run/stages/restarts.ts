@@ -6,7 +6,7 @@ import { checkRestarts, type RestartedNode } from '../../../checkers/restart.ts'
 import { whyUnreached } from '../../../nemeses/parts/file-evidence.ts';
 import { sleep } from '../../base/clock.ts';
 import type { FaultController } from '../../faults/controller.ts';
-import { DISK_REFUSED } from '../../faults/disturbance.ts';
+import { isRefusedSync } from '../../faults/node-health.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Cluster, NodeExit } from '../../runtime/types.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -107,8 +107,8 @@ async function keepRestarting(
 }
 
 /** A simulation profile damages disks and fails syncs outside the plan, and is never healed. */
-function blamesDisk({ isDamaged, reason, lastLines }: NodeExit): boolean {
-  return isDamaged === true || (lastLines === undefined && DISK_REFUSED.test(reason));
+function blamesDisk(exit: NodeExit): boolean {
+  return exit.isDamaged === true || isRefusedSync(exit);
 }
 
 async function keepsData(cluster: Cluster, node: NodeId): Promise<boolean> {

@@ -1,0 +1,79 @@
+// What faults have done to one node's data, and which of its crashes they explain.
+
+import type { DiskState } from '../runtime/abilities/disks.ts';
+import type { NodeExit } from '../runtime/types.ts';
+
+/** How long after the last I/O error any crash of the node may still be due to it. */
+const ERRORS_LINGER_NS = 10e9;
+/** A damaged server is beyond repair after this many exits on a disk that works. */
+const DAMAGED_EXITS_MAX = 3;
+
+/** Whether a hosted node ended with Ordeal's `StorageError`. A server's log may say anything. */
+export function isRefusedSync({ reason, lastLines }: NodeExit): boolean {
+  return lastLines === undefined && /\bStorageError\b/.test(reason);
+}
+
+export class NodeHealth {
+  /** It was told to die at a sync, and has not started since. */
+  isDoomed = false;
+  /** It crashed by itself, and has not started since. */
+  isCrashed = false;
+  /** It lost synced data, so it may refuse to start. */
+  isDamaged = false;
+  /** It is damaged, and did refuse. */
+  isBeyondRepair = false;
+  /** When the restart check covers it: `always` after a storage fault. */
+  restartCheck: 'always' | 'if-crashed' | null = null;
+  readonly #isServer: boolean;
+  /** In nanoseconds; infinite while its disk returns errors, and null if it never has. */
+  #excusedUntil: number | null = null;
+  #damagedExits = 0;
+
+  constructor(isServer: boolean) {
+    this.#isServer = isServer;
+  }
+
+  get mustRestart(): boolean {
+    if (this.isDamaged || this.restartCheck === null) return false;
+    return this.restartCheck === 'always' || this.isCrashed;
+  }
+
+  get #isDiskFailing(): boolean {
+    return this.#excusedUntil === Number.POSITIVE_INFINITY;
+  }
+
+  noteDisk(state: DiskState, now: number): void {
+    const fails =
+      state.full === true ||
+      (state.syncFailPercent ?? state.readFailPercent ?? state.writeFailPercent) !== undefined;
+    if (fails && this.#isServer) this.restartCheck = 'always';
+    if (fails) this.#excusedUntil = Number.POSITIVE_INFINITY;
+    else if (this.#isDiskFailing) this.#excusedUntil = now + ERRORS_LINGER_NS;
+    if (state.syncLiePercent !== undefined || state.dropsPages === true) this.isDamaged = true;
+  }
+
+  noteDoom(): void {
+    this.isDoomed = true;
+    if (this.#isServer) this.restartCheck = 'always';
+  }
+
+  noteCrash(): void {
+    this.isCrashed = true;
+    // The restart of a server succeeds at once; its refusal to start arrives later, as an exit.
+    if (!this.#isServer || !this.isDamaged || this.#isDiskFailing) return;
+    if (++this.#damagedExits >= DAMAGED_EXITS_MAX) this.isBeyondRepair = true;
+  }
+
+  noteFailedStart(): void {
+    this.isCrashed = true;
+    if (this.isDamaged) this.isBeyondRepair = true;
+  }
+
+  /** Whether a disk fault explains a crash, or without `exit` a failed start. */
+  mayCrash(now: number, exit?: NodeExit): boolean {
+    if (this.isDamaged) return true;
+    if (this.#excusedUntil === null) return false;
+    // A paused node learns of a failed sync when it resumes, however late that is.
+    return this.#excusedUntil >= now || (exit !== undefined && isRefusedSync(exit));
+  }
+}
