@@ -3,6 +3,7 @@
 
 import { InterruptedError } from '../base/errors.ts';
 import { Coverage } from '../coverage/coverage.ts';
+import { nameOf } from '../coverage/sightings.ts';
 import { findSystem, type Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { Corpus } from '../search/corpus.ts';
@@ -49,12 +50,17 @@ export async function hunt(
       stopAtFirst: false,
       signal,
       coverage,
-      onResult(result) {
+      onResult(result, sightings) {
         if (result.verdict === 'valid') return;
         failed++;
-        const name = failureNameOf(result);
-        if (result.spec !== undefined && !names.has(name)) found(result.spec, result);
-        names.add(name);
+        // Every signature counts, or a known failure would hide a new one in the same run.
+        const shown = [
+          nameOf('failure', failureNameOf(result)),
+          ...Object.keys(sightings).filter((name) => name.startsWith(nameOf('failure', ''))),
+        ];
+        const isNew = shown.some((name) => !names.has(name));
+        if (result.spec !== undefined && isNew) found(result.spec, result);
+        for (const name of shown) names.add(name);
       },
     });
     if (signal.aborted) throw new InterruptedError({ message: 'the hunt was interrupted' });
