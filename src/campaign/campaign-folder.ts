@@ -16,6 +16,7 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readText } from '../base/input/read-file.ts';
 import { readJsonText } from '../base/input/read-json.ts';
 import { createNewFolder } from '../base/new-folder.ts';
+import { wasInterrupted } from '../run/interruption.ts';
 import { createRunDirectory, hasBegun, RunFile } from '../run/stored-run.ts';
 import type { RunResults } from '../run/types.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
@@ -347,7 +348,7 @@ function judgedIn(path: string, directory: string): Attempt | null {
   const text = readJsonText(file, LIMITS.stored);
   try {
     const results = JSON.parse(text) as RunResults;
-    if (results.doubts.some(({ code }) => code === 'interrupted')) return null;
+    if (wasInterrupted(results) && results.verdict !== 'invalid') return null;
     const durations = Object.values(results.durationsMs);
     const durationMs = durations.reduce((sum, each) => sum + each, 0);
     return { end: endOfResults(results), durationMs, directory };

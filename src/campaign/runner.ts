@@ -86,7 +86,9 @@ class Runner {
     // A hunt is one run, however many findings it stores.
     const isFinding = ({ end }: Attempt): boolean =>
       end.kind === 'judged' && end.spec !== undefined;
-    this.#runs = [...options.before.values()].flat().filter((each) => !isFinding(each)).length;
+    this.#runs = options.cells
+      .flatMap((cell) => this.#earlier(cell))
+      .filter((each) => !isFinding(each)).length;
   }
 
   async run(): Promise<readonly CellResult[]> {
@@ -127,7 +129,7 @@ class Runner {
   }
 
   async #runCell(cell: PlannedCell): Promise<void> {
-    const attempts = [...(this.#options.before.get(cell.id) ?? [])];
+    const attempts = this.#earlier(cell);
     let refusal: NotRunReason | null = null;
     while (this.#needsMore(cell, attempts) && refusal === null) {
       refusal = this.#refuse(cell);
@@ -141,7 +143,8 @@ class Runner {
         }),
       );
       attempts.push(...(await Promise.all(found)).filter((each) => each !== null));
-      if (attempt === null) refusal = this.#stopped ?? 'interrupted';
+      if (attempt === null || !this.#counts(cell, attempt))
+        refusal = this.#stopped ?? 'interrupted';
       else attempts.push(attempt);
     }
     // A cell that has run keeps what it has shown, though retries are missing.
@@ -151,6 +154,18 @@ class Runner {
         ? { id: cell.id, ran: true, attempts }
         : { id: cell.id, ran: false, reason: refusal ?? 'interrupted' },
     );
+  }
+
+  #earlier(cell: PlannedCell): Attempt[] {
+    return (this.#options.before.get(cell.id) ?? []).filter((each) => this.#counts(cell, each));
+  }
+
+  /** An interrupted run can fail the gate, but cannot pass it. */
+  #counts(cell: PlannedCell, attempt: Attempt): boolean {
+    const { end } = attempt;
+    if (end.kind !== 'judged' || !end.doubts.includes('interrupted')) return true;
+    const result = { id: cell.id, ran: true, attempts: [attempt] } as const;
+    return gateCell(cell, result, this.#options.today).status === 'invalid';
   }
 
   #needsMore(cell: PlannedCell, attempts: readonly Attempt[]): boolean {

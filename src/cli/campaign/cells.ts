@@ -12,6 +12,7 @@ import type { PlannedCell } from '../../campaign/types.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { availableDefaults } from '../../run/defaults.ts';
+import { invalidOutcomeOf } from '../../run/interruption.ts';
 import { partsOf } from '../../run/parts.ts';
 import { runTest } from '../../run/run.ts';
 import type { RunSpec } from '../../run/types.ts';
@@ -89,7 +90,7 @@ export async function createCellMaker(
           signal,
           version,
         };
-        const { results } = await runTest(actual, parts);
+        const { results } = await runTest(actual, parts).catch(invalidOutcomeOf);
         return { ...endOfResults(results), ...(nemesis && { nemesis }) };
       } catch (error) {
         // What breaks because it is being torn down is not a failure of its own.

@@ -69,7 +69,7 @@ describe('a campaign goes on', () => {
     );
   });
 
-  it('with the verdict of a run that was judged, but not written down', () => {
+  it.each([[[]], [[{ code: 'interrupted' }]]])('with an unrecorded violation: %j', (doubts) => {
     const folder = CampaignFolder.create(place());
     const directory = folder.begin(cells[0]);
     const results = {
@@ -80,7 +80,7 @@ describe('a campaign goes on', () => {
           anomalies: [{ kind: 'nonlinearizable', summary: 's', ops: [] }],
         },
       },
-      doubts: [],
+      doubts,
       operations: { invoked: 7 },
       durationsMs: { main: 1_000, check: 20 },
     };

@@ -180,3 +180,12 @@ describe('the runner', () => {
     expect(told).toEqual(['Error: the disk is full', 'Error: the disk is full']);
   });
 });
+
+it('counts an interrupted run only if its violation fails the gate', async () => {
+  const end = judged('invalid', { doubts: ['interrupted'] });
+  const entry = { issue: 'https://x.org', expires: '2027-01-01', signature: null, strict: false };
+  const cells = real(2).map((cell, at) => ({ ...cell, known: at === 0 ? [] : [entry] }));
+  expect(statuses((await trial({ cells }, () => end)).results)).toEqual(['ran 1', 'interrupted']);
+  const before = new Map(cells.map(({ id }) => [id, [attempt(end)]]));
+  expect((await trial({ cells, before }, () => judged('valid'))).begun).toEqual([cells[1]?.id]);
+});
