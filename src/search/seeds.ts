@@ -4,6 +4,7 @@
 import { hostMonotonicMs } from '../base/clock.ts';
 import type { LineCounts } from '../coverage/code/line-counts.ts';
 import type { Coverage } from '../coverage/coverage.ts';
+import type { Sightings } from '../coverage/sightings.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { Corpus } from './corpus.ts';
@@ -26,6 +27,8 @@ export interface SearchOptions {
   readonly jobs: number;
   /** Chooses the runs, from the first of `seeds` on, and saves their outcomes. */
   readonly corpus?: Corpus | null;
+  /** Adds the spec to each failure. A hunt, or a search with a corpus, always does. */
+  readonly returnsSpec?: boolean;
   /** Starts no more seeds but the first once so much time has gone by; absent: it tries all. */
   readonly budgetMs?: number;
   /** Starts no more seeds after one that is not valid. */
@@ -35,7 +38,7 @@ export interface SearchOptions {
   readonly coverage?: Coverage;
   /** Turns on code coverage, and receives that of every run. */
   readonly code?: LineCounts | undefined;
-  onResult?(result: SeedResult): void;
+  onResult?(result: SeedResult, sightings: Sightings): void;
 }
 
 /**
@@ -61,7 +64,7 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
       const job = { spec: corpus?.next(first) ?? { ...spec, seed }, roughness, open, isHunt };
       const told = await pool.run({
         ...job,
-        returnsSpec: corpus !== null,
+        returnsSpec: isHunt || corpus !== null || options.returnsSpec === true,
         confirms: true,
         coversCode,
       });
@@ -74,7 +77,7 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
       const isKept = run !== undefined && rest.verdict !== 'valid';
       const result = { ...rest, ...(isKept ? { spec: run } : {}) };
       results.set(seed, result);
-      options.onResult?.(result);
+      options.onResult?.(result, sightings);
       if (options.stopAtFirst && result.verdict !== 'valid') ended = true;
     }
   };

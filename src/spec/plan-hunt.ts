@@ -27,7 +27,6 @@ export function planHunt(given: TestRequest, registry: Registry, seed: number): 
     nemesis: given.nemesis ?? huntNemeses(system, { nodes, options }),
     runtime: 'sim',
     seeds: HUNT_SEEDS_MAX,
-    search: 'guided',
   };
   const chosen = chooseParts(request, registry);
   const { spec, open } = makeSpec(chosen, { runtime: 'sim', capabilities: null, seed });
