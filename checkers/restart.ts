@@ -47,7 +47,7 @@ function anomalyOf({ node, exits }: RestartedNode, time: number): Anomaly {
   const { reason, lastLines = [] } = exits.at(-1) ?? {};
   return {
     kind: 'exit-on-own-data',
-    summary: `${node} cannot start after a storage fault. With all faults healed, it exited ${exits.length} times: ${reason}`,
+    summary: `${node} cannot start on the data that a fault left. With all faults healed, it exited ${exits.length} times: ${reason}`,
     ops: [],
     details: { node, time, exits: exits.length, lastLines },
   };

@@ -219,7 +219,7 @@ const mistakes: readonly {
   },
   {
     what: 'fewer nodes than the system needs',
-    text: 'name: x\nmatrix:\n  systems: two-phase-commit\n  nodes: 1\n  runtimes: sim\n  seeds: 1',
+    text: 'name: x\nmatrix:\n  systems: ring-kv\n  nodes: 1\n  runtimes: sim\n  seeds: 1',
     at: '3:3',
     message: /needs at least/,
   },
