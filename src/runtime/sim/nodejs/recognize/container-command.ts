@@ -37,7 +37,7 @@ export interface ContainerFiles extends StageFiles {
 /** These commands of packages work by starting other processes, or belong into the build. */
 const TOOLS = /^(nodemon|pm2(-\w+)?|forever|concurrently|ts-node-dev|nest|tsc)$/;
 /** Every container has these variables, so `--env-file` cannot set them. */
-const ENGINE_VARIABLES = ['HOSTNAME', 'HOME'];
+const SET_BY_ENGINE = ['HOSTNAME', 'HOME'];
 
 export function startWords(
   image: Pick<Image, 'entrypoint' | 'command'>,
@@ -86,7 +86,7 @@ export function commandsInContainer(
     const path = posix.resolve(cwd, split.script);
     const main = path.includes('/node_modules/') ? null : findMainModule(placements, read, path);
     const variables = Object.entries(split.env).filter(
-      ([name]) => name in invocation.env || !ENGINE_VARIABLES.includes(name),
+      ([name]) => name in invocation.env || !SET_BY_ENGINE.includes(name),
     );
     return { ...invocation, ...split, env: Object.fromEntries(variables), path, main };
   });
