@@ -3,7 +3,7 @@
 import { InputError, UsageError } from '../base/errors.ts';
 import { DEFAULT_RUNS_DIRECTORY } from '../run/runs-directory.ts';
 import type { RunSettings } from '../spec/request.ts';
-import { findSweep } from '../sweep/find-sweep.ts';
+import { findResumable } from '../sweep/find-sweep.ts';
 import { readSweep, SWEEP_FILE } from '../sweep/stored-sweep.ts';
 import type { SweepOutcome, SweepSettings } from '../sweep/types.ts';
 
@@ -13,7 +13,7 @@ type Settings = SweepSettings & Pick<RunSettings, 'runtime' | 'seed' | 'out'>;
 export function openResumed(given: Settings): SweepOutcome | null {
   const { resume, out = DEFAULT_RUNS_DIRECTORY } = given;
   if (resume === undefined) return null;
-  const directory = findSweep(out, resume);
+  const directory = findResumable(out, resume);
   if (directory === null) {
     throw new InputError({
       message: `cannot resume ${JSON.stringify(resume)}: expected a directory with a ${SWEEP_FILE}`,

@@ -224,6 +224,11 @@ function isStillborn(directory: string): boolean {
 
 /** The folders of all stored runs below `out`, oldest first within a system. */
 export function listRuns(out: string): readonly string[] {
+  return listStored(out).filter((directory) => isRun(directory) || isStillborn(directory));
+}
+
+/** The directories two levels below `out`, where runs and sweeps are stored. */
+export function listStored(out: string): readonly string[] {
   const folders = (path: string): string[] => {
     if (!existsSync(path)) return [];
     try {
@@ -235,9 +240,7 @@ export function listRuns(out: string): readonly string[] {
       throw new InputError({ message: `${path} cannot be read: ${messageOf(cause)}`, cause });
     }
   };
-  return folders(resolve(out))
-    .flatMap(folders)
-    .filter((directory) => isRun(directory) || isStillborn(directory));
+  return folders(resolve(out)).flatMap(folders);
 }
 
 /**

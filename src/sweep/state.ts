@@ -130,7 +130,9 @@ export class SweepState {
 
   noteInconclusive(key: string, why: string): void {
     this.ledger.settle(key, 'inconclusive');
-    this.#inconclusive.set(key, `inconclusive if ${clausesOf(this.ledger.chainOf(key))}: ${why}`);
+    const text = `inconclusive if ${clausesOf(this.ledger.chainOf(key))}: ${why}`;
+    this.#inconclusive.set(key, text);
+    this.#observer.warning?.(text);
   }
 
   report(activity: string): void {

@@ -119,7 +119,7 @@ export async function run(
     ...chances.map(
       (chance) => changes.get(chance.name) ?? faultFinding(chance, outcome.results.faults),
     ),
-    ...storageFindings(outcome),
+    ...limitFindings(outcome),
     ...wrongFindings(chosen, history, outcome),
   ];
   const findings = [
@@ -218,7 +218,7 @@ export function faultFinding(
   const { evidence } = faults.find((fault) => nemesisNameOf(fault) === name) ?? {};
   if (evidence === undefined) return { state: 'wrong', what, text: 'the fault was not injected' };
   if (evidence.missed) {
-    const hint = 'the fault had no target at that time; try a longer run';
+    const hint = `the fault had no target at that time; try ordeal run --nemesis ${name}`;
     return { state: 'left out', what, text: evidence.summary, hint };
   }
   return { state: evidence.effective ? 'works' : 'wrong', what, text: evidence.summary };
@@ -239,11 +239,19 @@ async function trialFinding(chance: NemesisChance, trial: Promise<RunOutcome>): 
   }
 }
 
-/** Not mistakes: the definition still works for all other faults. */
-function storageFindings({ results }: RunOutcome): Finding[] {
-  return results.doubts
-    .filter(({ code }) => code === 'data-outside-volumes' || code === 'no-stored-data-hit')
-    .map(({ text }) => ({ state: 'left out', what: 'storage', text }));
+/** Not necessarily mistakes: other faults still work, or the machine was too busy. */
+const LIMIT_SUBJECTS: Readonly<Record<string, string>> = {
+  'data-outside-volumes': 'storage',
+  'no-stored-data-hit': 'storage',
+  'no-recovery': RECOVERY,
+  'operations-failed': 'operations',
+};
+
+export function limitFindings({ results }: RunOutcome): Finding[] {
+  return results.doubts.flatMap(({ code, text }): Finding[] => {
+    const what = LIMIT_SUBJECTS[code];
+    return what === undefined ? [] : [{ state: 'left out', what, text }];
+  });
 }
 
 /** All custom nemeses share one kind, and differ by name. */

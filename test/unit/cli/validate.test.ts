@@ -1,7 +1,7 @@
 // What `ordeal validate` reports for each nemesis.
 
 import { expect, it } from 'vitest';
-import { faultFinding } from '../../../src/cli/actions/validate.ts';
+import { faultFinding, limitFindings } from '../../../src/cli/actions/validate.ts';
 
 const record = (kind: string, resolved: object, effective: boolean) => ({
   kind,
@@ -27,4 +27,15 @@ it.each([
     what: `fault ${name}`,
     text,
   });
+});
+
+it('shows that the system did not recover, or that most operations failed', () => {
+  const doubts = ['no-recovery', 'interrupted', 'operations-failed'].map((code) => ({
+    code,
+    text: code,
+  }));
+  expect(limitFindings({ results: { doubts } })).toEqual([
+    { state: 'left out', what: 'recovery', text: 'no-recovery' },
+    { state: 'left out', what: 'operations', text: 'operations-failed' },
+  ]);
 });

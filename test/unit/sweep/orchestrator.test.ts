@@ -59,13 +59,17 @@ async function sweep({ reached = () => ['a', 'b', 'c'], outcome = () => ({}), ..
     planned: { spec: { system: 'app', runtime: 'sim', seed: 1 } },
     signal: new AbortController().signal,
   };
-  const state = new SweepState({ chosen: {}, ...planned, ...settings }, {});
+  const warnings = [];
+  const state = new SweepState(
+    { chosen: {}, ...planned, ...settings },
+    { warning: (text) => warnings.push(text) },
+  );
   await performRuns(state);
   expect(state.failure).toBeNull();
   state.save(true);
   const results = readSweep(directory);
   const statuses = results.points.map(({ point, trials }) => [point.id, trials.error]);
-  return { ...results, ...Object.fromEntries(statuses) };
+  return { ...results, warnings, ...Object.fromEntries(statuses) };
 }
 
 describe('a sweep', () => {
@@ -137,7 +141,10 @@ describe('a suspect of a valid run', () => {
   });
 
   it('is inconclusive if it cannot be injected alone', async () => {
-    expect((await suspected(() => ({ faults: [] }))).a).toBe('inconclusive');
+    expect(await suspected(() => ({ faults: [] }))).toMatchObject({
+      a: 'inconclusive',
+      warnings: [expect.stringContaining('inconclusive if')],
+    });
   });
 
   it('is left to try if its confirmation is interrupted', async () => {
