@@ -245,7 +245,7 @@ function plainValue(tag: string, parts: readonly Json[]): Json {
     case 'bigint':
       return exactly(integerOf(first));
     case 'bigdec':
-      return finite(Number(`${integerOf(first)}e${-Number(scalarText(second))}`));
+      return decimalOf(integerOf(first), Number(scalarText(second)));
     case 'ratio':
       return `${scalarText(first)}/${scalarText(second)}`;
     case 'map-entry':
@@ -289,6 +289,12 @@ function integerOf(part: Json): bigint {
     throw new FressianError('expected bytes in a big number');
   }
   return BigInt.asIntN(4 * part.length, BigInt(`0x0${part}`));
+}
+
+/** A decimal stays text where a double would round it, so that unequal values stay unequal. */
+function decimalOf(unscaled: bigint, scale: number): number | string {
+  const text = `${unscaled}e${-scale}`;
+  return Math.abs(Number(unscaled)) < 1e15 && Math.abs(scale) <= 290 ? Number(text) : text;
 }
 
 function mapOf(items: readonly Json[]): Json {
