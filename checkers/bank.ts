@@ -39,7 +39,23 @@ export function bankChecker(options: BankOptions = {}): Checker {
 }
 
 function checkBank(history: History, options: BankOptions): CheckResult {
-  const reads = history.filter((op) => op.f === 'read' && op.type === 'ok');
+  const all = history.filter((op) => op.f === 'read' && op.type === 'ok');
+  const reads = all.filter((op) => !hasLongDecimal(op));
+  const result = checkReads(reads, history, options);
+  if (reads.length === all.length || result.verdict === 'invalid') return result;
+  const reason = `operation ${all.find(hasLongDecimal)?.index}: a balance has too many digits to add exactly`;
+  return { verdict: 'unknown', reason };
+}
+
+/** A fraction that a double would round is imported as text. */
+function hasLongDecimal({ value }: Op): boolean {
+  return (
+    isBalances(value) &&
+    Object.values(value).some((each) => typeof each === 'string' && /^-?\d+e-\d+$/.test(each))
+  );
+}
+
+function checkReads(reads: readonly Op[], history: History, options: BankOptions): CheckResult {
   const first = reads.find(({ value }) => isBalances(value));
   if (first === undefined) {
     const [malformed] = reads;

@@ -1,6 +1,6 @@
 // The parts of EDN that have no parts: numbers, strings, characters, and where a token ends.
 
-import { isExact } from './exact-numbers.ts';
+import { decimalOf, isExact } from './exact-numbers.ts';
 
 /** What is wrong with EDN text, and where. */
 export class EdnError extends Error {
@@ -54,15 +54,16 @@ export function tokenAt(text: string, at: number): string {
 }
 
 /**
- * The number that `token` is; a whole number that a double does not hold is the string of its
- * digits.
+ * The number that `token` is; a whole number or an `M` decimal that a double does not hold is a
+ * string.
  */
 export function numberOf(token: string, at: number): number | string {
   const plain = plainNumber(token);
   if (plain >= 0) return plain;
   if (WHOLE.test(token)) return wholeOf(token.replace(/^\+|N$/g, ''));
   if (FLOATING.test(token)) {
-    const value = Number(token.endsWith('M') ? token.slice(0, -1) : token);
+    if (token.endsWith('M')) return decimalOf(token.slice(0, -1));
+    const value = Number(token);
     if (Number.isFinite(value)) return value === 0 ? 0 : value;
   }
   if (RATIO.test(token)) return token;

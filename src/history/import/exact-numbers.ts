@@ -12,6 +12,8 @@ const STRING = /"(?:[^"\\]|\\.)*"/g;
  * number.
  */
 const LONG_NUMBER = /(?<![\d.])-?\d{16,}(?![\d.eE])/g;
+/** A decimal with more trailing zeros keeps its exponent, which may be huge. */
+const ZEROS_MAX = 308n;
 
 /**
  * The JSON of one operation; its times beyond 2^53 are strings of digits. Throws `InputError` for
@@ -42,6 +44,31 @@ export function checkExact(json: Json, text: string, place: Place): void {
 /** True when a double holds the whole number with these digits. */
 export function isExact(digits: string): boolean {
   return String(Number(digits)) === digits;
+}
+
+/**
+ * An arbitrary-precision decimal such as `-1.50e3`. It is text where a double would round it. Equal
+ * values give equal results, whatever their scale.
+ */
+export function decimalOf(text: string): number | string {
+  const exact = canonicalDecimal(text);
+  const value = Number(exact);
+  if (!exact.includes('e')) return isExact(exact) ? value : exact;
+  return Number.isFinite(value) && canonicalDecimal(String(value)) === exact ? value : exact;
+}
+
+/** The digits of an integer; otherwise the significant digits and an exponent, as in `15e-1`. */
+function canonicalDecimal(text: string): string {
+  const [mantissa = '', power = '0'] = text.split(/e/i);
+  const [whole = '', fraction = ''] = mantissa.split('.');
+  const digits = (whole + fraction).replace(/^[+-]?0*/, '');
+  if (digits === '') return '0';
+  let end = digits.length;
+  while (digits[end - 1] === '0') end--;
+  const exponent = BigInt(power) + BigInt(digits.length - end - fraction.length);
+  const suffix =
+    exponent >= 0n && exponent <= ZEROS_MAX ? '0'.repeat(Number(exponent)) : `e${exponent}`;
+  return `${text.startsWith('-') ? '-' : ''}${digits.slice(0, end)}${suffix}`;
 }
 
 function hasInfinity(json: Json): boolean {

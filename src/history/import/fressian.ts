@@ -6,7 +6,7 @@
 import { expandedBytesMax } from '../../base/input/limits.ts';
 import type { Json } from '../../base/json.ts';
 import { keyName, sorted } from './edn.ts';
-import { isExact } from './exact-numbers.ts';
+import { decimalOf, isExact } from './exact-numbers.ts';
 
 /** What is wrong with Fressian data. */
 export class FressianError extends Error {
@@ -245,7 +245,8 @@ function plainValue(tag: string, parts: readonly Json[]): Json {
     case 'bigint':
       return exactly(integerOf(first));
     case 'bigdec':
-      return decimalOf(integerOf(first), Number(scalarText(second)));
+      if (!Number.isSafeInteger(second)) throw new FressianError('expected the scale of a decimal');
+      return decimalOf(`${integerOf(first)}e${-Number(second)}`);
     case 'ratio':
       return `${scalarText(first)}/${scalarText(second)}`;
     case 'map-entry':
@@ -289,12 +290,6 @@ function integerOf(part: Json): bigint {
     throw new FressianError('expected bytes in a big number');
   }
   return BigInt.asIntN(4 * part.length, BigInt(`0x0${part}`));
-}
-
-/** A decimal stays text where a double would round it, so that unequal values stay unequal. */
-function decimalOf(unscaled: bigint, scale: number): number | string {
-  const text = `${unscaled}e${-scale}`;
-  return Math.abs(Number(unscaled)) < 1e15 && Math.abs(scale) <= 290 ? Number(text) : text;
 }
 
 function mapOf(items: readonly Json[]): Json {

@@ -32,6 +32,12 @@ describe('every read must show the whole bank at one moment', () => {
     expect(await judge([start, read])).toEqual([kind]);
   });
 
+  test('a decimal that was imported as text is not a missing balance', async () => {
+    const long = { a: '99999999999999999999e-19', b: 1e-19 };
+    expect(await judge([long, start])).toBe('unknown');
+    expect(await judge([long, start, { a: 4, b: 0 }])).toEqual(['wrong-total']);
+  });
+
   test('a balance below zero where that is allowed', async () => {
     expect(await judge([start, { a: 11, b: -1 }], { allowNegative: true })).toBe('valid');
   });

@@ -104,7 +104,8 @@ it.each([
   ['c7d10f01', 1.5],
   ['c7d10f00', 15],
   ['c7d1f1ff', -150],
-  ['c7d72000000000000100', '9007199254740993e0'],
+  ['c7d72000000000000100', '9007199254740993'],
+  ['c7d7038d7ea4c680000f', 1],
 ])('reads the Fressian %s as %j', (hex, value) => {
   expect(new FressianReader(Buffer.from(hex, 'hex'), () => undefined).value()).toBe(value);
 });
