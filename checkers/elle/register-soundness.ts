@@ -114,8 +114,7 @@ function rankWithoutTime(
   assumed: TransactionReport,
   stronger: readonly Model[],
 ): TransactionReport {
-  const inferred = attempt(() => analysis.infer({ writesFollowReads: true }));
-  const timeless = inferred instanceof Stopped ? analysis.ofReads : inferred;
+  const timeless = inferWithinBudget(analysis, { writesFollowReads: true });
   const verdicts = analysis.verdicts(timeless);
   for (const one of assumed.standings) {
     if (one.standing === 'holds') verdicts.hold(one.model);
@@ -130,7 +129,12 @@ function rankWithoutTime(
 function withoutAssumptions(analysis: RegisterAnalysis, assumed: Inferred): Inferred {
   // The graph has fewer edges then, and so no new cycle.
   if (assumed.isAcyclic !== false || analysis.isEnough(assumed.findings)) return analysis.ofReads;
-  const inferred = attempt(() => analysis.infer({}));
+  return inferWithinBudget(analysis, {});
+}
+
+/** Falls back to what the reads alone show. */
+function inferWithinBudget(analysis: RegisterAnalysis, assumptions: RegisterAssumptions): Inferred {
+  const inferred = attempt(() => analysis.infer(assumptions));
   return inferred instanceof Stopped ? analysis.ofReads : inferred;
 }
 
