@@ -8,6 +8,7 @@ import type { Op } from '../../src/history/types.ts';
 import { hasOverlappingCalls } from './excerpt.ts';
 import { sameValue } from './interner.ts';
 import { type TransactionCheckOptions, type TransactionReport, undecided } from './report.ts';
+import type { ModelStanding } from './standing.ts';
 
 type MicroOp = readonly Json[];
 
@@ -28,7 +29,7 @@ export function checkBufferedLists(
   check: (history: Events) => TransactionReport,
 ): TransactionReport {
   const report = check(Array.from(history, (op) => reordered(op)));
-  if (report.verdict !== 'invalid') return report;
+  if (report.verdict !== 'invalid' && report.refuted.length === 0) return report;
   const repeated = repeatedAppends(history);
   if (repeated.size === 0) return report;
   let ambiguous: number | undefined;
@@ -42,15 +43,30 @@ export function checkBufferedLists(
     );
   const missed = readAs('missed');
   if (ambiguous === undefined) return report;
-  const ifMissed = check(missed);
-  if (ifMissed.verdict === 'valid') return ifMissed;
-  const certain = hasOverlappingCalls(missed) ? undefined : check(readAs('ignored'));
-  if (certain !== undefined && certain.verdict !== 'valid') return certain;
-  return undecided(
+  const best = report.verdict === 'invalid' ? check(missed) : report;
+  if (best.verdict === 'valid' && best.refuted.length === 0) return best;
+  const why =
     `operation ${ambiguous} read an element that both it and another transaction appended, so it ` +
-      'may or may not have seen its buffered write; append unique elements',
-    report.statistics,
-  );
+    'may or may not have seen its buffered write; append unique elements';
+  const unknown = undecided(why, report.statistics);
+  const certain = hasOverlappingCalls(missed) ? unknown : check(readAs('ignored'));
+  if (best.verdict === 'valid') return withRefutationsOf(certain, best, why);
+  return certain.verdict === 'valid' ? unknown : certain;
+}
+
+/** A model that one reading refutes may hold under another. */
+function withRefutationsOf(
+  certain: TransactionReport,
+  report: TransactionReport,
+  why: string,
+): TransactionReport {
+  const { not, alsoNot, refuted, mayHold, notExamined } = certain;
+  const standings = report.standings.map((one): ModelStanding => {
+    if (one.standing !== 'refuted') return one;
+    const other = certain.standings.find(({ model }) => model === one.model);
+    return other?.standing === 'refuted' ? other : { model: one.model, standing: 'undecided', why };
+  });
+  return { ...report, not, alsoNot, refuted, mayHold, notExamined, standings };
 }
 
 /** The appends that several transactions have in common, as JSON. */

@@ -52,6 +52,12 @@ describe('with bufferedWrites, a list that ends in a repeated element', () => {
   const append = ['append', 'x', 1];
   const read = (length) => ['r', 'x', Array(length).fill(1)];
 
+  it('refutes no stronger model by one reading', () => {
+    const history = oneAfterTheOther([ok(append), ok(append, read(1))]);
+    const options = { bufferedWrites: true, consistency: ['read-committed'], everyModel: true };
+    expect(checkListAppend(history, options)).toMatchObject({ verdict: 'valid', refuted: [] });
+  });
+
   it.each([
     ['may miss its own append', [ok(append, read(1))], 'valid'],
     ['may show its own append', [ok(append, read(2))], 'valid'],
