@@ -23,7 +23,7 @@ export function observeRows(steps: readonly Step[], settings: PageSettings): Obs
     const pages = new Pages(settings);
     for (let request = pages.first(); ; ) {
       const result = await flow.perform(last, request);
-      const isAbsent = settings.absent.includes(result.reply?.http?.status ?? 0);
+      const isAbsent = pages.isAbsent(result.reply?.http?.status ?? 0);
       if (result.kind !== 'ok' && !isAbsent) {
         throw errorOf(
           result,
@@ -43,7 +43,7 @@ export function observeRows(steps: readonly Step[], settings: PageSettings): Obs
             'page 0 has other rows than page 1; add firstPage: 0 if pages start there, or else firstPage: 1',
         };
       }
-      if (next === null || isEnough?.(page.rows)) return pages.reading(reply, page);
+      if (next === null || isEnough?.(page.rows)) return pages.reading(isAbsent);
       request = next;
     }
   };

@@ -37,6 +37,7 @@ export class Pages {
   readonly #visited = new Set<string>();
   readonly #records = new Set<string>();
   #first: { readonly fields: readonly string[]; readonly items: readonly Json[] } | null = null;
+  #last: readonly [Reply, Page] | null = null;
   #items = 0;
   #length = 0;
   #overlaps = false;
@@ -53,11 +54,19 @@ export class Pages {
     };
   }
 
+  /** Whether this status ends the list. An error on a page that the server announced does not. */
+  isAbsent(status: number): boolean {
+    const { absent, next, uses } = this.#settings;
+    const isAnnounced = this.count > 0 && (next !== null || uses.length === 0);
+    return absent.includes(status) && (!isAnnounced || status < 300);
+  }
+
   /** Returns the request for the next page, or null after the last. Throws if they never end. */
   async add(reply: Reply, page: Page): Promise<StepOverrides | null> {
     const items = page.items ?? [];
     for (const row of page.rows) this.rows.push(row);
     this.#first ??= { fields: Object.keys(objectIn(reply.body)), items };
+    this.#last = [reply, page];
     this.count += 1;
     this.#items += items.length;
     this.#length += reply.text.length;
@@ -83,9 +92,11 @@ export class Pages {
     );
   }
 
-  /** All rows, given the last page. */
-  reading({ http, body }: Reply, { items, notes }: Page): Reading {
+  /** All rows. `endsAbsent`: the request after the last added page had a status in `absent`. */
+  reading(endsAbsent: boolean): Reading {
     const { rows } = this;
+    if (this.#last === null) return { rows };
+    const [{ http, body }, { items, notes }] = this.#last;
     if (this.#overlaps) {
       const incomplete =
         'a record is on two pages, so another may be on none; sort the list by a unique field, or query the database';
@@ -97,7 +108,10 @@ export class Pages {
     const kept = this.count === 1 && notes !== undefined ? { notes } : {};
     if (items === null) return { rows, ...kept };
     const path = this.#settings.value?.path?.prefix ?? [];
-    const read = { pages: this.count, endsEmpty: items.length === 0 && this.count > 1 };
+    const read = {
+      pages: this.count,
+      endsEmpty: endsAbsent || (items.length === 0 && this.count > 1),
+    };
     const sign = nextPageSign(http?.headers ?? new Headers(), body, path, this.#items, read);
     if (sign !== null) {
       const remedy = this.#settings.followsLinks

@@ -71,6 +71,8 @@ it.each([
   [{ get: '/{page}' }, [page([1]), page([2]), page([]), page([1])], ['/1', '/2', '/3', '/0']],
   [{ get: '/{page}', firstPage: 0 }, [page([1, 2]), page(null)], ['/0', '/1']],
   [{ get: '/{offset}' }, [page([1, 2]), page([])], ['/0', '/2']],
+  [{ get: '/{offset}', absent: 404 }, [page([1, 2], { totalCount: 2 }), 404], ['/0', '/2']],
+  [{ absent: 204 }, [linked(page([1, 2]), '/2'), 204], ['/', '/2']],
 ])('follows the pages of %j', async (check, script, urls) => {
   const { observe, received } = await open({ value: '$.all', ...check });
   expect((await observe(...script)).value).toEqual([1, 2]);
@@ -82,6 +84,13 @@ it.each([
   [{ get: '/{page}' }, [[1]], 'page 2 repeats an earlier page'],
   [{ get: '/{page}' }, [(response) => reply(200, [response.req.url])(response)], 'more than 1,000'],
   [{}, [linked([1], '/2'), 500], 'page 2: status 500'],
+  [{ absent: 404 }, [linked([1], '/2'), 404], 'page 2: status 404'],
+  [{ absent: 404, next: '$.c', value: '$.all' }, [page([1], { c: 'x' }), 404], 'status 404'],
+  [
+    { absent: 404, get: '/{offset}', value: '$.all' },
+    [page([1], { totalCount: 2 }), 404],
+    'totalCount is 2',
+  ],
   [{ get: '/{page}' }, [[2], [], [1]], 'add firstPage: 0'],
   [{ get: '/{offset}', value: '$.all' }, [page([1]), { message: 'busy' }], 'the field message'],
   [{ value: { css: 'td' } }, ['<td>1</td><a rel="next" href="?p=2">'], 'links to the next one'],
