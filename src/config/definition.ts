@@ -143,7 +143,7 @@ export interface ClusterDefinition {
    * slower recovery is a violation. Default: 30 s, or three times the first start if that is longer.
    */
   readonly recoverWithin?: string;
-  /** Restarts a node that exits by itself, unless its Compose service has its own policy. */
+  /** Restarts a node that exits by itself, unless its Compose service has a policy other than `no`. */
   readonly restartPolicy?: 'always' | 'on-failure';
   /** Custom faults for this system, selected with `--nemesis NAME`. */
   readonly nemeses?: readonly NemesisDefinition[];

@@ -21,6 +21,7 @@ import { checkSpares, checkVersion } from './changing-services.ts';
 import { type Lifetime, lifetimeOf, longRunning } from './jobs.ts';
 import { imageNameOf, knownServer, portName } from './known-images.ts';
 import { projectOf } from './open-project.ts';
+import { disablesRestart } from './restart-policy.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 /** `file` is where the definition stands. Throws an `InputError` that names the line. */
@@ -94,7 +95,10 @@ export function composedNodes(
       ...(absentHosts === undefined ? {} : { absentHosts }),
     },
     nodes: { default: names.length, minimum: names.length, names: (size) => only(names, size) },
-    notes: [...new Set([project, ...upgrades.values()].flatMap(({ notes }) => notes))],
+    notes: [
+      ...new Set([project, ...upgrades.values()].flatMap(({ notes }) => notes)),
+      ...restartNotes(nodeServices, definition),
+    ],
     hostNames: [...members].flatMap(([id, { node }]) => [id, ...(node.aliases ?? [])]),
     variables: [project, ...upgrades.values()].flatMap(({ variables }) => variables),
     spares: withSpares.slice(names.length),
@@ -164,6 +168,20 @@ function restartPoliciesIn(
       return restartPolicy === null ? [] : instancesOf(service).map((id) => [id, restartPolicy]);
     }),
   );
+}
+
+/** `restartPolicy` stands for a supervisor outside Compose, which `restart: "no"` does not affect. */
+function restartNotes(
+  nodes: readonly ComposeService[],
+  { restartPolicy }: SystemDefinition,
+): readonly string[] {
+  if (restartPolicy === undefined) return [];
+  return nodes
+    .filter(({ at }) => disablesRestart(at))
+    .map(
+      ({ at, name }) =>
+        `${at.place}: restartPolicy also restarts ${name}, whose service disables restarts; to report its crashes, set restart on the other services instead`,
+    );
 }
 
 function only(names: readonly NodeId[], wanted: number): readonly NodeId[] {

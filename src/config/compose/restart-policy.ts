@@ -24,6 +24,12 @@ export function readRestartPolicy(service: ComposeValue): RestartPolicy | null {
   return deployed === null ? policy : readDeployed(deployed);
 }
 
+/** Whether the service turns restarts off, instead of leaving them unspecified. */
+export function disablesRestart(service: ComposeValue): boolean {
+  const field = service.field('restart') ?? service.field('deploy')?.field('restart_policy');
+  return field != null && readRestartPolicy(service) === null;
+}
+
 function readRestart(at: ComposeValue): RestartPolicy | null {
   const [, attempts] = /^on-failure:(\d+)$/.exec(at.text()) ?? [];
   if (attempts !== undefined) return policyOf('on-failure', Number(attempts));

@@ -1,7 +1,8 @@
 // Restart policies, and the distinction between jobs and long-running services.
 
 import { expect, it } from 'vitest';
-import { implementationOf } from '../../../support/compose-services.ts';
+import { composedNodes } from '../../../../src/config/compose/composed-nodes.ts';
+import { implementationOf, writeProject } from '../../../support/compose-services.ts';
 
 const read = (services) => implementationOf({ app: {}, ...services }, ['app']);
 
@@ -67,4 +68,14 @@ it.each([
 ])('with %j, prefers the stop signal of the image: %s', (app, expected) => {
   const { processes } = read({ app }).node({ id: 'app', options: {} });
   expect(processes[0].stop.prefersImage).toBe(expected);
+});
+
+it('notes that restartPolicy overrides a disabled restart', () => {
+  const folder = writeProject({ a: { restart: 'no' }, b: {}, c: { restart: 'always' } });
+  const node = { compose: './compose.yaml', services: ['a', 'b', 'c'] };
+  const file = { path: `${folder}/ordeal.yaml`, text: '' };
+  const { notes } = composedNodes(file, node, { name: 'test', node, restartPolicy: 'always' });
+  expect(notes.filter((note) => note.includes('restartPolicy'))).toEqual([
+    expect.stringContaining('also restarts a,'),
+  ]);
 });
