@@ -17,7 +17,7 @@ import {
 } from './http-mapping.ts';
 import { httpClientSchema } from './http-schema.ts';
 import { parsePath } from './json-path.ts';
-import { namesIn } from './template.ts';
+import { isOnePlaceholder, namesIn } from './template.ts';
 
 /** A request of a workload that is looked at. */
 interface Place {
@@ -56,13 +56,24 @@ function checkForm({ where, f }: Place, request: HttpRequest): ClientProblem | n
       hint: 'use post, or remove the body',
     };
   }
-  const refusals = [request.fail ?? []].flat().flatMap((each) => Object.keys(Object(each)));
+  const fields = failFields(request);
+  const statuses = fields.flatMap(([name, value]) => (name === 'status' ? value : []));
+  const odd = statuses.find((each) => typeof each !== 'number' || each < 200 || each > 599);
+  if (odd !== undefined) {
+    const message = `${where}: fail: expected a status from 200 to 599, got ${JSON.stringify(odd)}`;
+    return { field: f, message, hint: 'for a field of the body, write its path, such as $.status' };
+  }
+  const refusals = fields.map(([name]) => name).filter((name) => name !== 'status');
   const wrong = [...pathsIn(request.value ?? '$'), ...refusals].find(
     (path) => parsePath(path.replaceAll(/[{}]/g, '')) === null,
   );
   if (wrong === undefined) return null;
   const hint = "write a path as $.value, $.items[0], $.items[*].id or $['a b']";
   return { field: f, message: `${where}: ${wrong} is not a valid JSON path`, hint };
+}
+
+function failFields({ fail = [] }: HttpRequest): readonly (readonly [string, Json])[] {
+  return [fail].flat().flatMap((each) => Object.entries<Json>(Object(each)));
 }
 
 function pathsIn(template: Json): readonly string[] {
@@ -112,7 +123,11 @@ function checkNames(
     ...['process', 'options'],
   ];
   const used = namesIn([requestTemplates(request), request.value ?? null]);
-  const strange = used.find((name) => !known.includes(name.split('.')[0] ?? ''));
+  // Braces within a longer text may be part of the server's message.
+  const compared = failFields(request).flatMap(([, value]) =>
+    typeof value === 'string' && isOnePlaceholder(value) ? namesIn(value) : [],
+  );
+  const strange = [...used, ...compared].find((name) => !known.includes(name.split('.')[0] ?? ''));
   if (strange !== undefined) {
     const message = `${where}: unknown placeholder {${strange}}`;
     return { field: f, message, hint: `valid values: ${known.map(braced).join(', ')}` };

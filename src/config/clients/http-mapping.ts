@@ -47,7 +47,10 @@ export interface HttpRequest {
   readonly ok?: number | readonly number[];
   /** Status codes that mean "no value", or `missing` for when the `value` path matches nothing. */
   readonly absent?: number | 'missing' | readonly (number | 'missing')[];
-  /** Status codes or response contents that mean "rejected": `{ $.succeeded: false }`. */
+  /**
+   * Status codes or response contents that mean "rejected": `{ $.succeeded: false }`. Contents match
+   * a 5xx response only together with its `status`.
+   */
   readonly fail?: number | JsonObject | readonly (number | JsonObject)[];
 }
 

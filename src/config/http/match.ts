@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Json, objectIn } from '../../base/json.ts';
 import { REPLACED_HEADER } from '../../base/replaced-response.ts';
 import { pathFrom, valueAt } from '../clients/json-path.ts';
-import { fill, fillText, type Scope } from '../clients/template.ts';
+import { fill, fillKnown, fillText, isOnePlaceholder, type Scope } from '../clients/template.ts';
 import type { ResponseMatch } from '../steps/definition.ts';
 import type { HttpResponse } from './send.ts';
 
@@ -16,18 +16,22 @@ export function fillMatch(match: ResponseMatch, scope: Scope): ResponseMatch {
   if (typeof match === 'number') return match;
   return Object.fromEntries(
     Object.entries(match).map(([key, template]) => {
-      const value = fill(template, scope);
+      const isText = typeof template === 'string' && !isOnePlaceholder(template);
+      const value = isText ? fillKnown(template, scope) : fill(template, scope);
       return [fillText(key, scope), value === undefined ? template : value];
     }),
   );
 }
 
-/** All fields of a condition must match. One without a status matches below `statusLimit`. */
+/**
+ * All fields of a condition must match. One without a status matches below `statusLimit`, because a
+ * server error may look like a refusal although the request took effect.
+ */
 export function matches(
   match: ResponseMatch,
   { status, headers, text }: HttpResponse,
   body: Json,
-  statusLimit = 600,
+  statusLimit = 500,
 ): boolean {
   if (headers.has(REPLACED_HEADER)) return false;
   if (typeof match === 'number') return match === status;

@@ -74,13 +74,13 @@ export function readConditions(at: LocatedValue, context: StepContext): Classify
       return { kind: 'indeterminate', code: 'no-reply', text: 'the response was cut off' };
     }
     /** 2 for a match of the body or location, 1 for one of the status alone, and 0 for none. */
-    const rank = (list: readonly ResponseMatch[], statusLimit: number): number =>
+    const rank = (list: readonly ResponseMatch[], statusLimit?: number): number =>
       list
         .filter((match) => matches(fillMatch(match, scope), http, body, statusLimit))
         .reduce<number>((best, match) => Math.max(best, detailsOf(match).length > 0 ? 2 : 1), 0);
     // A login form answers with a redirect.
     const isUsual = http.ok || (role === 'session' && (status === 302 || status === 303));
-    const [success, refusal] = [ok.length === 0 ? Number(isUsual) : rank(ok, 300), rank(fail, 500)];
+    const [success, refusal] = [ok.length === 0 ? Number(isUsual) : rank(ok, 300), rank(fail)];
     // Such a response may hold a token that has not been captured.
     const isSecret = http.ok && (role === 'session' || role === 'setup');
     if (isSecret) for (const token of tokensIn(body)) links.conceal?.(token);

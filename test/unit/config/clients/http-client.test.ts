@@ -152,6 +152,20 @@ it.each(Object.entries(cases))('%s', async (_, each) => {
   expect(sent).toEqual([each.sent]);
 });
 
+it.each([
+  [{ '$.ok': false }, 409, 'fail'],
+  [{ '$.ok': false }, 504, 'info'],
+  [{ status: 504, '$.ok': false }, 504, 'fail'],
+  [{ '$.error': 'expected {amount}' }, 200, 'fail'],
+])('fail: %j with status %d is %s', async (fail, status, type) => {
+  await using server = await serve(() => [status, { ok: false, error: 'expected {amount}' }]);
+  const client = httpClient({ register: { ...register, write: { ...register.write, fail } } });
+  expect(client.check?.(bundled.workloads.get('register') as Workload)).toBe(null);
+  const clients = clientsOf(client, { workload: 'register', address: server.address });
+  const completion = await (await clients.open()).invoke({ f: 'write', key: 'k1', value: 1 });
+  expect(completion.type).toBe(type);
+});
+
 it('ends the run where a path leads nowhere', async () => {
   await using server = await serve(() => [200, { val: 5 }]);
   const clients = clientsOf(httpClient({ register }), {
@@ -189,6 +203,8 @@ describe('a mapping that does not fit is refused before there is a run', () => {
     ],
     [{ register: { read: { gett: '/' }, write } }, 'register.read: unknown field "gett"'],
     [{ definite: 4000, register: { read, write } }, 'definite: expected at most 599'],
+    [{ register: { read, write: { ...write, fail: { status: 'no' } } } }, 'expected a status'],
+    [{ register: { read, write: { ...write, fail: { '$.a': '{ky}' } } } }, 'placeholder {ky}'],
     [undefined, 'expected an object'],
   ];
 

@@ -214,6 +214,15 @@ describe('a session', () => {
     expect(urls(received)).toEqual(['/login/1', '/7']);
   });
 
+  it('does not resend a request after a 5xx whose body matches renewOn', async () => {
+    const { act, received } = await rulesClient({
+      session: { ...session, renewOn: { contains: 'Log in' } },
+      trial: [login('trial')],
+    });
+    await act([login('a'), reply(500, 'Log in'), login('b'), 200]);
+    expect(urls(received)).toEqual(['/login/1', '/7']);
+  });
+
   it('is renewed by a condition with a placeholder', async () => {
     const { act, received } = await rulesClient({
       session: { ...session, renewOn: { '$.expired': '{t}' } },
