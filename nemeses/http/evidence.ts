@@ -1,5 +1,6 @@
 // Evidence of an HTTP fault: how many of the system's own requests got each error.
 
+import { objectIn } from '../../src/base/json.ts';
 import type {
   EvidenceCollector,
   EvidenceContext,
@@ -9,6 +10,7 @@ import type { ExchangeFault } from '../../src/runtime/abilities/exchanges.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
 import { measureExchanges } from '../connection/evidence.ts';
 import { callsText, effectText } from '../connection/words.ts';
+import { linkName } from '../parts/link-evidence.ts';
 
 export function measureErrors(
   links: readonly Link[],
@@ -34,11 +36,19 @@ export function measureErrors(
       const hits = all
         .filter(({ effective }) => effective)
         .map(({ name, measurements }) => `${hitsIn(measurements)} × ${name}`);
-      const where = links.length === 0 ? 'any link between services' : callsText(links);
+      const used = links.filter((link) =>
+        all.some(
+          ({ measurements }) => objectIn(objectIn(measurements)[linkName(link)])['seen'] !== 0,
+        ),
+      );
+      const where =
+        used.length > 0
+          ? ` on ${callsText(used)}`
+          : `: none was sent on ${callsText(links) || 'any link between nodes'}`;
       return {
         effective: hits.length > 0,
         ...(all.every(({ missed }) => missed) ? { missed: true } : {}),
-        summary: `${hits.join(', ') || 'no plain HTTP request was affected'} on ${where}`,
+        summary: `${hits.join(', ') || 'no plain HTTP request was affected'}${where}`,
         mechanism: all[0]?.mechanism || context.mechanism('break-exchanges'),
         measurements: Object.fromEntries(all.map(({ name, measurements }) => [name, measurements])),
       };

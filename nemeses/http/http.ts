@@ -7,7 +7,7 @@ import type { Link } from '../../src/runtime/faults.ts';
 import { ALL_CLIENTS } from '../../src/system/node-names.ts';
 import { callsText, effectText } from '../connection/words.ts';
 import { aimAt, linkProblems, linksAmong, type PlannedLinks } from '../parts/call-links.ts';
-import { askOf, linksFrom, sendersOf } from '../parts/links.ts';
+import { askOf, type ChosenLinks, linksFrom, sendersOf } from '../parts/links.ts';
 import { linksSchema, percentSchema } from '../parts/schemas.ts';
 import { drawWhole } from '../parts/weights.ts';
 import { httpEvidenceRules, measureErrors } from './evidence.ts';
@@ -49,7 +49,7 @@ export const http = defineNemesis<HttpFault, Params<readonly Link[]>>({
   ],
   needs: () => ['break-exchanges', 'disturb-clients'],
   resolve: ({ params: { links, errors, percent } }, view, random) => ({
-    ...aimAt(links === 'services' ? httpLinks(view) : links, view, random),
+    ...(links === 'services' ? httpLinks(view) : aimAt(links, view, random)),
     errors,
     percent,
   }),
@@ -81,12 +81,16 @@ export const http = defineNemesis<HttpFault, Params<readonly Link[]>>({
 });
 
 /** Before the first request, any link may turn out to carry HTTP. */
-function httpLinks({ nodes, stubs = [], httpCalls = [] }: ClusterView): readonly Link[] {
+function httpLinks({ nodes, stubs = [], httpCalls = [] }: ClusterView): ChosenLinks {
   const all = linksFrom(nodes, [...nodes, ...stubs]);
   const used = all.filter(({ from, to }) =>
     httpCalls.some((seen) => seen.from === from && seen.to === to),
   );
-  return used.length > 0 ? used : all;
+  if (used.length > 0) return { links: used };
+  return {
+    links: all,
+    note: 'no HTTP between nodes was observed yet; other protocols pass unchanged',
+  };
 }
 
 function exchangeFaults({ errors, percent }: Params): readonly ExchangeFault[] {

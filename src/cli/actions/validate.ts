@@ -5,7 +5,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { RECOVERY } from '../../../checkers/recovery.ts';
 import { baseName } from '../../../checkers/result-names.ts';
-import { OWN } from '../../../nemeses/index.ts';
+import { kindNamed, OWN } from '../../../nemeses/index.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { InputError, UsageError } from '../../base/errors.ts';
@@ -22,7 +22,7 @@ import { span } from '../../report/line.ts';
 import { type Finding, validationLines } from '../../report/validation.ts';
 import { secretNotes } from '../../run/secrets/known-secrets.ts';
 import { createRunDirectory, RunFile } from '../../run/stored-run.ts';
-import type { FaultRecord, RunOutcome } from '../../run/types.ts';
+import type { FaultRecord, LinkAttempts, RunOutcome } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { ignoredSettings } from '../../runtime/deployment/check-settings.ts';
 import { sharedVolumes } from '../../runtime/deployment/volumes.ts';
@@ -117,7 +117,9 @@ export async function run(
   const tried = (): Finding[] => [
     ...operationFindings(chosen, history),
     ...chances.map(
-      (chance) => changes.get(chance.name) ?? faultFinding(chance, outcome.results.faults),
+      (chance) =>
+        changes.get(chance.name) ??
+        faultFinding(chance, outcome.results.faults, httpTargets(outcome, system)),
     ),
     ...limitFindings(outcome),
     ...wrongFindings(chosen, history, outcome),
@@ -208,15 +210,27 @@ function operationFindings({ workload }: Chosen, history: History): Finding[] {
   });
 }
 
+/** The links that carried HTTP, without those of helper services, which faults do not target. */
+function httpTargets({ results }: RunOutcome, { stubs = [] }: System): readonly LinkAttempts[] {
+  const targets = [...Object.keys(results.nodes), ...stubs];
+  return (results.attempts?.links ?? []).filter(
+    ({ from, to }) => targets.includes(from) && targets.includes(to),
+  );
+}
+
 export function faultFinding(
   { name, obstacle }: NemesisChance,
   faults: readonly FaultRecord[],
+  httpLinks: readonly LinkAttempts[] = [],
 ): Finding {
   const what = `fault ${name}`;
   if (obstacle !== null)
     return { state: 'refused', what, text: obstacle.reason, hint: obstacle.remedy };
   const { evidence } = faults.find((fault) => nemesisNameOf(fault) === name) ?? {};
   if (evidence === undefined) return { state: 'wrong', what, text: 'the fault was not injected' };
+  if (evidence.missed && kindNamed(name)?.needsHttpCalls && httpLinks.length === 0) {
+    return { state: 'left out', what, text: 'no plain HTTP request between nodes was observed' };
+  }
   if (evidence.missed) {
     const hint = `the fault had no target at that time; try ordeal run --nemesis ${name}`;
     return { state: 'left out', what, text: evidence.summary, hint };

@@ -29,6 +29,13 @@ it.each([
   });
 });
 
+it('does not recommend HTTP faults if no service called another over HTTP', () => {
+  const missed = [{ kind: 'http', evidence: { missed: true, summary: 'on app → mongo' } }];
+  const finding = (links) => faultFinding({ name: 'http', obstacle: null }, missed, links);
+  expect(JSON.stringify(finding([]))).not.toMatch(/mongo|--nemesis/);
+  expect(finding([{ from: 'app', to: 'api' }]).hint).toContain('--nemesis http');
+});
+
 it('shows that the system did not recover, or that most operations failed', () => {
   const doubts = ['no-recovery', 'interrupted', 'operations-failed'].map((code) => ({
     code,

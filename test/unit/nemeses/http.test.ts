@@ -23,3 +23,25 @@ it('shrinks to fewer errors', () => {
     fault('services', before),
   ]);
 });
+
+it.each([
+  ['payments', '1 × 429 before the work on app → payments'],
+  [null, 'no plain HTTP request was affected: none was sent on app → db payments'],
+])('reports where requests were sent if the HTTP callee is %s', async (callee, summary) => {
+  const links = ['db', 'payments'].map((to) => ({ from: 'app', to }));
+  const exchanges = async ({ to }) => ({
+    seen: +(to === callee),
+    hit: +(to === callee),
+    abandoned: 0,
+  });
+  const context = { cluster: { links: { exchanges } }, mechanism: String };
+  const evidence = await http.evidence(fault(links, before).params, context).conclude();
+  expect(evidence.summary).toBe(summary);
+});
+
+it('says why it covers links that have carried no HTTP', () => {
+  const resolve = (httpCalls) =>
+    http.resolve(fault('services', before), { nodes: ['app', 'db'], httpCalls });
+  expect(resolve([]).note).toContain('no HTTP between nodes');
+  expect(resolve([{ from: 'app', to: 'db' }]).note).toBeUndefined();
+});
