@@ -69,7 +69,7 @@ function checkReads(reads: readonly Op[], history: History, options: BankOptions
     };
   }
   const accounts = new Set(options.accounts ?? Object.keys(first.value as object));
-  const total = options.total ?? sum(first.value as Balances);
+  const total = options.total ?? sum(Object.values(first.value as Balances));
   const nameOf = opNames(history);
   const anomalies: Anomaly[] = [];
   for (const op of reads) {
@@ -91,11 +91,18 @@ function isBalances(value: Json | undefined): value is Balances {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function sum(balances: Balances): number {
-  return Object.values(balances).reduce<number>(
-    (total, balance) => total + (typeof balance === 'number' ? balance : 0),
-    0,
-  );
+/** Adds the numbers as decimals, so that 0.1 + 0.2 is 0.3. */
+function sum(values: readonly Json[]): number {
+  const numbers = values.filter((value) => typeof value === 'number');
+  const total = numbers.reduce((partial, value) => partial + value, 0);
+  const places = numbers.reduce((most, value) => Math.max(most, decimalPlaces(value)), 0);
+  return places === 0 || places > 100 ? total : Number(total.toFixed(places));
+}
+
+function decimalPlaces(value: number): number {
+  if (Number.isInteger(value)) return 0;
+  const [digits = '', exponent = '0'] = String(value).split('e');
+  return (digits.split('.')[1]?.length ?? 0) - Number(exponent);
 }
 
 /** The first thing that is wrong with a read, in Jepsen's order. */
@@ -122,9 +129,9 @@ function judgeRead(
   if (missing !== undefined) return found('missing-account', `did not see account ${missing}`);
   const empty = entries.find(([, balance]) => typeof balance !== 'number');
   if (empty !== undefined) return found('no-balance', `read no balance for account ${empty[0]}`);
-  const read = sum(op.value);
+  const read = sum(Object.values(op.value));
   if (read !== total) {
-    const difference = read > total ? `${read - total} too much` : `${total - read} too little`;
+    const difference = `${Math.abs(sum([read, -total]))} too ${read > total ? 'much' : 'little'}`;
     return found('wrong-total', `read balances that add up to ${read}: ${difference}`);
   }
   const negative = entries.find(([, balance]) => (balance as number) < 0);

@@ -32,6 +32,12 @@ describe('every read must show the whole bank at one moment', () => {
     expect(await judge([start, read])).toEqual([kind]);
   });
 
+  test('fractions are added as decimals', async () => {
+    const cents = { a: 0.3, b: 0 };
+    expect(await judge([cents, { a: 0.1, b: 0.2 }])).toBe('valid');
+    expect(await judge([cents, { a: 0.3, b: 1e-9 }])).toEqual(['wrong-total']);
+  });
+
   test('a decimal that was imported as text is not a missing balance', async () => {
     const long = { a: '99999999999999999999e-19', b: 1e-19 };
     expect(await judge([long, start])).toBe('unknown');
