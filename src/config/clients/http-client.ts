@@ -161,7 +161,8 @@ function outcomeOf(
   const shown = clip(redacted(links, JSON.stringify(answer)), SHOWN_LENGTH);
   const absent = [request.absent ?? []].flat();
   const refusals = [request.fail ?? []].flat() as readonly (number | JsonObject)[];
-  if (refusals.some((each) => matches(fillMatch(each, scope), response, answer)))
+  // Unlike in steps, a body also matches a server error: released mappings rely on that.
+  if (refusals.some((each) => matches(fillMatch(each, scope), response, answer, 600)))
     return fail('refused', shown);
   if (absent.includes(status)) return nothingOf(shape);
   if (matches({ status: mapping.definite ?? [] }, response, answer))

@@ -49,7 +49,7 @@ export interface HttpRequest {
   readonly absent?: number | 'missing' | readonly (number | 'missing')[];
   /**
    * Status codes or response contents that mean "rejected": `{ $.succeeded: false }`. Contents match
-   * a 5xx response only together with its `status`.
+   * with any status, unless the condition has a `status`.
    */
   readonly fail?: number | JsonObject | readonly (number | JsonObject)[];
 }

@@ -154,8 +154,8 @@ it.each(Object.entries(cases))('%s', async (_, each) => {
 
 it.each([
   [{ '$.ok': false }, 409, 'fail'],
-  [{ '$.ok': false }, 504, 'info'],
-  [{ status: 504, '$.ok': false }, 504, 'fail'],
+  [{ '$.ok': false }, 504, 'fail'],
+  [{ status: 409, '$.ok': false }, 504, 'info'],
   [{ '$.error': 'expected {amount}' }, 200, 'fail'],
 ])('fail: %j with status %d is %s', async (fail, status, type) => {
   await using server = await serve(() => [status, { ok: false, error: 'expected {amount}' }]);
