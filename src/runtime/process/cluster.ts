@@ -15,6 +15,7 @@ import type { Messages, Reply } from '../abilities/messages.ts';
 import type { Observation } from '../abilities/observation.ts';
 import type { Processes } from '../abilities/processes.ts';
 import { initialNodes, LaunchTable } from '../deployment/launch-table.ts';
+import { Listeners } from '../lifecycle/listeners.ts';
 import { ClientLinks } from '../links/client-links.ts';
 import { MessageTrace } from '../observation/message-trace.ts';
 import { NodeEvents } from '../observation/node-events.ts';
@@ -50,9 +51,7 @@ export class ProcessCluster implements Cluster {
   readonly #nodes: ReadonlyMap<NodeId, PipedNode>;
   readonly #host: NodeHost;
   readonly #events = new NodeEvents();
-  readonly #exitCallbacks: ((exit: NodeExit) => void)[] = [];
-  /** Exits before the first callback, such as while another node is still starting. */
-  readonly #unheard: NodeExit[] = [];
+  readonly #exits = new Listeners<NodeExit>();
   #stopping = false;
 
   constructor(spec: ClusterSpec) {
@@ -129,13 +128,11 @@ export class ProcessCluster implements Cluster {
 
   #exited(exit: NodeExit): void {
     if (this.#stopping) return;
-    if (this.#exitCallbacks.length === 0) this.#unheard.push(exit);
-    for (const callback of this.#exitCallbacks) callback(exit);
+    this.#exits.send(exit);
   }
 
   onNodeExit(callback: (exit: NodeExit) => void): void {
-    this.#exitCallbacks.push(callback);
-    for (const exit of this.#unheard.splice(0)) callback(exit);
+    this.#exits.listen(callback);
   }
 
   onFailure(): void {

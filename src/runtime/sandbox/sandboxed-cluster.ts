@@ -10,6 +10,7 @@ import type { Launches } from '../abilities/launches.ts';
 import type { Links } from '../abilities/links.ts';
 import type { Processes } from '../abilities/processes.ts';
 import { type LaunchSpec, LaunchTable } from '../deployment/launch-table.ts';
+import { Listeners } from '../lifecycle/listeners.ts';
 import { ServiceControl } from '../lifecycle/service-control.ts';
 import type { Startup } from '../lifecycle/startup.ts';
 import { NodeEvents } from '../observation/node-events.ts';
@@ -42,11 +43,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   readonly #onAssertion: ClusterSpec['onAssertion'];
   readonly #secrets: ClusterSpec['secrets'];
   readonly #logs = new Map<NodeId, NodeLog>();
-  /**
-   * Exits that nobody has listened to yet: a node may stop before its cluster has been handed over.
-   */
-  #unheard: NodeExit[] = [];
-  #exitCallbacks: ((exit: NodeExit) => void)[] = [];
+  readonly #exits = new Listeners<NodeExit>();
   #failureCallbacks: ((error: Error) => void)[] = [];
   #failure: Error | null = null;
   #stopped: Promise<readonly string[]> | null = null;
@@ -108,8 +105,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
     const lastLines = this.#logs.get(node)?.lastLines().map(shown) ?? [];
     const exit = { node, reason: shown(reason), lastLines, ...(code !== undefined && { code }) };
     if (this.control.absorbs(exit)) return;
-    if (this.#exitCallbacks.length === 0) this.#unheard.push(exit);
-    for (const callback of this.#exitCallbacks) callback(exit);
+    this.#exits.send(exit);
   }
 
   /** What carries the cluster has failed: told once, since the rest follows from it. */
@@ -129,8 +125,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   }
 
   onNodeExit(callback: (exit: NodeExit) => void): void {
-    this.#exitCallbacks.push(callback);
-    for (const exit of this.#unheard.splice(0)) callback(exit);
+    this.#exits.listen(callback);
   }
 
   onFailure(callback: (error: Error) => void): void {
