@@ -10,7 +10,17 @@ import { createDemultiplexer } from './demultiplex.ts';
  * command that has a shell prints this last.
  */
 const END_MARK = '[ordeal: end of output]';
-const WITH_END_MARK = `"$@"; code=$?; printf %s '${END_MARK}'; exit $code`;
+
+/** The words are passed in variables: `pgrep -f` and `pkill -f` must not match the wrapper. */
+function withEndMark(shell: string, argv: readonly string[]): Docker.ExecCreateOptions {
+  const names = argv.map((_, index) => `_word${index}`);
+  const restore = `set -- ${names.map((name) => `"$${name}"`).join(' ')}; unset ${names.join(' ')}`;
+  const script = `${restore} _script; "$@"; code=$?; printf %s '${END_MARK}'; exit $code`;
+  return {
+    Cmd: [shell, '-c', 'eval "$_script"'],
+    Env: [`_script=${script}`, ...names.map((name, index) => `${name}=${argv[index]}`)],
+  };
+}
 
 /** Resolves to what it printed; see `Servers.execute`. */
 export async function runInside(
@@ -23,7 +33,7 @@ export async function runInside(
   const [program = ''] = argv;
   const hasShell = ['sh', '/bin/sh'].includes(program);
   const execution = await container.exec({
-    Cmd: [...(hasShell ? [program, '-c', WITH_END_MARK, program] : []), ...argv],
+    ...(hasShell ? withEndMark(program, argv) : { Cmd: [...argv] }),
     AttachStdout: true,
     AttachStderr: true,
   });

@@ -5,8 +5,8 @@ import { runInside } from '../../../../src/runtime/docker/run-inside.ts';
 
 /** Runs the command on this machine, and delivers at most `bytes` of its output. */
 function run(script, bytes = 255) {
-  const exec = async ({ Cmd: [program, ...words] }) => {
-    const { stdout, status } = spawnSync(program, words);
+  const exec = async ({ Cmd: [program, ...words], Env = [] }) => {
+    const { stdout, status } = spawnSync('env', [...Env, program, ...words]);
     const frames = [Buffer.of(1, 0, 0, 0, 0, 0, 0, stdout.length), stdout.subarray(0, bytes)];
     return {
       start: async () => Readable.from(frames),
@@ -44,4 +44,18 @@ it('gives up on a command whose time ends while the engine starts it', async () 
 it('rejects the output of a command without a shell if it ends inside a frame', async () => {
   expect(await run(['echo', '6040'])).toBe('6040\n');
   await expect(run(['echo', '6040'], 2)).rejects.toThrow('lost its output');
+});
+
+it('keeps a script out of the command line of its wrapper, where pgrep -f would match it', async () => {
+  expect(await run('exec cat /proc/$PPID/cmdline # worker')).not.toContain('worker');
+  expect(await run(['sh', '-c', 'printf "[%s]" "$@"', 'sh', '', `a='"\n$b`])).toBe(`[][a='"\n$b]`);
+});
+
+it('rejects output that ends between frames while the command still runs', async () => {
+  const exec = async () => ({
+    start: async () => Readable.from([]),
+    inspect: async () => ({ ExitCode: null }),
+  });
+  const { signal } = new AbortController();
+  await expect(runInside({ exec }, ['psql'], signal)).rejects.toThrow('lost its output');
 });
