@@ -50,6 +50,17 @@ describe('the fence', () => {
     expect(cluster.refusals.list().map(({ isOptional }) => isOptional)).toEqual([false, true]);
   });
 
+  it('refuses to read a local date in another time zone as UTC', async () => {
+    const n1 = program(`process.env.TZ = 'Asia/Tokyo';
+      const show = (read) => { try { console.log(+read()) } catch { console.log('refused') } };
+      show(() => new Date(1970, 0));
+      show(() => Date.parse('Jan 1 1970'));
+      for (const text of ['1970-01-01T00:00', '1970-01-01T00:00Z', '1970-01-01', 'text'])
+        show(() => new Date(text));`);
+    const { lines } = await simulateServers({ n1 });
+    expect(lines('n1')).toEqual(['refused', 'refused', 'refused', '0', '0', 'NaN']);
+  });
+
   it('hides a real server on the loopback interface', async () => {
     const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
     onTestFinished(() => void server.close());

@@ -2,7 +2,7 @@
 
 import { binding, type Internal, load, replace, replaceIfPresent } from '../internals.ts';
 import type { Kernel } from '../kernel.ts';
-import { withTimeZone } from './locale.ts';
+import { localTimeZone, withTimeZone } from './locale.ts';
 import {
   afterLoad,
   beforeLoad,
@@ -26,10 +26,19 @@ export function installDate(kernel: Kernel, realm: Realm): void {
   const HostDate = realm.Date;
   if (!HostDate) return;
   const now = (): number => Math.floor(kernel.wallMs());
+  const hostParse = HostDate.parse;
+  const asLocal = (time: number): number => {
+    if (!Number.isNaN(time)) localTimeZone(kernel);
+    return time;
+  };
+  const parse = (text: string): number => {
+    const zoned = withTimeZone(text);
+    return zoned === text ? hostParse(text) : asLocal(hostParse(zoned));
+  };
   const timeOf = (args: unknown[]): unknown => {
     if (args.length === 0) return now();
-    if (args.length > 1) return Reflect.apply(HostDate.UTC, HostDate, args);
-    return typeof args[0] === 'string' ? withTimeZone(args[0]) : args[0];
+    if (args.length > 1) return asLocal(Reflect.apply(HostDate.UTC, HostDate, args));
+    return typeof args[0] === 'string' ? parse(args[0]) : args[0];
   };
   const VirtualDate: DateConstructor = new Proxy(HostDate, {
     apply: () => new HostDate(now()).toString(),
@@ -37,7 +46,7 @@ export function installDate(kernel: Kernel, realm: Realm): void {
       Reflect.construct(HostDate, [timeOf(args)], target === VirtualDate ? HostDate : target),
   });
   replace(HostDate, { now });
-  wrap(HostDate, 'parse', (call, [text]) => call([withTimeZone(`${text}`)]));
+  wrap(HostDate, 'parse', (_call, [text]) => parse(`${text}`));
   replace(HostDate.prototype, { constructor: VirtualDate });
   replace(realm, { Date: VirtualDate });
 }
