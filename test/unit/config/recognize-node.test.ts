@@ -53,6 +53,12 @@ it.each([
     {},
     { file: '~/server.js' },
   ],
+  [
+    'a cleanup of the system',
+    `${COPIED}RUN rm -rf /usr/share/doc* /usr/share/man/* /tmp/* /root/.npm && ln -s /usr/share/zoneinfo/UTC /etc/localtime`,
+    {},
+    { file: '~/server.js' },
+  ],
   ['shell form', `${COPIED}cmd exec node server \\\r\n # why\r\n "a b"`, {}, { args: ['a b'] }],
   [
     'preloaded modules',
@@ -150,6 +156,11 @@ it.each([
 });
 
 it.each([
+  ...['/usr/share/app', '/development', '/tmp/build'].flatMap((home) => [
+    [`RUN writes ${home}/flag`, `FROM node\nWORKDIR ${home}\nRUN echo 1 > flag\nCOPY . .`, {}],
+    ['RUN may produce', `${COPIED.replace('/app', home)}RUN cp ${home}/a ${home}/server.js`, {}],
+  ]),
+  ['RUN may produce', `${COPIED}RUN echo 1 > /usr/share/shop/flag`, {}],
   ['RUN writes /app/flag', `${BASE}RUN echo 1 > flag\nCOPY . .`, {}],
   ['RUN writes /app/node_modules/a/b.js', `${PATCHED}COPY . .`, {}],
   [

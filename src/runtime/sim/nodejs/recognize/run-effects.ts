@@ -24,9 +24,20 @@ const BUILD =
 const FILE_TOOL = /^(rm|mv|cp|ln|touch) /;
 /** These commands write the file in their last argument. */
 const EDITOR = /^((sed|perl)( \S+)* (-\w*i|--in-place)|(patch|tee|touch|cp|mv) )/;
-/** Paths of the system or of packages, and not of the program. */
-const FOREIGN_PATH =
-  /^(\/(var\/(lib\/apt|cache|log)|tmp|dev|root\/\.|etc\/(localtime|timezone)|usr\/share|(usr\/(local\/)?)?s?bin)|~\/\.)|(^|\/)(node_modules\/?|node_modules\/\.cache|\.npmrc)$/;
+const SYSTEM_PATHS = [
+  /^\/(var\/(lib\/apt|cache|log)|tmp|dev|etc\/(localtime|timezone)|(usr\/(local\/)?)?s?bin)([/*]|$)/,
+  // Programs are also installed in /usr/share.
+  /^\/usr\/share\/(doc(-base)?|man|info|groff|lintian|locale|i18n|zoneinfo|fonts|icons|keyrings|ca-certificates)([/*]|$)/,
+  /^(\/root|~)\/\./,
+];
+const PACKAGE_PATH = /(^|\/)(node_modules\/?|node_modules\/\.cache|\.npmrc)$/;
+
+/** Whether a path belongs to the system or to packages, and not to the program. */
+function isForeign(path: string, workingDir: string): boolean {
+  if (PACKAGE_PATH.test(path)) return true;
+  const isInBuild = workingDir.startsWith('/tmp/') && path.startsWith(`${workingDir}/`);
+  return !isInBuild && SYSTEM_PATHS.some((pattern) => pattern.test(path));
+}
 
 export function effectsOf(script: string, workingDir: string): RunEffects {
   const builds: string[] = [];
@@ -35,7 +46,7 @@ export function effectsOf(script: string, workingDir: string): RunEffects {
   let installsPackages = false;
   let isOpaque = false;
   const quiet = script.replace(/\d?>>? *(&\d|[^\s;&|]+)/g, (text, target: string) =>
-    target.startsWith('&') || FOREIGN_PATH.test(target) ? '' : text,
+    target.startsWith('&') || isForeign(target, workingDir) ? '' : text,
   );
   for (const part of quiet.split(/[;&|\n]+/)) {
     const written = part.trim().replace(/^(if|then|elif|else) +/, '');
@@ -58,7 +69,8 @@ export function effectsOf(script: string, workingDir: string): RunEffects {
       builds.push(
         cwd === workingDir ? command : `(cd ${posix.relative(workingDir, cwd)} && ${command})`,
       );
-    } else isOpaque ||= !FILE_TOOL.test(command) || !paths.every((one) => FOREIGN_PATH.test(one));
+    } else
+      isOpaque ||= !FILE_TOOL.test(command) || !paths.every((one) => isForeign(one, workingDir));
   }
   return { builds, installsPackages, isOpaque, directories };
 }
@@ -78,6 +90,6 @@ export function editedFiles(script: string, workingDir: string): readonly string
     return [...redirected, ...(EDITOR.test(command) ? [last] : [])]
       .filter((path) => !/^[$~]/.test(path))
       .map((path) => posix.resolve(cwd, path))
-      .filter((path) => !FOREIGN_PATH.test(path));
+      .filter((path) => !isForeign(path, workingDir));
   });
 }
