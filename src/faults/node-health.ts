@@ -8,11 +8,6 @@ const ERRORS_LINGER_NS = 10e9;
 /** A damaged server is beyond repair after this many exits on a disk that works. */
 const DAMAGED_EXITS_MAX = 3;
 
-/** Whether a hosted node ended with Ordeal's `StorageError`. A server's log may say anything. */
-export function isRefusedSync({ reason, lastLines }: NodeExit): boolean {
-  return lastLines === undefined && /\bStorageError\b/.test(reason);
-}
-
 export class NodeHealth {
   /** It was told to die at a sync, and has not started since. */
   isDoomed = false;
@@ -74,6 +69,6 @@ export class NodeHealth {
     if (this.isDamaged) return true;
     if (this.#excusedUntil === null) return false;
     // A paused node learns of a failed sync when it resumes, however late that is.
-    return this.#excusedUntil >= now || (exit !== undefined && isRefusedSync(exit));
+    return this.#excusedUntil >= now || exit?.isRefusedSync === true;
   }
 }

@@ -165,6 +165,8 @@ export interface NodeExit {
   readonly lastLines?: readonly string[];
   /** Present where the runtime itself has damaged what the node had synced. */
   readonly isDamaged?: true;
+  /** Present if a simulated node crashed because its `storage.sync()` failed. */
+  readonly isRefusedSync?: true;
 }
 
 /**

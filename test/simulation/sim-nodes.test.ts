@@ -319,7 +319,9 @@ test('a failing disk is an error that the program sees, and a slow one takes its
   const first = await cluster.messages.connect('c1', 'n1');
   expect(await first.request({ type: 'add' }, 100)).toMatchObject({ kind: 'no-reply' });
   await sleepVirtually(cluster, 1);
-  expect(exits).toEqual([{ node: 'n1', reason: 'StorageError: disk of n1 is full' }]);
+  expect(exits).toEqual([
+    { node: 'n1', reason: 'StorageError: disk of n1 is full', isRefusedSync: true },
+  ]);
   await cluster.disks.setDisk('n2', { syncDelayMs: 500 });
   const before = cluster.clock.now();
   await count(await cluster.messages.connect('c2', 'n2'), 'add');
@@ -360,4 +362,27 @@ test('start may return a value that is not a promise, as in the other runtimes',
   const { status } = await cluster.nodeState('n1');
   await cluster.stop();
   expect(status).toBe('running');
+});
+
+test.each([
+  ['at once', 0, () => new Error('cannot save'), true],
+  ['later, with the cause', 50, (cause) => new Error('cannot save', { cause }), true],
+  ['later, for another reason', 50, () => new Error('StorageError: duplicate key'), undefined],
+])('a node that throws its own error after a failed sync: %s', async (_, ms, errorOf, expected) => {
+  const cluster = await startSimulation(({ clock, storage }) => {
+    const crash = (cause) =>
+      clock.setTimer(ms, () => {
+        throw errorOf(cause);
+      });
+    return {
+      start: () => void clock.setTimer(1_000, () => void storage.sync().catch(crash)),
+      receive: () => undefined,
+    };
+  });
+  const exits: NodeExit[] = [];
+  cluster.onNodeExit((exit) => exits.push(exit));
+  await cluster.disks.setDisk('n1', { full: true });
+  await sleepVirtually(cluster, 2_000);
+  await cluster.stop();
+  expect(exits.map((exit) => exit.isRefusedSync)).toEqual([expected]);
 });

@@ -6,7 +6,6 @@ import { checkRestarts, type RestartedNode } from '../../../checkers/restart.ts'
 import { whyUnreached } from '../../../nemeses/parts/file-evidence.ts';
 import { sleep } from '../../base/clock.ts';
 import type { FaultController } from '../../faults/controller.ts';
-import { isRefusedSync } from '../../faults/node-health.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Cluster, NodeExit } from '../../runtime/types.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -108,7 +107,7 @@ async function keepRestarting(
 
 /** A simulation profile damages disks and fails syncs outside the plan, and is never healed. */
 function blamesDisk(exit: NodeExit): boolean {
-  return exit.isDamaged === true || isRefusedSync(exit);
+  return exit.isDamaged === true || exit.isRefusedSync === true;
 }
 
 async function keepsData(cluster: Cluster, node: NodeId): Promise<boolean> {

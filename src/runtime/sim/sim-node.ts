@@ -1,8 +1,9 @@
 // A node of a simulated cluster: its disk and wall clock, which outlive its crashes, and its life,
 // which does not.
 
-import { NodeError } from '../../base/errors.ts';
+import { NodeError, StorageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
+import { causesOf } from '../../base/system-error.ts';
 import type { NodeId } from '../../node/types.ts';
 import { initialNodes, type LaunchTable } from '../deployment/launch-table.ts';
 import type { PowerFate, UnsyncedFate } from '../faults.ts';
@@ -19,6 +20,8 @@ import type { World } from './world.ts';
 
 /** How long clients take to notice a silent power loss. */
 const SILENCE_NS = 50e6;
+/** A program may report a failed sync with its own error, from a timer without a delay. */
+const REACTION_NS = 10e6;
 
 /** What a node is made of. */
 export interface NodeParts {
@@ -62,6 +65,8 @@ export class SimNode {
   #boot: Boot | null = null;
   #askedToCrash = false;
   #lives = 0;
+  /** When the program last received the error of a sync. */
+  #refusedAtNs = Number.NEGATIVE_INFINITY;
 
   constructor(id: NodeId, parts: NodeParts) {
     this.id = id;
@@ -91,6 +96,7 @@ export class SimNode {
     const launch = launches.next(this.id);
     launches.started(this.id, launch);
     const number = ++this.#lives;
+    this.#refusedAtNs = Number.NEGATIVE_INFINITY;
     const life = createLife(this.id, number, {
       world,
       launch,
@@ -103,7 +109,12 @@ export class SimNode {
       disk: this.disk,
       wall: () => this.wall.read(world.scheduler.now),
       storage: (owner) =>
-        createSimStorage(this.disk, owner, world, (fate) => this.#crashAtSync(owner, fate)),
+        createSimStorage(this.disk, owner, world, {
+          onCrash: (fate) => this.#crashAtSync(owner, fate),
+          onRefusal: () => {
+            this.#refusedAtNs = world.scheduler.now;
+          },
+        }),
       send: this.#parts.routeFrom(this.id),
       failed: (owner, cause) => this.#fail(owner, cause),
     });
@@ -179,7 +190,15 @@ export class SimNode {
     this.#parts.world.writeLog?.(this.id, 'crash', { error: reason, stack });
     this.kill(reason);
     const isDamaged = this.disk.statistics.damages.length > 0;
-    this.#parts.exited({ node: this.id, reason, ...(isDamaged && { isDamaged }) });
+    const isRefusedSync =
+      this.#parts.world.scheduler.now - this.#refusedAtNs <= REACTION_NS ||
+      [cause, ...causesOf(cause)].some((error) => error instanceof StorageError);
+    this.#parts.exited({
+      node: this.id,
+      reason,
+      ...(isDamaged && { isDamaged }),
+      ...(isRefusedSync && { isRefusedSync }),
+    });
   }
 
   #crashAtSync(life: Life, fate: UnsyncedFate): void {

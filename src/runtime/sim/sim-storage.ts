@@ -8,14 +8,18 @@ import type { Text } from './file-text.ts';
 import type { SimLife } from './sim-life.ts';
 import type { World } from './world.ts';
 
-/** Called when the disk's plan for a sync says that the node crashes there. */
-export type OnCrashAtSync = (fate: UnsyncedFate) => void;
+export interface SyncHooks {
+  /** Called when the disk's plan for a sync says that the node crashes there. */
+  readonly onCrash: (fate: UnsyncedFate) => void;
+  /** Called just before the program receives the error of a sync. */
+  readonly onRefusal: () => void;
+}
 
 export function createSimStorage(
   disk: SimDisk,
   life: SimLife,
   world: World,
-  onCrash: OnCrashAtSync,
+  { onCrash, onRefusal }: SyncHooks,
 ): Storage {
   const append = (name: string, text: Text): void => {
     if (life.mayUseStorage()) disk.change(name, { type: 'append', text });
@@ -39,16 +43,15 @@ export function createSimStorage(
         const plan = disk.planSync();
         world.scheduler.after(
           plan.delayNs,
-          new SyncEnd(disk, life, plan, { resolve, reject, onCrash }),
+          new SyncEnd(disk, life, plan, { resolve, reject, onCrash, onRefusal }),
         );
       }),
   };
 }
 
-interface SyncOutcome {
+interface SyncOutcome extends SyncHooks {
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
-  readonly onCrash: OnCrashAtSync;
 }
 
 class SyncEnd implements SimEvent {
@@ -84,6 +87,7 @@ class SyncEnd implements SimEvent {
     this.#life.noteSync(this.#plan.delayNs);
     const { resolve, reject } = this.#outcome;
     const error = this.#error;
+    if (error !== null) this.#outcome.onRefusal();
     this.#life.call(error === null ? resolve : () => reject(error));
   }
 }

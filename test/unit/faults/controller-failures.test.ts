@@ -207,12 +207,12 @@ describe('a node that cannot be started again', () => {
   });
 });
 
-it("a server's log does not excuse its crash long after a disk fault", async () => {
+it("the text of a node's error does not excuse its crash long after a disk fault", async () => {
   const stage = createStage([
     fault('f1', 'fill', ['n1'], 100, 200),
     fault('f2', 'stop', ['n2'], 20_000, 20_100),
   ]);
   await stage.carryOut();
   const exit = stage.crash('n1', 'exit code 1: StorageError: duplicate key');
-  expect(stage.controller.excuses({ ...exit, lastLines: [exit.reason] })).toBe(false);
+  expect(stage.controller.excuses(exit)).toBe(false);
 });
