@@ -5,6 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createRealClock, sleep } from '../../base/clock.ts';
 import { packageRootOf } from '../../base/node-package.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
+import { stopSignalOf } from '../deployment/stop-signal.ts';
 import { withDeadline } from '../host/with-deadline.ts';
 import type { GracefulStop, ServerProcess } from '../implementation.ts';
 import { scanLogLine } from '../observation/assertion-output.ts';
@@ -148,11 +149,11 @@ export class CommandLife {
   /** Asks each process to end, as it wants to be asked, and kills what is left after its time. */
   async terminate(): Promise<void> {
     this.#isAsked = true;
-    const leave = async ({ child, stop, ended }: Started): Promise<void> => {
-      child.kill(stop.signal as NodeJS.Signals);
+    const leave = async ({ name, child, stop, ended }: Started): Promise<void> => {
+      child.kill(stopSignalOf(stop) as NodeJS.Signals);
       // A paused one hears of it only once it goes on.
       child.kill('SIGCONT');
-      await withDeadline(ended, stop.graceMs, '').catch(() => undefined);
+      await withDeadline(ended, stop.graceMs, '').catch(() => this.end(name));
     };
     await Promise.all(this.#children.map(leave));
     await this.kill();

@@ -84,3 +84,21 @@ slowTest('keeps a sidecar down across restarts of its node', async () => {
     expect(lines('n1')).toContain('side');
   });
 });
+
+it('gives each process of a node its own grace period', async () => {
+  const saver = program(
+    'saver',
+    `setInterval(() => {}, 1000);
+     process.on('SIGTERM', () => setTimeout(console.log, 2000, process.argv[2]));`,
+  );
+  const n1 = (place) => ({
+    ...programNode(saver, {}, ['main'])(place),
+    stop: { graceMs: 1_000 },
+    sidecars: { side: programNode(saver, {}, ['side'])(place) },
+  });
+  const { lines, exits } = await simulateServers({ n1 }, async ({ cluster, sleep }) => {
+    await sleep(100);
+    await cluster.processes.terminate('n1');
+  });
+  expect([lines('n1'), exits]).toEqual([['side'], []]);
+});

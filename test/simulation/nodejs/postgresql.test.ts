@@ -97,7 +97,7 @@ describe('a stepped PostgreSQL', { timeout: 240_000 }, () => {
     expect(run.failures).toEqual([]);
   });
 
-  slowTest('initializes a data directory in a tmpfs at each start', async () => {
+  slowTest('stops by the signal of its image, and initializes a tmpfs again', async () => {
     const {
       run: _,
       ports,
@@ -107,7 +107,7 @@ describe('a stepped PostgreSQL', { timeout: 240_000 }, () => {
       ...settings,
       name: 'db',
       sources: [{ kind: 'image', name: 'postgres:15' }],
-      stop: { signal: 'SIGINT', graceMs: 0 },
+      stop: { signal: 'SIGTERM', prefersImage: true, graceMs: 1_000 },
       container: { mounts: [], tmpfs: { '/var/lib/postgresql/data': '' } },
     };
     const { lines } = await simulateServers(
@@ -117,6 +117,7 @@ describe('a stepped PostgreSQL', { timeout: 240_000 }, () => {
         await cluster.processes.kill('db');
         await cluster.processes.restart('db');
         await sleep(1_000);
+        await cluster.processes.terminate('db');
       },
       {
         implementation: { kind: 'server', node: () => ({ ports, processes: [process] }) },
@@ -124,6 +125,7 @@ describe('a stepped PostgreSQL', { timeout: 240_000 }, () => {
       },
     );
     expect(lines('db').filter((line) => /LOG: +initialized/.test(line))).toHaveLength(2);
+    expect(lines('db').join()).toContain('fast shutdown');
     expect(lines('db').join('\n')).not.toContain('ERROR');
   });
 

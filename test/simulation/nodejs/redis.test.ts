@@ -148,6 +148,15 @@ slowDescribe('a stepped Redis', { timeout: 180_000 }, () => {
     });
   });
 
+  it('saves its data at a stop signal without the SIG prefix', async () => {
+    const db = () => ({ ...redis()(), stop: { signal: 'TERM' } });
+    const { lines } = await simulateServers({ db }, async ({ cluster, sleep }) => {
+      await sleep(100);
+      await cluster.processes.terminate('db');
+    });
+    expect(lines('db').join()).toContain('DB saved on disk');
+  });
+
   it('reports a setting that Redis rejects', async () => {
     const { exits } = await simulateServers({ db: redis('--appendonly', 'maybe') });
     expect(exits[0]?.reason).toMatch(/exit code 1.*appendonly.*'yes' or 'no'/);

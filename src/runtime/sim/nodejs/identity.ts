@@ -24,7 +24,7 @@ export function localIdentity(entropy: number): ProcessIdentity {
 
 /** Undefined for a command of this machine, which never runs in a container. */
 export function containerIdentity(
-  { sources, user, container, stop }: ServerProcess,
+  { sources, user, container }: ServerProcess,
   view: ContainerView | undefined,
   hostname: string,
 ): ProcessIdentity | undefined {
@@ -45,5 +45,5 @@ export function containerIdentity(
     NODE_VERSION: process.versions.node,
     HOME: account.homedir,
   };
-  return { account, pid, parents, env, ...(stop.prefersImage && { stopSignal: view?.stopSignal }) };
+  return { account, pid, parents, env };
 }

@@ -12,9 +12,6 @@ const HARMLESS: ReadonlySet<string> = new Set([
   'SIGXFSZ',
 ]);
 
-/** Linux's signals from number 1. A worker loads this module before it may load `node:os`. */
-const NUMBERED = 'HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM'.split(' ');
-
 const SHELL = /^(sh|ash|bash|dash)$/;
 
 /** Process 1 of a container ignores each signal for which it has no handler. */
@@ -26,18 +23,9 @@ export function isFatalSignal(name: string, hasListener: boolean, pid: number): 
  * The signal that the program gets when the engine sends one to process 1, or null. A shell forwards
  * none. If the signal ends the shell, the container ends, and the kernel kills the program.
  */
-export function forwardedSignal(
-  sent: string,
-  { parents, stopSignal }: ProcessIdentity,
-): string | null {
-  const name = signalName((sent === 'SIGTERM' && stopSignal) || sent);
+export function forwardedSignal(name: string, { parents }: ProcessIdentity): string | null {
   const shell = parents.find((parent) => SHELL.test(parent.name));
   if (shell === undefined || name === 'SIGKILL') return name;
   // A shell defers SIGINT until its child has ended.
   return isFatalSignal(name, name === 'SIGINT', shell.pid) ? 'SIGKILL' : null;
-}
-
-/** Docker also accepts `int` and `2` for SIGINT. */
-function signalName(text: string): string {
-  return `SIG${NUMBERED[Number(text) - 1] ?? text.toUpperCase().replace(/^SIG/, '')}`;
 }

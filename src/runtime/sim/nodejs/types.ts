@@ -38,8 +38,6 @@ export interface ProcessIdentity {
   readonly pid: number;
   /** Its ancestors, from process 1 to its parent. */
   readonly parents: readonly { readonly name: string; readonly pid: number }[];
-  /** The signal that the engine sends in place of SIGTERM. */
-  readonly stopSignal?: string | undefined;
   /** The variables that are set unless the definition overrides them. */
   readonly env: Readonly<Record<string, string>>;
 }

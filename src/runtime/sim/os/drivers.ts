@@ -46,6 +46,7 @@ export function createDrivers({
           return { ...main, ...(origin && { origin }), ...(earlier && { earlier }) };
         },
         steps: (process) => programsOf(process).commands.length,
+        stopSignal: (process) => programsOf(process).commands[0]?.container?.stopSignal,
         start(process, context, step = 0) {
           const { commands } = programsOf(process);
           const options = step === commands.length - 1 ? { inspector } : {};

@@ -6,6 +6,7 @@ import type { NodeId } from '../../../node/types.ts';
 import type { DeployedNode } from '../../deployment/deployment.ts';
 import { hostnameOf } from '../../deployment/hostname.ts';
 import type { LaunchTable } from '../../deployment/launch-table.ts';
+import { stopSignalOf } from '../../deployment/stop-signal.ts';
 import type { ServerProcess } from '../../implementation.ts';
 import { ASSERTION_VARIABLE, reportRedirection } from '../../observation/assertion-output.ts';
 import type { NodeExit, NodeState } from '../../types.ts';
@@ -49,7 +50,8 @@ export class Machine {
   readonly #keptDown = new Set<string>();
   readonly #holds = new Set<Hold>();
   /** Not null during a graceful stop. */
-  #stopping: { readonly timer: ClockTimer; readonly done: (() => void)[] } | null = null;
+  #stopping: { readonly timers: readonly ClockTimer[]; readonly done: (() => void)[] } | null =
+    null;
   /** Counts kills, so that a kill cancels a pending boot. */
   #kills = 0;
   #incarnations = 0;
@@ -108,26 +110,30 @@ export class Machine {
     this.#running.clear();
     this.#holds.delete('pause');
     this.#parts.world.writeLog?.(this.id, 'down', { reason });
-    this.#stopping?.timer.cancel();
+    for (const timer of this.#stopping?.timers ?? []) timer.cancel();
     for (const done of this.#stopping?.done ?? []) done();
     this.#stopping = null;
   }
 
-  /** Sends each process its stop signal, and kills the rest after the grace period. */
+  /** Sends each process its stop signal, and kills it after its grace period. */
   async terminate(): Promise<void> {
     if (!this.#isUp) return this.kill();
     const { processes } = this.described;
-    const graceMs = Math.max(...processes.map(({ stop }) => stop.graceMs));
-    this.#stopping ??= {
-      timer: scheduleForHarness(this.#parts.world.scheduler, durationNs(graceMs), () =>
-        this.kill(`${this.id} did not stop within ${graceMs} ms`),
-      ),
-      done: [],
-    };
+    this.#stopping ??= { timers: processes.map((one) => this.#killAfterGrace(one)), done: [] };
     const stopped = new Promise<void>((resolve) => this.#stopping?.done.push(resolve));
     this.hold('pause', false);
-    for (const { name, stop } of processes) this.#running.get(name)?.process.signal(stop.signal);
+    for (const process of processes) {
+      const ofImage = this.installation.launcherOf(process).stopSignal?.(process);
+      this.#running.get(process.name)?.process.signal(stopSignalOf(process.stop, ofImage));
+    }
     await stopped;
+  }
+
+  #killAfterGrace({ name, stop: { graceMs } }: ServerProcess): ClockTimer {
+    return scheduleForHarness(this.#parts.world.scheduler, durationNs(graceMs), () => {
+      this.#end(name);
+      if (this.#running.size === 0) this.kill(`${this.id} did not stop within ${graceMs} ms`);
+    });
   }
 
   hold(hold: Hold, isOn: boolean): void {
@@ -148,6 +154,10 @@ export class Machine {
       return;
     }
     this.#keptDown.add(name);
+    this.#end(name);
+  }
+
+  #end(name: string): void {
     this.#running.get(name)?.end();
     this.#running.delete(name);
   }

@@ -74,6 +74,8 @@ export interface Launcher {
   identify(process: ServerProcess): JsonObject;
   /** The number of programs that the process runs in sequence, as in `a && b`. Default: 1. */
   steps?(process: ServerProcess): number;
+  /** The `STOPSIGNAL` of the process's image. */
+  stopSignal?(process: ServerProcess): string | undefined;
   /** Calls nothing in `context` that reports an end before it has returned. */
   start(process: ServerProcess, context: ProcessContext, step?: number): SimProcess;
   /** Removes everything that it created on this machine. */

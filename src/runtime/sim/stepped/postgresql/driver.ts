@@ -42,6 +42,7 @@ async function open(first: ServerProcess): Promise<Launcher> {
         postgresql: installation.version,
         initScripts: createHash('sha256').update(JSON.stringify(scripts)).digest('hex'),
       }),
+      stopSignal: () => 'SIGINT',
       start(process, context) {
         // The same binaries would run, so an upgrade would pass without being tested.
         if (imageOf(process) !== image) context.refused({ what: 'a change of the postgres image' });

@@ -69,7 +69,9 @@ export class RedisProcess implements SimProcess {
   }
 
   signal(name: string): void {
-    this.#enqueue(Frame.signal, constants.signals[name as NodeJS.Signals] ?? Number(name));
+    const signal = (constants.signals as Record<string, number>)[name];
+    if (signal === undefined) this.#context.refused({ what: `the signal ${name} for Redis` });
+    else this.#enqueue(Frame.signal, signal);
   }
 
   kill(): void {
