@@ -14,31 +14,33 @@ import { buildPayload, describeWithEngine, engine } from './support/engine.ts';
 import { specFor } from './support/spec.ts';
 
 /** Starts one node, whose container is replaced at each restart. */
-async function start(changes, settings = {}) {
+async function start(changes, settings = {}, sidecars = []) {
   const runId = newRunId();
   const name = `ordeal-test-volumes:${runId}`;
   const base = await ensureNodeImage(engine(), await buildPayload('parrot'), () => undefined);
   await withThrowaway(engine(), name, { Image: base.id }, async (container) => {
     const content = 'app2:x:1:1::/:\napp:x:1234:1234::/:\n';
     await container.putArchive(
-      packTar([{ kind: 'text', path: 'etc/passwd', mode: 0o644, content }]),
+      packTar([
+        { kind: 'text', path: 'etc/passwd', mode: 0o644, content },
+        { kind: 'directory', path: 'prepared', mode: 0o700, owner: 1234 },
+      ]),
       { path: '/' },
     );
     await commitImage(container, name, [...imageChanges(), ...changes]);
   });
   onTestFinished(() => engine().docker.getImage(name).remove());
   const node = ({ data, life }) => ({
-    processes: [
-      {
-        name: 'service',
-        sources: [{ kind: 'image', name }],
-        args: ['node', '-e', 'setInterval(() => {}, 1e6)'],
-        env: { DATA: data('state'), LIFE: String(life) },
-        files: {},
-        stop: { signal: 'SIGTERM', graceMs: 1_000 },
-        container: { capAdd: [], capDrop: [], ulimits: [], tmpfs: {}, mounts: [], ...settings },
-      },
-    ],
+    processes: [{}, ...sidecars].map((own) => ({
+      name: 'service',
+      sources: [{ kind: 'image', name }],
+      args: ['node', '-e', 'setInterval(() => {}, 1e6)'],
+      env: { DATA: data('state'), PREPARED: data('/prepared'), LIFE: String(life) },
+      files: {},
+      stop: { signal: 'SIGTERM', graceMs: 1_000 },
+      container: { capAdd: [], capDrop: [], ulimits: [], tmpfs: {}, mounts: [], ...settings },
+      ...own,
+    })),
     ports: {},
   });
   const cluster = new DockerCluster(engine(), base, new ServerImages(engine(), () => undefined), {
@@ -56,9 +58,13 @@ async function start(changes, settings = {}) {
 
 describeWithEngine("a server's volumes", () => {
   it.each(['app', '1234'])(
-    'belong to the user %s, and keep the mode that it sets',
+    'belong to the user %s, not to a sidecar, and keep their modes',
     async (user) => {
-      const { evaluate, restart } = await start([`USER ${user}`]);
+      const { evaluate, restart } = await start([`USER ${user}`], {}, [
+        { name: 'side', user: 'app2' },
+      ]);
+      if (user === 'app')
+        expect(await evaluate('fs.statSync("/prepared").mode.toString(8)')).toBe('40700\n');
       await evaluate('fs.chmodSync(process.env.DATA, 0o700)');
       await restart();
       expect(await evaluate('fs.statSync(process.env.DATA).mode.toString(8)')).toBe('40700\n');

@@ -1,11 +1,7 @@
 // Gives copied files the owners that a service would see through a bind mount of the same engine.
 
+import { type Identity, ROOT } from './image-user.ts';
 import type { TarEntry } from './tar.ts';
-
-export interface Identity {
-  readonly uid: number;
-  readonly gid: number;
-}
 
 /** How an engine presents this machine's files to a container. */
 export type FileSharing =
@@ -15,8 +11,6 @@ export type FileSharing =
   | { readonly kind: 'rootless' }
   /** An engine in a virtual machine lets the service's user write, whatever the owner is. */
   | { readonly kind: 'virtual'; readonly userOf: (path: string) => Identity };
-
-const ROOT: Identity = { uid: 0, gid: 0 };
 
 export function withOwners(
   entries: readonly TarEntry[],
@@ -31,10 +25,4 @@ export function withOwners(
     const isOpened = sharing.kind === 'virtual' && owned.kind === 'directory';
     return isOpened ? { ...owned, mode: owned.mode | 0o777 } : owned;
   });
-}
-
-/** Parses `1000` or `1000:100`. A name, which only the image can resolve, counts as root. */
-export function identityOf(user: string): Identity {
-  const [, uid, gid] = /^(\d+)(?::(\d+)|:.*)?$/.exec(user) ?? [];
-  return uid === undefined ? ROOT : { uid: Number(uid), gid: Number(gid ?? 0) };
 }

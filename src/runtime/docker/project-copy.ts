@@ -5,16 +5,19 @@ import { existsSync, realpathSync } from 'node:fs';
 import type Docker from 'dockerode';
 import type { DataDirectory } from '../disk/server-disks.ts';
 import type { ServerMount, ServerProcess } from '../implementation.ts';
+import { readContainerFile } from './container-file.ts';
 import { copyRoots, listCopiedFiles, pathInCopy } from './copied-files.ts';
-import { type FileSharing, type Identity, identityOf, withOwners } from './copy-owners.ts';
+import { type FileSharing, withOwners } from './copy-owners.ts';
 import { createContainer } from './create-container.ts';
 import { call, type Engine } from './engine.ts';
+import { type Identity, identityOf, ROOT } from './image-user.ts';
 import { type Labels, PART_LABEL } from './labels.ts';
 import { inBaseImage } from './node-program.ts';
 import type { Resources } from './resources.ts';
 import type { ServerImages } from './server-image.ts';
 import { findSharedPaths } from './shared-files.ts';
 import { packTar } from './tar.ts';
+import { withThrowaway } from './throwaway.ts';
 
 export interface ProjectCopy {
   /** The name of the volume that holds it. */
@@ -145,12 +148,12 @@ function stagingSpec({ name, labels, imageId }: ProjectCopyParts): Docker.Contai
 }
 
 async function sharingOf(
-  { engine, images }: ProjectCopyParts,
+  parts: ProjectCopyParts,
   roots: readonly string[],
   processes: readonly ServerProcess[],
   sourceOf: SourceOf,
 ): Promise<FileSharing> {
-  const info = (await call('querying engine information', engine.docker.info())) as {
+  const info = (await call('querying engine information', parts.engine.docker.info())) as {
     readonly SecurityOptions?: readonly string[] | null;
     readonly OperatingSystem?: string;
   };
@@ -162,8 +165,10 @@ async function sharingOf(
   for (const one of processes) {
     // A read-only file may be readable by its owner alone, as secrets are.
     const owned = mountsOf(one).filter((mount) => isWritable(mount) || mount.path !== undefined);
-    for (const source of owned.flatMap((mount) => sourceOf(mount) ?? [])) {
-      const user = identityOf(one.user ?? (await images.of(one)).user);
+    const sources = owned.flatMap((mount) => sourceOf(mount) ?? []);
+    if (sources.length === 0) continue;
+    const user = await userOf(one, parts);
+    for (const source of sources) {
       if (user.uid !== 0) owners.push({ path: pathInCopy(roots, source) ?? '', user });
     }
   }
@@ -171,7 +176,19 @@ async function sharingOf(
   owners.sort((a, b) => b.path.length - a.path.length);
   return {
     kind: 'virtual',
-    userOf: (path) =>
-      owners.find((owner) => `${path}/`.startsWith(`${owner.path}/`))?.user ?? identityOf(''),
+    userOf: (path) => owners.find((owner) => `${path}/`.startsWith(`${owner.path}/`))?.user ?? ROOT,
   };
+}
+
+async function userOf(
+  described: ServerProcess,
+  { engine, images, labels }: ProjectCopyParts,
+): Promise<Identity> {
+  return identityOf(described.user ?? (await images.of(described)).user, async (path) => {
+    const { id, name } = await images.of(described);
+    const what = `reading ${path} of ${name}`;
+    return withThrowaway(engine, what, { Image: id, Cmd: ['true'], Labels: labels }, (container) =>
+      call(what, readContainerFile(container, path)),
+    );
+  });
 }

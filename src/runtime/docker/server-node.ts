@@ -80,7 +80,6 @@ export class ServerNode implements ClusterNode, StartingService {
   readonly #imageVolumes = new Map<string, readonly string[]>();
   readonly #owners = new VolumeOwners();
   #lives = 0;
-  #graceMs = 0;
   #ports: ServerDescription['ports'];
   #processes: ServerDescription['processes'] = [];
   /** Names of processes that are to stay down. */
@@ -122,7 +121,6 @@ export class ServerNode implements ClusterNode, StartingService {
     const described = this.#describe(launch, this.#lives);
     this.#ports = described.ports;
     this.#processes = described.processes;
-    this.#graceMs = Math.max(...described.processes.map(({ stop }) => stop.graceMs));
     const text = JSON.stringify([described.processes, described.directories]);
     const make = (): Promise<void> => this.#make(described);
     if (text !== this.#made) await (disks?.setUp(this.id, make) ?? make());
@@ -182,25 +180,26 @@ export class ServerNode implements ClusterNode, StartingService {
   async #make({ processes, directories }: DeployedNode): Promise<void> {
     const { place, images, resources, copy } = this.#parts;
     await Promise.all(this.#containers.map((container) => container.remove()));
-    this.#containers = await Promise.all(
-      processes.map(async (process, index) => {
-        const image = await images.of(process);
-        this.#images.add(image.id);
-        reportRedirection(customAssertionPath(process, image), this.log.reportAssertion);
-        const name = index === 0 ? place.containerName : `${place.containerName}-${process.name}`;
-        const mounts = process.container?.mounts ?? [];
-        const taken = new Set(mounts.map(({ target }) => target));
-        // What an image keeps outlives a kill only in a volume of the run.
-        const kept = [...(this.#imageVolumes.get(process.name) ?? []), ...image.volumes];
-        this.#imageVolumes.set(process.name, [...new Set(kept)]);
-        const folders = [...new Set([...directories, ...kept])].filter((one) => !taken.has(one));
-        for (const { volume } of mountsOf(this.id, process, folders)) {
-          const volumeName = engineVolume(place, volume);
-          if (volumeName !== null) resources.note('volume', volumeName);
-        }
-        return this.#makeContainer({ name, process, image, folders, copy });
-      }),
-    );
+    const containers: NodeContainer[] = [];
+    // In order, so that the main process gets the volumes that it shares with its sidecars.
+    for (const [index, process] of processes.entries()) {
+      const image = await images.of(process);
+      this.#images.add(image.id);
+      reportRedirection(customAssertionPath(process, image), this.log.reportAssertion);
+      const name = index === 0 ? place.containerName : `${place.containerName}-${process.name}`;
+      const mounts = process.container?.mounts ?? [];
+      const taken = new Set(mounts.map(({ target }) => target));
+      // What an image keeps outlives a kill only in a volume of the run.
+      const kept = [...(this.#imageVolumes.get(process.name) ?? []), ...image.volumes];
+      this.#imageVolumes.set(process.name, [...new Set(kept)]);
+      const folders = [...new Set([...directories, ...kept])].filter((one) => !taken.has(one));
+      for (const { volume } of mountsOf(this.id, process, folders)) {
+        const volumeName = engineVolume(place, volume);
+        if (volumeName !== null) resources.note('volume', volumeName);
+      }
+      containers.push(await this.#makeContainer({ name, process, image, folders, copy }));
+    }
+    this.#containers = containers;
   }
 
   async #makeContainer(made: ServerContainer): Promise<NodeContainer> {
@@ -248,7 +247,9 @@ export class ServerNode implements ClusterNode, StartingService {
   }
 
   async terminate(): Promise<void> {
-    await Promise.all(this.#containers.map((container) => container.terminate(this.#graceMs)));
+    await Promise.all(
+      this.#processes.map(({ stop }, index) => this.#containers[index]?.terminate(stop.graceMs)),
+    );
   }
 
   async pause(): Promise<void> {

@@ -64,6 +64,15 @@ export async function firstFileOf(archive: Buffer): Promise<Buffer | null> {
   return null;
 }
 
+/** The user id of the first entry. Closes the stream without reading the rest. */
+export async function firstOwnerOf(archive: NodeJS.ReadableStream): Promise<number> {
+  const entries = extract();
+  // The loop reports a failure of either stream.
+  pipeline(archive, entries).catch(() => undefined);
+  for await (const { header } of entries) return header.uid ?? 0;
+  return 0;
+}
+
 /** A generator, so that no file is opened before the archive is read. */
 async function* chunks(entries: readonly TarEntry[]): AsyncGenerator<unknown> {
   const archive = pack();

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import {
   chmodSync,
   mkdirSync,
@@ -8,11 +9,14 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { extract } from 'tar-stream';
 import { describe, expect, it } from 'vitest';
 import { copyRoots, listCopiedFiles } from '../../../../src/runtime/docker/copied-files.ts';
-import { identityOf, withOwners } from '../../../../src/runtime/docker/copy-owners.ts';
+import { withOwners } from '../../../../src/runtime/docker/copy-owners.ts';
 import { copyProject } from '../../../../src/runtime/docker/project-copy.ts';
 import { Resources } from '../../../../src/runtime/docker/resources.ts';
+import { packTar } from '../../../../src/runtime/docker/tar.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { startFakeEngine } from './support/fake-engine.ts';
 
@@ -88,8 +92,8 @@ describe('the owners in a copy', () => {
   it.each([
     [{ kind: 'direct' }, 0o755, 501, 20],
     [{ kind: 'rootless' }, 0o755, 0, 0],
-    [{ kind: 'virtual', userOf: () => identityOf('1000:100') }, 0o777, 1000, 100],
-    [{ kind: 'virtual', userOf: () => identityOf('node') }, 0o777, 0, 0],
+    [{ kind: 'virtual', userOf: () => ({ uid: 1000, gid: 100 }) }, 0o777, 1000, 100],
+    [{ kind: 'virtual', userOf: () => ({ uid: 0, gid: 0 }) }, 0o777, 0, 0],
   ])('are those of a bind mount: %o', (sharing, folderMode, uid, gid) => {
     expect(ownersFor(sharing)).toEqual([
       [folderMode, uid, gid],
@@ -113,6 +117,26 @@ describe('copying', () => {
     fake.close();
     return { outcome, requests: fake.requests };
   }
+
+  it('gives the files to a named user on Docker Desktop', async () => {
+    const content = 'node:x:1000:100::/:';
+    const passwd = await text(packTar([{ kind: 'text', path: 'passwd', mode: 0o644, content }]));
+    const archive = extract();
+    const entry = once(archive, 'entry');
+    const fake = await startFakeEngine(({ method, path, body }) => {
+      if (path === '/version') return undefined;
+      if (path === '/containers/create') return [201, { Id: 'one' }];
+      if (method === 'PUT') archive.end(Buffer.from(body, 'latin1'));
+      return [200, path.endsWith('/archive') ? passwd : { OperatingSystem: 'Docker Desktop' }];
+    });
+    const engine = await fake.open();
+    const images = { of: async () => ({ id: 'image', user: 'node' }) };
+    const mounts = [{ target: '/a', copyOf: join(project('a'), 'a') }];
+    await copyProject({ engine, images, resources: new Resources(engine), name: 'copy' }, [
+      { sources: [], container: { mounts } },
+    ]).finally(fake.close);
+    expect((await entry)[0]).toMatchObject({ uid: 1000, gid: 100 });
+  });
 
   it('refuses 50 GB before the engine is asked for anything', async () => {
     const folder = project('data/huge.img');
