@@ -23,7 +23,7 @@ const SHORT = [
   '--concurrency',
   '2',
 ];
-const ENV = { SET_GREETING: 'hello' };
+const ENV = { SET_GREETING: 'hello', TZ: 'Asia/Tokyo' };
 
 function project() {
   const folder = temporaryFolder('simulated-set');
@@ -57,7 +57,7 @@ describe('a simulated server with a client and hooks', () => {
     const kinds = results.faults.map(({ kind }: { kind: string }) => kind);
     expect(new Set(kinds)).toEqual(new Set(['own', 'clock']));
     expect(results.nodes.n1.details).toEqual({
-      flags: ['hello'],
+      flags: ['hello2020'],
       host: expect.stringMatching(/^10\./),
     });
     expect(stored('metrics.jsonl')).toContain('flags');

@@ -7,7 +7,8 @@ import { SystemServer } from './system-server.ts';
 const { channel } = new SystemServer(
   (origin, workload) => {
     // Set only now, so that variables such as NODE_OPTIONS do not affect Node.js itself.
-    Object.assign(process.env, origin.env);
+    // The simulator has only UTC, whatever the time zone of this machine.
+    Object.assign(process.env, origin.env, { TZ: 'UTC' });
     return reopenSystem(origin, workload);
   },
   (message) => process.send?.(message),

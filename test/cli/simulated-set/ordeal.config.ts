@@ -8,6 +8,8 @@ async function get<T>(links: Links, path: string, signal: AbortSignal): Promise<
 }
 
 const greeting = process.env['SET_GREETING'] ?? 'unset';
+// Local time must work under any TZ of this machine.
+const year = new Date(2020, 0).getFullYear();
 
 const plain = defineSystem({
   name: 'plain',
@@ -26,7 +28,7 @@ const plain = defineSystem({
 const hooked = defineSystem({
   ...plain,
   name: 'hooked',
-  setup: (cluster, signal) => get(cluster, `raise/${greeting}`, signal),
+  setup: (cluster, signal) => get(cluster, `raise/${greeting}${year}`, signal),
   status: async (node, signal) => ({
     role: 'node',
     details: { flags: await get<string[]>(node, 'flags', signal), host: node.host() },
