@@ -1,11 +1,8 @@
-// npm's `prepack`, `prepare` and `postpack` scripts.
+// npm's `prepare` and `postpack` scripts.
 //
 // npm runs `prepare` after `npm ci` in a checkout, for `npm pack`, and when a project installs
 // Ordeal from git (where `prepack` never runs). A checkout needs only dist/. A package also needs
 // the type declarations, which take several times as long, and ships no source maps.
-//
-// npm 11 warns about a `prepare` script in an installed tarball, although it never runs it there.
-// So `npm pack` renames that script in package.json, from the end of the build until `postpack`.
 import { execFileSync } from 'node:child_process';
 import {
   appendFileSync,
@@ -20,33 +17,15 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const PACKED_PREPARE = 'prepare:renamed-by-npm-pack';
-
 const root = fileURLToPath(new URL('..', import.meta.url));
 process.chdir(root);
 
-// A failed `npm pack` never reaches `postpack`, so the next `prepack` restores the name too.
-if (process.argv[2] === 'prepack') renameScript(PACKED_PREPARE, 'prepare');
-else if (process.argv[2] === 'postpack') {
-  renameScript(PACKED_PREPARE, 'prepare');
-  linkSourceMaps();
-} else if (isInstallInCheckout()) node(['scripts/build.mjs']);
+if (process.argv[2] === 'postpack') linkSourceMaps();
+else if (isInstallInCheckout()) node(['scripts/build.mjs']);
 else {
   // With this command name, the build does not link its files to their source maps.
   node(['scripts/build.mjs'], { npm_command: 'pack' });
   emitTypes();
-  if (willRunPostpack()) renameScript('prepare', PACKED_PREPARE);
-}
-
-/** With `--ignore-scripts`, older versions of npm run `prepare`, but not `postpack`. */
-function willRunPostpack() {
-  return process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts !== 'true';
-}
-
-function renameScript(from, to) {
-  const text = readFileSync('package.json', 'utf8');
-  const renamed = text.replace(`"${from}":`, `"${to}":`);
-  if (renamed !== text) writeFileSync('package.json', renamed);
 }
 
 /** False for `npm pack`, and when the project that npm works on is another one. */

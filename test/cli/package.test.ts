@@ -183,12 +183,6 @@ describe('the tarball', () => {
     expect(naming).toEqual([]);
   });
 
-  it('has no script that npm would ask the user to allow', () => {
-    const { scripts } = JSON.parse(installed('package.json')) as { readonly scripts: object };
-    const installScript = /^(?:prepare|preinstall|install|postinstall)$/;
-    expect(Object.keys(scripts).filter((name) => installScript.test(name))).toEqual([]);
-  });
-
   it('leaves the checkout as it was', () => {
     for (const path of ['package.json', 'dist/linearizable.mjs', 'dist/cli.mjs']) {
       const after = readFileSync(join(checkout, path), 'utf8');
