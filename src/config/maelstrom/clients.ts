@@ -4,6 +4,7 @@
 import type { Append, Read, Write } from '../../../workloads/client-parts.ts';
 import type { WorkloadClients } from '../../../workloads/client-types.ts';
 import type { Json } from '../../base/json.ts';
+import { clip } from '../../base/text.ts';
 import type { Body } from '../../node/types.ts';
 import { fail } from '../../system/outcome.ts';
 import type { ClientLinks } from '../definition.ts';
@@ -25,16 +26,30 @@ export const workloadsByName = {
 
 export const maelstromWorkloads = Object.values(workloadsByName);
 
+const SHOWN_LENGTH = 200;
+
 /** Asks for something, and takes one field of the answer. */
 type Take = <T>(body: Body, field: string, fits: (value: unknown) => boolean) => Promise<T>;
 
-export function maelstromClient({ request }: Pick<ClientLinks, 'request'>) {
+export function maelstromClient(links: Pick<ClientLinks, 'request' | 'run'>) {
+  /** Makes the run `unknown`: the checkers cannot see what is wrong with such a reply. */
+  const reportViolation = (reply: Json, expected: string): void =>
+    links.run.misspoke(
+      `a node replied with ${clip(JSON.stringify(reply), SHOWN_LENGTH)}; expected ${expected}`,
+    );
+  const request = async (body: Body): Promise<Body> => {
+    const reply = await links.request(body);
+    if (reply.type !== `${body.type}_ok`) reportViolation(reply, `${body.type}_ok`);
+    return reply;
+  };
   const take: Take = async <T>(body: Body, field: string, fits: (value: unknown) => boolean) => {
     const reply = await request(body);
     const value = reply[field];
     if (fits(value)) return value as T;
-    const wanted = `expected ${body.type}_ok with ${field}`;
-    throw new Error(`the answer was ${JSON.stringify(reply)}; ${wanted}`);
+    const wanted = `${body.type}_ok with ${field}`;
+    // Go encodes an empty map as null, which fails only that operation in Maelstrom.
+    if (value !== null) reportViolation(reply, wanted);
+    throw new Error(`the answer was ${JSON.stringify(reply)}; expected ${wanted}`);
   };
   const tell = async (body: Body): Promise<void> => void (await request(body));
   const readList = async (field: string) =>
@@ -45,8 +60,10 @@ export function maelstromClient({ request }: Pick<ClientLinks, 'request'>) {
   };
   /** Keys are numbers on the wire. */
   const transact = async <Part extends Read | Append | Write>(parts: readonly Part[]) => {
-    const txn = parts.map(([f, key, value]): Json => [f, numberOf(key), value]);
-    const done = await take<readonly Json[][]>({ type: 'txn', txn }, 'txn', isList);
+    const txn = parts.map(([f, key, value]): Json[] => [f, numberOf(key), value]);
+    const done = await take<readonly Json[][]>({ type: 'txn', txn }, 'txn', isListOfLists);
+    if (outlineOf(done) !== outlineOf(txn))
+      reportViolation(done, `the micro-operations of ${JSON.stringify(txn)}`);
     return done.map(([f, , value], place) => [f, parts[place]?.[1], value ?? null]) as never;
   };
   return {
@@ -86,6 +103,11 @@ export function maelstromClient({ request }: Pick<ClientLinks, 'request'>) {
     'list-append': { txn: (parts) => transact(parts) },
     'rw-register': { txn: (parts) => transact(parts) },
   } satisfies Pick<WorkloadClients, (typeof maelstromWorkloads)[number] & keyof WorkloadClients>;
+}
+
+/** A transaction without the results of its reads. */
+function outlineOf(txn: readonly Json[][]): string {
+  return txn.map(([f, key, value]) => (f === 'r' ? [f, key] : [f, key, value])).join(' ');
 }
 
 type Offsets = Record<string, number>;
@@ -147,6 +169,7 @@ function numberOf(key: string): number {
 
 const isNumber = (value: unknown): boolean => typeof value === 'number';
 const isList = (value: unknown): boolean => Array.isArray(value);
+const isListOfLists = (value: unknown): boolean => Array.isArray(value) && value.every(isList);
 /** Go encodes a nil slice as null, and Maelstrom accepts that for a list. */
 const isListOrNull = (value: unknown): boolean => value === null || isList(value);
 const isObject = (value: unknown): boolean =>

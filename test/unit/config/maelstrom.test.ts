@@ -32,14 +32,29 @@ describe('topologies', () => {
 describe('a client', () => {
   const clientOf = (answer: (body: Body) => Body) => {
     const asked: Body[] = [];
+    const violations = [];
     const client = maelstromClient({
+      run: { misspoke: (text) => violations.push(text) },
       async request(body) {
         asked.push(body);
         return answer(body);
       },
     });
-    return { client, asked };
+    return { client, asked, violations };
   };
+
+  it.each([
+    [{ type: 'txn_ok', txn: [['append', 3, 4]] }, null],
+    [{ type: 'banana', txn: [['append', 3, 4]] }, 'expected txn_ok'],
+    [{ type: 'txn_ok' }, 'expected txn_ok with txn'],
+    [{ type: 'txn_ok', txn: [7] }, 'expected txn_ok with txn'],
+    [{ type: 'txn_ok', txn: [['append', 999, 4]] }, 'expected the micro-operations'],
+    [{ type: 'txn_ok', txn: [] }, 'expected the micro-operations'],
+  ])('checks the reply %j against the protocol', async (reply, problem) => {
+    const { client, violations } = clientOf(() => reply);
+    await client['list-append'].txn([['append', 'k3', 4]]).catch(() => undefined);
+    expect(violations).toEqual(problem === null ? [] : [expect.stringContaining(problem)]);
+  });
 
   it('has every workload that is offered', () => {
     const { client } = clientOf((body) => body);
