@@ -3,7 +3,9 @@
 
 import { readdirSync, rmdirSync } from 'node:fs';
 import { messageOf } from '../base/errors.ts';
+import { count, formatNumber } from '../base/text.ts';
 import type { FaultGroup } from '../run/points/types.ts';
+import type { RunObserver } from '../run/types.ts';
 import { Confirmer } from './confirmer.ts';
 import { GroupSweep } from './group-sweep.ts';
 import { planSweep, type SweepRequest } from './plan-sweep.ts';
@@ -42,8 +44,12 @@ export async function performRuns(state: SweepState): Promise<void> {
 
 /** This run is also the control: if it fails, no later failure can be blamed on a fault. */
 async function discover(state: SweepState): Promise<void> {
-  state.report('finding the points');
-  const run = await state.runs.run('control', () => state.exploringSpec(null, 0, DISCOVERY_MS));
+  state.report('finding the points: starting the cluster');
+  const run = await state.runs.run(
+    'control',
+    () => state.exploringSpec(null, 0, DISCOVERY_MS),
+    discoveryProgress(state),
+  );
   if (run === null) return;
   const { verdict, doubts, explored } = run.results;
   if (verdict === 'invalid')
@@ -51,6 +57,24 @@ async function discover(state: SweepState): Promise<void> {
   else if (verdict === 'unknown') state.obstacles = doubts.map(({ text }) => text);
   else if (explored?.isComplete) state.learned = explored.learned;
   state.save();
+}
+
+/** The run may still rename its points, so the ledger gets them only at its end. */
+function discoveryProgress(state: SweepState): RunObserver {
+  let found = 0;
+  let operations = 0;
+  return {
+    explored: ({ points }) => {
+      found = points.length;
+    },
+    op: ({ type, process }) => {
+      if (type === 'invoke' || process === 'nemesis') return;
+      operations++;
+      state.report(
+        `finding the points: ${formatNumber(found)} after ${count(operations, 'operation')}`,
+      );
+    },
+  };
 }
 
 /** One group may find points of another that has already finished. */

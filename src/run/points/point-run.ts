@@ -53,6 +53,7 @@ export class PointRun {
   readonly #explorers: readonly Explorer[];
   #symptoms: SymptomWatch | null = null;
   #startMs = 0;
+  #announcedPoints = 0;
   #isComplete = false;
 
   constructor(session: PointSession, kinds: readonly PointKind[]) {
@@ -72,6 +73,10 @@ export class PointRun {
 
   op(op: Op): void {
     for (const explorer of this.#explorers) explorer.op?.(op);
+    const points = this.session.table?.size ?? 0;
+    if (this.session.spec.exploration?.group !== null || points === this.#announcedPoints) return;
+    this.#announcedPoints = points;
+    this.#announce();
   }
 
   noteReady(): void {
@@ -120,7 +125,7 @@ export class PointRun {
       await (isDiscovery ? explorer.discover(driving) : explorer.explore(driving));
   }
 
-  /** Lets the sweep begin its confirmations while this run continues. */
+  /** Lets the sweep show progress and begin its confirmations while this run continues. */
   #announce(): void {
     const { observer } = this.session.dependencies;
     const explored = this.#explored(false);
