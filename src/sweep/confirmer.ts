@@ -9,7 +9,7 @@ import { violationsOf } from '../run/signature.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { SweepState } from './state.ts';
 import { INCONCLUSIVE } from './suspicions.ts';
-import { areRelated, clausesOf } from './violations.ts';
+import { areRelated } from './violations.ts';
 
 /** The least time that a run has to reach its points. */
 const REACH_MS = 30_000;
@@ -126,7 +126,7 @@ export class Confirmer {
     const faults = state.ledger.chainOf(key);
     const isQuiet = state.ledger.needsPatience(key);
     const run = await state.runs.run('confirm', () => {
-      state.report(`confirming: ${clausesOf(faults)}`);
+      state.report(`confirming: ${state.ledger.labels.faults(...faults)}`);
       return this.#specOf(faults, isQuiet);
     });
     if (run === null || run.results.faults.length < faults.length) return null;

@@ -3,12 +3,14 @@
 import type { PointEffect, PointFault } from '../faults/vocabulary/point.ts';
 import { combined, groupOf, isSelected, keyOf } from '../run/points/selection.ts';
 import type { Explored, FaultGroup, PointSelection, SeenPoint } from '../run/points/types.ts';
+import { PointLabels } from './point-labels.ts';
 import type { SweptPoint, TrialStatus } from './types.ts';
 
 export class Ledger {
   readonly #selection: PointSelection;
   readonly #points = new Map<string, SeenPoint>();
   readonly #statuses = new Map<string, TrialStatus>();
+  #labels: PointLabels | null = null;
 
   constructor(selection: PointSelection, stored: readonly SweptPoint[] = []) {
     this.#selection = selection;
@@ -26,7 +28,13 @@ export class Ledger {
     return [...this.#points.values()];
   }
 
+  get labels(): PointLabels {
+    this.#labels ??= new PointLabels(this.points);
+    return this.#labels;
+  }
+
   add({ points }: Pick<Explored, 'points'>): void {
+    this.#labels = null;
     for (const seen of points)
       this.#points.set(seen.point.id, combined(this.#points.get(seen.point.id), seen));
   }

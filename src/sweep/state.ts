@@ -1,6 +1,5 @@
 // The state that the parts of a sweep share, and its results so far.
 
-import { faultText } from '../../nemeses/parts/point-words.ts';
 import { hostMonotonicMs } from '../base/clock.ts';
 import { count } from '../base/text.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
@@ -13,7 +12,7 @@ import type { PlannedSweep } from './plan-sweep.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
 import { SweepRuns } from './sweep-runs.ts';
 import type { SweepObserver, SweepResults, SweepViolation } from './types.ts';
-import { clausesOf, Violations } from './violations.ts';
+import { Violations } from './violations.ts';
 
 /** The time limit applies only between simulated runs, so they are kept short. */
 const SIMULATED_FAULTS_MAX = 100;
@@ -51,7 +50,7 @@ export class SweepState {
     this.reasons = new Set(stored?.resume?.reasons);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
     this.ledger = new Ledger(selection, stored?.points);
-    this.violations = new Violations(stored?.violations ?? [], () => this.#elapsedMs);
+    this.violations = new Violations(stored?.violations ?? [], this.ledger, () => this.#elapsedMs);
     this.runs = new SweepRuns(
       {
         ...sweep,
@@ -125,12 +124,12 @@ export class SweepState {
 
   noteInjected(fault: PointFault): void {
     this.#injected.add(keyOf(fault));
-    this.report(faultText(fault));
+    this.report(this.ledger.labels.faults(fault));
   }
 
   noteInconclusive(key: string, why: string): void {
     this.ledger.settle(key, 'inconclusive');
-    const text = `inconclusive if ${clausesOf(this.ledger.chainOf(key))}: ${why}`;
+    const text = `inconclusive if ${this.ledger.labels.faults(...this.ledger.chainOf(key))}: ${why}`;
     this.#inconclusive.set(key, text);
     this.#observer.warning?.(text);
   }

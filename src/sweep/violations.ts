@@ -1,6 +1,5 @@
 // The distinct violations of a sweep. Each invalid run counts, even if no single fault explains it.
 
-import { faultText } from '../../nemeses/parts/point-words.ts';
 import { objectIn } from '../base/json.ts';
 import { count } from '../base/text.ts';
 import {
@@ -11,7 +10,9 @@ import {
 } from '../faults/vocabulary/point.ts';
 import type { CallSite } from '../run/origin.ts';
 import { callKey } from '../run/points/calls/call-names.ts';
+import { keyOf } from '../run/points/selection.ts';
 import { violationsOf } from '../run/signature.ts';
+import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import type { SweepViolation } from './types.ts';
 
@@ -24,8 +25,10 @@ export class Violations {
   /** By signature, the invalid run with the fewest faults. */
   readonly #observed = new Map<string, { violation: SweepViolation; faults: number }>();
   readonly #elapsedMs: () => number;
+  readonly #ledger: Ledger;
 
-  constructor(stored: readonly SweepViolation[], elapsedMs: () => number) {
+  constructor(stored: readonly SweepViolation[], ledger: Ledger, elapsedMs: () => number) {
+    this.#ledger = ledger;
     this.#elapsedMs = elapsedMs;
     this.#confirmed = stored.filter(({ isConfirmed }) => isConfirmed);
     for (const violation of stored.filter(({ isConfirmed }) => !isConfirmed))
@@ -47,7 +50,7 @@ export class Violations {
       faults.length === 0
         ? 'without any fault'
         : faults.length <= FAULTS_LISTED_MAX
-          ? `in a run in which ${clausesOf(faults)}`
+          ? `in a run in which ${this.#ledger.labels.faults(...faults)}`
           : `in a run with ${count(faults.length, 'fault')}`;
     for (const violation of this.#describe(run, faults, condition)) {
       const known = this.#observed.get(violation.signature);
@@ -62,7 +65,7 @@ export class Violations {
     faults: readonly PointFault[],
     site?: CallSite,
   ): readonly SweepViolation[] {
-    const fresh = this.#describe(run, faults, `if ${clausesOf(faults)}`)
+    const fresh = this.#describe(run, faults, `if ${this.#ledger.labels.faults(...faults)}`)
       .filter(({ signature }) => !this.addSimilar(signature, faults.at(-1) as PointFault))
       .map((violation) => ({ ...violation, isConfirmed: true, ...(site && { site }) }));
     this.#confirmed.push(...fresh);
@@ -87,7 +90,7 @@ export class Violations {
     const index = this.#indexOf(signature, fault);
     const known = this.#confirmed[index];
     if (known === undefined) return false;
-    if (![...known.faults, ...known.similar].map(faultText).includes(faultText(fault)))
+    if (![...known.faults, ...known.similar].map(keyOf).includes(keyOf(fault)))
       this.#confirmed[index] = { ...known, similar: [...known.similar, fault] };
     return true;
   }
@@ -110,10 +113,6 @@ export class Violations {
       foundAfterMs: this.#elapsedMs(),
     }));
   }
-}
-
-export function clausesOf(faults: readonly PointFault[]): string {
-  return faults.map(faultText).join(', and then ');
 }
 
 function faultsOf({ results }: FinishedRun): readonly PointFault[] {

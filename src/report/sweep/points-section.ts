@@ -1,8 +1,9 @@
 // The table of points against faults, with one group for each action or phase.
 
-import { contextText, faultText, placeText, stepText } from '../../../nemeses/parts/point-words.ts';
+import { contextText, placeText, stepText } from '../../../nemeses/parts/point-words.ts';
 import { count } from '../../base/text.ts';
 import { effectsByKind, type PointFault, type PointKind } from '../../faults/vocabulary/point.ts';
+import type { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweptPoint } from '../../sweep/types.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { type Markup, markup, nothing } from '../html/markup.ts';
@@ -20,7 +21,10 @@ type ViolationNumbers = ReadonlyMap<string, number>;
 /** With more points than this, the groups start collapsed. */
 const EXPANDED_POINTS_MAX = 150;
 
-export function pointsSection({ points, violations, counts }: SweepResults): Markup {
+export function pointsSection(
+  { points, violations, counts }: SweepResults,
+  labels: PointLabels,
+): Markup {
   if (points.length === 0) return nothing;
   const numbers: ViolationNumbers = new Map(
     violations.flatMap(({ faults, similar, isConfirmed }, index) =>
@@ -35,7 +39,7 @@ export function pointsSection({ points, violations, counts }: SweepResults): Mar
   return markup`<section id="points" aria-labelledby="points-title"><h2 id="points-title">Points and faults</h2>
 <p class="hint">A dash marks a fault that does not apply. To sweep one point again, pass its id to <code>--only</code>.</p>
 <div class="filter" hidden><label>Search <input type="search"></label><label>Status <select><option value="">any</option>${options}</select></label><output></output></div>
-${groupsOf(points).map((group) => groupTable(group, numbers, points.length <= EXPANDED_POINTS_MAX))}</section>`;
+${groupsOf(points).map((group) => groupTable(group, numbers, labels, points.length <= EXPANDED_POINTS_MAX))}</section>`;
 }
 
 function faultKey({ point, effect }: PointFault): string {
@@ -57,6 +61,7 @@ function groupsOf(points: readonly SweptPoint[]): readonly Group[] {
 function groupTable(
   { title, kind, points }: Group,
   numbers: ViolationNumbers,
+  labels: PointLabels,
   isOpen: boolean,
 ): Markup {
   const tallies = statuses.map((status) => {
@@ -69,10 +74,14 @@ function groupTable(
 <details class="anomaly"${isOpen && markup` open`}><summary><b>${title}</b>: ${count(points.length, 'point')}${tallies}</summary>
 <div class="scroll" tabindex="0" role="group" aria-label="${title}"><table class="points">
 <thead><tr><th scope="col">Point</th>${effectsByKind[kind].map((effect) => markup`<th scope="col">${effect}</th>`)}</tr></thead>
-<tbody>${points.map((swept) => pointRow(swept, numbers))}</tbody></table></div></details>`;
+<tbody>${points.map((swept) => pointRow(swept, numbers, labels))}</tbody></table></div></details>`;
 }
 
-function pointRow({ point, cause, trials }: SweptPoint, numbers: ViolationNumbers): Markup {
+function pointRow(
+  { point, cause, trials }: SweptPoint,
+  numbers: ViolationNumbers,
+  labels: PointLabels,
+): Markup {
   const cells = effectsByKind[point.kind].map((effect) => {
     const status = trials[effect];
     if (status === undefined) return markup`<td>–</td>`;
@@ -85,5 +94,5 @@ function pointRow({ point, cause, trials }: SweptPoint, numbers: ViolationNumber
     point.path.length > 1 &&
     markup` title="after ${point.path.map(({ name }) => name).join(', ')}"`;
   return markup`
-<tr><th scope="row"${path}>${codeSpans(stepText(point))} <span class="hint">${placeText(point)} · ${point.id}</span>${cause !== undefined && markup`<div class="hint">only if ${codeSpans(faultText(cause))}</div>`}</th>${cells}</tr>`;
+<tr><th scope="row"${path}>${codeSpans(stepText(point) + labels.suffix(point))} <span class="hint">${placeText(point)} · ${point.id}</span>${cause !== undefined && markup`<div class="hint">only if ${codeSpans(labels.faults(cause))}</div>`}</th>${cells}</tr>`;
 }

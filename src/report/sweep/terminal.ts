@@ -1,7 +1,7 @@
 // The result of a sweep for a terminal.
 
-import { faultText, pointText } from '../../../nemeses/parts/point-words.ts';
 import { formatNumber } from '../../base/text.ts';
+import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, TrialStatus } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
 import { indent, type Line, span } from '../line.ts';
@@ -31,12 +31,15 @@ const gaps: readonly TrialStatus[] = ['inconclusive', 'pending', 'not-reached'];
 /** `isVerbose` lists every point and every similar fault. */
 export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
   const { results, directory, page, repeats, resume } = sweep;
+  const labels = new PointLabels(results.points);
   const blocks: Line[][] = [
     headLines(results, isVerbose),
     ...results.violations.map((violation, index) =>
-      violationLines(violation, index + 1, repeats[index] ?? null, isVerbose),
+      violationLines(violation, index + 1, repeats[index] ?? null, labels, isVerbose),
     ),
-    ...(isVerbose ? statuses : gaps).map((status) => pointLines(results, status, isVerbose)),
+    ...(isVerbose ? statuses : gaps).map((status) =>
+      pointLines(results, status, labels, isVerbose),
+    ),
   ];
   return [
     ...blocks.flatMap((lines) => (lines.length === 0 ? [] : [...lines, []])),
@@ -72,6 +75,7 @@ function violationLines(
   violation: SweepViolation,
   number: number,
   repeat: string | null,
+  labels: PointLabels,
   isVerbose: boolean,
 ): Line[] {
   const { text, summary, isConfirmed, similar, run, site } = violation;
@@ -81,7 +85,7 @@ function violationLines(
     ...(site === undefined ? [] : [[siteText(site)]]),
     [span(isConfirmed ? 'dim' : 'unknown', `${confirmationText(violation)} (${run})`)],
     ...abridge(
-      similar.map((fault) => [span('dim', 'also if '), faultText(fault)]),
+      similar.map((fault) => [span('dim', 'also if '), labels.faults(fault)]),
       isVerbose,
     ),
     ...(repeat === null ? [] : [[span('heading', 'Repeat'), '  ', span('command', repeat)]]),
@@ -92,11 +96,16 @@ function violationLines(
   ];
 }
 
-function pointLines({ points }: SweepResults, status: TrialStatus, isVerbose: boolean): Line[] {
+function pointLines(
+  { points }: SweepResults,
+  status: TrialStatus,
+  labels: PointLabels,
+  isVerbose: boolean,
+): Line[] {
   const lines = points.flatMap((swept): Line[] => {
     const effects = effectsWith(swept, status);
     if (effects.length === 0) return [];
-    return [[span('dim', swept.point.id), `  ${pointText(swept.point)}: ${effects.join(', ')}`]];
+    return [[span('dim', swept.point.id), `  ${labels.point(swept.point)}: ${effects.join(', ')}`]];
   });
   if (lines.length === 0) return [];
   const heading = statusTexts[status].replace(/^./, (letter) => letter.toUpperCase());

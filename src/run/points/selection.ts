@@ -5,6 +5,9 @@ import { shortHash } from '../../base/short-hash.ts';
 import type { PointEffect, PointFault } from '../../faults/vocabulary/point.ts';
 import type { FaultGroup, PointSelection, SeenPoint } from './types.ts';
 
+/** What `PointLabels` appends. It depends on the other points, so it cannot select one. */
+const DIFFERENCE = /(?<=\)) \[.*\]$/;
+
 export function pointId(...parts: readonly unknown[]): string {
   return shortHash(JSON.stringify(parts)).slice(0, 10);
 }
@@ -27,7 +30,7 @@ export function isSelected(
 ): boolean {
   const isNamed = (text: string): boolean =>
     [point.id, keyOf({ point, effect })].includes(text) ||
-    pointText(point).replaceAll('`', '').includes(text.replaceAll('`', ''));
+    pointText(point).replaceAll('`', '').includes(text.replace(DIFFERENCE, '').replaceAll('`', ''));
   if (only.length > 0 && !only.some(isNamed)) return false;
   if (shard === undefined || isUnsharded) return true;
   return Number.parseInt(point.id, 16) % shard.count === shard.index - 1;

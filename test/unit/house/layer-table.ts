@@ -620,6 +620,7 @@ export const layers: readonly Layer[] = [
       'src/faults/vocabulary/point.ts',
       'src/report/*',
       'src/report/html/',
+      'src/sweep/point-labels.ts',
       'src/sweep/resumable.ts',
     ],
     types: ['src/sweep/types.ts'],

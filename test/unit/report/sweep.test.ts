@@ -5,6 +5,7 @@ import type { TracedCall } from '../../../src/faults/vocabulary/point.ts';
 import { sequenceDiagram } from '../../../src/report/html/drawings/sequence.ts';
 import { plainText } from '../../../src/report/line.ts';
 import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
+import { isSelected } from '../../../src/run/points/selection.ts';
 import type { SweepResults } from '../../../src/sweep/types.ts';
 import { sampleSweep } from '../../support/sweep-results.ts';
 
@@ -43,6 +44,31 @@ it('names the violations and the gaps in coverage', () => {
 
 it('lists every point with --verbose', () => {
   expect(printed(sampleSweep(9), true).match(/^ {2}p\d /gm)).toHaveLength(18);
+});
+
+it('distinguishes points with one description, in words that --only accepts', () => {
+  const call = (name) => ({ from: 'app', to: 'db', name });
+  const swept = (id, earlier, cause) => {
+    const path = [...earlier, 'find'].map(call);
+    const point = { kind: 'calls', id, phase: 'action', call: call('update'), path };
+    return { point, cause, trials: { kill: 'pending' } };
+  };
+  const points = [
+    swept('p1', []),
+    swept('p2', ['update']),
+    swept('p3', ['tag']),
+    swept('p4', ['tag']),
+    swept('p5', [], sampleSweep().violations[0].faults[0]),
+  ];
+  const texts = printed({ ...sampleSweep(), points }, true).match(/`update` after.*(?=: kill)/g);
+  expect(texts.map((text) => text.split(')')[1])).toEqual([
+    '',
+    ' [repeated]',
+    ' [via `tag`, point p3]',
+    ' [via `tag`, point p4]',
+    ' [following lost-reply at `COMMIT`]',
+  ]);
+  expect(points.every((each, at) => isSelected(each, 'kill', { only: [texts[at]] }))).toBe(true);
 });
 
 it('states a restriction next to the verdict', () => {
