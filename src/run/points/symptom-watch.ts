@@ -30,6 +30,8 @@ interface Check {
   /** The symptoms of the trial in progress, before any further request. */
   early: readonly Symptom[];
   lagMs: number;
+  /** Its observation has failed for its whole `within`, so it is not awaited again. */
+  isUnanswered: boolean;
 }
 
 export class SymptomWatch {
@@ -54,6 +56,7 @@ export class SymptomWatch {
       reader,
       lasting: new Map(),
       early: [],
+      isUnanswered: false,
       lagMs: Object.hasOwn(lags, reader.check) ? (lags[reader.check] as number) : 0,
     }));
     session.onDown.push(() => this.#restarts++);
@@ -140,7 +143,8 @@ export class SymptomWatch {
       for (const check of open) {
         const { reader, lasting } = check;
         const isObserved = (await stepper.perform(reader.probe))?.type === 'ok';
-        if (!isObserved && elapsedMs < reader.withinMs) continue;
+        if (!isObserved && !check.isUnanswered && elapsedMs < reader.withinMs) continue;
+        check.isUnanswered = !isObserved;
         // The remaining trials would go unobserved.
         stepper.isEnded ||= !isObserved;
         const symptoms = reader.read();

@@ -76,7 +76,7 @@ function watching({ needsPatience = false, isQuiet = false, everyMs = null } = {
     retried: [...watch.repaired].map(({ id }) => id).sort(),
     suspected: watch.suspicions(true).map(({ faults }) => faults[0]),
   });
-  return { trial, findings, stepper };
+  return { trial, findings, stepper, watch };
 }
 
 const broken = () => ['row'];
@@ -127,6 +127,15 @@ describe('the damage of a fault', () => {
     await trial('a', brokenFor(ms), intact);
     expect(stepper.isFrozen).toBe(isFrozen);
   });
+});
+
+it('waits only once for a check that cannot be observed', async () => {
+  const { watch, stepper } = watching();
+  stepper.perform = async () => ({ type: 'fail' });
+  await watch.endTrial();
+  const { now } = stepper;
+  await watch.endTrial();
+  expect([now >= 2e9, stepper.now]).toEqual([true, now]);
 });
 
 describe('the variants of an action', () => {
