@@ -1,7 +1,7 @@
 // Tries suspected faults alone, each on a fresh cluster.
 
 import { POINT } from '../../nemeses/index.ts';
-import type { PointFault } from '../faults/vocabulary/point.ts';
+import type { Point, PointFault } from '../faults/vocabulary/point.ts';
 import { keyOf } from '../run/points/selection.ts';
 import { startLimitMs } from '../run/points/start-watch.ts';
 import type { Suspicion } from '../run/points/types.ts';
@@ -9,6 +9,8 @@ import { violationsOf } from '../run/signature.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { SweepState } from './state.ts';
 import { INCONCLUSIVE } from './suspicions.ts';
+import type { FinishedRun } from './sweep-runs.ts';
+import { unansweredIn, whyInconclusive } from './unanswered.ts';
 import { areRelated } from './violations.ts';
 
 /** The least time that a run has to reach its points. */
@@ -29,6 +31,8 @@ export class Confirmer {
   readonly #results = new Map<string, Promise<readonly string[] | null>>();
   /** Faults that passed alone, but with further requests that may have overwritten their damage. */
   readonly #hurried = new Set<string>();
+  /** The checks that a fault alone has left without an answer. */
+  readonly #unanswered: { readonly check: string; readonly point: Point }[] = [];
 
   constructor(state: SweepState) {
     this.#state = state;
@@ -60,6 +64,27 @@ export class Confirmer {
     };
     await Promise.all(this.#bySignature(suspicions).map(follow));
     return found;
+  }
+
+  /**
+   * A run ends with the fault after which a check has no answer. If a similar fault has done that
+   * alone, this one becomes inconclusive without another slow run. Returns whether it did.
+   */
+  settleUnanswered(run: FinishedRun): boolean {
+    const { verdict, explored, faults } = run.results;
+    const key = explored?.tried[faults.at(-1)?.id ?? ''];
+    const checks = unansweredIn(run.results).map(({ check }) => check);
+    if (verdict !== 'unknown' || key === undefined || this.#results.has(key)) return false;
+    const isSimilar = this.#unanswered.some(
+      ({ check, point }) =>
+        checks.includes(check) && areRelated(INCONCLUSIVE, point, this.#faultOf(key).point),
+    );
+    if (isSimilar)
+      this.#state.noteInconclusive(
+        key,
+        whyInconclusive(run, 'a similar fault was confirmed alone'),
+      );
+    return isSimilar;
   }
 
   #bySignature(suspicions: readonly Suspicion[]): readonly (readonly Suspicion[])[] {
@@ -130,13 +155,15 @@ export class Confirmer {
       return this.#specOf(faults, isQuiet);
     });
     if (run === null || run.results.faults.length < faults.length) return null;
-    const { verdict, doubts } = run.results;
+    const { verdict } = run.results;
     if (verdict === 'valid') {
       if (!isQuiet) this.#hurried.add(key);
       return [];
     }
     if (verdict === 'unknown') {
-      state.noteInconclusive(key, `${doubts[0]?.text} (${run.name})`);
+      const { point } = this.#faultOf(key);
+      for (const { check } of unansweredIn(run.results)) this.#unanswered.push({ check, point });
+      state.noteInconclusive(key, whyInconclusive(run));
       return [INCONCLUSIVE];
     }
     const signatures = violationsOf(run.results).map(({ signature }) => signature);

@@ -10,12 +10,14 @@ import type { Confirmer } from './confirmer.ts';
 import type { SweepState } from './state.ts';
 import { directSuspicions, guessedSuspicions } from './suspicions.ts';
 import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
+import { OBSERVATION_FAILED, whyInconclusive } from './unanswered.ts';
 
 const FAULTS_MAX = 400;
 /** Runs end now and then, so that their faults are checked and the other groups get a turn. */
 const RUN_MS = { minimum: 90_000, starts: 8 };
 /** The group is given up after this many runs in a row that settle nothing. */
 const FRUITLESS_MAX = 12;
+const SUSPECT_MISSED = 'a check did not pass after it, but a fresh cluster did not reach its point';
 
 export class GroupSweep {
   readonly #state: SweepState;
@@ -87,17 +89,18 @@ export class GroupSweep {
     const tried = Object.values(explored.tried);
     if (tried.length === 0) return this.#assessEmpty(run, explored);
     const direct = await this.#confirmer.investigate(directSuspicions(results, explored), true);
+    const likeliest = direct.open.flatMap(({ faults }) => faults.slice(0, 1));
+    for (const key of await this.#uncleared(likeliest)) this.#state.ledger.suspects.add(key);
     const signatures = violationsOf(results).map(({ signature }) => signature);
     const isExplained = signatures.every((signature) => direct.explained.has(signature));
     if (isExplained && wasFullyChecked(results)) {
-      const unsure = direct.open.flatMap(({ faults }) => faults.slice(0, 1));
-      const retried = await this.#uncleared(unsure);
+      const retried = await this.#uncleared(direct.open.flatMap(({ faults }) => faults));
       if (tried.length === 1) this.#giveUpSuspect(run, retried);
       const passed = tried.filter((key) => ![...explored.hidden, ...retried].includes(key));
       for (const key of passed) this.#state.ledger.settle(key, 'passed');
       return this.#resize(passed.length > 0 ? 2 * this.#faultsMax : tried.length / 2);
     }
-    if (!(isExplained && signatures.length > 0)) {
+    if (!(isExplained && signatures.length > 0) && !this.#confirmer.settleUnanswered(run)) {
       const guesses = guessedSuspicions(results, explored, positions);
       const unexplained = guesses.filter(({ signature }) => !direct.explained.has(signature));
       await this.#confirmer.investigate(unexplained, false);
@@ -117,8 +120,7 @@ export class GroupSweep {
   /** A smaller run is not possible. A sweep that has ended leaves the fault to its resumption. */
   #giveUpSuspect({ name }: FinishedRun, [key]: readonly string[]): void {
     if (key === undefined || !this.hasWork || this.#state.ledger.statusOf(key)) return;
-    const why = `a check failed after it, but a fresh cluster did not reach its point (${name})`;
-    this.#state.noteInconclusive(key, why);
+    this.#state.noteInconclusive(key, `${SUSPECT_MISSED} (${name})`);
   }
 
   async #uncleared(keys: readonly string[]): Promise<readonly string[]> {
@@ -136,28 +138,37 @@ export class GroupSweep {
     }
     this.#noteUnexplained({ name, results });
     if (wasOverloaded(results)) return;
-    for (const key of missed) state.ledger.settle(key, 'not-reached');
+    for (const key of missed.filter((each) => !state.ledger.statusOf(each))) {
+      if (state.ledger.suspects.has(key))
+        state.noteInconclusive(key, `${SUSPECT_MISSED} (${name})`);
+      else state.ledger.settle(key, 'not-reached');
+    }
     if (!isComplete) this.#stretch *= 2;
   }
 
   #narrow(run: FinishedRun, tried: readonly string[]): void {
-    const { verdict, doubts } = run.results;
+    const { verdict } = run.results;
     const [only, ...others] = tried;
     this.#resize(tried.length / 2);
     if (only === undefined || others.length > 0 || wasOverloaded(run.results))
       this.#noteUnexplained(run);
     else if (verdict === 'invalid') this.#state.ledger.settle(only, 'violated');
-    else this.#state.noteInconclusive(only, `${doubts[0]?.text} (${run.name})`);
+    else this.#state.noteInconclusive(only, whyInconclusive(run));
   }
 
   /** Smaller runs cure a lack of stock or of processor time, but they do not explain an outage. */
   #noteUnexplained({ name, results }: FinishedRun): void {
     for (const { code, text } of results.verdict === 'unknown' ? results.doubts : []) {
       const isOfSize =
-        code === 'checker-undecided' || text.includes(ALL_REFUSED) || wasOverloaded(results);
+        (code === 'checker-undecided' && !text.includes(OBSERVATION_FAILED)) ||
+        text.includes(ALL_REFUSED) ||
+        wasOverloaded(results);
       if (isOfSize)
         this.#state.notes.add(`${name} was inconclusive, so it does not count: ${text}`);
-      else this.#state.reasons.add(`${text} (${name})`);
+      else {
+        this.#state.reasons.add(`${text} (${name})`);
+        this.#state.checkers.noteUnexplained({ name, results });
+      }
     }
   }
 

@@ -7,21 +7,33 @@ import { PointLabels } from './point-labels.ts';
 import type { SweptPoint, TrialStatus } from './types.ts';
 
 export class Ledger {
+  /** Faults after which a check failed or was undecided, and which cannot count as not reached. */
+  readonly suspects: Set<string>;
+  /** The suspects before a resume. They are slow, and could use up each time limit. */
+  readonly #postponed: ReadonlySet<string>;
   readonly #selection: PointSelection;
   readonly #points = new Map<string, SeenPoint>();
   readonly #statuses = new Map<string, TrialStatus>();
   #labels: PointLabels | null = null;
 
-  constructor(selection: PointSelection, stored: readonly SweptPoint[] = []) {
+  constructor(
+    selection: PointSelection,
+    stored: readonly SweptPoint[] = [],
+    suspects: readonly string[] = [],
+  ) {
+    this.suspects = new Set(suspects);
     this.#selection = selection;
     for (const { trials, ...seen } of stored) {
       const entries = Object.entries(trials) as [PointEffect, TrialStatus][];
       this.#points.set(seen.point.id, { ...seen, effects: entries.map(([effect]) => effect) });
       // A resumed sweep tries the inconclusive faults again.
-      for (const [effect, status] of entries)
-        if (['passed', 'violated', 'not-reached'].includes(status))
-          this.settle(keyOf({ point: seen.point, effect }), status);
+      for (const [effect, status] of entries) {
+        const key = keyOf({ point: seen.point, effect });
+        if (status === 'inconclusive') this.suspects.add(key);
+        if (['passed', 'violated', 'not-reached'].includes(status)) this.settle(key, status);
+      }
     }
+    this.#postponed = new Set([...this.suspects].filter((key) => !this.#statuses.has(key)));
   }
 
   get points(): readonly SeenPoint[] {
@@ -93,8 +105,14 @@ export class Ledger {
     ];
   }
 
-  get settled(): readonly string[] {
-    return this.#keys((seen, effect) => this.#statusAt(seen, effect) !== 'pending');
+  /** The faults that the next run of a group must not try. */
+  withheld(group: FaultGroup | null): readonly string[] {
+    const settled = this.#keys((seen, effect) => this.#statusAt(seen, effect) !== 'pending');
+    const pending = group === null ? [] : this.pending(group);
+    const postponed = pending.filter((key) =>
+      this.chainOf(key).some((fault) => this.#postponed.has(keyOf(fault))),
+    );
+    return postponed.length < pending.length ? [...settled, ...postponed] : settled;
   }
 
   pending(group: FaultGroup): readonly string[] {

@@ -7,6 +7,7 @@ import { keyOf } from '../run/points/selection.ts';
 import type { Explored, FaultGroup, Learned } from '../run/points/types.ts';
 import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
+import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Ledger } from './ledger.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
@@ -19,6 +20,7 @@ const SIMULATED_FAULTS_MAX = 100;
 
 export class SweepState {
   readonly ledger: Ledger;
+  readonly checkers: CheckerVerdicts;
   readonly runs: SweepRuns;
   readonly violations: Violations;
   /** Inconclusive runs that no single fault explains. */
@@ -49,7 +51,8 @@ export class SweepState {
     this.learned = stored?.resume?.learned as Learned | undefined;
     this.reasons = new Set(stored?.resume?.reasons);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
-    this.ledger = new Ledger(selection, stored?.points);
+    this.ledger = new Ledger(selection, stored?.points, stored?.resume?.suspects);
+    this.checkers = new CheckerVerdicts(this.ledger, stored);
     this.violations = new Violations(stored?.violations ?? [], this.ledger, () => this.#elapsedMs);
     this.runs = new SweepRuns(
       {
@@ -60,7 +63,8 @@ export class SweepState {
           if (!warnings.has(text)) observer.warning?.(text);
           warnings.add(text);
         },
-        onFinished: (run) => {
+        onFinished: (run, purpose) => {
+          this.checkers.observe(run, purpose);
           this.violations.observe(run);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
           this.save();
@@ -116,7 +120,7 @@ export class SweepState {
       exploration: {
         ...{ kinds, group, selection, points, learned },
         faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,
-        settled: ledger.settled,
+        settled: ledger.withheld(group),
         reported: violations.signatures,
       },
     };
@@ -185,12 +189,18 @@ export class SweepState {
       verdict: violations.length > 0 ? 'invalid' : reasons.length > 0 ? 'unknown' : 'valid',
       ...{ system, runtime, seed, selection, ending, reasons, violations },
       notes: [...this.notes],
-      checkers: runs.checkers,
+      checkers: this.checkers.all,
       counts: ledger.counts,
       runs: [...runs.finished],
       durationMs: this.#elapsedMs,
       points: ledger.swept,
-      resume: { fingerprint, learned, reasons: [...this.reasons] },
+      resume: {
+        fingerprint,
+        learned,
+        reasons: [...this.reasons],
+        undecided: this.checkers.undecided,
+        suspects: [...ledger.suspects],
+      },
     };
   }
 

@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pLimit, { type LimitFunction } from 'p-limit';
-import type { Verdict } from '../../checkers/checker.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import type { Point } from '../faults/vocabulary/point.ts';
@@ -30,7 +29,7 @@ export interface SweepRunsParts {
   /** How long a start usually takes. */
   readonly startMs: () => number;
   readonly onWarning: (text: string) => void;
-  readonly onFinished: (run: FinishedRun) => void;
+  readonly onFinished: (run: FinishedRun, purpose: SweepRun['purpose']) => void;
 }
 
 export interface FinishedRun {
@@ -39,11 +38,8 @@ export interface FinishedRun {
   readonly results: RunResults;
 }
 
-const SEVERITY: readonly Verdict[] = ['valid', 'unknown', 'invalid'];
-
 export class SweepRuns {
   readonly finished: SweepRun[];
-  readonly #checkers: Map<string, Verdict>;
   readonly #parts: SweepRunsParts;
   readonly #limit: LimitFunction;
   readonly #running = new Set<Promise<unknown>>();
@@ -54,11 +50,6 @@ export class SweepRuns {
     this.#parts = parts;
     this.#limit = pLimit(parts.jobs);
     this.finished = [...(stored?.runs ?? [])];
-    this.#checkers = new Map(Object.entries(stored?.checkers ?? {}));
-  }
-
-  get checkers(): Readonly<Record<string, Verdict>> {
-    return Object.fromEntries(this.#checkers);
   }
 
   /** `changes` is called when the run has its turn. Null if that is null, or the sweep has ended. */
@@ -115,24 +106,12 @@ export class SweepRuns {
       const name = basename(directory);
       const { verdict, faults } = results;
       this.finished.push({ directory: name, purpose, verdict, faults: faults.length });
-      this.#noteCheckers(purpose, results);
       if (wasOverloaded(results)) this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
-      onFinished({ name, results });
+      onFinished({ name, results }, purpose);
       return { name, results };
     } catch (error) {
       if (error instanceof InterruptedError && signal.aborted) return null;
       throw error;
-    }
-  }
-
-  /** The faults of an inconclusive exploring run are tried again, so its `unknown` does not last. */
-  #noteCheckers(purpose: SweepRun['purpose'], { checkers }: RunResults): void {
-    for (const [name, { verdict }] of Object.entries(checkers)) {
-      const known = this.#checkers.get(name) ?? 'valid';
-      if (verdict === 'unknown' && purpose !== 'control') continue;
-      const isRechecked = known === 'unknown' && purpose === 'control';
-      if (isRechecked || SEVERITY.indexOf(verdict) >= SEVERITY.indexOf(known))
-        this.#checkers.set(name, verdict);
     }
   }
 }

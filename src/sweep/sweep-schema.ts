@@ -118,7 +118,10 @@ export const sweepSchema: JsonObject = {
     {
       resume: {
         description: 'Internal state for --resume, which may change in any version.',
-        ...object({ fingerprint: text, reasons: list(text) }, { learned }),
+        ...object(
+          { fingerprint: text, reasons: list(text) },
+          { learned, undecided: record(list(text)), suspects: list(text) },
+        ),
       },
     },
   ),

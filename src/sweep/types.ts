@@ -110,6 +110,8 @@ export interface SweepResults {
     readonly fingerprint: string;
     readonly learned?: object | undefined;
     readonly reasons: readonly string[];
+    readonly undecided?: Readonly<Record<string, readonly string[]>>;
+    readonly suspects?: readonly string[];
   };
 }
 

@@ -115,7 +115,7 @@ export class Violations {
   }
 }
 
-function faultsOf({ results }: FinishedRun): readonly PointFault[] {
+export function faultsOf({ results }: FinishedRun): readonly PointFault[] {
   return results.faults.map(({ resolved: { kind, ...fault } }) => fault as unknown as PointFault);
 }
 

@@ -267,6 +267,7 @@ export const layers: readonly Layer[] = [
     files: 'src/sweep/',
     values: [
       ...base,
+      'checkers/recovery.ts',
       'nemeses/index.ts',
       'nemeses/parts/',
       'src/faults/',

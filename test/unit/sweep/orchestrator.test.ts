@@ -1,10 +1,12 @@
 // The verdict and the statuses of a sweep, given scripted results of its runs.
 
 import { describe, expect, it } from 'vitest';
+import { ruleChecker } from '../../../checkers/rules/rule-checker.ts';
 import { InterruptedError } from '../../../src/base/errors.ts';
 import { PointTable } from '../../../src/run/points/point-table.ts';
 import { keyOf } from '../../../src/run/points/selection.ts';
 import { OVERLOADED } from '../../../src/run/recovery/result.ts';
+import { judgeRun } from '../../../src/run/verdict.ts';
 import { SweepState } from '../../../src/sweep/state.ts';
 import { readSweep } from '../../../src/sweep/stored-sweep.ts';
 import { performRuns } from '../../../src/sweep/sweep.ts';
@@ -16,12 +18,13 @@ const INVALID = {
   checkers: { rule: { verdict: 'invalid', anomalies: [{ kind: 'bad', summary: '', ops: [] }] } },
 };
 const unknown = (text) => ({ verdict: 'unknown', doubts: [{ code: 'no-recovery', text }] });
-const suspecting = (id) => [{ signature: 'rule/bad', faults: [`${id}:error`] }];
+const suspecting = (...ids) => [{ signature: 'rule/bad', faults: ids.map((id) => `${id}:error`) }];
 
+/** Ids with the same first letter make the same call. */
 function explore(exploration, ids) {
   const table = new PointTable(exploration, 1);
   for (const id of ids) {
-    const call = { from: 'app', to: 'db', name: `CALL ${id}` };
+    const call = { from: 'app', to: 'db', name: `CALL ${id[0]}` };
     const point = { kind: 'calls', id, phase: 'action', call, path: [] };
     for (const effect of table.see({ point, effects: ['error'] })) table.take({ point, effect });
   }
@@ -46,8 +49,10 @@ async function sweep({ reached = () => ['a', 'b', 'c'], outcome = () => ({}), ..
       ...changes
     } = (await outcome(ids, { number, isAlone: !explored })) || {};
     observer.explored?.({ ...explored, suspicions: early });
+    observer.op?.({ type: 'ok', process: 0, index: 0 });
     const faults = plan.map(({ id, params }) => ({ id, resolved: params, evidence: {} }));
-    const results = { verdict: 'valid', checkers: {}, doubts: [], phasesNs: { main: 0 }, faults };
+    const checkers = { list: { verdict: 'valid' }, recovery: { verdict: 'valid' } };
+    const results = { verdict: 'valid', checkers, doubts: [], phasesNs: { main: 0 }, faults };
     return {
       results: { ...results, explored: explored && { ...explored, suspicions }, ...changes },
     };
@@ -60,16 +65,20 @@ async function sweep({ reached = () => ['a', 'b', 'c'], outcome = () => ({}), ..
     signal: new AbortController().signal,
   };
   const warnings = [];
+  const activities = [];
   const state = new SweepState(
     { chosen: {}, ...planned, ...settings },
-    { warning: (text) => warnings.push(text) },
+    {
+      warning: (text) => warnings.push(text),
+      progress: ({ activity }) => activities.push(activity),
+    },
   );
   await performRuns(state);
   expect(state.failure).toBeNull();
   state.save(true);
   const results = readSweep(directory);
   const statuses = results.points.map(({ point, trials }) => [point.id, trials.error]);
-  return { ...results, warnings, ...Object.fromEntries(statuses) };
+  return { ...results, warnings, activities, ...Object.fromEntries(statuses) };
 }
 
 describe('a sweep', () => {
@@ -84,6 +93,18 @@ describe('a sweep', () => {
       b: 'passed',
       violations: [{ isConfirmed: true }],
     });
+  });
+
+  it('reports its progress while it finds the points', async () => {
+    expect((await sweep()).activities).toContain('finding the points: 3 after 1 operation');
+  });
+
+  it('lists each violated point, even if two have one description', async () => {
+    const outcome = (ids) => ids.length > 0 && INVALID;
+    const { violations } = await sweep({ reached: () => ['a1', 'a2'], outcome });
+    expect(violations).toMatchObject([
+      { text: expect.stringContaining('[point a2]'), similar: [{ point: { id: 'a1' } }] },
+    ]);
   });
 
   it('keeps a violation that needs several faults', async () => {
@@ -147,6 +168,26 @@ describe('a suspect of a valid run', () => {
     });
   });
 
+  it('is inconclusive if no later run reaches it', async () => {
+    const results = await sweep({
+      reached: (number) => (number <= 2 ? ['a', 'b'] : ['b']),
+      outcome: (ids, { isAlone }) =>
+        isAlone ? { faults: [] } : ids.includes('a') && { suspicions: suspecting('a') },
+    });
+    expect(results).toMatchObject({ verdict: 'unknown', a: 'inconclusive' });
+  });
+
+  it('is left to try if the sweep ends after clearing a likelier one', async () => {
+    const end = new AbortController();
+    const outcome = (ids, { isAlone }) => {
+      if (!isAlone) return ids.includes('a') && { suspicions: suspecting(...ids.toReversed()) };
+      end.abort();
+      return ids.includes('a') && INVALID;
+    };
+    const stored = await sweep({ outcome, signal: end.signal });
+    expect(await sweep({ outcome, stored })).toMatchObject({ verdict: 'invalid', a: 'violated' });
+  });
+
   it('is left to try if its confirmation is interrupted', async () => {
     const end = new AbortController();
     const interrupt = () => {
@@ -160,5 +201,58 @@ describe('a suspect of a valid run', () => {
     const late = () => new Promise((resolve) => setImmediate(resolve, unknown('no answer')));
     const outcome = (_, { isAlone }) => (isAlone ? late() : { early: suspecting('a') });
     expect((await sweep({ jobs: 2, outcome })).a).toBe('inconclusive');
+  });
+});
+
+describe('a check whose observation fails', () => {
+  const op = { f: 'observe-final', key: 'list', process: 0, time: 0 };
+  const list = ruleChecker({ name: 'list', condition: { kind: 'noRows' }, everyMs: null }).check([
+    { ...op, index: 0, type: 'invoke' },
+    { ...op, index: 1, type: 'fail', error: { text: 'status 500: no author' } },
+  ]);
+  const judged = (checkers, doubts = []) => ({ checkers, ...judgeRun(checkers, doubts) });
+  const broken = judged({ list }, unknown('the observation of list failed: status 500').doubts);
+  const outcome = (ids) => ids.some((id) => id.startsWith('c')) && broken;
+
+  it('is unknown, with the fault, the last response and a remedy', async () => {
+    const { checkers, reasons } = await sweep({ outcome });
+    expect(checkers).toEqual({ list: 'unknown', recovery: 'unknown' });
+    expect(reasons.join()).toMatch(/`CALL c` returns an error.*`list`.*500: no author.*noRows/);
+  });
+
+  it('is unknown if the same fault violates another check', async () => {
+    const both = judged({ list, ...INVALID.checkers });
+    const stored = await sweep({ outcome: (ids) => ids.includes('c') && both });
+    expect((await sweep({ stored })).checkers).toMatchObject({ list: 'unknown', rule: 'invalid' });
+  });
+
+  it('is unknown if that needs several faults', async () => {
+    const results = await sweep({ outcome: (ids) => ids.length > 2 && judged({ list }) });
+    expect(results).toMatchObject({ verdict: 'unknown', checkers: { list: 'unknown' } });
+  });
+
+  it('is confirmed once for similar faults', async () => {
+    const { runs, counts } = await sweep({ reached: () => ['a', 'c1', 'c2'], outcome });
+    expect(counts).toMatchObject({ passed: 1, inconclusive: 2 });
+    expect(runs.filter(({ purpose }) => purpose === 'confirm')).toHaveLength(1);
+  });
+
+  it.each([
+    ['valid', ['a', 'b', 'c']],
+    ['unknown', ['a', 'b']],
+  ])('is %s after a resumed sweep has passed %j', async (verdict, ids) => {
+    const results = await sweep({ stored: await sweep({ outcome }), reached: () => ids });
+    expect(results).toMatchObject({ verdict, checkers: { list: verdict, recovery: verdict } });
+  });
+
+  it('does not keep a resumed sweep from its other faults', async () => {
+    const end = new AbortController();
+    const stored = await sweep({
+      signal: end.signal,
+      outcome: (ids, { isAlone }) => (isAlone && end.abort()) || outcome(ids),
+    });
+    const tried = [];
+    await sweep({ stored, outcome: (ids) => void tried.push(ids) });
+    expect(tried).toEqual([['a', 'b'], ['c']]);
   });
 });

@@ -1,0 +1,37 @@
+// Explains an inconclusive run, in particular one whose checks could no longer be observed.
+
+import type { Doubt, RunResults } from '../run/types.ts';
+import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
+
+/** How the checker of a business rule begins its reason. */
+export const OBSERVATION_FAILED = 'the final observation failed: ';
+
+const REMEDY =
+  "find the error in that run's service logs; if damaged data causes it, add a noRows check that queries the database for that data";
+
+export interface Unanswered {
+  readonly check: string;
+  readonly response: string;
+}
+
+/** The checks whose final observation failed. Empty if the run has a more basic problem. */
+export function unansweredIn(results: RunResults): readonly Unanswered[] {
+  const found = Object.entries(results.checkers).flatMap(([check, result]) =>
+    result.verdict === 'unknown' && result.reason.startsWith(OBSERVATION_FAILED)
+      ? { check, response: result.reason.slice(OBSERVATION_FAILED.length) }
+      : [],
+  );
+  const follows = ({ code, text }: Doubt): boolean =>
+    code === 'checker-undecided' ||
+    found.some(({ check }) => text.includes(`the observation of ${check} failed`));
+  return results.doubts.every(follows) && !wasOverloaded(results) ? found : [];
+}
+
+export function whyInconclusive({ name, results }: FinishedRun, advice = REMEDY): string {
+  const texts = unansweredIn(results).map(
+    ({ check, response }) =>
+      `the check \`${check}\` could no longer be answered; last response: ${response}`,
+  );
+  if (texts.length === 0) return `${results.doubts[0]?.text} (${name})`;
+  return `${texts.join('; ')} (${name}); ${advice}`;
+}
