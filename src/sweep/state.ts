@@ -1,6 +1,5 @@
 // The state that the parts of a sweep share, and its results so far.
 
-import { faultText } from '../../nemeses/parts/point-words.ts';
 import { hostMonotonicMs } from '../base/clock.ts';
 import { count } from '../base/text.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
@@ -8,18 +7,20 @@ import { keyOf } from '../run/points/selection.ts';
 import type { Explored, FaultGroup, Learned } from '../run/points/types.ts';
 import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
+import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Ledger } from './ledger.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
 import { SweepRuns } from './sweep-runs.ts';
 import type { SweepObserver, SweepResults, SweepViolation } from './types.ts';
-import { clausesOf, Violations } from './violations.ts';
+import { Violations } from './violations.ts';
 
 /** The time limit applies only between simulated runs, so they are kept short. */
 const SIMULATED_FAULTS_MAX = 100;
 
 export class SweepState {
   readonly ledger: Ledger;
+  readonly checkers: CheckerVerdicts;
   readonly runs: SweepRuns;
   readonly violations: Violations;
   /** Inconclusive runs that no single fault explains. */
@@ -50,8 +51,9 @@ export class SweepState {
     this.learned = stored?.resume?.learned as Learned | undefined;
     this.reasons = new Set(stored?.resume?.reasons);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
-    this.ledger = new Ledger(selection, stored?.points);
-    this.violations = new Violations(stored?.violations ?? [], () => this.#elapsedMs);
+    this.ledger = new Ledger(selection, stored?.points, stored?.resume?.suspects);
+    this.checkers = new CheckerVerdicts(this.ledger, stored);
+    this.violations = new Violations(stored?.violations ?? [], this.ledger, () => this.#elapsedMs);
     this.runs = new SweepRuns(
       {
         ...sweep,
@@ -61,7 +63,8 @@ export class SweepState {
           if (!warnings.has(text)) observer.warning?.(text);
           warnings.add(text);
         },
-        onFinished: (run) => {
+        onFinished: (run, purpose) => {
+          this.checkers.observe(run, purpose);
           this.violations.observe(run);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
           this.save();
@@ -117,7 +120,7 @@ export class SweepState {
       exploration: {
         ...{ kinds, group, selection, points, learned },
         faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,
-        settled: ledger.settled,
+        settled: ledger.withheld(group),
         reported: violations.signatures,
       },
     };
@@ -125,12 +128,12 @@ export class SweepState {
 
   noteInjected(fault: PointFault): void {
     this.#injected.add(keyOf(fault));
-    this.report(faultText(fault));
+    this.report(this.ledger.labels.faults(fault));
   }
 
   noteInconclusive(key: string, why: string): void {
     this.ledger.settle(key, 'inconclusive');
-    const text = `inconclusive if ${clausesOf(this.ledger.chainOf(key))}: ${why}`;
+    const text = `inconclusive if ${this.ledger.labels.faults(...this.ledger.chainOf(key))}: ${why}`;
     this.#inconclusive.set(key, text);
     this.#observer.warning?.(text);
   }
@@ -186,12 +189,18 @@ export class SweepState {
       verdict: violations.length > 0 ? 'invalid' : reasons.length > 0 ? 'unknown' : 'valid',
       ...{ system, runtime, seed, selection, ending, reasons, violations },
       notes: [...this.notes],
-      checkers: runs.checkers,
+      checkers: this.checkers.all,
       counts: ledger.counts,
       runs: [...runs.finished],
       durationMs: this.#elapsedMs,
       points: ledger.swept,
-      resume: { fingerprint, learned, reasons: [...this.reasons] },
+      resume: {
+        fingerprint,
+        learned,
+        reasons: [...this.reasons],
+        undecided: this.checkers.undecided,
+        suspects: [...ledger.suspects],
+      },
     };
   }
 

@@ -267,6 +267,7 @@ export const layers: readonly Layer[] = [
     files: 'src/sweep/',
     values: [
       ...base,
+      'checkers/recovery.ts',
       'nemeses/index.ts',
       'nemeses/parts/',
       'src/faults/',
@@ -620,6 +621,7 @@ export const layers: readonly Layer[] = [
       'src/faults/vocabulary/point.ts',
       'src/report/*',
       'src/report/html/',
+      'src/sweep/point-labels.ts',
       'src/sweep/resumable.ts',
     ],
     types: ['src/sweep/types.ts'],
