@@ -1,6 +1,7 @@
 // Tries the faults of one group, run after run. If a run fails and no single fault explains it, the
 // following runs get half as many faults.
 
+import { OBSERVATION_FAILED } from '../../checkers/rules/rule-checker.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
 import type { Explored, FaultGroup } from '../run/points/types.ts';
 import { ALL_REFUSED } from '../run/recovery/service.ts';
@@ -10,7 +11,7 @@ import type { Confirmer } from './confirmer.ts';
 import type { SweepState } from './state.ts';
 import { directSuspicions, guessedSuspicions } from './suspicions.ts';
 import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
-import { OBSERVATION_FAILED, whyInconclusive } from './unanswered.ts';
+import { whyInconclusive } from './unanswered.ts';
 
 const FAULTS_MAX = 400;
 /** Runs end now and then, so that their faults are checked and the other groups get a turn. */

@@ -1,10 +1,8 @@
 // Explains an inconclusive run, in particular one whose checks could no longer be observed.
 
+import { OBSERVATION_FAILED } from '../../checkers/rules/rule-checker.ts';
 import type { Doubt, RunResults } from '../run/types.ts';
 import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
-
-/** How the checker of a business rule begins its reason. */
-export const OBSERVATION_FAILED = 'the final observation failed: ';
 
 const REMEDY =
   "find the error in that run's service logs; if damaged data causes it, add a noRows check that queries the database for that data";

@@ -268,6 +268,7 @@ export const layers: readonly Layer[] = [
     values: [
       ...base,
       'checkers/recovery.ts',
+      'checkers/rules/rule-checker.ts',
       'nemeses/index.ts',
       'nemeses/parts/',
       'src/faults/',
