@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { onDisk, productFolders, root, sourcesIn } from '../../support/imports.ts';
 
+const tsx = join(root, 'node_modules/tsx/dist/loader.mjs');
 const built = join(root, 'dist/cli.mjs');
 /** The built binary; while developing, when the sources have changed since, the sources. */
-export const entry = isBuilt() ? [built] : ['--import', 'tsx', join(root, 'src/cli/main.ts')];
+export const entry = isBuilt() ? [built] : ['--import', tsx, join(root, 'src/cli/main.ts')];
 
 function isBuilt(): boolean {
   if (!existsSync(built)) return false;
