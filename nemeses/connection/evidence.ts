@@ -59,7 +59,7 @@ export function measureExchanges(
         summary:
           seen === 0
             ? `no exchange took place on ${callsText(links)}`
-            : `${effectText(effect)} in ${hit} of ${seen} exchange${seen === 1 ? '' : 's'} on ${callsText(links)}${gaveUp}`,
+            : `${effectText(effect)} in ${hit} of ${seen} exchanges on ${callsText(links)}${gaveUp}`,
         mechanism: [...new Set(needs)].map((need) => mechanism(need)).join(', '),
         measurements: Object.fromEntries(counts.map(({ link, ...rest }) => [linkName(link), rest])),
       };

@@ -1,6 +1,5 @@
 // Evidence of duplication and reordering: how often it happened.
 
-import { count } from '../../src/base/text.ts';
 import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type { EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
@@ -43,7 +42,7 @@ export class CountedEvidence implements EvidenceCollector {
     const what = this.#effect.type === 'duplicate' ? 'duplicated' : 'overtaken';
     return {
       effective: total > 0,
-      summary: `${count(total, 'message')} ${what} on ${count(this.#links.length, 'link')}`,
+      summary: `${total} messages ${what} on ${this.#links.length} links`,
       mechanism: this.#mechanism,
       measurements: Object.fromEntries(
         this.#links.map((link, index) => [linkName(link), counts[index] ?? 0]),

@@ -2,7 +2,6 @@
 // way is measured.
 
 import type { Json } from '../../src/base/json.ts';
-import { count } from '../../src/base/text.ts';
 import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type {
   Aftermath,
@@ -118,7 +117,7 @@ export class TransitEvidence implements EvidenceCollector {
     const findings = this.#links.map((link) => this.#seen.get(linkName(link))?.finding);
     const wrong = this.#links.filter((_, index) => findings[index] === 'not as planned');
     const right = findings.filter((finding) => finding === 'as planned').length;
-    const parts = [`${describe(this.#effect)} on ${right} of ${count(this.#links.length, 'link')}`];
+    const parts = [`${describe(this.#effect)} on ${right} of ${this.#links.length} links`];
     const times = this.#links.flatMap((link) => this.#times(link));
     if (times.length > 0) parts.push(`probes took ${spread(times)}`);
     if (wrong.length > 0) parts.push(`not on ${wrong.map(linkName).join(', ')}`);

@@ -1,7 +1,6 @@
 // Evidence of cuts and losses: what links dropped.
 
 import { sleep } from '../../src/base/clock.ts';
-import { count } from '../../src/base/text.ts';
 import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type { EvidenceCollector } from '../../src/faults/vocabulary/evidence.ts';
 import type { NodeId } from '../../src/node/types.ts';
@@ -65,7 +64,7 @@ export class LinkEvidence implements EvidenceCollector {
       now = await this.#count((index) => tries % 3 === 0 && waiting(index));
     }
     const loose = this.#links.filter((_, index) => waiting(index));
-    const dropped = now.map((drops, index) => drops - (this.#start[index] ?? 0));
+    const dropped = now.map((count, index) => count - (this.#start[index] ?? 0));
     return this.#judge(dropped, this.#everyLink || !done() ? loose : []);
   }
 
@@ -78,8 +77,8 @@ export class LinkEvidence implements EvidenceCollector {
   }
 
   #judge(dropped: readonly number[], loose: readonly Link[]): Evidence {
-    const total = dropped.reduce((sum, drops) => sum + drops, 0);
-    const parts = [`${count(total, 'message')} dropped on ${count(this.#links.length, 'link')}`];
+    const total = dropped.reduce((sum, count) => sum + count, 0);
+    const parts = [`${total} messages dropped on ${this.#links.length} links`];
     if (loose.length > 0) parts.push(`in the end none on ${loose.map(linkName).join(', ')}`);
     const measurements = Object.fromEntries(
       this.#links.map((link, index) => [linkName(link), dropped[index] ?? 0]),

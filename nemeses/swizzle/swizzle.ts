@@ -3,7 +3,6 @@
 // simulation (W. Wilson, Strange Loop 2014).
 
 import type { Random } from '../../src/base/random.ts';
-import { count } from '../../src/base/text.ts';
 import type { Asks, Rhythm } from '../../src/faults/vocabulary/asks.ts';
 import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import { defineNemesis, type Targeted } from '../../src/faults/vocabulary/nemesis.ts';
@@ -82,7 +81,7 @@ function rhythmOf(cuts: readonly TimedCut[]): Rhythm {
 /** The links one by one would fill a page. */
 function swizzleText(cuts: readonly Link[]): string {
   if (cuts.length === 0) return 'nothing';
-  return `${count(cuts.length / 2, 'link')} of ${nodesText(inOrder(sendersOf(cuts)))}, one by one`;
+  return `${cuts.length / 2} links of ${nodesText(inOrder(sendersOf(cuts)))}, one by one`;
 }
 
 /**

@@ -2,7 +2,6 @@
 
 import { messageOf } from '../../src/base/errors.ts';
 import type { Json } from '../../src/base/json.ts';
-import { count } from '../../src/base/text.ts';
 import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type { ProcedureContext } from '../../src/faults/vocabulary/procedure.ts';
 import type { NodeId } from '../../src/node/types.ts';
@@ -49,7 +48,7 @@ export async function roll(upgrade: ResolvedUpgrade, context: ProcedureContext):
       if (step !== null) steps.push(step);
     }
   } catch (error) {
-    const summary = `${messageOf(error)} (after ${steps.length} of ${count(moves.length, 'restart')})`;
+    const summary = `${messageOf(error)} (after ${steps.length} of ${moves.length} restarts)`;
     return { effective: false, summary, ...measured };
   }
   if (!rollback) context.roster.version = to;
@@ -128,7 +127,6 @@ function conclude(
     parts.push(`${node} reported ${before.reported ?? 'no version'}, then ${after.reported}`);
   }
   const late = steps.filter(({ underLoad }) => !underLoad).length;
-  if (late > 0)
-    parts.push(`${late} of ${count(steps.length, 'restart')} ended after the main phase`);
+  if (late > 0) parts.push(`${late} of ${steps.length} restarts ended after the main phase`);
   return { effective: true, summary: parts.join('; ') };
 }

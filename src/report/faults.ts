@@ -127,7 +127,9 @@ export function punctualityLine(faults: readonly FaultRecord[]): Line[] {
 
 /** The measurements and, for a fault with a condition, why it ended. */
 export function evidenceText({ summary, ending }: FaultRecord['evidence']): string {
-  return ending === undefined ? summary : `${summary}; ${ending.summary}`;
+  // Histories store the plural. Changing that would make released runs differ in a replay.
+  const text = summary.replace(/(?<=(?:^| )1 (?:link|message|exchange|restart))s\b/g, '');
+  return ending === undefined ? text : `${text}; ${ending.summary}`;
 }
 
 function evidenceSpans(fault: FaultRecord): Line {

@@ -56,7 +56,7 @@ export interface ActiveFault extends AsyncDisposable {
 export interface FaultEvidence {
   /** False only for a fault with `mayMiss`. */
   readonly effective: boolean;
-  /** For example: `reply lost in 1 of 1 exchange on clients → db`. */
+  /** For example: `reply lost in 1 of 1 exchanges on clients → db`. */
   readonly summary: string;
   readonly mechanism: string;
   readonly measurements: Json;

@@ -18,6 +18,7 @@ import type { History } from '../../history/types.ts';
 import { deploymentFor, hasServers, isStockServer, nodeKindOf } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
+import { evidenceText } from '../../report/faults.ts';
 import { span } from '../../report/line.ts';
 import { type Finding, validationLines } from '../../report/validation.ts';
 import { secretNotes } from '../../run/secrets/known-secrets.ts';
@@ -233,9 +234,9 @@ export function faultFinding(
   }
   if (evidence.missed) {
     const hint = `the fault had no target at that time; try ordeal run --nemesis ${name}`;
-    return { state: 'left out', what, text: evidence.summary, hint };
+    return { state: 'left out', what, text: evidenceText(evidence), hint };
   }
-  return { state: evidence.effective ? 'works' : 'wrong', what, text: evidence.summary };
+  return { state: evidence.effective ? 'works' : 'wrong', what, text: evidenceText(evidence) };
 }
 
 /** A missing image of a later version must not hide the findings of the first run. */

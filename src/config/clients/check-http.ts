@@ -45,10 +45,7 @@ export function checkMapping(mapping: HttpMapping): ClientProblem | null {
 function checkForm({ where, f }: Place, request: HttpRequest): ClientProblem | null {
   const methods = METHODS.filter((method) => request[method] !== undefined);
   if (methods.length !== 1) {
-    const has =
-      methods.length === 0
-        ? 'no method'
-        : `${methods.length} method${methods.length === 1 ? '' : 's'}`;
+    const has = methods.length === 0 ? 'no method' : `${methods.length} methods`;
     const hint = `set exactly one of ${METHODS.join(', ')} to a path, such as get: /kv/{key}`;
     return { field: f, message: `${where} has ${has}`, hint };
   }

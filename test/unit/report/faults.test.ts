@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { faultLines, isActive, resolvedText } from '../../../src/report/faults.ts';
+import { evidenceText, faultLines, isActive, resolvedText } from '../../../src/report/faults.ts';
 import { plainText } from '../../../src/report/line.ts';
 import type { FaultRecord } from '../../../src/run/types.ts';
 import type { Link, ResolvedFault } from '../../../src/runtime/faults.ts';
@@ -65,4 +65,9 @@ describe('lines of faults', () => {
     expect(isActive(fault, 2e9, 3e9)).toBe(true);
     expect(isActive(fault, 2e9 + 1, 3e9)).toBe(false);
   });
+});
+
+it('shows the singular for a count of one', () => {
+  const summary = '1 messages dropped on 1 links, not on 11 links';
+  expect(evidenceText({ summary })).toBe('1 message dropped on 1 link, not on 11 links');
 });
