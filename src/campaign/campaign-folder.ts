@@ -17,7 +17,7 @@ import { readText } from '../base/input/read-file.ts';
 import { readJsonText } from '../base/input/read-json.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import { wasInterrupted } from '../run/interruption.ts';
-import { createRunDirectory, hasBegun, RunFile } from '../run/stored-run.ts';
+import { createRunDirectory, isWorthKeeping, RunFile } from '../run/stored-run.ts';
 import type { RunResults } from '../run/types.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
 import { type CarriedOver, carryOver } from './carry-over.ts';
@@ -159,7 +159,7 @@ export class CampaignFolder implements CellStore {
 
   end(cell: PlannedCell, directory: string, end: Attempt['end'], durationMs: number): Attempt {
     // Refused before anything was started: there is nothing to keep.
-    const isStored = isSweep(directory) || (hasBegun(directory) && this.#isWanted(cell, end));
+    const isStored = isSweep(directory) || (isWorthKeeping(directory) && this.#isWanted(cell, end));
     if (!isStored) rmSync(directory, { recursive: true, force: true });
     const attempt = { end, durationMs, directory: isStored ? this.#below(directory) : null };
     // A simulation that a power failure takes back runs again, to the same end.

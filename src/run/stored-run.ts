@@ -159,18 +159,35 @@ export function mayGoOn({ directory, results, test }: StoredRun): boolean {
   return hostWallMs() - wroteAt < QUIET_MS;
 }
 
-/** Whether anything happened in a run that is worth keeping. */
-export function hasBegun(directory: string): boolean {
+function hasBegun(directory: string): boolean {
   return [RunFile.history, RunFile.results].some((file) => existsSync(join(directory, file)));
 }
 
-/** Removes a run that has not begun, unless a node has logged why. That run becomes `latest`. */
-export function cleanUpFailedStart(directory: string): void {
-  if (hasBegun(directory)) return;
+/** Whether a run has begun, or a node has logged why it has not. */
+export function isWorthKeeping(directory: string): boolean {
+  if (hasBegun(directory)) return true;
   const nodes = join(directory, 'nodes');
   const logs = existsSync(nodes) ? readdirSync(nodes).filter((name) => name.endsWith('.log')) : [];
-  if (logs.some((name) => lstatSync(join(nodes, name)).size > 0)) pointLatest(directory);
+  return logs.some((name) => lstatSync(join(nodes, name)).size > 0);
+}
+
+/** Removes a run that has not begun, unless it is worth keeping. That run becomes `latest`. */
+export function cleanUpFailedStart(directory: string): void {
+  if (hasBegun(directory)) return;
+  if (isWorthKeeping(directory)) pointLatest(directory);
   else rmSync(directory, { recursive: true, force: true });
+}
+
+/** Returns the path of a run's history. Throws an `InputError` if it has none. */
+export function requireHistory(directory: string): string {
+  const path = join(directory, RunFile.history);
+  if (existsSync(path)) return path;
+  const nodes = join(directory, 'nodes');
+  const logs = existsSync(nodes) ? `; see the logs in ${nodes}` : '';
+  throw new InputError({
+    message: `${directory} has no ${RunFile.history}`,
+    hint: `its cluster did not start, or the file was removed${logs}`,
+  });
 }
 
 /** A stored run that was found. */

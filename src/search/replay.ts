@@ -2,12 +2,11 @@
 // into it; then the first event that differs is named.
 
 import { statSync } from 'node:fs';
-import { join } from 'node:path';
 import { createRealClock } from '../base/clock.ts';
 import { InputError, InterruptedError, messageOf } from '../base/errors.ts';
 import { formatOp } from '../history/jsonl.ts';
 import { linesBefore, linesFrom } from '../history/text-lines.ts';
-import { RunFile, type StoredRun } from '../run/stored-run.ts';
+import { requireHistory, type StoredRun } from '../run/stored-run.ts';
 import type { RunOutcome } from '../run/types.ts';
 import { type Comparison, HistoryComparer } from './compare-histories.ts';
 import { type SimulateOptions, simulate } from './simulate.ts';
@@ -32,7 +31,7 @@ const LOOK_MS = 100;
 /** Repeats a simulated run and compares. */
 export async function replaySimulated(run: StoredRun, options: SimulateOptions): Promise<Replayed> {
   // Read first: a run without its history cannot be compared with anything.
-  const path = join(run.directory, RunFile.history);
+  const path = requireHistory(run.directory);
   const end = endOfStored(path);
   const stored = textsIn(path);
   try {

@@ -18,7 +18,7 @@ import {
 } from '../../report/terminal-explain.ts';
 import type { Origin } from '../../run/origin.ts';
 import { signatureOf } from '../../run/signature.ts';
-import { findRun, RunFile, readStoredRun } from '../../run/stored-run.ts';
+import { findRun, RunFile, readStoredRun, requireHistory } from '../../run/stored-run.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import type { ExplainOptions } from '../options/explain.ts';
@@ -37,6 +37,7 @@ export async function run(
   const directory = findRun(options.out, name);
   const { test, results } = readStoredRun(directory);
   if (results === null) {
+    requireHistory(directory);
     throw new InputError({
       message: `${shownPath(directory)} has no verdict`,
       hint: 'the run is in progress or was interrupted; use ordeal check on its partial history',

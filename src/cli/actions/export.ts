@@ -13,7 +13,7 @@ import { bundled } from '../../registry/registry.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
 import { readTraced } from '../../report/stored/read-traces.ts';
 import { tracesOf } from '../../report/traces.ts';
-import { findRun, RunFile } from '../../run/stored-run.ts';
+import { findRun, RunFile, requireHistory } from '../../run/stored-run.ts';
 import { planContext } from '../campaign/spec.ts';
 import { type CommandContext, flagName } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
@@ -42,6 +42,7 @@ export async function run(
   if (target !== 'kubernetes') refusePodOptions(target, options);
   if (target === 'traces') {
     const directory = findRun(options.out, path);
+    requireHistory(directory);
     requireMemory(directory, {
       task: 'exporting the traces of this run',
       factors: { [RunFile.history]: 10, [RunFile.messages]: 4 },

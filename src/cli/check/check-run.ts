@@ -1,6 +1,5 @@
 // `ordeal check RUN`: checks a stored run again.
 
-import { join } from 'node:path';
 import { workloads } from '../../../workloads/index.ts';
 import { InputError } from '../../base/errors.ts';
 import { inconclusiveResults } from '../../check/history-results.ts';
@@ -11,7 +10,7 @@ import { shellQuote } from '../../report/repeat-command.ts';
 import { readShownEvents } from '../../report/stored/shown-events.ts';
 import { summaryLine } from '../../report/terminal.ts';
 import { workloadOf } from '../../run/parts.ts';
-import { RunFile, readStoredTest, type StoredTest } from '../../run/stored-run.ts';
+import { readStoredTest, requireHistory, type StoredTest } from '../../run/stored-run.ts';
 import type { RunResults, RunSpec } from '../../run/types.ts';
 import { workloadSettings } from '../../spec/workload-settings.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
@@ -38,7 +37,7 @@ export function planRunCheck(
     tasks: [
       {
         name: directory,
-        paths: [join(directory, RunFile.history)],
+        paths: [requireHistory(directory)],
         run: (context) => checkRun(directory, options, context),
         abandoned: inconclusiveResults,
       },

@@ -1,11 +1,10 @@
 // Resolves the operands of `ordeal check` to history files.
 
 import { existsSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import { InputError, UsageError } from '../../base/errors.ts';
 import { findStoredTests, type StoredTest } from '../../check/jepsen-store.ts';
 import { isLogFolder } from '../../history/import/cobra.ts';
-import { findRun, isRun, RunFile } from '../../run/stored-run.ts';
+import { findRun, isRun, requireHistory } from '../../run/stored-run.ts';
 
 /** The tests of Jepsen or Maelstrom in a folder; none where it is a run of Ordeal. */
 export function storedTests(name: string): readonly StoredTest[] {
@@ -49,7 +48,7 @@ export function historiesOf(name: string, out: string): readonly string[] {
   const tests = storedTests(name);
   if (tests.length > 0) return historiesIn(tests, [name]);
   if (name === '-' || isFile(name)) return [name];
-  return [join(findRun(out, name), RunFile.history)];
+  return [requireHistory(findRun(out, name))];
 }
 
 /** A path that leads nowhere is not mistaken for the name of a run. */

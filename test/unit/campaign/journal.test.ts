@@ -1,6 +1,13 @@
 // A campaign's folder: what a harness that was killed at any byte leaves is enough to go on.
 
-import { appendFileSync, mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
@@ -217,4 +224,14 @@ describe('runs', () => {
     expect(() => readFileSync(directory)).toThrow(/ENOENT/);
     folder.close();
   });
+});
+
+it.each(['no such table\n', ''])('keeps a failed start only if a node logged: %j', (log) => {
+  const folder = CampaignFolder.create({ ...place(), keepAll: false });
+  const directory = folder.begin(cells[0]);
+  mkdirSync(join(directory, 'nodes'));
+  writeFileSync(join(directory, 'nodes/n1.log'), log);
+  const attempt = folder.end(cells[0], directory, harnessFailure, 1);
+  folder.close();
+  expect([existsSync(directory), attempt.directory !== null]).toEqual([log !== '', log !== '']);
 });

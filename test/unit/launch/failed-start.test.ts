@@ -2,11 +2,15 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { NodeError } from '../../../src/base/errors.ts';
+import { planRunCheck } from '../../../src/cli/check/check-run.ts';
+import { historiesOf } from '../../../src/cli/check/operands.ts';
 import { executeRun } from '../../../src/launch/execute.ts';
 import { reserveRun } from '../../../src/launch/preparing.ts';
 import { bundled } from '../../../src/registry/registry.ts';
+import { readStoredRun } from '../../../src/run/stored-run.ts';
 import { DEFAULT_SIM_PROFILE } from '../../../src/runtime/sim/profile.ts';
 import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';
+import { replaySimulated } from '../../../src/search/replay.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -32,4 +36,11 @@ it.each([
   );
   expect(existsSync(directory)).toBe(log !== '');
   expect(existsSync(join(out, 'latest/nodes/n1.log'))).toBe(log !== '');
+  if (log === '') return;
+  const message = 'has no history.jsonl';
+  await expect(replaySimulated(readStoredRun(directory), { registry: bundled })).rejects.toThrow(
+    message,
+  );
+  expect(() => planRunCheck(directory, {})).toThrow(message);
+  expect(() => historiesOf('latest', out)).toThrow(message);
 });
