@@ -33,18 +33,26 @@ export function wasInterrupted({ doubts }: Pick<RunResults, 'doubts'>): boolean 
   return doubts.some(({ code }) => code === 'interrupted');
 }
 
-/** Whether the user or a failure of the runtime ended the run. */
+/** Whether the user or a failure of the harness ended the run. */
 function wasCutShort(results: Pick<RunResults, 'doubts'>): boolean {
   return wasInterrupted(results) || results.doubts.some(({ endedRun }) => endedRun);
 }
 
-const ABORTING: readonly Doubt['code'][] = ['disk-full', 'record-lost', 'node-stuck'];
+/** The failures that end a run at once, if it is still in progress. */
+export const ABORTING: readonly Doubt['code'][] = [
+  'engine-lost',
+  'disk-full',
+  'record-lost',
+  'node-stuck',
+];
 
 /** Whether the run was cut short, or a failure prevented its final reads. */
 export function endedEarly(results: Pick<RunResults, 'doubts' | 'faults' | 'phasesNs'>): boolean {
   const isDown = results.faults.some(({ recovery }) => recovery?.outcome === 'not-recovered');
-  const wasAborted = results.doubts.some(({ code }) => ABORTING.includes(code));
-  return wasCutShort(results) || ((isDown || wasAborted) && results.phasesNs.final === undefined);
+  const hasFailed = results.doubts.some(
+    ({ code }) => code === 'no-recovery' || ABORTING.includes(code),
+  );
+  return wasCutShort(results) || ((isDown || hasFailed) && results.phasesNs.final === undefined);
 }
 
 /** Turns a violation that the rest of the run might have resolved into `unknown`. */

@@ -203,7 +203,7 @@ function availabilityOf(
 /** A lack of progress is not the system's doing if the clients could not reach it. */
 function unlessCutOff(result: CheckResult | null, { doubts }: Measurements): CheckResult | null {
   const wasCutOff = doubts.some(({ code, endedRun }) => endedRun || code === 'tunnel-stalled');
-  return result && wasCutOff ? unconfirmed(result, 'the connection to the nodes failed') : result;
+  return result && wasCutOff ? unconfirmed(result, 'the clients were stopped or cut off') : result;
 }
 
 function deriveDoubts(

@@ -120,7 +120,7 @@ export class LiveRun {
       random: random.fork('clients'),
       signal: this.signals.work,
       mayAbandon: () => this.stopped !== null,
-      giveUp: (error) => this.failures.giveUp(error),
+      giveUp: (error) => this.failures.failClient(error),
     });
     hook(this.monitor, 'onPoll', (polled) => {
       invariants.polled(polled, clock.now());

@@ -219,7 +219,7 @@ export interface Doubt {
     | 'interrupted';
   /** One sentence; names the operation, fault, checker or node. */
   readonly text: string;
-  /** Set if `engine-lost` came before the end of the final reads. */
+  /** Set if a failure of the runtime or a client came before the end of the final reads. */
   readonly endedRun?: true;
 }
 

@@ -112,6 +112,7 @@ it('reports an endless loop as unknown, and not as a liveness violation', async 
   });
   expect(JSON.parse(stdout).results.doubts).toContainEqual({
     code: 'node-stuck',
+    endedRun: true,
     text: expect.stringMatching(/^n2 is stuck/),
   });
   expect(exitCode).toBe(2);

@@ -18,15 +18,21 @@ export class Failures {
   /** A call to the runtime that failed, and ended the run. */
   #failure: Doubt | null = null;
   #broken: OrdealError | null = null;
+  #clientError: OrdealError | null = null;
   #hasServed = false;
 
   constructor(signals: RunSignals) {
     this.#signals = signals;
   }
 
-  /** Why the clients cannot work at all. */
+  /** A mistake in the setup, after which the history proves nothing. */
   get broken(): OrdealError | null {
     return this.#broken;
+  }
+
+  /** Why the clients cannot continue. The history up to then can still be checked. */
+  get clientError(): OrdealError | null {
+    return this.#clientError;
   }
 
   get doubts(): readonly Doubt[] {
@@ -74,7 +80,14 @@ export class Failures {
     this.#signals.abort();
   }
 
-  /** Ends the run because the clients cannot work. The first error is kept as `broken`. */
+  /** Ends the run because a client cannot work. The first error is kept as `clientError`. */
+  failClient(error: OrdealError): void {
+    if (this.#clientError !== null) return;
+    this.#clientError = error;
+    this.give({ code: 'client-misspoke', text: error.message, endedRun: true });
+  }
+
+  /** Ends the run without a verdict. The first error is kept as `broken`. */
   giveUp(error: OrdealError): void {
     this.#broken ??= error;
     this.#signals.abort();

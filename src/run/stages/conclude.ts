@@ -42,6 +42,8 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
   }
   phases.enter('check', count(history.length, 'event'));
   const results = await concludeHistory(history, judgedRun(run, live), BUDGET);
+  const { clientError } = live.failures;
+  if (clientError !== null && results.verdict !== 'invalid') throw clientError;
   phases.enter('check', 'done');
   return finish(run, { ...results, durationsMs: phases.durationsMs });
 }

@@ -8,6 +8,7 @@ import { changesNodes } from '../../faults/plan/changes.ts';
 import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import type { Cluster, ClusterSpec } from '../../runtime/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
+import { ABORTING } from '../interruption.ts';
 import { asksForLiveness } from '../judge.ts';
 import { LiveRun } from '../live-run.ts';
 import { openMessageLog } from '../run-files.ts';
@@ -49,7 +50,10 @@ export async function performRun(run: PreparedRun, use: typeof drive = drive): P
     } finally {
       await stop(run, live);
     }
-    if (live.failures.broken !== null) throw live.failures.broken;
+    const { broken, clientError } = live.failures;
+    if (broken !== null) throw broken;
+    // A later error waits for the check, because the history may already show a violation.
+    if (clientError !== null && run.phases.startsNs.main === undefined) throw clientError;
     return live;
   } finally {
     run.points?.end();
@@ -112,13 +116,15 @@ function factsOf({ dependencies }: PreparedRun, { facts }: Cluster): JsonObject 
 async function stop(run: PreparedRun, live: LiveRun): Promise<void> {
   run.points?.end();
   run.phases.enter('stop', 'stopping the cluster');
-  const early = live.failures.doubts.filter(({ code }) => code === 'engine-lost');
+  const early = live.failures.doubts
+    .map(({ code }) => code)
+    .filter((code) => ABORTING.includes(code));
   const left = await live.stop();
   for (const text of left) run.dependencies.observer.warning?.(text);
   const mark = (doubt: Doubt): Doubt =>
-    early.length > 0 && doubt.code === 'engine-lost' ? { ...doubt, endedRun: true } : doubt;
+    early.includes(doubt.code) ? { ...doubt, endedRun: true } : doubt;
   run.doubts.push(...live.allDoubts.map(mark));
-  if (early.length === 0) recordStalls(run, live);
+  if (!early.includes('engine-lost')) recordStalls(run, live);
   recordRecovery(run, live);
   recordFailedRehearsal(run);
   const { doubts, warning } = run.assertions;

@@ -2,8 +2,14 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
-import { EngineLostError, HarnessError, NodeError } from '../../../src/base/errors.ts';
+import { describe, expect, it } from 'vitest';
+import {
+  EngineLostError,
+  HarnessError,
+  InputError,
+  NodeError,
+  StuckNodeError,
+} from '../../../src/base/errors.ts';
 import { readHistoryFile } from '../../../src/history/jsonl.ts';
 import { runTest } from '../../../src/run/run.ts';
 import { readStoredRun } from '../../../src/run/stored-run.ts';
@@ -88,4 +94,64 @@ it('an engine that is lost in the middle leaves a run that is unknown, with its 
   });
   expect(results.operations.ok).toBeGreaterThan(50);
   expect(readHistoryFile(join(directory, 'history.jsonl')).length).toBeGreaterThan(100);
+});
+
+describe('a run that ends early', () => {
+  const mistake = new InputError({ message: 'the client has a bug' });
+  const anomalies = [{ kind: 'lost', summary: 'lost', ops: [] }];
+
+  /** Calls `act` after each success in `phase`. The checker always objects. */
+  async function endIn(phase: string, act: (controls) => unknown, needsCompleteRun = true) {
+    const spec = runSpec({ nodes: 1, nemesis: [], rate: 20, timeLimitMs: 500 });
+    const { system, workload, nemeses } = partsOf(spec);
+    const sim = createSimRuntime({ profile: DEFAULT_SIM_PROFILE, keepLogs: false });
+    const check = () => ({ verdict: 'invalid', anomalies });
+    const checkers = [{ name: 'custom', promise: null, needsCompleteRun, check }];
+    const controls = { isReady: true, client: null, fail: null };
+    let current = '';
+    const { results } = await runTest(spec, {
+      ...{ nemeses, directory: null, signal: new AbortController().signal, version: '0.0.0' },
+      workload: { ...workload, create: (options) => ({ ...workload.create(options), checkers }) },
+      system: {
+        ...system,
+        isReady: (statuses) => controls.isReady && system.isReady(statuses),
+        openClient: (client) => system.openClient(Object.assign(controls, { client }).client),
+      },
+      runtime: {
+        ...sim,
+        start: async (...words) =>
+          wrapCluster(await sim.start(...words), {
+            onFailure: (fail) => Object.assign(controls, { fail }),
+          }),
+      },
+      observer: {
+        phase(name) {
+          current = name;
+        },
+        op: ({ type }) => type === 'ok' && current === phase && act(controls),
+      },
+    });
+    return [results.verdict, results.doubts[0]?.code];
+  }
+
+  it('confirms no loss if the cluster was not ready for the final reads', async () => {
+    const unready = (controls) => Object.assign(controls, { isReady: false });
+    expect(await endIn('main', unready)).toEqual(['unknown', 'no-recovery']);
+    expect(await endIn('main', unready, false)).toEqual(['invalid', 'no-recovery']);
+  });
+
+  it('confirms no loss if a failure ended the final reads', async () => {
+    const stuck = new StuckNodeError({ message: 'n1 is stuck' });
+    expect(await endIn('final', ({ fail }) => fail(stuck))).toEqual(['unknown', 'node-stuck']);
+  });
+
+  it('reports a certain violation before a client bug, and otherwise the bug', async () => {
+    const giveUp = ({ client }) => client.giveUp(mistake);
+    expect(await endIn('main', giveUp, false)).toEqual(['invalid', 'client-misspoke']);
+    await expect(endIn('main', giveUp)).rejects.toBe(mistake);
+  });
+
+  it('has no verdict if the cluster was set up wrongly', async () => {
+    await expect(endIn('main', ({ fail }) => fail(mistake), false)).rejects.toBe(mistake);
+  });
 });
