@@ -3,6 +3,7 @@
 // run is unknown.
 
 import { unreachable } from '../base/errors.ts';
+import { ABORTING } from '../run/interruption.ts';
 import {
   type Attempt,
   type CellResult,
@@ -251,6 +252,8 @@ function gapOf(
   hunted: HuntAttempts,
 ): { readonly of: string; readonly code: string } | null {
   if (hunted?.some(isEndOfHunt) === false) return { of: 'hunt', code: 'hunt-unfinished' };
+  const failure = [...ABORTING, 'client-misspoke'].find((each) => doubts.includes(each));
+  if (failure !== undefined) return { of: 'run', code: failure };
   const code = Object.values(SweepDoubt).find((each) => doubts.includes(each));
   return code === undefined ? null : { of: 'sweep', code };
 }

@@ -56,6 +56,14 @@ describe('a known failure', () => {
     expect(statusOf([nonlinearizable], weak).status).toBe('known');
   });
 
+  it.each(['engine-lost', 'disk-full', 'record-lost', 'node-stuck', 'client-misspoke'])(
+    'does not hide %s',
+    (code) => {
+      const gated = statusOf([nonlinearizable], judged('invalid', { doubts: [code] }));
+      expect([gated.status, gated.signature]).toEqual(['unknown', `unknown: ${code}`]);
+    },
+  );
+
   it('counts while one of its entries has not expired', () => {
     const old = { ...nonlinearizable, expires: '2026-01-01' };
     expect(statusOf([old, nonlinearizable], judged('invalid')).status).toBe('known');
