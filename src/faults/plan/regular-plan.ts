@@ -12,6 +12,7 @@ import { markMayMiss } from './may-miss.ts';
 export interface RegularPlanOptions {
   readonly random: Random;
   readonly nodes: readonly NodeId[];
+  readonly stubs?: readonly NodeId[];
   readonly timeLimitMs: number;
   readonly nemeses: readonly Nemesis[];
   readonly tolerance?: DiskTolerance;
@@ -32,7 +33,7 @@ export function regularPlan(options: RegularPlanOptions): FaultPlan {
     if (nemesis === undefined) return [];
     const id = `f${faults.length + 1}`;
     const until = Math.min(at + intervalMs, timeLimitMs);
-    const fields = nemesis.draw(random.fork(id), nodes, tolerance);
+    const fields = nemesis.draw(random.fork(id), nodes, tolerance, options.stubs);
     faults.push({
       id,
       at,

@@ -4,6 +4,7 @@ import type { ClockSkew } from '../../../../nemeses/clock/skew.ts';
 import { findNemesis, nemeses } from '../../../../nemeses/index.ts';
 import { createRandom } from '../../../../src/base/random.ts';
 import { planFaults } from '../../../../src/faults/plan/draw-plan.ts';
+import { regularPlan } from '../../../../src/faults/plan/regular-plan.ts';
 import type { Nemesis } from '../../../../src/faults/vocabulary/nemesis.ts';
 import type { FaultPlan } from '../../../../src/runtime/faults.ts';
 
@@ -173,4 +174,12 @@ describe('a clock fault', () => {
     expect(rates.filter((rate) => rate > 1_099_000).length).toBeGreaterThan(rates.length / 3);
     expect(rates.filter((rate) => rate < 910_000).length).toBeGreaterThan(rates.length / 3);
   });
+});
+
+it.each([planFaults, regularPlan])('%o targets the calls of a single node to a stub', (draw) => {
+  const faults = draw({
+    ...{ random: createRandom(1), nodes: ['app'], stubs: ['payments'] },
+    ...{ nemeses: named(['connection']), timeLimitMs: 120_000, intervalMs: 5_000 },
+  });
+  expect(faults.map(({ params }) => params.links)).toContain('services');
 });
