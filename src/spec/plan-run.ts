@@ -58,6 +58,7 @@ function fixedPlan(
   const plan = regularPlan({
     random: createRandom(spec.seed).fork('nemesis'),
     nodes: nodeNames(spec),
+    stubs: system.stubs ?? [],
     nemeses,
     timeLimitMs: spec.timeLimitMs,
     intervalMs: request.nemesisIntervalMs,
