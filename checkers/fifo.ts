@@ -26,6 +26,7 @@ const judge = linearizable({ model: fifoQueue(), allowEmpty: true });
  */
 export const fifoChecker: Checker = independentKeys({
   name: judge.name,
+  needsCompleteRun: false,
   promise: judge.promise,
   async check(history, budget) {
     const queue = readQueue(history);

@@ -45,6 +45,7 @@ interface Directory {
  */
 export const filesChecker: Checker = {
   name: 'files',
+  needsCompleteRun: false,
   promise: 'a file keeps every acknowledged record, and contains only records appended to it',
   check(history): CheckResult {
     const directories = readDirectories(history);

@@ -34,6 +34,7 @@ const SHOWN_MAX = 10;
  */
 export const lockAnswersChecker: Checker = {
   name: 'lock-answers',
+  needsCompleteRun: false,
   promise:
     'a lock is not refused to its holder or while it is free, and all clients see the same token for a grant',
   check(history): CheckResult {

@@ -46,6 +46,7 @@ interface Log {
  */
 export const watchChecker: Checker = {
   name: 'watch',
+  needsCompleteRun: false,
   promise: 'watchers of a key receive every write exactly once, in order',
   check(history): CheckResult {
     const logs = new Map<string, Log>();

@@ -145,6 +145,7 @@ export function registerModelsChecker(
   demandsOf(options);
   return {
     name: 'rw-register',
+    needsCompleteRun: false,
     promise: 'transactions are isolated as the consistency model requires',
     check: acceptsEvents((history, budget) =>
       checkResult(checkRegisterModels(history, { budget, ...options })),

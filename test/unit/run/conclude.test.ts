@@ -9,6 +9,7 @@ import { createRealClock } from '../../../src/base/clock.ts';
 import { NO_MEASUREMENTS } from '../../../src/check/history-results.ts';
 import { openHistory } from '../../../src/history/long-history.ts';
 import type { Op } from '../../../src/history/types.ts';
+import { bundled } from '../../../src/registry/registry.ts';
 import { createWork } from '../../../src/run/create-work.ts';
 import { concludeHistory, type JudgedRun, recordedIn } from '../../../src/run/judge.ts';
 import { violationsOf } from '../../../src/run/signature.ts';
@@ -118,5 +119,17 @@ it.each(['disk-full', 'record-lost', 'node-stuck'] as const)(
       'unknown',
       'invalid',
     ]);
+  },
+);
+
+it.each(['rw-register', 'write-skew', 'queue', 'lock', 'watch', 'files'])(
+  'a violation of %s counts although the cluster did not recover',
+  async (name) => {
+    const { checkers } = createWork(bundled.workloads.get(name), runSpec({}));
+    const failing = checkers
+      .filter((one) => one !== statsChecker)
+      .map((one) => ({ ...one, check: () => INVALID }));
+    const run = runWith(failing, {}, { doubts: [{ code: 'no-recovery', text: '' }] });
+    expect(violationsOf(await concludeHistory(history, run, budget))).toHaveLength(failing.length);
   },
 );
