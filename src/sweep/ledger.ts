@@ -93,16 +93,21 @@ export class Ledger {
 
   /** The parts of the selection that match no point, as flags. */
   get unmatched(): readonly string[] {
-    const { points: kinds = [], only = [], shard } = this.#selection;
+    const { points: kinds = [], shard } = this.#selection;
+    const unseen = kinds.filter((kind) => this.points.every(({ point }) => point.kind !== kind));
+    return [...unseen.map((kind) => `--points ${kind}`), ...(shard ? [] : this.#unmatchedTexts)];
+  }
+
+  /** These flags may be correct, because only one shard may see an error handler. */
+  get unmatchedInShard(): readonly string[] {
+    return this.#selection.shard ? this.#unmatchedTexts : [];
+  }
+
+  get #unmatchedTexts(): readonly string[] {
+    const { only = [] } = this.#selection;
     const lacks = (text: string): boolean =>
       this.#keys((seen, effect) => isSelected(seen, effect, { only: [text] })).length === 0;
-    // Only one shard may see an error handler.
-    const texts = shard === undefined ? only.filter(lacks) : [];
-    const unseen = kinds.filter((kind) => this.points.every(({ point }) => point.kind !== kind));
-    return [
-      ...unseen.map((kind) => `--points ${kind}`),
-      ...texts.map((text) => `--only ${JSON.stringify(text)}`),
-    ];
+    return only.filter(lacks).map((text) => `--only ${JSON.stringify(text)}`);
   }
 
   /** The faults that the next run of a group must not try. */

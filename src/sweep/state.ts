@@ -185,10 +185,13 @@ export class SweepState {
     const { ledger, runs, learned } = this;
     const violations = this.violations.all;
     const reasons = [...this.#gaps(ending), ...this.#inconclusive.values(), ...this.reasons];
+    const unmatched = (ending === 'complete' ? ledger.unmatchedInShard : []).map(
+      (flag) => `this shard saw no point that matches ${flag}; check its spelling`,
+    );
     return {
       verdict: violations.length > 0 ? 'invalid' : reasons.length > 0 ? 'unknown' : 'valid',
       ...{ system, runtime, seed, selection, ending, reasons, violations },
-      notes: [...this.notes],
+      notes: [...new Set([...this.notes, ...unmatched])],
       checkers: this.checkers.all,
       counts: ledger.counts,
       runs: [...runs.finished],

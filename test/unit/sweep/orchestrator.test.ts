@@ -147,6 +147,12 @@ describe('a point', () => {
   ])('must exist for each part of the selection %j', async (selection, text) => {
     expect((await sweep({ selection })).reasons).toEqual([expect.stringContaining(text)]);
   });
+
+  it('is noted if a shard has none for a selected text', async () => {
+    const selection = { only: ['CALL a', 'CALL b', 'CLAL c'], shard: { index: 1, count: 2 } };
+    const notes = [expect.stringContaining('CLAL c')];
+    expect(await sweep({ selection })).toMatchObject({ verdict: 'valid', notes });
+  });
 });
 
 describe('a suspect of a valid run', () => {
