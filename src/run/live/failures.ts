@@ -2,6 +2,7 @@
 
 import {
   HarnessError,
+  InputError,
   messageOf,
   NodeError,
   type OrdealError,
@@ -66,7 +67,7 @@ export class Failures {
 
   /**
    * Ends the run because what it stands on failed. Throws where that is a mistake of ours, or the
-   * user's doing.
+   * user's doing before the cluster has served.
    */
   fail(error: unknown): void {
     const expected = expectedError(error);
@@ -75,12 +76,16 @@ export class Failures {
       this.give({ code: 'no-recovery', text: expected.message });
       return;
     }
+    if (error instanceof InputError && this.#hasServed) {
+      this.failClient(error);
+      return;
+    }
     if (!(expected instanceof HarnessError)) throw error;
     this.#failure ??= doubtOfFullDisk(error) ?? lossOf(expected);
     this.#signals.abort();
   }
 
-  /** Ends the run because a client cannot work. The first error is kept as `clientError`. */
+  /** Ends the run because a client or hook cannot work. Keeps the first error as `clientError`. */
   failClient(error: OrdealError): void {
     if (this.#clientError !== null) return;
     this.#clientError = error;

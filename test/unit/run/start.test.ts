@@ -151,6 +151,17 @@ describe('a run that ends early', () => {
     await expect(endIn('main', giveUp)).rejects.toBe(mistake);
   });
 
+  it('treats an error in a function of the config like a client bug', async () => {
+    const breakReady = (controls) =>
+      Object.defineProperty(controls, 'isReady', {
+        get() {
+          throw mistake;
+        },
+      });
+    expect(await endIn('main', breakReady, false)).toEqual(['invalid', 'client-misspoke']);
+    await expect(endIn('main', breakReady)).rejects.toBe(mistake);
+  });
+
   it('has no verdict if the cluster was set up wrongly', async () => {
     await expect(endIn('main', ({ fail }) => fail(mistake), false)).rejects.toBe(mistake);
   });
