@@ -98,7 +98,9 @@ export async function concludeHistory(
 ): Promise<RunResults> {
   const run = { ...whole, work: unreplaced(whole.work, whole.measured) };
   // After a failed rehearsal, every check would only report that it had nothing to check.
-  const budget = run.measured.doubts.some(({ code }) => code === 'rehearsal-failed')
+  const budget = run.measured.doubts.some(
+    ({ code, voidsRun }) => voidsRun || code === 'rehearsal-failed',
+  )
     ? null
     : allowed;
   const { doubts: known, ...measured } = run.measured;

@@ -221,6 +221,8 @@ export interface Doubt {
   readonly text: string;
   /** Set if a failure of the runtime or a client came before the end of the final reads. */
   readonly endedRun?: true;
+  /** Set if a mistake in the setup could look like a violation, so that nothing is checked. */
+  readonly voidsRun?: true;
 }
 
 /** What `results.json` holds. */

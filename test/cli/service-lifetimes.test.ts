@@ -20,7 +20,7 @@ async function run(services, system, ...flags: string[]) {
   writeFileSync(join(folder, 'ordeal.yaml'), stringify({ systems: { app } }));
   const words = ['run', '--runtime', 'sim', '--rate', '10', '--seed', '1', ...flags];
   const { exitCode, stdout, stderr } = await startOrdeal(words, {}, folder);
-  return { exitCode, output: (stdout + stderr).replace(/\s+/g, ' ') };
+  return { exitCode, folder, output: (stdout + stderr).replace(/\s+/g, ' ') };
 }
 
 const BANK = server(`
@@ -35,17 +35,20 @@ it.each([
   ['seed', 0, 'no violation found'],
   ['accounts', 254, 'accounts exited with code 0 during the run'],
 ])('does not blame the application for the slow job %s', async (name, code, text) => {
-  const job = { program: "setTimeout(() => fetch('http://app:3000/open'), 5000);" };
-  const { exitCode, output } = await run(
+  const job = {
+    program: "setTimeout(fetch, 5000, 'http://app:3000/open'); setTimeout(() => {}, 8000);",
+  };
+  const { exitCode, folder, output } = await run(
     { app: BANK, [name]: job },
     {
       nemesis: ['pause'],
       actions: { transfer: { post: '/transfer' } },
-      checks: { conserved: { sum: 'unchanged', get: '/balances' } },
+      checks: { conserved: { sum: 'unchanged', get: '/balances', every: '1s' } },
     },
   );
   expect(output).toContain(text);
   expect(exitCode).toBe(code);
+  if (code !== 0) expect((await startOrdeal(['check', 'latest'], {}, folder)).exitCode).toBe(2);
 });
 
 const RULES = {

@@ -19,9 +19,11 @@ export function handleFinishedHelper(
   if (restartPolicyOf(system, node)?.when === 'always') return false;
   if (!failures.hasServed) return true;
   if (!isPossibleJob(system, node)) return false;
+  const message = `${node} exited with code 0 during the run, so it may be a job that the run should have waited for`;
+  failures.note({ code: 'node-exited', text: message, voidsRun: true });
   failures.giveUp(
     new InputError({
-      message: `${node} exited with code 0 during the run, so it may be a job that the run should have waited for`,
+      message,
       hint: 'add `x-ordeal: { job: true }` to the service in the Compose file, or `x-ordeal: { job: false }` if it should keep running',
     }),
   );

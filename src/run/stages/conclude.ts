@@ -60,6 +60,13 @@ async function concludeInterruptedRun(run: PreparedRun, live: LiveRun): Promise<
   return finish(run, await concludeHistory(history, judged, INTERRUPTED_BUDGET));
 }
 
+/** Without results, `ordeal check` would take such a run for a killed one, and check its history. */
+export async function storeIfVoid(run: PreparedRun, live: LiveRun): Promise<void> {
+  if (run.dependencies.directory === null || !run.doubts.some(({ voidsRun }) => voidsRun)) return;
+  const { history } = live.recording.recorder;
+  finish(run, await concludeHistory(history, { ...judgedRun(run, live), live: {} }, null));
+}
+
 /** The outcome of a run that ended before it had a history. Its doubts say why. */
 export async function concludeUnstartedRun(run: PreparedRun): Promise<RunOutcome> {
   return finish(run, await concludeHistory([], judgedRun(run, null), null));

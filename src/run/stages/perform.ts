@@ -15,6 +15,7 @@ import { openMessageLog } from '../run-files.ts';
 import { pointLatest } from '../stored-run.ts';
 import { assessStalls } from '../tunnel-stalls.ts';
 import type { Doubt } from '../types.ts';
+import { storeIfVoid } from './conclude.ts';
 import { drive } from './drive.ts';
 import { recordFailedRehearsal } from './failed-start.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -51,7 +52,10 @@ export async function performRun(run: PreparedRun, use: typeof drive = drive): P
       await stop(run, live);
     }
     const { broken, clientError } = live.failures;
-    if (broken !== null) throw broken;
+    if (broken !== null) {
+      await storeIfVoid(run, live);
+      throw broken;
+    }
     // A later error waits for the check, because the history may already show a violation.
     if (clientError !== null && run.phases.startsNs.main === undefined) throw clientError;
     return live;
