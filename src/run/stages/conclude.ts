@@ -43,7 +43,9 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
   phases.enter('check', count(history.length, 'event'));
   const results = await concludeHistory(history, judgedRun(run, live), BUDGET);
   const { clientError } = live.failures;
-  if (clientError !== null && results.verdict !== 'invalid') throw clientError;
+  // A checker may object to the empty history of a client that never worked.
+  const hasViolation = results.verdict === 'invalid' && results.operations.ok > 0;
+  if (clientError !== null && !hasViolation) throw clientError;
   phases.enter('check', 'done');
   return finish(run, { ...results, durationsMs: phases.durationsMs });
 }
