@@ -43,7 +43,9 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
   phases.enter('check', count(history.length, 'event'));
   const results = await concludeHistory(history, judgedRun(run, live), BUDGET);
   const { clientError } = live.failures;
-  if (clientError !== null && results.verdict !== 'invalid') throw clientError;
+  // A checker may object to the empty history of a client that never worked.
+  const hasViolation = results.verdict === 'invalid' && results.operations.ok > 0;
+  if (clientError !== null && !hasViolation) throw clientError;
   phases.enter('check', 'done');
   return finish(run, { ...results, durationsMs: phases.durationsMs });
 }
@@ -58,6 +60,13 @@ async function concludeInterruptedRun(run: PreparedRun, live: LiveRun): Promise<
   const unchecked = finish(run, await concludeHistory(history, judged, null));
   if (isLong || run.dependencies.directory === null) return unchecked;
   return finish(run, await concludeHistory(history, judged, INTERRUPTED_BUDGET));
+}
+
+/** Without results, `ordeal check` would take such a run for a killed one, and check its history. */
+export async function storeIfVoid(run: PreparedRun, live: LiveRun): Promise<void> {
+  if (run.dependencies.directory === null || !run.doubts.some(({ voidsRun }) => voidsRun)) return;
+  const { history } = live.recording.recorder;
+  finish(run, await concludeHistory(history, { ...judgedRun(run, live), live: {} }, null));
 }
 
 /** The outcome of a run that ended before it had a history. Its doubts say why. */
