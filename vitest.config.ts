@@ -42,6 +42,7 @@ const ALREADY_PASSED: string[] = JSON.parse(process.env['ORDEAL_TEST_EXCLUDE'] ?
 const sharedModules = {
   isolate: false,
   server: { deps: { external: [productModules()] } },
+  setupFiles: ['test/support/setup/native-typescript.ts'],
 };
 
 function productModules(): RegExp {
@@ -61,13 +62,15 @@ function computed(exclude: string[]): Project {
     name: 'computed',
     include: ['test/**/*.test.ts'],
     exclude: ['test/{cli,docker,browser,end-to-end,parity,platforms}/**', ...exclude],
-    setupFiles: ['native-typescript', 'fixed-seed'].map((name) => `test/support/setup/${name}.ts`),
+    setupFiles: [...sharedModules.setupFiles, 'test/support/setup/fixed-seed.ts'],
   };
 }
 
 /** One file at a time: a cluster that is starved of processor time is a different experiment. */
 function clusters(include: string[]): Project {
   return {
+    // The relay in front of the engine belongs to one file.
+    ...(process.env['ORDEAL_TEST_PROXIED'] === '1' ? {} : sharedModules),
     name: 'clusters',
     include,
     exclude: PARALLEL_COMMANDS,
@@ -80,7 +83,7 @@ function projectsOf(tier: string): Project[] {
   if (tier === 'fast') {
     return [
       computed(['test/conformance/**', ...SLOW_FILES]),
-      { name: 'commands', include: FAST_COMMANDS },
+      { ...sharedModules, name: 'commands', include: FAST_COMMANDS },
       clusters(['test/end-to-end/**/*.test.ts']),
     ];
   }
@@ -90,7 +93,7 @@ function projectsOf(tier: string): Project[] {
   }
   return [
     computed(hasRecordings ? [] : ['test/conformance/**']),
-    { name: 'commands', include: PARALLEL_COMMANDS },
+    { ...sharedModules, name: 'commands', include: PARALLEL_COMMANDS },
     clusters([
       'test/{end-to-end,cli,docker,parity}/**/*.test.ts',
       `test/platforms/${tier === 'nightly' ? '*' : 'current-docker'}.test.ts`,
