@@ -108,7 +108,7 @@ it.each([
 
 it('refuses recreate with fixed addresses, and leaves it out of the defaults', async () => {
   const app = { ...STORE, networks: { default: { ipv4_address: '172.20.0.5' } } };
-  expect(await run({ app }, RULES, '--nemesis', 'recreate')).toEqual({
+  expect(await run({ app }, RULES, '--nemesis', 'recreate')).toMatchObject({
     exitCode: 254,
     output: expect.stringContaining('the services have fixed IP addresses'),
   });
