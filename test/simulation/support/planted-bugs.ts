@@ -2,6 +2,7 @@
 // see, without a look inside, and the correct system is never blamed.
 
 import { expect, test } from 'vitest';
+import trackRecord from '../../../bench/track-record.json' with { type: 'json' };
 import type { RunSpec } from '../../../src/run/types.ts';
 import { specOfBug } from '../../../src/search/selftest.ts';
 import { drawProfile } from '../../../src/search/swarm.ts';
@@ -24,16 +25,24 @@ export function isNeverBlamed(specOf: (over: Partial<RunSpec>) => RunSpec): void
   });
 }
 
+/** The seed that found a bug in the track record is the most likely to find it again. */
+function recordedSeed(name, bug) {
+  const rows = trackRecord.tables.find(({ system }) => system === name)?.rows;
+  return rows?.find((row) => row.bug === bug && row.profile === 'entry')?.firstSeed ?? 1;
+}
+
 /** `specOf` makes a run of the system. */
 export function findsPlantedBugs(
-  { bugs }: System,
+  { name, bugs }: System,
   specOf: (over: Pick<RunSpec, 'seed' | 'invariants'>) => RunSpec,
 ): void {
   test.each(firstOrAll(bugs))(
     'planted bug $name is found within its seeds by what clients see',
     async (bug) => {
       const verdicts: string[] = [];
-      for (let seed = 1; seed <= bug.seedsMax && !verdicts.includes('invalid'); seed++) {
+      const first = recordedSeed(name, bug.name);
+      for (let tried = 0; tried < bug.seedsMax && !verdicts.includes('invalid'); tried++) {
+        const seed = ((first - 1 + tried) % bug.seedsMax) + 1;
         const spec = specOfBug(specOf({ seed, invariants: false }), bug);
         verdicts.push((await simulate(spec)).results.verdict);
       }
