@@ -19,6 +19,9 @@ const SLOW_FILES = [
   'test/unit/type-assertions.test.ts',
 ];
 
+/** Files of nightly tests only: vitest fails a file that registers no test. */
+const NIGHTLY_FILES = ['test/docker/{gitea,swarm}.test.ts', 'test/platforms/kubernetes.test.ts'];
+
 /** The files of test/cli that are part of the fast tier. */
 const FAST_COMMANDS = ['test/cli/{check,list,report}.test.ts'];
 
@@ -94,10 +97,7 @@ function projectsOf(tier: string): Project[] {
   return [
     computed(hasRecordings ? [] : ['test/conformance/**']),
     { ...sharedModules, name: 'commands', include: PARALLEL_COMMANDS },
-    clusters([
-      'test/{end-to-end,cli,docker,parity}/**/*.test.ts',
-      `test/platforms/${tier === 'nightly' ? '*' : 'current-docker'}.test.ts`,
-    ]),
+    clusters(['test/{end-to-end,cli,docker,parity,platforms}/**/*.test.ts']),
     { name: 'browser', include: ['test/browser/**/*.test.ts'], sequence: { groupOrder: 2 } },
   ];
 }
@@ -114,7 +114,11 @@ export default defineConfig(({ mode }) => {
       maxWorkers: availableParallelism(),
       env: { ORDEAL_TEST_TIER: tier },
       ...project,
-      exclude: [...(project.exclude ?? []), ...ALREADY_PASSED],
+      exclude: [
+        ...(project.exclude ?? []),
+        ...ALREADY_PASSED,
+        ...(tier === 'nightly' ? [] : NIGHTLY_FILES),
+      ],
       setupFiles: [...(project.setupFiles ?? []), 'test/support/setup/clean-up.ts'],
     },
   }));

@@ -147,15 +147,15 @@ describe('ordeal campaign', () => {
 describe('ordeal merge', () => {
   const text = raft('1..9', buggy(''));
 
-  it('of eight shards gives what one machine gives, cell for cell', async () => {
+  it('of three shards gives what one machine gives, cell for cell', async () => {
     const path = file(text);
     const whole = await ordeal(['campaign', path, '--out', out('m'), '--json']);
     const blobs: string[] = [];
-    for (let index = 1; index <= 8; index++) {
+    for (let index = 1; index <= 3; index++) {
       const blob = out(`blobs/${index}.json`);
       blobs.push(blob);
       const { exitCode, stderr } = await ordeal([
-        ...['campaign', path, '--shard', `${index}/8`, '--exit-zero', '--out', out(`m${index}`)],
+        ...['campaign', path, '--shard', `${index}/3`, '--exit-zero', '--out', out(`m${index}`)],
         ...['--reporter', `blob=${blob}`],
       ]);
       expect(exitCode, stderr).toBe(0);

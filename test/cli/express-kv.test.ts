@@ -7,7 +7,7 @@ import { Worker } from 'node:worker_threads';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { nightlyTest, scaled } from '../support/tiers.ts';
+import { nightlyTest, tier } from '../support/tiers.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
 const EXAMPLE = join(root, 'examples/express-kv');
@@ -27,7 +27,7 @@ async function ordeal(line: string, expectedCode: number) {
 }
 
 it('gives one hash for one seed, with and without CPU load', { timeout: LONG_MS }, async () => {
-  const runs = 2 * scaled(10);
+  const runs = tier === 'nightly' ? 20 : 2;
   const hashes = new Set<string>();
   for (let run = 0; run < runs; run++) {
     if (run === runs / 2) {

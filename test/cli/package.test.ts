@@ -19,6 +19,7 @@ import { root } from '../support/imports.ts';
 import { libraryPrograms } from '../support/library-page.ts';
 import { deadLinksIn } from '../support/markdown-links.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyRows, nightlyTest, tier } from '../support/tiers.ts';
 import { isThere } from './support/is-there.ts';
 
 const folder = temporaryFolder('package');
@@ -41,7 +42,7 @@ beforeAll(async () => {
   await createCheckout();
   await Promise.all([
     pack().then((tarball) => install(project, tarball)),
-    install(gitProject, `git+${pathToFileURL(checkout)}`),
+    tier === 'nightly' && install(gitProject, `git+${pathToFileURL(checkout)}`),
   ]);
   for (const { name, source } of programs) writeFileSync(join(project, `${name}.ts`), source);
 }, 600_000);
@@ -204,17 +205,15 @@ describe('the tarball', () => {
   });
 });
 
-describe('the git install', () => {
-  it('has the same files as the tarball', () => {
-    const files = readdirSync(join(gitProject, 'node_modules/ordeal'), {
-      recursive: true,
-      withFileTypes: true,
-    })
-      .filter((entry) => entry.isFile())
-      .map(({ parentPath, name }) => join(parentPath, name).split('/node_modules/ordeal/')[1]);
-    expect(files.sort()).toEqual([...packed].sort());
-    expect(installed('dist/cli.mjs', gitProject)).toBe(installed('dist/cli.mjs'));
-  });
+nightlyTest('the git install has the same files as the tarball', () => {
+  const files = readdirSync(join(gitProject, 'node_modules/ordeal'), {
+    recursive: true,
+    withFileTypes: true,
+  })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name).split('/node_modules/ordeal/')[1]);
+  expect(files.sort()).toEqual([...packed].sort());
+  expect(installed('dist/cli.mjs', gitProject)).toBe(installed('dist/cli.mjs'));
 });
 
 describe('npx in a checkout', () => {
@@ -233,28 +232,26 @@ describe('npx in a checkout', () => {
 
 describe('the installed package', () => {
   const hasEtcd = isThere('etcd', 'an installed package against etcd');
+  const etcdTest = tier === 'nightly' ? it.runIf(hasEtcd).concurrent : nightlyTest;
 
   it.each([
     { source: 'a tarball', cwd: project },
-    { source: 'a git URL', cwd: gitProject },
+    ...nightlyRows({ source: 'a git URL', cwd: gitProject }),
   ])('records the commit that it was built from, when installed from $source', ({ cwd }) => {
     expect(JSON.parse(installed('dist/build.json', cwd))).toEqual({ commit });
   });
 
   // Both installations have the same files, so each test uses one. They mostly wait for their
   // clusters, and run side by side.
-  it.runIf(hasEtcd).concurrent(
-    'finds stale reads in etcd with the command, and none in the control',
-    async () => {
-      const words = ['--no', 'ordeal', 'run', 'etcd', '--finding'];
-      const finding = await at(gitProject, 'npx', [...words, 'stale-reads'], 1);
-      expect(finding.stdout).toMatch(/^invalid .*nonlinearizable/s);
-      const control = await at(gitProject, 'npx', [...words, 'linearizable-reads'], 0);
-      expect(control.stdout).toMatch(/^valid /);
-    },
-  );
+  etcdTest('finds stale reads in etcd with the command, and none in the control', async () => {
+    const words = ['--no', 'ordeal', 'run', 'etcd', '--finding'];
+    const finding = await at(gitProject, 'npx', [...words, 'stale-reads'], 1);
+    expect(finding.stdout).toMatch(/^invalid .*nonlinearizable/s);
+    const control = await at(gitProject, 'npx', [...words, 'linearizable-reads'], 0);
+    expect(control.stdout).toMatch(/^valid /);
+  });
 
-  it.runIf(hasEtcd).concurrent('gives the same verdicts to a TypeScript program', async () => {
+  etcdTest('gives the same verdicts to a TypeScript program', async () => {
     const program = `import { run } from 'ordeal';
 
 for (const finding of ['stale-reads', 'linearizable-reads']) {
@@ -290,7 +287,7 @@ describe('docs/library.md', () => {
     }
   });
 
-  it('has programs that compile for a bundler', async () => {
+  nightlyTest('has programs that compile for a bundler', async () => {
     await compile(project, { module: 'preserve', moduleResolution: 'bundler', noEmit: true });
   });
 });

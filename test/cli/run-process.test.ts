@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } fr
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyTest } from '../support/tiers.ts';
 import { ordeal, startOrdeal } from './support/ordeal.ts';
 import { processesNaming, stateOf } from './support/processes.ts';
 
@@ -68,7 +69,7 @@ describe('a run that ends by itself', () => {
     expect(processesNaming(folder, undefined)).toEqual([]);
   });
 
-  it('ends at its first violation where it is told to', async () => {
+  nightlyTest('ends at its first violation where it is told to', async () => {
     const { exitCode, stdout } = await ordeal([
       ...['run', 'raft-kv', '--runtime', 'process', '--out', folder],
       ...['--bug', 'stale-read', '--stop-on-violation'],

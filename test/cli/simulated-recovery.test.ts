@@ -13,7 +13,7 @@ import {
   planned,
   project,
 } from '../support/recovering-app.ts';
-import { nightlyTest } from '../support/tiers.ts';
+import { nightlyRows, nightlyTest } from '../support/tiers.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
 async function run(folder, flags) {
@@ -136,8 +136,10 @@ describe('after the last fault', () => {
 describe('a crash under a fault', () => {
   it.each([
     [{ restart: 'always' }, 'valid', 'policy'],
-    [{ system: { restartPolicy: 'on-failure' } }, 'valid', 'policy'],
-    [{ restart: 'on-failure:1' }, 'invalid', 'forced'],
+    ...nightlyRows(
+      [{ system: { restartPolicy: 'on-failure' } }, 'valid', 'policy'],
+      [{ restart: 'on-failure:1' }, 'invalid', 'forced'],
+    ),
     [{}, 'invalid', 'forced'],
   ])('with %j is %s', async (options, expected, restart) => {
     const { verdict, crashes, checkers } = await run(project('crashes', options), KILL_STORE);

@@ -69,7 +69,7 @@ describe('a violation', () => {
   });
 
   for (const [flaw, [action, sentence]] of Object.entries(FLAWS)) {
-    const test = ['race', 'sum'].includes(flaw) ? it : nightlyTest;
+    const test = flaw === 'race' ? it : nightlyTest;
     test(`names the step of the flaw ${flaw}`, LONG, async () => {
       const { violations } = await sweep(sweptApp(flaw, [action]), '--bail');
       const text = expect.stringContaining(sentence);

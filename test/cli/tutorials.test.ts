@@ -6,13 +6,14 @@ import { expect, it } from 'vitest';
 import { root } from '../support/imports.ts';
 import { commandLinesOf, commandsOf, parseCommand } from '../support/page-commands.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { tier } from '../support/tiers.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
 /** Pages that are read in sequence share a directory: `latest` is a run of the page before. */
 const SEQUENCES = [
   { pages: ['docs/getting-started.md', 'docs/report.md'], count: 7 },
   { pages: ['docs/ci.md'], count: 1 },
-  { pages: ['docs/lab.md'], count: 12 },
+  { pages: ['docs/lab.md'], count: 12, isNightly: true },
 ];
 
 /** Run by test/docker/shop.test.ts and test/cli/your-system.test.ts. */
@@ -27,7 +28,9 @@ const RUN_ELSEWHERE = {
   'simulated-sweep.test.ts': /^npx --no ordeal sweep +#/,
 };
 
-it.each(SEQUENCES)('$pages exit as documented', { timeout: 600_000 }, async ({ pages, count }) => {
+const chosen = SEQUENCES.filter(({ isNightly }) => !isNightly || tier === 'nightly');
+
+it.each(chosen)('$pages exit as documented', { timeout: 600_000 }, async ({ pages, count }) => {
   const commands = pages.flatMap(commandsOf);
   expect(commands).toHaveLength(count);
   const folder = temporaryFolder('tutorial');

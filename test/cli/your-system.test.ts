@@ -7,6 +7,7 @@ import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyTest } from '../support/tiers.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
 const COMMAND = /^npx ordeal (.*?) +# exits (\d)$/gm;
@@ -54,7 +55,7 @@ describe('docs/your-system.md', async () => {
   });
 });
 
-it('examples/my-raft works as its page says: a bug is found, and cut down', async () => {
+nightlyTest('examples/my-raft works as its page says: a bug is found, and cut down', async () => {
   const folder = temporaryFolder('my-raft');
   cpSync(join(root, 'examples/my-raft'), folder, { recursive: true });
   const typed = typedIn(readFileSync(join(folder, 'README.md'), 'utf8'));

@@ -11,6 +11,7 @@ import type { FaultPlan } from '../../src/runtime/faults.ts';
 import { partsOf } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyRows } from '../support/tiers.ts';
 import { buildPayload, describeWithEngine, engine } from './support/engine.ts';
 import {
   CLOCK_IS_RIGHT,
@@ -77,8 +78,7 @@ describeWithEngine('a run in containers', () => {
   }
 
   it.each([
-    ['a partition', 'partition', cut],
-    ['a jump of clocks', 'clock', jump],
+    ...nightlyRows(['a partition', 'partition', cut], ['a jump of clocks', 'clock', jump]),
     ['a delay', 'packet', delay],
   ])('shows the evidence of %s', async (_, kind, plan) => {
     const { verdict, doubts, faults } = await run(plan, null);

@@ -85,7 +85,7 @@ describeWithEngine('the shop', () => {
     expect(stored.filter((content) => content.includes('shop:example@'))).toEqual([]);
   });
 
-  it('behaves as its tutorial says, with the added rule and login', async () => {
+  nightlyTest('behaves as its tutorial says, with the added rule and login', async () => {
     const page = 'docs/your-application.md';
     const text = readFileSync(join(root, page), 'utf8');
     const [rule] = /^ {6}never-oversold:[^`]*/m.exec(text);

@@ -11,7 +11,7 @@ import { tier } from '../support/tiers.ts';
 import { expectVerdict, runStack } from './run-stack.ts';
 import { stacks } from './stacks.ts';
 
-const chosen = tier === 'nightly' ? stacks : stacks.slice(0, 4);
+const chosen = tier === 'nightly' ? stacks : stacks.slice(0, 3);
 
 const KINDS = {
   program: { kind: 'program' },

@@ -34,20 +34,6 @@ export const stacks: readonly Stack[] = [
     reader: 'store',
   },
   {
-    name: 'a pid file that looks alive after a restart',
-    verdict: 'invalid',
-    app: `
-      const read = (name) => fs.readFileSync(DATA + name, { encoding: 'utf8', flag: 'a+' });
-      const isAlive = (pid) => { try { return pid > 0 && process.kill(pid, 0); } catch {} };
-      if (!isAlive(Number(read('/pid')))) {
-        fs.writeFileSync(DATA + '/pid', String(process.pid));
-        setInterval(() => fs.writeFileSync(DATA + '/done', read('/inbox')), 100);
-      }
-      serve(({ id }) => fs.appendFileSync(DATA + '/inbox', id + ' '), () => read('/done').split(' ').slice(0, -1));`,
-    services: { app: { init: false } },
-    fault: ['kill', 'app'],
-  },
-  {
     name: 'a number that is read before a password hash, and used after it',
     verdict: 'invalid',
     app: `
@@ -71,6 +57,20 @@ export const stacks: readonly Stack[] = [
     store: MEMORY,
     services: { store: { deploy: { replicas: 2 } } },
     fault: ['kill', 'store-2'],
+  },
+  {
+    name: 'a pid file that looks alive after a restart',
+    verdict: 'invalid',
+    app: `
+      const read = (name) => fs.readFileSync(DATA + name, { encoding: 'utf8', flag: 'a+' });
+      const isAlive = (pid) => { try { return pid > 0 && process.kill(pid, 0); } catch {} };
+      if (!isAlive(Number(read('/pid')))) {
+        fs.writeFileSync(DATA + '/pid', String(process.pid));
+        setInterval(() => fs.writeFileSync(DATA + '/done', read('/inbox')), 100);
+      }
+      serve(({ id }) => fs.appendFileSync(DATA + '/inbox', id + ' '), () => read('/done').split(' ').slice(0, -1));`,
+    services: { app: { init: false } },
+    fault: ['kill', 'app'],
   },
   {
     name: 'the absolute and the relative path of one volume',

@@ -71,7 +71,7 @@ describeWithBox('on the current Docker', () => {
     expectExit(await machine.ordeal(SHORT_RAFT, overTls('client')), 0, /^valid .* on docker/m);
   });
 
-  it('Redis loses writes in a power loss', async () => {
+  nightlyTest('Redis loses writes in a power loss', async () => {
     await startOrdeal(['images', 'build', 'redis'], { DOCKER_HOST: machine.engine.address });
     const words = ['run', 'redis', '--finding', 'power-loss', '--seed', '1'];
     expectExit(await machine.ordeal(words), 1, /^invalid .* on docker/m);

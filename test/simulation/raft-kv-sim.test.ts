@@ -6,7 +6,7 @@ import type { RunSpec } from '../../src/run/types.ts';
 import { drawProfile } from '../../src/search/swarm.ts';
 import { simulate } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';
-import { scaled, slowTest } from '../support/tiers.ts';
+import { nightlyRows, scaled, slowTest } from '../support/tiers.ts';
 
 async function historyElsewhere(seed: number, roughness: string): Promise<string> {
   const script = new URL('./support/print-history.ts', import.meta.url).pathname;
@@ -20,7 +20,7 @@ async function historyHere(spec: RunSpec): Promise<string> {
   return lines.join('\n');
 }
 
-slowTest.each(['calm', 'swarm'] as const)(
+slowTest.each([...nightlyRows('calm'), 'swarm'])(
   'one spec has one history, in any process (%s)',
   async (roughness) => {
     const spec = raftKvSpec({ seed: 3, profile: drawProfile(roughness, 3) });

@@ -3,6 +3,7 @@
 
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { nightlyRows } from '../support/tiers.ts';
 import { OTHER_NODE_MAJOR, otherNode } from './support/other-node.ts';
 
 /** What a script prints in a process of its own. */
@@ -18,7 +19,7 @@ test('this Node and a newer one give the same histories, byte for byte', {
   const { stdout: version } = await execa(newer, ['--version']);
   expect(version).toMatch(new RegExp(`^v${OTHER_NODE_MAJOR}\\.`));
   expect(version).not.toBe(process.version);
-  for (const roughness of ['calm', 'swarm']) {
+  for (const roughness of [...nightlyRows('calm'), 'swarm']) {
     const here = await printed(process.execPath, 'print-history.ts', '5', roughness);
     const there = await printed(newer, 'print-history.ts', '5', roughness);
     expect(here.split('\n').length).toBeGreaterThan(500);

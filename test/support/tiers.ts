@@ -27,8 +27,13 @@ export const slowTest = (tier === 'fast' ? unregistered : it) as typeof it;
 /** Like `describe`, for a group of slow tests only: vitest fails a group that has no test. */
 export const slowDescribe = (tier === 'fast' ? unregistered : describe) as typeof describe;
 
-/** Like `it`, for a test that takes a minute to confirm on real clusters what a faster test covers. */
+/** Like `it`, for a slow end-to-end test whose logic a faster test covers. */
 export const nightlyTest = (tier === 'nightly' ? it : unregistered) as typeof it;
+
+/** Rows of a table that only the nightly tier runs. */
+export function nightlyRows<Row>(...rows: Row[]): readonly Row[] {
+  return tier === 'nightly' ? rows : [];
+}
 
 /** An evenly spread share of the rows of a table, as `scaled` counts it. */
 export function scaledRows<Row>(rows: readonly Row[]): readonly Row[] {

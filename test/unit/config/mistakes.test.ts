@@ -120,7 +120,9 @@ describe('with any one field replaced or removed', () => {
   it.each([...new Set(simulatedMutants.map(fieldOf))])(
     'in %s, a simulation runs or the error has a position',
     async (field) => {
-      const mutants = simulatedMutants.filter((mutant) => fieldOf(mutant) === field);
+      const all = simulatedMutants.filter((mutant) => fieldOf(mutant) === field);
+      // A broken status is polled until the start times out, which is slow even in simulation.
+      const mutants = field === 'systems.0.status' ? sample(all) : all;
       const failureOf = async ({ name, tree }: Mutant) =>
         loadFailure(tree) ?? (await run(write(moduleOf(tree)), ...flagsFor(name))).failure;
       expect(await badlyReported(mutants, failureOf)).toEqual([]);
