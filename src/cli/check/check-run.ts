@@ -26,8 +26,10 @@ export function planRunCheck(
   directory: string,
   options: CheckOptions,
 ): CheckPlan<ExitCode | RunResults> {
+  // First, because a damaged or newer test.json may explain a missing history.
+  const { spec } = readStoredTest(directory);
   const printAbandoned = (output: Output, results: RunResults): void => {
-    const document = runDocument({ spec: readStoredTest(directory).spec, results, directory });
+    const document = runDocument({ spec, results, directory });
     if (options.json) output.json(document);
     else output.result([summaryLine(document.directory, results)]);
   };
