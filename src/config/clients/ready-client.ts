@@ -65,7 +65,7 @@ const SETUP_MS = 20_000;
 export function readyClient(name: string, options: JsonObject = {}): ClientMaker {
   const known = readyClients.get(name);
   const adapt = <L extends Links>(links: L, system: SystemDefinition): L => ({
-    ...withAnyPort(links, name),
+    ...withAnyPort(links),
     options: settled(system, { ...links.options, ...known?.options, ...options }),
   });
   const open: ClientMaker = async (links) => {
@@ -118,11 +118,11 @@ async function databaseOf(name: string): Promise<SystemDefinition> {
   return config.systems[0] as SystemDefinition;
 }
 
-/** A missing port falls back to the one named after the database, as in Compose, or the first. */
-export function withAnyPort<L extends Links>(links: L, database: string): L {
+/** A port that a node does not have by this name is its first one. */
+function withAnyPort<L extends Links>(links: L): L {
   const nameFor = (port: string, node = links.home): string => {
     const ports = Object.keys(links.addresses[node] ?? {});
-    return [port, database].find((name) => ports.includes(name)) ?? ports[0] ?? port;
+    return ports.includes(port) ? port : (ports[0] ?? port);
   };
   return {
     ...links,
