@@ -145,6 +145,12 @@ export interface ClusterDefinition {
   readonly recoverWithin?: string;
   /** Restarts a node that exits by itself, unless its Compose service has a policy other than `no`. */
   readonly restartPolicy?: 'always' | 'on-failure';
+  /** The role of the leader, unless it is `leader`, `primary` or `master` in any letter case. */
+  readonly leaderRole?: string;
+  /** Set it to `false` if no node replaces a lost leader without an operator. */
+  readonly automaticFailover?: boolean;
+  /** How long a run waits for a new leader, such as `'2m'`. Default: 60 s. */
+  readonly failoverWithin?: string;
   /** Custom faults for this system, selected with `--nemesis NAME`. */
   readonly nemeses?: readonly NemesisDefinition[];
   /** The storage faults that the system tolerates, and how they treat its files. */

@@ -19,18 +19,40 @@ export const recoverySchemas: JsonObject = {
     enum: ['always', 'on-failure'],
     description: 'the restart policy of nodes that have none in a Compose file',
   },
+  leaderRole: {
+    type: 'string',
+    description: 'the role of the leader, unless it is leader, primary or master',
+  },
+  automaticFailover: {
+    type: 'boolean',
+    description: 'false if no node replaces a lost leader without an operator',
+  },
+  failoverWithin: {
+    type: 'string',
+    description: 'a duration such as 2m: how long a run waits for a new leader',
+  },
 };
 
 /** Throws an `InputError` with the position. */
-export function recoveryOf({ definition, placeOfField }: OwnSystem): RecoverySettings {
-  const { application: isApplication = false, recoverWithin, restartPolicy } = definition;
-  if (recoverWithin === undefined) return { isApplication, restartPolicy };
-  const withinMs = parseDuration(recoverWithin) ?? 0;
-  if (withinMs >= WITHIN_MS.minimum && withinMs <= WITHIN_MS.maximum) {
-    return { isApplication, withinMs, restartPolicy };
-  }
+export function recoveryOf(own: OwnSystem): RecoverySettings {
+  const { application = false, restartPolicy, leaderRole, automaticFailover } = own.definition;
+  return {
+    ...{ isApplication: application, restartPolicy, leaderRole, automaticFailover },
+    withinMs: durationOf(own, 'recoverWithin'),
+    failoverWithinMs: durationOf(own, 'failoverWithin'),
+  };
+}
+
+function durationOf(
+  { definition, placeOfField }: OwnSystem,
+  field: 'recoverWithin' | 'failoverWithin',
+): number | undefined {
+  const text = definition[field];
+  if (text === undefined) return undefined;
+  const withinMs = parseDuration(text) ?? 0;
+  if (withinMs >= WITHIN_MS.minimum && withinMs <= WITHIN_MS.maximum) return withinMs;
   throw new InputError({
-    message: `${placeOfField('recoverWithin')}: recoverWithin: expected a duration from 1s to 1h, got ${JSON.stringify(recoverWithin)}`,
+    message: `${placeOfField(field)}: ${field}: expected a duration from 1s to 1h, got ${JSON.stringify(text)}`,
     hint: 'write it with a unit, such as 45s or 2m',
   });
 }

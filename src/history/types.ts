@@ -61,6 +61,8 @@ export interface Op {
   readonly value?: Json;
   readonly error?: OpError;
   readonly notes?: OpNotes;
+  /** The node of the operation's client. Absent for bundled systems, and in runs of older versions. */
+  readonly node?: string;
   /** For causal registers: this operation's `position`, and in `link` the position it follows. */
   readonly position?: Json;
   readonly link?: Json;

@@ -208,6 +208,8 @@ export interface Doubt {
     | 'data-outside-volumes'
     | 'no-stored-data-hit'
     | 'no-recovery'
+    | 'no-failover'
+    | 'node-untested'
     | 'rehearsal-failed'
     | 'node-exited'
     | 'node-stuck'
@@ -223,6 +225,23 @@ export interface Doubt {
   readonly endedRun?: true;
   /** Set if a mistake in the setup could look like a violation, so that nothing is checked. */
   readonly voidsRun?: true;
+}
+
+export interface RunWarning {
+  readonly code: 'no-failover' | 'node-untested';
+  /** One sentence. */
+  readonly text: string;
+}
+
+/** How one node answered the final reads. */
+export interface NodeFinalReads {
+  /**
+   * `served`: it answered all of them. `behind`: it answered, but did not catch up with the other
+   * nodes. `refused`: it serves no reads, as a follower or witness may. `failed`: it should have.
+   */
+  readonly outcome: 'served' | 'behind' | 'refused' | 'failed';
+  /** The last error, if it refused or failed. */
+  readonly error?: string;
 }
 
 /** What `results.json` holds. */
@@ -263,6 +282,12 @@ export interface RunResults {
   readonly inapplicableNemeses?: readonly string[];
   /** Observed changes of leader. Absent if no leader was seen, and in runs of older versions. */
   readonly failovers?: number;
+  /** The time from isolating the leader to the first write of a new one, if a run measured it. */
+  readonly failoverMs?: number;
+  /** Limits of this run that do not change its verdict. Absent if there are none. */
+  readonly warnings?: readonly RunWarning[];
+  /** For each node that takes clients. Absent unless the final reads went to each node. */
+  readonly finalReads?: Readonly<Record<NodeId, NodeFinalReads>>;
   /** What the simulator refused to unmodified programs, one sentence each. Absent if nothing. */
   readonly refusals?: readonly string[];
   /** Absent if there were none, and for bundled systems. */

@@ -307,6 +307,12 @@ export interface RecoverySettings {
   readonly withinMs?: number | undefined;
   /** The restart policy of the nodes that have none of their own. */
   readonly restartPolicy?: 'always' | 'on-failure' | undefined;
+  /** The role of the leader, if it has none of the usual names. */
+  readonly leaderRole?: string | undefined;
+  /** False if no node replaces a lost leader without an operator. */
+  readonly automaticFailover?: boolean | undefined;
+  /** How long a run waits for a new leader. */
+  readonly failoverWithinMs?: number | undefined;
 }
 
 export interface System {

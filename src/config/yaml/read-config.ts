@@ -230,6 +230,9 @@ interface YamlSystem {
   readonly faultSchedule?: 'overlapping' | 'sequential';
   readonly recoverWithin?: string;
   readonly restartPolicy?: 'always' | 'on-failure';
+  readonly leaderRole?: string;
+  readonly automaticFailover?: boolean;
+  readonly failoverWithin?: string;
   readonly disks?: DisksDefinition;
   readonly stubs?: SystemDefinition['stubs'];
   readonly progress?: 'majority' | 'all';
@@ -247,6 +250,7 @@ function definitionOf(
   const isApplication = clientServices !== undefined && typeof system.client !== 'string';
   const { nemesis = isApplication && client !== null ? APPLICATION_NEMESES : undefined } = system;
   const { faultSchedule, recoverWithin, restartPolicy } = system;
+  const { leaderRole, automaticFailover, failoverWithin } = system;
   const ask = status ?? ready;
   const statusOf = ask === undefined ? client?.status : askStatus(ask, status && ready);
   const roles = system.roles ?? (ask === undefined ? client?.roles : undefined);
@@ -263,6 +267,9 @@ function definitionOf(
     ...(isApplication && { application: true }),
     ...(recoverWithin === undefined ? {} : { recoverWithin }),
     ...(restartPolicy === undefined ? {} : { restartPolicy }),
+    ...(leaderRole === undefined ? {} : { leaderRole }),
+    ...(automaticFailover === undefined ? {} : { automaticFailover }),
+    ...(failoverWithin === undefined ? {} : { failoverWithin }),
     ...(disks === undefined ? {} : { disks }),
     ...(system.stubs === undefined ? {} : { stubs: system.stubs }),
     ...(nemesis === undefined ? {} : { usualNemeses: nemesis }),

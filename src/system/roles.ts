@@ -1,0 +1,18 @@
+// Recognises the leader among the roles that nodes report.
+
+import type { NodeId } from '../node/types.ts';
+
+/** Includes the spelling of Raft libraries, `StateLeader`. */
+const LEADER_ROLE = /^(?:state[ _-]?)?(?:leader|leading|primary|master)$/i;
+
+export function isLeaderRole(role: unknown): boolean {
+  return typeof role === 'string' && LEADER_ROLE.test(role);
+}
+
+/** Whether a node has a leader's role, or names itself as the leader. */
+export function claimsToLead(
+  { role, leader }: { readonly role?: unknown; readonly leader?: unknown },
+  node: NodeId,
+): boolean {
+  return leader === node || isLeaderRole(role);
+}
