@@ -3,6 +3,7 @@
 
 import type { OperationShape, Workload } from '../../workloads/workload.ts';
 import { assert, InputError, messageOf } from '../base/errors.ts';
+import type { JsonObject } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Client, ClientContext } from '../system/system.ts';
 import type { HookLinks } from './definition.ts';
@@ -16,7 +17,7 @@ type Functions = Readonly<Record<string, unknown>>;
 
 export async function openClient(own: OwnSystem, context: ClientContext): Promise<Client> {
   const { definition, workloads } = own;
-  const { process, timeoutMs } = context;
+  const { process, home, timeoutMs } = context;
   const nodes = own.clientNodes?.filter((node) => context.nodes.includes(node)) ?? context.nodes;
   if (nodes.length === 0) {
     const message = `${own.placeOfField('clientServices')}: all clientServices were removed from the cluster`;
@@ -26,9 +27,6 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
   }
   const portsOf = (node: NodeId): readonly string[] =>
     own.shapeOf(node, context.nodes, context.options).ports;
-  // By process, all clients would drift away from a replica that keeps failing.
-  const slot = definition.application === true ? (context.thread ?? process) : process;
-  const home = homeOf(slot, nodes, portsOf);
   assert(definition.client !== undefined, 'a system that serves a workload has a client');
   const workload = workloads.get(context.workload) as Workload;
   const asked = new Set<NodeId>();
@@ -81,17 +79,16 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
   });
 }
 
-/** Where nodes are of several kinds, clients keep to those with the first port of the first one. */
-function homeOf(
-  process: number,
-  nodes: readonly NodeId[],
-  portsOf: (node: NodeId) => readonly string[],
-): NodeId {
-  const home = nodes[process % nodes.length] as NodeId;
-  const [port] = portsOf(nodes[0] ?? home);
-  if (port === undefined || portsOf(home).includes(port)) return home;
-  const serving = nodes.filter((node) => portsOf(node).includes(port));
-  return serving[process % serving.length] ?? home;
+/** If nodes are of several kinds, clients use those that have the first port of the first node. */
+export function clientNodesOf(
+  own: OwnSystem,
+  members: readonly NodeId[],
+  options: JsonObject,
+): readonly NodeId[] {
+  const nodes = own.clientNodes?.filter((node) => members.includes(node)) ?? members;
+  const ports = nodes.map((node) => own.shapeOf(node, members, options).ports);
+  const port = ports[0]?.[0];
+  return nodes.filter((_, index) => port === undefined || ports[index]?.includes(port));
 }
 
 function lackOf(

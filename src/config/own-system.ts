@@ -18,7 +18,7 @@ import { toleranceOf } from './disks.ts';
 import { explainStart } from './explain-start.ts';
 import { hookLinksOf, MESSAGE_MS } from './hook-links.ts';
 import { maintenanceOf } from './maintenance.ts';
-import { openClient } from './open-client.ts';
+import { clientNodesOf, openClient } from './open-client.ts';
 import type { OwnSystem } from './own.ts';
 import { isSlip } from './own-client.ts';
 import { recoveryOf } from './recovery.ts';
@@ -61,6 +61,7 @@ export function systemOf(own: OwnSystem): System {
     bugs: own.definition.bugs ?? [],
     findings: own.definition.findings ?? [],
     faults: faultsOf(own),
+    clientNodes: (members, values) => clientNodesOf(own, members, values),
     openClient: (context) => openClient(own, context),
     explainStart: async (failure) =>
       (await statusMistake(own, failure)) ?? explainStart(own, failure),
@@ -216,7 +217,9 @@ async function statusOf(
   const answer = await within(access.clock, timeoutMs, async (signal) =>
     status(await hookLinksOf(own, access, timeoutMs, signal), signal),
   );
-  return answer === null ? null : { leader: null, details: {}, ...answer };
+  if (answer === null) return null;
+  const leads = answer.role.toLowerCase() === definition.leaderRole?.toLowerCase();
+  return { leader: null, details: {}, ...answer, ...(leads && { leader: access.node }) };
 }
 
 const STATUS_MS = 1_000;

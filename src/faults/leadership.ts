@@ -5,6 +5,7 @@
 
 import type { NodeId } from '../node/types.ts';
 import type { Statuses } from '../run/monitor.ts';
+import { claimsToLead } from '../system/roles.ts';
 import type { NodeStatus } from '../system/system.ts';
 
 export class Leadership {
@@ -55,6 +56,6 @@ export class Leadership {
 }
 
 /** The term in which a node claims to lead (empty if it reports none), or null. */
-export function claimIn({ role, leader, details }: NodeStatus, node: NodeId): string | null {
-  return role === 'leader' || leader === node ? String(details['term'] ?? '') : null;
+export function claimIn(status: NodeStatus, node: NodeId): string | null {
+  return claimsToLead(status, node) ? String(status.details['term'] ?? '') : null;
 }

@@ -64,9 +64,9 @@ export function parseHistoryLine(text: string, place: Place): Op {
  * absent fields are omitted.
  */
 export function formatOp(op: Op): string {
-  const { index, time, type, process, f, key, value, error, notes, final } = op;
-  const plain = error === undefined ? undefined : { code: error.code, text: error.text };
-  return JSON.stringify({ index, time, type, process, f, key, value, error: plain, notes, final });
+  const { index, time, type, process, f, key, value, notes, node, final } = op;
+  const error = op.error && { code: op.error.code, text: op.error.text };
+  return JSON.stringify({ index, time, type, process, f, key, value, error, notes, node, final });
 }
 
 /**

@@ -10,7 +10,7 @@ const TYPES: ReadonlySet<Json | undefined> = new Set<Json>(['invoke', 'ok', 'fai
 /** The op in a JSON value. Fields that ops do not have are left out. Throws `InputError`. */
 export function opOfJson(json: Json, place: Place): Op {
   if (!isObject(json)) throw badInput(place, `expected an operation {…}, found ${quoted(json)}`);
-  const { key, value, notes, position, link, final } = json;
+  const { key, value, notes, node, position, link, final } = json;
   const error = errorOf(json['error'], place);
   if (key !== undefined && typeof key !== 'string') throw wrong(place, 'key', 'a string', key);
   if (final !== undefined && typeof final !== 'boolean') {
@@ -26,6 +26,7 @@ export function opOfJson(json: Json, place: Place): Op {
     ...(value === undefined ? {} : { value }),
     ...(error === undefined ? {} : { error }),
     ...(isNotes(notes) ? { notes } : {}),
+    ...(typeof node === 'string' ? { node } : {}),
     ...(position === undefined ? {} : { position }),
     ...(link === undefined ? {} : { link }),
     ...(final === true ? { final } : {}),

@@ -11,7 +11,7 @@ import type { Op } from './types.ts';
 
 /** An event that has yet to get its place and time. */
 export type Unplaced = Pick<Op, 'type' | 'process' | 'f'> & {
-  readonly [Member in 'key' | 'value' | 'error' | 'notes']?: Op[Member] | undefined;
+  readonly [Member in 'key' | 'value' | 'error' | 'notes' | 'node']?: Op[Member] | undefined;
 };
 
 export interface Recorder {
@@ -78,15 +78,17 @@ export function createRecorder(
 
 /** Written out: members that are copied by their names take many times as long. */
 function placed(index: number, time: number, event: Unplaced): Op {
-  const { type, process, f, key, value, error, notes } = event;
-  // The usual one in one piece: a member that is added later takes memory of its own.
+  const { type, process, f, key, value, error, notes, node } = event;
+  // The usual events are whole literals, because a field that is added later takes extra memory.
   if (key !== undefined && value !== undefined && error === undefined && notes === undefined) {
-    return { index, time, type, process, f, key, value };
+    if (node === undefined) return { index, time, type, process, f, key, value };
+    return { index, time, type, process, f, key, value, node };
   }
   const op: { -readonly [Member in keyof Op]: Op[Member] } =
     key === undefined ? { index, time, type, process, f } : { index, time, type, process, f, key };
   if (value !== undefined) op.value = value;
   if (error !== undefined) op.error = error;
   if (notes !== undefined) op.notes = notes;
+  if (node !== undefined) op.node = node;
   return op;
 }

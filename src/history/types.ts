@@ -61,7 +61,10 @@ export interface Op {
   readonly value?: Json;
   readonly error?: OpError;
   readonly notes?: OpNotes;
-  /** The node of the operation's client. Absent for bundled systems, and in runs of older versions. */
+  /**
+   * The client's node. A completion names another one if the client reported a redirect. Absent in
+   * simulations of bundled systems, and in runs of older versions.
+   */
   readonly node?: string;
   /** For causal registers: this operation's `position`, and in `link` the position it follows. */
   readonly position?: Json;

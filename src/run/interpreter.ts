@@ -47,11 +47,13 @@ export interface InterpreterOptions {
   readonly recorder: Recorder;
   /** Opens a client for a process. */
   readonly open: (process: number) => Promise<Client>;
+  /** The node of a process's client. Absent if operations record no node. */
+  readonly nodeOf?: ((process: number) => string) | undefined;
   /** Replaces clients between operations after a membership change. */
   readonly renewal?: Pick<ClientRenewal, 'isNeeded' | 'isDue'>;
   /** Longest time from invoke to completion. */
   readonly operationTimeoutMs: number;
-  /** No operation is invoked after this time; nanoseconds. The generator may well end sooner. */
+  /** No operation is invoked after this time, in nanoseconds. A getter may move it meanwhile. */
   readonly deadline: number;
   /** Ends the phase early. */
   readonly signal: AbortSignal;
@@ -121,8 +123,9 @@ class Interpreter {
   }
 
   async #generate(): Promise<boolean> {
-    const { clock, deadline } = this.#options;
+    const { clock } = this.#options;
     for (;;) {
+      const { deadline } = this.#options;
       this.#takeFinished();
       this.#renewClients();
       const context = this.#context(clock.now());
@@ -170,7 +173,7 @@ class Interpreter {
     const thread = context.processes.indexOf(op.process);
     this.#busy.set(thread, op);
     this.#free = this.#free.filter((other) => other !== thread);
-    const event = this.#options.recorder.gather(begun(op));
+    const event = this.#options.recorder.gather(begun(op, this.#options.nodeOf?.(op.process)));
     this.#generator = this.#generator.update(this.#context(event.time), event);
     this.#invoked.push({ thread, op });
   }
@@ -225,8 +228,8 @@ class Interpreter {
   }
 
   #complete({ thread, op, completion }: Finished): void {
-    const { recorder } = this.#options;
-    const event = recorder.gather(completed(op, completion));
+    const { recorder, nodeOf } = this.#options;
+    const event = recorder.gather(completed(op, completion, nodeOf?.(op.process)));
     this.#busy.delete(thread);
     const place = this.#free.findLastIndex((other) => other < thread) + 1;
     // A custom generator may have named a process that does not exist.
@@ -295,15 +298,19 @@ function invocationOf({ f, key, value }: GeneratedOp): Invocation {
   return value === undefined ? { f, key } : { f, key, value };
 }
 
-function begun({ process, f, key, value }: GeneratedOp): Unplaced {
-  return { type: 'invoke', process, f, key, value, error: undefined, notes: undefined };
+function begun({ process, f, key, value }: GeneratedOp, node: string | undefined): Unplaced {
+  return { type: 'invoke', process, f, key, value, error: undefined, notes: undefined, node };
 }
 
-function completed({ process, f, key, value }: GeneratedOp, completion: Completion): Unplaced {
-  const { type, notes } = completion;
-  if (type !== 'ok') return { type, process, f, key, value, error: completion.error, notes };
+function completed(
+  { process, f, key, value }: GeneratedOp,
+  completion: Completion,
+  home: string | undefined,
+): Unplaced {
+  const { type, notes, node = home } = completion;
+  if (type !== 'ok') return { type, process, f, key, value, error: completion.error, notes, node };
   const { value: result = value } = completion;
-  return { type, process, f, key, value: result, error: undefined, notes };
+  return { type, process, f, key, value: result, error: undefined, notes, node };
 }
 
 /** Closes every client that is still open. */

@@ -12,6 +12,7 @@ import type { Phase } from '../runtime/faults.ts';
 import type { Cluster, Connection } from '../runtime/types.ts';
 import { noCommands } from '../system/explain-command.ts';
 import type { NodeAccess } from '../system/node-access.ts';
+import { claimsToLead } from '../system/roles.ts';
 import type { NamedTarget, NodeStatus, System } from '../system/system.ts';
 import { connectTo, endpointOf } from './reach-node.ts';
 
@@ -229,8 +230,7 @@ function leaderOf(statuses: Statuses): NodeId | null {
   let leader: NodeId | null = null;
   let highest = Number.NEGATIVE_INFINITY;
   for (const [node, status] of statuses) {
-    // One that has another word for it says that its leader is itself.
-    if (status?.role !== 'leader' && status?.leader !== node) continue;
+    if (status === null || !claimsToLead(status, node)) continue;
     const term = Number(status.details['term'] ?? 0);
     if (term > highest) {
       leader = node;

@@ -16,3 +16,13 @@ export function claimsToLead(
 ): boolean {
   return leader === node || isLeaderRole(role);
 }
+
+/** These roles exist only in a system that elects a leader. */
+export function awaitsLeader(role: string): boolean {
+  return /^(?:state[ _-]?)?(?:follower|following|(?:pre[ _-]?)?candidate)$/i.test(role);
+}
+
+/** A witness votes, but holds no data. */
+export function isWitnessRole(role: string | undefined): boolean {
+  return /^(?:witness|arbiter|arbitrator)$/i.test(role ?? '');
+}

@@ -29,8 +29,11 @@ export interface Invocation {
   readonly value?: Json;
 }
 
-/** What came of it. `fail` only where it certainly did not happen. */
-export type Completion = { readonly notes?: OpNotes } & (
+/**
+ * The result of an operation: `fail` only if it certainly had no effect. `node` is the node that got
+ * the request, if that is not the client's home.
+ */
+export type Completion = { readonly notes?: OpNotes; readonly node?: NodeId } & (
   | { readonly type: 'ok'; readonly value?: Json }
   | { readonly type: 'fail'; readonly error: OpError }
   | { readonly type: 'info'; readonly error: OpError }
@@ -397,6 +400,8 @@ export interface System {
   readonly assumes?: (options: JsonObject) => readonly Assumption[];
   /** What it promises with these settings; absent: the same with all. */
   readonly promises?: (options: JsonObject, nodes: number) => Promises;
+  /** The members that take clients. Absent for bundled systems. */
+  readonly clientNodes?: (members: readonly NodeId[], options: JsonObject) => readonly NodeId[];
   /** The client for this system. Rejects when no node can be reached. */
   openClient(context: ClientContext): Promise<Client>;
   /**

@@ -29,6 +29,7 @@ function jepsenEdnLine(op: Op, isKeyed: boolean): string {
   if (error !== undefined) {
     fields.push(`:error [${keyword(error.code)} ${JSON.stringify(error.text)}]`);
   }
+  if (op.node !== undefined) fields.push(`:node ${JSON.stringify(op.node)}`);
   if (op.final === true) fields.push(':final? true');
   return `{${[...fields, `:index ${index}`].join(', ')}}`;
 }

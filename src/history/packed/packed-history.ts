@@ -17,6 +17,7 @@ export interface EventKind {
   readonly isClient: boolean;
   readonly hasKey: boolean;
   readonly form: ValueForm;
+  readonly node?: string | undefined;
   /** The number of such events. */
   readonly count: number;
 }
@@ -156,7 +157,7 @@ export class PackedHistory implements Iterable<Op> {
   }
 
   #build(position: number): Op {
-    const { type, f } = this.kindAt(position);
+    const { type, f, node } = this.kindAt(position);
     const index = this.indexAt(position);
     const time = this.timeAt(position);
     const process = this.processAt(position);
@@ -169,24 +170,25 @@ export class PackedHistory implements Iterable<Op> {
       if (key !== undefined) op.key = key;
     } else if (key === undefined) op = { index, time, type, process, f, value };
     else op = { index, time, type, process, f, key, value };
+    if (node !== undefined) op.node = node;
     const rare = this.#rareFields[this.#rare.get(position) | 0];
     return rare === undefined ? op : Object.assign(op, rare);
   }
 
   /** Counts the event, and returns the number of its kind. */
-  #countKind({ type, f, process, key }: Op, form: ValueForm): number {
+  #countKind({ type, f, process, key, node }: Op, form: ValueForm): number {
     const isClient = process !== 'nemesis';
     const hasKey = key !== undefined;
     const numbers = this.#kindsOfFunction.get(f) ?? [];
     for (let i = 0; i < numbers.length; i++) {
       const kind = this.#kinds[numbers[i] as number] as Mutable<EventKind>;
-      if (kind.type !== type || kind.form !== form) continue;
+      if (kind.type !== type || kind.form !== form || kind.node !== node) continue;
       if (kind.isClient !== isClient || kind.hasKey !== hasKey) continue;
       kind.count++;
       return numbers[i] as number;
     }
     this.#kindsOfFunction.set(f, [...numbers, this.#kinds.length]);
-    return this.#kinds.push({ type, f, isClient, hasKey, form, count: 1 }) - 1;
+    return this.#kinds.push({ type, f, isClient, hasKey, form, node, count: 1 }) - 1;
   }
 
   #packValue(value: Json | undefined, form: ValueForm): number {

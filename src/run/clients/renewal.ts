@@ -1,11 +1,12 @@
-// Decides when a membership change replaces a client. The new client gets a new process number, as
-// after an indeterminate result: checkers treat a process as one session, and a new connection to
-// another node does not continue that session.
+// Decides when a membership change or an election replaces a client. The new client gets a new
+// process number, as after an indeterminate result: checkers treat a process as one session, and a
+// new connection to another node does not continue that session.
 
 import type { Workload } from '../../../workloads/workload.ts';
 import type { Roster } from '../../faults/roster.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Homes } from './homes.ts';
 
 /** A lock's holder or waiter whose home was removed is replaced after so many failures in a row. */
 const FAILURES_MAX = 10;
@@ -15,6 +16,9 @@ interface Session {
   readonly home: NodeId;
   holdsLock: boolean;
   failures: number;
+  /** Whether its last operation went to another node than its home. */
+  isAway: boolean;
+  isRecalled: boolean;
 }
 
 export class ClientRenewal {
@@ -22,8 +26,11 @@ export class ClientRenewal {
   readonly #operations: Workload['operations'];
   readonly #initial: Roster['configurations'];
   readonly #sessions = new Map<Op['process'], Session>();
+  readonly #homes: Homes;
+  #hasRecalled = false;
 
-  constructor(roster: Roster, operations: Workload['operations']) {
+  constructor(roster: Roster, operations: Workload['operations'], homes: Homes) {
+    this.#homes = homes;
     this.#roster = roster;
     this.#operations = operations;
     this.#initial = roster.configurations;
@@ -32,24 +39,50 @@ export class ClientRenewal {
   /** Chooses the nodes of a new client. */
   open(process: number): Pick<Session, 'nodes' | 'home'> {
     const nodes = this.#nodes();
-    const home = nodes[process % nodes.length] as NodeId;
-    this.#sessions.set(process, { nodes, home, holdsLock: false, failures: 0 });
+    const home = this.#homes.of(process, nodes);
+    this.#sessions.set(process, {
+      nodes,
+      home,
+      holdsLock: false,
+      failures: 0,
+      isAway: false,
+      isRecalled: false,
+    });
     return { nodes, home };
   }
 
+  /** The node of a process's client, also before that is open. */
+  homeOf(process: number): NodeId {
+    return this.#sessions.get(process)?.home ?? this.#homes.of(process, this.#nodes());
+  }
+
+  /** The current members that take clients. */
+  get clientNodes(): readonly NodeId[] {
+    return this.#homes.among(this.#nodes());
+  }
+
+  /** A new leader's clients may be connected to the old one, which would hide a split brain. */
+  recall(leader: NodeId): void {
+    for (const session of this.#sessions.values()) {
+      session.isRecalled ||= session.home === leader && session.isAway;
+      this.#hasRecalled ||= session.isRecalled;
+    }
+  }
+
   /** Takes each event of the history. */
-  op({ type, process, f }: Op): void {
+  op({ type, process, f, node }: Op): void {
     const session = type === 'invoke' ? undefined : this.#sessions.get(process);
     if (session === undefined) return;
     if (type === 'info') this.#sessions.delete(process);
     session.failures = type === 'ok' ? 0 : session.failures + 1;
+    session.isAway = node !== undefined && node !== session.home;
     const lock = this.#operations[f]?.lock;
     if (lock !== undefined) session.holdsLock = lock === 'requests' && type === 'ok';
   }
 
-  /** False until the first membership change. */
+  /** False until the first membership change or recall. */
   get isNeeded(): boolean {
-    return this.#roster.configurations !== this.#initial;
+    return this.#hasRecalled || this.#roster.configurations !== this.#initial;
   }
 
   /** Whether to replace an idle client now. Closing one may release its lock, so a holder stays. */
@@ -59,7 +92,9 @@ export class ClientRenewal {
     const nodes = this.#nodes();
     if (session.holdsLock) return session.failures >= FAILURES_MAX && !nodes.includes(session.home);
     return (
-      nodes.length !== session.nodes.length || nodes.some((one) => !session.nodes.includes(one))
+      session.isRecalled ||
+      nodes.length !== session.nodes.length ||
+      nodes.some((one) => !session.nodes.includes(one))
     );
   }
 

@@ -16,6 +16,7 @@ import {
   closeThreads,
   createThreads,
   type Interpreted,
+  type InterpreterOptions,
   interpret,
   type Threads,
 } from '../interpreter.ts';
@@ -24,6 +25,7 @@ import { connectTo, endpointOf } from '../reach-node.ts';
 import type { Doubt, RunSpec } from '../types.ts';
 import { ClientConduct } from './conduct.ts';
 import { healthClient } from './health-client.ts';
+import { Homes } from './homes.ts';
 import { ClientRenewal } from './renewal.ts';
 import { RetiredClients } from './retired-clients.ts';
 
@@ -50,6 +52,7 @@ export interface RunClientsParts {
 export class RunClients {
   /** The nodes to which a client has turned. Health checks are Ordeal's own, and do not count. */
   readonly requested = new Set<NodeId>();
+  readonly homes: Homes;
   readonly renewal: ClientRenewal;
   readonly #parts: RunClientsParts;
   readonly #threads: Threads;
@@ -57,6 +60,8 @@ export class RunClients {
   readonly #retired: RetiredClients;
   /** By thread. */
   readonly #homes: NodeId[] = [];
+  /** By thread: the node of the latest message. */
+  readonly #messaged: NodeId[] = [];
   readonly #end = new AbortController();
   readonly #clientRun: ClientRun = {
     signal: this.#end.signal,
@@ -65,7 +70,9 @@ export class RunClients {
 
   constructor(parts: RunClientsParts) {
     this.#parts = parts;
-    this.renewal = new ClientRenewal(parts.roster, parts.dependencies.workload.operations);
+    const { system, workload } = parts.dependencies;
+    this.homes = new Homes(system, parts.spec);
+    this.renewal = new ClientRenewal(parts.roster, workload.operations, this.homes);
     this.#threads = createThreads(parts.spec.concurrency);
     this.#conduct = new ClientConduct(parts.cluster.servers?.lastSent);
     this.#retired = new RetiredClients(
@@ -100,10 +107,32 @@ export class RunClients {
     return this.#conduct.doubts;
   }
 
-  /** Runs a generator for so long at most, or until `end`. */
-  interpret(generator: Generator, limitMs: number, end?: AbortSignal): Promise<Interpreted> {
+  /** The threads whose clients are on this node. */
+  threadsOn(node: NodeId): readonly number[] {
+    return this.#threads.processes.flatMap((process, thread) =>
+      this.renewal.homeOf(process) === node ? thread : [],
+    );
+  }
+
+  /** Simulations of bundled systems record no nodes, so that released seeds keep their histories. */
+  get #nodeOf(): InterpreterOptions['nodeOf'] {
+    const { spec, dependencies } = this.#parts;
+    if (dependencies.workload.needsNoClient) return undefined;
+    if (dependencies.system.clientNodes !== undefined)
+      return (process) => this.renewal.homeOf(process);
+    if (spec.runtime === 'sim') return undefined;
+    return (process) => this.#messaged[process % spec.concurrency] ?? this.renewal.homeOf(process);
+  }
+
+  /** Runs a generator until its time limit, which a function may change meanwhile, or until `end`. */
+  interpret(
+    generator: Generator,
+    limitMs: number | (() => number),
+    end?: AbortSignal,
+  ): Promise<Interpreted> {
     const { spec, cluster, recorder, signal, mayAbandon } = this.#parts;
     const { clock } = cluster;
+    const start = clock.now();
     return interpret({
       clock,
       reusesTimer: spec.runtime !== 'sim',
@@ -111,6 +140,7 @@ export class RunClients {
       threads: this.#threads,
       recorder,
       open: (process) => this.#openClient(process),
+      nodeOf: this.#nodeOf,
       renewal: this.renewal,
       operationTimeoutMs: Math.max(
         spec.operationTimeoutMs,
@@ -118,7 +148,9 @@ export class RunClients {
           ({ timeoutMs = 0 }) => timeoutMs,
         ),
       ),
-      deadline: clock.now() + limitMs * 1e6,
+      get deadline() {
+        return start + (typeof limitMs === 'number' ? limitMs : limitMs()) * 1e6;
+      },
       signal: end === undefined ? signal : AbortSignal.any([signal, end]),
       mayAbandon,
     });
@@ -169,13 +201,14 @@ export class RunClients {
 
   /** A connection whose requests are known to whoever counts what faults met. */
   async #connect(process: number, node: NodeId): Promise<Connection> {
-    const { cluster, encounters } = this.#parts;
+    const { cluster, encounters, spec } = this.#parts;
     encounters.asked(process, node);
     const connection = await connectTo(cluster, `c${process}`, node);
     return {
       node,
       request: (body, timeoutMs) => {
         encounters.asked(process, node);
+        this.#messaged[process % spec.concurrency] = node;
         return connection.request(body, timeoutMs);
       },
       close: () => connection.close(),

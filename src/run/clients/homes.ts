@@ -1,0 +1,53 @@
+// Assigns a node to each client. As in Jepsen, a thread keeps its node: if clients moved on after
+// each indeterminate result, they would gather on one side of a partition.
+
+import type { NodeId } from '../../node/types.ts';
+import { isWitnessRole } from '../../system/roles.ts';
+import type { System } from '../../system/system.ts';
+import type { Statuses } from '../monitor.ts';
+import type { RunSpec } from '../types.ts';
+
+export class Homes {
+  readonly #system: Pick<System, 'clientNodes' | 'recovery'>;
+  readonly #spec: Pick<RunSpec, 'concurrency' | 'options'>;
+  readonly #byMembers = new Map<string, readonly NodeId[]>();
+  #witnesses: readonly NodeId[] = [];
+
+  constructor(
+    system: Pick<System, 'clientNodes' | 'recovery'>,
+    spec: Pick<RunSpec, 'concurrency' | 'options'>,
+  ) {
+    this.#system = system;
+    this.#spec = spec;
+  }
+
+  /** Call it before the first client opens. */
+  excludeWitnesses(statuses: Statuses): void {
+    this.#witnesses = [...statuses.keys()].filter((id) => isWitnessRole(statuses.get(id)?.role));
+    this.#byMembers.clear();
+  }
+
+  /** The members that take clients; all of them if none does. */
+  among(members: readonly NodeId[]): readonly NodeId[] {
+    const key = members.join(' ');
+    const nodes =
+      this.#byMembers.get(key) ??
+      (this.#system.clientNodes?.(members, this.#spec.options) ?? []).filter(
+        (node) => !this.#witnesses.includes(node),
+      );
+    this.#byMembers.set(key, nodes);
+    return nodes.length > 0 ? nodes : members;
+  }
+
+  /**
+   * Two kinds of client still move with their process: those of bundled systems, which choose a node
+   * for each request, and those of a cluster with more nodes than clients.
+   */
+  of(process: number, members: readonly NodeId[]): NodeId {
+    const { concurrency } = this.#spec;
+    const { recovery } = this.#system;
+    const nodes = this.among(members);
+    const stays = recovery !== undefined && (recovery.isApplication || concurrency >= nodes.length);
+    return nodes[(stays ? process % concurrency : process) % nodes.length] as NodeId;
+  }
+}
