@@ -100,6 +100,8 @@ class KeyResults {
   readonly #isRelevant: KeyFilter | undefined;
   readonly #anomaliesMax: number;
   readonly #counts = { keys: 0, 'invalid-keys': 0, 'undecided-keys': 0 };
+  /** Statistics such as `stale-count`, summed over all keys. */
+  readonly #totals: Record<string, number> = {};
   readonly #anomalies: Anomaly[] = [];
   #worst: { readonly key: string; readonly result: CheckResult } | null = null;
   /** An operation that no checker can read is a mistake in the file, whatever the rest shows. */
@@ -127,7 +129,11 @@ class KeyResults {
   combined(): CheckResult | null {
     if (this.#malformed !== null || this.#worst === null) return this.#malformed;
     const { key, result } = this.#worst;
-    const statistics: Json = { ...(result.statistics as JsonObject | undefined), ...this.#counts };
+    const statistics: Json = {
+      ...(result.statistics as JsonObject | undefined),
+      ...this.#totals,
+      ...this.#counts,
+    };
     switch (result.verdict) {
       case 'valid':
         return { verdict: 'valid', statistics };
@@ -147,6 +153,10 @@ class KeyResults {
       this.#worst = { key, result };
     }
     this.#counts.keys++;
+    for (const [name, value] of Object.entries(result.statistics ?? {})) {
+      if (name.endsWith('-count') && typeof value === 'number')
+        this.#totals[name] = (this.#totals[name] ?? 0) + value;
+    }
     if (result.verdict === 'unknown') this.#counts['undecided-keys']++;
     if (result.verdict !== 'invalid') return;
     this.#counts['invalid-keys']++;

@@ -235,11 +235,12 @@ function describe(
   nameOf: OpNames,
 ): Anomaly {
   const ops = [known?.index ?? 0, lastAbsent?.index ?? 0].sort((a, b) => a - b);
+  const place = lastAbsent?.node === undefined ? '' : ` on ${lastAbsent.node}`;
   return {
     kind,
     summary:
       `${value} was present when ${nameOf(known?.index ?? 0)} returned, but ` +
-      `${nameOf(lastAbsent?.index ?? 0)}, which began later, did not return it${clause}.`,
+      `${nameOf(lastAbsent?.index ?? 0)}${place}, which began later, did not return it${clause}.`,
     ops,
   };
 }

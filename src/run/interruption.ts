@@ -34,7 +34,7 @@ export function wasInterrupted({ doubts }: Pick<RunResults, 'doubts'>): boolean 
 }
 
 /** Whether the user or a failure of the harness ended the run. */
-function wasCutShort(results: Pick<RunResults, 'doubts'>): boolean {
+export function wasCutShort(results: Pick<RunResults, 'doubts'>): boolean {
   return wasInterrupted(results) || results.doubts.some(({ endedRun }) => endedRun);
 }
 
@@ -46,13 +46,16 @@ export const ABORTING: readonly Doubt['code'][] = [
   'node-stuck',
 ];
 
-/** Whether the run was cut short, or a failure prevented its final reads. */
+/** Whether the run was cut short, or a failure prevented some of its final reads. */
 export function endedEarly(results: Pick<RunResults, 'doubts' | 'faults' | 'phasesNs'>): boolean {
   const isDown = results.faults.some(({ recovery }) => recovery?.outcome === 'not-recovered');
   const hasFailed = results.doubts.some(
     ({ code }) => code === 'no-recovery' || ABORTING.includes(code),
   );
-  return wasCutShort(results) || ((isDown || hasFailed) && results.phasesNs.final === undefined);
+  const lacksReads =
+    results.phasesNs.final === undefined ||
+    results.doubts.some(({ code }) => code === 'final-reads-failed');
+  return wasCutShort(results) || ((isDown || hasFailed) && lacksReads);
 }
 
 /** Turns a violation that the rest of the run might have resolved into `unknown`. */

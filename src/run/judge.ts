@@ -4,17 +4,18 @@ import { AVAILABILITY, checkAvailability } from '../../checkers/availability.ts'
 import type { CheckBudget, Checker, CheckResult } from '../../checkers/checker.ts';
 import { judgeLiveness } from '../../checkers/liveness.ts';
 import { NODE_READS } from '../../checkers/node-reads.ts';
+import { isProven } from '../../checkers/proven-anomalies.ts';
 import { RECOVERY, recoveryChecker } from '../../checkers/recovery.ts';
 import { RESTART } from '../../checkers/restart.ts';
 import { claimName } from '../../checkers/result-names.ts';
 import { statsChecker } from '../../checkers/stats.ts';
 import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
 import { assert } from '../base/errors.ts';
-import type { RecordedHistory } from '../history/recorded-history.ts';
+import { positionAt, type RecordedHistory } from '../history/recorded-history.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import { INSIDE } from '../system/invariant.ts';
 import { doubtFailureRate } from './failure-rate.ts';
-import { endedEarly, unconfirmed, wasInterrupted } from './interruption.ts';
+import { endedEarly, unconfirmed, wasCutShort, wasInterrupted } from './interruption.ts';
 import { withoutExplained } from './recovery/result.ts';
 import { doubtLinks } from './service-results.ts';
 import { checkRecorded } from './soak/check-recorded.ts';
@@ -178,7 +179,10 @@ async function checkHistory(
     work.checkers.some((checker) => checker.name === name && needsCompleteRun(checker, work));
   return [
     ...Object.entries(results).map(
-      ([name, result]): NamedResult => [name, isPremature(name) ? unconfirmed(result) : result],
+      ([name, result]): NamedResult => [
+        name,
+        isPremature(name) ? provenPart(name, result, history, measured) : result,
+      ],
     ),
     ...ownResult(
       run,
@@ -186,6 +190,21 @@ async function checkHistory(
       liveness && unlessCutOff(judgeLiveness(history, liveness, work.required), measured),
     ),
   ];
+}
+
+function provenPart(
+  name: string,
+  result: CheckResult,
+  history: RecordedHistory,
+  measured: Measurements,
+): CheckResult {
+  if (result.verdict !== 'invalid') return result;
+  const { final } = measured.phasesNs;
+  // An interruption may have come while a replica was catching up.
+  const finalIndex =
+    final === undefined || wasCutShort(measured) ? history.length : positionAt(history, final);
+  const anomalies = result.anomalies.filter((anomaly) => isProven(name, anomaly, finalIndex));
+  return anomalies.length > 0 ? { ...result, anomalies } : unconfirmed(result);
 }
 
 /** Unless a checker is known to accept a partial history, it may rely on the final reads. */
