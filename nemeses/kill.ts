@@ -28,6 +28,7 @@ export const kill = defineNemesis<Targeted, { readonly nodes: readonly NodeId[] 
   durationMs: { minimum: 500, maximum: 3_500 },
   briefMs: 20,
   draw: (random) => ({ targets: pickWeighted(random, TARGETS) }),
+  stopsLeader: { targets: { select: 'leader' } },
   schema: { targets: targetSchema },
   needs: () => ['kill'],
   resolve: ({ targets }, view, random) => chooseTargets(targets, view, random),

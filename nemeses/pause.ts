@@ -22,6 +22,7 @@ export const pause = defineNemesis<Targeted, { readonly nodes: readonly NodeId[]
   durationMs: { minimum: 500, maximum: 3_500 },
   briefMs: 20,
   draw: (random) => ({ targets: pickWeighted(random, TARGETS) }),
+  stopsLeader: { targets: { select: 'leader' } },
   schema: { targets: targetSchema },
   needs: () => ['pause'],
   resolve: ({ targets }, view, random) => chooseTargets(targets, view, random),

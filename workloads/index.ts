@@ -77,3 +77,7 @@ export const workloads: readonly Workload[] = [
 export function findWorkload(name: string): Workload | null {
   return workloads.find((workload) => workload.name === name) ?? null;
 }
+
+export function isBuiltIn({ name }: Pick<Workload, 'name'>): boolean {
+  return workloads.some((each) => each.name === name);
+}

@@ -37,6 +37,7 @@ export function systemOf(own: OwnSystem): System {
     name,
     summary: own.definition.summary ?? 'a user-defined system',
     roles: own.definition.roles ?? [],
+    reportsRoles: own.definition.status !== undefined,
     nodes: own.nodes,
     ...(own.notes.length === 0 ? {} : { notes: own.notes }),
     ...(own.source === null ? {} : { source: own.source }),

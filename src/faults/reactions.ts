@@ -33,13 +33,25 @@ interface Waiting {
   onHeld: ((reaction: Reaction) => void) | null;
 }
 
+/** Whether a successful operation was a write that this leader served. */
+type IsWriteOn = (op: Op, leader: NodeId) => boolean;
+
 export class Reactions {
+  readonly #isWriteOn: IsWriteOn | undefined;
   readonly #writes: ReadonlySet<string>;
   readonly #waiting = new Set<Waiting>();
   readonly #listeners = new Set<(op: Op) => void>();
   #leadership = new Leadership();
+  /** The first leader, and then the latest one that served a write. */
+  #serving: NodeId | null = null;
+  #servedFailovers = 0;
 
-  constructor(operations: Readonly<Record<string, { readonly idempotent?: boolean }>>) {
+  /** Without `isWriteOn`, every election counts as a failover, and every write as the leader's. */
+  constructor(
+    operations: Readonly<Record<string, { readonly idempotent?: boolean }>>,
+    isWriteOn?: IsWriteOn,
+  ) {
+    this.#isWriteOn = isWriteOn;
     const all = Object.keys(operations);
     // A node without a quorum may still answer reads, so they count only if there are no writes.
     const writes = all.filter((f) => operations[f]?.idempotent !== true);
@@ -50,10 +62,18 @@ export class Reactions {
     return this.#leadership;
   }
 
+  /** Null if no node has ever led. */
+  get failovers(): number | null {
+    const { failovers } = this.#leadership;
+    return failovers === null || this.#isWriteOn === undefined ? failovers : this.#servedFailovers;
+  }
+
   /** Forgets the elections of the cluster's start, which are not failovers. */
   startFrom(statuses: Statuses): void {
     this.#leadership = new Leadership();
     this.#leadership.polled(statuses);
+    this.#serving = this.#leadership.lastElected;
+    this.#servedFailovers = 0;
   }
 
   /** Call just before the injection: a failover can be over before the injection returns. */
@@ -76,9 +96,11 @@ export class Reactions {
     };
   }
 
-  polled(statuses: Statuses): void {
+  /** Returns the nodes whose claims to lead are new. */
+  polled(statuses: Statuses): readonly NodeId[] {
     const elected = this.#leadership.polled(statuses);
     const { leaders, lastElected } = this.#leadership;
+    this.#serving ??= lastElected;
     for (const waiting of this.#waiting) {
       const { condition, oldLeader, successors } = waiting;
       for (const node of elected) if (node !== oldLeader) successors.add(node);
@@ -92,6 +114,7 @@ export class Reactions {
           : waiting.leader !== null;
       if (!waiting.isReported) waiting.witnesses.clear();
     }
+    return elected;
   }
 
   /** Reports each write that begins from now on and succeeds, with the time of its invocation. */
@@ -107,14 +130,25 @@ export class Reactions {
     signal.addEventListener('abort', () => this.#listeners.delete(listener), { once: true });
   }
 
+  #countFailover(op: Op): void {
+    const { lastElected: leader, leaders } = this.#leadership;
+    if (leader === null || leader === this.#serving || !leaders.includes(leader)) return;
+    if (!this.#writes.has(op.f) || !this.#isWriteOn?.(op, leader)) return;
+    this.#serving = leader;
+    this.#servedFailovers++;
+  }
+
   op(op: Op): void {
     for (const listener of this.#listeners) listener(op);
+    if (op.type === 'ok') this.#countFailover(op);
     if (this.#waiting.size === 0 || !this.#writes.has(op.f)) return;
     for (const waiting of this.#waiting) {
       const { isReported, witnesses, leader, onHeld } = waiting;
       if (!isReported || onHeld === null) continue;
       if (op.type === 'invoke') witnesses.add(op.process);
       else if (witnesses.delete(op.process) && op.type === 'ok') {
+        const needsLeader = waiting.condition === 'new-leader' && leader !== null;
+        if (needsLeader && this.#isWriteOn?.(op, leader) === false) continue;
         this.#waiting.delete(waiting);
         onHeld({ op, leader });
       }

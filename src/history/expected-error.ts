@@ -57,3 +57,12 @@ export function isUnavailable({ error }: Op): boolean {
   if (code === 'temporarily-unavailable' || code === 'unwell') return true;
   return NOT_LEADER.test(`${code} ${plainWords(error?.text ?? '')}`);
 }
+
+/** Whether the request got no response at all. */
+export function isUnreached({ error }: Op): boolean {
+  const { code = '', text = '' } = error ?? {};
+  return (
+    /^(timeout|unreachable|closed|stuck|no-client|no-reply|not-sent)$/.test(code) ||
+    /\bE(CONN|HOST|NET|PIPE|TIMEDOUT)|socket hang up|fetch failed/.test(`${code} ${text}`)
+  );
+}

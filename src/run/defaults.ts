@@ -25,6 +25,7 @@ export const runDefaults = {
   operationsPerKeyMax: 200,
   operationTimeoutMs: 2_000,
   recoverWithinMs: 30_000,
+  failoverWithinMs: 60_000,
   /** Only with `likeMaelstrom`. */
   maelstromRecoveryMs: 10_000,
   out: DEFAULT_RUNS_DIRECTORY,

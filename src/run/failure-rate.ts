@@ -28,6 +28,8 @@ export interface FailureRateContext {
   readonly phasesNs: RunResults['phasesNs'];
   /** A simulation profile may lose or delay messages while no fault is active. */
   readonly hasProfile: boolean;
+  /** The run has its own check of nodes that do not serve, which knows a follower's refusals. */
+  readonly checksEachNode?: boolean;
 }
 
 /** Nanoseconds since the start of the run. */
@@ -45,7 +47,7 @@ export function doubtFailureRate(
   if (fail + info < ERRORS_MIN) return [];
   let counted = 0;
   const errors = new ErrorGroups();
-  for (const op of undisturbedCompletions(history, quietPeriods(context))) {
+  for (const op of undisturbedCompletions(history, quietPeriods(context), context.checksEachNode)) {
     const code = op.error?.code ?? '';
     if (code === NOT_OFFERED || (context.hasProfile && UNANSWERED.has(code))) continue;
     // From here on, even all errors of the run would not be a majority.
@@ -81,6 +83,7 @@ function quietPeriods({ faults, phasesNs }: FailureRateContext): readonly Period
 function* undisturbedCompletions(
   history: RecordedHistory,
   periods: readonly Period[],
+  isPerNode = false,
 ): Generator<Op> {
   const succeeding = new Map<string, boolean>();
   const succeeds = (f: string): boolean => {
@@ -103,8 +106,9 @@ function* undisturbedCompletions(
       const invoked = invokedAt.get(op.process);
       if (invoked === undefined) continue;
       invokedAt.delete(op.process);
-      const since = servedSince.get(op.f);
-      if (op.type === 'ok' && since === undefined) servedSince.set(op.f, op.time);
+      const kind = isPerNode ? `${op.f} ${op.node}` : op.f;
+      const since = servedSince.get(kind);
+      if (op.type === 'ok' && since === undefined) servedSince.set(kind, op.time);
       const isServed = since !== undefined && invoked >= since;
       if (op.type === 'ok' || isServed || !succeeds(op.f)) yield op;
     }

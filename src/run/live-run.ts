@@ -7,6 +7,8 @@ import { noteMoments } from '../coverage/reached.ts';
 import { Encounters } from '../faults/encounters.ts';
 import { Reactions } from '../faults/reactions.ts';
 import { Roster } from '../faults/roster.ts';
+import type { Op } from '../history/types.ts';
+import type { NodeId } from '../node/types.ts';
 import type { RefusedCall } from '../runtime/abilities/refusals.ts';
 import type { Cluster } from '../runtime/types.ts';
 import { nodeNames } from '../system/node-names.ts';
@@ -22,10 +24,12 @@ import { RunSignals } from './live/run-signals.ts';
 import { ServiceWatch } from './live/service-watch.ts';
 import { Supervisor } from './live/supervisor.ts';
 import { Monitor } from './monitor.ts';
+import type { NodeBaseline } from './nodes/node-baseline.ts';
 import { coreOf } from './parts.ts';
 import type { RecoveryWatch } from './recovery/watch.ts';
 import type { PreparedRun } from './stages/prepare.ts';
 import type { Doubt, EarlyStop, RunResults } from './types.ts';
+import { changesState } from './untested.ts';
 import { ViolationWatch } from './violation-watch.ts';
 
 /** How long the last observation of connections may delay the end of a run. */
@@ -52,6 +56,8 @@ export class LiveRun {
   faults: RunResults['faults'] = [];
   /** Set before the main phase, if the run waits for recovery. */
   recovery: RecoveryWatch | null = null;
+  /** Set before the main phase, if the run checks each node. */
+  nodes: NodeBaseline | null = null;
   /** When a poll last found the cluster ready, if the run waits for recovery. */
   readyAt = 0;
   readonly #dependencies: RunDependencies;
@@ -79,7 +85,10 @@ export class LiveRun {
       : null;
     this.moments = noteMoments(cluster, system.moments ?? [], this.signals.watch);
     this.encounters = new Encounters(coreOf(system, spec) === 'majority');
-    this.reactions = new Reactions(workload.operations);
+    this.reactions = new Reactions(
+      workload.operations,
+      system.recovery && ((op, leader) => this.#isWriteOn(op, leader)),
+    );
     this.services =
       cluster.traffic === undefined
         ? null
@@ -103,6 +112,7 @@ export class LiveRun {
         this.encounters.op(op);
         this.reactions.op(op);
         this.attempts?.op(op);
+        this.nodes?.op(op);
         this.recovery?.op(op);
         observer.op?.(op);
         this.#violations?.push(op);
@@ -125,7 +135,8 @@ export class LiveRun {
     hook(this.monitor, 'onPoll', (polled) => {
       invariants.polled(polled, clock.now());
       this.recording.polled(polled);
-      this.reactions.polled(polled);
+      const elected = this.reactions.polled(polled);
+      if (this.nodes !== null) for (const node of elected) this.clients.renewal.recall(node);
       if (this.recovery !== null && this.monitor.isReady(polled)) this.readyAt = clock.now();
       for (const [node, status] of polled) {
         if (status !== null) cluster.holds?.noteRole(node, status.role, status.leader);
@@ -140,6 +151,12 @@ export class LiveRun {
       else this.failures.give(lossOf(error));
     });
     hook(this.exits, 'onExit', (exit) => invariants.exited(exit, clock.now()));
+  }
+
+  /** Any write counts for a leader that has no client, such as an application's database. */
+  #isWriteOn(op: Op, leader: NodeId): boolean {
+    if (op.f === 'txn' && !changesState(op, this.#dependencies.workload.operations)) return false;
+    return this.nodes === null || op.node === leader || this.clients.threadsOn(leader).length === 0;
   }
 
   /** The violation that ended the clients' work, if one did. */

@@ -39,6 +39,11 @@ export interface RunSpec {
   readonly rate: number | null;
   /** Length of the main phase. */
   readonly timeLimitMs: number;
+  /**
+   * Set if the user gave no time limit. The plan is generated for this length, and then scaled to the
+   * cluster's failover. The stored spec has the resulting `timeLimitMs`.
+   */
+  readonly baseTimeLimitMs?: number;
   /** An operation not decided after this long is indeterminate. */
   readonly operationTimeoutMs: number;
   readonly seed: number;
@@ -210,6 +215,7 @@ export interface Doubt {
     | 'no-recovery'
     | 'no-failover'
     | 'node-untested'
+    | 'node-behind'
     | 'rehearsal-failed'
     | 'node-exited'
     | 'node-stuck'
@@ -228,7 +234,7 @@ export interface Doubt {
 }
 
 export interface RunWarning {
-  readonly code: 'no-failover' | 'node-untested';
+  readonly code: 'no-failover' | 'node-untested' | 'node-behind';
   /** One sentence. */
   readonly text: string;
 }
@@ -280,12 +286,19 @@ export interface RunResults {
   };
   /** The default nemeses that were left out because no HTTP request between services was observed. */
   readonly inapplicableNemeses?: readonly string[];
-  /** Observed changes of leader. Absent if no leader was seen, and in runs of older versions. */
+  /**
+   * Observed changes of leader; in a user's system, only those to a leader that served a write. Absent
+   * if no leader was seen, and in runs of older versions.
+   */
   readonly failovers?: number;
   /** The time from isolating the leader to the first write of a new one, if a run measured it. */
   readonly failoverMs?: number;
   /** Limits of this run that do not change its verdict. Absent if there are none. */
   readonly warnings?: readonly RunWarning[];
+  /** Set if the nodes of a user's cluster were checked one by one. */
+  readonly checksEachNode?: true;
+  /** When the final reads on each node began, in nanoseconds since the start of the run. */
+  readonly nodeReadsNs?: number;
   /** For each node that takes clients. Absent unless the final reads went to each node. */
   readonly finalReads?: Readonly<Record<NodeId, NodeFinalReads>>;
   /** What the simulator refused to unmodified programs, one sentence each. Absent if nothing. */

@@ -3,7 +3,7 @@
 
 import { baseName } from '../../checkers/result-names.ts';
 import { statsChecker } from '../../checkers/stats.ts';
-import type { WorkloadRun } from '../../workloads/workload.ts';
+import type { OperationShape, WorkloadRun } from '../../workloads/workload.ts';
 import { eventsWith, firstEvent, lastEvent, someEvent } from '../history/recorded-history.ts';
 import type { Op } from '../history/types.ts';
 import type { Doubt, RunResults, RunSpec } from './types.ts';
@@ -52,6 +52,19 @@ function doubtTransactions(history: Iterable<Op>): readonly Doubt[] {
   );
   if (last === undefined) return [];
   return [untested('no transaction with a write committed', last.error?.text)];
+}
+
+/** False for reads, and for transactions that only read. */
+export function changesState(
+  { f, value }: Pick<Op, 'f' | 'value'>,
+  operations: Readonly<Record<string, Pick<OperationShape, 'idempotent'>>>,
+): boolean {
+  if (operations[f]?.idempotent === true) return false;
+  return (
+    f !== 'txn' ||
+    !Array.isArray(value) ||
+    value.some((step) => !Array.isArray(step) || step[0] !== 'r')
+  );
 }
 
 export function isWritingTransaction({ f, value }: Pick<Op, 'f' | 'value'>): boolean {

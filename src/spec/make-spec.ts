@@ -1,6 +1,7 @@
 // The second step from a request to a spec: fills in every setting that is still missing. This is
 // the only place where a request becomes a `RunSpec`. It is a pure function.
 
+import { isBuiltIn } from '../../workloads/index.ts';
 import { UsageError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { deploymentFor } from '../registry/node-kind.ts';
@@ -12,6 +13,7 @@ import type { FaultPlan } from '../runtime/faults.ts';
 import type { Capabilities, RuntimeName } from '../runtime/types.ts';
 import { type DrawnSetting, drawLoad } from '../search/load.ts';
 import type { Roughness } from '../search/swarm.ts';
+import { nodeNames } from '../system/node-names.ts';
 import { neededVariables } from '../system/variables.ts';
 import type { Chosen } from './choose-parts.ts';
 import type { RunSettings } from './request.ts';
@@ -52,6 +54,7 @@ export function makeSpec(
   const recoveryMs =
     request.recoveryMs ?? (likeMaelstrom ? runDefaults.maelstromRecoveryMs : undefined);
   const variables = neededVariables(system.variables?.());
+  const concurrency = request.concurrency ?? inherited.concurrency ?? runDefaults.concurrency;
   const spec: RunSpec = {
     system: system.name,
     workload: chosen.workload.name,
@@ -61,9 +64,11 @@ export function makeSpec(
     ...(names === undefined ? {} : { names }),
     ...(chosen.program === undefined ? {} : { program: chosen.program }),
     ...(chosen.zones === undefined ? {} : { zones: chosen.zones }),
-    concurrency: request.concurrency ?? inherited.concurrency ?? runDefaults.concurrency,
+    concurrency: Math.max(concurrency, clientsNeeded(chosen)),
     rate: request.rate === undefined ? (inherited.rate ?? runDefaults.rate) : request.rate,
     timeLimitMs: request.timeLimitMs ?? inherited.timeLimitMs ?? defaultTimeLimitMs(chosen),
+    ...(roughness === 'calm' &&
+      mayScale(chosen) && { baseTimeLimitMs: defaultTimeLimitMs(chosen) }),
     operationTimeoutMs:
       request.operationTimeoutMs ?? inherited.operationTimeoutMs ?? runDefaults.operationTimeoutMs,
     seed: request.seed ?? seed,
@@ -92,6 +97,9 @@ export function makeSpec(
     nemeses,
     notes: [
       ...notes,
+      ...(spec.concurrency > concurrency
+        ? [`using ${spec.concurrency} clients instead of ${concurrency}, so that each node has one`]
+        : []),
       ...(request.nemesisIntervalMs !== undefined && (request.plan ?? spec.plan) !== null
         ? ['--nemesis-interval is ignored: the run has a written fault plan']
         : []),
@@ -107,6 +115,24 @@ export function makeSpec(
 export function settingNotes(system: Chosen['system'], spec: RunSpec): readonly string[] {
   const deployment = deploymentFor(system, spec);
   return deployment === null ? [] : ignoredSettings(deployment);
+}
+
+/** A user's cluster needs a client on each node. A custom workload may rely on its number of clients. */
+function clientsNeeded({ system, workload, request, nodes, options }: Chosen): number {
+  const isExact = !isBuiltIn(workload) && request.concurrency !== undefined;
+  if (isExact || request.likeMaelstrom || workload.needsNoClient) return 1;
+  if (system.recovery?.isApplication && system.roles.length === 0) return 1;
+  return (
+    system.clientNodes?.(system.nodes.names?.(nodes) ?? nodeNames({ nodes }), options).length ?? 1
+  );
+}
+
+/** Whether a run may take as long as its cluster's failover requires. */
+function mayScale({ system, request, inherited, finding, nodes, nemeses }: Chosen): boolean {
+  const fixed =
+    request.timeLimitMs ?? inherited.timeLimitMs ?? request.plan ?? request.nemesisIntervalMs;
+  if (fixed !== undefined || finding !== null || request.likeMaelstrom) return false;
+  return system.reportsRoles === true && nodes > 1 && nemeses?.length !== 0;
 }
 
 function defaultTimeLimitMs({ system, request }: Chosen): number {

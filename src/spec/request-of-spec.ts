@@ -20,6 +20,7 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     workload,
     nemesis,
     timeLimitMs,
+    baseTimeLimitMs,
     rate,
     concurrency,
     keys,
@@ -58,7 +59,8 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     zones,
     workload,
     nemesis,
-    timeLimitMs,
+    // An explicit limit would turn the scaling off.
+    timeLimitMs: baseTimeLimitMs !== undefined && plan === null ? undefined : timeLimitMs,
     rate,
     concurrency,
     keys,

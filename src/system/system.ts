@@ -323,6 +323,8 @@ export interface System {
   /** One line. */
   readonly summary: string;
   readonly roles: readonly string[];
+  /** Whether a user's system has a `status`, which may report roles that it does not declare. */
+  readonly reportsRoles?: boolean;
   /**
    * What faults can be aimed at by a name of the system's own; a node's status says what each
    * stands for.

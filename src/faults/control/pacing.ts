@@ -45,7 +45,7 @@ export async function executePaced(
   const grouped = rest.filter((fault) => !isApart(fault));
   await allEnded([
     executeTogether(fromNow(rest.filter(isApart)), execute),
-    executeGroups(grouped, opening !== null, pacing, execute),
+    executeGroups(grouped, opening, pacing, execute),
   ]);
 }
 
@@ -66,14 +66,14 @@ async function allEnded(work: readonly (Promise<unknown> | null)[]): Promise<voi
 
 async function executeGroups(
   plan: FaultPlan,
-  followsFault: boolean,
+  opening: Opening | null,
   pacing: Pacing,
   execute: PlanExecutor,
 ): Promise<void> {
   const { timeLimitMs } = pacing;
   let delayMs = 0;
-  for (const [index, group] of groupsOf(plan).entries()) {
-    const mustWait = followsFault || index > 0;
+  for (const [index, group] of groupsOf(plan, opening?.scale).entries()) {
+    const mustWait = opening !== null || index > 0;
     if (mustWait && !(await pacing.awaitService(timeLimitMs - execute.nowMs()))) return;
     delayMs = Math.max(delayMs, lateByMs(group, execute));
     await executeTogether(delayed(group, delayMs, timeLimitMs), execute);

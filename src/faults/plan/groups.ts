@@ -7,7 +7,8 @@ import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 /** With many nemeses, one fault is nearly always active, so a group would never end by itself. */
 const GROUP_MS_MAX = 10_000;
 
-export function groupsOf(plan: FaultPlan): readonly FaultPlan[] {
+/** `scale` is the factor by which the plan was stretched. */
+export function groupsOf(plan: FaultPlan, scale = 1): readonly FaultPlan[] {
   const groups: PlannedFault[][] = [];
   let closesAt = Number.NEGATIVE_INFINITY;
   for (const fault of plan) {
@@ -15,7 +16,7 @@ export function groupsOf(plan: FaultPlan): readonly FaultPlan[] {
     const group = groups.at(-1) as PlannedFault[];
     group.push(fault);
     const { at } = group[0] as PlannedFault;
-    closesAt = Math.min(Math.max(...group.map(({ until }) => until)), at + GROUP_MS_MAX);
+    closesAt = Math.min(Math.max(...group.map(({ until }) => until)), at + GROUP_MS_MAX * scale);
   }
   return groups;
 }

@@ -1,26 +1,32 @@
-// The failover that opens a generated plan in real time. Generated faults last a few seconds, less
+// The failover that opens a generated plan. Generated faults last a few seconds, less
 // than many election timeouts, so alone they may never depose a leader. The opening fault lasts
 // until a new leader serves. The generated faults follow it, delayed by as long as it took.
 
 import { nemesisOf, OWN } from '../../../nemeses/index.ts';
-import type { RunSpec } from '../../run/types.ts';
+import type { FaultRecord, RunSpec } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import type { Nemesis } from '../vocabulary/nemesis.ts';
 
+/** The other faults keep their ids, which name the random streams of their targets. */
+export const OPENING_ID = 'f0';
 /** Shorter runs have no room for both a failover and the other faults. */
 const RUN_MS_MIN = 15_000;
 /** Clients first need time to connect to the leader. */
-const START_MS = 1_000;
+export const START_MS = 1_000;
 /** Both sides take writes for this long. It exceeds the default timeout of an operation. */
-const MARGIN_MS = 3_000;
+export const MARGIN_MS = 3_000;
 /** These limit the cost for a system that never fails over by itself. */
 const LENGTH_MS_MAX = 30_000;
-const RUN_SHARE_MAX = 2 / 3;
+export const RUN_SHARE_MAX = 2 / 3;
 /** The last fault is healed while the clients still work. */
-const CALM_MS = 1_000;
+export const CALM_MS = 1_000;
 
 export interface Opening {
   readonly fault: PlannedFault;
+  /** Whether the main phase ends with the plan, instead of at the time limit. */
+  readonly extendsRun?: boolean;
+  /** The factor by which `rest` has stretched the plan. */
+  readonly scale?: number;
   /** The generated faults that still fit into the run if the opening ends at `endMs`. */
   rest(endMs: number): FaultPlan;
 }
@@ -30,10 +36,12 @@ export function openingFor(
   spec: Pick<RunSpec, 'runtime' | 'plan' | 'finding' | 'timeLimitMs'>,
   plan: FaultPlan,
   nemeses: readonly Nemesis[],
+  isBundled = true,
 ): Opening | null {
   const { timeLimitMs } = spec;
-  // Simulated seeds and findings are known to reproduce with the plans that they have.
-  const isFixed = spec.runtime === 'sim' || spec.plan !== null || spec.finding !== undefined;
+  // Findings, and the simulated seeds of bundled systems, are known to reproduce with their plans.
+  const isFixed =
+    (isBundled && spec.runtime === 'sim') || spec.plan !== null || spec.finding !== undefined;
   const nemesis = nemeses.find(({ failover }) => failover !== undefined);
   if (isFixed || nemesis === undefined || timeLimitMs < RUN_MS_MIN) return null;
   const lastMs = timeLimitMs - CALM_MS;
@@ -41,22 +49,34 @@ export function openingFor(
     Math.min(START_MS + LENGTH_MS_MAX, timeLimitMs * RUN_SHARE_MAX, lastMs - firstRoundMs(plan)),
   );
   if (until <= START_MS + MARGIN_MS) return null;
+  return { fault: openingFault(nemesis, until), rest: (endMs) => fitAfter(plan, endMs, lastMs) };
+}
+
+export function openingFault(nemesis: Nemesis, until: number): PlannedFault {
   return {
-    fault: {
-      // The other faults keep their ids, which name the random streams of their targets.
-      id: 'f0',
-      at: START_MS,
-      until,
-      kind: nemesis.kind ?? nemesis.name,
-      ...nemesis.failover,
-      endsWhen: { condition: 'new-leader', marginMs: MARGIN_MS },
-    },
-    rest: (endMs) =>
-      plan
-        .map((fault) => ({ ...fault, at: fault.at + endMs, until: fault.until + endMs }))
-        .map((fault) => hurried(fault, lastMs))
-        .filter((fault) => fault.until <= lastMs),
+    id: OPENING_ID,
+    at: START_MS,
+    until,
+    kind: nemesis.kind ?? nemesis.name,
+    ...(nemesis.failover ?? nemesis.stopsLeader),
+    endsWhen: { condition: 'new-leader', marginMs: MARGIN_MS },
   };
+}
+
+/** The faults that end by `lastMs` if they are delayed by `endMs`. */
+export function fitAfter(plan: FaultPlan, endMs: number, lastMs: number): FaultPlan {
+  return plan
+    .map((fault) => ({ ...fault, at: fault.at + endMs, until: fault.until + endMs }))
+    .map((fault) => hurried(fault, lastMs))
+    .filter((fault) => fault.until <= lastMs);
+}
+
+/** The time from the opening's injection until a new leader served; null if none did. */
+export function failoverMsOf(faults: readonly FaultRecord[]): number | null {
+  const opening = faults.find(({ id }) => id === OPENING_ID);
+  const { condition, heldAt = null } = opening?.evidence.ending ?? {};
+  if (opening === undefined || condition !== 'new-leader' || heldAt === null) return null;
+  return Math.round((heldAt - opening.injectedAt) / 1e6);
 }
 
 /** A procedure's window only sets its pace, so it is shortened instead of dropped. */
@@ -66,7 +86,7 @@ function hurried(fault: PlannedFault, lastMs: number): PlannedFault {
 }
 
 /** The time by which every nemesis of the plan has completed one fault. */
-function firstRoundMs(plan: FaultPlan): number {
+export function firstRoundMs(plan: FaultPlan): number {
   const ends = new Map<string, number>();
   for (const fault of plan) {
     if (!ends.has(nemesisNameOf(fault))) ends.set(nemesisNameOf(fault), fault.until);

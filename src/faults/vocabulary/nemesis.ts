@@ -88,6 +88,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   ): Fields;
   /** A fault that deposes the leader while clients can still reach it; see plan/opening.ts. */
   readonly failover?: Fields;
+  /** A fault that stops the leader. A rehearsal uses it if no nemesis has a `failover`. */
+  readonly stopsLeader?: Fields;
   /** JSON Schemas of its own fields, by name. All are required, except `optionalFields`. */
   readonly schema: JsonObject;
   readonly optionalFields?: readonly string[];

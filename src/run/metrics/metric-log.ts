@@ -5,6 +5,7 @@
 import type { JsonObject } from '../../base/json.ts';
 import type { MetricValues, NodeId } from '../../node/types.ts';
 import type { Cluster } from '../../runtime/types.ts';
+import { claimsToLead } from '../../system/roles.ts';
 import type { NodeStatus } from '../../system/system.ts';
 
 const INTERVAL_NS = 1e9;
@@ -44,7 +45,7 @@ export class MetricLog {
     for (const [node, status] of statuses) {
       if (this.#asked.has(node)) continue;
       const isUp = status !== null;
-      const about = { up: Number(isUp), leads: Number(isUp && leads(node, status)) };
+      const about = { up: Number(isUp), leads: Number(isUp && claimsToLead(status, node)) };
       if (isUp) void this.#take(node, time, { ...numbersIn(status.details), ...about });
       else this.#store({ time, node, values: about });
     }
@@ -64,9 +65,6 @@ export class MetricLog {
     this.#isOpen = false;
   }
 }
-
-const leads = (node: NodeId, { role, leader }: NodeStatus): boolean =>
-  role === 'leader' || leader === node;
 
 const numbersIn = (details: JsonObject): MetricLine['values'] =>
   Object.fromEntries(

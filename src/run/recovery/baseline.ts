@@ -4,7 +4,7 @@ import type { ProbedRun } from '../../../workloads/probes.ts';
 import type { Workload } from '../../../workloads/workload.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
-import { isWritingTransaction } from '../untested.ts';
+import { changesState } from '../untested.ts';
 import { isRegularRefusal, type ServiceNeeds, wasRetried } from './service.ts';
 
 export class Baseline {
@@ -36,7 +36,7 @@ export class Baseline {
 
   op(op: Op): void {
     if (op.process === 'nemesis') this.#hasHadFault = true;
-    else if (op.type === 'invoke') this.#hasWrites ||= this.#changesState(op);
+    else if (op.type === 'invoke') this.#hasWrites ||= changesState(op, this.#operations);
     else this.#completed(op);
   }
 
@@ -74,11 +74,8 @@ export class Baseline {
 
   /** A node without a quorum may still answer reads, so they count only if there are no writes. */
   #isWrite(op: Op): boolean {
-    return (!this.#hasWrites && this.#work.probes === undefined) || this.#changesState(op);
-  }
-
-  #changesState(op: Op): boolean {
-    if (op.f === 'txn' && Array.isArray(op.value)) return isWritingTransaction(op);
-    return this.#operations[op.f]?.idempotent !== true;
+    return (
+      (!this.#hasWrites && this.#work.probes === undefined) || changesState(op, this.#operations)
+    );
   }
 }

@@ -66,12 +66,12 @@ function failureFinding(
   { faults, obstacle, waitedMs, starvation, stall }: FailedRecovery,
   { isGuaranteed, exemption }: RecoveryFacts,
 ): Anomaly | Doubt {
-  const { kind, text, isCertain, ops, exit, explainedBy } = obstacle;
+  const { kind, text, isCertain, ops, exit, node, explainedBy } = obstacle;
   const waited = `${Math.round(waitedMs / 100) / 10} s`;
   const summary =
     faults.length === 0
-      ? `the system did not serve for ${waited}, although no fault had been injected: ${text}`
-      : `the system did not recover from ${faultNames(faults)} within ${waited}: ${text}`;
+      ? `${node ?? 'the system'} did not serve for ${waited}, although no fault had been injected: ${text}`
+      : `${node ?? 'the system'} did not recover from ${faultNames(faults)} within ${waited}: ${text}`;
   const excuse = starvation === null ? (stall ?? exemption) : `${OVERLOADED}: ${starvation}`;
   if (!isGuaranteed || !isCertain || faults.length === 0 || excuse !== null) {
     return { code: 'no-recovery', text: excuse === null ? summary : `${summary} (${excuse})` };
@@ -80,6 +80,7 @@ function failureFinding(
     faults: faults.map(({ id }) => id),
     time: (faults.at(-1) as FaultRecord).healedAt,
     ...(explainedBy !== undefined && { explainedBy }),
+    ...(node !== undefined && { node }),
     ...(exit && { node: exit.node, lastLines: exit.lastLines ?? [] }),
   };
   return { kind, summary, ops: ops.toSorted((a, b) => a - b), details };

@@ -1,7 +1,7 @@
 // Follows the operations that begin after some moment, to decide whether the system serves: each
-// kind of operation, and each replica of an application.
+// kind of operation, each replica of an application, and each node of a cluster.
 
-import type { Workload } from '../../../workloads/workload.ts';
+import { NOT_OFFERED, type Workload } from '../../../workloads/workload.ts';
 import { clip } from '../../base/text.ts';
 import {
   isDenied,
@@ -19,6 +19,8 @@ const IDLE_NS = 5e9;
 const REFUSALS_MIN = 20;
 /** Among refusals, fewer errors than this may be bad luck. */
 const ERRORS_MIN = 5;
+/** A node that keeps finding locks held, or comparisons false, has evaluated those requests. */
+const NODE_REFUSALS_MIN = 5;
 const FAILURES_KEPT = 40;
 
 export const ALL_REFUSED = 'was refused, so it was no longer tested';
@@ -41,6 +43,22 @@ export interface ServiceNeeds {
   readonly homeOf: (op: Op) => NodeId | undefined;
   /** Whether a series of regular refusals, such as "sold out", is as good as a success. */
   readonly acceptsRefusals: boolean;
+  readonly nodes?: readonly NodeNeed[] | undefined;
+}
+
+/** Operations on one node of a cluster, which must not keep failing. */
+export interface NodeNeed {
+  readonly node: NodeId;
+  readonly name: string;
+  /** Whether to wait for a first such operation. */
+  readonly isAwaited: boolean;
+  /** False once the node has left the cluster. */
+  readonly applies: () => boolean;
+  readonly matches: (invocation: Op) => boolean;
+  /** Whether an error is as good as a success, as a follower's refusal is. */
+  readonly accepts: (error: Op) => boolean;
+  /** Whether an error certainly is not that of a healthy node. */
+  readonly isOutage: (error: Op) => boolean;
 }
 
 /** Why a system has not recovered. */
@@ -52,12 +70,15 @@ export interface Obstacle {
   readonly isCertain: boolean;
   readonly ops: readonly number[];
   readonly exit?: NodeExit;
+  /** Set if only this node fails. */
+  readonly node?: NodeId;
   /** See `Stall.explainedBy`. */
   readonly explainedBy?: string;
 }
 
 interface Subject {
-  readonly role: 'mandatory' | 'optional' | 'replica';
+  readonly role: 'mandatory' | 'optional' | 'replica' | 'node';
+  readonly need?: NodeNeed;
   readonly name: string;
   readonly matches: (invocation: Op) => boolean;
   servedAt: number | null;
@@ -91,6 +112,11 @@ export class Service {
       ...replicas.map((node) =>
         subject('replica', `request to ${node}`, (op) => isWrite(op) && homeOf(op) === node),
       ),
+      ...(needs.nodes ?? []).map((need) => ({
+        ...subject('node', need.name, need.matches),
+        ...(need.isAwaited && { triedAt: from }),
+        need,
+      })),
     ];
   }
 
@@ -108,9 +134,11 @@ export class Service {
   }
 
   #note(subject: Subject, invocation: Op, completion: Op): void {
-    const { role, failures } = subject;
+    const { role, failures, need } = subject;
+    if (need !== undefined && completion.error?.code === NOT_OFFERED) return;
     subject.triedAt = completion.time;
-    if (completion.type === 'ok' && !(role === 'replica' && wasRetried(completion))) {
+    const isServed = completion.type === 'ok' && !(role === 'replica' && wasRetried(completion));
+    if (isServed || need?.accepts(completion)) {
       subject.servedAt = completion.time;
       return;
     }
@@ -118,7 +146,7 @@ export class Service {
     const kind = isRefused ? 'refused' : isDenied(completion) ? 'denied' : 'error';
     if (failures.push({ kind, invocation, completion }) > FAILURES_KEPT) failures.shift();
     const series = failures.length - 1 - failures.findLastIndex((each) => each.kind !== 'refused');
-    const isEnough = series >= (role === 'optional' ? 1 : REFUSALS_MIN);
+    const isEnough = series >= (role === 'optional' ? 1 : need ? NODE_REFUSALS_MIN : REFUSALS_MIN);
     if (isEnough && this.#acceptsRefusals(subject)) subject.servedAt = completion.time;
   }
 
@@ -146,8 +174,10 @@ export class Service {
 
   #missing(now: number): readonly Subject[] {
     return this.#subjects.filter((subject) => {
-      const { role, servedAt, triedAt } = subject;
-      if (servedAt !== null) return false;
+      const { role, servedAt, triedAt, need, failures } = subject;
+      if (servedAt !== null || need?.applies() === false) return false;
+      // At a low rate, a failing node may get no request for a long time.
+      if (need !== undefined && failures.at(-1)?.kind === 'error') return true;
       if (role === 'replica' && this.#servingReplicas >= this.#needs.replicasMin) return false;
       return role === 'mandatory' || now - triedAt < IDLE_NS || this.#oldestOpen(subject) !== null;
     });
@@ -164,13 +194,14 @@ export class Service {
   }
 
   #obstacleOf(subject: Subject, since: number): Obstacle | null {
-    const { role, name, failures } = subject;
+    const { role, name, failures, need } = subject;
     const mayBeStandby = role === 'replica' && this.#servingReplicas >= this.#needs.replicasProven;
     const obstacle = (isCertain: boolean, text: string, ops: readonly Op[]): Obstacle => ({
       kind: 'not-recovered',
       text,
       isCertain: isCertain && !mayBeStandby,
       ops: ops.map(({ index }) => index),
+      ...(need && { node: need.node }),
     });
     const late = failures.filter(({ completion }) => completion.time >= since);
     const errors = late.filter(({ kind }) => kind === 'error');
@@ -180,14 +211,19 @@ export class Service {
       if (kind === 'refused' && this.#acceptsRefusals(subject)) return null;
       const what =
         kind === 'error' ? `no ${name} succeeded; the last error` : `every ${name} ${ALL_REFUSED}`;
-      const isCertain = errors.length >= Math.min(ERRORS_MIN, late.length);
+      const isCertain =
+        errors.length >= Math.min(ERRORS_MIN, late.length) && (need?.isOutage(completion) ?? true);
       return obstacle(isCertain, `${what}: ${errorOf(completion)}`, [invocation, completion]);
     }
     const open = this.#oldestOpen(subject);
     if (open !== null && open.time < since)
       return obstacle(true, `no ${name} was answered`, [open]);
-    if (role !== 'mandatory') return null;
-    return obstacle(false, `too few ${name} requests were sent; raise --rate or --concurrency`, []);
+    if (role !== 'mandatory' && !(need && failures.length > 0)) return null;
+    return obstacle(
+      false,
+      `too few ${need ? `requests were sent to ${need.node}` : `${name} requests were sent`}; raise --rate or --concurrency`,
+      [],
+    );
   }
 }
 
@@ -206,6 +242,6 @@ export function wasRetried({ notes }: Op): boolean {
 }
 
 /** For a retried request, that of its first attempt. */
-function errorOf({ error, type, notes }: Op): string {
+export function errorOf({ error, type, notes }: Op): string {
   return clip((notes?.attempts?.[0]?.result ?? error?.text)?.trim() || error?.code || type, 200);
 }

@@ -1,5 +1,6 @@
 // Waits for the system to recover whenever its last active fault has been healed. Recovery takes two
-// rounds with a pause between them, because a system may serve for a moment and then fail.
+// rounds with a pause between them, because a system may serve for a moment and then fail. In a
+// cluster, the second round also waits for each node.
 //
 //   fault ├────┤                           ├── next fault
 //   ops    ✗ ✗ ✗ ✗ ✗ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
@@ -13,11 +14,12 @@ import type { Probes } from '../../../workloads/probes.ts';
 import { type Clock, OVER, sleep } from '../../base/clock.ts';
 import type { Op } from '../../history/types.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
+import type { NodeNeeds } from '../nodes/node-needs.ts';
 import { stallExcuse } from '../tunnel-stalls.ts';
 import type { FaultRecord, FaultRecovery } from '../types.ts';
 import type { Baseline } from './baseline.ts';
 import { Round } from './round.ts';
-import type { Obstacle } from './service.ts';
+import type { NodeNeed, Obstacle } from './service.ts';
 import { Starvation } from './starvation.ts';
 
 const TICK_MS = 20;
@@ -30,6 +32,9 @@ export interface RecoveryWatchParts {
   readonly clock: Clock;
   readonly baseline: Baseline;
   readonly probes: Probes | undefined;
+  /** Absent unless the system is a cluster. */
+  readonly nodeNeeds?: NodeNeeds | undefined;
+  /** Read at the start of each round. */
   readonly limitMs: number;
   readonly isRealTime: boolean;
   /** Absent without a tunnel. */
@@ -105,14 +110,19 @@ export class RecoveryWatch {
   /** Tests once that the system works, unless a fault is active or a wait is in progress. */
   verify(): void {
     const { hasServed } = this.#parts.baseline;
+    const { nodeNeeds } = this.#parts;
+    const perNode = hasServed ? nodeNeeds?.afterFault() : nodeNeeds?.atStart();
     // At the start, the nodes have just been found ready.
-    this.#begin((signal) => this.#awaitRound(hasServed, signal, hasServed ? undefined : -1));
+    this.#begin((signal) =>
+      this.#awaitRound(hasServed, signal, hasServed ? undefined : -1, perNode),
+    );
   }
 
   /** A system may fail some time after it has recovered. One that never served is not awaited. */
   verifyAtEnd(isCrashing: boolean): void {
-    const { hasServed, isFailing } = this.#parts.baseline;
-    if (!hasServed) this.cancel();
+    const { baseline, nodeNeeds } = this.#parts;
+    const isFailing = baseline.isFailing || nodeNeeds?.isFailing;
+    if (!baseline.hasServed) this.cancel();
     else if (isFailing || isCrashing || (this.#healed.length > 0 && !this.#hasRecovered))
       this.verify();
   }
@@ -180,7 +190,12 @@ export class RecoveryWatch {
     const tookMs = Math.round((recoveredAt - from) / 1e6);
     await sleep(clock, Math.min(PAUSE_MS.maximum, Math.max(PAUSE_MS.minimum, tookMs)), signal);
     if (signal.aborted) return;
-    const confirmedAt = await this.#awaitRound(false, signal, from);
+    const confirmedAt = await this.#awaitRound(
+      false,
+      signal,
+      from,
+      this.#parts.nodeNeeds?.afterFault(),
+    );
     // A procedure may have ended meanwhile.
     if (confirmedAt !== null) this.#record('recovered', confirmedAt);
   }
@@ -190,10 +205,12 @@ export class RecoveryWatch {
     acceptsRefusals: boolean,
     signal: AbortSignal,
     upSince = this.#parts.clock.now(),
+    perNode?: readonly NodeNeed[],
   ): Promise<number | null> {
     const { clock, baseline, probes, limitMs, isRealTime, nodesObstacle, isFutile } = this.#parts;
     const from = clock.now();
-    const round = new Round({ needs: baseline.needs(acceptsRefusals), probes, limitMs, from });
+    const needs = { ...baseline.needs(acceptsRefusals), nodes: perNode };
+    const round = new Round({ needs, probes, limitMs, from });
     const starvation = isRealTime ? new Starvation(limitMs) : null;
     this.round = round;
     for (let before = from; ; ) {

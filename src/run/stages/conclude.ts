@@ -10,6 +10,7 @@ import { redactRecord } from '../../base/secrets/redact-json.ts';
 import { count } from '../../base/text.ts';
 import { reachedBy } from '../../coverage/reached.ts';
 import { brokenAssumptions } from '../../faults/assumptions.ts';
+import { failoverMsOf } from '../../faults/plan/opening.ts';
 import { isInMemory } from '../../history/recorded-history.ts';
 import { INSIDE } from '../../system/invariant.ts';
 import { linkAttempts } from '../attempt-results.ts';
@@ -137,7 +138,9 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
   const history = live?.recording.recorder.history ?? [];
   const messages = live?.cluster.messages?.counts?.() ?? null;
   const services = live === null ? undefined : servicesOf(run, live);
-  const failovers = live?.reactions.leadership.failovers ?? null;
+  const failovers = live?.reactions.failovers ?? null;
+  const failoverMs = failoverMsOf(faults);
+  const { warnings, finalReads, nodeReadsNs } = run;
   const refusals = live?.refusals.map(({ text }) => text) ?? [];
   return {
     doubts,
@@ -148,6 +151,11 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
     ...(live && attemptsOf(run, live)),
     ...(run.inapplicableNemeses.length > 0 && { inapplicableNemeses: run.inapplicableNemeses }),
     ...(failovers === null ? {} : { failovers }),
+    ...(failoverMs === null ? {} : { failoverMs }),
+    ...(warnings.length === 0 ? {} : { warnings }),
+    ...(live?.nodes && { checksEachNode: true }),
+    ...(finalReads && { finalReads }),
+    ...(nodeReadsNs === undefined ? {} : { nodeReadsNs }),
     ...(refusals.length === 0 ? {} : { refusals }),
     ...(run.crashes.length === 0 ? {} : { crashes: run.crashes }),
     ...(run.omittedNemeses.length === 0 ? {} : { omittedNemeses: run.omittedNemeses }),

@@ -1,9 +1,7 @@
 // The phases between a started and a stopped cluster: rehearsal, main, liveness, heal and final.
 
-import { sleep } from '../../base/clock.ts';
-import { count } from '../../base/text.ts';
 import type { FaultController } from '../../faults/controller.ts';
-import { nemesisNameOf, openingFor } from '../../faults/plan/opening.ts';
+import { nemesisNameOf } from '../../faults/plan/opening.ts';
 import type { Generator } from '../../generator/generator.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { linkAttempts } from '../attempt-results.ts';
@@ -13,21 +11,17 @@ import { asksForLiveness } from '../judge.ts';
 import { describeStatuses } from '../live/recording.ts';
 import type { LiveRun } from '../live-run.ts';
 import { leaveCoreAlone } from '../liveness-phase.ts';
-import { mainGenerator } from '../main-generator.ts';
 import { coreOf } from '../parts.ts';
 import type { PointRun } from '../points/point-run.ts';
 import { createController } from './create-controller.ts';
+import { checkEachNode, watchNodes } from './each-node.ts';
+import { awaitLeader, reportMissingFailover } from './failover.ts';
 import { finalPhase } from './final-phase.ts';
+import { mainPhase } from './main-phase.ts';
 import { readFromEachNode } from './node-reads.ts';
 import type { PreparedRun } from './prepare.ts';
 import { awaitRecovery, awaitStart } from './readiness.ts';
-import {
-  awaitLastRecovery,
-  exemptionOf,
-  pacingOf,
-  runWatchedLoad,
-  watchRecovery,
-} from './recover.ts';
+import { awaitLastRecovery, exemptionOf, watchRecovery } from './recover.ts';
 import { rehearse } from './rehearse.ts';
 import { needsSupervision, superviseRestarts } from './restarts.ts';
 import { storeExploredPlan, storeResolvedPlan } from './store.ts';
@@ -40,6 +34,8 @@ const POINT_STATUS_INTERVAL_MS = 10_000;
 export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   const { signals, failures, recording, attempts } = live;
   if (!(await awaitStart(run, live))) return;
+  if (run.dependencies.system.recovery !== undefined) await awaitLeader(run, live);
+  live.clients.homes.excludeWitnesses(live.monitor.last);
   if (attempts !== null) await attempts.sample();
   const isRehearsed = await rehearse(run, live);
   if (attempts !== null) await attempts.sample();
@@ -57,6 +53,9 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     .catch((error) => failures.fail(error));
   const judging = live.watchViolations();
   const faults = createController(run, live);
+  live.reactions.startFrom(live.monitor.last);
+  const firstLeaders = live.reactions.leadership.leaders.length;
+  live.nodes = watchNodes(run, live);
   live.recovery = watchRecovery(run, live, faults);
   try {
     if (run.points !== null && run.spec.script === null)
@@ -70,13 +69,16 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   }
   // A violation stands, whatever the final reads would show.
   const goesOn = !signals.run.aborted && live.stopped === null;
+  if (goesOn) reportMissingFailover(run, live, firstLeaders);
   if (goesOn && needsSupervision(live, faults)) {
     run.restart = await superviseRestarts(live, faults);
   }
   if (goesOn && (await awaitRecovery(run, live))) {
     await finalPhase(run, live);
+    if (live.nodes !== null) await checkEachNode(run, live, faults, live.nodes);
     if (run.spec.nodeReads) run.nodeReads = await readFromEachNode(run, live, faults.undamaged());
-    if (asksForLiveness(run.spec)) await awaitRest(live, run.invariants, faults.undamaged());
+    if (asksForLiveness(run.spec) && !run.isUnready)
+      await awaitRest(live, run.invariants, faults.undamaged());
   }
   run.statuses = describeStatuses(live.monitor.last);
   if (attempts !== null && !signals.run.aborted) await attempts.sample();
@@ -100,50 +102,6 @@ function choosePlan(run: PreparedRun, { attempts, cluster }: LiveRun): void {
   run.plan = hasCalls ? run.plan.map(optional) : plan;
   run.inapplicableNemeses = hasCalls ? [] : without;
   storeResolvedPlan(run);
-}
-
-/** Returns what is left for the clients to ask. */
-async function mainPhase(
-  run: PreparedRun,
-  live: LiveRun,
-  faults: FaultController,
-): Promise<Generator> {
-  const { cluster, clients, signals, monitor, reactions, recovery } = live;
-  const { clock } = cluster;
-  const { spec, plan, work, random, phases } = run;
-  const { system, nemeses } = run.dependencies;
-  reactions.startFrom(monitor.last);
-  const hasLeader = system.roles.length > 0 && reactions.leadership.leaders.length === 1;
-  const opening = hasLeader ? openingFor(spec, plan, nemeses) : null;
-  const pacing = recovery === null ? null : pacingOf(run, recovery);
-  const isPaced = pacing?.isGenerated === true && plan.length > 0;
-  const prefix = opening !== null ? 'a failover and up to ' : isPaced ? 'up to ' : '';
-  phases.enter('main', `${prefix}${count(plan.length, 'fault')} planned`, clock);
-  const generator = mainGenerator(spec, random.fork('pace'), work.generator);
-  const injecting = faults.run(signals.work, opening, pacing);
-  const end = clock.now() + spec.timeLimitMs * 1e6;
-  // Both must have come to their end, whichever fails first: what a fault still changes cannot be
-  // healed behind it.
-  const [worked, injected] = await Promise.allSettled([
-    recovery === null
-      ? clients.interpret(generator, spec.timeLimitMs)
-      : runWatchedLoad(run, live, recovery, { load: generator, injecting }),
-    injecting,
-  ]);
-  if (worked.status === 'rejected') throw worked.reason;
-  if (injected.status === 'rejected') throw injected.reason;
-  if (opening !== null || isPaced || plan.some(({ endsWhen }) => endsWhen !== undefined)) {
-    run.plan = faults.resolvedPlan;
-    storeResolvedPlan(run);
-  }
-  // A simulation profile leaves out some nemeses on purpose.
-  if (spec.plan === null && spec.profile === null && (isPaced || spec.runtime !== 'sim')) {
-    const planned = new Set([...run.plan.map(nemesisNameOf), ...run.inapplicableNemeses]);
-    run.omittedNemeses = spec.nemesis.filter((name) => !planned.has(name));
-  }
-  // A script may be over sooner; what comes after it still comes at its time.
-  if (spec.script !== null) await sleep(clock, (end - clock.now()) / 1e6, signals.work);
-  return worked.value.rest;
 }
 
 async function loadPhases(run: PreparedRun, live: LiveRun, faults: FaultController): Promise<void> {

@@ -24,13 +24,17 @@ import { ServiceUse } from '../live/service-use.ts';
 import { PhaseLog } from '../phase-log.ts';
 import { type PointRun, pointRunOf } from '../points/point-run.ts';
 import { memoryNotice } from '../soak/memory-need.ts';
-import type { Crash, Doubt, RunResults, RunSpec } from '../types.ts';
+import type { StoredTest } from '../stored-run.ts';
+import type { Crash, Doubt, NodeFinalReads, RunResults, RunSpec, RunWarning } from '../types.ts';
 import { onlineCheckers } from '../violation-watch.ts';
 import { type PlanWithoutHttp, planWithoutHttp } from './plan-without-http.ts';
 
 /** The state that all later stages share. */
 export interface PreparedRun {
-  readonly spec: RunSpec;
+  /** After the main phase, it has the time limit that a default one was scaled to. */
+  spec: RunSpec;
+  /** The contents of `test.json`, once that is written. */
+  stored?: StoredTest;
   readonly dependencies: RunDependencies;
   readonly runId: string;
   readonly random: Random;
@@ -52,6 +56,9 @@ export interface PreparedRun {
   readonly serviceUse: ServiceUse | null;
   /** Reasons for an `unknown` verdict; each stage adds its own. */
   readonly doubts: Doubt[];
+  readonly warnings: RunWarning[];
+  /** Set if the cluster was not ready after healing. */
+  isUnready: boolean;
   /** Set by the liveness phase. */
   liveness: LivenessAttempt | null;
   /** Set after healing, if nodes had to restart after a storage fault. */
@@ -65,16 +72,21 @@ export interface PreparedRun {
   crashes: readonly Crash[];
   /** Set after the main phase. */
   omittedNemeses: readonly string[];
-  /** Set after the final phase, if the spec has `nodeReads`. */
+  /** These are set after the final phase, if reads went to each node. */
   nodeReads?: CheckResult | null;
+  finalReads?: Record<NodeId, NodeFinalReads>;
+  nodeReadsNs?: number;
   /** The last status of each node; set after the final phase. */
   statuses: RunResults['nodes'];
 }
 
 export async function prepareRun(
-  spec: RunSpec,
+  requested: RunSpec,
   dependencies: RunDependencies,
 ): Promise<PreparedRun> {
+  // A replay generates and scales the plan again.
+  const { baseTimeLimitMs: timeLimitMs } = requested;
+  const spec = timeLimitMs && requested.plan === null ? { ...requested, timeLimitMs } : requested;
   const { runtime, workload, nemeses, system, observer, intensity = null } = dependencies;
   const random = dependencies.random ?? createRandom(spec.seed);
   const invariants = watchInvariants(spec, system);
@@ -105,6 +117,8 @@ export async function prepareRun(
     phases: new PhaseLog(observer),
     serviceUse: spec.likeMaelstrom && plan.length > 0 ? new ServiceUse(nodeNames(spec)) : null,
     doubts: [],
+    warnings: [],
+    isUnready: false,
     liveness: null,
     restart: null,
     recoverWithinMs: runDefaults.recoverWithinMs,

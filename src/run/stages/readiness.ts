@@ -2,6 +2,7 @@
 
 import { HarnessError } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
+import { lastEvent } from '../../history/recorded-history.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
@@ -74,7 +75,21 @@ export async function awaitRecovery(run: PreparedRun, live: LiveRun): Promise<bo
       text: `the cluster did not recover within ${limitMs / 1000} s of healing${statusError(live)}`,
     });
   }
-  return false;
+  run.isUnready = true;
+  return !live.signals.run.aborted && mayServeReads(run, live);
+}
+
+/**
+ * The nodes of a store that still serve must have its data. In an application, a service that is
+ * down may hold work that the final observations would report as lost.
+ */
+function mayServeReads({ dependencies, work }: PreparedRun, live: LiveRun): boolean {
+  const { recovery } = dependencies.system;
+  if (recovery === undefined || work.probes !== undefined) return false;
+  if (recovery.isApplication && live.nodes === null) return false;
+  if ([...live.monitor.last.values()].some((status) => status !== null)) return true;
+  const served = lastEvent(live.recording.recorder.history, ({ type }) => type === 'ok');
+  return served !== undefined && live.faults.every(({ healedAt }) => healedAt < served.time);
 }
 
 /** The end of a sentence that names the first failed status request; empty if there is none. */

@@ -12,6 +12,7 @@ import { runDefaults } from '../defaults.ts';
 import type { Interpreted } from '../interpreter.ts';
 import { hasRuntimeFailed } from '../live/failures.ts';
 import type { LiveRun } from '../live-run.ts';
+import { NodeNeeds } from '../nodes/node-needs.ts';
 import { Baseline } from '../recovery/baseline.ts';
 import { crashesOf } from '../recovery/crashes.ts';
 import { doubtHurriedPlan, faultNames, recoveryResult } from '../recovery/result.ts';
@@ -50,12 +51,18 @@ export function watchRecovery(
   run.recoverWithinMs = limitMs;
   if (spec.likeMaelstrom === true || spec.rate === 0) return null;
   const homeOf = ({ process }: Op): NodeId | undefined =>
-    isApplication ? live.clients.homeOf(process as number) : undefined;
+    isApplication && live.nodes === null ? live.clients.homeOf(process as number) : undefined;
   const baseline = new Baseline(workload, work, homeOf);
   for (const op of live.recording.recorder.history) baseline.op(op);
   const isRealTime = spec.runtime !== 'sim';
   const watch = new RecoveryWatch({
-    ...{ baseline, limitMs, isRealTime },
+    ...{ baseline, isRealTime },
+    get limitMs() {
+      return run.recoverWithinMs;
+    },
+    nodeNeeds: live.nodes
+      ? new NodeNeeds(live.nodes, () => obligedNodes(run, live, faults))
+      : undefined,
     clock: live.cluster.clock,
     stalls: live.cluster.remote?.stalls,
     probes: work.probes && (run.points === null ? work.probes : withoutBacklogs(work.probes)),
@@ -65,7 +72,7 @@ export function watchRecovery(
     onLongWait(healed) {
       if (!isRealTime || healed.length === 0) return;
       observer.warning?.(
-        `waiting up to ${limitMs / 1000} s for recovery from ${faultNames(healed)}`,
+        `waiting up to ${run.recoverWithinMs / 1000} s for recovery from ${faultNames(healed)}`,
       );
     },
   });
@@ -81,7 +88,22 @@ function withoutBacklogs(probes: Probes): Probes {
   };
 }
 
-function isGuaranteed({ dependencies }: PreparedRun): boolean {
+/** The nodes that must answer their clients. One with a damaged disk may refuse to start. */
+export function obligedNodes(
+  { spec }: PreparedRun,
+  { clients, exits }: LiveRun,
+  faults: FaultController,
+): readonly NodeId[] {
+  const { clientNodes } = clients.renewal;
+  if (spec.concurrency < clientNodes.length) return [];
+  const undamaged = faults.undamaged();
+  return clientNodes.filter(
+    (node) =>
+      undamaged.includes(node) && !exits.all.some((exit) => exit.node === node && exit.isDamaged),
+  );
+}
+
+export function isGuaranteed({ dependencies }: PreparedRun): boolean {
   const { isApplication = false, withinMs } = dependencies.system.recovery ?? {};
   return isApplication || withinMs !== undefined || dependencies.workload.needsNoClient === true;
 }
@@ -118,15 +140,26 @@ function hasDamage({ cluster, exits }: LiveRun, faults: FaultController): boolea
   );
 }
 
-export function pacingOf({ spec, dependencies }: PreparedRun, watch: RecoveryWatch): Pacing {
+export function pacingOf(
+  { spec, dependencies }: PreparedRun,
+  watch: RecoveryWatch,
+  timeLimitMs: number,
+): Pacing {
   const isSequential = dependencies.system.faultSchedule === 'sequential';
   return {
     isSequential,
     isGenerated: spec.plan === null,
-    timeLimitMs: spec.timeLimitMs,
+    timeLimitMs,
     awaitService: (limitMs) => watch.awaitService(limitMs, isSequential),
     hasFailed: () => watch.failure !== null,
   };
+}
+
+interface WatchedLoad {
+  readonly load: Generator;
+  readonly injecting: Promise<void>;
+  /** The time limit, which may change until `injecting` settles. */
+  readonly limitMs: () => number;
 }
 
 /** Runs the main phase's load. It ends early if the system is down and no fault is left. */
@@ -134,7 +167,7 @@ export async function runWatchedLoad(
   { spec, work }: PreparedRun,
   live: LiveRun,
   watch: RecoveryWatch,
-  { load, injecting }: { readonly load: Generator; readonly injecting: Promise<void> },
+  { load, injecting, limitMs }: WatchedLoad,
 ): Promise<Interpreted> {
   // A script already contains the probes of the run that it was written from.
   const isProbed = work.probes !== undefined && spec.script === null;
@@ -143,8 +176,13 @@ export async function runWatchedLoad(
   void Promise.allSettled([injecting]).then(() => {
     isInjecting = false;
   });
-  const isOver = (): boolean => !isInjecting && watch.failure !== null;
-  const worked = await interpretUntil(live, generator, spec.timeLimitMs, isOver);
+  const { clock } = live.cluster;
+  const start = clock.now();
+  // An idle interpreter does not notice that its limit has changed.
+  const isLate = (): boolean =>
+    spec.baseTimeLimitMs !== undefined && clock.now() > start + limitMs() * 1e6;
+  const isOver = (): boolean => !isInjecting && (watch.failure !== null || isLate());
+  const worked = await interpretUntil(live, generator, limitMs, isOver);
   if (worked.ended) watch.hasLoad = false;
   return worked;
 }
@@ -170,7 +208,7 @@ export async function awaitLastRecovery(
 async function interpretUntil(
   { cluster, clients }: LiveRun,
   generator: Generator,
-  limitMs: number,
+  limitMs: number | (() => number),
   isOver: () => boolean,
 ): Promise<Interpreted> {
   const end = new AbortController();

@@ -28,6 +28,7 @@ export function storeTest(run: PreparedRun, facts: JsonObject, startedAt: string
     facts,
   };
   writeRunFile(directory, RunFile.test, test);
+  run.stored = test;
 }
 
 export function storePlan({ dependencies, plan }: PreparedRun): void {
@@ -37,7 +38,14 @@ export function storePlan({ dependencies, plan }: PreparedRun): void {
 
 /** Only warns if the plan cannot be written, because the history may still show a violation. */
 export function storeResolvedPlan(run: PreparedRun): void {
+  const {
+    stored,
+    spec,
+    dependencies: { directory },
+  } = run;
   try {
+    if (directory !== null && stored !== undefined && stored.spec !== spec)
+      writeRunFile(directory, RunFile.test, { ...stored, spec });
     storePlan(run);
   } catch (error) {
     run.dependencies.observer.warning?.(`the resolved plan was not saved: ${messageOf(error)}`);

@@ -1,0 +1,76 @@
+// The opening of a user's cluster that has time for a whole failover. The later faults are scaled to
+// its duration: a fault that is shorter than the election timeout never deposes a leader.
+
+import { nemesisOf } from '../../../nemeses/index.ts';
+import type { RunSpec } from '../../run/types.ts';
+import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
+import type { Nemesis } from '../vocabulary/nemesis.ts';
+import {
+  CALM_MS,
+  firstRoundMs,
+  fitAfter,
+  MARGIN_MS,
+  type Opening,
+  openingFault,
+  RUN_SHARE_MAX,
+  START_MS,
+} from './opening.ts';
+
+/** Unscaled, about a quarter of the generated faults outlast a failover of this length. */
+const USUAL_FAILOVER_MS = 2_500;
+/** A default run has faults for at most this long after its opening, or for three failovers. */
+const SCALED_MS_MAX = 60_000;
+const FAILOVERS = 3;
+
+export interface RehearsalSettings {
+  /** How long to wait for a new leader. */
+  readonly withinMs: number;
+  /** Called once the opening has ended. Returns how long the failover took; 0 if there was none. */
+  readonly measure: () => number;
+}
+
+/** Null if no nemesis deposes a leader, or if the user's time limit is too short. */
+export function rehearsalFor(
+  { timeLimitMs, baseTimeLimitMs }: Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs'>,
+  plan: FaultPlan,
+  nemeses: readonly Nemesis[],
+  { withinMs, measure }: RehearsalSettings,
+): Opening | null {
+  const nemesis = nemeses.find((each) => each.failover) ?? nemeses.find((each) => each.stopsLeader);
+  const until = START_MS + withinMs + MARGIN_MS;
+  const extendsRun = baseTimeLimitMs !== undefined;
+  if (nemesis === undefined || (!extendsRun && until > timeLimitMs * RUN_SHARE_MAX)) return null;
+  let scale = 1;
+  return {
+    fault: openingFault(nemesis, until),
+    extendsRun,
+    get scale() {
+      return scale;
+    },
+    rest(endMs) {
+      const failoverMs = measure();
+      const leftMs = extendsRun
+        ? Math.max(SCALED_MS_MAX, FAILOVERS * failoverMs)
+        : timeLimitMs - CALM_MS - endMs;
+      // Each nemesis still gets a turn.
+      scale = Math.max(1, Math.min(failoverMs / USUAL_FAILOVER_MS, leftMs / firstRoundMs(plan)));
+      return fitAfter(
+        plan.map((fault) => scaled(fault, scale)),
+        endMs,
+        endMs + leftMs,
+      );
+    },
+  };
+}
+
+/** Only the faults that can depose a leader become longer. */
+function scaled(fault: PlannedFault, scale: number): PlannedFault {
+  const { failover, stopsLeader, procedure } = nemesisOf(fault.kind);
+  const at = Math.floor(fault.at * scale);
+  const grows = failover ?? stopsLeader ?? procedure;
+  return {
+    ...fault,
+    at,
+    until: grows ? Math.floor(fault.until * scale) : at + fault.until - fault.at,
+  };
+}

@@ -1,0 +1,143 @@
+// The per-node checks of a user's cluster: who must answer, and the final reads on each node.
+
+import { checkNodeReads, type NodeRead } from '../../../checkers/node-reads.ts';
+import { finalProgress } from '../../../workloads/final-reads.ts';
+import { isBuiltIn } from '../../../workloads/index.ts';
+import { count } from '../../base/text.ts';
+import type { FaultController } from '../../faults/controller.ts';
+import type { OpTemplate } from '../../generator/template.ts';
+import { eventsBetween, positionAt } from '../../history/recorded-history.ts';
+import type { Op } from '../../history/types.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { LiveRun } from '../live-run.ts';
+import { awaitAgreement } from '../nodes/catch-up.ts';
+import { NodeBaseline } from '../nodes/node-baseline.ts';
+import { fromMostBehind, type Replica, ReplicaReads } from '../nodes/replica-reads.ts';
+import { OVERLOADED } from '../recovery/result.ts';
+import { errorOf } from '../recovery/service.ts';
+import { stallExcuse } from '../tunnel-stalls.ts';
+import type { NodeFinalReads } from '../types.ts';
+import { changesState } from '../untested.ts';
+import type { PreparedRun } from './prepare.ts';
+import { isGuaranteed, obligedNodes } from './recover.ts';
+
+/** Null unless a user's cluster runs under concurrent load, with a client on each node. */
+export function watchNodes(run: PreparedRun, live: LiveRun): NodeBaseline | null {
+  const { spec, work, points } = run;
+  const { system, workload } = run.dependencies;
+  const { clients, reactions, cluster } = live;
+  if (system.recovery === undefined || work.probes !== undefined || points !== null) return null;
+  if (workload.needsNoClient || spec.likeMaelstrom || spec.rate === 0) return null;
+  if (system.recovery.isApplication && reactions.leadership.lastElected === null) return null;
+  if (clients.renewal.clientNodes.length < 2) return null;
+  const hasOneLeader = (): boolean => reactions.leadership.leaders.length === 1;
+  return new NodeBaseline(workload.operations, cluster.nodes, hasOneLeader);
+}
+
+/** Call it after the workload's final phase. */
+export async function checkEachNode(
+  run: PreparedRun,
+  live: LiveRun,
+  faults: FaultController,
+  baseline: NodeBaseline,
+): Promise<void> {
+  const { clientNodes } = live.clients.renewal;
+  const { concurrency } = run.spec;
+  if (concurrency < clientNodes.length) {
+    const text = `the nodes were not checked one by one, because the run had ${count(concurrency, 'client')} for ${clientNodes.length} nodes; raise --concurrency`;
+    run.warnings.push({ code: 'node-untested', text });
+    return;
+  }
+  const obliged = obligedNodes(run, live, faults);
+  const requests = finalRequests(run, live);
+  if (requests.length > 0) await readReplicas(run, live, baseline, requests, obliged);
+  if (live.signals.work.aborted) return;
+  for (const node of obliged) {
+    const error = baseline.unexplainedError(node, live.reactions.leadership.lastElected !== null);
+    if (error === null) continue;
+    const text = `no operation succeeded on ${node}: ${errorOf(error)}; if it takes no clients, report its role as witness, or leave it out of clientServices`;
+    run.doubts.push({ code: 'node-untested', text });
+  }
+}
+
+/** The final reads that succeeded. None if the workload drains a queue, or reads on every client. */
+function finalRequests(run: PreparedRun, live: LiveRun): readonly OpTemplate[] {
+  const { workload } = run.dependencies;
+  const { history } = live.recording.recorder;
+  const { final: from } = run.phases.startsNs;
+  if (run.work.final === null || from === undefined) return [];
+  if (isBuiltIn(workload) && finalProgress(run.work.final()) === null) return [];
+  const open = new Map<Op['process'], OpTemplate>();
+  const requests = new Map<string, OpTemplate>();
+  for (const op of eventsBetween(history, positionAt(history, from))) {
+    if (op.type === 'invoke' && changesState(op, workload.operations)) return [];
+    if (op.type === 'invoke') open.set(op.process, op);
+    const request = op.type === 'ok' ? open.get(op.process) : undefined;
+    if (request) requests.set(JSON.stringify([request.f, request.key, request.value]), request);
+  }
+  return [...requests.values()];
+}
+
+async function readReplicas(
+  run: PreparedRun,
+  live: LiveRun,
+  baseline: NodeBaseline,
+  requests: readonly OpTemplate[],
+  obliged: readonly NodeId[],
+): Promise<void> {
+  const { clients, cluster, recovery, exits, signals } = live;
+  const { recoverWithinMs: limitMs, spec } = run;
+  const from = cluster.clock.now();
+  run.nodeReadsNs = from;
+  // The holders of locks keep their clients through a membership change.
+  const nodes = clients.renewal.clientNodes.filter((node) => clients.threadsOn(node).length > 0);
+  const reads = new ReplicaReads(requests, nodes, (node, op) => baseline.isHealthyError(node, op));
+  // The run has then reported the outage, and waited for it if that could help.
+  const isDown = Boolean(recovery?.failure) || exits.hasAbandonedNode || run.isUnready;
+  const isAwaited = (node: NodeId): boolean => !isDown && obliged.includes(node);
+  const isRealTime = spec.runtime !== 'sim';
+  const starvation = await awaitAgreement(live, reads, { limitMs, isRealTime, isAwaited });
+  if (signals.work.aborted) return;
+  const stall = stallExcuse(cluster.remote?.stalls() ?? [], { from, to: cluster.clock.now() });
+  const excuse = starvation === null ? (stall ?? run.exemption) : `${OVERLOADED}: ${starvation}`;
+  const behind = reportBehind(run, reads, excuse);
+  const results: NodeRead[] = [];
+  run.finalReads = {};
+  for (const [node, replica] of reads.replicas) {
+    const error = reads.unanswered(node).length > 0 ? replica.error : null;
+    run.finalReads[node] = outcomeOf(replica, error, behind.includes(node));
+    if (error === null || !isAwaited(node)) continue;
+    const isCertain = isGuaranteed(run) && excuse === null && baseline.isOutage(node, error);
+    results.push({ node, request: error.f, error: errorOf(error), time: error.time, isCertain });
+  }
+  if (results.length > 0) run.nodeReads = checkNodeReads(results, limitMs);
+}
+
+/** The checkers may allow a stale replica, but its run has not shown that the cluster converges. */
+function reportBehind(
+  run: PreparedRun,
+  { disputed }: ReplicaReads,
+  excuse: string | null,
+): readonly NodeId[] {
+  const nodes = disputed.map((read) => fromMostBehind(read)[0] as NodeId);
+  for (const node of new Set(nodes)) {
+    const reads = count(nodes.filter((each) => each === node).length, 'final read');
+    const text = `${node} did not catch up within ${run.recoverWithinMs / 1000} s: ${reads} still differed from another node's${excuse === null ? '' : ` (${excuse})`}`;
+    // The results of a custom workload may differ by design.
+    if (isBuiltIn(run.dependencies.workload)) run.doubts.push({ code: 'node-behind', text });
+    else run.warnings.push({ code: 'node-behind', text });
+  }
+  return nodes;
+}
+
+function outcomeOf(
+  { served, refusal }: Replica,
+  error: Op | null,
+  isBehind: boolean,
+): NodeFinalReads {
+  if (error !== null) return { outcome: 'failed', error: errorOf(error) };
+  if (isBehind) return { outcome: 'behind' };
+  return served === 0 && refusal !== null
+    ? { outcome: 'refused', error: refusal }
+    : { outcome: 'served' };
+}

@@ -1,0 +1,112 @@
+// Rehearses a failover: waits for a leader, plans its isolation, and reports a run in which no new
+// leader served a write.
+
+import { formatDuration } from '../../base/duration.ts';
+import { sentenceList } from '../../base/text.ts';
+import type { FaultController } from '../../faults/controller.ts';
+import { failoverMsOf, OPENING_ID, type Opening, openingFor } from '../../faults/plan/opening.ts';
+import { rehearsalFor } from '../../faults/plan/rehearsal.ts';
+import { awaitsLeader, claimsToLead, isLeaderRole } from '../../system/roles.ts';
+import { runDefaults } from '../defaults.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { Statuses } from '../monitor.ts';
+import { faultNames } from '../recovery/result.ts';
+import type { PreparedRun } from './prepare.ts';
+import { defaultLimitMs } from './recover.ts';
+
+/** A recovery may need an election, a second one after a split vote, and time to catch up. */
+const FAILOVERS_PER_RECOVERY = 3;
+/** One of two nodes is no majority, so such a cluster need not fail over. */
+const NODES_MIN = 3;
+
+/** Servers open their ports before their first election is over. */
+export async function awaitLeader(run: PreparedRun, live: LiveRun): Promise<void> {
+  const { monitor, signals, exits } = live;
+  const hasLeader = (statuses: Statuses): boolean =>
+    [...statuses].some(([node, status]) => status !== null && claimsToLead(status, node));
+  if (run.points !== null || !expectsLeader(run, live) || hasLeader(monitor.last)) return;
+  run.phases.enter('start', 'waiting for a leader');
+  const limitMs = run.dependencies.system.recovery?.failoverWithinMs ?? defaultLimitMs(live);
+  await monitor.until(hasLeader, limitMs, AbortSignal.any([signals.run, exits.signal]));
+}
+
+function expectsLeader({ dependencies }: PreparedRun, live: LiveRun): boolean {
+  const { recovery, roles } = dependencies.system;
+  // Without a `status`, every node reports this role, whichever roles are declared.
+  const reported = reportedRoles(live).filter((role) => role !== 'node');
+  if (recovery === undefined || reported.length === 0 || live.roster.members.length < 2)
+    return false;
+  return (
+    recovery.leaderRole !== undefined || roles.some(isLeaderRole) || reported.some(awaitsLeader)
+  );
+}
+
+function reportedRoles({ monitor }: LiveRun): readonly string[] {
+  return [...new Set([...monitor.last.values()].flatMap((status) => status?.role ?? []))];
+}
+
+/** Null if the plan is executed as it is. */
+export function planOpening(
+  run: PreparedRun,
+  live: LiveRun,
+  faults: FaultController,
+): Opening | null {
+  const { spec, plan } = run;
+  const { system, nemeses } = run.dependencies;
+  if (live.reactions.leadership.leaders.length !== 1) return null;
+  if (live.recovery === null)
+    return system.roles.length > 0 ? openingFor(spec, plan, nemeses) : null;
+  if (!testsFailover(run, live)) return null;
+  const rehearsal = rehearsalOf(run, () => {
+    const failoverMs = failoverMsOf(faults.records) ?? 0;
+    const neededMs = Math.ceil((FAILOVERS_PER_RECOVERY * failoverMs) / 1_000) * 1_000;
+    run.recoverWithinMs = system.recovery?.withinMs ?? Math.max(run.recoverWithinMs, neededMs);
+    return failoverMs;
+  });
+  return rehearsal ?? openingFor(spec, plan, nemeses, false);
+}
+
+function rehearsalOf(run: PreparedRun, measure: () => number): Opening | null {
+  const { system, nemeses } = run.dependencies;
+  const withinMs = system.recovery?.failoverWithinMs ?? runDefaults.failoverWithinMs;
+  return rehearsalFor(run.spec, run.plan, nemeses, { withinMs, measure });
+}
+
+/** Whether Ordeal generates faults that can replace the leader of a user's system. */
+function testsFailover({ spec, dependencies }: PreparedRun, live: LiveRun): boolean {
+  const { system, nemeses, workload } = dependencies;
+  const isGenerated = spec.plan === null && spec.finding === undefined && spec.profile === null;
+  return (
+    isGenerated &&
+    live.recovery !== null &&
+    !workload.needsNoClient &&
+    system.recovery?.automaticFailover !== false &&
+    spec.nodes >= (system.progressCore === 'majority' ? NODES_MIN : 2) &&
+    nemeses.some(({ failover, stopsLeader }) => failover ?? stopsLeader)
+  );
+}
+
+/** Call it after healing. `firstLeaders` is the number of leaders before the first fault. */
+export function reportMissingFailover(run: PreparedRun, live: LiveRun, firstLeaders: number): void {
+  const { failovers } = live.reactions;
+  if (!testsFailover(run, live) || (failovers ?? 0) > 0 || firstLeaders > 1) return;
+  if (failovers === null && !expectsLeader(run, live)) return;
+  const isShort = rehearsalOf(run, () => 0) === null;
+  const text = `no failover was tested: ${explain(run, live, isShort)}`;
+  const isExcused = isShort || (failovers !== null && run.spec.nodes < NODES_MIN);
+  (isExcused ? run.warnings : run.doubts).push({ code: 'no-failover', text });
+}
+
+function explain({ spec }: PreparedRun, live: LiveRun, isShort: boolean): string {
+  if (live.reactions.failovers === null) {
+    return `no node reported a leader's role, only ${sentenceList(reportedRoles(live))}; if one of these leads, name it in leaderRole`;
+  }
+  if (isShort) {
+    return `no new leader served a write within the time limit of ${formatDuration(spec.timeLimitMs)}; omit --time-limit to wait for one`;
+  }
+  const opening = live.faults.find(({ id }) => id === OPENING_ID);
+  if (opening === undefined)
+    return 'no leader served when the faults were due; if the first election is slow, raise failoverWithin';
+  const seconds = Math.round((opening.healedAt - opening.injectedAt) / 1e9);
+  return `no new leader served a write in the ${seconds} s of ${faultNames([opening])}; raise failoverWithin, list the coordination service among the nodes, or set automaticFailover: false`;
+}

@@ -1,0 +1,66 @@
+// The main phase: the clients work while the fault controller executes the plan.
+
+import { sleep } from '../../base/clock.ts';
+import { count } from '../../base/text.ts';
+import type { FaultController } from '../../faults/controller.ts';
+import { CALM_MS, nemesisNameOf } from '../../faults/plan/opening.ts';
+import type { Generator } from '../../generator/generator.ts';
+import type { LiveRun } from '../live-run.ts';
+import { mainGenerator } from '../main-generator.ts';
+import { planOpening } from './failover.ts';
+import type { PreparedRun } from './prepare.ts';
+import { pacingOf, runWatchedLoad } from './recover.ts';
+import { storeResolvedPlan } from './store.ts';
+
+/** The provisional limit of a phase that ends with its plan. Each wait in it has its own limit. */
+const OPEN_ENDED_MS = 24 * 3_600_000;
+
+/** Returns the rest of the load. */
+export async function mainPhase(
+  run: PreparedRun,
+  live: LiveRun,
+  faults: FaultController,
+): Promise<Generator> {
+  const { cluster, clients, signals, recovery } = live;
+  const { clock } = cluster;
+  const { spec, plan, work, random, phases } = run;
+  const opening = planOpening(run, live, faults);
+  let limitMs = opening?.extendsRun ? OPEN_ENDED_MS : spec.timeLimitMs;
+  const pacing = recovery === null ? null : pacingOf(run, recovery, limitMs);
+  const isPaced = pacing?.isGenerated === true && plan.length > 0;
+  const prefix = opening !== null ? 'a failover and up to ' : isPaced ? 'up to ' : '';
+  phases.enter('main', `${prefix}${count(plan.length, 'fault')} planned`, clock);
+  const generator = mainGenerator(spec, random.fork('pace'), work.generator);
+  let injecting = faults.run(signals.work, opening, pacing);
+  const start = clock.now();
+  if (opening?.extendsRun) {
+    injecting = injecting.finally(() => {
+      const ends = faults.resolvedPlan.map(({ until }) => until);
+      const lastMs = Math.max((clock.now() - start) / 1e6, ...ends);
+      limitMs = Math.max(spec.timeLimitMs, Math.ceil((lastMs + CALM_MS) / 1_000) * 1_000);
+      run.spec = { ...spec, timeLimitMs: limitMs };
+    });
+  }
+  // Both must end, whichever fails first, because healing must not race with an injection.
+  const [worked, injected] = await Promise.allSettled([
+    recovery === null
+      ? clients.interpret(generator, limitMs)
+      : runWatchedLoad(run, live, recovery, { load: generator, injecting, limitMs: () => limitMs }),
+    injecting,
+  ]);
+  if (worked.status === 'rejected') throw worked.reason;
+  if (injected.status === 'rejected') throw injected.reason;
+  if (opening !== null || isPaced || plan.some(({ endsWhen }) => endsWhen !== undefined)) {
+    run.plan = faults.resolvedPlan;
+    storeResolvedPlan(run);
+  }
+  // A simulation profile leaves out some nemeses on purpose.
+  if (spec.plan === null && spec.profile === null && (isPaced || spec.runtime !== 'sim')) {
+    const planned = new Set([...run.plan.map(nemesisNameOf), ...run.inapplicableNemeses]);
+    run.omittedNemeses = spec.nemesis.filter((name) => !planned.has(name));
+  }
+  // A script may end early, but the later phases keep their times.
+  const leftNs = start + limitMs * 1e6 - clock.now();
+  if (spec.script !== null) await sleep(clock, leftNs / 1e6, signals.work);
+  return worked.value.rest;
+}
