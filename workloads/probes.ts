@@ -7,9 +7,12 @@ import type { OpTemplate } from '../src/generator/template.ts';
 import type { Op } from '../src/history/types.ts';
 import type { WorkloadRun } from './workload.ts';
 
-/** Only the workloads of business rules have probes. */
+/** The parts of a run that only built-in workloads have. */
 export interface ProbedRun extends WorkloadRun {
+  /** Only business rules have probes. */
   readonly probes?: Probes;
+  /** Final operations for one node of a cluster, if repeating the final reads would not check it. */
+  readonly finalOnNode?: () => { readonly generator: Generator; isComplete(): boolean };
 }
 
 export interface Probes {

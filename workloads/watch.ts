@@ -10,6 +10,7 @@ import { evolve } from '../src/generator/evolve.ts';
 import type { Op } from '../src/history/types.ts';
 import type { OperationsOf } from './client-types.ts';
 import { type Errand, finalErrands } from './final-reads.ts';
+import type { ProbedRun } from './probes.ts';
 import type { Workload, WorkloadOptions } from './workload.ts';
 
 /** Of 100 operations so many are writes; the others watch. */
@@ -49,15 +50,22 @@ export const watch: Workload = {
       idempotent: true,
     },
   } satisfies OperationsOf<'watch'>,
-  create: (options) => {
+  create: (options): ProbedRun => {
     /** By key: how many values it was given. */
     const touched = new Map<string, number>();
+    /** By key: the last write, once a watcher has received it. */
+    const marks = new Map<string, number>();
     return {
       generator: writesAndWatches(options, ({ key = '', value }) =>
         touched.set(key, Math.max(touched.get(key) ?? 0, Number(value))),
       ),
-      // A last write to each key: whoever is told of it was told of all others before.
-      final: () => finalErrands([...touched].map(([key, last]) => writeMark(key, last + 1))),
+      // A watcher that receives the last write to a key must have received all earlier ones.
+      final: () => finalErrands([...touched].map(([key, last]) => writeMark(key, last + 1, marks))),
+      finalOnNode() {
+        const seen = new Map<string, number>();
+        const errands = [...marks].map(([key, mark]) => watchFor(key, mark, null, seen));
+        return { generator: finalErrands(errands), isComplete: () => seen.size === marks.size };
+      },
       checkers: [watchChecker, statsChecker],
       required: ['write', 'watch'],
     };
@@ -105,20 +113,23 @@ function stateAfter(state: State, { type, f, key, value }: Op): State {
 }
 
 /** Writes `mark`, or a later value where that did not succeed, and watches until it shows. */
-function writeMark(key: string, mark: number): Errand {
+function writeMark(key: string, mark: number, seen: Map<string, number>): Errand {
   return {
     op: { f: 'write', key, value: mark },
-    after: ({ type }) => (type === 'ok' ? watchFor(key, mark, null) : writeMark(key, mark + 1)),
+    after: ({ type }) =>
+      type === 'ok' ? watchFor(key, mark, null, seen) : writeMark(key, mark + 1, seen),
   };
 }
 
-function watchFor(key: string, mark: number, place: Json): Errand {
+function watchFor(key: string, mark: number, place: Json, seen: Map<string, number>): Errand {
   const errand: Errand = {
     op: { f: 'watch', key, value: place },
     after: ({ type, value }) => {
       const { events, next = null } = (value ?? {}) as JsonObject;
       if (type !== 'ok' || !Array.isArray(events) || events.length === 0) return errand;
-      return events.includes(mark) ? null : watchFor(key, mark, next);
+      if (!events.includes(mark)) return watchFor(key, mark, next, seen);
+      seen.set(key, mark);
+      return null;
     },
   };
   return errand;

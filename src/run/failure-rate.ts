@@ -3,10 +3,11 @@
 
 import { NOT_OFFERED, type Workload } from '../../workloads/workload.ts';
 import { clip, count, formatNumber } from '../base/text.ts';
-import { isExpectedError } from '../history/expected-error.ts';
+import { isExpectedError, isUnavailable, isUnreached } from '../history/expected-error.ts';
 import {
   countEvents,
   eventsDuring,
+  eventsWith,
   type RecordedHistory,
   someEvent,
 } from '../history/recorded-history.ts';
@@ -42,6 +43,11 @@ export function doubtFailureRate(
   history: RecordedHistory,
   context: FailureRateContext,
 ): readonly Doubt[] {
+  const doubts = doubtMajority(history, context);
+  return doubts.length > 0 ? doubts : doubtBrokenKinds(history, context);
+}
+
+function doubtMajority(history: RecordedHistory, context: FailureRateContext): readonly Doubt[] {
   // A long history has these counts at hand, and need not be read again.
   const { fail, info } = countEvents(history);
   if (fail + info < ERRORS_MIN) return [];
@@ -59,6 +65,31 @@ export function doubtFailureRate(
   const share = `${formatNumber(errors.count)} of ${formatNumber(counted)} operations`;
   const text = `${share} failed while no fault was active; ${errors.describeCommonest()}`;
   return [{ code: 'operations-failed', text }];
+}
+
+/** As in Jepsen's `stats` checker, an optional kind of operation must not always end in an error. */
+function doubtBrokenKinds(
+  history: RecordedHistory,
+  { operations, checksEachNode }: FailureRateContext,
+): readonly Doubt[] {
+  if (!checksEachNode) return [];
+  return Object.entries(operations).flatMap(([f, { refused }]): readonly Doubt[] => {
+    const errors = new ErrorGroups();
+    for (const op of eventsWith(history, 'f', f)) {
+      if (op.f !== f || op.type === 'invoke' || isUnavailable(op) || isUnreached(op)) continue;
+      if (
+        op.type === 'ok' ||
+        op.error?.code === NOT_OFFERED ||
+        isExpectedError(op, refused !== undefined)
+      )
+        return [];
+      errors.add(op);
+    }
+    if (errors.count < ERRORS_MIN) return [];
+    return [
+      { code: 'operations-failed', text: `no ${f} succeeded; ${errors.describeCommonest()}` },
+    ];
+  });
 }
 
 /** The parts of the main phase without a fault or the recovery from one, in order. */

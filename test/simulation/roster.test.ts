@@ -5,6 +5,7 @@ import { Roster } from '../../src/faults/roster.ts';
 import { inZones } from '../../src/faults/zoned-runtime.ts';
 import { createRecorder } from '../../src/history/recorder.ts';
 import { labelsOf } from '../../src/report/html/app/node-labels.ts';
+import { Homes } from '../../src/run/clients/homes.ts';
 import { ClientRenewal } from '../../src/run/clients/renewal.ts';
 import { createThreads, interpret } from '../../src/run/interpreter.ts';
 import { watchStatuses } from '../../src/run/live/status-watch.ts';
@@ -104,7 +105,11 @@ it('a spare is in a zone, and as far from the others as that zone', async () => 
 /** One thread performs these operations, and n2 replaces n1 during the first. Extensions fail. */
 async function clientsOf(names: readonly string[]): Promise<readonly string[]> {
   const { cluster, roster } = await start();
-  const renewal = new ClientRenewal(roster, lock.operations);
+  const renewal = new ClientRenewal(
+    roster,
+    lock.operations,
+    new Homes({}, { concurrency: 1, options: {} }),
+  );
   const from = ([f, ...rest]) => ({
     next({ free, processes: [process], time }) {
       if (f === undefined) return { kind: 'done' };

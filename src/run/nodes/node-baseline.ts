@@ -151,6 +151,12 @@ export class NodeBaseline {
     return this.hasServed(node) || this.#lastErrors.has(node);
   }
 
+  /** Whether a node serves reads in any role. */
+  alwaysReads(node: NodeId): boolean {
+    const { followersServe, isMixed, served } = this.#answers.read;
+    return followersServe && !isMixed && served.has(node);
+  }
+
   getsWrites(node: NodeId): boolean {
     return this.#answers.write.requested.has(node);
   }
@@ -169,7 +175,10 @@ export class NodeBaseline {
     const isDeclared = [...(write.refusals.get(node)?.values() ?? [])].some(
       (each) => each.type === 'fail' && !isUnreached(each),
     );
-    return hasLeader || isDeclared || refersElsewhere(error) ? null : error;
+    // Followers that refuse in words of their own all do so alike.
+    const patterns = [...this.#answers[this.accessOf(error)].refusals.values()];
+    const isShared = patterns.every((known) => known.has(this.#patternOf(error)));
+    return (hasLeader && isShared) || isDeclared || refersElsewhere(error) ? null : error;
   }
 }
 

@@ -80,6 +80,11 @@ export class RecoveryWatch {
     this.#parts = parts;
   }
 
+  /** Whether a write has ever succeeded. */
+  get hasServed(): boolean {
+    return this.#parts.baseline.hasServed;
+  }
+
   get isWaiting(): boolean {
     return this.#wait !== null;
   }

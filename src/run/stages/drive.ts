@@ -137,6 +137,8 @@ async function livenessPhase(
   if (!asksForLiveness(spec) || live.signals.work.aborted) return;
   // An application has no core that could serve without the rest, so its result is known.
   if (dependencies.system.recovery?.isApplication && live.recovery?.failure) return;
+  // A cluster that never served may be misconfigured, which is not a lack of progress.
+  if (live.nodes !== null && live.recovery?.hasServed === false) return;
   phases.enter(
     'liveness',
     'keeping a core set of nodes healthy; the rest stay faulty',

@@ -5,6 +5,7 @@ import { finalProgress } from '../../../workloads/final-reads.ts';
 import { isBuiltIn } from '../../../workloads/index.ts';
 import { count } from '../../base/text.ts';
 import type { FaultController } from '../../faults/controller.ts';
+import { onThreads } from '../../generator/on-threads.ts';
 import type { OpTemplate } from '../../generator/template.ts';
 import { eventsBetween, positionAt } from '../../history/recorded-history.ts';
 import type { Op } from '../../history/types.ts';
@@ -51,12 +52,34 @@ export async function checkEachNode(
   const obliged = obligedNodes(run, live, faults);
   const requests = finalRequests(run, live);
   if (requests.length > 0) await readReplicas(run, live, baseline, requests, obliged);
+  await finishOnNodes(
+    run,
+    live,
+    obliged.filter((node) => baseline.alwaysReads(node)),
+  );
   if (live.signals.work.aborted) return;
   for (const node of obliged) {
     const error = baseline.unexplainedError(node, live.reactions.leadership.lastElected !== null);
     if (error === null) continue;
     const text = `no operation succeeded on ${node}: ${errorOf(error)}; if it takes no clients, report its role as witness, or leave it out of clientServices`;
     run.doubts.push({ code: 'node-untested', text });
+  }
+}
+
+async function finishOnNodes(
+  run: PreparedRun,
+  live: LiveRun,
+  nodes: readonly NodeId[],
+): Promise<void> {
+  const { clients, signals } = live;
+  const { work, recoverWithinMs: limitMs } = run;
+  if (work.finalOnNode === undefined) return;
+  for (const node of nodes) {
+    const { generator, isComplete } = work.finalOnNode();
+    await clients.interpret(onThreads(clients.threadsOn(node), generator), limitMs);
+    if (isComplete() || signals.work.aborted) continue;
+    const text = `${node} did not catch up: its clients did not receive the last writes`;
+    run.doubts.push({ code: 'node-behind', text });
   }
 }
 

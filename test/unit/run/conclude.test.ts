@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Checker, CheckResult } from '../../../checkers/checker.ts';
+import { setFullChecker } from '../../../checkers/set-full.ts';
 import { statsChecker } from '../../../checkers/stats.ts';
 import { createRealClock } from '../../../src/base/clock.ts';
 import { NO_MEASUREMENTS } from '../../../src/check/history-results.ts';
@@ -133,3 +134,20 @@ it.each(['rw-register', 'write-skew', 'queue', 'lock', 'watch', 'files'])(
     expect(violationsOf(await concludeHistory(history, run, budget))).toHaveLength(failing.length);
   },
 );
+
+it.each([
+  ['a duplicate', [1, 1], {}, 'invalid'],
+  ['a stale read', [], {}, 'unknown'],
+  ['a stale read before failed final reads', [], { final: 9 }, 'unknown'],
+  ['a loss in the only final read that succeeded', [], { final: 2 }, 'invalid'],
+])('after a failed recovery, %s gives its verdict', async (_, value, phasesNs, verdict) => {
+  const events = [
+    { type: 'invoke', f: 'add', value: 1 },
+    { type: 'ok', f: 'add', value: 1 },
+    { type: 'invoke', f: 'read' },
+    { type: 'ok', f: 'read', value },
+  ].map((event, index) => ({ ...event, index, time: index, process: 0 }));
+  const doubts = ['no-recovery', 'final-reads-failed'].map((code) => ({ code, text: code }));
+  const run = runWith([setFullChecker({ linearizable: false })], {}, { doubts, phasesNs });
+  expect((await concludeHistory(events, run, budget)).verdict).toBe(verdict);
+});

@@ -1,0 +1,74 @@
+// Which errors are normal for a node depends on how its cluster's followers answered before a fault.
+
+import { expect, it } from 'vitest';
+import { NodeBaseline } from '../../../src/run/nodes/node-baseline.ts';
+import { set } from '../../../workloads/set.ts';
+
+const error = (code, text, type = 'fail') => ({ type, f: 'add', error: { code, text } }) as never;
+const OK = { type: 'ok', f: 'add' };
+const NOT_LEADER = error('http-503', 'not the leader');
+const GO_TO = (node) => error('http-503', `try ${node}, request 4f${node.length}`);
+const WEDGED = error('client-error', 'it answered with status 500: log mismatch', 'info');
+const DOWN = error('ECONNREFUSED', 'connect ECONNREFUSED');
+const FAULT = ['kill-start', 'kill-heal'];
+
+/** A step is a node with its answer, or an event of a fault. Each takes a second. */
+function after(...steps) {
+  const baseline = new NodeBaseline(set.operations, ['ash', 'birch', 'cedar'], () => true);
+  for (const [index, step] of steps.entries()) {
+    const place = { index, time: index * 1e9 };
+    if (typeof step === 'string') {
+      baseline.op({ ...place, type: 'info', process: 'nemesis', f: step });
+      continue;
+    }
+    const [node, answer] = step;
+    baseline.op({ ...place, type: 'invoke', process: 0, f: answer.f, node });
+    baseline.op({ ...place, process: 0, node, ...answer });
+  }
+  return baseline;
+}
+
+it('a node of a forwarding cluster must serve again', () => {
+  const baseline = after(
+    ['ash', OK],
+    ['birch', OK],
+    ['cedar', NOT_LEADER],
+    ['cedar', OK],
+    ...FAULT,
+  );
+  expect(baseline.isHealthyError('cedar', NOT_LEADER)).toBe(false);
+  expect(baseline.isOutage('cedar', NOT_LEADER)).toBe(true);
+});
+
+it('a deposed leader may refuse as the followers did, whichever node it names', () => {
+  const baseline = after(['ash', OK], ['birch', GO_TO('ash')], ...FAULT, ['birch', OK]);
+  expect(baseline.isHealthyError('ash', GO_TO('birch'))).toBe(true);
+  expect(baseline.isHealthyError('ash', WEDGED)).toBe(false);
+  expect(baseline.isOutage('ash', WEDGED)).toBe(true);
+  expect(baseline.isOutage('ash', error('http-503', 'other words'))).toBe(false);
+});
+
+it("a follower's new error after a fault is not learned", () => {
+  const baseline = after(['ash', OK], ['birch', NOT_LEADER], ...FAULT, ['birch', WEDGED]);
+  expect(baseline.isFailing('birch', 'write')).toBe(true);
+});
+
+it("a read-only replica's refusal does not excuse a node that took writes", () => {
+  const readOnly = error('http-405', 'method not allowed');
+  const baseline = after(['ash', OK], ['birch', OK], ['cedar', readOnly], ...FAULT);
+  expect(baseline.isHealthyError('cedar', readOnly)).toBe(true);
+  expect(baseline.isHealthyError('birch', readOnly)).toBe(false);
+});
+
+it('followers that started slowly are held to the service that they gave later', () => {
+  const turns = Array.from({ length: 12 }, (_, turn) => [turn % 2 ? 'ash' : 'birch', OK]);
+  const baseline = after(['ash', OK], ['birch', DOWN], ...FAULT, ...turns);
+  expect(baseline.isHealthyError('birch', DOWN)).toBe(false);
+});
+
+it('a node that never served is explained only by followers that refuse', () => {
+  const unexplained = (...steps) => after(['ash', OK], ...steps).unexplainedError('cedar', true);
+  expect(unexplained(['birch', NOT_LEADER], ['cedar', NOT_LEADER])).toBeNull();
+  expect(unexplained(['birch', OK], ['cedar', NOT_LEADER])).toMatchObject(NOT_LEADER);
+  expect(unexplained(['birch', NOT_LEADER], ['cedar', WEDGED])).toMatchObject(WEDGED);
+});
