@@ -26,6 +26,11 @@ export function endOfResults(results: RunResults): RunEnd {
     summary: clip(summary, TEXT_MAX),
   }));
   const text = clip(first?.summary ?? results.doubts[0]?.text ?? '', TEXT_MAX);
+  const otherReasons = results.verdict === 'unknown' ? reasonsOf(results).slice(1) : [];
+  const warnings = (results.warnings ?? []).map((each) => ({
+    ...each,
+    text: clip(each.text, TEXT_MAX),
+  }));
   const nondeterminism = nondeterminismOf(results);
   return {
     kind: 'judged',
@@ -34,10 +39,21 @@ export function endOfResults(results: RunResults): RunEnd {
     ...(others.length === 0 ? {} : { others }),
     text: first === null || nondeterminism === undefined ? text : `${text} (${nondeterminism})`,
     doubts: [...new Set(results.doubts.map(({ code }) => code))],
+    ...(otherReasons.length === 0 ? {} : { otherReasons }),
+    ...(warnings.length === 0 ? {} : { warnings }),
     operations: results.operations.invoked,
     latencyMs: latencyOf(results),
     sightings: sightingsOf(results),
   };
+}
+
+/** The first reason of each code. */
+function reasonsOf({ doubts }: RunResults): readonly string[] {
+  const reasons = new Map<string, string>();
+  for (const { code, text } of doubts) {
+    if (!reasons.has(code)) reasons.set(code, `${code}: ${clip(text, TEXT_MAX)}`);
+  }
+  return [...reasons.values()];
 }
 
 export function endOfSweep(results: SweepResults): RunEnd {

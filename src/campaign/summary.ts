@@ -2,11 +2,11 @@
 
 import { Coverage } from '../coverage/coverage.ts';
 import { overviewsOf, type SystemOverview } from '../coverage/overview.ts';
-import type { RunSpec } from '../run/types.ts';
+import type { RunSpec, RunWarning } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
 import { DRAWN, SWEEP } from './drafts.ts';
 import { type CellStatus, cellStatuses, gateCell, gateOf, type Judged } from './gate.ts';
-import type { CampaignPlan, CellResult, PlannedCell, RunEnd } from './types.ts';
+import type { Attempt, CampaignPlan, CellResult, PlannedCell, RunEnd } from './types.ts';
 
 export interface SummaryCell {
   readonly id: string;
@@ -22,6 +22,10 @@ export interface SummaryCell {
   /** What failures are grouped by; null for a pass. */
   readonly signature: string | null;
   readonly text: string;
+  /** Reasons for `unknown` besides `text`. Absent if there are none. */
+  readonly otherReasons?: readonly string[];
+  /** The distinct warnings of all attempts. Absent if there are none. */
+  readonly warnings?: readonly RunWarning[];
   /** Attempts that did not come to what was expected, of all. */
   readonly failed: number;
   readonly attempts: number;
@@ -210,6 +214,8 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     bugs: spec.bugs,
     ...told(gated),
     signature: gated.signature,
+    ...(end?.kind === 'judged' && end.otherReasons && { otherReasons: end.otherReasons }),
+    ...warningsOf(attempts),
     failed: gated.failed,
     attempts: gated.attempts,
     durationMs: attempts.reduce((sum, { durationMs }) => sum + durationMs, 0),
@@ -221,6 +227,12 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     way.signature === null ? [] : { ...told(way), signature: way.signature },
   );
   return { cell: summary, failures };
+}
+
+function warningsOf(attempts: readonly Attempt[]): Pick<SummaryCell, 'warnings'> {
+  const all = attempts.flatMap(({ end }) => (end.kind === 'judged' ? (end.warnings ?? []) : []));
+  const distinct = new Map(all.map((warning) => [`${warning.code} ${warning.text}`, warning]));
+  return distinct.size === 0 ? {} : { warnings: [...distinct.values()] };
 }
 
 /** What fails, and what is excused; by how bad it is, then by how often it shows. */

@@ -6,7 +6,7 @@ import type { StoredCoverage } from '../coverage/coverage.ts';
 import type { Sightings } from '../coverage/sightings.ts';
 import type { PointKind } from '../faults/vocabulary/point.ts';
 import type { Violation } from '../run/signature.ts';
-import type { RunSpec } from '../run/types.ts';
+import type { RunSpec, RunWarning } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
 import type { DrawnSetting } from '../search/load.ts';
 import type { TestRequest } from '../spec/request.ts';
@@ -124,6 +124,10 @@ export type RunEnd =
       readonly text: string;
       /** Codes of the reasons for doubt. */
       readonly doubts: readonly string[];
+      /** Reasons for `unknown` besides `text`, one for each code. Absent if there are none. */
+      readonly otherReasons?: readonly string[];
+      /** Absent if there are none. */
+      readonly warnings?: readonly RunWarning[];
       /** Operations invoked. */
       readonly operations: number;
       /** Of the successful operations, milliseconds; null where nothing was measured. */

@@ -2,18 +2,19 @@
 // https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands
 
 import { clip, count, sanitize } from '../../base/text.ts';
-import type { CampaignSummary, SummaryGroup } from '../../campaign/summary.ts';
+import type { CampaignSummary } from '../../campaign/summary.ts';
+import { type ShownGroup, shownGroups } from './warnings.ts';
 
 /** GitHub shows ten of each kind for a step, and drops the rest. */
 const ANNOTATIONS_MAX = 10;
 
 /**
- * One line for each group of failures: errors, warnings for what is unknown, notices for what is
- * known.
+ * One line for each group: an error for a failure, a warning for inconclusive cells or a run's
+ * warning, and a notice for a known failure.
  */
 export function githubAnnotations(summary: CampaignSummary): string[] {
   const left = { error: ANNOTATIONS_MAX, warning: ANNOTATIONS_MAX, notice: ANNOTATIONS_MAX };
-  return summary.groups.flatMap((group) => {
+  return shownGroups(summary).flatMap((group) => {
     const kind = kindOf(group);
     if (left[kind] === 0) return [];
     left[kind]--;
@@ -23,9 +24,9 @@ export function githubAnnotations(summary: CampaignSummary): string[] {
   });
 }
 
-function kindOf({ status }: SummaryGroup): 'error' | 'warning' | 'notice' {
+function kindOf({ status }: ShownGroup): 'error' | 'warning' | 'notice' {
   if (status === 'known') return 'notice';
-  return status === 'unknown' || status === 'not-run' ? 'warning' : 'error';
+  return ['unknown', 'not-run', 'warning'].includes(status) ? 'warning' : 'error';
 }
 
 function message(text: string): string {

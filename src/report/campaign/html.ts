@@ -5,12 +5,13 @@
 import { formatElapsed } from '../../base/duration.ts';
 import { medianOf } from '../../base/median.ts';
 import { count, formatNumber } from '../../base/text.ts';
-import type { CampaignSummary, SummaryCell, SummaryGroup } from '../../campaign/summary.ts';
+import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
 import { trend } from '../html/drawings/trend.ts';
 import { type Markup, markup, nothing } from '../html/markup.ts';
 import { documentText } from '../html/page.ts';
 import { coverageSection } from './coverage-section.ts';
 import { type Matrix, matrixOf, type Square, worstFirst, worstGate } from './matrix.ts';
+import { type ShownGroup, shownGroups } from './warnings.ts';
 import { countTexts, verdictOf } from './words.ts';
 
 /** More cells of a group than this are to be found in the matrix. */
@@ -23,10 +24,11 @@ type LinkOf = (directory: string) => string;
  * reports.
  */
 export function htmlCampaign(summary: CampaignSummary, linkOf: LinkOf, style: string): string {
-  const { name, cells, groups, planHash, shard, startedAt, wallMs, exitCode, version } = summary;
+  const { name, cells, planHash, shard, startedAt, wallMs, exitCode, version } = summary;
+  const groups = shownGroups(summary);
   const verdict = verdictOf(summary);
   const byId = new Map(cells.map((cell) => [cell.id, cell]));
-  const isExcused = ({ status }: SummaryGroup): boolean => status === 'known';
+  const isExcused = ({ status }: ShownGroup): boolean => status === 'known';
   const matrix = matrixOf(cells);
   const facts = [
     count(cells.length, 'cell'),
@@ -36,7 +38,7 @@ export function htmlCampaign(summary: CampaignSummary, linkOf: LinkOf, style: st
     ...(shard === null ? [] : [`shard ${shard}`]),
     `exit code ${exitCode}`,
   ];
-  const group = (each: SummaryGroup) => groupSection(each, byId, linkOf);
+  const group = (each: ShownGroup) => groupSection(each, byId, linkOf);
   const body = markup`
 <header><p class="brand">Ordeal campaign</p>
 <h1><span class="verdict ${verdict.style}">${verdict.word}</span> ${name}</h1>
@@ -61,7 +63,7 @@ function classOf(gate: SummaryCell['gate']): string {
 }
 
 function groupSection(
-  { signature, status, gate, text, issue, repeat, cells }: SummaryGroup,
+  { signature, status, gate, text, issue, repeat, cells }: ShownGroup,
   byId: ReadonlyMap<string, SummaryCell>,
   linkOf: LinkOf,
 ): Markup {
@@ -135,7 +137,7 @@ ${points.length > 1 && markup`<div class="trends">${trend('by seed', points)}</d
 function cellRow(cell: SummaryCell, linkOf: LinkOf): Markup {
   const { status, gate, operations, latencyMs, durationMs, attempts, failed } = cell;
   const tries = attempts > 1 ? `${failed} of ${attempts} failed` : String(attempts);
-  return markup`<tr><td><span class="pill ${classOf(gate)}">${status}</span></td><td class="what">${cellLink(cell, linkOf)}</td><td class="n">${formatNumber(operations)}</td><td class="n">${latencyMs === null ? '' : formatElapsed(latencyMs.p99)}</td><td class="n">${formatElapsed(durationMs)}</td><td class="n">${tries}</td></tr>`;
+  return markup`<tr><td><span class="pill ${classOf(gate)}">${status}</span></td><td class="what">${cellLink(cell, linkOf)}${(cell.warnings ?? []).map(({ text }) => markup`<div class="hint">Warning: ${text}</div>`)}</td><td class="n">${formatNumber(operations)}</td><td class="n">${latencyMs === null ? '' : formatElapsed(latencyMs.p99)}</td><td class="n">${formatElapsed(durationMs)}</td><td class="n">${tries}</td></tr>`;
 }
 
 function cellLink({ id, directory }: SummaryCell, linkOf: LinkOf): Markup {

@@ -37,7 +37,7 @@ function totals(cells: readonly SummaryCell[]): string {
 
 function caseLines(cell: SummaryCell, suite: string): string[] {
   const head = `    <testcase name="${attribute(cell.id)}" classname="${attribute(suite)}" time="${seconds(cell.durationMs)}"`;
-  const inner = outcomeLines(cell);
+  const inner = [...outcomeLines(cell), ...warningLines(cell)];
   return inner.length === 0 ? [`${head}/>`] : [`${head}>`, ...inner, '    </testcase>'];
 }
 
@@ -54,9 +54,17 @@ function outcomeLines(cell: SummaryCell): string[] {
   ];
 }
 
-function body({ text, attempts, failed, directory, repeat }: SummaryCell): string {
+/** JUnit has no element for warnings, so they are the output of the test case. */
+function warningLines({ warnings = [] }: SummaryCell): string[] {
+  const lines = warnings.map(({ code, text }) => content(`warning: ${code}: ${text}`));
+  return lines.length === 0 ? [] : [`      <system-out>${lines.join('\n')}</system-out>`];
+}
+
+function body(cell: SummaryCell): string {
+  const { text, otherReasons = [], attempts, failed, directory, repeat } = cell;
   const lines = [
     text,
+    ...otherReasons,
     ...(attempts > 1 ? [`${failed} of ${attempts} attempts failed`] : []),
     ...(directory === null ? [] : [`files: ${directory}`]),
     `reproduce: ${repeat}`,

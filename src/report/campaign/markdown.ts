@@ -2,7 +2,8 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import { clip, count, sanitize } from '../../base/text.ts';
-import type { CampaignSummary, SummaryCell, SummaryGroup } from '../../campaign/summary.ts';
+import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
+import { type ShownGroup, shownGroups } from './warnings.ts';
 import { countTexts, verdictOf } from './words.ts';
 
 /** Platforms cut summaries at a size; groups tell what cells would only repeat. */
@@ -10,7 +11,8 @@ const GROUPS_MAX = 50;
 const CELLS_SHOWN = 10;
 
 export function markdownCampaign(summary: CampaignSummary): string {
-  const { name, cells, groups, planHash, shard, wallMs } = summary;
+  const { name, cells, planHash, shard, wallMs } = summary;
+  const groups = shownGroups(summary);
   const part = shard === null ? '' : `, shard ${shard}`;
   const lines = [
     `## ${escapeMarkdown(verdictOf(summary).word)}: campaign ${escapeMarkdown(name)}`,
@@ -27,7 +29,7 @@ export function markdownCampaign(summary: CampaignSummary): string {
   return `${[...lines, ...tableLines(cells)].join('\n')}\n`;
 }
 
-function groupLines(group: SummaryGroup): string[] {
+function groupLines(group: ShownGroup): string[] {
   const more = group.cells.length - CELLS_SHOWN;
   return [
     `### ${escapeMarkdown(group.status)}: ${escapeMarkdown(group.signature)} (${count(group.cells.length, 'cell')})`,

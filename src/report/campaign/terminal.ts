@@ -2,9 +2,10 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
-import type { CampaignSummary, SummaryCell, SummaryGroup } from '../../campaign/summary.ts';
+import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
 import { corpusText } from '../corpus.ts';
 import { type Line, type Style, span } from '../line.ts';
+import { type ShownGroup, shownGroups } from './warnings.ts';
 import { countTexts, verdictOf } from './words.ts';
 
 /** How many cells of a group are listed. */
@@ -24,7 +25,7 @@ export function terminalCampaign(summary: CampaignSummary, shown: string): Line[
     [`  ${countTexts(summary).join(', ')}`],
     ...huntLines(summary),
     ...retryLines(cells),
-    ...summary.groups.flatMap((group) => groupLines(group, shown)),
+    ...shownGroups(summary).flatMap((group) => groupLines(group, shown)),
   ];
 }
 
@@ -46,7 +47,7 @@ const styles: Readonly<Record<SummaryCell['gate'], Style>> = {
   harness: 'invalid',
 };
 
-function groupLines(group: SummaryGroup, shown: string): Line[] {
+function groupLines(group: ShownGroup, shown: string): Line[] {
   const { cells } = group;
   const more = cells.length - CELLS_SHOWN;
   return [

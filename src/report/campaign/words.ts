@@ -16,7 +16,7 @@ const statusWords: Readonly<Record<SummaryCell['status'], string>> = {
   valid: 'valid',
 };
 
-/** `12 valid`, `1 invalid` …, from worst to best, without zeros; then results of other versions. */
+/** `12 valid`, `1 invalid` …, from worst to best, without zeros; then warnings and kept results. */
 export function countTexts({ counts, cells }: CampaignSummary): readonly string[] {
   const statuses = Object.entries(counts)
     .filter(([, number]) => number > 0)
@@ -29,7 +29,8 @@ export function countTexts({ counts, cells }: CampaignSummary): readonly string[
     const number = cells.filter(({ keptFrom }) => keptFrom === version).length;
     return `${count(number, 'result')} kept from Ordeal ${version}`;
   });
-  return [...statuses, ...kept];
+  const warned = cells.filter(({ warnings }) => warnings !== undefined).length;
+  return [...statuses, ...(warned > 0 ? [`${formatNumber(warned)} with warnings`] : []), ...kept];
 }
 
 /**
