@@ -23,22 +23,16 @@ import {
   ruleDetails,
   type ShownInside,
 } from './anomaly-details.ts';
-import { isActive } from './faults.ts';
+import { type FaultsThen, isActive } from './faults.ts';
+import { finalReadFaults } from './final-read-faults.ts';
 import { heldTwice } from './held-twice.ts';
 import { type LostWrite, lostWrites } from './lost-writes.ts';
 import { type Operation, operationsAt, type Span, spanOf } from './operations.ts';
-import { type FaultGroup, faultGroupsOf, laterFaults } from './rule-faults.ts';
+import { type FaultGroup, faultGroupsOf } from './rule-faults.ts';
 import { wentBack } from './went-back.ts';
 
 /** More operations than this nobody follows. */
 const OPERATIONS_SHOWN_MAX = 12;
-
-/** The faults that matter to some operations: those active then, or else the last one before. */
-export type FaultsThen =
-  | { readonly when: 'then'; readonly faults: readonly FaultRecord[] }
-  | { readonly when: 'before'; readonly faults: readonly [FaultRecord] }
-  | { readonly when: 'not-yet' }
-  | { readonly when: 'none-planned' };
 
 export interface Account {
   readonly finding: Finding;
@@ -49,7 +43,7 @@ export interface Account {
   /** How many more there are before them. */
   readonly hidden: number;
   readonly faults: FaultsThen;
-  /** For a business rule: all faults that may have caused the violation, in titled groups. */
+  /** For a business rule or a final read: the faults that may be the cause, in titled groups. */
   readonly faultGroups?: readonly FaultGroup[];
   readonly losses: readonly LostWrite[];
   readonly exit: ExitDetails | null;
@@ -109,10 +103,13 @@ export function accountOf(finding: Finding, results: RunResults, history: Histor
   const hidden = Math.max(0, operations.length - OPERATIONS_SHOWN_MAX);
   const losses = lostWrites(operations, results.faults);
   const exit = exitDetails(finding);
-  const faults = faultsThen(results.faults, relevantSpan(finding, operations, results));
+  const early = faultsThen(results.faults, relevantSpan(finding, operations, results));
+  // The relevant span omits final reads, and a fault may have come before those.
+  const isLater = early.when === 'not-yet' && inside === null && exit === null;
+  const faults = isLater ? faultsThen(results.faults, spanOf(operations)) : early;
   const ofRule = faultGroupsOf(anomaly, operations, results.faults);
-  const isUnexplained = ofRule.length === 0 && faults.when !== 'then' && losses.length === 0;
-  const faultGroups = isUnexplained ? laterFaults(anomaly, operations, results.faults) : ofRule;
+  const isExplained = ofRule.length > 0 || losses.length > 0 || exit !== null;
+  const faultGroups = isExplained ? ofRule : finalReadFaults(anomaly, operations, early, results);
   return {
     finding,
     sentences: inside === null ? sentencesOf(anomaly, history) : [insideSentence(finding, inside)],

@@ -3,9 +3,6 @@
 // it is null here.
 
 import type { Anomaly } from '../../checkers/checker.ts';
-import { RECOVERY } from '../../checkers/recovery.ts';
-import { RESTART } from '../../checkers/restart.ts';
-import { baseName } from '../../checkers/result-names.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import { INSIDE, type InsideDetails } from '../system/invariant.ts';
 
@@ -197,18 +194,23 @@ export function insideDetails({ checker, anomaly }: Finding): ShownInside | null
   };
 }
 
-/** A node that crashed, or could not start (checkers/restart.ts). */
+/** A node that crashed, panicked or could not start. */
 export interface ExitDetails {
   readonly node: string;
   readonly time: number;
   readonly lastLines: readonly string[];
 }
 
-export function exitDetails({ checker, anomaly }: Finding): ExitDetails | null {
-  const object = [RESTART, RECOVERY].includes(baseName(checker)) ? objectOf(anomaly.details) : null;
-  if (object?.['lastLines'] === undefined) return null;
+export function exitDetails({ anomaly }: Finding): ExitDetails | null {
+  const object = objectOf(anomaly.details);
+  if (object?.['lastLines'] === undefined || typeof object['node'] !== 'string') return null;
   const lastLines = list(object['lastLines']).map(text);
   return { node: text(object['node']), time: number(object['time']), lastLines };
+}
+
+/** The node that an anomaly is about, such as a replica that diverged. */
+export function accusedNode({ details }: Anomaly): string | null {
+  return text(objectOf(details)?.['node']) || null;
 }
 
 /** A violated business rule (checkers/rules/trace.ts). */

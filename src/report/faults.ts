@@ -14,9 +14,21 @@ import { recoveryText } from './recovery.ts';
 const LISTED_MAX = 20;
 const LISTED_AT_EACH_END = 5;
 
+/** The faults that matter to some operations: those active then, or else the last one before. */
+export type FaultsThen =
+  | { readonly when: 'then'; readonly faults: readonly FaultRecord[] }
+  | { readonly when: 'before'; readonly faults: readonly [FaultRecord] }
+  | { readonly when: 'not-yet' }
+  | { readonly when: 'none-planned' };
+
 /** Whether a fault was in force at some moment from `from` to `to` (nanoseconds, both included). */
 export function isActive(fault: FaultRecord, from: number, to: number): boolean {
   return fault.injectedAt <= to && fault.healedAt >= from;
+}
+
+/** The time between a fault and a period; 0 if they overlap. */
+export function gapNs(fault: FaultRecord, from: number, to: number): number {
+  return Math.max(0, fault.injectedAt - to, from - fault.healedAt);
 }
 
 /** `f1  partition n1 n2 | n3 n4 n5`, with the moments. */
@@ -148,4 +160,20 @@ export function resolvedText(resolved: ResolvedFault): string {
   // A run may have been stored by a version that knows more kinds of faults than this one.
   const words = kindNamed(kind)?.text(resolved) ?? '(fault kind unknown to this version of Ordeal)';
   return note === undefined ? words : `${words} (${note})`;
+}
+
+/** The nodes that a fault touches: by name, or at the ends of its links, whatever its kind. */
+export function nodesHit(resolved: object): readonly string[] {
+  const found = new Set<string>();
+  const visit = (value: unknown, name: string): void => {
+    if (typeof value === 'string') {
+      if (name === 'nodes' || name === 'from' || name === 'to') found.add(value);
+    } else if (Array.isArray(value)) {
+      for (const each of value) visit(each, name);
+    } else if (value !== null && typeof value === 'object') {
+      for (const [key, each] of Object.entries(value)) visit(each, key);
+    }
+  };
+  visit(resolved, '');
+  return [...found].sort();
 }

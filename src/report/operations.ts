@@ -44,6 +44,33 @@ export function operationsAt(history: History, indices: readonly number[]): Oper
   return found.sort((a, b) => a.invoke.index - b.invoke.index);
 }
 
+/** After a redirect, its target. Undefined in simulations of bundled systems, and in older runs. */
+export function nodeOf({ invoke, completion }: Operation): string | undefined {
+  return completion?.node ?? invoke.node;
+}
+
+/** `process 3 on n1`, or `process 3` if the node was not recorded. */
+export function processText(operation: Operation): string {
+  return `process ${operation.invoke.process}${onNode(operation)}`;
+}
+
+function onNode(operation: Operation): string {
+  const node = nodeOf(operation);
+  return node === undefined ? '' : ` on ${node}`;
+}
+
+/** Returns ` on n1` for the index of an event, or an empty string if its node is not known. */
+export type NodeSuffix = (index: number) => string;
+
+export function nodeSuffixes(history: History, indices: readonly number[]): NodeSuffix {
+  const suffixes = new Map<number, string>();
+  for (const operation of operationsAt(history, indices)) {
+    const { invoke, completion } = operation;
+    for (const { index } of [invoke, completion ?? invoke]) suffixes.set(index, onNode(operation));
+  }
+  return (index) => suffixes.get(index) ?? '';
+}
+
 /** Nanoseconds since the start of the run. */
 export interface Span {
   readonly from: number;
@@ -67,7 +94,7 @@ export function operationLines(operations: readonly Operation[]): Line[] {
     return {
       index: `#${invoke.index}`,
       when: `${from} to ${to}`,
-      process: `process ${invoke.process}`,
+      process: processText(operation),
       request: requestText(operation),
       outcome: outcomeText(operation),
       attempts: attemptTexts(operation),

@@ -5,7 +5,7 @@ import type { Anomaly } from '../../checkers/checker.ts';
 import type { FaultRecord } from '../run/types.ts';
 import { ruleDetails } from './anomaly-details.ts';
 import { isActive } from './faults.ts';
-import { type Operation, spanOf } from './operations.ts';
+import type { Operation } from './operations.ts';
 
 export interface FaultGroup {
   readonly title: string;
@@ -49,17 +49,7 @@ export function faultGroupsOf(
   ];
 }
 
-/** For data of any other workload that was acknowledged, and is missing from a final read. */
-export function laterFaults(
-  { kind }: Anomaly,
-  operations: readonly Operation[],
-  faults: readonly FaultRecord[],
-): readonly FaultGroup[] {
-  const span = kind.startsWith('lost-') ? spanOf(operations) : null;
-  const between = faults.filter((fault) => span !== null && isActive(fault, span.from, span.to));
-  return group('faults between the acknowledgement and the observation', between);
-}
-
-function group(title: string, faults: readonly FaultRecord[]): readonly FaultGroup[] {
+/** Empty without faults. */
+export function group(title: string, faults: readonly FaultRecord[]): readonly FaultGroup[] {
   return faults.length === 0 ? [] : [{ title, faults }];
 }

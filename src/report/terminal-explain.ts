@@ -4,12 +4,14 @@
 import type { OverTime } from '../../checkers/checker.ts';
 import { formatMoment } from '../base/duration.ts';
 import { count } from '../base/text.ts';
+import type { History } from '../history/types.ts';
 import type { Origin } from '../run/origin.ts';
 import type { FaultRecord } from '../run/types.ts';
 import { explainedFindings, findingsOf } from './account.ts';
 import {
   commitDetails,
   cycleDetails,
+  eventsOf,
   type Finding,
   holdDetails,
   insideDetails,
@@ -17,10 +19,12 @@ import {
 } from './anomaly-details.ts';
 import { codeAccountOf } from './call-sites.ts';
 import { indent, type Line, span } from './line.ts';
+import { type NodeSuffix, nodeSuffixes } from './operations.ts';
 import { FUTURES_EXPLAINED, NO_BRANCHES, originSentences } from './origin.ts';
 import { logsOfRequests, type RequestLogLine } from './request-logs.ts';
 import { type ReportedRun, verdictLines } from './terminal.ts';
 import { explain } from './terminal-failure.ts';
+import { nodeLines } from './terminal-nodes.ts';
 
 const STEPS_SHOWN = 12;
 const OTHERS_SHOWN = 10;
@@ -34,8 +38,19 @@ export function accountLines(run: ReportedRun, logs: readonly RequestLogLine[] =
   const broken =
     first === undefined
       ? []
-      : [[], ...explain(results, history, bugs), ...whyLines(first), ...otherLines(others)];
-  return [...verdictLines(run), ...broken, ...explained.flatMap((each) => logLines(each, logs))];
+      : [
+          [],
+          ...explain(results, history, bugs),
+          ...whyLines(first, history),
+          ...otherLines(others),
+        ];
+  const nodes = nodeLines(results).map((line) => indent(line, 2));
+  return [
+    ...verdictLines(run),
+    ...nodes,
+    ...broken,
+    ...explained.flatMap((each) => logLines(each, logs)),
+  ];
 }
 
 function logLines({ checker, anomaly }: Finding, logs: readonly RequestLogLine[]): Line[] {
@@ -97,12 +112,14 @@ export function placeLines(run: Pick<ReportedRun, 'directory' | 'page' | 'repeat
   ];
 }
 
-function whyLines(finding: Finding): Line[] {
+function whyLines(finding: Finding, history: History): Line[] {
   const { anomaly } = finding;
+  const isIndexed = linearizabilityDetails(anomaly)?.indexed ?? true;
+  const on = nodeSuffixes(history, isIndexed ? eventsOf(anomaly) : []);
   const lines = [
     ...insideLines(finding),
-    ...linearizabilityLines(anomaly),
-    ...cycleLines(anomaly),
+    ...linearizabilityLines(anomaly, on),
+    ...cycleLines(anomaly, on),
     ...commitLines(anomaly),
     ...holdLines(anomaly),
   ];
@@ -116,7 +133,7 @@ function whyLines(finding: Finding): Line[] {
 
 type Anomaly = Finding['anomaly'];
 
-function linearizabilityLines(anomaly: Anomaly): Line[] {
+function linearizabilityLines(anomaly: Anomaly, on: NodeSuffix): Line[] {
   const details = linearizabilityDetails(anomaly);
   if (details === null) return [];
   const { steps, omittedSteps, pending, failing, prefixOperations, operations } = details;
@@ -131,7 +148,7 @@ function linearizabilityLines(anomaly: Anomaly): Line[] {
     ...shown.map(
       ({ operation, state }): Line => [
         `  ${operation.text.padEnd(24)} `,
-        span('dim', `process ${operation.process}, resulting state `),
+        span('dim', `process ${operation.process}${on(operation.invokeIndex)}, resulting state `),
         state,
       ],
     ),
@@ -140,16 +157,16 @@ function linearizabilityLines(anomaly: Anomaly): Line[] {
       ({ operation, reason }): Line => [
         '  ',
         span('strong', operation.text),
-        ` (process ${operation.process}): ${reason}`,
+        ` (process ${operation.process}${on(operation.invokeIndex)}): ${reason}`,
       ],
     ),
   ];
 }
 
-function cycleLines(anomaly: Anomaly): Line[] {
+function cycleLines(anomaly: Anomaly, on: NodeSuffix): Line[] {
   const steps = cycleDetails(anomaly)?.steps ?? [];
   return steps.map((step, index) => [
-    `T${index + 1} (operation ${step.from}) comes before T${((index + 1) % steps.length) + 1} (operation ${step.to}): `,
+    `T${index + 1} (operation ${step.from}${on(step.from)}) comes before T${((index + 1) % steps.length) + 1} (operation ${step.to}${on(step.to)}): `,
     span('strong', step.relation),
     `, because ${step.text}`,
   ]);

@@ -10,16 +10,9 @@ import type { History } from '../history/types.ts';
 import type { RunResults } from '../run/types.ts';
 import { INSIDE } from '../system/invariant.ts';
 import type { PlantedBug } from '../system/system.ts';
-import {
-  type Account,
-  accountOf,
-  causeOf,
-  explainedFindings,
-  type FaultsThen,
-  findingsOf,
-} from './account.ts';
+import { type Account, accountOf, causeOf, explainedFindings, findingsOf } from './account.ts';
 import { contradictionReasons, type Finding } from './anomaly-details.ts';
-import { someFaultLines } from './faults.ts';
+import { type FaultsThen, someFaultLines } from './faults.ts';
 import { indent, type Line, span } from './line.ts';
 import { operationLines } from './operations.ts';
 import type { FaultGroup } from './rule-faults.ts';
@@ -60,7 +53,7 @@ export function explain(
     ...bugs.map((bug) =>
       indent([`planted bug ${bug.name} is enabled and violates: ${bug.breaks}`], 2),
     ),
-    ...otherCycles(others, showsAll),
+    ...otherCycles(others, showsAll, history),
     ...modelLines(results).map((line) => indent(line, 2)),
     ...(others.length === 0 ? [] : [indent([span('dim', `${more} ${rest}`)], 2)]),
   ];
@@ -72,7 +65,7 @@ function findingLines(
   { showsAll, rest }: ExplainOptions,
 ): Line[] {
   const { anomaly } = account.finding;
-  const cycle = cycleLines(anomaly, showsAll);
+  const cycle = cycleLines(anomaly, showsAll, history);
   return [
     // A cycle names its transactions itself.
     ...(cycle.length > 0
@@ -109,9 +102,9 @@ function insideLines({ finding, inside }: Account): Line[] {
 }
 
 /** Every other cycle is explained as well: none of them follows from the first. */
-function otherCycles(findings: readonly Finding[], showsAll: boolean): Line[] {
+function otherCycles(findings: readonly Finding[], showsAll: boolean, history: History): Line[] {
   return findings.flatMap(({ anomaly }) => {
-    const lines = cycleLines(anomaly, showsAll);
+    const lines = cycleLines(anomaly, showsAll, history);
     return lines.length === 0 ? [] : shownCycle(anomaly, lines);
   });
 }

@@ -9,7 +9,7 @@ import { findingsOf } from './account.ts';
 import { insideDetails } from './anomaly-details.ts';
 import { faultText } from './faults.ts';
 import { type Line, span } from './line.ts';
-import { operationsAt, outcomeText, requestText } from './operations.ts';
+import { operationsAt, outcomeText, processText, requestText } from './operations.ts';
 
 interface Happening {
   /** Nanoseconds since the start of the run. */
@@ -54,7 +54,7 @@ function operationsOf(history: History): Happening[] {
     return {
       time: invoke.time,
       line: [
-        `process ${invoke.process}  `,
+        `${processText(operation)}  `,
         span('strong', requestText(operation)),
         ` → ${outcomeText(operation)}`,
         span('dim', until),

@@ -19,6 +19,7 @@ import { latencyLine } from './latency.ts';
 import { indent, type Line, span } from './line.ts';
 import { recoveryNotes } from './recovery.ts';
 import { explain } from './terminal-failure.ts';
+import { nodeLines } from './terminal-nodes.ts';
 import { untestedServices } from './untested-services.ts';
 
 /** All that a report is made from. */
@@ -58,6 +59,7 @@ export function terminalReport(run: ReportedRun, showsAllFaults = false): Line[]
     ...outsideLines(run).map((line) => indent(line, 2)),
     ...doubtLines(results).map((line) => indent(line, 2)),
     ...(hasFaults && counts ? faultSummary(results.faults).map((line) => indent(line, 2)) : []),
+    ...nodeLines(results).map((line) => indent(line, 2)),
     ...(hasFaults && !counts ? [[], ...faultTable(run), ...punctuality] : []),
     ...(explanation.length === 0 ? [] : [[], ...explanation]),
     [],
@@ -152,6 +154,7 @@ function countLines(run: ReportedRun): Line[] {
     ...[...failoverNotes(results), ...recoveryNotes(results), ...attemptNotes(results)].map(
       ({ text, isWarning }): Line => [isWarning ? span('unknown', text) : text],
     ),
+    ...(results.warnings ?? []).map(({ text }): Line => [span('unknown', 'warning: '), text]),
     ...untestedServices(results).map((text): Line => [text]),
   ];
 }

@@ -4,8 +4,10 @@
 import type { Anomaly } from '../../checkers/checker.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import { count } from '../base/text.ts';
+import type { History } from '../history/types.ts';
 import type { RunResults } from '../run/types.ts';
 import { type Line, span } from './line.ts';
+import { nodeSuffixes } from './operations.ts';
 
 /** Lines of one cycle that are shown unless all are asked for. */
 const LINES_MAX = 80;
@@ -14,17 +16,28 @@ const LINES_MAX = 80;
  * A cycle in words: its transactions, then why each comes before the next, a line each. Empty for
  * an anomaly that is none.
  */
-export function cycleLines({ details }: Anomaly, showsAll: boolean): Line[] {
+export function cycleLines({ details }: Anomaly, showsAll: boolean, history: History = []): Line[] {
   if (!isObject(details)) return [];
-  const lines = textsOf(details['explanation']);
+  const lines = withNodes(textsOf(details['explanation']), history);
   const transactions = Array.isArray(details['cycle']) ? details['cycle'].length : 0;
   if (!showsAll) return clipped(lines, transactions);
   const neighbours = details['neighbours'];
   if (!isObject(neighbours)) return lines.map((line) => [line]);
-  const between = textsOf(neighbours['explanation']);
+  const between = withNodes(textsOf(neighbours['explanation']), history);
   return [...lines, 'Between transactions that are adjacent in time:', ...between].map((line) => [
     line,
   ]);
+}
+
+/** How a stored explanation introduces a transaction: `#4 (process 2`. */
+const TRANSACTION = /^#(\d+) \(process \d+(?=\))/;
+
+/** Checkers do not know nodes, so the report adds them to the explanation. */
+function withNodes(lines: readonly string[], history: History): readonly string[] {
+  const indices = lines.flatMap((line) => TRANSACTION.exec(line)?.[1] ?? []).map(Number);
+  if (indices.length === 0) return lines;
+  const on = nodeSuffixes(history, indices);
+  return lines.map((line) => line.replace(TRANSACTION, (head, index) => head + on(Number(index))));
 }
 
 /**

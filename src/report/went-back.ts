@@ -7,7 +7,7 @@
 import { formatMoment } from '../base/duration.ts';
 import type { Json } from '../base/json.ts';
 import type { LinearizabilityDetails } from './anomaly-details.ts';
-import type { Operation } from './operations.ts';
+import { type Operation, processText } from './operations.ts';
 
 /** `operations`: those of the explanation. Null where it is not that simple, or not certain. */
 export function wentBack(
@@ -22,7 +22,7 @@ export function wentBack(
   const writer = involved.find((each) => textOf(writtenBy(each)) === old);
   if (writer?.completion?.type !== 'ok') return null;
   const overwritten = writer.completion.time;
-  const past = `at ${formatMoment(read.completion.time)} process ${read.invoke.process} read ${old}, but `;
+  const past = `at ${formatMoment(read.completion.time)} ${processText(read)} read ${old}, but `;
   for (const newer of involved) {
     const value = writtenBy(newer);
     if (newer === writer || value === undefined || textOf(value) === old) continue;
@@ -43,7 +43,7 @@ export function wentBack(
   if (reader === undefined) return null;
   const at = formatMoment(reader.completion?.time ?? 0);
   const newer = textOf(reader.completion?.value);
-  return `${past}process ${reader.invoke.process} had read the newer value ${newer} at ${at}, before this read began`;
+  return `${past}${processText(reader)} had read the newer value ${newer} at ${at}, before this read began`;
 }
 
 /** How it was known that a value had taken effect before a moment, or null where it was not. */
@@ -62,11 +62,11 @@ function witnessOf(
   );
   if (reader !== undefined) {
     const at = formatMoment(reader.completion?.time ?? 0);
-    return `process ${reader.invoke.process} had read ${value} at ${at}`;
+    return `${processText(reader)} had read ${value} at ${at}`;
   }
-  const { completion, invoke } = writer;
+  const { completion } = writer;
   if (completion?.type !== 'ok' || completion.time >= moment) return null;
-  return `process ${invoke.process} had received the acknowledgement at ${formatMoment(completion.time)}`;
+  return `${processText(writer)} had received the acknowledgement at ${formatMoment(completion.time)}`;
 }
 
 /** What an operation leaves in the register; undefined where it writes nothing. */

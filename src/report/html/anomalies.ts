@@ -2,7 +2,7 @@
 
 import type { Anomaly } from '../../../checkers/checker.ts';
 import { formatMoment } from '../../base/duration.ts';
-import { count } from '../../base/text.ts';
+import { clip, count } from '../../base/text.ts';
 import type { RunResults } from '../../run/types.ts';
 import { findingsOf } from '../account.ts';
 import {
@@ -23,7 +23,15 @@ import {
 } from '../anomaly-details.ts';
 import { heldTwice } from '../held-twice.ts';
 import { lostWrites } from '../lost-writes.ts';
-import { type Operation, operationsAt, type Span, spanOf } from '../operations.ts';
+import {
+  type NodeSuffix,
+  nodeSuffixes,
+  type Operation,
+  operationsAt,
+  processText,
+  type Span,
+  spanOf,
+} from '../operations.ts';
 import { logsOfRequests } from '../request-logs.ts';
 import { faultGroupsOf } from '../rule-faults.ts';
 import { violationWithin } from '../violation-time.ts';
@@ -40,6 +48,7 @@ export const EXPLAINED_MAX = 24;
 /** Log lines shown around what broke, and how long before it they may be. */
 const LINES_MAX = 14;
 const LINES_BEFORE_NS = 2e9;
+const CYCLE_LABEL_MAX = 27;
 
 export function anomaliesSection(data: ReportData): Markup {
   const { results } = data;
@@ -141,28 +150,32 @@ function linearizabilityContent(
     data.history,
     details.core.flatMap((each) => [each.invokeIndex, each.completionIndex]),
   );
+  const listed = [...details.steps, ...details.pending].map(
+    ({ operation }) => operation.invokeIndex,
+  );
+  const on = nodeSuffixes(data.history, listed);
   return markup`
 <p>These operations contradict one another: ${details.reason}.</p>
 ${intervalsDrawing(core, results.faults, details.failing.invokeIndex)}
 <p>The history of this key stops being linearizable when <b>${details.failing.text}</b> (#${details.failing.invokeIndex}) returns, after ${details.prefixOperations} of ${count(details.operations, 'operation')} (model ${details.model}).</p>
-${details.steps.length === 0 ? nothing : prefixTable(details)}
-${details.pending.length === 0 ? nothing : pendingList(details)}`;
+${details.steps.length === 0 ? nothing : prefixTable(details, on)}
+${details.pending.length === 0 ? nothing : pendingList(details, on)}`;
 }
 
-function prefixTable({ steps, omittedSteps }: LinearizabilityDetails): Content {
+function prefixTable({ steps, omittedSteps }: LinearizabilityDetails, on: NodeSuffix): Content {
   return markup`
 <details><summary>The longest valid order, with the state after each step</summary>
 <div class="scroll" tabindex="0" role="group" aria-label="Longest valid order"><table>
 <thead><tr><th scope="col">Step</th><th scope="col">Operation</th><th scope="col">Process</th><th scope="col">Event</th><th scope="col">Resulting state</th></tr></thead>
-<tbody>${steps.map(({ operation, state }, index) => markup`<tr data-op="${operation.invokeIndex}"><td class="n">${omittedSteps + index + 1}</td><th scope="row" class="what">${operation.text}</th><td>${operation.process}</td><td>#${operation.invokeIndex}</td><td class="what">${state}</td></tr>`)}</tbody>
+<tbody>${steps.map(({ operation, state }, index) => markup`<tr data-op="${operation.invokeIndex}"><td class="n">${omittedSteps + index + 1}</td><th scope="row" class="what">${operation.text}</th><td>${operation.process}${on(operation.invokeIndex)}</td><td>#${operation.invokeIndex}</td><td class="what">${state}</td></tr>`)}</tbody>
 </table></div></details>`;
 }
 
-function pendingList({ pending, finalState }: LinearizabilityDetails): Content {
+function pendingList({ pending, finalState }: LinearizabilityDetails, on: NodeSuffix): Content {
   const from = finalState === null ? nothing : markup` from state <b>${finalState}</b>`;
   return markup`
 <p>The order cannot be extended. No pending operation can come next${from}:</p>
-<ul class="pending">${pending.map(({ operation, reason }) => markup`<li data-op="${operation.invokeIndex}"><b>${operation.text}</b> (#${operation.invokeIndex}, process ${operation.process}): ${reason}.</li>`)}</ul>`;
+<ul class="pending">${pending.map(({ operation, reason }) => markup`<li data-op="${operation.invokeIndex}"><b>${operation.text}</b> (#${operation.invokeIndex}, process ${operation.process}${on(operation.invokeIndex)}): ${reason}.</li>`)}</ul>`;
 }
 
 function cycleContent({ cycle, steps }: CycleDetails, operations: readonly Operation[]): Content {
@@ -170,7 +183,7 @@ function cycleContent({ cycle, steps }: CycleDetails, operations: readonly Opera
     const found = operations.find(
       ({ invoke, completion }) => invoke.index === event || completion?.index === event,
     );
-    return found === undefined ? '' : `process ${found.invoke.process}`;
+    return found === undefined ? '' : clip(processText(found), CYCLE_LABEL_MAX);
   };
   const nodes = cycle.map((event) => ({ name: `#${event}`, about: about(event) }));
   return markup`

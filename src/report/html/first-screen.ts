@@ -5,18 +5,12 @@ import { formatMoment } from '../../base/duration.ts';
 import { unreachable } from '../../base/errors.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { INSIDE } from '../../system/invariant.ts';
-import {
-  type Account,
-  accountOf,
-  explainedFindings,
-  type FaultsThen,
-  findingsOf,
-} from '../account.ts';
+import { type Account, accountOf, explainedFindings, findingsOf } from '../account.ts';
 import { attemptNotes } from '../attempts.ts';
 import { checkNotes } from '../check-notes.ts';
 import { clientSuspicions, otherDoubts } from '../client-suspicion.ts';
 import { failoverNotes } from '../failovers.ts';
-import { abridgedDoubts } from '../faults.ts';
+import { abridgedDoubts, type FaultsThen } from '../faults.ts';
 import { latencyLine } from '../latency.ts';
 import { recoveryNotes } from '../recovery.ts';
 import { untestedServices } from '../untested-services.ts';
@@ -49,14 +43,20 @@ function otherViolations({ results }: ReportData): Content {
 }
 
 function noteParagraphs({ results }: ReportData): Content {
-  return (
-    results === null
-      ? []
-      : [...failoverNotes(results), ...recoveryNotes(results), ...attemptNotes(results)]
-  ).map(
+  if (results === null) return nothing;
+  // A warning may start with the name of a node, which must keep its case.
+  const warnings = (results.warnings ?? []).map(
+    ({ text }) => markup`<p><b>Warning:</b> ${text}</p>`,
+  );
+  const notes = [
+    ...failoverNotes(results),
+    ...recoveryNotes(results),
+    ...attemptNotes(results),
+  ].map(
     ({ text, isWarning }) =>
       markup`<p>${isWarning ? markup`<b>Warning.</b> ` : nothing}${sentence(text)}</p>`,
   );
+  return [...warnings, ...notes];
 }
 
 function storyOf(data: ReportData): Content {
@@ -104,7 +104,7 @@ ${first.map((text) => markup`<p class="lead">${text}</p>`)}
 ${insideRow(account)}
 ${checker === INSIDE || account.exit !== null ? nothing : markup`<dt>Operations</dt><dd>${hidden > 0 ? markup`<p class="hint">The most recent operations; see the explanation for ${count(hidden, 'earlier operation')}.</p>` : nothing}${operationsTable(account.operations)}</dd>`}
 ${account.losses.length === 0 ? nothing : markup`<dt>Unsynced data</dt><dd>${account.losses.map(({ text }) => markup`<div>${sentence(text)}</div>`)}</dd>`}
-${account.faultGroups === undefined ? markup`<dt>Active faults</dt><dd>${faultsContent(account.faults)}</dd>` : markup`<dt>Faults</dt><dd>${account.faultGroups.map(faultGroup)}</dd>`}${otherViolations(data)}
+${account.faultGroups === undefined ? markup`<dt>Active faults</dt><dd>${faultsContent(account.faults, data)}</dd>` : markup`<dt>Faults</dt><dd>${account.faultGroups.map(faultGroup)}</dd>`}${otherViolations(data)}
 ${promise === null ? nothing : markup`<dt>Violated guarantee</dt><dd>${sentence(promise)}</dd>`}
 ${(results?.outsidePromise ?? []).map((that) => markup`<dt>Not guaranteed</dt><dd>${outsideSentence(data, that)}</dd>`)}
 ${bugs.map((bug) => markup`<dt>Planted bug</dt><dd><b>${bug.name}</b> was enabled. ${bug.breaks}</dd>`)}
@@ -125,10 +125,12 @@ function insideRow({ finding, inside }: Account): Content {
   return markup`<dt>Internal invariant</dt><dd>At ${formatMoment(time)}: <b>${kind}</b>: ${sentence(summary)}</dd>`;
 }
 
-function faultsContent(then: FaultsThen): Content {
+function faultsContent(then: FaultsThen, { results }: ReportData): Content {
   switch (then.when) {
     case 'none-planned':
-      return 'None: the run had no faults.';
+      return results?.faults.length
+        ? markup`Not determined: the anomaly names no operation. See <a href="#faults">all faults</a>.`
+        : 'None: the run had no faults.';
     case 'not-yet':
       return 'None: no fault had been injected yet.';
     case 'before':

@@ -5,9 +5,10 @@ import type { OverTime } from '../../../checkers/checker.ts';
 import { intervalOf } from '../../base/proportion.ts';
 import type { CurvePoint } from '../../run/origin.ts';
 import { findingsOf } from '../account.ts';
-import { faultText } from '../faults.ts';
+import { faultText, nodesHit } from '../faults.ts';
 import { detailedFaults } from './faults-section.ts';
 import type { ClockSample, LogLine, NodeState, ReportData } from './report-data.ts';
+import { type RoleTone, roleTone } from './role-tone.ts';
 
 /** One fault as a band: on which nodes, from when to when. */
 export interface FaultBand {
@@ -43,7 +44,7 @@ export interface PageModel {
   readonly isPartial: boolean;
   readonly phases: readonly PhaseMark[];
   readonly faults: readonly FaultBand[];
-  readonly statuses: readonly NodeState[];
+  readonly statuses: readonly (NodeState & { readonly tone: RoleTone })[];
   readonly clocks: readonly ClockSample[];
   /** What checkers and nodes measured. */
   readonly overTime: readonly OverTime[];
@@ -82,7 +83,7 @@ export function pageModel(data: ReportData): PageModel {
       to: us(fault.healedAt),
       nodes: nodesHit(fault.resolved),
     })),
-    statuses: data.statuses.map((each) => ({ ...each, time: us(each.time) })),
+    statuses: data.statuses.map((each) => ({ ...each, tone: roleTone(each), time: us(each.time) })),
     clocks: data.clocks.map((each) => ({ ...each, time: us(each.time) })),
     overTime: data.overTime.map(plotted),
     metrics: data.metrics.map(plotted),
@@ -99,20 +100,4 @@ export function pageModel(data: ReportData): PageModel {
 function futuresPoint({ time, hits, of }: CurvePoint): FuturesPoint {
   const [low, high] = intervalOf({ hits, of });
   return { at: time / 1000, percent: (100 * hits) / of, low: 100 * low, high: 100 * high };
-}
-
-/** The nodes that a fault touches: by name, or at the ends of its links, whatever its kind. */
-function nodesHit(resolved: object): readonly string[] {
-  const found = new Set<string>();
-  const visit = (value: unknown, name: string): void => {
-    if (typeof value === 'string') {
-      if (name === 'nodes' || name === 'from' || name === 'to') found.add(value);
-    } else if (Array.isArray(value)) {
-      for (const each of value) visit(each, name);
-    } else if (value !== null && typeof value === 'object') {
-      for (const [key, each] of Object.entries(value)) visit(each, key);
-    }
-  };
-  visit(resolved, '');
-  return [...found].sort();
 }

@@ -12,6 +12,7 @@ import { figuresSection } from './figures.ts';
 import { storySection } from './first-screen.ts';
 import { headerSection } from './header.ts';
 import { type Content, type Markup, markup, nothing, scriptJson, trusted } from './markup.ts';
+import { nodesSection } from './nodes-section.ts';
 import { originSection } from './origin-section.ts';
 import { detailNote, overviewSection } from './overview-section.ts';
 import { pageModel } from './page-model.ts';
@@ -36,7 +37,7 @@ ${headerSection(data)}
 <main>
 ${storySection(data)}
 ${callsSection(data)}${anomaliesSection(data)}
-${originSection(data)}${overviewSection(data)}
+${originSection(data)}${overviewSection(data)}${nodesSection(data)}
 ${panel(data, 'timeline', 'Timeline', 'Operations of every client, and the state of every node.')}
 ${faultsSection(data)}${servicesSection(data)}${attemptsSection(data)}
 ${figuresSection(data)}

@@ -8,6 +8,7 @@ import type { StoredTest } from '../../run/stored-run.ts';
 import type { RunResults } from '../../run/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { PlantedBug } from '../../system/system.ts';
+import type { OutcomeCounts } from '../nodes.ts';
 import type { RequestLogLine } from '../request-logs.ts';
 import type { Overview } from './overview.ts';
 
@@ -37,6 +38,12 @@ export interface NodeState {
   readonly version?: string;
 }
 
+/** A node's operations, in equal intervals that cover the detailed part of the run. */
+export interface NodeActivity {
+  readonly node: string;
+  readonly intervals: readonly OutcomeCounts[];
+}
+
 /** A measured clock: the node's wall clock minus the harness's. */
 export interface ClockSample {
   /** Nanoseconds since the start of the run. */
@@ -63,6 +70,8 @@ export interface ReportData {
   /** Present for a long run. Samples, logs and tables then cover only its detailed part. */
   readonly overview?: Overview;
   readonly statuses: readonly NodeState[];
+  /** Only the nodes that operations name. */
+  readonly activity?: readonly NodeActivity[];
   readonly clocks: readonly ClockSample[];
   /** What checkers measured, and the metrics of nodes that moved most. */
   readonly overTime: readonly OverTime[];

@@ -2,12 +2,15 @@
 // same facts as a table.
 
 import type { ServiceResults } from '../../run/types.ts';
-import { abridged } from '../faults.ts';
+import { abridged, gapNs } from '../faults.ts';
 import { type DrawnFault, type DrawnLink, servicesDrawing } from './drawings/services.ts';
 import { type Content, type Markup, markup, nothing } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 
-export function servicesSection({ results }: Pick<ReportData, 'results'>): Markup {
+export function servicesSection({
+  results,
+  brokeAtNs = null,
+}: Pick<ReportData, 'results'> & Partial<Pick<ReportData, 'brokeAtNs'>>): Markup {
   if (results?.services === undefined) return nothing;
   const { all, links, clients, faultsOnUnusedLinks } = results.services;
   const byId = new Map(results.faults.map((fault) => [fault.id, fault]));
@@ -24,6 +27,15 @@ export function servicesSection({ results }: Pick<ReportData, 'results'>): Marku
     ...clients.map(({ to, faults }) => ({ from: null, to, ports: [], faults: faultsOf(faults) })),
     ...links.map((link) => ({ ...link, faults: faultsOf(link.faults) })),
   ];
+  const gapOf = ({ id }: DrawnFault): number => {
+    const fault = byId.get(id);
+    return fault && brokeAtNs !== null ? gapNs(fault, brokeAtNs, brokeAtNs) : 0;
+  };
+  // The drawing has room for only a few faults on each service and link.
+  const nearestFirst = <Part extends Pick<DrawnLink, 'faults'>>(part: Part): Part => ({
+    ...part,
+    faults: part.faults.toSorted((a, b) => gapOf(a) - gapOf(b)),
+  });
   const rows = [
     ...boxes.map(({ name, remarks, faults }) => row(name, remarks.join(', '), faults)),
     ...arrows.map(({ from, to, ports, faults }) =>
@@ -33,8 +45,8 @@ export function servicesSection({ results }: Pick<ReportData, 'results'>): Marku
   return markup`
 <section id="services" aria-labelledby="services-title">
 <h2 id="services-title">Services and links</h2>
-<p class="hint">An arrow points from the side that opened a TCP connection to the side that accepted it. Each square is one fault, in the colour of its kind. A dashed link received no fault.</p>
-${servicesDrawing(boxes, arrows)}
+<p class="hint">An arrow points from the side that opened a TCP connection to the side that accepted it. Each square is one fault, in the colour of its kind${brokeAtNs !== null && '; those nearest to the violation come first'}. A dashed link received no fault.</p>
+${servicesDrawing(boxes.map(nearestFirst), arrows.map(nearestFirst))}
 <div class="scroll" tabindex="0" role="group" aria-label="Faults on each service and link"><table>
 <thead><tr><th scope="col">Service or link</th><th scope="col">Details</th><th scope="col">Faults</th></tr></thead>
 <tbody>${rows}</tbody>

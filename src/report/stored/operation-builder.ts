@@ -18,11 +18,13 @@ const ERROR_LENGTH_MAX = 300;
 export class OperationBuilder {
   readonly #functions = new Names();
   readonly #keys = new Names();
+  readonly #nodes = new Names();
   readonly #errors = new Names();
   readonly #values = new Names();
   readonly #invokedAt = new Growing((size) => new Float64Array(size));
   readonly #took = new Growing((size) => new Float64Array(size));
   readonly #process = new Growing((size) => new Int32Array(size));
+  readonly #node = new Growing((size) => new Int16Array(size));
   readonly #f = new Growing((size) => new Uint16Array(size));
   readonly #key = new Growing((size) => new Int32Array(size));
   readonly #outcome = new Growing((size) => new Uint8Array(size));
@@ -52,10 +54,12 @@ export class OperationBuilder {
       size: this.#f.size,
       functions: this.#functions.texts,
       keys: this.#keys.texts,
+      nodes: this.#nodes.texts,
       errors: this.#errors.texts,
       invokedAt: this.#invokedAt.column(),
       took: this.#took.column(),
       process: this.#process.column(),
+      node: this.#node.column(),
       f: this.#f.column(),
       key: this.#key.column(),
       outcome: this.#outcome.column(),
@@ -73,6 +77,7 @@ export class OperationBuilder {
     this.#invokedAt.push(Math.floor(op.time / 1000));
     this.#took.push(NONE);
     this.#process.push(process);
+    this.#node.push(op.node === undefined ? NONE : this.#nodes.id(op.node));
     this.#f.push(this.#functions.id(op.f));
     this.#key.push(op.key === undefined ? NONE : this.#keys.id(clip(op.key, VALUE_LENGTH_MAX)));
     this.#outcome.push(OPEN);
@@ -91,6 +96,7 @@ export class OperationBuilder {
     this.#took.set(row, Math.max(0, tookUs));
     this.#outcome.set(row, op.type === 'ok' ? OK : op.type === 'fail' ? FAIL : INFO);
     this.#completionIndex.set(row, op.index);
+    if (op.node !== undefined) this.#node.set(row, this.#nodes.id(op.node));
     if (op.error !== undefined) {
       const text = `${op.error.code}: ${op.error.text}`;
       this.#error.set(row, this.#errors.id(clip(text, ERROR_LENGTH_MAX)));

@@ -21,6 +21,7 @@ import { overTimeOf, overTimeWithin } from '../over-time.ts';
 import { shellQuote } from '../repeat-command.ts';
 import { violationSpan, violationWithin } from '../violation-time.ts';
 import { isLongRun, REPORT_LIMITS, type ReportLimits } from './long-run.ts';
+import { nodeActivity } from './node-activity.ts';
 import {
   readClocks,
   readMetrics,
@@ -110,9 +111,11 @@ function readDetails(
   const measured = overTimeOf(results).map((each) =>
     detail ? overTimeWithin(each, detail) : each,
   );
+  const lastNs = Math.max(endNs, logs.lines.at(-1)?.time ?? 0);
   const omitted = count(logs.omitted, 'log line is', 'log lines are');
   return {
     statuses: statuses.samples,
+    activity: nodeActivity(builder.rows(), detail ?? { from: 0, to: lastNs }),
     clocks: clocks.samples,
     overTime: [...measured, ...movedMost(metrics.samples, span, detail?.from)],
     metrics: allMetrics(metrics.samples, detail?.from),
@@ -121,7 +124,7 @@ function readDetails(
     requestLogs: readRequestLogs(directory, results),
     operations: operations.bytes,
     messages: messages?.bytes ?? null,
-    endNs: Math.max(endNs, logs.lines.at(-1)?.time ?? 0),
+    endNs: lastNs,
     leftOut: [
       ...(detail ? [`Details outside ${spanText(detail)} are only in the run directory.`] : []),
       ...unread(RunFile.history, bad),

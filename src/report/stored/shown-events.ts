@@ -5,8 +5,9 @@ import { readHistoryFile } from '../../history/jsonl.ts';
 import type { History } from '../../history/types.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import type { RunResults } from '../../run/types.ts';
-import { explainedFindings } from '../account.ts';
+import { explainedFindings, findingsOf } from '../account.ts';
 import { eventsOf } from '../anomaly-details.ts';
+import { cycleLines } from '../transactions.ts';
 import { isLongRun, type ReportLimits } from './long-run.ts';
 import { readOperationsAt } from './stored-events.ts';
 
@@ -19,7 +20,9 @@ export function readShownEvents(
   results: RunResults,
   limits?: ReportLimits,
 ): History {
-  const findings = explainedFindings(results);
+  // The terminal also prints every other anomaly of transactions.
+  const cycles = findingsOf(results).filter(({ anomaly }) => cycleLines(anomaly, false).length > 0);
+  const findings = [...explainedFindings(results), ...cycles];
   if (findings.length === 0) return [];
   const path = join(directory, RunFile.history);
   return isLongRun(directory, limits)

@@ -34,6 +34,7 @@ export function Details({
   const to = endOf(table, row);
   const faults = model.faults.filter((fault) => fault.from <= to && fault.to >= from);
   const lines = model.logs.filter((line) => line.time >= from && line.time <= to);
+  const node = table.nodes[table.node[row] as number];
   const key = table.keys[table.key[row] as number];
   return (
     <div id="details" class="details" aria-live="polite">
@@ -43,7 +44,8 @@ export function Details({
       <p>
         Operation #{table.invokeIndex[row]}
         {table.completionIndex[row] !== -1 && ` to #${table.completionIndex[row]}`}, process{' '}
-        {table.process[row]}, from {seconds(from)} to{' '}
+        {table.process[row]}
+        {node !== undefined && ` on ${shown(node, 80)}`}, from {seconds(from)} to{' '}
         {Number.isFinite(to) ? `${seconds(to)} (${lengthText(to - from)})` : 'never (no response)'}.{' '}
         {faults.length === 0
           ? 'No fault was active.'
@@ -56,6 +58,14 @@ export function Details({
             onClick={() => store.set({ filter: { ...store.state.filter, key } })}
           >
             Only key {shown(key, 40)}
+          </button>
+        )}{' '}
+        {node !== undefined && (
+          <button
+            type="button"
+            onClick={() => store.set({ filter: { ...store.state.filter, node } })}
+          >
+            Only node {shown(node, 40)}
           </button>
         )}{' '}
         <button

@@ -1,4 +1,4 @@
-// The filter: by key, process, kind of operation, outcome and text.
+// The filter: by key, process, node, kind of operation, outcome and text.
 
 import type { OperationTable } from '../format/operations.ts';
 import { Choice, FilterForm, TextField } from './fields.tsx';
@@ -54,6 +54,15 @@ export function FilterBar({
         value={filter.process}
         onInput={(process) => change({ process })}
       />
+      {table.nodes.length > 0 && (
+        <Choice
+          label="Node"
+          name="node"
+          value={filter.node}
+          choices={allOr([...table.nodes].sort())}
+          onChange={(node) => change({ node })}
+        />
+      )}
       <Choice
         label="Kind"
         name="f"

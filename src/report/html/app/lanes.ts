@@ -93,6 +93,10 @@ function filterOf(table: OperationTable, filter: Filter): (row: number) => boole
     const id = table.keys.indexOf(filter.key);
     tests.push((row) => table.key[row] === id);
   }
+  if (filter.node !== '') {
+    const id = table.nodes.indexOf(filter.node);
+    tests.push((row) => table.node[row] === id);
+  }
   if (filter.f !== '') {
     const id = table.functions.indexOf(filter.f);
     tests.push((row) => table.f[row] === id);

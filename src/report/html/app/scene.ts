@@ -117,7 +117,7 @@ function drawNodes(
       const to = scale.x(own[place + 1]?.time ?? window.to);
       if (to < layout.left || from > layout.width) return;
       const width = Math.max(1, to - from);
-      context.fillStyle = roleColor(status.role, palette);
+      context.fillStyle = status.tone === 'silent' ? palette.rule : palette[status.tone];
       if (isAbsent(status)) context.fillRect(from, y + 12, width, 1);
       else context.fillRect(from, y + 2, width, 10);
       const at = Math.max(from, layout.left) + 4;
@@ -146,12 +146,6 @@ function drawNodes(
       }
     }
   });
-}
-
-function roleColor(role: string | null, palette: Palette): string {
-  if (role === null) return palette.rule;
-  if (/leader|coordinator|primary|master/.test(role)) return palette.leader;
-  return /candidate/.test(role) ? palette.candidate : palette.follower;
 }
 
 /**

@@ -14,6 +14,7 @@ export interface Filter {
   readonly key: string;
   /** A process number, or all. */
   readonly process: string;
+  readonly node: string;
   readonly f: string;
   /** `ok`, `fail`, `unknown`, or all. */
   readonly outcome: string;
@@ -21,7 +22,7 @@ export interface Filter {
   readonly text: string;
 }
 
-export const EVERYTHING: Filter = { key: '', process: '', f: '', outcome: '', text: '' };
+export const EVERYTHING: Filter = { key: '', process: '', node: '', f: '', outcome: '', text: '' };
 
 export interface State {
   readonly window: Window;

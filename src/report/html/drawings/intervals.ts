@@ -3,10 +3,10 @@
 // because what counts is which came first; the times are written beside the names.
 
 import { formatMoment } from '../../../base/duration.ts';
-import { clip } from '../../../base/text.ts';
+import { clip, count } from '../../../base/text.ts';
 import type { FaultRecord } from '../../../run/types.ts';
-import { isActive } from '../../faults.ts';
-import { type Operation, outcomeText, requestText } from '../../operations.ts';
+import { gapNs, isActive } from '../../faults.ts';
+import { type Operation, outcomeText, processText, requestText } from '../../operations.ts';
 import { type Markup, markup, nothing } from '../markup.ts';
 
 const WIDTH = 940;
@@ -26,7 +26,8 @@ export function intervalsDrawing(
   if (first === undefined) return nothing;
   const from = Math.min(...operations.map(({ invoke }) => invoke.time));
   const to = Math.max(...operations.map(({ invoke, completion }) => (completion ?? invoke).time));
-  const active = faults.filter((fault) => isActive(fault, from, to)).slice(0, FAULTS_MAX);
+  const during = faults.filter((fault) => isActive(fault, from, to));
+  const active = nearestFaults(during, operations, accused);
   const scale = evenScale(operations, active, from, to);
   const top = active.length * BAND + 8;
   const height = top + operations.length * ROW + 6;
@@ -36,7 +37,31 @@ export function intervalsDrawing(
   );
   return markup`
 <div class="scroll" tabindex="0" role="group" aria-label="Drawing of the operations"><svg class="intervals" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" role="img" aria-label="${labelOf(operations)}">${bands}${rows}</svg></div>
-<p class="hint">The axis shows the order of events and is not to scale. Operations that do not overlap take effect in this order.</p>`;
+<p class="hint">The axis shows the order of events and is not to scale. Operations that do not overlap take effect in this order.${during.length > active.length && ` Of the ${count(during.length, 'fault')} in this period, the ${active.length} nearest to the operations are shown.`}</p>`;
+}
+
+/**
+ * The faults nearest to any operation, in order of injection. Half of the places go to those nearest
+ * to the accused operation, or else the last one, because it reveals the violation.
+ */
+function nearestFaults(
+  faults: readonly FaultRecord[],
+  operations: readonly Operation[],
+  accused: number | null,
+): readonly FaultRecord[] {
+  const nearest = (targets: readonly Operation[]): readonly FaultRecord[] =>
+    faults
+      .map((fault) => ({ fault, gap: Math.min(...targets.map((each) => gapTo(fault, each))) }))
+      .sort((a, b) => a.gap - b.gap || b.fault.injectedAt - a.fault.injectedAt)
+      .map(({ fault }) => fault);
+  const named = operations.filter(({ invoke }) => invoke.index === accused);
+  const revealing = named.length > 0 ? named : operations.slice(-1);
+  const ranked = new Set([...nearest(revealing).slice(0, FAULTS_MAX / 2), ...nearest(operations)]);
+  return [...ranked].slice(0, FAULTS_MAX).sort((a, b) => a.injectedAt - b.injectedAt);
+}
+
+function gapTo(fault: FaultRecord, { invoke, completion }: Operation): number {
+  return gapNs(fault, invoke.time, (completion ?? invoke).time);
 }
 
 type Scale = (time: number) => number;
@@ -93,11 +118,11 @@ function rowOf(operation: Operation, y: number, scale: Scale, isAccused: boolean
     ? markup`<path d="M${left} ${y + 5}H${right}l8 ${ROW / 2 - 5}l-8 ${ROW / 2 - 5}H${left}Z" class="bar ${kind}"/>`
     : markup`<rect x="${left}" y="${y + 5}" width="${right - left}" height="${ROW - 10}" rx="3" class="bar ${kind}"/>`;
   return markup`
-<g class="row${isAccused ? ' accused' : ''}" data-op="${invoke.index}"><text x="4" y="${middle - 1}" class="label">${isAccused ? '✗ ' : ''}${label}</text><text x="4" y="${middle + 11}" class="small">#${invoke.index}  process ${String(invoke.process)}  ${formatMoment(invoke.time)} to ${until}</text><line x1="${LABELS}" x2="${WIDTH}" y1="${y + ROW}" y2="${y + ROW}" class="rule"/>${bar}</g>`;
+<g class="row${isAccused ? ' accused' : ''}" data-op="${invoke.index}"><text x="4" y="${middle - 1}" class="label">${isAccused ? '✗ ' : ''}${label}</text><text x="4" y="${middle + 11}" class="small">#${invoke.index}  ${processText(operation)}  ${formatMoment(invoke.time)} to ${until}</text><line x1="${LABELS}" x2="${WIDTH}" y1="${y + ROW}" y2="${y + ROW}" class="rule"/>${bar}</g>`;
 }
 
 function labelOf(operations: readonly Operation[]): string {
   return operations
-    .map((each) => `Process ${each.invoke.process}: ${requestText(each)} → ${outcomeText(each)}`)
+    .map((each) => `${processText(each)}: ${requestText(each)} → ${outcomeText(each)}`)
     .join('. ');
 }

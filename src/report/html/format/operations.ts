@@ -23,13 +23,15 @@ export const INFO = 2;
 /** The history ends before anything came of it, which is the same as not knowing. */
 export const OPEN = 3;
 
-/** No key, no error, no value, no completion. */
+/** No key, no node, no error, no value, no completion. */
 export const NONE = -1;
 
 export interface OperationTable {
   readonly size: number;
   readonly functions: readonly string[];
   readonly keys: readonly string[];
+  /** Empty if the history records no nodes. */
+  readonly nodes: readonly string[];
   /** `code: text` of each error that occurred. */
   readonly errors: readonly string[];
   /** Microseconds since the start of the run. */
@@ -37,6 +39,7 @@ export interface OperationTable {
   /** Microseconds from invocation to completion; `NONE` where nothing came of it. */
   readonly took: Float64Array;
   readonly process: Int32Array;
+  readonly node: Int16Array;
   readonly f: Uint16Array;
   readonly key: Int32Array;
   readonly outcome: Uint8Array;
@@ -58,12 +61,13 @@ interface Header {
   readonly functions: readonly string[];
   readonly keys: readonly string[];
   readonly errors: readonly string[];
+  readonly nodes: readonly string[];
   readonly values: number;
 }
 
 export function packOperations(rows: OperationRows): Uint8Array {
-  const { size, functions, keys, errors, values } = rows;
-  const header: Header = { size, functions, keys, errors, values: values.length };
+  const { size, functions, keys, errors, nodes, values } = rows;
+  const header: Header = { size, functions, keys, errors, nodes, values: values.length };
   return packTable(header, [
     packSteps(size, rows.invokedAt),
     packNumbers(size, rows.took, 1),
@@ -80,12 +84,13 @@ export function packOperations(rows: OperationRows): Uint8Array {
     packNumbers(size, rows.input, 1),
     packNumbers(size, rows.output, 1),
     ...packTexts(values),
+    packNumbers(size, rows.node, 1),
   ]);
 }
 
 export function unpackOperations(bytes: Uint8Array): OperationTable {
   const { header, section } = unpackTable<Header>(bytes);
-  const { size, functions, keys, errors } = header;
+  const { size, functions, keys, errors, nodes } = header;
   const fill = columnFiller(size, section);
   const invokeIndex = fill(7, new Int32Array(size), readSteps());
   return {
@@ -108,5 +113,7 @@ export function unpackOperations(bytes: Uint8Array): OperationTable {
     input: fill(9, new Int32Array(size), readOrNone),
     output: fill(10, new Int32Array(size), readOrNone),
     values: unpackTexts(header.values, section(11), section(12)),
+    nodes,
+    node: fill(13, new Int16Array(size), readOrNone),
   };
 }

@@ -1,0 +1,58 @@
+// Each node's operations and final state, for the terminal and the HTML report.
+
+import { clip, count } from '../base/text.ts';
+import type { NodeFinalReads, RunResults } from '../run/types.ts';
+import { claimsToLead } from '../system/roles.ts';
+import { findingsOf } from './account.ts';
+import { accusedNode } from './anomaly-details.ts';
+
+export const OUTCOMES = ['ok', 'fail', 'info'] as const;
+
+export type OutcomeCounts = Readonly<Record<(typeof OUTCOMES)[number], number>>;
+
+/** One fact about a node at the end of a run. */
+export interface NodeFact {
+  readonly text: string;
+  readonly style: 'plain' | 'strong' | 'unknown' | 'invalid';
+}
+
+const ERROR_LENGTH_MAX = 100;
+
+const FINAL_READS: Readonly<Record<NodeFinalReads['outcome'], NodeFact>> = {
+  served: { text: 'served the final reads', style: 'plain' },
+  behind: { text: 'did not catch up', style: 'unknown' },
+  refused: { text: 'refused the final reads', style: 'plain' },
+  failed: { text: 'failed the final reads', style: 'unknown' },
+};
+
+/** Over the whole run. Empty if operations have no node, or if the `stats` checker did not run. */
+export function countsByNode({ checkers }: RunResults): ReadonlyMap<string, OutcomeCounts> {
+  const { byNode = {} } = (checkers['stats']?.statistics ?? {}) as {
+    readonly byNode?: Readonly<Record<string, OutcomeCounts>>;
+  };
+  return new Map(Object.entries(byNode));
+}
+
+/** The last role, the final reads, the crashes, and the violations that name the node. */
+export function finalState(node: string, results: RunResults): readonly NodeFact[] {
+  const facts: NodeFact[] = [];
+  const status = results.nodes[node];
+  if (status === null) facts.push({ text: 'no response', style: 'unknown' });
+  else if (typeof status?.['role'] === 'string') {
+    facts.push({ text: status['role'], style: claimsToLead(status, node) ? 'strong' : 'plain' });
+  }
+  const reads = results.finalReads?.[node];
+  if (reads !== undefined) {
+    const { text, style } = FINAL_READS[reads.outcome];
+    const error = reads.error === undefined ? '' : ` (${clip(reads.error, ERROR_LENGTH_MAX)})`;
+    facts.push({ text: text + error, style });
+  }
+  const crashes = (results.crashes ?? [])
+    .filter((crash) => crash.node === node)
+    .reduce((sum, { times }) => sum + times, 0);
+  if (crashes > 0) facts.push({ text: count(crashes, 'crash', 'crashes'), style: 'unknown' });
+  const named = findingsOf(results).filter(({ anomaly }) => accusedNode(anomaly) === node);
+  const kinds = [...new Set(named.map(({ anomaly }) => anomaly.kind))];
+  if (kinds.length > 0) facts.push({ text: `violation: ${kinds.join(', ')}`, style: 'invalid' });
+  return facts;
+}
