@@ -38,6 +38,7 @@ export function finalState(node: string, results: RunResults): readonly NodeFact
   const facts: NodeFact[] = [];
   const status = results.nodes[node];
   if (status === null) facts.push({ text: 'no response', style: 'unknown' });
+  else if (wasRemoved(node, results)) facts.push({ text: 'removed', style: 'plain' });
   else if (typeof status?.['role'] === 'string') {
     facts.push({ text: status['role'], style: claimsToLead(status, node) ? 'strong' : 'plain' });
   }
@@ -55,4 +56,10 @@ export function finalState(node: string, results: RunResults): readonly NodeFact
   const kinds = [...new Set(named.map(({ anomaly }) => anomaly.kind))];
   if (kinds.length > 0) facts.push({ text: `violation: ${kinds.join(', ')}`, style: 'invalid' });
   return facts;
+}
+
+/** The services include former members, but the last statuses do not. */
+function wasRemoved(node: string, { nodes, services }: RunResults): boolean {
+  if (node in nodes || Object.keys(nodes).length === 0) return false;
+  return services?.all.some(({ name, isNode }) => isNode && name === node) ?? false;
 }
