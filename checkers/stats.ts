@@ -19,7 +19,7 @@ import { withWindows } from './windows/windowed-check.ts';
 /**
  * Collects operation statistics: `{overall, byF: {[f]}, faults: [{id, kind, fromMs, untilMs, …}],
  * outside}`, each with the fields of a `Tally`. `untilMs` is null for a fault that is not healed
- * within the history.
+ * within the history. If operations record their node, `byNode` has `{ok, fail, info}` for each.
  */
 export const statsChecker: Checker = withWindows(
   { name: 'stats', promise: null, check: acceptsEvents((history) => summarize(history, Infinity)) },
@@ -37,7 +37,14 @@ function summarize(history: Iterable<Op>, exactMax: number): CheckResult {
   const overall = new Tally(exactMax);
   const outside = new Tally(exactMax);
   const byF = new Map<string, Tally>();
-  const add = ({ f, time: from }: Op, until: number, ending: Ending): void => {
+  const byNode = new Map<string, Record<'ok' | 'fail' | 'info', number>>();
+  const add = (invocation: Op, until: number, ending: Ending, node = invocation.node): void => {
+    const { f, time: from } = invocation;
+    if (node !== undefined) {
+      const counts = byNode.get(node) ?? { ok: 0, fail: 0, info: 0 };
+      counts[ending === 'open' ? 'info' : ending]++;
+      byNode.set(node, counts);
+    }
     overall.add(ending, until - from);
     if (!byF.has(f)) byF.set(f, new Tally(exactMax));
     byF.get(f)?.add(ending, until - from);
@@ -52,7 +59,7 @@ function summarize(history: Iterable<Op>, exactMax: number): CheckResult {
     open.set(op.process, op.type === 'invoke' ? op : undefined);
     if (op.type === 'invoke') {
       if (++invoked % CLOSE_EVERY === 0) faults.closeBefore(pruneAndFindOldest(open));
-    } else if (invocation !== undefined) add(invocation, op.time, op.type);
+    } else if (invocation !== undefined) add(invocation, op.time, op.type, op.node);
   }
   for (const invocation of open.values()) {
     if (invocation !== undefined) add(invocation, Infinity, 'open');
@@ -62,6 +69,7 @@ function summarize(history: Iterable<Op>, exactMax: number): CheckResult {
     byF: Object.fromEntries(
       [...byF].sort(([a], [b]) => (a < b ? -1 : 1)).map(([f, tally]) => [f, tally.summarize()]),
     ),
+    ...(byNode.size > 0 && { byNode: Object.fromEntries(byNode) }),
     faults: faults.summarize(),
     outside: outside.summarize(),
   };
