@@ -24,10 +24,17 @@ export function createController(
   const { cluster, monitor, recording, encounters, services, attempts } = live;
   const { system, observer } = run.dependencies;
   const oneByOne = run.spec.runtime === 'sim';
+  // One slow status request must not aim the opening failover at a follower.
+  const withSilentLeader = (survey: Survey): Survey => {
+    const { lastElected: leader } = live.reactions.leadership;
+    const isFirstFault = live.nodes !== null && live.supervisor.firstFaultAt > cluster.clock.now();
+    const isSilent = leader !== null && survey.leader === null && !(leader in survey.roles);
+    return isFirstFault && isSilent ? { ...survey, leader } : survey;
+  };
   const surveyWith = (
     statuses: Statuses,
   ): Survey & Pick<ClusterView, 'traffic' | 'httpCalls' | 'stubs'> => ({
-    ...surveyOf(statuses, monitor),
+    ...withSilentLeader(surveyOf(statuses, monitor)),
     ...(services === null ? {} : { traffic: services.links }),
     ...(attempts && { httpCalls: attempts.calls, stubs: system.stubs ?? [] }),
   });
