@@ -208,7 +208,7 @@ export function exitDetails({ anomaly }: Finding): ExitDetails | null {
   return { node: text(object['node']), time: number(object['time']), lastLines };
 }
 
-/** The node that an anomaly is about, such as a replica that diverged. */
+/** The node that an anomaly is about, such as a replica that did not recover. */
 export function accusedNode({ details }: Anomaly): string | null {
   return text(objectOf(details)?.['node']) || null;
 }
