@@ -32,6 +32,7 @@ import { longForkChecker } from './long-fork.ts';
 import { mutexChecker } from './mutex.ts';
 import { NODE_READS, nodeReadsPromise } from './node-reads.ts';
 import { ownershipChecker } from './ownership.ts';
+import { PANIC, panicPromise } from './panic.ts';
 import { permitsChecker } from './permits.ts';
 import { queueChecker } from './queue.ts';
 import { recoveryChecker } from './recovery.ts';
@@ -60,6 +61,7 @@ export const checkers: readonly ListedChecker[] = [
   jobsChecker,
   { name: 'liveness', promise: livenessPromise },
   { name: AVAILABILITY, promise: availabilityPromise },
+  { name: PANIC, promise: panicPromise },
   { name: RESTART, promise: restartPromise },
   { name: NODE_READS, promise: nodeReadsPromise },
   mutexChecker,

@@ -145,6 +145,13 @@ export interface ClusterDefinition {
   readonly recoverWithin?: string;
   /** Restarts a node that exits by itself, unless its Compose service has a policy other than `no`. */
   readonly restartPolicy?: 'always' | 'on-failure';
+  /** Adjusts which log lines and exits are panics. Each entry is a regular expression. */
+  readonly panics?: {
+    /** A log line that matches is a panic, even if the process keeps running. */
+    readonly patterns?: readonly string[];
+    /** A panic whose line or signal matches is not a violation. */
+    readonly allow?: readonly string[];
+  };
   /** The role of the leader, unless it is `leader`, `primary` or `master` in any letter case. */
   readonly leaderRole?: string;
   /** Set it to `false` if no node replaces a lost leader without an operator. */

@@ -1,7 +1,7 @@
 // The settings of a definition that say how its system must recover.
 
 import { parseDuration } from '../base/duration.ts';
-import { InputError } from '../base/errors.ts';
+import { InputError, messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { RecoverySettings } from '../system/system.ts';
 import type { OwnSystem } from './own.ts';
@@ -18,6 +18,23 @@ export const recoverySchemas: JsonObject = {
   restartPolicy: {
     enum: ['always', 'on-failure'],
     description: 'the restart policy of nodes that have none in a Compose file',
+  },
+  panics: {
+    type: 'object',
+    description: 'which log lines and exits are panics',
+    additionalProperties: false,
+    properties: {
+      patterns: {
+        type: 'array',
+        items: { type: 'string' },
+        description: 'regular expressions: a log line that matches one is a panic',
+      },
+      allow: {
+        type: 'array',
+        items: { type: 'string' },
+        description: 'regular expressions: a panic that matches one is not a violation',
+      },
+    },
   },
   leaderRole: {
     type: 'string',
@@ -38,9 +55,37 @@ export function recoveryOf(own: OwnSystem): RecoverySettings {
   const { application = false, restartPolicy, leaderRole, automaticFailover } = own.definition;
   return {
     ...{ isApplication: application, restartPolicy, leaderRole, automaticFailover },
+    panics: { patterns: patternsOf(own, 'patterns'), allow: patternsOf(own, 'allow') },
     withinMs: durationOf(own, 'recoverWithin'),
     failoverWithinMs: durationOf(own, 'failoverWithin'),
   };
+}
+
+function patternsOf(
+  { definition, placeOfField }: OwnSystem,
+  field: 'patterns' | 'allow',
+): readonly RegExp[] {
+  return (definition.panics?.[field] ?? []).map((source, index) => {
+    const problem = (expected: string, hint: string): InputError => {
+      const place = placeOfField(
+        definition.name,
+        'panics',
+        field,
+        ...(source.match(/(?<!\\)\b[a-z]\w+/i) ?? []),
+      );
+      const message = `${place}: panics.${field}[${index}]: expected ${expected}, got ${JSON.stringify(source)}`;
+      return new InputError({ message, hint });
+    };
+    let pattern: RegExp;
+    try {
+      pattern = new RegExp(source);
+    } catch (error) {
+      throw problem('a regular expression', messageOf(error));
+    }
+    if (field === 'allow' && source === '.*') return pattern;
+    if (!pattern.test('')) return pattern;
+    throw problem('a pattern that does not match the empty string', 'it would match any line');
+  });
 }
 
 function durationOf(

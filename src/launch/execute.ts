@@ -50,6 +50,7 @@ export async function executeRun(
     if (spec.runtime === 'sim') return await simulateAndConfirm(spec, { ...common, registry });
     return await runTest(spec, {
       ...common,
+      keepData: request.keepData ?? false,
       runtime,
       system,
       workload,

@@ -17,6 +17,7 @@ import {
 } from '../run/stored-run.ts';
 import type { Capabilities, Capability, Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
+import { requireDataDirectories } from '../spec/keep-data.ts';
 import { makeSpec, type PlannedRun } from '../spec/make-spec.ts';
 import { planRun } from '../spec/plan-run.ts';
 
@@ -32,6 +33,7 @@ export async function reserveRun(
   runtime: Pick<Runtime, 'name' | 'capabilities'>,
 ): Promise<ReservedRun> {
   const { seed = randomSeed(), out = runDefaults.out } = chosen.request;
+  if (chosen.request.keepData === true) requireDataDirectories(chosen, runtime.name);
   if (runtime.name === 'sim') {
     return { planned: await planRun(chosen, runtime, seed), directory: null };
   }

@@ -6,6 +6,7 @@ import type { Random } from '../base/random.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import type { FaultIntensity } from '../faults/plan/intensity.ts';
 import type { Need, Nemesis } from '../faults/vocabulary/nemesis.ts';
+import type { SaveData } from '../runtime/observation/data-files.ts';
 import type { RecordMessage } from '../runtime/observation/message-trace.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { System } from '../system/system.ts';
@@ -36,6 +37,10 @@ export interface RunDependencies {
    * Needs a folder.
    */
   readonly keepMessages?: boolean;
+  /** Keeps the nodes' data in the run's folder, unless the run is valid. Not in simulation. */
+  readonly keepData?: boolean;
+  /** Set by `runTest` for `keepData`. */
+  readonly saveData?: SaveData | undefined;
   /** Whether nodes are asked what they count and measure; absent: they are. */
   readonly readMetrics?: boolean;
   /** Whether operations are tallied, which no verdict depends on; absent: they are. */

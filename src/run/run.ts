@@ -6,6 +6,7 @@ import { activeSecrets } from '../base/secrets/active.ts';
 import { redactError } from '../base/secrets/redact-json.ts';
 import { requireVariables } from '../system/variables.ts';
 import type { RunDependencies } from './dependencies.ts';
+import { KeptData } from './kept-data.ts';
 import { lossOf } from './live/failures.ts';
 import { placed } from './parts.ts';
 import { secretsOf } from './secrets/known-secrets.ts';
@@ -27,10 +28,17 @@ export async function runTest(spec: RunSpec, dependencies: RunDependencies): Pro
     directory === null
       ? null
       : new Scrubber(secrets, directory, (text) => observer.warning?.(text));
+  const data =
+    dependencies.keepData && directory !== null ? new KeptData(directory, redacting) : null;
   activeSecrets.add(secrets);
   try {
-    return await runStages(await prepareRun(spec, redacting), scrubber);
+    const run = await prepareRun(spec, { ...redacting, saveData: data?.save });
+    const outcome = await runStages(run, scrubber);
+    if (outcome.results.verdict === 'valid') data?.discard();
+    else data?.keep();
+    return outcome;
   } catch (error) {
+    data?.discard();
     redactError(secrets, error);
     throw error;
   } finally {

@@ -24,7 +24,9 @@ import type { ServiceTraffic } from './abilities/traffic.ts';
 import type { CrashModel } from './faults.ts';
 import type { Implementation, NodeKind } from './implementation.ts';
 import type { RecordAssertion } from './observation/assertion-output.ts';
+import type { SaveData } from './observation/data-files.ts';
 import type { RecordMessage } from './observation/message-trace.ts';
+import type { RecordOutput } from './observation/process-output.ts';
 
 // Systems and config files use these two, and do not depend on the abilities.
 export type { Connection } from './abilities/messages.ts';
@@ -110,6 +112,10 @@ export interface ClusterSpec {
   readonly onMessage?: RecordMessage;
   /** Receives the assertion output of nodes and helpers, whether or not logs are kept. */
   readonly onAssertion?: RecordAssertion;
+  /** Receives the log lines and process ends of nodes and helpers, whether or not logs are kept. */
+  readonly onOutput?: RecordOutput | undefined;
+  /** Receives the data of each node and helper while a real cluster stops. */
+  readonly saveData?: SaveData | undefined;
   /** Stops the servers at each call or file operation, from their first start on. */
   readonly gate?: PointGate<NodeExit> | undefined;
   /** Replaced in the nodes' logs. */

@@ -96,6 +96,8 @@ export interface SearchSettings {
 export interface RecordSettings {
   /** Stores every message in `messages.jsonl`. Not available on Docker. */
   readonly messages?: boolean | undefined;
+  /** Keeps the nodes' data directories in `data/` unless the run is valid. Not in simulation. */
+  readonly keepData?: boolean | undefined;
   /** Stores the metrics of the nodes in `metrics.jsonl`. Default: true. */
   readonly metrics?: boolean | undefined;
   /** Proxies each client, to detect requests sent after an indeterminate result. */

@@ -114,6 +114,7 @@ const SETTINGS: {
   jobs: { flag: '--jobs', ...integerFrom(1) },
   bail: { flag: '--bail', ...toggle },
   messages: { flag: '--messages', ...toggle },
+  keepData: { flag: '--keep-data', ...toggle },
   metrics: { flag: '--metrics', ...onByDefault },
   watchClients: { flag: '--watch-clients', ...toggle },
   metricsPort: { flag: '--metrics-port', ...integerFrom(0) },

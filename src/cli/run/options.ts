@@ -317,6 +317,10 @@ export const runOptions = {
     choices: () => switchChoices,
   }),
   messages: flagRow('sim, process: store every message in messages.jsonl', OUTPUT),
+  keepData: flagRow(
+    "docker, process: keep the nodes' data directories unless the run is valid",
+    OUTPUT,
+  ),
   metrics: valueRow<(typeof switchChoices)[number]>({
     group: OUTPUT,
     placeholder: 'on|off',

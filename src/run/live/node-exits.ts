@@ -1,6 +1,7 @@
 // Handles nodes that exit by themselves.
 
 import type { NodeExit } from '../../runtime/types.ts';
+import type { ExitCause } from '../panics/deliberate.ts';
 import type { HandledExit } from '../recovery/crashes.ts';
 import type { RunObserver } from '../types.ts';
 import type { Failures } from './failures.ts';
@@ -18,6 +19,8 @@ export class NodeExits {
   fatal: NodeExit | null = null;
   /** Whether a fault calls for a node's exit. */
   excuses: ((exit: NodeExit) => boolean) | null = null;
+  /** The fault for which a node may exit on purpose now. Unlike `excuses`, it changes nothing. */
+  causeOf: ((node: string) => ExitCause | null) | null = null;
   /** Told of every exit that no fault calls for. */
   onExit: ((exit: NodeExit) => void) | null = null;
   readonly #failures: Failures;

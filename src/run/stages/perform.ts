@@ -1,6 +1,7 @@
 // The second stage of a run: starts the cluster, drives it, and always stops it.
 
 import { hostTimestamp } from '../../base/clock.ts';
+import { hook } from '../../base/hook.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { count } from '../../base/text.ts';
 import { needsOf } from '../../faults/capabilities.ts';
@@ -10,6 +11,7 @@ import type { Cluster, ClusterSpec } from '../../runtime/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { ABORTING } from '../interruption.ts';
 import { asksForLiveness } from '../judge.ts';
+import { hasRuntimeFailed } from '../live/failures.ts';
 import { LiveRun } from '../live-run.ts';
 import { openMessageLog } from '../run-files.ts';
 import { pointLatest } from '../stored-run.ts';
@@ -41,6 +43,7 @@ export async function performRun(run: PreparedRun, use: typeof drive = drive): P
       : signal;
     const cluster = await runtime.start({ ...spec, ...messages.recorder }, starting);
     const live = new LiveRun(run, cluster);
+    watchPanics(run, live);
     try {
       storeTest(run, factsOf(run, cluster), startedAt);
       run.dependencies.onFacts?.(cluster.facts);
@@ -64,6 +67,22 @@ export async function performRun(run: PreparedRun, use: typeof drive = drive): P
     const failure = messages.close();
     if (failure !== null) observer.warning?.(`the message log is incomplete: ${failure}`);
   }
+}
+
+function watchPanics({ panics, points }: PreparedRun, live: LiveRun): void {
+  if (panics === null) return;
+  const { failures, exits } = live;
+  hook(
+    panics,
+    'isSuspended',
+    () => hasRuntimeFailed(failures.doubts) || live.refusals.some(({ isOptional }) => !isOptional),
+  );
+  hook(panics, 'causeOf', (node) => {
+    if (!failures.hasServed) return 'start';
+    const session = points?.session;
+    if (session?.mayExit(node)) return session.hasFileFault(node) ? 'disk-error' : 'start';
+    return exits.causeOf?.(node) ?? null;
+  });
 }
 
 /** Undefined if nothing listens, so that the runtime need not trace messages. */
@@ -109,6 +128,8 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     gate: run.points?.gate,
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,
+    onOutput: run.panics?.record,
+    saveData: dependencies.saveData,
   };
 }
 
@@ -123,6 +144,7 @@ async function stop(run: PreparedRun, live: LiveRun): Promise<void> {
   const early = live.failures.doubts
     .map(({ code }) => code)
     .filter((code) => ABORTING.includes(code));
+  if (run.panics !== null) hook(run.panics, 'isSuspended', () => true);
   const left = await live.stop();
   for (const text of left) run.dependencies.observer.warning?.(text);
   const mark = (doubt: Doubt): Doubt =>

@@ -2,6 +2,7 @@
 
 import type { JsonObject } from '../../base/json.ts';
 import type { ControlGroup } from '../host/with-pressure.ts';
+import type { DataFile } from '../observation/data-files.ts';
 import type { NodeLog } from '../observation/node-log.ts';
 import type { SandboxedNode } from '../sandbox/abilities/processes.ts';
 import type { Sandbox } from './sandbox.ts';
@@ -14,6 +15,8 @@ export interface ClusterNode extends SandboxedNode {
   readonly controlGroup: ControlGroup;
   /** What is worth knowing of it afterwards. */
   readonly facts: JsonObject;
+  /** Kills the node, so that its files do not change while they are read. */
+  dataFiles(): AsyncIterable<DataFile>;
   /** Stops talking to it; its containers are removed and its log is closed elsewhere. */
   close(): void;
 }

@@ -369,6 +369,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     this.#tunnelContainer?.close();
     const nodes = [...this.members.values()];
     await Promise.all(nodes.map((node) => this.#readLastAssertions(node)));
+    await Promise.all(nodes.map((node) => this.#spec.saveData?.(node.id, node.dataFiles())));
     for (const node of nodes) node.close();
     await this.#volumes?.disks.killAll();
     const mounts = (await this.#diskContainer?.stop()) ?? [];

@@ -6,9 +6,11 @@ import { InputError, messageOf } from '../../base/errors.ts';
 import type { MetricValues } from '../../node/types.ts';
 import { withDeadline } from '../host/with-deadline.ts';
 import type { ControlGroup } from '../host/with-pressure.ts';
+import type { DataFile } from '../observation/data-files.ts';
 import { type NodeLog, quoteLog } from '../observation/node-log.ts';
 import type { NodeState } from '../types.ts';
 import { attach } from './attach.ts';
+import { containerDataFiles } from './container-data.ts';
 import { readContainerFile } from './container-file.ts';
 import { containerGroup } from './container-group.ts';
 import { containerMetrics } from './container-metrics.ts';
@@ -132,6 +134,11 @@ export class NodeContainer {
     return call(`reading ${path} of ${this.#id}`, readContainerFile(this.#container, path));
   }
 
+  /** See `containerDataFiles`. */
+  dataFiles(seen: Set<string>): AsyncIterable<DataFile> {
+    return containerDataFiles(this.#container, seen);
+  }
+
   /** Asks it to end, and has the engine kill it after `graceMs`; resolves when it is gone. */
   async terminate(graceMs: number): Promise<void> {
     const life = this.#life;
@@ -215,7 +222,8 @@ export class NodeContainer {
     try {
       const state = await waitForExit(this.#container);
       await withDeadline(this.#outputEnded, LAST_OUTPUT_MS, '').catch(() => undefined);
-      this.#log.write('\n');
+      const isStopping = this.#life?.asked === 'to end';
+      this.#log.reportEnd({ code: state.ExitCode, signal: null, isStopping });
       return {
         code: state.ExitCode,
         looksKilled: state.ExitCode === SIGKILL_EXIT_CODE && !state.OOMKilled,

@@ -15,6 +15,7 @@ import type { Connection } from '../abilities/messages.ts';
 import type { LaunchTable } from '../deployment/launch-table.ts';
 import type { ControlGroup } from '../host/with-pressure.ts';
 import type { MessageIds } from '../links/pending-requests.ts';
+import type { DataFile } from '../observation/data-files.ts';
 import type { NodeLog } from '../observation/node-log.ts';
 import { wallMsOf } from '../sandbox/tunnel/tunnel.ts';
 import type { NodeState } from '../types.ts';
@@ -184,6 +185,11 @@ export class ProgramNode implements ClusterNode {
 
   readStored(name: string): Promise<string | null> {
     return this.#container.readFile(`${STORAGE_PATH}/${name}`);
+  }
+
+  async *dataFiles(): AsyncIterable<DataFile> {
+    await this.kill();
+    yield* this.#container.dataFiles(new Set());
   }
 
   /** Stops talking to it; its containers are removed and its log is closed elsewhere. */

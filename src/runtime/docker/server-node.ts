@@ -19,6 +19,7 @@ import type { ControlGroup } from '../host/with-pressure.ts';
 import type { Dependency, ServerNode as ServerDescription } from '../implementation.ts';
 import type { StartingService } from '../lifecycle/startup.ts';
 import { reportRedirection } from '../observation/assertion-output.ts';
+import type { DataFile } from '../observation/data-files.ts';
 import type { NodeLog } from '../observation/node-log.ts';
 import type { ClusterSpec, NodeState } from '../types.ts';
 import type { ClusterNode } from './cluster-node.ts';
@@ -318,6 +319,12 @@ export class ServerNode implements ClusterNode, StartingService {
   /** Of its first process. */
   async metrics(): Promise<MetricValues | null> {
     return (await this.#containers[0]?.metrics(this.sandbox.container)) ?? null;
+  }
+
+  async *dataFiles(): AsyncIterable<DataFile> {
+    await this.kill();
+    const seen = new Set<string>();
+    for (const container of this.#containers) yield* container.dataFiles(seen);
   }
 
   close(): void {

@@ -12,6 +12,7 @@ import { clip } from '../../base/text.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import { findErrorLine } from '../lifecycle/error-line.ts';
 import { type ReportAssertion, scanLogLine } from './assertion-output.ts';
+import type { ProcessEnd, ProcessOutput } from './process-output.ts';
 
 /** Longest line that is kept; the rest of it is cut off. UTF-16 units. */
 const TEXT_LENGTH_MAX = 64 * 1024;
@@ -29,6 +30,8 @@ export interface NodeLog {
   write(chunk: string): void;
   /** Passes on assertion output that does not come through the log. */
   readonly reportAssertion: ReportAssertion;
+  /** Reports the end of a process, after its last output. */
+  reportEnd(end: ProcessEnd): void;
   /** Adds a line of the harness's own. */
   note(event: string, text: string): void;
   /** Forgets the recent lines, so that an earlier incarnation cannot explain the next exit. */
@@ -54,6 +57,7 @@ export function openNodeLog(
   onLine: (what: string) => void = () => undefined,
   reportAssertion: ReportAssertion = () => undefined,
   secrets?: Secrets,
+  onOutput?: (output: ProcessOutput) => void,
 ): NodeLog {
   mkdirSync(dirname(path), { recursive: true });
   const file = openLineFile(path);
@@ -73,16 +77,22 @@ export function openNodeLog(
     const isAssertion = scanLogLine(whole, reportAssertion);
     if (!isAssertion || assertionsLength < ASSERTIONS_LENGTH_MAX) put({ time: now(), ...line });
     if (isAssertion) assertionsLength += whole.length;
+    onOutput?.({ kind: 'line', text: whole });
     onLine(what);
   };
   const splitter = createLineSplitter(add, (start) => scanLogLine(start, reportAssertion));
   return {
     write: splitter,
     reportAssertion,
+    reportEnd(end) {
+      splitter('\n');
+      onOutput?.({ kind: 'end', ...end });
+    },
     note: (event, text) => put({ time: now(), event, text }),
     beginIncarnation() {
       splitter('\n');
       recent = new RecentLines();
+      onOutput?.({ kind: 'start' });
     },
     lastLine: () => recent.lastLine(),
     lastLines: () => recent.lastLines(),

@@ -79,6 +79,7 @@ export class Child {
       child.on('close', (code, signal) => {
         this.#ended = true;
         this.#signal('SIGKILL');
+        log.reportEnd({ code, signal, isStopping: this.#isLeaving });
         const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
         events.exit(
           this.#killed || this.#isLeaving,

@@ -17,6 +17,7 @@ import type { Processes } from '../abilities/processes.ts';
 import { initialNodes, LaunchTable } from '../deployment/launch-table.ts';
 import { Listeners } from '../lifecycle/listeners.ts';
 import { ClientLinks } from '../links/client-links.ts';
+import { localDataFiles } from '../observation/data-files.ts';
 import { MessageTrace } from '../observation/message-trace.ts';
 import { NodeEvents } from '../observation/node-events.ts';
 import { openNodeLog } from '../observation/node-log.ts';
@@ -106,6 +107,7 @@ export class ProcessCluster implements Cluster {
       (what) => this.#events.happened(id, 'logs', what),
       (output) => this.#spec.onAssertion?.(id, this.clock.now(), output),
       this.#spec.secrets,
+      (output) => this.#spec.onOutput?.(id, this.clock.now(), output),
     );
     const storage = join(this.#spec.directory, 'storage');
     return new PipedNode(id, log, new LocalAssertions(storage, log.reportAssertion));
@@ -151,6 +153,8 @@ export class ProcessCluster implements Cluster {
     };
     await Promise.all(this.nodes.map((id) => attempt(id, () => this.processes.kill(id))));
     for (const node of this.#nodes.values()) {
+      const storage = join(this.#spec.directory, 'storage', node.id);
+      await this.#spec.saveData?.(node.id, localDataFiles(storage));
       node.assertions.close();
       const failure = node.log.close();
       if (failure !== null) left.push(`log of ${node.id} is incomplete: ${failure}`);

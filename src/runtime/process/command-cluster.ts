@@ -189,6 +189,8 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     await attempt(withDeadline(this.control.settled(), LAST_RESTART_MS, 'a restart'));
     await attempt(this.#clients?.close());
     await this.#storage?.disks.killAll();
+    const { saveData } = this.#parts.spec;
+    await Promise.all([...this.members].map(([id, node]) => saveData?.(id, node.dataFiles())));
     await attempt(this.#storage?.disk.release());
     await Promise.all([...this.members.values()].map((node) => attempt(node.release())));
     await attempt(this.#network?.release());

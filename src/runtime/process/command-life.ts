@@ -116,12 +116,16 @@ export class CommandLife {
       hasEnded = true;
       this.#running.delete(name);
       if (isMain) this.#isOver = true;
-      if (this.#isAsked || started.isAsked) return;
-      // Its last words may still be on their way; what it has left behind may go on talking.
+      const { exitCode: code, signalCode: signal } = child;
+      const isStopping = this.#isAsked || started.isAsked;
+      if (isStopping && (code === 0 || signal === 'SIGKILL')) return;
+      // Its last output may still be in the pipes, which its children can keep open.
       await withDeadline(silent, LAST_WORDS_MS, '').catch(() => undefined);
+      log.reportEnd({ code, signal, isStopping });
+      if (isStopping) return;
       this.#parts.onExit(
         `${isMain ? '' : `${description.name} `}${how}; ${quoteLog(log)}`,
-        child.exitCode ?? undefined,
+        code ?? undefined,
       );
     });
     while (!hasEnded && networkOf(Number(child.pid)) !== local.network) await sleep(clock, 1);

@@ -13,6 +13,7 @@ import type { DeployedNode, Deployment } from '../deployment/deployment.ts';
 import { firstLaunch, type LaunchSpec, type LaunchTable } from '../deployment/launch-table.ts';
 import { fingerprintOf, programDigest } from '../deployment/server-versions.ts';
 import type { ServerNode } from '../implementation.ts';
+import type { DataFile } from '../observation/data-files.ts';
 import type { NodeLog } from '../observation/node-log.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
@@ -203,6 +204,12 @@ export class CommandNode {
     if (main === undefined) return down;
     const status = all.every(({ isStopped }) => isStopped) ? 'paused' : 'running';
     return { status, life: `${main.pid}/${main.start}` };
+  }
+
+  /** Kills the node, so that its files do not change while they are read. */
+  async *dataFiles(): AsyncIterable<DataFile> {
+    await this.kill();
+    yield* this.#folder.files();
   }
 
   /** Ends all that runs in it, and removes its folder. */

@@ -6,6 +6,7 @@ import type { NodeId } from '../../node/types.ts';
 import { cannotMount } from '../disk/capabilities.ts';
 import type { ServerDisks } from '../disk/server-disks.ts';
 import type { ServerProcess } from '../implementation.ts';
+import { type DataFile, localDataFiles } from '../observation/data-files.ts';
 import { type Account, findAccount, giveTo } from './account.ts';
 import { type LocalDisk, MOUNT_REMEDY } from './local-disk.ts';
 
@@ -29,6 +30,10 @@ export class NodeFolder {
   /** The path for `data(name)`. */
   pathOf(name: string): string {
     return join(this.#root, join('/', name));
+  }
+
+  files(): AsyncIterable<DataFile> {
+    return localDataFiles(this.#storage?.disk.reach(this.#root) ?? this.#root);
   }
 
   /** Creates the directories, and writes the files of the processes. */

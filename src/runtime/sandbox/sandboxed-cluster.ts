@@ -41,6 +41,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   protected startup: Startup | null = null;
   readonly #directory: string;
   readonly #onAssertion: ClusterSpec['onAssertion'];
+  readonly #onOutput: ClusterSpec['onOutput'];
   readonly #secrets: ClusterSpec['secrets'];
   readonly #logs = new Map<NodeId, NodeLog>();
   readonly #exits = new Listeners<NodeExit>();
@@ -49,11 +50,13 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   #stopped: Promise<readonly string[]> | null = null;
 
   constructor(
-    spec: LaunchSpec & Pick<ClusterSpec, 'directory' | 'onAssertion' | 'secrets' | 'gate'>,
+    spec: LaunchSpec &
+      Pick<ClusterSpec, 'directory' | 'onAssertion' | 'onOutput' | 'secrets' | 'gate'>,
   ) {
     this.nodes = spec.nodes;
     this.#directory = spec.directory;
     this.#onAssertion = spec.onAssertion;
+    this.#onOutput = spec.onOutput;
     this.#secrets = spec.secrets;
     this.launchTable = new LaunchTable(spec, (id) => this.nodeState(id));
     this.launches = this.launchTable.ability;
@@ -85,6 +88,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
       (what) => this.events.happened(id, 'logs', what),
       (output) => this.#onAssertion?.(id, this.clock.now(), output),
       this.#secrets,
+      (output) => this.#onOutput?.(id, this.clock.now(), output),
     );
     this.#logs.set(id, log);
     return log;

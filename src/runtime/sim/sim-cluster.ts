@@ -203,7 +203,7 @@ export class SimCluster implements Cluster {
 
 export function createWorld(
   scheduler: Scheduler,
-  { onMessage, onAssertion, inspect, implementation }: ClusterSpec,
+  { onMessage, onAssertion, onOutput, inspect, implementation }: ClusterSpec,
   { profile = DEFAULT_SIM_PROFILE, fates = [], measures = true }: SimOptions,
   logs: SimLogs | null,
 ): World {
@@ -215,6 +215,7 @@ export function createWorld(
     onMessage: onMessage ?? null,
     inspect: inspect ?? null,
     onAssertion,
+    onOutput,
     writeLog:
       logs === null ? null : (node, event, fields) => logs.add(scheduler.now, node, event, fields),
     measures,

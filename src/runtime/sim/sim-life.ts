@@ -268,6 +268,7 @@ export class SimLife implements GuardedNode, Life {
       log: (event, fields) => {
         this.metrics.countEvent(event);
         if (fields?.['antithesis_assert'] !== undefined && !this.ended) this.#assert(fields);
+        if (world.onOutput !== undefined && !this.ended) this.#output({ event, ...fields });
         if (!this.ended && world.events.isWatched) world.events.happened(this.id, 'logs', event);
         if (world.writeLog === null || !this.#acts('log')) return;
         this.#log(event, fields ?? {});
@@ -279,6 +280,12 @@ export class SimLife implements GuardedNode, Life {
     const { onAssertion, scheduler } = this.#parts.world;
     const line = assertionLine(JSON.stringify(fields));
     asHarness(() => onAssertion?.(this.id, scheduler.now, line));
+  }
+
+  #output(line: Readonly<Record<string, Json>>): void {
+    const { onOutput, scheduler } = this.#parts.world;
+    const text = JSON.stringify(line);
+    asHarness(() => onOutput?.(this.id, scheduler.now, { kind: 'line', text }));
   }
 
   #log(event: string, fields: Readonly<Record<string, Json>>): void {

@@ -193,6 +193,14 @@ export class SimNode {
     const isRefusedSync =
       this.#parts.world.scheduler.now - this.#refusedAtNs <= REACTION_NS ||
       [cause, ...causesOf(cause)].some((error) => error instanceof StorageError);
+    if (cause instanceof Error) {
+      // As the node host reports a crash in the other runtimes.
+      const { onOutput, scheduler } = this.#parts.world;
+      const text = JSON.stringify({ event: 'crash', error: cause.message, stack });
+      const disk = isDamaged ? 'damage' : isRefusedSync ? 'disk-error' : undefined;
+      onOutput?.(this.id, scheduler.now, { kind: 'line', text });
+      onOutput?.(this.id, scheduler.now, { kind: 'end', code: 1, signal: null, disk });
+    }
     this.#parts.exited({
       node: this.id,
       reason,

@@ -6,6 +6,7 @@ import type { InspectedNode } from '../../system/invariant.ts';
 import type { RecordAssertion } from '../observation/assertion-output.ts';
 import type { Held, MessageFate, RecordMessage } from '../observation/message-trace.ts';
 import type { NodeEvents } from '../observation/node-events.ts';
+import type { RecordOutput } from '../observation/process-output.ts';
 import type { MessageHolder } from './hold/types.ts';
 import { asHarness } from './host-guard.ts';
 import type { SimProfile } from './profile.ts';
@@ -24,6 +25,7 @@ export interface World {
     | ((node: NodeId, event: string, fields: Readonly<Record<string, Json>>) => void)
     | null;
   readonly onAssertion?: RecordAssertion | undefined;
+  readonly onOutput?: RecordOutput | undefined;
   /** Whether hosts time answers and syncs. */
   readonly measures: boolean;
   /** Whether a node may pass a client's request on to another node, which then replies. */

@@ -17,7 +17,7 @@ export function startClientProcess(
   options: NodeOptions,
   { world, random, network, disks, refusals, fail }: MachineParts,
 ): RunningProcess<NodeProcess> {
-  const log = new ProcessLog(CLIENTS, world, false);
+  const log = new ProcessLog(CLIENTS, { ...world, onOutput: undefined }, false);
   return new RunningProcess(
     {
       scheduler: world.scheduler,

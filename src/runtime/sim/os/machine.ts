@@ -210,17 +210,18 @@ export class Machine {
     this.#running.delete(name);
     const isMain = name === this.described.processes[0]?.name;
     const reason = log.describeExit(isMain ? how : `${name}: ${how}`);
-    if (this.#stopping !== null) {
+    const isDamaged = this.#parts.disks.isDamaged(this.id);
+    const isStopping = this.#stopping !== null;
+    const { code } = log.reportEnd(how, { isStopping, disk: isDamaged ? 'damage' : undefined });
+    if (isStopping) {
       if (this.#running.size === 0) this.kill(`${this.id} was stopped`);
       return;
     }
     this.kill(reason);
-    const isDamaged = this.#parts.disks.isDamaged(this.id);
     const exit = { node: this.id, reason, lastLines: log.recent.lastLines() };
-    const [, code] = /^exit code (\d+)/.exec(how) ?? [];
     this.#parts.exited({
       ...exit,
-      ...(code !== undefined && { code: Number(code) }),
+      ...(code !== null && { code }),
       ...(isDamaged && { isDamaged }),
     });
   }

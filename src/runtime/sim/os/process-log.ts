@@ -8,19 +8,26 @@ import {
   scanLogLine,
 } from '../../observation/assertion-output.ts';
 import { RecentLines } from '../../observation/node-log.ts';
+import type { ProcessEnd, ProcessOutput } from '../../observation/process-output.ts';
 import type { World } from '../world.ts';
 import type { OutputStream } from './types.ts';
 
 export class ProcessLog {
   readonly recent = new RecentLines();
+  readonly #report: (output: ProcessOutput) => void;
   readonly #streams: Record<OutputStream, (text: string) => void>;
 
   /** `isTarget` is false for clients and helpers, whose lines must not trigger faults. */
-  constructor(node: NodeId, { writeLog, events, onAssertion, scheduler }: World, isTarget = true) {
+  constructor(node: NodeId, world: World, isTarget = true) {
+    const { writeLog, events, onAssertion, onOutput, scheduler } = world;
+    const record = (output: ProcessOutput): void => onOutput?.(node, scheduler.now, output);
+    this.#report = record;
+    this.#report({ kind: 'start' });
     const report: ReportAssertion = (output) => onAssertion?.(node, scheduler.now, output);
     const scan = (text: string): boolean => scanLogLine(text, report);
     const add = (text: string): void => {
       scan(text);
+      this.#report({ kind: 'line', text });
       const { line, what } = this.recent.add(text);
       writeLog?.(node, line.event, line);
       if (isTarget && events.isWatched) events.happened(node, 'logs', what);
@@ -39,5 +46,13 @@ export class ProcessLog {
     for (const write of Object.values(this.#streams)) write('\n');
     const last = this.recent.lastLine();
     return last === '' ? reason : `${reason}: ${last}`;
+  }
+
+  /** Call it after `describeExit`. `how` is the argument of `ProcessContext.exited`. */
+  reportEnd(how: string, about: Pick<ProcessEnd, 'isStopping' | 'disk'>): ProcessEnd {
+    const [, code, signal = null] = /^(?:exit code (\d+)|signal (\w+))/.exec(how) ?? [];
+    const end = { code: code === undefined ? null : Number(code), signal, ...about };
+    this.#report({ kind: 'end', ...end });
+    return end;
   }
 }

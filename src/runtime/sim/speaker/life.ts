@@ -74,6 +74,7 @@ export class SpeakerLife implements Life {
         stream === 'stdout' ? stdout(text) : this.#log.output(stream, text),
       exited: (reason) => {
         const described = this.#log.describeExit(reason);
+        this.#log.reportEnd(reason, { isStopping: this.#isLeaving });
         if (this.#isLeaving) this.#stop();
         else failed(this, described);
       },

@@ -1,0 +1,45 @@
+// Separates deliberate exits from panics. Many servers stop on purpose by aborting or panicking.
+
+import type { PanicReport } from './report.ts';
+
+/** The circumstance in which a node may give up. */
+export type ExitCause = 'damage' | 'disk-error' | 'membership' | 'start';
+
+const DISK_ERROR =
+  /\b(EIO|ENOSPC|EDQUOT|EROFS)\b|input\/output error|\bi\/o error|no space left|disk (is full|quota exceeded)|read-only file system/i;
+const CORRUPTION = /corrupt|checksum|\bcrc/i;
+const OUT_OF_MEMORY =
+  /out[ -]of[ -]memory|cannot allocate memory|bad_alloc|memory allocation of \d+ bytes failed/i;
+const LEFT_CLUSTER =
+  /\b(lost|no|loss of) (the |its )?(quorum|leadership|lease)\b|\b(quorum|leadership|lease|leader ?election) (was |is )?lost\b|removed from (the )?cluster/i;
+const CONNECTION_ERROR =
+  /\bE(CONN[A-Z]+|PIPE|TIMEDOUT|NOTFOUND|AI_AGAIN|(HOST|NET)UNREACH)\b|conn(ection)? ?(was |is )?(refused|reset|closed|aborted|lost|terminated|not open)|(bad|invalid|terminating|closed network|closed the) connection|(to|not) connect\b|\b(dial|read|write) tcp|broken ?pipe|timed ?out|\btimeout\b|deadline exceeded|EOF\b|no such host|failed to lookup|no route to host|(host|network) ?(is )?unreachable|code = Unavailable|kind: Closed|database system is |\bLOADING Redis/i;
+
+export function isDeliberate(
+  { text, nature, context = [] }: PanicReport,
+  cause: ExitCause | null,
+  isApplication: boolean,
+): boolean {
+  const says = (pattern: RegExp): boolean => [text, ...context].some((line) => pattern.test(line));
+  // Damaged data can crash a server in any way, for example through a mapped file.
+  if (cause === 'damage' || says(OUT_OF_MEMORY)) return true;
+  // As the first process of a container, a program that calls abort() dies of SIGSEGV.
+  if (says(DISK_ERROR) || context.some((line) => LEFT_CLUSTER.test(line))) return true;
+  switch (nature) {
+    case 'defect':
+      return false;
+    case 'exception':
+      // The recovery check covers the uncaught exceptions of an application.
+      return isApplication || cause === 'start';
+    case 'assertion':
+      return cause === 'disk-error' || cause === 'start';
+    case 'abort':
+      return cause !== null || says(LEFT_CLUSTER) || (isApplication && says(CONNECTION_ERROR));
+  }
+}
+
+/** Whether a line that matches a declared pattern only reports an injected disk fault. */
+export function reportsDiskFault(line: string, cause: ExitCause | null): boolean {
+  if (cause === 'damage' && CORRUPTION.test(line)) return true;
+  return (cause === 'damage' || cause === 'disk-error') && DISK_ERROR.test(line);
+}

@@ -1,0 +1,132 @@
+// Collects the panics of a user's system or a suite from its logs and exits (docs/assertions.md).
+
+import { stripVTControlCharacters } from 'node:util';
+import type { CheckResult } from '../../../checkers/checker.ts';
+import { checkPanics, type Panic, panicKind } from '../../../checkers/panic.ts';
+import { redactRecord } from '../../base/secrets/redact-json.ts';
+import type { Secrets } from '../../base/secrets/secrets.ts';
+import { clip } from '../../base/text.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { ProcessEnd, RecordOutput } from '../../runtime/observation/process-output.ts';
+import type { RecoverySettings } from '../../system/system.ts';
+import { type ExitCause, isDeliberate, reportsDiskFault } from './deliberate.ts';
+import { fatalSignalOf, findLoggedPanic, findPanicAtEnd, mayEndReport } from './recognise.ts';
+import type { PanicReport } from './report.ts';
+
+const LINES_KEPT = 2_000;
+const LINE_LENGTH_MAX = 2_000;
+const PANICS_MAX = 100;
+const SHOWN_LINES = 10;
+/** Older lines do not explain an exit. Writing a crash report or a core dump takes time. */
+const RECENT_NS = 30e9;
+const FRESH_NS = 2e9;
+/** Go may dump thousands of goroutines, which must not displace the panic's line. */
+const GO_TRACE = /^(goroutine \d|created by |\t\S+\.(go|s):\d|[^\s(]+\(.*\)$)/;
+const GO_TRACE_LINES_MAX = 200;
+
+interface Log {
+  readonly lines: { readonly time: number; readonly text: string }[];
+  goTraceLines: number;
+}
+
+export class PanicWatch {
+  /** Set once the cluster has started. */
+  causeOf: (node: NodeId) => ExitCause | null = () => 'start';
+  /** Whether the run itself may be causing crashes, as when it stops the cluster. */
+  isSuspended: () => boolean = () => false;
+  readonly #settings: RecoverySettings;
+  readonly #logs = new Map<NodeId, Log>();
+  /** The first of each kind. */
+  readonly #panics = new Map<string, Panic>();
+
+  constructor(settings: RecoverySettings) {
+    this.#settings = settings;
+  }
+
+  readonly record: RecordOutput = (node, time, output) => {
+    if (output.kind === 'line') return this.#addLine(node, time, output.text);
+    if (output.kind === 'end') this.#checkEnd(node, time, output);
+    this.#logs.delete(node);
+  };
+
+  /** Secrets are replaced first: after normalising a line, they could no longer be found. */
+  result(secrets?: Secrets): CheckResult | null {
+    return checkPanics(redactRecord(secrets, [...this.#panics.values()]));
+  }
+
+  #addLine(node: NodeId, time: number, raw: string): void {
+    const whole = stripVTControlCharacters(raw).trimEnd();
+    if (whole === '') return;
+    // The stack trace of a hosted node is one line of JSON, which must stay whole.
+    const isCrash = whole.length < 10 * LINE_LENGTH_MAX && whole.includes('"event":"crash"');
+    const text = isCrash ? whole : shortened(whole);
+    const log = this.#logs.get(node) ?? { lines: [], goTraceLines: 0 };
+    this.#logs.set(node, log);
+    log.goTraceLines = GO_TRACE.test(text) ? log.goTraceLines + 1 : 0;
+    if (log.goTraceLines <= GO_TRACE_LINES_MAX) log.lines.push({ time, text });
+    if (log.lines.length > LINES_KEPT) log.lines.shift();
+    if (this.#isDeclared(node, whole)) {
+      const lastLines = log.lines.slice(-SHOWN_LINES).map((line) => line.text);
+      this.#add({ node, time, text, how: 'logged', lastLines });
+    }
+    if (!mayEndReport(text)) return;
+    const report = findLoggedPanic(this.#recent(node, time));
+    if (report === null) return;
+    this.#check({ node, time, how: 'logged' }, report, this.causeOf(node));
+    // This report must not explain the next crash.
+    this.#logs.delete(node);
+  }
+
+  #isDeclared(node: NodeId, line: string): boolean {
+    if (!this.#settings.panics?.patterns.some((pattern) => pattern.test(line))) return false;
+    return !this.#isAllowed(line) && !reportsDiskFault(line, this.causeOf(node));
+  }
+
+  #checkEnd(node: NodeId, time: number, end: ProcessEnd): void {
+    const isFresh = time - (this.#logs.get(node)?.lines.at(-1)?.time ?? 0) <= FRESH_NS;
+    const report = findPanicAtEnd(this.#recent(node, time), end, isFresh);
+    if (report === null) return;
+    const how = fatalSignalOf(end) ?? `exit code ${end.code}`;
+    const cause = this.causeOf(node);
+    this.#check(
+      { node, time, how },
+      isFresh ? report : { ...report, context: [] },
+      cause === 'damage' ? cause : (end.disk ?? cause),
+    );
+  }
+
+  #check(
+    event: Pick<Panic, 'node' | 'time' | 'how'>,
+    report: PanicReport,
+    cause: ExitCause | null,
+  ): void {
+    if (isDeliberate(report, cause, this.#settings.isApplication)) return;
+    const { text, index, context = [] } = report;
+    const lines = this.#recent(event.node, event.time);
+    const described = [text, lines[index] ?? text, event.how, ...context];
+    if (described.some((line) => this.#isAllowed(line))) return;
+    const lastLines = lines.slice(0, index + SHOWN_LINES).slice(-SHOWN_LINES);
+    this.#add({ ...event, text, lastLines });
+  }
+
+  #isAllowed(line: string): boolean {
+    return this.#settings.panics?.allow.some((pattern) => pattern.test(line)) ?? false;
+  }
+
+  #recent(node: NodeId, now: number): readonly string[] {
+    const lines = this.#logs.get(node)?.lines ?? [];
+    return lines.filter(({ time }) => now - time <= RECENT_NS).map(({ text }) => text);
+  }
+
+  #add(panic: Panic): void {
+    if (this.#panics.size >= PANICS_MAX || this.isSuspended()) return;
+    const kind = panicKind(panic.text);
+    if (!this.#panics.has(kind)) this.#panics.set(kind, panic);
+  }
+}
+
+/** A slice would keep the whole of a huge line in memory. */
+function shortened(line: string): string {
+  if (line.length <= LINE_LENGTH_MAX) return line;
+  return Buffer.from(clip(line, LINE_LENGTH_MAX)).toString();
+}

@@ -1,0 +1,40 @@
+// Reads the writable volumes of a node's stopped containers.
+
+import { posix } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import type Docker from 'dockerode';
+import { extract } from 'tar-stream';
+import { ASSERTION_DIRECTORY } from '../observation/assertion-output.ts';
+import type { DataFile } from '../observation/data-files.ts';
+import { call } from './engine.ts';
+
+/** Files keep their paths in the container. Skips the mount points in `seen`, and adds its own. */
+export async function* containerDataFiles(
+  container: Docker.Container,
+  seen: Set<string>,
+): AsyncIterable<DataFile> {
+  const { Mounts: mounts } = await call('listing volumes', container.inspect());
+  for (const { Destination: path, RW: isWritable } of mounts) {
+    if (!isWritable || path === ASSERTION_DIRECTORY || seen.has(path)) continue;
+    seen.add(path);
+    yield* filesAt(container, path);
+  }
+}
+
+async function* filesAt(container: Docker.Container, root: string): AsyncIterable<DataFile> {
+  const archive = await call(`reading ${root}`, container.getArchive({ path: root }));
+  const entries = extract();
+  const hardLinks: string[] = [];
+  // The loop reports a failure of either stream.
+  pipeline(archive, entries).catch(() => undefined);
+  for await (const entry of entries) {
+    const { name, type } = entry.header;
+    const path = posix.join(posix.dirname(root), name);
+    if (type === 'file') yield { path, content: entry as AsyncIterable<Buffer> };
+    else entry.resume();
+    if (type === 'directory') yield { path, content: null };
+    if (type === 'link') hardLinks.push(path);
+  }
+  // In an archive of its own, a hard link is a regular file.
+  for (const path of hardLinks) yield* filesAt(container, path);
+}
