@@ -38,7 +38,7 @@ export interface OwnSystem {
   /** Where an error was thrown in the user's files: `ordeal.config.ts:12:3`; null: not there. */
   readonly placeOf: (error: unknown) => string | null;
   /** Where the definition speaks of something: `ordeal.config.ts:12`. */
-  readonly placeOfField: (field: string) => string;
+  readonly placeOfField: (...path: string[]) => string;
 }
 
 /** The part of a system that follows from its `node`. */

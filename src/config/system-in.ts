@@ -17,7 +17,7 @@ import { withProgramPaths } from './node-programs.ts';
 import { type NodeShape, nodeCount, type OwnNodes, type OwnSystem, settled } from './own.ts';
 import { describeNode } from './own-node.ts';
 import { systemOf } from './own-system.ts';
-import { type FoundFile, placeIn, placeOfField } from './place-in.ts';
+import { type FoundFile, placeIn, placeOfField, placeOfPath } from './place-in.ts';
 import { withStubs } from './stubs/with-stubs.ts';
 
 /** Calls a definition's `node` function, and checks its result. */
@@ -45,7 +45,7 @@ export function systemIn(
     missingPackages: missingPackages(definition, path),
     ...withStubs(file, definition, nodesOf(file, definition, checkNode)),
     placeOf: (error) => placeIn(path, error),
-    placeOfField: (field) => placeOfField(path, text, field),
+    placeOfField: (...fields) => placeOfPath({ path, text }, fields),
   };
   checkMaintenance(file, own);
   return systemOf(own);

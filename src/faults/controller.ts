@@ -253,6 +253,14 @@ export class FaultController {
     return this.#parts.disturbance.undamaged();
   }
 
+  /** The fault for which a node may exit on purpose now. */
+  exitCause(node: NodeId): 'damage' | 'disk-error' | 'membership' | null {
+    if (this.#parts.disturbance.mayCrash(node)) {
+      return this.undamaged().includes(node) ? 'disk-error' : 'damage';
+    }
+    return this.#procedures.mayExit(node) ? 'membership' : null;
+  }
+
   /**
    * Whether a node's exit is due to a disk fault or a membership change. If so, it is started again
    * after a while.

@@ -4,6 +4,7 @@ import { AVAILABILITY, checkAvailability } from '../../checkers/availability.ts'
 import type { CheckBudget, Checker, CheckResult } from '../../checkers/checker.ts';
 import { judgeLiveness } from '../../checkers/liveness.ts';
 import { NODE_READS } from '../../checkers/node-reads.ts';
+import { PANIC } from '../../checkers/panic.ts';
 import { isProven } from '../../checkers/proven-anomalies.ts';
 import { RECOVERY, recoveryChecker } from '../../checkers/recovery.ts';
 import { RESTART } from '../../checkers/restart.ts';
@@ -36,7 +37,7 @@ import {
  * The results that only a live run can produce. Causes are listed before the workload's results: a
  * node that cannot start explains any lack of progress.
  */
-const CAUSES = [RESTART, RECOVERY] as const;
+const CAUSES = [PANIC, RESTART, RECOVERY] as const;
 const OTHERS = [NODE_READS, INSIDE] as const;
 
 type LiveName = (typeof CAUSES | typeof OTHERS)[number];

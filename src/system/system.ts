@@ -310,6 +310,8 @@ export interface RecoverySettings {
   readonly withinMs?: number | undefined;
   /** The restart policy of the nodes that have none of their own. */
   readonly restartPolicy?: 'always' | 'on-failure' | undefined;
+  /** The log lines that are panics, and the panics that are not violations. */
+  readonly panics?: Readonly<Record<'patterns' | 'allow', readonly RegExp[]>>;
   /** The role of the leader, if it has none of the usual names. */
   readonly leaderRole?: string | undefined;
   /** False if no node replaces a lost leader without an operator. */

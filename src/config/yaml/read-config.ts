@@ -234,6 +234,7 @@ interface YamlSystem {
   readonly automaticFailover?: boolean;
   readonly failoverWithin?: string;
   readonly disks?: DisksDefinition;
+  readonly panics?: SystemDefinition['panics'];
   readonly stubs?: SystemDefinition['stubs'];
   readonly progress?: 'majority' | 'all';
   readonly metrics?: { readonly port: YamlPort; readonly path?: string; readonly only?: string[] };
@@ -271,6 +272,7 @@ function definitionOf(
     ...(automaticFailover === undefined ? {} : { automaticFailover }),
     ...(failoverWithin === undefined ? {} : { failoverWithin }),
     ...(disks === undefined ? {} : { disks }),
+    ...(system.panics === undefined ? {} : { panics: system.panics }),
     ...(system.stubs === undefined ? {} : { stubs: system.stubs }),
     ...(nemesis === undefined ? {} : { usualNemeses: nemesis }),
     ...(metrics === undefined ? {} : { metrics: { ...metrics, port: portOf(metrics.port) } }),

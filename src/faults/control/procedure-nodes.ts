@@ -69,6 +69,10 @@ export class ProcedureNodes implements NodeControl {
     return this.#parts.disturbance.areGone([node]);
   }
 
+  mayExit(node: NodeId): boolean {
+    return this.#mayExit.get(node) === true;
+  }
+
   /** Takes every exit that no disk fault explains. */
   excuses(exit: NodeExit): boolean {
     const { node, reason, lastLines } = exit;

@@ -74,6 +74,10 @@ export class Procedures {
     return this.#parts.roster.hasLeft(exit.node) || (this.#nodes?.excuses(exit) ?? false);
   }
 
+  mayExit(node: string): boolean {
+    return this.#parts.roster.hasLeft(node) || (this.#nodes?.mayExit(node) ?? false);
+  }
+
   async #work(): Promise<void> {
     for (let next = this.#next(); next !== undefined; next = this.#next()) {
       try {

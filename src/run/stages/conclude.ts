@@ -2,6 +2,7 @@
 
 import type { CheckBudget, CheckResult } from '../../../checkers/checker.ts';
 import { NODE_READS } from '../../../checkers/node-reads.ts';
+import { PANIC } from '../../../checkers/panic.ts';
 import { RECOVERY } from '../../../checkers/recovery.ts';
 import { RESTART } from '../../../checkers/restart.ts';
 import { hostMonotonicMs } from '../../base/clock.ts';
@@ -84,6 +85,9 @@ function judgedRun(run: PreparedRun, live: LiveRun | null): JudgedRun {
     operations: workload.operations,
     plan,
     live: {
+      [PANIC]: live?.failures.hasServed
+        ? (run.panics?.result(run.dependencies.secrets) ?? null)
+        : null,
       [RESTART]: restartOf(run),
       [RECOVERY]: run.recovery,
       [NODE_READS]: run.nodeReads ?? null,

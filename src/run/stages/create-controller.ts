@@ -88,6 +88,7 @@ export function createController(
     oneByOne,
     store: recording.storeFault,
   });
+  hook(live.exits, 'causeOf', (node) => faults.exitCause(node));
   hook(live.exits, 'excuses', (exit) => faults.excuses(exit));
   live.signals.watch.addEventListener('abort', () => faults.stopReviving(), { once: true });
   hook(live.supervisor, 'restart', (node) => faults.retry(node));

@@ -21,6 +21,7 @@ import { runDefaults } from '../defaults.ts';
 import type { RunDependencies } from '../dependencies.ts';
 import { type InvariantWatch, watchInvariants } from '../invariants/watch.ts';
 import { ServiceUse } from '../live/service-use.ts';
+import { PanicWatch } from '../panics/watch.ts';
 import { PhaseLog } from '../phase-log.ts';
 import { type PointRun, pointRunOf } from '../points/point-run.ts';
 import { memoryNotice } from '../soak/memory-need.ts';
@@ -51,6 +52,8 @@ export interface PreparedRun {
   readonly work: ProbedRun;
   readonly invariants: InvariantWatch;
   readonly assertions: AssertionWatch;
+  /** Null for a bundled system. */
+  readonly panics: PanicWatch | null;
   readonly phases: PhaseLog;
   /** Null unless the run has faults and `likeMaelstrom`. */
   readonly serviceUse: ServiceUse | null;
@@ -114,6 +117,7 @@ export async function prepareRun(
     work,
     invariants,
     assertions: new AssertionWatch(spec.invariants !== false),
+    panics: system.recovery === undefined ? null : new PanicWatch(system.recovery),
     phases: new PhaseLog(observer),
     serviceUse: spec.likeMaelstrom && plan.length > 0 ? new ServiceUse(nodeNames(spec)) : null,
     doubts: [],

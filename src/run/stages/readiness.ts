@@ -66,7 +66,12 @@ export async function awaitRecovery(run: PreparedRun, live: LiveRun): Promise<bo
   if (failure?.starvation != null) return false;
   // A failed recovery or restart check has already waited for that long.
   const hasWaited = failure !== null || (run.restart !== null && run.restart.verdict !== 'valid');
-  const limitMs = run.recoverWithinMs;
+  // The run is invalid, and no node will come back. Waiting would only slow down `shrink`.
+  const isDead = (node: string): boolean =>
+    live.exits.unexpected.some(({ exit, restart }) => exit.node === node && restart === 'none') &&
+    live.monitor.last.get(node) === null;
+  const isOver = live.roster.members.every(isDead) && run.panics?.result() != null;
+  const limitMs = isOver ? LAST_POLLS_MS : run.recoverWithinMs;
   if (await live.monitor.untilReady(hasWaited ? LAST_POLLS_MS : limitMs, live.signals.run))
     return true;
   if (!live.signals.run.aborted && failure === null) {

@@ -21,6 +21,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     'history/import/decompress.ts',
     'history/import/source.ts',
     'runtime/docker/tar.ts',
+    'runtime/observation/data-files.ts',
     'runtime/process/command-cluster.ts',
     'serve/server.ts',
     'serve/tail.ts',
