@@ -1,12 +1,12 @@
 // One node as a child process: its lives, its pipes, its signals.
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { createRealClock } from '../../base/clock.ts';
 import { NodeError } from '../../base/errors.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { NodeLog } from '../observation/node-log.ts';
+import { isPaused, redirectStop } from '../sandbox/neighbours.ts';
 import type { NodeState } from '../types.ts';
 import { markOf } from './leftovers.ts';
 
@@ -130,6 +130,7 @@ export class Child {
 
   pause(): void {
     this.#signal('SIGSTOP');
+    if (this.#child.pid !== undefined) redirectStop(this.#child.pid);
   }
 
   resume(): void {
@@ -151,20 +152,6 @@ export class Child {
   state(): NodeState {
     if (this.ended || this.#child.pid === undefined) return { status: 'down', life: null };
     const life = String(this.#child.pid);
-    return { status: isStopped(this.#child.pid) ? 'paused' : 'running', life };
-  }
-}
-
-/**
- * Whether a process is stopped by a signal; where there is no /proc, `ps` would say, but pausing is
- * off there.
- */
-function isStopped(pid: number): boolean {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // The name in parentheses may hold anything; the state is the first letter after the last one.
-    return stat.slice(stat.lastIndexOf(')') + 2).startsWith('T');
-  } catch {
-    return false;
+    return { status: isPaused(this.#child.pid) ? 'paused' : 'running', life };
   }
 }

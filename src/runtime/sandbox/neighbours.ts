@@ -3,6 +3,7 @@
 // answering clients for a while after its end.
 
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { constants } from 'node:os';
 import { createRealClock, sleep } from '../../base/clock.ts';
 
 export interface Neighbour {
@@ -38,7 +39,7 @@ export function neighboursIn(network: string, keeper: number | null): readonly N
     const [state, parent, ...rest] = statOf(pid);
     const isGone = state === undefined || state === 'Z' || state === 'X';
     if (isGone || Number(parent) === keeper) return [];
-    return [{ pid, start: rest[17] ?? '', isStopped: state === 'T' || state === 't' }];
+    return [{ pid, start: rest[17] ?? '', isStopped: isPaused(pid, state) }];
   });
 }
 
@@ -51,6 +52,69 @@ export function statOf(pid: number): readonly string[] {
   } catch {
     return [];
   }
+}
+
+/** Whether a process cannot run until it gets SIGCONT. */
+export function isPaused(pid: number, state: string | undefined = statOf(pid)[0]): boolean {
+  if (state !== 'D') return isStoppedState(state);
+  if (!waitsForPausedChild(pid)) return false;
+  const states = threadsOf(pid).map((thread) => statOf(thread)[0]);
+  if (states.some((each) => each === 'R' || each === 'S')) return false;
+  return states.some(isStoppedState) || hasPendingStop(pid);
+}
+
+function isStoppedState(state: string | undefined): boolean {
+  return state === 'T' || state === 't';
+}
+
+/** Positions in the result of `statOf`. */
+const STAT = { parent: 1, flags: 6, memorySize: 20 } as const;
+const PF_FORKNOEXEC = 0x40;
+
+/** In vfork, a parent shares its memory with the child, and cannot stop until that calls exec. */
+function waitsForPausedChild(pid: number): boolean {
+  const parent = statOf(pid);
+  if (parent[0] !== 'D') return false;
+  return allProcesses().some((other) => {
+    const child = statOf(other);
+    return (
+      Number(child[STAT.parent]) === pid &&
+      (Number(child[STAT.flags]) & PF_FORKNOEXEC) !== 0 &&
+      child[STAT.memorySize] === parent[STAT.memorySize] &&
+      isPaused(other, child[0])
+    );
+  });
+}
+
+function threadsOf(pid: number): readonly number[] {
+  try {
+    return readdirSync(`/proc/${pid}/task`).map(Number);
+  } catch {
+    return [];
+  }
+}
+
+function hasPendingStop(pid: number): boolean {
+  try {
+    const status = readFileSync(`/proc/${pid}/status`, 'latin1');
+    const [, mask = '0'] = /^ShdPnd:\s*(\w+)/m.exec(status) ?? [];
+    return ((BigInt(`0x${mask}`) >> BigInt(constants.signals.SIGSTOP - 1)) & 1n) === 1n;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Linux gives SIGSTOP to the main thread even if that waits in vfork, and the other threads then
+ * keep running. This withdraws the signal, and sends it through one of them.
+ */
+export function redirectStop(pid: number): void {
+  if (!waitsForPausedChild(pid)) return;
+  const threads = threadsOf(pid).map((id) => ({ id, state: statOf(id)[0] }));
+  const awake = threads.find(({ state }) => state === 'R' || state === 'S');
+  if (awake === undefined || threads.some(({ state }) => isStoppedState(state))) return;
+  send(pid, 'SIGCONT');
+  send(awake.id, 'SIGSTOP');
 }
 
 export type GroupSignal = 'SIGKILL' | 'SIGSTOP' | 'SIGCONT';
@@ -72,6 +136,8 @@ export async function signalAll(
   signal: GroupSignal,
 ): Promise<void> {
   const end = clock.now() + DEADLINE_MS * 1e6;
+  // SIGCONT also cancels a SIGSTOP that has not acted yet.
+  if (signal === 'SIGCONT') for (const { pid } of neighboursIn(network, keeper)) send(pid, signal);
   for (;;) {
     const pending = neighboursIn(network, keeper).filter(PENDING[signal]);
     if (pending.length === 0) return;
@@ -80,6 +146,7 @@ export async function signalAll(
       throw new Error(`${signal} had no effect on the processes ${pids}`);
     }
     for (const { pid } of pending) send(pid, signal);
+    if (signal === 'SIGSTOP') for (const { pid } of pending) redirectStop(pid);
     await sleep(clock, PAUSE_MS);
   }
 }

@@ -52,7 +52,7 @@ export function createPipedProcesses(parts: PipedProcessesParts): Processes {
     async pause(id) {
       const node = nodeOf(id);
       node.child?.pause();
-      await until(node, 'paused', clock);
+      await until(node, 'paused', clock, () => node.child?.pause());
     },
     async resume(id) {
       const node = nodeOf(id);
@@ -97,10 +97,16 @@ async function start(node: PipedNode, parts: PipedProcessesParts): Promise<void>
 }
 
 /** A signal takes a moment to act: waits until the operating system says so, or the node is down. */
-async function until(node: PipedNode, status: NodeState['status'], clock: Clock): Promise<void> {
+async function until(
+  node: PipedNode,
+  status: NodeState['status'],
+  clock: Clock,
+  signalAgain?: () => void,
+): Promise<void> {
   for (let tries = 0; tries < 200; tries++) {
     const { status: now } = await node.state();
     if (now === status || now === 'down') return;
+    signalAgain?.();
     await new Promise<void>((resolve) => clock.setTimer(1, resolve));
   }
 }
