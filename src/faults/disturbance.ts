@@ -49,6 +49,10 @@ export class Disturbance {
   readonly #health = new Map<NodeId, NodeHealth>();
   /** The power losses that were already injected. */
   readonly #cut = new WeakSet<PowerAsk>();
+  /** Settings whose last change failed, and may have been applied in part. */
+  readonly #uncertain = new Set<string>();
+  /** For each node whose last change of status failed, the status that it was to get. */
+  readonly #attempted = new Map<NodeId, WantedStatus>();
 
   constructor(cluster: Cluster, own: OwnFaults, roster: Roster = new Roster(cluster.nodes)) {
     this.#roster = roster;
@@ -134,41 +138,60 @@ export class Disturbance {
     const skewed = nodes.filter((node) => places?.has(`clock ${node}`) !== false);
     this.#cluster.holds?.setHolds(asks.flatMap(({ holds = [] }) => holds));
     if (places?.has('links') !== false) await this.#applyLinks(linksOf(asks));
-    await Promise.all(skewed.map((node) => this.#applyClock(node, asks)));
-    for (const node of hit) await this.#applyDisk(node, asks);
-    await Promise.all(
-      hit.map((node) => this.#throttles.around(node, asks, () => this.#applyStatus(node, asks))),
-    );
+    let changes = skewed.map((node) => this.#applyClock(node, asks));
+    try {
+      await Promise.all(changes);
+      for (const node of hit) await this.#applyDisk(node, asks);
+      changes = hit.map((node) =>
+        this.#throttles.around(node, asks, () => this.#applyStatus(node, asks)),
+      );
+      await Promise.all(changes);
+    } catch (error) {
+      // A change that is still in progress could otherwise take effect after it was undone.
+      await Promise.allSettled(changes);
+      throw error;
+    }
     await this.#own.apply(
       asks.flatMap(({ own = [] }) => own),
       hit,
     );
   }
 
+  /** Whether a setting must be written: it differs, or a failed change must be reverted, once. */
+  #beginChange(setting: string, differs: boolean): boolean {
+    if (!differs) return this.#uncertain.delete(setting);
+    this.#uncertain.add(setting);
+    return true;
+  }
+
   async #applyLinks(links: readonly LinkState[]): Promise<void> {
     const text = JSON.stringify(links);
-    if (text === this.#links) return;
+    if (!this.#beginChange('links', text !== this.#links)) return;
     await abilityOf(this.#cluster, 'links').setLinks(links);
+    this.#uncertain.delete('links');
     this.#links = text;
   }
 
   async #applyClock(node: NodeId, asks: readonly Asks[]): Promise<void> {
     const state = clockOf(node, asks);
     const before = this.#clocks.get(node)?.state ?? RIGHT_CLOCK;
-    if (state.offsetMs === before.offsetMs && state.ratePpm === before.ratePpm) return;
+    const differs = state.offsetMs !== before.offsetMs || state.ratePpm !== before.ratePpm;
+    if (!this.#beginChange(`clock ${node}`, differs)) return;
     // It counts from when it is asked for, however long the node takes to be told.
     const since = this.#cluster.clock.now();
     await abilityOf(this.#cluster, 'clocks').setClock(node, state);
+    this.#uncertain.delete(`clock ${node}`);
     this.#clocks.set(node, { state, since });
   }
 
   async #applyDisk(node: NodeId, asks: readonly Asks[]): Promise<void> {
     const state = diskOf(node, asks);
     const text = JSON.stringify(state);
-    if (text === (this.#disks.get(node) ?? '{}')) return;
+    if (!this.#beginChange(`disk ${node}`, text !== (this.#disks.get(node) ?? '{}'))) return;
     // Recorded first: a server may exit on an I/O error before `setDisk` resolves.
     this.#healthOf(node).noteDisk(state, this.#cluster.clock.now());
     await abilityOf(this.#cluster, 'disks').setDisk(node, state);
+    this.#uncertain.delete(`disk ${node}`);
     this.#disks.set(node, text);
   }
 
@@ -196,12 +219,14 @@ export class Disturbance {
   }
 
   async #applyStatus(node: NodeId, asks: readonly Asks[]): Promise<void> {
+    if (this.#attempted.has(node)) await this.#settleFailedChange(node);
     for (const ask of powerLossesOf(node, asks)) {
       if (!this.#cut.has(ask)) await this.#cutPower(ask);
     }
     const before = this.#statusBefore(node);
     const after = this.#roster.active.includes(node) ? statusOf(node, asks) : 'down';
     if (before === after) return;
+    this.#attempted.set(node, after);
     if (after === 'down' || after === 'stopped') {
       if (checksRestart(node, asks)) this.#healthOf(node).restartCheck ??= 'if-crashed';
       if (runsOutOfMemory(node, asks))
@@ -219,7 +244,25 @@ export class Disturbance {
         this.#healthOf(node).noteDoom();
       }
     }
+    this.#attempted.delete(node);
     this.#status.set(node, after);
+  }
+
+  /** Brings a node and its recorded status into agreement after a change failed halfway. */
+  async #settleFailedChange(node: NodeId): Promise<void> {
+    const attempted = this.#attempted.get(node);
+    const isDown = (await this.#cluster.nodeState(node)).status === 'down';
+    this.#attempted.delete(node);
+    if (attempted === 'down' || attempted === 'stopped') {
+      if (isDown) this.#status.set(node, attempted);
+    } else if (attempted === 'doomed') {
+      this.#healthOf(node).noteDoom();
+      this.#status.set(node, 'doomed');
+    } else if (attempted === 'paused' && !isDown) {
+      // A node is reported as running even if only one of its processes is.
+      await this.#processes.resume(node);
+      this.#status.set(node, 'running');
+    }
   }
 
   async #restart(node: NodeId): Promise<void> {

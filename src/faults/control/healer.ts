@@ -21,6 +21,7 @@ export class Healer {
   readonly #parts: ControllerParts;
   readonly #planStart: () => number;
   readonly #overdue = new Set<string>();
+  readonly #withdrawn = new WeakSet<Carried>();
 
   /** `planStart` returns when the plan began, in nanoseconds since the start of the run. */
   constructor(parts: ControllerParts, planStart: () => number) {
@@ -68,8 +69,21 @@ export class Healer {
   async #force(id: string, turn: Turn): Promise<void> {
     const carried = this.#parts.active.get(id);
     if (carried === undefined) return;
-    await turn.step(carried.places, () => carried.measurement.force());
+    if (!this.#withdrawn.has(carried))
+      await turn.step(carried.places, () => carried.measurement.force());
     await this.heal(id, false, turn);
+  }
+
+  /** Undoes a failed injection at once. The fault is still recorded at its planned end. */
+  async withdraw(carried: Carried, here: Places): Promise<void> {
+    const { active, log } = this.#parts;
+    this.#withdrawn.add(carried);
+    carried.asks = {};
+    try {
+      await active.apply(here);
+    } catch (error) {
+      log.doubt(carried.fault, `could not be healed: ${messageOf(error)}`);
+    }
   }
 
   async healAll(): Promise<void> {
@@ -105,7 +119,8 @@ export class Healer {
     // Somebody else may have been there first.
     if (!active.has(id)) return;
     const concluded = await measurement.conclude();
-    if (!concluded.effective && patient && !measurement.endTells()) {
+    const mayWait = patient && !this.#withdrawn.has(carried);
+    if (!concluded.effective && mayWait && !measurement.endTells()) {
       this.#overdue.add(id);
       return;
     }

@@ -86,8 +86,11 @@ export class Injector {
       await collector.during();
     } catch (error) {
       log.doubt(fault, `could not be injected: ${messageOf(error)}`);
+      await this.#healer.withdraw(carried, here);
+      return;
+    } finally {
+      this.#parts.endings.afterInjection(fault);
     }
-    this.#parts.endings.afterInjection(fault);
     this.#startRhythm(carried);
     this.#startScript(carried, steps);
   }

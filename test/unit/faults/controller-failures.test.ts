@@ -18,11 +18,29 @@ describe('a fault that cannot be carried out', () => {
     await stage.carryOut();
     expect(texts(stage.controller.doubts)).toEqual([
       'fault f1 (part) could not be injected: cut n1>n3 failed',
-      // The second asks for the first's cut once more.
-      'fault f2 (stop) could not be injected: cut n1>n3 failed',
     ]);
     expect(stage.controller.records.map(({ id }) => id)).toEqual(['f1', 'f2']);
     expect([...stage.states.values()]).toEqual(['running', 'running', 'running']);
+  });
+
+  it.each([
+    ['part', 'cut n1', 'cut nothing'],
+    ['fill', 'disk n1 {"', 'disk n1 {}'],
+    ['freeze', 'pause n1', 'resume n1'],
+  ])('is undone at once, and does not become overdue: %s', async (kind, call, undo) => {
+    const stage = createStage([fault('f1', kind, ['n1'], 100, 300)], { shows: () => () => false });
+    stage.broken.add(call);
+    await stage.carryOut();
+    expect(stage.log).toContain(`0.100 ${undo}`);
+    expect(stage.controller.records).toMatchObject([{ healedAt: 300e6 }]);
+  });
+
+  it('is undone on its other targets, also on a slow one', async () => {
+    const stage = createStage([fault('f1', 'stop', ['n1', 'n2'], 100, 300)]);
+    stage.broken.add('kill n1');
+    stage.slow.set('kill n2', 500);
+    await stage.carryOut();
+    expect(stage.log).toContain('0.600 restart n2');
   });
 
   it('keeps nothing that comes later from being healed', async () => {

@@ -4,6 +4,7 @@ import { Disturbance } from '../../../src/faults/disturbance.ts';
 import type { Asks, NodeAsk } from '../../../src/faults/vocabulary/asks.ts';
 import { statusOf } from '../../../src/faults/wanted.ts';
 import type { Cluster } from '../../../src/runtime/types.ts';
+import { createFakeCluster } from './support/fake-cluster.ts';
 import { noOwnFaults } from './support/no-own-faults.ts';
 
 function asksOf(fault: {
@@ -138,4 +139,25 @@ describe('nodes that are to die at a sync', () => {
       { numRuns: 300 },
     );
   });
+});
+
+it.each([
+  ['processes', 'pause', asksOf({ status: 'paused', nodes: ['n1'] }), 'resume n1'],
+  ['processes', 'kill', asksOf({ status: 'down', nodes: ['n1'] }), 'restart n1'],
+  ['processes', 'terminate', asksOf({ status: 'stopped', nodes: ['n1'] }), 'restart n1'],
+  ['clocks', 'setClock', { clocks: [{ node: 'n1', offsetMs: 5, ratePpm: 1e6 }] }, 'clock n1 0'],
+])('undoes %s.%s if it fails after taking effect', async (ability, method, asks, undo) => {
+  const calls: string[] = [];
+  const { cluster } = createFakeCluster((line) => calls.push(line));
+  const original = cluster[ability][method];
+  cluster[ability][method] = async (...args) => {
+    cluster[ability][method] = original;
+    await original(...args);
+    throw new Error('timed out');
+  };
+  const disturbance = new Disturbance(cluster, noOwnFaults);
+  await expect(disturbance.apply([asks])).rejects.toThrow('timed out');
+  await disturbance.apply([]);
+  await disturbance.apply([]);
+  expect(calls.slice(1)).toEqual([undo]);
 });
