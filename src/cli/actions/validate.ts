@@ -8,7 +8,7 @@ import { baseName } from '../../../checkers/result-names.ts';
 import { kindNamed, OWN } from '../../../nemeses/index.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
-import { InputError, UsageError } from '../../base/errors.ts';
+import { InputError, messageOf, UsageError } from '../../base/errors.ts';
 import { randomSeed } from '../../base/random.ts';
 import { count } from '../../base/text.ts';
 import { chancesOf, mountsFiles, type NemesisChance } from '../../faults/possible.ts';
@@ -17,9 +17,11 @@ import { readHistoryFile } from '../../history/jsonl.ts';
 import type { History } from '../../history/types.ts';
 import { deploymentFor, hasServers, isStockServer, nodeKindOf } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
+import { findingsOf } from '../../report/account.ts';
 import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
 import { evidenceText } from '../../report/faults.ts';
 import { span } from '../../report/line.ts';
+import { commandLine } from '../../report/repeat-command.ts';
 import { type Finding, validationLines } from '../../report/validation.ts';
 import { secretNotes } from '../../run/secrets/known-secrets.ts';
 import { createRunDirectory, RunFile } from '../../run/stored-run.ts';
@@ -30,6 +32,7 @@ import { sharedVolumes } from '../../runtime/deployment/volumes.ts';
 import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';
+import { claimsToLead } from '../../system/roles.ts';
 import type { System } from '../../system/system.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
@@ -91,6 +94,7 @@ export async function run(
     },
     registry,
   );
+  const violations: Finding[] = [];
   const perform = async (parts: Chosen, signal: AbortSignal): Promise<RunOutcome> => {
     const planned = await planRun(parts, runtime, randomSeed(), PEACE_MS + FAULT_MS);
     const directory = createRunDirectory(
@@ -99,7 +103,9 @@ export async function run(
       hostTimestamp(),
       planned.spec.seed,
     );
-    return performRun(output, { chosen: parts, planned, runtime, directory, signal });
+    const ended = await performRun(output, { chosen: parts, planned, runtime, directory, signal });
+    violations.push(...violationFindings(ended));
+    return ended;
   };
   const changes = new Map<string, Finding>();
   const outcome = await interruptible(output, async (signal) => {
@@ -109,7 +115,8 @@ export async function run(
       if (trial === undefined || chance.obstacle !== null || signal.aborted) continue;
       if (rehearsalFindings(first).length > 0) break;
       const parts = chooseParts({ ...request, ...trial, rate: RATE, liveness: 'none' }, registry);
-      changes.set(chance.name, await trialFinding(chance, perform(parts, signal)));
+      const finding = await trialFinding(chance, perform(parts, signal), violations.length > 0);
+      changes.set(chance.name, finding);
     }
     return first;
   });
@@ -124,6 +131,7 @@ export async function run(
     ),
     ...limitFindings(outcome),
     ...wrongFindings(chosen, history, outcome),
+    ...leaderFindings(system, outcome),
   ];
   const findings = [
     ...startFindings(outcome, system),
@@ -132,6 +140,7 @@ export async function run(
     ),
     ...deploymentFindings(system, outcome),
     ...(unrehearsed.length > 0 ? unrehearsed : tried()),
+    ...violations,
   ];
   const exitCode = findings.some(({ state }) => state === 'wrong')
     ? exitCodes.invalid
@@ -204,6 +213,11 @@ function operationFindings({ workload }: Chosen, history: History): Finding[] {
     const what = `${workload.name}.${f}`;
     const counts = `${ok.length} ok, ${fail.length} failed, ${info.length} indeterminate`;
     if (ok.length > 0) return [{ state: 'works', what, text: counts }];
+    if (optional === true && fail.some(({ error }) => error?.code === 'not-offered')) {
+      return [
+        { state: 'left out', what, text: 'the client does not have this optional operation' },
+      ];
+    }
     const error = [...fail, ...info].find((op) => op.error !== undefined)?.error;
     const hint =
       error === undefined ? 'the operation was never invoked' : `${error.code}: ${error.text}`;
@@ -239,8 +253,12 @@ export function faultFinding(
   return { state: evidence.effective ? 'works' : 'wrong', what, text: evidenceText(evidence) };
 }
 
-/** A missing image of a later version must not hide the findings of the first run. */
-async function trialFinding(chance: NemesisChance, trial: Promise<RunOutcome>): Promise<Finding> {
+/** A missing image of a later version must not hide earlier findings, nor any error a violation. */
+async function trialFinding(
+  chance: NemesisChance,
+  trial: Promise<RunOutcome>,
+  hasViolation: boolean,
+): Promise<Finding> {
   try {
     const { results, directory } = await trial;
     const finding = faultFinding(chance, results.faults);
@@ -248,8 +266,8 @@ async function trialFinding(chance: NemesisChance, trial: Promise<RunOutcome>): 
       ? { ...finding, hint: `see ${shownPath(directory)}` }
       : finding;
   } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    const { message: text, hint } = error;
+    if (!(error instanceof InputError || hasViolation)) throw error;
+    const [text, hint] = [messageOf(error), error instanceof InputError && error.hint];
     return { state: 'wrong', what: `fault ${chance.name}`, text, ...(hint && { hint }) };
   }
 }
@@ -274,11 +292,7 @@ function nemesisNameOf({ kind, resolved }: FaultRecord): unknown {
   return kind === OWN ? resolved['name'] : kind;
 }
 
-function wrongFindings(
-  { workload, system }: Chosen,
-  history: History,
-  { results }: RunOutcome,
-): Finding[] {
+function wrongFindings({ workload }: Chosen, history: History, { results }: RunOutcome): Finding[] {
   const isRead = (f: string): boolean => workload.operations[f]?.idempotent === true;
   const told = KEPT_AS_WRITTEN.includes(workload.name) ? falseRefusals(history, isRead) : [];
   const refusals = told.map(({ f, key, value }): Finding => {
@@ -294,25 +308,46 @@ function wrongFindings(
   const doubts = results.doubts
     .filter(({ code }) => codes.includes(code))
     .map(({ code, text }): Finding => ({ state: 'wrong', what: code, text }));
-  const leads =
-    system.roles.length > 0 &&
-    Object.values(results.nodes).every(
-      (node) => node?.['leader'] == null && node?.['role'] !== 'leader',
-    );
-  const leaderless: Finding[] = leads
-    ? [
-        {
-          state: 'wrong',
-          what: 'status',
-          text: 'no node reported a leader',
-          hint: 'faults cannot target the leader',
-        },
-      ]
-    : [];
-  const unrecovered = Object.entries(results.checkers)
-    .flatMap(([name, result]) =>
-      baseName(name) === RECOVERY && result.verdict === 'invalid' ? result.anomalies : [],
-    )
-    .map(({ summary }): Finding => ({ state: 'wrong', what: RECOVERY, text: summary }));
-  return [...refusals, ...doubts, ...unrecovered, ...leaderless];
+  return [...refusals, ...doubts];
+}
+
+/** Each failed recovery, and the first anomaly of every other checker that found a violation. */
+function violationFindings({ results, directory }: RunOutcome): Finding[] {
+  const command = commandLine(['explain', shownPath(directory)]);
+  const hint = `a bug in the system or a mistake in its client; see ${command}`;
+  const shown = new Set<string>();
+  return findingsOf(results).flatMap(({ checker, anomaly: { summary } }): Finding[] => {
+    if (baseName(checker) === RECOVERY)
+      return [{ state: 'wrong', what: RECOVERY, text: summary, hint }];
+    if (shown.has(checker)) return [];
+    shown.add(checker);
+    return [{ state: 'wrong', what: 'violation', text: `${checker}: ${summary}`, hint }];
+  });
+}
+
+export function leaderFindings({ roles, recovery }: System, { results }: RunOutcome): Finding[] {
+  const statuses = Object.entries(results.nodes).flatMap(([node, status]) =>
+    status ? [{ node, role: String(status['role']), leader: status['leader'] }] : [],
+  );
+  const hasLeader = statuses.some(
+    (status) =>
+      claimsToLead(status, status.node) ||
+      status.role.toLowerCase() === recovery?.leaderRole?.toLowerCase() ||
+      Object.hasOwn(results.nodes, String(status.leader)),
+  );
+  // The run counts failovers only if it saw a leader at some time.
+  if (hasLeader || results.failovers !== undefined) return [];
+  // A node that reports no role has the role `node`.
+  const reported = [...new Set(statuses.map(({ role }) => role))].filter((role) => role !== 'node');
+  const expectsLeader = roles.length > 0 || recovery?.leaderRole !== undefined;
+  if (!expectsLeader && reported.length === 0) return [];
+  const remedy = `; if one of the reported roles (${reported.join(', ')}) leads, set leaderRole to it`;
+  return [
+    {
+      state: expectsLeader ? 'wrong' : 'left out',
+      what: 'status',
+      text: 'no node reported a leader',
+      hint: `faults cannot target the leader${reported.length > 0 ? remedy : ''}`,
+    },
+  ];
 }

@@ -11,7 +11,8 @@ export const validateCommand = defineCommand({
     'Starts the nodes, sends every client operation, and injects each available fault for one ' +
     'second. Reports what works, what is unavailable here and why, and likely mistakes: errors ' +
     'wrongly classified as definite, late responses, nodes that share data, and a leader that ' +
-    'is never reported. This checks the definition only; use `ordeal run` to test the system.',
+    'is never reported. It also fails if this short run finds a violation, but use `ordeal run` ' +
+    'to test the system.',
   operands: [
     {
       name: 'system',

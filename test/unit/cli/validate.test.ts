@@ -1,7 +1,7 @@
 // What `ordeal validate` reports for each nemesis.
 
 import { expect, it } from 'vitest';
-import { faultFinding, limitFindings } from '../../../src/cli/actions/validate.ts';
+import { faultFinding, leaderFindings, limitFindings } from '../../../src/cli/actions/validate.ts';
 
 const record = (kind: string, resolved: object, effective: boolean) => ({
   kind,
@@ -44,5 +44,25 @@ it('shows that the system did not recover, or that most operations failed', () =
   expect(limitFindings({ results: { doubts } })).toEqual([
     { state: 'left out', what: 'recovery', text: 'no-recovery' },
     { state: 'left out', what: 'operations', text: 'operations-failed' },
+  ]);
+});
+
+it.each([
+  [{ role: 'Leader' }, undefined],
+  [{ role: 'PRIMARY' }, undefined],
+  [{ role: 'active', leader: 'n1' }, undefined],
+  [{ role: 'active' }, 'active'],
+])('recognises the leader %j with leaderRole %s', (n1, leaderRole) => {
+  const system = { roles: [n1.role], recovery: { leaderRole } };
+  expect(leaderFindings(system, { results: { nodes: { n1, n2: null } } })).toEqual([]);
+});
+
+it.each([
+  [['active', 'passive'], 'wrong'],
+  [[], 'left out'],
+])('suggests leaderRole if no reported role leads; declared: %j', (roles, state) => {
+  const nodes = { n1: { role: 'active' }, n2: { role: 'passive' }, n3: { role: 'node' } };
+  expect(leaderFindings({ roles }, { results: { nodes } })).toMatchObject([
+    { state, hint: expect.stringContaining('(active, passive) leads, set leaderRole') },
   ]);
 });
