@@ -4,9 +4,10 @@ import { checkers } from '../../checkers/index.ts';
 import { nemeses } from '../../nemeses/index.ts';
 import { formatDuration } from '../base/duration.ts';
 import { count } from '../base/text.ts';
+import type { FoundConfig } from '../config/find-config.ts';
 import { runtimesFor } from '../faults/possible.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
-import { openRegistry } from '../registry/open.ts';
+import { openRegistry, trusted } from '../registry/open.ts';
 import { bundled, canServe, type Registry } from '../registry/registry.ts';
 import { suiteNames } from '../registry/suites.ts';
 import type { Moment, System, SystemOption } from '../system/system.ts';
@@ -27,6 +28,11 @@ export interface Catalogue {
 /** The lists of everything that comes with Ordeal, and of what a config file adds. */
 export async function loadCatalogue(config: string | null): Promise<readonly Catalogue[]> {
   return catalogue(await openRegistry({ config, suites: suiteNames }));
+}
+
+/** The same for a config that the user did not name. */
+export async function loadFoundCatalogue(found: FoundConfig): Promise<readonly Catalogue[]> {
+  return loadCatalogue(trusted(found));
 }
 
 /** Every list, in the order of `catalogueNames`. */

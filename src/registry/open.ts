@@ -77,7 +77,8 @@ export async function registryOfSystem(
   });
 }
 
-function trusted(found: FoundConfig): string {
+/** The path of a config that was found without `--config`. Throws if another user owns it. */
+export function trusted(found: FoundConfig): string {
   if (found.isOwn) return found.path;
   throw new UsageError({
     message: `${found.path} was not loaded because it belongs to another user`,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { systems } from '../../systems/index.ts';
-import { ordeal } from './support/ordeal.ts';
+import { projectWith } from '../support/project-files.ts';
+import { ordeal, startOrdeal } from './support/ordeal.ts';
 
 describe('ordeal list', () => {
   it('names everything that the registries have', async () => {
@@ -22,6 +23,27 @@ describe('ordeal list', () => {
     expect(others).toEqual({});
     const names = [...systems.values()].flatMap((system) => system.bugs.map((bug) => bug.name));
     expect(bugs.map((bug) => bug.name)).toEqual(names);
+  });
+
+  it('includes the systems of the nearest config, with their moments', async () => {
+    const folder = projectWith({
+      'ordeal.config.mjs': `export default { systems: [{
+        name: 'my-store',
+        node: () => ({ run: { kind: 'command', path: 'store' }, ports: { http: 80 } }),
+        moments: [{ name: 'election', summary: 'a node leads', event: 'logs elected' }],
+      }] };`,
+    });
+    const all = await startOrdeal(['list', 'systems'], {}, folder);
+    expect(all.stdout).toMatch(/my-store.*raft-kv/s);
+    const one = await startOrdeal(['list', 'systems', 'my-store'], {}, folder);
+    expect(one.stdout).toContain('moments: election (a node leads)');
+  });
+
+  it('reports a broken config, and still lists the bundled systems', async () => {
+    const folder = projectWith({ 'ordeal.yaml': 'systems: 3' });
+    const { exitCode, stdout, stderr } = await startOrdeal(['list', 'systems'], {}, folder);
+    expect(stderr).toContain('your config is not listed: ordeal.yaml:1');
+    expect([exitCode, stdout]).toEqual([0, expect.stringContaining('raft-kv')]);
   });
 
   it('does not mind a reader that has gone away', async () => {

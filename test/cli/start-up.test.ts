@@ -37,7 +37,8 @@ describe.each(['--version', 'list'])('ordeal %s', (word) => {
     expect(sources).toContain('src/cli/main.ts');
     const packages = sources.flatMap((path) => /node_modules\/([^/]+)/.exec(path)?.[1] ?? []);
     expect([...new Set(packages)].sort()).toEqual(['chalk', 'commander', 'get-east-asian-width']);
-    const allowed = /node_modules|^undetected:|^src\/(base|cli)\/|^src\/report\/(line|wrap)\.ts$/;
+    const allowed =
+      /node_modules|^undetected:|^src\/(base|cli)\/|^src\/(report\/(line|wrap)|config\/find-config)\.ts$/;
     expect(sources.filter((path) => !allowed.test(path))).toEqual([]);
   });
 });

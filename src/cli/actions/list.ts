@@ -2,8 +2,9 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { UsageError } from '../../base/errors.ts';
+import { InputError, UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
+import { findConfig } from '../../config/find-config.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { Catalogue } from '../catalogue.ts';
 import { type CatalogueName, catalogueNames } from '../catalogue-names.ts';
@@ -30,7 +31,8 @@ export async function run(
       hint: hintFor(what, catalogueNames),
     });
   }
-  const lists = await readCatalogue(options.config);
+  const found = options.config === null ? await readFoundCatalogue(output) : null;
+  const lists = found ?? (await readCatalogue(options.config));
   const chosen = lists
     .filter(({ name }) => known === undefined || name === known)
     .map((list) => (entryName === undefined ? list : onlyEntry(list, entryName)));
@@ -52,6 +54,20 @@ function onlyEntry(list: Catalogue, entryName: string): Catalogue {
     message: `'${entryName}' is not in the list of ${list.name}`,
     hint: hintFor(entryName, [...names]),
   });
+}
+
+/** Null without a usable config nearby: a mistake in it must not hide the bundled entries. */
+async function readFoundCatalogue(
+  output: CommandContext['output'],
+): Promise<readonly Catalogue[] | null> {
+  try {
+    const found = findConfig(process.cwd());
+    return found && (await (await import('../catalogue.ts')).loadFoundCatalogue(found));
+  } catch (error) {
+    if (!(error instanceof InputError || error instanceof UsageError)) throw error;
+    output.progress([span('dim', 'note  '), ` your config is not listed: ${error.message}`]);
+    return null;
+  }
 }
 
 /** The build stores the output of `list --json` here, so that `list` need not load every system. */

@@ -20,7 +20,7 @@ export const listCommand = defineCommand({
   options: {
     config: valueRow<string | null>({
       placeholder: 'file',
-      summary: 'include the systems in this config file',
+      summary: 'include the systems in this config file instead of the nearest one',
       parse: anyText,
       initial: null,
     }),
