@@ -12,6 +12,7 @@ import { shown } from '../schema/messages.ts';
 import { keysOf, problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkChanges } from './changes/check-changes.ts';
 import type { ClientMaker } from './clients/client-maker.ts';
+import { type ReadyClientMaker, readyClients } from './clients/ready-client.ts';
 import type { NodeDefinition, ProcessDefinition, SystemDefinition } from './definition.ts';
 import {
   describedNodeSchema,
@@ -214,10 +215,16 @@ function checkNemeses(file: FoundFile, { name, nemeses = [] }: SystemDefinition)
 /** Without workloads and client it is tested for whether it recovers: that takes neither. */
 function checkServed(
   file: FoundFile,
-  { name, workloads: served, client, options = [] }: SystemDefinition,
+  { name, workloads: listed, client, options = [] }: SystemDefinition,
   workloads: ReadonlyMap<string, Workload>,
 ): void {
+  const served = listed ?? (client as ClientMaker | undefined)?.workloads;
   if (served === undefined && client === undefined) return;
+  const { database } = Object(client) as Partial<ReadyClientMaker>;
+  if (listed === undefined && database !== undefined && !readyClients.has(database)) {
+    const text = `the client of ${name}: unknown bundled client '${database}'`;
+    throw problem(file, [name, database], text, hintFor(database, [...readyClients.keys()]));
+  }
   if (!Array.isArray(served) || served.length === 0) {
     const hint = `list at least one; valid values: ${[...workloads.keys()].join(', ')}`;
     throw problem(file, [name, 'workloads'], `${name}: workloads: expected a non-empty list`, hint);

@@ -27,7 +27,13 @@ export async function connect(
   });
   // A connection that breaks while nothing is asked of it is noticed by the next query.
   client.on('error', () => undefined);
-  await client.connect();
+  try {
+    await client.connect();
+  } catch (error) {
+    // Without a password, the driver gives up but leaves the server waiting for one.
+    if (String(error).includes('SASL:')) void client.end().catch(() => undefined);
+    throw error;
+  }
   return client;
 }
 

@@ -15,7 +15,7 @@ export async function connect(
   onCreated?: (client: Redis) => void,
 ): Promise<Redis> {
   const { Redis } = await import('ioredis');
-  const { user, password } = links.options;
+  const { user, password, database } = links.options;
   const client = new Redis({
     ...(user === undefined ? {} : { username: String(user) }),
     ...(password === undefined ? {} : { password: String(password) }),
@@ -33,6 +33,13 @@ export async function connect(
   await client.connect().catch((error) => {
     throw reason ?? error;
   });
+  if (Number(database) > 0) {
+    // With the driver's `db` option, a refusal would leave the connection in database 0.
+    await client.select(Number(database)).catch((error) => {
+      client.disconnect();
+      throw error;
+    });
+  }
   return client;
 }
 

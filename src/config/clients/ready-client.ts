@@ -1,14 +1,21 @@
-// Clients that are there already, named by a word: those with which Ordeal tests the databases that
-// come with it, for your own ways of running these.
+// The clients of the bundled database suites, adapted to users' deployments of these databases.
 
 import { createRealClock, sleep } from '../../base/clock.ts';
 import { assert, InputError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { loadSuite } from '../../registry/suites.ts';
-import type { HookLinks, Links, SystemDefinition } from '../definition.ts';
+import { isLeaderRole } from '../../system/roles.ts';
+import type {
+  HookLinks,
+  Links,
+  SecretLinks,
+  StatusAnswer,
+  SystemDefinition,
+} from '../definition.ts';
 import { settled } from '../own.ts';
 import type { ClientMaker } from './client-maker.ts';
+import { explainLogin, isLoginRefusal, Login } from './login.ts';
 
 /** Metadata of a bundled database client, available without loading the client. */
 export interface ReadyClient {
@@ -37,6 +44,7 @@ export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
     {
       workloads: ['list-append', 'rw-register', 'set', 'register', 'append'],
       packages: ['pg'],
+      roles: ['leader', 'follower'],
       tellsTime: true,
     },
   ],
@@ -63,32 +71,59 @@ const SETUP_MS = 20_000;
  * `password`, `database`, and the options that `ordeal list` shows for this database.
  */
 export function readyClient(name: string, options: JsonObject = {}): ClientMaker {
+  return readyClientWith(name, options, {});
+}
+
+export interface ReadyClientMaker extends ClientMaker {
+  /** Its key in `readyClients`. */
+  readonly database: string;
+}
+
+/** `inferred` is the login that a Compose file implies. `options` override it. */
+export function readyClientWith(
+  name: string,
+  options: JsonObject,
+  inferred: JsonObject,
+): ReadyClientMaker {
   const known = readyClients.get(name);
-  const adapt = <L extends Links>(links: L, system: SystemDefinition): L => ({
-    ...withAnyPort(links),
-    options: settled(system, { ...links.options, ...known?.options, ...options }),
-  });
+  const login = new Login(name);
+  const adapt = <L extends Links & Partial<SecretLinks>>(
+    links: L,
+    system: SystemDefinition,
+    defaults: JsonObject = login.accepted,
+  ): L => {
+    if (typeof options['password'] === 'string') links.conceal?.(options['password']);
+    const all = { ...defaults, ...links.options, ...known?.options, ...inferred, ...options };
+    return { ...withAnyPort(links), options: settled(system, all) };
+  };
+  const status = async (node: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
+    const system = await databaseOf(name);
+    try {
+      const answer = await login.attempt((user) =>
+        system.status?.(adapt(node, system, user), signal),
+      );
+      if (answer == null || name !== 'postgresql') return answer ?? null;
+      return { ...answer, role: isLeaderRole(answer.role) ? 'leader' : 'follower' };
+    } catch (error) {
+      // The server is up. The system's setup may create the account; if not, `setup` reports this.
+      if (isLoginRefusal(error)) return { role: 'node' };
+      throw error;
+    }
+  };
   const open: ClientMaker = async (links) => {
     const system = await databaseOf(name);
     if (system.client === undefined) throw new InputError({ message: `${name} has no client` });
     return system.client(adapt(links, system));
   };
   return Object.assign(open, {
+    database: name,
     ...{ workloads: known?.workloads ?? [], packages: known?.packages ?? [] },
     check() {
       if (readyClients.has(name)) return null;
       const hint = hintFor(name, [...readyClients.keys()]);
       return { field: name, message: `unknown bundled client '${name}'`, hint };
     },
-    ...(known?.roles === undefined
-      ? {}
-      : {
-          roles: known.roles,
-          async status(node: HookLinks, signal: AbortSignal) {
-            const system = await databaseOf(name);
-            return (await system.status?.(adapt(node, system), signal)) ?? null;
-          },
-        }),
+    ...(known?.roles !== undefined && { roles: known.roles, status }),
     ...(known?.tellsTime === true && {
       async clock(node: HookLinks, signal: AbortSignal) {
         const system = await databaseOf(name);
@@ -100,13 +135,14 @@ export function readyClient(name: string, options: JsonObject = {}): ClientMaker
       const system = await databaseOf(name);
       const clock = createRealClock();
       const end = clock.now() + SETUP_MS * 1e6;
+      login.reset();
       for (;;) {
         try {
-          await system.setup?.(adapt(cluster, system), signal);
+          await login.attempt((user) => system.setup?.(adapt(cluster, system, user), signal));
           return;
         } catch (error) {
           await sleep(clock, SETUP_EVERY_MS, signal);
-          if (signal.aborted || clock.now() > end) throw error;
+          if (signal.aborted || clock.now() > end) throw explainLogin(error);
         }
       }
     },
@@ -118,10 +154,14 @@ async function databaseOf(name: string): Promise<SystemDefinition> {
   return config.systems[0] as SystemDefinition;
 }
 
-/** A port that a node does not have by this name is its first one. */
+const PATRONI_API_PORT = 'port-8008';
+
+/** Uses a node's first port in place of a name that the node does not have. */
 function withAnyPort<L extends Links>(links: L): L {
   const nameFor = (port: string, node = links.home): string => {
     const ports = Object.keys(links.addresses[node] ?? {});
+    if (port === 'sql' && ports[0] === PATRONI_API_PORT && ports.includes('postgresql'))
+      return 'postgresql';
     return ports.includes(port) ? port : (ports[0] ?? port);
   };
   return {

@@ -198,7 +198,8 @@ export function instancesOf({ name, replicas }: ComposeService): readonly NodeId
   return Array.from({ length: replicas }, (_, index) => `${name}-${index + 1}`);
 }
 
-function likelyNodes(services: readonly ComposeService[]): readonly ComposeService[] {
+/** The nodes of a system that names none. */
+export function likelyNodes(services: readonly ComposeService[]): readonly ComposeService[] {
   const candidates = longRunning(services);
   const lasting = candidates.length > 0 ? candidates : services;
   const sameAs = ({ process }: ComposeService) =>

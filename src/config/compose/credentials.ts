@@ -20,6 +20,15 @@ export function credentialsOf(
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
+/** The superuser that Patroni's or Spilo's variables define; empty if they define none. */
+export function patroniCredentials({ process: { env } }: ComposeService): Credentials {
+  const user = env['PATRONI_SUPERUSER_USERNAME'] ?? env['PGUSER_SUPERUSER'];
+  const password = env['PATRONI_SUPERUSER_PASSWORD'] ?? env['PGPASSWORD_SUPERUSER'];
+  return password === undefined
+    ? { ...(user && { user }) }
+    : { user: user ?? 'postgres', password };
+}
+
 function infer(database: string, service: ComposeService, wantedUser?: string): Inferred {
   const first = (...names: readonly string[]): string | undefined =>
     names.map((name) => secretOf(service, name)).find(Boolean);

@@ -15,6 +15,8 @@ export interface KnownServer {
 }
 
 const SENTINEL = 26_379;
+const PATRONI_IMAGE = /(^|-)patroni$|^spilo(-|$)/;
+const PATRONI_PORTS = [5432, 8008];
 
 export const knownServers: readonly KnownServer[] = [
   { images: ['redis', 'valkey'], ports: { redis: 6379 }, client: 'redis' },
@@ -62,6 +64,7 @@ export function portName(port: number): string {
 /** Where a server listens that is known by its image. */
 export function usualPorts(image: string, words: readonly string[]): readonly number[] {
   if (isSentinel(words)) return [SENTINEL];
+  if (PATRONI_IMAGE.test(shortName(image)) && words.length === 0) return PATRONI_PORTS;
   return Object.values(knownServer(image)?.ports ?? {});
 }
 
@@ -98,4 +101,19 @@ export function databaseOf(service: ComposeService): string | null {
 /** The same, of those that clients can ask: a sentinel keeps no data. */
 export function clientOfService(service: ComposeService): string | null {
   return isSentinel(wordsOf(service)) ? null : databaseOf(service);
+}
+
+/** The file name of the program in a service's command; empty if its image decides. */
+export function programOf(service: ComposeService): string {
+  return wordsOf(service)[0]?.split('/').at(-1) ?? '';
+}
+
+/** Patroni has no official image, and the image of its demo also runs etcd and HAProxy. */
+export function runsPatroni(service: ComposeService): boolean {
+  if (/^(etcd|haproxy|patronictl)$/.test(programOf(service)) || runsTool(service)) return false;
+  return (
+    PATRONI_IMAGE.test(imageNameOf(service) ?? '') ||
+    'PATRONI_NAME' in service.process.env ||
+    /(^|[\s/])patroni(\.py)?\s+\S+\.ya?ml/.test(wordsOf(service).join(' '))
+  );
 }

@@ -20,9 +20,10 @@ export function declaredFields(system: unknown): Fields {
 }
 
 export function needsReading(system: unknown): boolean {
-  const { node, versions } = Object(system) as Fields;
+  const { node, versions, client, workloads } = Object(system) as Fields;
   return (
     Object.keys(declaredFields(system)).length > 0 ||
+    (client !== undefined && workloads === undefined) ||
     isComposeContent(Object(node).compose) ||
     (Array.isArray(versions) && versions.some((each) => each?.services !== undefined))
   );

@@ -57,8 +57,10 @@ function readDefinition(
           folder,
         );
   const hasBoth = at.field('ready') !== null && typeof written.status === 'function';
+  // The client's roles describe only the client's own status.
+  const replaced = typeof written.status === 'function' ? ['roles', 'automaticFailover'] : [];
   const definition = {
-    ...(rules === null ? without(read, ['application', 'usualNemeses']) : read),
+    ...(rules === null ? without(read, ['application', 'usualNemeses', ...replaced]) : read),
     ...without(written, Object.keys(declaredFields(written))),
     ...('compose' in node && { node: { ...node, ...(read.node as ComposeDefinition) } }),
     ...(hasBoth && { status: whenReady(read, written) }),

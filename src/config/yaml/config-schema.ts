@@ -156,6 +156,21 @@ const node: JsonObject = {
   },
 };
 
+const readyClient: JsonObject = {
+  type: 'object',
+  additionalProperties: false,
+  required: ['name'],
+  properties: {
+    name: text('a bundled client: etcd, postgresql or redis'),
+    user: text('the PostgreSQL or Redis user; default: inferred from the Compose file'),
+    password: text("the user's password, which is hidden in logs and reports"),
+    database: {
+      type: ['string', 'integer'],
+      description: 'the name of a PostgreSQL database, or the number of a Redis database',
+    },
+  },
+};
+
 const system: JsonObject = {
   type: 'object',
   additionalProperties: false,
@@ -173,6 +188,11 @@ const system: JsonObject = {
     without: texts('services to leave out, together with every dependency on them'),
     nodes: texts('services to inject faults into; default: inferred from the Compose file'),
     clientServices: texts('the services among the nodes that clients use; default: all'),
+    application: {
+      type: 'boolean',
+      description:
+        'false for a cluster; default: true with actions, or with clientServices and no bundled client',
+    },
     peers: {
       ...{ type: 'array', items: { type: 'integer', minimum: 1, maximum: 65_535 }, minItems: 1 },
       description:
@@ -229,6 +249,7 @@ const system: JsonObject = {
           properties: { http: httpClientSchema },
         },
         processClientSchema,
+        readyClient,
       ],
     },
     ...rulesSchemas,

@@ -13,9 +13,8 @@ import { httpClient } from '../clients/http-client.ts';
 import type { HttpMapping } from '../clients/http-mapping.ts';
 import { parsePath } from '../clients/json-path.ts';
 import { type ProcessClientSettings, processClient } from '../clients/process-client.ts';
-import { readyClient, readyClients } from '../clients/ready-client.ts';
-import { credentialsOf } from '../compose/credentials.ts';
-import { clientOfService, databaseOf } from '../compose/known-images.ts';
+import { likelyNodes } from '../compose/composed-nodes.ts';
+import { databaseOf, runsPatroni } from '../compose/known-images.ts';
 import { openProject, projectOfSystem } from '../compose/open-project.ts';
 import type { ComposeProject, ComposeService } from '../compose/types.ts';
 import type {
@@ -45,6 +44,7 @@ import {
 } from './http-status.ts';
 import { readMembership } from './read-membership.ts';
 import { readNode, readProgram } from './read-node.ts';
+import { readReadyClient, readyClientName, statusOfClient } from './read-ready-client.ts';
 
 const COMPOSE_FIELDS = ['compose', 'without', 'nodes', 'clientServices', 'peers'];
 
@@ -118,8 +118,10 @@ export function readComposeSystem(at: LocatedValue, file: LocatedFile, folder: s
     ...(clientServices && { clientServices }),
     ...(peers && { peers }),
   };
-  const client = rules?.client ?? clientOf(system.client, all);
-  return { definition: definitionOf(at.key, system, { node }, client), rules };
+  const client = rules?.client ?? clientOf(at, all, folder);
+  const names = clientServices ?? services;
+  const served = names ? all.filter(({ name }) => names.includes(name)) : likelyNodes(all);
+  return { definition: definitionOf(at.key, system, { node }, client, served), rules };
 }
 
 function readProgramSystem(at: LocatedValue, node: LocatedValue, folder: string): ReadSystem {
@@ -138,7 +140,7 @@ export function readServerSystem(
   checkRequests(at, targets.nodes);
   const rules = readRules(at, folder, () => targets);
   const system = { ...written, ...(rules && { clientServices: rules.clientServices }) };
-  const client = rules?.client ?? clientOf(system.client, []);
+  const client = rules?.client ?? clientOf(at, [], folder);
   return { definition: definitionOf(at.key, system, definition, client), rules };
 }
 
@@ -179,10 +181,6 @@ export function readVersions(
 
 function checkRequests(system: LocatedValue, services: readonly RuleService[]): void {
   for (const field of ['status', 'ready', 'clock']) checkRequest(system.field(field), services);
-  const client = system.field('client');
-  if (typeof client?.value !== 'string' || readyClients.has(client.value)) return;
-  const hint = hintFor(client.value, [...readyClients.keys()]);
-  throw client.problem(`unknown bundled client '${client.value}'`, hint);
 }
 
 /** That there is such a port, and that the places in the answer can be read. */
@@ -217,13 +215,19 @@ interface YamlSystem {
   readonly summary?: string;
   readonly nodes?: readonly string[];
   readonly clientServices?: readonly string[];
+  readonly application?: boolean;
   readonly peers?: readonly number[];
   readonly roles?: readonly string[];
   readonly ready?: { readonly http: string; readonly port?: YamlPort };
   readonly status?: StatusRequest;
   readonly statusTimeoutMs?: number;
   readonly clock?: ClockRequest;
-  readonly client?: string | { readonly http: HttpMapping } | ProcessClientSettings | ClientMaker;
+  readonly client?:
+    | string
+    | { readonly name: string }
+    | { readonly http: HttpMapping }
+    | ProcessClientSettings
+    | ClientMaker;
   readonly workloads?: readonly string[];
   readonly options?: readonly (Omit<SystemOption, 'summary'> & { readonly summary?: string })[];
   readonly nemesis?: readonly string[];
@@ -245,21 +249,24 @@ function definitionOf(
   { clientServices, ready, status, progress, options = [], metrics, ...system }: YamlSystem,
   nodes: Pick<SystemDefinition, 'node' | 'nodes'>,
   client: ClientMaker | null,
+  served: readonly ComposeService[] = [],
 ): SystemDefinition {
   const { summary, clock, statusTimeoutMs, disks, alerts = {} } = system;
-  const isApplication = clientServices !== undefined && typeof system.client !== 'string';
+  const isApplication =
+    system.application ?? (clientServices !== undefined && readyClientName(system.client) === null);
   const { nemesis = isApplication && client !== null ? APPLICATION_NEMESES : undefined } = system;
   const { faultSchedule, recoverWithin, restartPolicy } = system;
   const { leaderRole, automaticFailover, failoverWithin } = system;
   const ask = status ?? ready;
-  const statusOf = ask === undefined ? client?.status : askStatus(ask, status && ready);
-  const roles = system.roles ?? (ask === undefined ? client?.roles : undefined);
+  const { roles } = system;
   return {
     name,
     ...nodes,
     ...(summary === undefined ? {} : { summary }),
+    ...(ask === undefined
+      ? statusOfClient(client, served)
+      : { status: askStatus(ask, status && ready) }),
     ...(roles === undefined ? {} : { roles }),
-    ...(statusOf === undefined ? {} : { status: statusOf }),
     ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),
     ...(clock === undefined ? {} : { clock: askClock(clock) }),
     ...(progress === undefined ? {} : { progressCore: progress }),
@@ -280,22 +287,25 @@ function definitionOf(
   };
 }
 
-/** What a ready client is for: an application beside its database is no node then. */
+/** The services of a ready-made client's database. An application beside them is not a node. */
 function nodesFor(client: unknown, { services }: ComposeProject): readonly string[] | undefined {
-  if (typeof client !== 'string') return undefined;
-  const found = [...services.values()].filter((service) => databaseOf(service) === client);
+  const database = readyClientName(client);
+  if (database === null) return undefined;
+  const all = [...services.values()];
+  const known = all.filter((service) => databaseOf(service) === database);
+  const found = known.length === 0 && database === 'postgresql' ? all.filter(runsPatroni) : known;
   return found.length === 0 ? undefined : found.map(({ name }) => name);
 }
 
 function clientOf(
-  client: YamlSystem['client'],
+  system: LocatedValue,
   services: readonly ComposeService[],
+  folder: string,
 ): ClientMaker | null {
-  if (client === undefined) return null;
-  if (typeof client === 'function') return client;
-  if (typeof client === 'string') {
-    const asked = services.find((service) => clientOfService(service) === client);
-    return readyClient(client, asked === undefined ? {} : credentialsOf(client, asked));
-  }
+  const { client } = system.value as YamlSystem;
+  if (typeof client === 'function') return client as ClientMaker;
+  const at = system.field('client');
+  if (client === undefined || at === null) return null;
+  if (typeof client === 'string' || 'name' in client) return readReadyClient(at, services, folder);
   return 'http' in client ? httpClient(client.http) : processClient(client);
 }

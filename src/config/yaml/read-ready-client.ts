@@ -1,0 +1,89 @@
+// Reads `client: postgresql` and its long form with a login, and decides whether a ready-made client
+// reports the status of the nodes.
+
+import { hintFor } from '../../base/suggest.ts';
+import type { LocatedValue } from '../../yaml/located-value.ts';
+import type { ClientMaker } from '../clients/client-maker.ts';
+import { type ReadyClientMaker, readyClients, readyClientWith } from '../clients/ready-client.ts';
+import { fillKnown } from '../clients/template.ts';
+import { type Credentials, credentialsOf, patroniCredentials } from '../compose/credentials.ts';
+import { clientOfService, imageNameOf, runsPatroni } from '../compose/known-images.ts';
+import type { ComposeService } from '../compose/types.ts';
+import type { SystemDefinition } from '../definition.ts';
+import { ConfigVariables } from '../variables.ts';
+
+/** Null if the value of `client` is another kind of client. */
+export function readyClientName(client: unknown): string | null {
+  if (typeof client === 'string') return client;
+  return typeof client === 'object' && client !== null && 'name' in client
+    ? String(client.name)
+    : null;
+}
+
+/** Throws an `InputError` with the position. */
+export function readReadyClient(
+  at: LocatedValue,
+  services: readonly ComposeService[],
+  folder: string,
+): ClientMaker {
+  const name = readyClientName(at.value) ?? '';
+  if (!readyClients.has(name)) {
+    throw at.problem(`unknown bundled client '${name}'`, hintFor(name, [...readyClients.keys()]));
+  }
+  const variables = new ConfigVariables(folder);
+  const fields = typeof at.value === 'string' ? [] : at.fields().filter(([key]) => key !== 'name');
+  const login: Credentials = Object.fromEntries(
+    fields.map(([key, field]) => [key, readLoginField(name, field, variables)]),
+  );
+  const { password, ...inferred } = inferLogin(name, services);
+  const isSameUser = login.user === undefined || login.user === (inferred.user ?? 'default');
+  const defaults = { ...inferred, ...(isSameUser && password !== undefined && { password }) };
+  return Object.assign(readyClientWith(name, login, defaults), { variables: () => variables.used });
+}
+
+function readLoginField(client: string, at: LocatedValue, variables: ConfigVariables): string {
+  if (client === 'etcd') {
+    const hint = 'remove it, and disable authentication for the test';
+    throw at.problem(`the etcd client does not support ${at.key}`, hint);
+  }
+  variables.use(at.text(), at.place);
+  const value = fillKnown(at.text(), variables.scope);
+  if (client === 'redis' && at.key === 'database' && !/^\d*$/.test(value)) {
+    const hint = 'Redis numbers its databases from 0';
+    throw at.problem(`database: expected a number, got "${at.text()}"`, hint);
+  }
+  return value;
+}
+
+function inferLogin(client: string, services: readonly ComposeService[]): Credentials {
+  const known = services.find((service) => clientOfService(service) === client);
+  const patroni = client === 'postgresql' ? services.find(runsPatroni) : undefined;
+  return {
+    ...(known && credentialsOf(client, known)),
+    ...(patroni && patroniCredentials(patroni)),
+  };
+}
+
+/** What a client adds to a system without a status request. `served` are its Compose services. */
+export function statusOfClient(
+  client: ClientMaker | null,
+  served: readonly ComposeService[],
+): Pick<SystemDefinition, 'status' | 'roles' | 'automaticFailover'> {
+  const { status, roles, database } = (client ?? {}) as Partial<ReadyClientMaker>;
+  const reported = { ...(status && { status }), ...(roles && { roles }) };
+  if (database !== 'postgresql') return reported;
+  const instances = served.reduce((sum, { replicas }) => sum + replicas, 0);
+  if (instances < 2 || !served.every(isPostgresqlServer)) return {};
+  // PostgreSQL itself never promotes a standby.
+  const isPlain = served.every((each) => clientOfService(each) === database && !runsPatroni(each));
+  return { ...reported, ...(isPlain && { automaticFailover: false }) };
+}
+
+/** A proxy would report the role of the server behind it. */
+function isPostgresqlServer(service: ComposeService): boolean {
+  if (clientOfService(service) === 'postgresql' || runsPatroni(service)) return true;
+  const names = `${service.name} ${imageNameOf(service) ?? ''}`;
+  return (
+    service.ports.includes(5432) && !/proxy|pool|bouncer|pgcat|odyssey|nginx|envoy/.test(names)
+  );
+}
