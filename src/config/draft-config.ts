@@ -7,6 +7,7 @@ import { InputError } from '../base/errors.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readHead, readText } from '../base/input/read-file.ts';
 import { chooseServices } from './compose/choose-services.ts';
+import { findCluster } from './compose/find-cluster.ts';
 import { openProject } from './compose/open-project.ts';
 import { exposedBy } from './compose/ports.ts';
 import { COMPOSE_NAMES, systemNameOf } from './find-config.ts';
@@ -36,6 +37,13 @@ const NO_CLIENT = `    # Without a client, a run checks only that the nodes reco
     #       write: { put: "/kv/{key}", body: { value: "{value}" } }
 `;
 
+const CLUSTER = `    # These services form a cluster. Remove this setting if they are replicas of an application.
+    application: false
+    # If the cluster has a leader, add a request for each node's role, so that runs test a failover:
+    # roles: [leader, follower]
+    # status: { http: /status, role: $.role }
+`;
+
 const NO_RULES = `    # Without actions and checks, a run checks only that the services recover from faults.
     # State your business rules here (docs/business-rules.md):
     # actions:
@@ -61,7 +69,11 @@ export async function draftConfig(
 function forCompose(folder: string, compose: string, without: readonly string[]): ConfigDraft {
   const path = join(folder, compose);
   const project = openProject(path, { without });
-  const { nodes, clientServices, client, hasApplication } = chooseServices(project);
+  const choice = chooseServices(project);
+  const cluster = findCluster(project, choice);
+  const { nodes } = choice;
+  const { client } = cluster ?? choice;
+  const clientServices = cluster?.members ?? choice.clientServices;
   const name = systemNameOf(project.name ?? folder);
   const lines = [
     `compose: ./${compose}`,
@@ -78,7 +90,12 @@ function forCompose(folder: string, compose: string, without: readonly string[])
         ]),
     ...(client === null ? [] : [`client: ${client}`]),
   ];
-  const advice = client !== null ? '' : hasApplication ? NO_RULES : NO_CLIENT;
+  const withoutClient = cluster
+    ? CLUSTER + NO_CLIENT
+    : choice.hasApplication
+      ? NO_RULES
+      : NO_CLIENT;
+  const advice = client === null ? withoutClient : '';
   return {
     name: 'ordeal.yaml',
     system: name,

@@ -2,7 +2,15 @@
 // get the clients' requests. The choice is written into the config, where the user can correct it.
 
 import { isNamedLikeJob, longRunning } from './jobs.ts';
-import { clientOfService, databaseOf, imageNameOf, isSentinel, wordsOf } from './known-images.ts';
+import {
+  clientOfService,
+  databaseOf,
+  imageNameOf,
+  isSentinel,
+  programOf,
+  runsPatroni,
+  wordsOf,
+} from './known-images.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 export interface ServiceChoice {
@@ -43,11 +51,12 @@ export function chooseServices({ services }: ComposeProject): ServiceChoice {
   return { ...choice, hasApplication: false, clientServices: names(asked), client };
 }
 
-function isStore(service: ComposeService): boolean {
-  return matches(STORE, service) && !isTool(service);
+export function isStore(service: ComposeService): boolean {
+  const isKnown = matches(STORE, service) || runsPatroni(service) || programOf(service) === 'etcd';
+  return isKnown && !isTool(service);
 }
 
-function isTool(service: ComposeService): boolean {
+export function isTool(service: ComposeService): boolean {
   return matches(TOOL, service);
 }
 
@@ -58,7 +67,7 @@ function matches(pattern: RegExp, service: ComposeService): boolean {
   return service.name !== 'server' && pattern.exec(service.name)?.[0] === service.name;
 }
 
-function isProxy(service: ComposeService): boolean {
+export function isProxy(service: ComposeService): boolean {
   return PROXY.test(imageNameOf(service) ?? '') || /nginx|proxy/.test(service.name);
 }
 
@@ -76,6 +85,7 @@ function entryRank(
 
 /** A store that another kind of store needs, as Kafka needs ZooKeeper, is not what clients use. */
 function storeRank(service: ComposeService, stores: readonly ComposeService[]): number {
+  if (runsPatroni(service)) return 4;
   const image = imageNameOf(service) ?? '';
   const isNeeded = stores.some(
     (other) =>
