@@ -29,8 +29,11 @@ export interface Invocation {
   readonly value?: Json;
 }
 
-/** What came of it. `fail` only where it certainly did not happen. */
-export type Completion = { readonly notes?: OpNotes } & (
+/**
+ * The result of an operation: `fail` only if it certainly had no effect. `node` is the node that got
+ * the request, if that is not the client's home.
+ */
+export type Completion = { readonly notes?: OpNotes; readonly node?: NodeId } & (
   | { readonly type: 'ok'; readonly value?: Json }
   | { readonly type: 'fail'; readonly error: OpError }
   | { readonly type: 'info'; readonly error: OpError }
@@ -320,6 +323,8 @@ export interface System {
   /** One line. */
   readonly summary: string;
   readonly roles: readonly string[];
+  /** Whether a user's system has a `status`, which may report roles that it does not declare. */
+  readonly reportsRoles?: boolean;
   /**
    * What faults can be aimed at by a name of the system's own; a node's status says what each
    * stands for.
@@ -397,6 +402,8 @@ export interface System {
   readonly assumes?: (options: JsonObject) => readonly Assumption[];
   /** What it promises with these settings; absent: the same with all. */
   readonly promises?: (options: JsonObject, nodes: number) => Promises;
+  /** The members that take clients. Absent for bundled systems. */
+  readonly clientNodes?: (members: readonly NodeId[], options: JsonObject) => readonly NodeId[];
   /** The client for this system. Rejects when no node can be reached. */
   openClient(context: ClientContext): Promise<Client>;
   /**
