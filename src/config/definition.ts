@@ -397,6 +397,8 @@ export interface Links {
   request(body: Body, node?: NodeId): Promise<Body>;
   /** The values of the system's options, with defaults applied. */
   readonly options: JsonObject;
+  /** For clients: records that the current operation goes to this node, which need not be `home`. */
+  readonly routedTo?: (node: NodeId) => void;
 }
 
 /**

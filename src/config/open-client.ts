@@ -9,7 +9,7 @@ import type { Client, ClientContext } from '../system/system.ts';
 import type { HookLinks } from './definition.ts';
 import { hookLinksOf } from './hook-links.ts';
 import { type OwnSystem, settled } from './own.ts';
-import { type ClientMistake, isSlip, OwnClient } from './own-client.ts';
+import { type ClientMistake, isSlip, OwnClient, type OwnClientParts } from './own-client.ts';
 import { openLinks } from './own-links.ts';
 
 /** By operation; what is no function is as good as absent. */
@@ -47,13 +47,17 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
     if (error !== null) context.giveUp(error);
   };
   const blameClose = (error: unknown): void => blame({ where: 'close', f: null, error });
+  const route: OwnClientParts['route'] = { node: null };
+  const routedTo = (node: NodeId): void => {
+    route.node = nodes.includes(node) ? node : null;
+  };
   let made: object | undefined;
   try {
     const { folder } = own;
     const { run } = context;
     const inspect = (signal: AbortSignal): Promise<HookLinks> =>
       hookLinksOf(own, context.access(), timeoutMs, signal);
-    made = await definition.client({ ...links, process, workload, folder, run, inspect });
+    made = await definition.client({ ...links, process, workload, folder, run, inspect, routedTo });
   } catch (error) {
     links.close();
     if (error instanceof InputError) context.giveUp(error);
@@ -67,7 +71,7 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
   );
   if (missing !== undefined) context.giveUp(lackOf(own, workload, missing));
   return new OwnClient({
-    ...{ context, workload, functions, asked, blame },
+    ...{ context, workload, functions, asked, route, blame },
     close() {
       try {
         if (typeof close === 'function') void Promise.resolve(close.call(made)).catch(blameClose);

@@ -22,6 +22,8 @@ export interface OwnClientParts {
   readonly functions: Readonly<Record<string, unknown>>;
   /** The nodes that the client has turned to so far. */
   readonly asked: ReadonlySet<NodeId>;
+  /** The node to which the client has routed its current operation, if it reported one. */
+  readonly route: { node: NodeId | null };
   readonly close: () => void;
   /** Told of what the client did wrong, whatever the system did. */
   readonly blame: (mistake: ClientMistake) => void;
@@ -50,7 +52,7 @@ export class OwnClient implements Client {
   }
 
   async invoke(invocation: Invocation): Promise<Completion> {
-    const { context, workload, functions, asked } = this.#parts;
+    const { context, workload, functions, asked, route } = this.#parts;
     const { f } = invocation;
     const shape = workload.operations[f];
     const perform = functions[f];
@@ -60,9 +62,11 @@ export class OwnClient implements Client {
     for (const node of asked) context.asks(node);
     // They may be the methods of an object.
     const bound: Perform = perform.bind(functions);
-    const completion = await this.#withDeadline(f, shape, (call) =>
-      this.#perform(bound, shape, invocation, call),
+    route.node = null;
+    const result = await this.#withDeadline(f, shape, (call) =>
+      this.#perform(bound, shape, invocation, invocation.onHome ? { ...call, onHome: true } : call),
     );
+    const completion = route.node === null ? result : { ...result, node: route.node };
     // What has no effect cannot take effect later either.
     const isOver = completion.type === 'info' && shape.idempotent === true;
     return isOver ? { ...completion, type: 'fail' } : completion;

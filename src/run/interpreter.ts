@@ -49,6 +49,8 @@ export interface InterpreterOptions {
   readonly open: (process: number) => Promise<Client>;
   /** The node of a process's client. Absent if operations record no node. */
   readonly nodeOf?: ((process: number) => string) | undefined;
+  /** Sets `Invocation.onHome`. */
+  readonly onHome?: boolean | undefined;
   /** Replaces clients between operations after a membership change. */
   readonly renewal?: Pick<ClientRenewal, 'isNeeded' | 'isDue'>;
   /** Longest time from invoke to completion. */
@@ -204,8 +206,11 @@ class Interpreter {
       if (this.#busy.get(thread) !== op) return client.close();
       clients[thread] = client;
     }
+    const invocation: Invocation = this.#options.onHome
+      ? { ...invocationOf(op), onHome: true }
+      : invocationOf(op);
     try {
-      this.#finish(thread, op, await client.invoke(invocationOf(op)));
+      this.#finish(thread, op, await client.invoke(invocation));
     } catch (error) {
       this.#finish(thread, op, indeterminate('client-crashed', messageOf(error)));
     }

@@ -12,6 +12,7 @@ import type { NodeId } from '../node/types.ts';
 import type { RefusedCall } from '../runtime/abilities/refusals.ts';
 import type { Cluster } from '../runtime/types.ts';
 import { nodeNames } from '../system/node-names.ts';
+import { claimsToLead } from '../system/roles.ts';
 import { RunClients } from './clients/run-clients.ts';
 import type { RunDependencies } from './dependencies.ts';
 import { AttemptWatch } from './live/attempt-watch.ts';
@@ -139,7 +140,12 @@ export class LiveRun {
       if (this.nodes !== null) for (const node of elected) this.clients.renewal.recall(node);
       if (this.recovery !== null && this.monitor.isReady(polled)) this.readyAt = clock.now();
       for (const [node, status] of polled) {
-        if (status !== null) cluster.holds?.noteRole(node, status.role, status.leader);
+        if (status !== null)
+          cluster.holds?.noteRole(
+            node,
+            status.role,
+            claimsToLead(status, node) ? node : status.leader,
+          );
       }
     });
     cluster.onNodeExit((exit) => {

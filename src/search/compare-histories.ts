@@ -2,6 +2,8 @@
 
 import { isRedactionOf } from '../base/secrets/secrets.ts';
 
+const NODE_FIELD = /,"node":"[^"]*"\}$/;
+
 /** How a replayed history compares with the stored one. */
 export type Comparison =
   | { readonly same: true; readonly events: number }
@@ -56,5 +58,7 @@ export class HistoryComparer {
 function isSameEvent(stored: string | null, replayed: string | null): boolean {
   if (stored === replayed) return true;
   if (stored === null || replayed === null) return false;
-  return isRedactionOf(stored, replayed) || isRedactionOf(replayed, stored);
+  // Older releases did not record nodes.
+  const event = NODE_FIELD.test(stored) ? replayed : replayed.replace(NODE_FIELD, '}');
+  return stored === event || isRedactionOf(stored, event) || isRedactionOf(event, stored);
 }

@@ -12,6 +12,11 @@ export interface Call {
   readonly timeoutMs: number;
   /** The client's process number, unique within a run. */
   readonly process: number;
+  /**
+   * Set for the last reads of a client that has routed its final reads to another node. If possible,
+   * read the copy on `home`, even if it lags.
+   */
+  readonly onHome?: true;
 }
 
 /** Tells outcomes from values that look like them; the same in every copy of this module. */

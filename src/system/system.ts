@@ -27,6 +27,8 @@ export interface Invocation {
   readonly f: string;
   readonly key?: string;
   readonly value?: Json;
+  /** See `Call.onHome`. */
+  readonly onHome?: true;
 }
 
 /**

@@ -1,7 +1,14 @@
 // PostgreSQL: a primary, whose transactions are as isolated as they ask to be, and as many standbys
 // as there are further nodes.
 
-import { type Append, defineConfig, defineNemesis, defineSystem, type Write } from 'ordeal';
+import {
+  type Append,
+  type Call,
+  defineConfig,
+  defineNemesis,
+  defineSystem,
+  type Write,
+} from 'ordeal';
 import { findings } from './findings.ts';
 import { maintenance } from './maintenance.ts';
 import { server, simulatedServer } from './server.ts';
@@ -32,6 +39,7 @@ const postgresql = defineSystem({
   packages: ['pg'],
   nodes: 1,
   roles: ['primary', 'standby'],
+  automaticFailover: false,
   node({ id, nodes, host, data, options, runtime }) {
     const others = nodes.filter((node) => node !== id).map(host);
     const isFirst = id === nodes[0];
@@ -105,29 +113,34 @@ const postgresql = defineSystem({
   client(links) {
     const primary = new Session(links, 'primary');
     const readable = links.options['reads'] === 'standby' ? new Session(links, 'standby') : primary;
+    const home = new Session(links, 'home');
+    const on = (usual: Session, call?: Call): Session => (call?.onHome ? home : usual);
     return {
       'list-append': {
-        txn: (operations) => primary.transaction<number[], Append>(operations, 'lists', APPEND),
+        txn: (operations, call) =>
+          on(primary, call).transaction<number[], Append>(operations, 'lists', APPEND),
       },
       'rw-register': {
-        txn: (operations) => primary.transaction<number, Write>(operations, 'registers', WRITE),
+        txn: (operations, call) =>
+          on(primary, call).transaction<number, Write>(operations, 'registers', WRITE),
       },
       append: {
         append: (key, element) => primary.change(APPEND, [key, element]),
-        async read(key) {
-          const [row] = await readable.query<number[]>(readFrom('lists'), [key]);
+        async read(key, call) {
+          const [row] = await on(readable, call).query<number[]>(readFrom('lists'), [key]);
           return row?.value ?? null;
         },
       },
       set: {
         add: (set, element) => primary.change('INSERT INTO sets VALUES ($1, $2)', [set, element]),
-        async read(set) {
-          return (await primary.query<number>(readFrom('sets'), [set])).map(({ value }) => value);
+        async read(set, call) {
+          const rows = await on(primary, call).query<number>(readFrom('sets'), [set]);
+          return rows.map(({ value }) => value);
         },
       },
       register: {
-        async read(key) {
-          const [row] = await readable.query<number>(readFrom('registers'), [key]);
+        async read(key, call) {
+          const [row] = await on(readable, call).query<number>(readFrom('registers'), [key]);
           return row?.value ?? null;
         },
         write: (key, value) => primary.change(WRITE, [key, value]),
@@ -148,6 +161,7 @@ const postgresql = defineSystem({
       close() {
         primary.close();
         readable.close();
+        home.close();
       },
     };
   },

@@ -49,14 +49,16 @@ const REFUSALS = /^(22|23|25|40|55)...$/;
 const isRefusal = (error: unknown) =>
   REFUSALS.test((error as { readonly code?: string }).code ?? '');
 
-/** Talks to whichever node has a role, over a connection that is made anew once it has broken. */
+/** Connects to a node with a role, or to the home node in any role, and reconnects after an error. */
 export class Session {
   readonly #links: Links;
-  readonly #role: Role;
+  readonly #role: Role | 'home';
+  #node: NodeId;
   #connected: Client | null = null;
   #isClosed = false;
 
-  constructor(links: Links, role: Role) {
+  constructor(links: Links, role: Role | 'home') {
+    this.#node = links.home;
     this.#links = links;
     this.#role = role;
   }
@@ -80,7 +82,9 @@ export class Session {
     table: string,
     change: string,
   ) {
-    const level = String(this.#links.options['isolation']).replace('-', ' ');
+    // A standby refuses serializable transactions.
+    const isolation = this.#role === 'home' ? 'repeatable-read' : this.#links.options['isolation'];
+    const level = String(isolation).replace('-', ' ');
     const done: (readonly ['r', key: string, value: Value | null] | Change)[] = [];
     let isCommitting = false;
     try {
@@ -121,6 +125,7 @@ export class Session {
     try {
       this.#connected ??= await this.#find();
       if (this.#isClosed) throw new Error('the time was up before there was a connection');
+      this.#links.routedTo?.(this.#node);
       return await this.#connected.query(text, [...values]);
     } catch (error) {
       if (!isRefusal(error)) this.#drop();
@@ -128,11 +133,14 @@ export class Session {
     }
   }
 
-  /** Rejects with what the last node answered, where none has the role. */
+  /** Tries the home node first, so that each of two primaries gets clients. */
   async #find(): Promise<Client> {
+    if (this.#role === 'home') return connect(this.#links);
+    const { home, nodes } = this.#links;
     let reason: unknown = Object.assign(new Error(`no ${this.#role}`), { code: 'ECONNREFUSED' });
-    for (const node of this.#links.nodes) {
+    for (const node of new Set([home, ...nodes])) {
       try {
+        this.#node = node;
         const client = await connect(this.#links, node);
         if ((await roleOf(client)) === this.#role) return client;
         await client.end();

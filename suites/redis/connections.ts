@@ -47,6 +47,7 @@ export async function connect(
 export class Connections {
   readonly #links: Links;
   readonly #open = new Map<string, Redis>();
+  readonly #nodes = new WeakMap<Redis, NodeId>();
   /** Includes those in their handshake, which would continue when a paused server resumes. */
   readonly #all = new Set<Redis>();
   /** The connections of the last lookup, if there is only one node. */
@@ -69,7 +70,15 @@ export class Connections {
     this.#open.delete(name);
     const made = await connect(this.#links, port, node, (client) => this.#track(client));
     this.#open.set(name, made);
+    this.#nodes.set(made, node);
     return made;
+  }
+
+  /** Records the node of a connection as that of the current operation. */
+  use(client: Redis): Redis {
+    const node = this.#nodes.get(client);
+    if (node !== undefined) this.#links.routedTo?.(node);
+    return client;
   }
 
   #track(client: Redis): void {
@@ -93,7 +102,8 @@ export class Connections {
   }
 
   async #whoeverLeads(): Promise<Redis> {
-    const asked = this.nodes.map(async (node) => {
+    // The home node is asked first, so that each of two primaries gets clients.
+    const asked = [...new Set([this.#links.home, ...this.nodes])].map(async (node) => {
       const client = await this.to('redis', node);
       const [role] = await client.role();
       if (role !== 'master') throw new Error(`${node} is a ${role}`);

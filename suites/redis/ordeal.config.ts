@@ -140,7 +140,8 @@ const redis = defineSystem({
       (await isConfirmed(primary, timeoutMs)) ? ok() : info('unconfirmed');
     const redirects = new Redirects(connections);
     const primary = () => connections.primary();
-    const readable = reads === 'replica' ? () => connections.to('redis') : primary;
+    const home = () => connections.to('redis');
+    const readable = reads === 'replica' ? home : primary;
     return {
       set: {
         add: (set, element, { timeoutMs }) =>
@@ -148,9 +149,10 @@ const redis = defineSystem({
             await server.sadd(set, element);
             return confirmed(server, timeoutMs);
           }),
-        read: (set, { timeoutMs }) =>
-          redirects.run(set, primary, async (server) => {
+        read: (set, { timeoutMs, onHome }) =>
+          redirects.run(set, onHome ? home : primary, async (server) => {
             const elements = (await server.smembers(set)).map(Number);
+            if (onHome) return elements;
             // A replica that has this write has everything that was read. The braces keep the
             // key in the set's cluster slot.
             if (Number(wait) > 0) await server.incr(`{${set}}reads`);
@@ -158,8 +160,8 @@ const redis = defineSystem({
           }),
       },
       register: {
-        read: (key) =>
-          redirects.run(key, readable, async (server) => {
+        read: (key, call) =>
+          redirects.run(key, call?.onHome ? home : readable, async (server) => {
             const value = await server.get(key);
             return value === null ? null : Number(value);
           }),

@@ -39,7 +39,7 @@ export class Redirects {
     let server = await (owner === undefined ? first() : this.#connections.to('redis', owner));
     for (let redirects = 0; ; redirects++) {
       try {
-        const result = await command(server);
+        const result = await command(this.#connections.use(server));
         if (owner !== undefined) this.#owners.set(key, owner);
         return result;
       } catch (error) {

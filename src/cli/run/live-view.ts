@@ -58,6 +58,8 @@ function phaseText(progress: RunProgress, spec: RunSpec, now: number): Line {
   if (progress.phaseName !== 'main') return [progress.detail, span('dim', ` ${seconds(elapsed)}`)];
   // A simulated run has a time of its own, and only its operations tell it.
   const past = spec.runtime === 'sim' ? progress.runTimeMs() : elapsed;
+  if (spec.baseTimeLimitMs !== undefined && spec.plan === null)
+    return [progress.detail, span('dim', ` ${seconds(past)}`)];
   const left = Math.max(0, spec.timeLimitMs - past);
   const bar = barOf(past / spec.timeLimitMs);
   return [...bar, ` ${seconds(left)} of ${formatDuration(spec.timeLimitMs)} left`];

@@ -5,6 +5,7 @@ import type { OperationShape, Workload } from '../../../workloads/workload.ts';
 import { InputError } from '../../base/errors.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
 import { clip } from '../../base/text.ts';
+import type { Address } from '../../runtime/types.ts';
 import { attempt, type Call, fail, info, isOutcome, type Outcome } from '../../system/outcome.ts';
 import type { ClientLinks } from '../definition.ts';
 import { fillMatch, matches } from '../http/match.ts';
@@ -148,7 +149,18 @@ async function send(
     signal,
     listed: [request.ok, request.fail, request.absent, mapping.definite].flat(),
     hasResult: shape.gives !== null,
+    onRedirect: (target) => noteRedirect(links, target),
   });
+}
+
+/** Servers refer to each other by name or by address. */
+function noteRedirect({ nodes, addresses, routedTo }: ClientLinks, target: URL): void {
+  const isTarget = ({ host, port }: Address): boolean =>
+    host === target.hostname && port === Number(target.port || 80);
+  const node = nodes.find(
+    (id) => id === target.hostname || Object.values(addresses[id] ?? {}).some(isTarget),
+  );
+  if (node !== undefined) routedTo?.(node);
 }
 
 function outcomeOf(

@@ -21,6 +21,7 @@ export interface RedirectSettings {
   readonly listed: readonly unknown[];
   /** Whether the operation's result is in the response. */
   readonly hasResult: boolean;
+  readonly onRedirect?: (target: URL) => void;
 }
 
 export interface Followed {
@@ -35,7 +36,7 @@ export interface Followed {
 /** After a redirect, rejects only with errors that `attempt` treats as indeterminate. */
 export async function followRedirects(
   { url, ...request }: FilledRequest,
-  { signal, listed, hasResult }: RedirectSettings,
+  { signal, listed, hasResult, onRedirect }: RedirectSettings,
 ): Promise<Followed> {
   const { method } = request;
   const headers = { ...request.headers };
@@ -74,6 +75,7 @@ export async function followRedirects(
     if (isOtherOrigin) for (const name of CREDENTIALS) delete headers[name];
     mayHaveHappened ||= !RESEND.includes(status);
     current = next;
+    onRedirect?.(next);
     response = await sendTo(next).catch((error: Error) => {
       throw new Error(`${text}: ${messageOf(error)}`);
     });

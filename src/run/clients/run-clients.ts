@@ -129,6 +129,7 @@ export class RunClients {
     generator: Generator,
     limitMs: number | (() => number),
     end?: AbortSignal,
+    overrides?: Partial<Pick<InterpreterOptions, 'recorder' | 'onHome'>>,
   ): Promise<Interpreted> {
     const { spec, cluster, recorder, signal, mayAbandon } = this.#parts;
     const { clock } = cluster;
@@ -153,6 +154,7 @@ export class RunClients {
       },
       signal: end === undefined ? signal : AbortSignal.any([signal, end]),
       mayAbandon,
+      ...overrides,
     });
   }
 

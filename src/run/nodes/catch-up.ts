@@ -6,6 +6,7 @@ import { any } from '../../generator/any.ts';
 import type { Generator } from '../../generator/generator.ts';
 import { onThreads } from '../../generator/on-threads.ts';
 import { done } from '../../generator/step.ts';
+import { createRecorder } from '../../history/recorder.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { LiveRun } from '../live-run.ts';
 import { Starvation } from '../recovery/starvation.ts';
@@ -22,13 +23,18 @@ export interface CatchUpSettings {
   readonly isRealTime: boolean;
   /** Whether to wait for a node that returns errors. */
   readonly isAwaited: (node: NodeId) => boolean;
+  /**
+   * Reads each node's own copy. Regular operations never see that copy, so it may lag under any
+   * guarantee, and only the reads after the wait enter the history.
+   */
+  readonly onHome?: boolean;
 }
 
 /** Resolves to the evidence that the host was starved meanwhile; null if there is none. */
 export async function awaitAgreement(
   live: LiveRun,
   reads: ReplicaReads,
-  { limitMs, isRealTime, isAwaited }: CatchUpSettings,
+  { limitMs, isRealTime, isAwaited, onHome }: CatchUpSettings,
 ): Promise<string | null> {
   const { clock } = live.cluster;
   const signal = live.signals.work;
@@ -36,7 +42,10 @@ export async function awaitAgreement(
   const starvation = isRealTime ? new Starvation(limitMs) : null;
   for (let pauseMs = PAUSE_MS.minimum; !signal.aborted; ) {
     const [before, isOverdue] = [reads.results, clock.now() >= deadline];
-    await readOnce(live, reads, (node) => reads.due(node));
+    const recorder = onHome
+      ? createRecorder(clock, null, () => undefined)
+      : live.recording.recorder;
+    await readOnce(live, reads, { onHome, recorder }, (node) => reads.due(node));
     const silent = [...reads.replicas.keys()].filter((node) => reads.unanswered(node).length > 0);
     if (silent.length > 0 && reads.results > before) continue;
     if (isOverdue || (reads.disputed.length === 0 && !silent.some(isAwaited))) break;
@@ -45,11 +54,13 @@ export async function awaitAgreement(
     starvation?.paused(pauseMs, (clock.now() - pausedAt) / 1e6);
     pauseMs = Math.min(2 * pauseMs, PAUSE_MS.maximum);
   }
+  const evidence = starvation?.evidence ?? null;
+  if (onHome && evidence !== null) return evidence;
+  if (onHome) await readOnce(live, reads, { onHome }, (node) => reads.servedBy(node));
   // Checkers that allow stale reads take the last read for the final state. That must be the read of
   // the node that is behind, unless the host is at fault.
-  const evidence = starvation?.evidence ?? null;
   const { disputed } = reads;
-  await readOnce(live, reads, (node) =>
+  await readOnce(live, reads, { onHome }, (node) =>
     disputed.filter((read) => fromMostBehind(read).at(evidence === null ? 0 : -1) === node),
   );
   return evidence;
@@ -58,6 +69,7 @@ export async function awaitAgreement(
 async function readOnce(
   { clients }: LiveRun,
   reads: ReplicaReads,
+  overrides: Parameters<LiveRun['clients']['interpret']>[3],
   dueOn: (node: NodeId) => readonly FinalRead[],
 ): Promise<void> {
   const generators = [...reads.replicas.keys()].map((node) => {
@@ -66,7 +78,8 @@ async function readOnce(
       dueOn(node).map((read) => ({
         op: read.request,
         after(completion) {
-          errors = reads.note(node, read, completion) ? 0 : errors + 1;
+          const isHealthy = reads.note(node, read, completion);
+          errors = isHealthy ? 0 : errors + 1;
           return null;
         },
       })),
@@ -76,7 +89,7 @@ async function readOnce(
       until(errands, () => errors >= ERRORS_MAX),
     );
   });
-  await clients.interpret(any(generators), PASS_MS);
+  await clients.interpret(any(generators), PASS_MS, undefined, overrides);
 }
 
 function until(generator: Generator, isOver: () => boolean): Generator {

@@ -22,6 +22,8 @@ export interface FinalRead {
 /** How a node has answered so far. */
 export interface Replica {
   served: number;
+  /** Whether its client got a result from another node. */
+  isRouted: boolean;
   /** Why it did not serve a read itself, although it is healthy. */
   refusal: string | null;
   error: Op | null;
@@ -40,7 +42,9 @@ export class ReplicaReads {
     isHealthyError: (node: NodeId, error: Op) => boolean,
   ) {
     this.#reads = requests.map((request) => ({ request, results: new Map() }));
-    this.replicas = new Map(nodes.map((node) => [node, { served: 0, refusal: null, error: null }]));
+    this.replicas = new Map(
+      nodes.map((node) => [node, { served: 0, isRouted: false, refusal: null, error: null }]),
+    );
     this.#isHealthyError = isHealthyError;
   }
 
@@ -55,6 +59,7 @@ export class ReplicaReads {
     if (!results.has(node)) this.results++;
     // A refusal does not take back an earlier value, which the checkers have seen.
     results.set(node, isOk ? summarize(completion.value ?? null) : (results.get(node) ?? null));
+    replica.isRouted ||= isOk && completion.node !== node;
     if (isOk && completion.node === node) replica.served++;
     else replica.refusal = completion.error?.text ?? `its client reads from ${completion.node}`;
     return true;
@@ -66,6 +71,11 @@ export class ReplicaReads {
 
   unanswered(node: NodeId): readonly FinalRead[] {
     return this.#reads.filter(({ results }) => !results.has(node));
+  }
+
+  servedBy(node: NodeId): readonly FinalRead[] {
+    if (this.replicas.get(node)?.served === 0) return [];
+    return this.#reads.filter(({ results }) => results.get(node));
   }
 
   due(node: NodeId): readonly FinalRead[] {

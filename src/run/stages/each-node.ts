@@ -7,6 +7,7 @@ import { count } from '../../base/text.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import { onThreads } from '../../generator/on-threads.ts';
 import type { OpTemplate } from '../../generator/template.ts';
+import { isUnreached } from '../../history/expected-error.ts';
 import { eventsBetween, positionAt } from '../../history/recorded-history.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
@@ -119,16 +120,32 @@ async function readReplicas(
   const isDown = Boolean(recovery?.failure) || exits.hasAbandonedNode || run.isUnready;
   const isAwaited = (node: NodeId): boolean => !isDown && obliged.includes(node);
   const isRealTime = spec.runtime !== 'sim';
-  const starvation = await awaitAgreement(live, reads, { limitMs, isRealTime, isAwaited });
+  const settings = { limitMs, isRealTime, isAwaited };
+  let starvation = await awaitAgreement(live, reads, settings);
+  let copies = reads;
+  if (
+    reads.disputed.length === 0 &&
+    [...reads.replicas.values()].some(({ isRouted }) => isRouted)
+  ) {
+    // A follower need not let clients read its copy.
+    const answering = obliged.filter((node) => reads.unanswered(node).length === 0);
+    copies = new ReplicaReads(requests, answering, (_, error) => !isUnreached(error));
+    starvation ??= await awaitAgreement(live, copies, {
+      ...settings,
+      isAwaited: () => false,
+      onHome: true,
+    });
+  }
   if (signals.work.aborted) return;
   const stall = stallExcuse(cluster.remote?.stalls() ?? [], { from, to: cluster.clock.now() });
   const excuse = starvation === null ? (stall ?? run.exemption) : `${OVERLOADED}: ${starvation}`;
-  const behind = reportBehind(run, reads, excuse);
+  const behind = reportBehind(run, copies, excuse);
   const results: NodeRead[] = [];
   run.finalReads = {};
   for (const [node, replica] of reads.replicas) {
     const error = reads.unanswered(node).length > 0 ? replica.error : null;
-    run.finalReads[node] = outcomeOf(replica, error, behind.includes(node));
+    const copy = copies.replicas.get(node);
+    run.finalReads[node] = outcomeOf(copy?.served ? copy : replica, error, behind.includes(node));
     if (error === null || !isAwaited(node)) continue;
     const isCertain = isGuaranteed(run) && excuse === null && baseline.isOutage(node, error);
     results.push({ node, request: error.f, error: errorOf(error), time: error.time, isCertain });

@@ -12,7 +12,7 @@ import { profileOf } from '../simulate.ts';
 export interface RunRecord {
   readonly plan: readonly PlannedFault[];
   readonly history: History;
-  readonly results: Pick<RunResults, 'faults' | 'phasesNs'>;
+  readonly results: Pick<RunResults, 'faults' | 'phasesNs' | 'nodeReadsNs'>;
 }
 
 /**
@@ -28,7 +28,7 @@ export function writtenOut(spec: RunSpec, { plan, history, results }: RunRecord)
       return record === undefined ? fault : resolvedFault(fault, record);
     }),
     profile: spec.profile === 'swarm' ? profileOf(spec) : spec.profile,
-    script: spec.script ?? scriptOf(spec, history, results.phasesNs),
+    script: spec.script ?? scriptOf(spec, history, results),
   };
 }
 
@@ -36,7 +36,7 @@ export function writtenOut(spec: RunSpec, { plan, history, results }: RunRecord)
 function scriptOf(
   spec: RunSpec,
   history: History,
-  phases: RunResults['phasesNs'],
+  { phasesNs: phases, nodeReadsNs = Number.POSITIVE_INFINITY }: RunRecord['results'],
 ): NonNullable<RunSpec['script']> {
   const mainStart = phases.main ?? 0;
   const finalStart = phases.final ?? Number.POSITIVE_INFINITY;
@@ -45,6 +45,8 @@ function scriptOf(
   for (const op of history) {
     // Every run has its own rehearsal before the main phase.
     if (op.type !== 'invoke' || op.process === 'nemesis' || op.time < mainStart) continue;
+    // It also repeats its final reads on each node, for as long as its replicas need to catch up.
+    if (op.time >= nodeReadsNs) break;
     const isFinal = op.time >= finalStart;
     (isFinal ? final : main).push({
       at: op.time - (isFinal ? finalStart : mainStart),
