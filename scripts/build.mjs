@@ -234,7 +234,9 @@ function licenseIn(folder) {
 
 /** `ordeal list` prints this file instead of loading every bundled system. */
 function storeCatalogue(folder) {
-  const json = execFileSync(process.execPath, [join(folder, 'cli.mjs'), 'list', '--json']);
+  const words = [join(folder, 'cli.mjs'), 'list', '--json'];
+  // In another directory, the list could include a user's config.
+  const json = execFileSync(process.execPath, words, { cwd: root });
   writeFileSync(join(folder, 'catalogue.json'), json);
 }
 

@@ -16,7 +16,12 @@ export type SystemConfig<W extends WorkloadName = WorkloadName> = Omit<
 > &
   HooksOrData &
   ApplicationDefinition &
-  (ServedDefinition<W> | UnservedDefinition);
+  (
+    | ServedDefinition<W>
+    | UnservedDefinition
+    // `readyClient` and `httpClient` know their workloads.
+    | { readonly workloads?: never; readonly client: { readonly workloads?: readonly string[] } }
+  );
 
 /** The fields that are either a function of `ClusterDefinition`, or data. */
 export interface HooksOrData {

@@ -41,7 +41,6 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     'runtime/docker/host-apt.ts',
     'runtime/docker/shared-files.ts',
     'runtime/process/account.ts',
-    'runtime/process/child.ts',
     'runtime/process/control-group.ts',
     'runtime/process/group-directories.ts',
     'runtime/process/orphans.ts',
