@@ -22,14 +22,15 @@ const SLOW_FILES = [
 /** Files of nightly tests only: vitest fails a file that registers no test. */
 const NIGHTLY_FILES = ['test/docker/{gitea,swarm}.test.ts', 'test/platforms/kubernetes.test.ts'];
 
-/** The files of test/cli that are part of the fast tier. */
-const FAST_COMMANDS = ['test/cli/{check,list,report}.test.ts'];
+/** The tests of commands that are part of the fast tier. */
+const FAST_COMMANDS = ['test/cli/{check,list,report}.test.ts', 'test/sensitivity/broken.test.ts'];
 
 /** The tests of commands that start no real cluster, and can therefore share the machine. */
 const PARALLEL_COMMANDS = [
   ...FAST_COMMANDS,
   'test/cli/{check,simulated}-*.test.ts',
   'test/parity/sim.test.ts',
+  'test/sensitivity/{cases,correct}.test.ts',
   'test/cli/{code-coverage,coverage,express-kv,observe}.test.ts',
   'test/cli/{conclude,database-steps,rule-evidence,service-lifetimes}.test.ts',
   'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage}.test.ts',
@@ -64,7 +65,7 @@ function computed(exclude: string[]): Project {
     ...sharedModules,
     name: 'computed',
     include: ['test/**/*.test.ts'],
-    exclude: ['test/{cli,docker,browser,end-to-end,parity,platforms}/**', ...exclude],
+    exclude: ['test/{cli,docker,browser,end-to-end,parity,platforms,sensitivity}/**', ...exclude],
     setupFiles: [...sharedModules.setupFiles, 'test/support/setup/fixed-seed.ts'],
   };
 }
@@ -97,7 +98,7 @@ function projectsOf(tier: string): Project[] {
   return [
     computed(hasRecordings ? [] : ['test/conformance/**']),
     { ...sharedModules, name: 'commands', include: PARALLEL_COMMANDS },
-    clusters(['test/{end-to-end,cli,docker,parity,platforms}/**/*.test.ts']),
+    clusters(['test/{end-to-end,cli,docker,parity,platforms,sensitivity}/**/*.test.ts']),
     { name: 'browser', include: ['test/browser/**/*.test.ts'], sequence: { groupOrder: 2 } },
   ];
 }

@@ -1,0 +1,79 @@
+systems:
+  split-brain: &lease
+    node: &lease-node
+      program: ./lease.js
+      ports: [3000]
+      environment: &lease-environment
+        HOST: "{host}"
+        NODES: "{nodes}"
+        DATA: "{data}"
+        LEASE_SECONDS: 6
+        ELECTION_SECONDS: 0
+        LEADER_ROLE: leader
+    roles: [leader, follower]
+    status: { http: /status, role: $.role }
+    client: &lists
+      http:
+        append:
+          append: { post: "/add/{key}/{value}" }
+          read: { get: "/read/{key}" }
+
+  slow-failover: &slow-failover
+    <<: *lease
+    node:
+      <<: *lease-node
+      environment: { <<: *lease-environment, LEASE_SECONDS: 35 }
+
+  missed-failover:
+    <<: *slow-failover
+    failoverWithin: 5s
+
+  late-election:
+    <<: *lease
+    node:
+      <<: *lease-node
+      environment: { <<: *lease-environment, LEASE_SECONDS: 10, ELECTION_SECONDS: 4 }
+
+  leader-role-name:
+    <<: *lease
+    roles: [primary, follower]
+    node:
+      <<: *lease-node
+      environment: { <<: *lease-environment, LEASE_SECONDS: 10, LEADER_ROLE: primary }
+
+  diverged-replica: &fixed
+    node: &fixed-node
+      program: ./fixed-leader.js
+      ports: [3000]
+      environment: &fixed-environment
+        ID: "{id}"
+        LEADER: "{hosts.n1}"
+        PEERS: "{peers}"
+        DATA: "{data}"
+        FLAW: diverged
+    roles: [leader, follower]
+    status: { http: /status, role: $.role }
+    client: &sets
+      http:
+        set:
+          add: { post: "/add/{key}/{value}" }
+          read: { get: "/read/{key}" }
+
+  dead-replica:
+    <<: *fixed
+    recoverWithin: 10s
+    node:
+      <<: *fixed-node
+      environment: { <<: *fixed-environment, FLAW: dead }
+
+  abandoned-replica:
+    <<: *fixed
+    client: *lists
+    node:
+      <<: *fixed-node
+      environment: { <<: *fixed-environment, FLAW: abandoned }
+
+  loss-withheld:
+    node: { program: ./forgetful.js, count: 1, ports: [3000], environment: { DATA: "{data}" } }
+    ready: { http: /health }
+    client: *sets

@@ -1,0 +1,85 @@
+// The dimensions of the sensitivity test, and the right result of each cell.
+
+import { expect } from 'vitest';
+import { copyProject, type Environment, expectViolation, type Run, runIn } from './run-project.ts';
+import type { FLAWS, VARIANTS } from './store/switches.ts';
+
+export type Flaw = keyof typeof FLAWS;
+export type Variant = keyof typeof VARIANTS;
+
+/** A kind of client, and the flags of a run. */
+export type Setup = `${'mapping' | 'functions' | 'program'}${string}`;
+
+export const DEFAULTS: Setup = 'mapping';
+
+/** The simulator refuses a client that is a program, so only real.test.ts has those. */
+export const SETUPS: readonly Setup[] = [
+  'mapping --nodes 3 --concurrency 10 --rate 20',
+  'functions --nodes 3 --concurrency 9 --rate 50',
+  'functions --nodes 4 --concurrency 10 --rate 10',
+  'mapping --nodes 5 --concurrency 2 --rate 20',
+  'functions --nodes 2 --concurrency 5 --rate 20',
+];
+
+export const LOST_WRITE = /^list-append\/(incompatible-order|lost-|G-single-item-realtime)/;
+export const STALE_READ = /^list-append\/G-single-item-realtime$/;
+export const LOST_ELEMENT = /^set-full\/lost-element$/;
+
+interface Expectation {
+  readonly violation: RegExp;
+  /** `set` allows stale reads, so only the final read of the broken node proves the violation. */
+  readonly workload?: 'set';
+  /** The flaw needs a new leader without the old one, which two nodes cannot elect. */
+  readonly needsFailover?: true;
+}
+
+export const EXPECTATIONS: Readonly<Record<Flaw, Expectation>> = {
+  'split-brain': { violation: LOST_WRITE },
+  'early-acknowledgement': { violation: LOST_WRITE, needsFailover: true },
+  'deposed-leader-reads': { violation: STALE_READ, needsFailover: true },
+  'follower-reads': { violation: STALE_READ },
+  'volatile-log': { violation: LOST_WRITE },
+  'stale-candidate-wins': { violation: LOST_WRITE, needsFailover: true },
+  'wedged-after-restart': { violation: /^recovery\/not-recovered$/ },
+  'stops-applying': { violation: LOST_ELEMENT, workload: 'set' },
+  'empty-after-pause': { violation: LOST_ELEMENT, workload: 'set' },
+  'keeps-divergent-suffix': { violation: LOST_WRITE, needsFailover: true },
+  'retries-forwarded-write': { violation: /^list-append\/duplicate/ },
+  'false-failure': { violation: /^list-append\/G1a$/ },
+  'failed-assertion': { violation: /^panic\// },
+};
+
+export function setupsFor(flaw: Flaw): readonly Setup[] {
+  const { needsFailover } = EXPECTATIONS[flaw];
+  return SETUPS.filter((setup) => !(needsFailover && setup.includes('--nodes 2')));
+}
+
+export async function expectInvalid(
+  flaw: Flaw,
+  setup: Setup,
+  runtime = 'sim',
+  env: Environment = {},
+): Promise<void> {
+  const { violation, workload = 'append' } = EXPECTATIONS[flaw];
+  const flags = `${setup} --runtime ${runtime} --workload ${workload} --option flaw=${flaw}`;
+  expectViolation(await runIn(copyProject('store'), flags, env), violation);
+}
+
+export function runVariants(
+  variants: readonly Variant[],
+  setup: Setup,
+  runtime = 'sim',
+  env: Environment = {},
+): Promise<Run> {
+  const system = variants.includes('primary-role') ? setup.replace(/^\w+/, '$&-primary') : setup;
+  const workload = variants.includes('lagging-replica') ? 'set' : 'append';
+  const options = ['flaw=none', ...variants.map((variant) => `${variant}=1`)];
+  const flags = `${system} --runtime ${runtime} --workload ${workload} --option ${options}`;
+  return runIn(copyProject('store'), flags, env);
+}
+
+export function expectValid({ verdict, description, crashes, nodes, failoverMs }: Run): void {
+  expect(verdict, description).toBe('valid');
+  expect(crashes, description).toBeUndefined();
+  if (Object.keys(nodes).length > 2) expect(failoverMs ?? 0, description).toBeGreaterThan(0);
+}

@@ -1,0 +1,76 @@
+// Linearizable lists over HTTP: `POST /lists/KEY/VALUE`, `GET /lists/KEY` and `GET /status`.
+// The statuses 405, 421 and 503 guarantee that a request had no effect.
+
+import { createServer } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isLeader, state, submit } from './raft.js';
+import { flaw, hosts, isReplica, isWitness, variants } from './settings.js';
+import { hasRestarted, log } from './storage.js';
+
+const PORT = 3000;
+const REPLICA_LAG_MS = 4_000;
+const ERRORS = { refused: [503, 'no leader'], timeout: [504, 'not committed in time'] };
+
+let replicaPosition = 0;
+
+async function applyOnReplica() {
+  const { committed } = state;
+  await sleep(REPLICA_LAG_MS);
+  replicaPosition = flaw === 'stops-applying' ? Math.min(committed, 20) : committed;
+}
+
+function listAt(position, key) {
+  const entries = log.slice(0, position).filter((entry) => entry.key === key);
+  return [200, entries.map(({ value }) => value)];
+}
+
+async function read(key) {
+  if (flaw === 'empty-after-pause' && state.wasPaused) return [200, []];
+  if (flaw === 'deposed-leader-reads' && isLeader()) return listAt(state.committed, key);
+  if (flaw === 'follower-reads' && !isLeader()) return listAt(state.committed, key);
+  if (isReplica) return listAt(replicaPosition, key);
+  const result = await submit({});
+  return ERRORS[result] ?? listAt(result, key);
+}
+
+async function write(key, value) {
+  if (isReplica) return [405, 'read-only replica'];
+  if (variants.has('logs-panic')) {
+    console.error(`stored ${JSON.stringify({ key, value, note: 'panic: assertion failed' })}`);
+    console.log(`user ${value} searched for panic at the disco`);
+  }
+  const isForwarded = !isLeader();
+  let result = await submit({ key, value });
+  if (result === 'timeout' && flaw === 'false-failure') return ERRORS.refused;
+  if (result === 'timeout' && flaw === 'retries-forwarded-write' && isForwarded) {
+    while (result in ERRORS) result = await sleep(200).then(() => submit({ key, value }));
+  }
+  return ERRORS[result] ?? [200, 'stored'];
+}
+
+function role() {
+  if (variants.has('primary-role')) return isLeader() ? 'Primary' : 'Secondary';
+  return isLeader() ? 'leader' : 'follower';
+}
+
+function respond({ method, url }) {
+  if (url === '/status') return [200, { role: role() }];
+  if (isWitness) return [421, 'a witness has no data'];
+  if (!isLeader()) {
+    if (flaw === 'wedged-after-restart' && hasRestarted) return [500, 'log mismatch'];
+    if (variants.has('refuses')) return [421, 'not the leader'];
+    if (variants.has('redirects') && state.leader !== null) {
+      return [307, 'not the leader', { location: `http://${hosts[state.leader]}:${PORT}${url}` }];
+    }
+  }
+  const [, , key, value] = url.split('/');
+  return method === 'GET' ? read(key) : write(key, Number(value));
+}
+
+if (isReplica) setInterval(applyOnReplica, 500);
+
+createServer({ keepAliveTimeout: 600_000 }, async (request, response) => {
+  const [status, body, headers] = await respond(request);
+  response.writeHead(status, { 'content-type': 'application/json', ...headers });
+  response.end(JSON.stringify(body));
+}).listen(PORT, '0.0.0.0');

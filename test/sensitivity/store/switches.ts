@@ -1,0 +1,30 @@
+// The store's options, as in `--option flaw=split-brain,witness=1`.
+
+export const FLAWS = {
+  'split-brain': 'a quorum counts only reachable nodes, so an isolated leader keeps taking writes',
+  'early-acknowledgement': 'a write is acknowledged before it is replicated',
+  'deposed-leader-reads': 'a leader serves reads without confirming that it still leads',
+  'follower-reads': 'followers serve reads without contacting the leader',
+  'volatile-log': 'a restart loses the log',
+  'stale-candidate-wins': 'nodes vote for a candidate that lacks committed entries',
+  'wedged-after-restart': 'a restarted follower reports its status, but fails all requests',
+  'stops-applying': 'a read-only replica silently stops applying the log',
+  'empty-after-pause': 'a node that was paused returns empty lists',
+  'keeps-divergent-suffix': 'a follower keeps the writes that conflict with the log of its leader',
+  'retries-forwarded-write': 'a follower forwards a write again after a timeout',
+  'false-failure': 'a write that may still commit is reported as failed',
+  'failed-assertion': 'a leader fails an assertion when it steps down, and is restarted',
+};
+
+/** None of these violates a guarantee. By default, followers forward requests to the leader. */
+export const VARIANTS = {
+  redirects: 'followers redirect clients with status 307',
+  refuses: 'followers refuse all requests',
+  'no-quorum-check': 'an isolated leader keeps its role, but commits nothing',
+  'lagging-replica': 'the last node is read-only and 4 s behind, which the set workload allows',
+  witness: 'the last node votes, but stores no data and refuses all requests',
+  'primary-role': 'the roles are Primary and Secondary',
+  'slow-election': 'the first election takes 12 s longer',
+  'logs-panic': 'nodes log user data that contains the word "panic"',
+  'no-leader': 'no node ever starts an election',
+};
