@@ -2,7 +2,7 @@
 
 import { describe, it } from 'vitest';
 import { firstOrAll, nightlyTest } from '../support/tiers.ts';
-import { DEFAULTS, expectInvalid, type Flaw, setupsFor } from './matrix.ts';
+import { DEFAULTS, EXPECTATIONS, expectInvalid, type Flaw, setupsFor } from './matrix.ts';
 import { FLAWS } from './store/switches.ts';
 
 const flaws = Object.keys(FLAWS) as Flaw[];
@@ -18,9 +18,11 @@ const remaining = covering.flatMap(([flaw, covered]) =>
 );
 
 describe('a broken store is invalid', () => {
-  it.each(firstOrAll(covering))('%s: %s', (flaw, setup) =>
-    expectInvalid(flaw, `${setup} --stop-on-violation`),
-  );
+  it.each(firstOrAll(covering))('%s: %s', (flaw, setup) => {
+    // Stopping early saves time, but a set can only be checked at the end.
+    const isSet = EXPECTATIONS[flaw].workload === 'set';
+    return expectInvalid(flaw, isSet ? setup : `${setup} --stop-on-violation`);
+  });
 
   nightlyTest.each(flaws)('%s: default flags', (flaw) => expectInvalid(flaw, DEFAULTS));
 
