@@ -18,7 +18,7 @@ function plan(kind: string, node: string, at: number, until: number): string {
 
 async function gate(system: string): Promise<{ exitCode?: number; junit: string }> {
   const folder = copyProject('cases');
-  const matrix = { systems: system, workloads: 'append', runtimes: 'sim', seeds: 1, rate: 8 };
+  const matrix = { systems: system, workloads: 'append', runtimes: 'sim', seeds: 1, rate: 3 };
   writeFileSync(join(folder, 'gate.yaml'), JSON.stringify({ name: 'gate', matrix }));
   const { exitCode, stderr } = await ordealIn(folder, 'campaign gate.yaml --reporter junit');
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
@@ -34,7 +34,8 @@ describe('a failover that loses data', () => {
   });
 
   it.each(['late-election', 'leader-role-name'])('%s: opens the run', async (system) => {
-    const flags = '--nemesis partition --time-limit 24s --rate 8 --concurrency 9';
+    const flags =
+      '--nemesis partition --time-limit 24s --rate 8 --concurrency 9 --stop-on-violation';
     const run = await simulate(`${system} ${flags}`);
     expectViolation(run, LOST_WRITE);
     expect(run.faults.map(({ id }) => id)).toContain('f0');

@@ -18,7 +18,7 @@ export const SETUPS: readonly Setup[] = [
   'functions --nodes 3 --concurrency 9 --rate 15',
   'functions --nodes 4 --concurrency 10 --rate 10',
   'mapping --nodes 5 --concurrency 2 --rate 20',
-  'functions --nodes 2 --concurrency 5 --rate 50',
+  'functions --nodes 2 --concurrency 5 --rate 10',
 ];
 
 export const LOST_WRITE = /^list-append\/(incompatible-order|lost-|G-single-item-realtime)/;

@@ -66,13 +66,15 @@ function store(name: string, client, roles: readonly string[]) {
     }),
     status: { http: '/status', role: '$.role' },
     recoverWithin: '30s',
+    // Two nodes never fail over, and the default wait is expensive to simulate.
+    failoverWithin: '20s',
     restartPolicy: 'always',
   });
 }
 
 export default defineConfig({
   systems: Object.entries(clients).flatMap(([name, client]) => [
-    store(name, client, ['leader', 'follower']),
+    store(name, client, ['leader', 'follower', 'witness']),
     // For the variant `primary-role`: roles cannot depend on an option.
     store(`${name}-primary`, client, ['Primary', 'Secondary']),
   ]),

@@ -49,6 +49,7 @@ async function write(key, value) {
 }
 
 function role() {
+  if (isWitness) return 'witness';
   if (variants.has('primary-role')) return isLeader() ? 'Primary' : 'Secondary';
   return isLeader() ? 'leader' : 'follower';
 }
