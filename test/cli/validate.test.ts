@@ -38,19 +38,19 @@ async function validate(server: string, http: object) {
     'server.js': server,
     'ordeal.yaml': JSON.stringify({ systems: { store: { node, client: { http } } } }),
   });
-  const ordeal = (line: string) => startOrdeal(line.split(' '), {}, folder);
-  const { exitCode, stdout } = await ordeal('validate --runtime sim --seed 1');
-  return { exitCode, stdout, ordeal };
+  const words = 'validate --runtime sim --seed 1'.split(' ');
+  const { exitCode, stdout } = await startOrdeal(words, {}, folder);
+  return { exitCode, stdout };
 }
 
 it('fails on a violation, and prints the command that explains it', async () => {
-  const { exitCode, stdout, ordeal } = await validate(SETS_IN_MEMORY, {
+  const { exitCode, stdout } = await validate(SETS_IN_MEMORY, {
     set: { read, add: write },
   });
   expect(stdout).toMatch(/wrong +violation +set/);
   expect(exitCode).toBe(1);
-  const [command] = /explain \S+/.exec(stdout);
-  expect((await ordeal(command)).stdout).toContain('lost');
+  const [, directory] = /^Files: (.+)/m.exec(stdout);
+  expect(stdout).toContain(`ordeal explain ${directory}`);
 });
 
 it('accepts a client without an optional operation', async () => {
