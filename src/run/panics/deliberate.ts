@@ -12,6 +12,7 @@ const OUT_OF_MEMORY =
   /out[ -]of[ -]memory|cannot allocate memory|bad_alloc|memory allocation of \d+ bytes failed/i;
 const LEFT_CLUSTER =
   /\b(lost|no|loss of) (the |its )?(quorum|leadership|lease)\b|\b(quorum|leadership|lease|leader ?election) (was |is )?lost\b|removed from (the )?cluster/i;
+const EXITING = /fatal|panic|abort|exit|terminat|shut(ting)? ?down|giving up|caused by|\[cause\]/i;
 const CONNECTION_ERROR =
   /\bE(CONN[A-Z]+|PIPE|TIMEDOUT|NOTFOUND|AI_AGAIN|(HOST|NET)UNREACH)\b|conn(ection)? ?(was |is )?(refused|reset|closed|aborted|lost|terminated|not open)|(bad|invalid|terminating|closed network|closed the) connection|(to|not) connect\b|\b(dial|read|write) tcp|broken ?pipe|timed ?out|\btimeout\b|deadline exceeded|EOF\b|no such host|failed to lookup|no route to host|(host|network) ?(is )?unreachable|code = Unavailable|kind: Closed|database system is |\bLOADING Redis/i;
 
@@ -23,8 +24,11 @@ export function isDeliberate(
   const says = (pattern: RegExp): boolean => [text, ...context].some((line) => pattern.test(line));
   // Damaged data can crash a server in any way, for example through a mapped file.
   if (cause === 'damage' || says(OUT_OF_MEMORY)) return true;
-  // As the first process of a container, a program that calls abort() dies of SIGSEGV.
-  if (says(DISK_ERROR) || context.some((line) => LEFT_CLUSTER.test(line))) return true;
+  if (DISK_ERROR.test(text) || (cause === 'disk-error' && says(DISK_ERROR))) return true;
+  // Servers also log these events routinely, so the line must announce the exit. It then excuses even
+  // SIGSEGV, of which the first process of a container dies if it calls abort().
+  const reasons = context.filter((line) => EXITING.test(line));
+  if (reasons.some((line) => DISK_ERROR.test(line) || LEFT_CLUSTER.test(line))) return true;
   switch (nature) {
     case 'defect':
       return false;
@@ -34,7 +38,12 @@ export function isDeliberate(
     case 'assertion':
       return cause === 'disk-error' || cause === 'start';
     case 'abort':
-      return cause !== null || says(LEFT_CLUSTER) || (isApplication && says(CONNECTION_ERROR));
+      return (
+        cause !== null ||
+        says(DISK_ERROR) ||
+        says(LEFT_CLUSTER) ||
+        (isApplication && says(CONNECTION_ERROR))
+      );
   }
 }
 

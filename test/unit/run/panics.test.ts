@@ -127,6 +127,11 @@ describe('panics', () => {
     expect(kinds('Assertion failed: x\nlost quorum, aborting', 'SIGABRT')).toEqual([]);
   });
 
+  it.each(['lost leadership, stepping down', 'I/O error writing to a peer'])(
+    'does not excuse a SIGSEGV after the routine line "%s"',
+    (line) => expect(kinds(line, 'SIGSEGV')).toEqual(['SIGSEGV']),
+  );
+
   it('gives one signature to the occurrences of one panic', () => {
     expect(panicKind('n1: key "a" at 0xc0f, member 8e9e05c5, [1 2]')).toBe(
       panicKind('n3: key "bc" at 0x1, member f00d, [-3]'),
