@@ -30,7 +30,7 @@ export class NodeNeeds {
       isAwaited: true,
       applies: () => true,
       matches: (invocation) => invocation.node === node,
-      accepts: () => this.#baseline.hasAnswered(node),
+      accepts: () => ACCESSES.some((access) => this.#baseline.hasAnswered(node, access)),
       isOutage: () => false,
     }));
   }
@@ -44,10 +44,13 @@ export class NodeNeeds {
           node,
           name: `${access} on ${node}`,
           isAwaited:
-            baseline.isFailing(node, access) || (access === 'write') === baseline.getsWrites(node),
+            baseline.isFailing(node, access) ||
+            (access === 'write') === baseline.hasAnswered(node, 'write'),
           applies: () => this.#nodes().includes(node),
           matches: (op) => op.node === node && baseline.accessOf(op) === access,
-          accepts: (error) => baseline.isHealthyError(node, error),
+          // A node that never worked is reported at the end, and must not stop the faults.
+          accepts: (error) =>
+            baseline.isHealthyError(node, error) || !baseline.answers[access].wereHealthy.has(node),
           isOutage: (error) => baseline.isOutage(node, error),
         }),
       ),

@@ -32,8 +32,11 @@ export function watchNodes(run: PreparedRun, live: LiveRun): NodeBaseline | null
   if (workload.needsNoClient || spec.likeMaelstrom || spec.rate === 0) return null;
   if (system.recovery.isApplication && reactions.leadership.lastElected === null) return null;
   if (clients.renewal.clientNodes.length < 2) return null;
-  const hasOneLeader = (): boolean => reactions.leadership.leaders.length === 1;
-  return new NodeBaseline(workload.operations, cluster.nodes, hasOneLeader);
+  return new NodeBaseline(workload.operations, {
+    names: cluster.nodes,
+    clientNodes: () => clients.renewal.clientNodes,
+    hasOneLeader: () => reactions.leadership.leaders.length === 1,
+  });
 }
 
 /** Call it after the workload's final phase. */
@@ -56,13 +59,13 @@ export async function checkEachNode(
   await finishOnNodes(
     run,
     live,
-    obliged.filter((node) => baseline.alwaysReads(node)),
+    obliged.filter((node) => baseline.answers.read.mustServe(node)),
   );
   if (live.signals.work.aborted) return;
   for (const node of obliged) {
-    const error = baseline.unexplainedError(node, live.reactions.leadership.lastElected !== null);
+    const error = baseline.unexplainedError(node);
     if (error === null) continue;
-    const text = `no operation succeeded on ${node}: ${errorOf(error)}; if it takes no clients, report its role as witness, or leave it out of clientServices`;
+    const text = `no ${baseline.accessOf(error)} succeeded on ${node}: ${errorOf(error)}; if that is by design, see "Recovery of each node" in docs/clusters.md`;
     run.doubts.push({ code: 'node-untested', text });
   }
 }

@@ -10,11 +10,22 @@ const NOT_LEADER = error('http-503', 'not the leader');
 const GO_TO = (node) => error('http-503', `try ${node}, request 4f${node.length}`);
 const WEDGED = error('client-error', 'it answered with status 500: log mismatch', 'info');
 const DOWN = error('ECONNREFUSED', 'connect ECONNREFUSED');
+const LOADING = error('http-503', 'loading snapshot');
+const STANDBY = error('http-405', 'standby');
+const names = ['ash', 'birch', 'cedar'];
+const followers = (answer) => [
+  ['birch', answer],
+  ['cedar', answer],
+];
 const FAULT = ['kill-start', 'kill-heal'];
 
 /** A step is a node with its answer, or an event of a fault. Each takes a second. */
 function after(...steps) {
-  const baseline = new NodeBaseline(set.operations, ['ash', 'birch', 'cedar'], () => true);
+  const baseline = new NodeBaseline(set.operations, {
+    names,
+    clientNodes: () => names,
+    hasOneLeader: () => true,
+  });
   for (const [index, step] of steps.entries()) {
     const place = { index, time: index * 1e9 };
     if (typeof step === 'string') {
@@ -41,10 +52,10 @@ it('a node of a forwarding cluster must serve again', () => {
 });
 
 it('a deposed leader may refuse as the followers did, whichever node it names', () => {
-  const baseline = after(['ash', OK], ['birch', GO_TO('ash')], ...FAULT, ['birch', OK]);
+  const baseline = after(['ash', OK], ...followers(GO_TO('ash')), ...FAULT, ['birch', OK]);
   expect(baseline.isHealthyError('ash', GO_TO('birch'))).toBe(true);
   expect(baseline.isHealthyError('ash', WEDGED)).toBe(false);
-  expect(baseline.isOutage('ash', WEDGED)).toBe(true);
+  expect(baseline.isOutage('ash', DOWN)).toBe(true);
   expect(baseline.isOutage('ash', error('http-503', 'other words'))).toBe(false);
 });
 
@@ -62,13 +73,68 @@ it("a read-only replica's refusal does not excuse a node that took writes", () =
 
 it('followers that started slowly are held to the service that they gave later', () => {
   const turns = Array.from({ length: 12 }, (_, turn) => [turn % 2 ? 'ash' : 'birch', OK]);
-  const baseline = after(['ash', OK], ['birch', DOWN], ...FAULT, ...turns);
+  const baseline = after(['ash', OK], ...followers(DOWN), ...FAULT, ...turns);
   expect(baseline.isHealthyError('birch', DOWN)).toBe(false);
 });
 
 it('a node that never served is explained only by followers that refuse', () => {
-  const unexplained = (...steps) => after(['ash', OK], ...steps).unexplainedError('cedar', true);
+  const unexplained = (...steps) => after(['ash', OK], ...steps).unexplainedError('cedar');
   expect(unexplained(['birch', NOT_LEADER], ['cedar', NOT_LEADER])).toBeNull();
   expect(unexplained(['birch', OK], ['cedar', NOT_LEADER])).toMatchObject(NOT_LEADER);
   expect(unexplained(['birch', NOT_LEADER], ['cedar', WEDGED])).toMatchObject(WEDGED);
+});
+
+it('an error that a node has returned from the start is not healthy', () => {
+  const read = { type: 'ok', f: 'read' };
+  const onlyReads = after(['ash', OK], ['birch', OK], ['cedar', read], ['cedar', WEDGED]);
+  expect(onlyReads.unexplainedError('cedar')).toMatchObject(WEDGED);
+  const neverStarts = after(['ash', OK], ['cedar', LOADING], ['birch', NOT_LEADER]);
+  expect(neverStarts.unexplainedError('cedar')).toMatchObject(LOADING);
+  expect(after(['ash', OK], ...followers(WEDGED)).unexplainedError('cedar')).toMatchObject(WEDGED);
+});
+
+it("the followers' refusal replaces the error of their start", () => {
+  const baseline = after(
+    ['ash', OK],
+    ...followers(LOADING),
+    ...FAULT,
+    ['ash', OK],
+    ...followers(STANDBY),
+  );
+  expect(baseline.isHealthyError('ash', STANDBY)).toBe(true);
+  expect(baseline.isHealthyError('cedar', LOADING)).toBe(false);
+  expect(baseline.isOutage('cedar', LOADING)).toBe(true);
+});
+
+it.each([WEDGED, error('http-500', 'EROFS: read-only file system')])(
+  'followers that all break with %j are not healthy',
+  (broken) => {
+    const baseline = after(
+      ['ash', OK],
+      ...followers(NOT_LEADER),
+      ...FAULT,
+      ['ash', OK],
+      ...followers(broken),
+    );
+    expect(baseline.isHealthyError('cedar', broken)).toBe(false);
+  },
+);
+
+it.each([
+  [1, false],
+  [4, true],
+])('%i referrals between successes show a sharded store: %s', (times, isSharded) => {
+  const relapses = Array(times)
+    .fill([
+      ['cedar', NOT_LEADER],
+      ['cedar', OK],
+    ])
+    .flat();
+  const baseline = after(['ash', OK], ...followers(OK), ...relapses, ...FAULT);
+  expect(baseline.isHealthyError('cedar', NOT_LEADER)).toBe(isSharded);
+});
+
+it('an election before the first fault does not show that followers serve', () => {
+  const baseline = after(['ash', OK], ['birch', OK], ['ash', NOT_LEADER], ...FAULT);
+  expect(baseline.isHealthyError('birch', NOT_LEADER)).toBe(true);
 });

@@ -1,0 +1,134 @@
+// Learns how the healthy nodes of a cluster answer either reads or writes. Followers may serve them,
+// forward them or refuse them, so the same error is normal in one cluster and an outage in another.
+
+import { isUnreached } from '../../history/expected-error.ts';
+import type { Op } from '../../history/types.ts';
+import type { NodeId } from '../../node/types.ts';
+import { type Access, isDeliberate, isReferral, patternOf } from './refusals.ts';
+
+/** Nodes that serve in turn this often, and for this long, are not just successive leaders. */
+const TURNS = { minimum: 10, spanNs: 2e9 };
+/** An election makes a node stop serving once; a sharded store does so all the time. */
+const RELAPSES_MIN = 4;
+const PATTERNS_MAX = 100;
+
+export interface ClusterFacts {
+  /** All nodes, which errors may name. */
+  readonly names: readonly NodeId[];
+  readonly clientNodes: () => readonly NodeId[];
+  readonly hasOneLeader: () => boolean;
+}
+
+/** What has happened since a fault last began or ended. */
+class Period {
+  /** The nodes whose latest response was a success. */
+  readonly serving = new Set<NodeId>();
+  /** For the other nodes, the pattern of the latest error of each kind of operation. */
+  readonly errors = new Map<NodeId, Map<string, string>>();
+  readonly relapses = new Map<NodeId, number>();
+  turns: { node: NodeId; count: number; readonly since: number } | null = null;
+}
+
+export class Answers {
+  readonly served = new Set<NodeId>();
+  /** The nodes that have served, or refused as a healthy node does. */
+  readonly wereHealthy = new Set<NodeId>();
+  followersServe = false;
+  readonly #access: Access;
+  readonly #cluster: ClusterFacts;
+  /** The patterns of healthy refusals, each with whether it is deliberate. */
+  readonly #refusals = new Map<string, boolean>();
+  /** The kinds of operation that all followers have refused alike. */
+  readonly #agreed = new Set<string>();
+  #isSharded = false;
+  #hasHadFault = false;
+  #period = new Period();
+
+  constructor(access: Access, cluster: ClusterFacts) {
+    this.#access = access;
+    this.#cluster = cluster;
+  }
+
+  noteFault(): void {
+    this.#hasHadFault = true;
+    this.#period = new Period();
+  }
+
+  /** Takes the successes that no fault overlapped. */
+  learnSuccess(node: NodeId, time: number): void {
+    const period = this.#period;
+    period.serving.add(node);
+    period.errors.delete(node);
+    if (!this.#hasHadFault) this.followersServe = period.serving.size > 1;
+    // Two leaders also serve in turn.
+    if (this.#refusals.size > 0 && !this.#cluster.hasOneLeader()) return;
+    period.turns ??= { node, count: 0, since: time };
+    const { turns } = period;
+    if (turns.node === node) return;
+    turns.node = node;
+    this.followersServe ||= ++turns.count >= TURNS.minimum && time - turns.since >= TURNS.spanNs;
+  }
+
+  /** Takes the errors that no fault overlapped. A serving node also returns the `isRegular` ones. */
+  learnError(node: NodeId, error: Op, isRegular: boolean): void {
+    const { serving, errors, relapses } = this.#period;
+    if (serving.has(node) && (isRegular || isUnreached(error))) return;
+    if (serving.delete(node) && isReferral(error, this.#access)) {
+      const times = (relapses.get(node) ?? 0) + 1;
+      relapses.set(node, times);
+      this.#isSharded ||= times >= RELAPSES_MIN && serving.size > 0;
+    }
+    if (!this.#hasHadFault) this.followersServe = serving.size > 1;
+    const pattern = patternOf(error, this.#cluster.names);
+    errors.set(node, (errors.get(node) ?? new Map<string, string>()).set(error.f, pattern));
+    const followers = this.#cluster.clientNodes().filter((each) => !serving.has(each));
+    const isShared =
+      serving.size === 1 && followers.every((each) => errors.get(each)?.get(error.f) === pattern);
+    if (isDeliberate(error, this.#access)) {
+      const isFirst = !this.#hasHadFault || !this.wereHealthy.has(node);
+      const isNew = isShared && !this.#agreed.has(error.f);
+      if (isFirst || isNew || (isShared && !this.knowsDeliberateRefusal))
+        this.#learn(pattern, true);
+    } else if (isShared && !this.knowsDeliberateRefusal && !this.followersServe) {
+      // A written plan may begin before each node has had a request.
+      const isFirst = !this.#agreed.has(error.f) && !isUnreached(error);
+      if (!this.#hasHadFault || isFirst) this.#learn(pattern, false);
+    }
+    if (isShared && this.#refusals.has(pattern)) {
+      this.#agreed.add(error.f);
+      for (const each of followers) this.wereHealthy.add(each);
+    }
+  }
+
+  #learn(pattern: string, isMeant: boolean): void {
+    // The server errors so far were those of followers that were still starting.
+    if (isMeant && !this.knowsDeliberateRefusal) this.#refusals.clear();
+    if (this.#refusals.size < PATTERNS_MAX) this.#refusals.set(pattern, isMeant);
+  }
+
+  get knowsDeliberateRefusal(): boolean {
+    return [...this.#refusals.values()].includes(true);
+  }
+
+  /** Whether a node must serve in any role. */
+  mustServe(node: NodeId): boolean {
+    return this.followersServe && !this.#isSharded && this.served.has(node);
+  }
+
+  /** Whether this node could return this error while it is healthy. */
+  isHealthy(node: NodeId, error: Op): boolean {
+    if (this.mustServe(node)) return false;
+    if (isReferral(error, this.#access)) return true;
+    const isMeant = this.#refusals.get(patternOf(error, this.#cluster.names));
+    return isMeant === true || (isMeant === false && !this.followersServe);
+  }
+
+  /** For an error that is not healthy: whether the run has seen enough to be sure of that. */
+  isOutage(node: NodeId, error: Op): boolean {
+    if (!this.wereHealthy.has(node)) return false;
+    if (this.mustServe(node)) return true;
+    return (
+      !isDeliberate(error, this.#access) && (this.knowsDeliberateRefusal || isUnreached(error))
+    );
+  }
+}
