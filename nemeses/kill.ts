@@ -29,6 +29,7 @@ export const kill = defineNemesis<Targeted, { readonly nodes: readonly NodeId[] 
   briefMs: 20,
   draw: (random) => ({ targets: pickWeighted(random, TARGETS) }),
   stopsLeader: { targets: { select: 'leader' } },
+  restartsAll: { targets: { select: 'all' } },
   schema: { targets: targetSchema },
   needs: () => ['kill'],
   resolve: ({ targets }, view, random) => chooseTargets(targets, view, random),

@@ -10,6 +10,7 @@ import {
   firstRoundMs,
   fitAfter,
   MARGIN_MS,
+  OPENING_ID,
   type Opening,
   openingFault,
   RUN_SHARE_MAX,
@@ -21,12 +22,14 @@ const USUAL_FAILOVER_MS = 2_500;
 /** A default run has faults for at most this long after its opening, or for three failovers. */
 const SCALED_MS_MAX = 60_000;
 const FAILOVERS = 3;
+const RESTART_MS = 1_000;
 
 export interface RehearsalSettings {
   /** How long to wait for a new leader. */
   readonly withinMs: number;
   /** Called once the opening has ended. Returns how long the failover took; 0 if there was none. */
   readonly measure: () => number;
+  readonly restartsAll?: boolean;
 }
 
 /** Null if no nemesis deposes a leader, or if the user's time limit is too short. */
@@ -34,7 +37,7 @@ export function rehearsalFor(
   { timeLimitMs, baseTimeLimitMs }: Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs'>,
   plan: FaultPlan,
   nemeses: readonly Nemesis[],
-  { withinMs, measure }: RehearsalSettings,
+  { withinMs, measure, restartsAll }: RehearsalSettings,
 ): Opening | null {
   const nemesis = nemeses.find((each) => each.failover) ?? nemeses.find((each) => each.stopsLeader);
   const until = START_MS + withinMs + MARGIN_MS;
@@ -47,20 +50,31 @@ export function rehearsalFor(
     get scale() {
       return scale;
     },
-    rest(endMs) {
+    rest(openingEndMs) {
+      const restart = restartsAll ? fullRestart(nemeses, openingEndMs) : [];
+      const endMs = restart[0]?.until ?? openingEndMs;
       const failoverMs = measure();
       const leftMs = extendsRun
         ? Math.max(SCALED_MS_MAX, FAILOVERS * failoverMs)
         : timeLimitMs - CALM_MS - endMs;
       // Each nemesis still gets a turn.
       scale = Math.max(1, Math.min(failoverMs / USUAL_FAILOVER_MS, leftMs / firstRoundMs(plan)));
-      return fitAfter(
-        plan.map((fault) => scaled(fault, scale)),
-        endMs,
-        endMs + leftMs,
-      );
+      const stretched = plan.map((fault) => scaled(fault, scale));
+      return [...restart, ...fitAfter(stretched, endMs, endMs + leftMs)];
     },
   };
+}
+
+/**
+ * A node that restarts alone can copy lost data from its peers, and most generated plans never stop
+ * all nodes. This comes early, because a restart would repair what other faults broke in memory.
+ */
+function fullRestart(nemeses: readonly Nemesis[], afterMs: number): FaultPlan {
+  const nemesis = nemeses.find((each) => each.restartsAll);
+  if (nemesis === undefined) return [];
+  const { name, kind = name, restartsAll } = nemesis;
+  const at = afterMs + CALM_MS;
+  return [{ id: `${OPENING_ID}b`, at, until: at + RESTART_MS, kind, ...restartsAll }];
 }
 
 /** Only the faults that can depose a leader become longer. */

@@ -90,6 +90,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   readonly failover?: Fields;
   /** A fault that stops the leader. A rehearsal uses it if no nemesis has a `failover`. */
   readonly stopsLeader?: Fields;
+  /** A fault that restarts all nodes. It follows the rehearsal. */
+  readonly restartsAll?: Fields;
   /** JSON Schemas of its own fields, by name. All are required, except `optionalFields`. */
   readonly schema: JsonObject;
   readonly optionalFields?: readonly string[];

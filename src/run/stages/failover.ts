@@ -16,7 +16,7 @@ import { defaultLimitMs } from './recover.ts';
 
 /** A recovery may need an election, a second one after a split vote, and time to catch up. */
 const FAILOVERS_PER_RECOVERY = 3;
-/** One of two nodes is no majority, so such a cluster need not fail over. */
+/** One of two nodes is not a majority, so such a cluster need not fail over. */
 const NODES_MIN = 3;
 
 /** Servers open their ports before their first election is over. */
@@ -56,7 +56,7 @@ export function planOpening(
   if (live.reactions.leadership.leaders.length !== 1) return null;
   if (live.recovery === null)
     return system.roles.length > 0 ? openingFor(spec, plan, nemeses) : null;
-  if (!testsFailover(run, live)) return null;
+  if (spec.plan !== null || !testsFailover(run, live)) return null;
   const rehearsal = rehearsalOf(run, () => {
     const failoverMs = failoverMsOf(faults.records) ?? 0;
     const neededMs = Math.ceil((FAILOVERS_PER_RECOVERY * failoverMs) / 1_000) * 1_000;
@@ -69,13 +69,18 @@ export function planOpening(
 function rehearsalOf(run: PreparedRun, measure: () => number): Opening | null {
   const { system, nemeses } = run.dependencies;
   const withinMs = system.recovery?.failoverWithinMs ?? runDefaults.failoverWithinMs;
-  return rehearsalFor(run.spec, run.plan, nemeses, { withinMs, measure });
+  return rehearsalFor(run.spec, run.plan, nemeses, {
+    withinMs,
+    measure,
+    restartsAll: !system.recovery?.isApplication,
+  });
 }
 
 /** Whether Ordeal generates faults that can replace the leader of a user's system. */
 function testsFailover({ spec, dependencies }: PreparedRun, live: LiveRun): boolean {
   const { system, nemeses, workload } = dependencies;
-  const isGenerated = spec.plan === null && spec.finding === undefined && spec.profile === null;
+  // The faults of a fixed interval are in `spec.plan`. A run with the user's own plan has no nemeses.
+  const isGenerated = spec.script === null && spec.finding === undefined && spec.profile === null;
   return (
     isGenerated &&
     live.recovery !== null &&
@@ -91,7 +96,7 @@ export function reportMissingFailover(run: PreparedRun, live: LiveRun, firstLead
   const { failovers } = live.reactions;
   if (!testsFailover(run, live) || (failovers ?? 0) > 0 || firstLeaders > 1) return;
   if (failovers === null && !expectsLeader(run, live)) return;
-  const isShort = rehearsalOf(run, () => 0) === null;
+  const isShort = run.spec.plan !== null || rehearsalOf(run, () => 0) === null;
   const text = `no failover was tested: ${explain(run, live, isShort)}`;
   const isExcused = isShort || (failovers !== null && run.spec.nodes < NODES_MIN);
   (isExcused ? run.warnings : run.doubts).push({ code: 'no-failover', text });
@@ -101,6 +106,7 @@ function explain({ spec }: PreparedRun, live: LiveRun, isShort: boolean): string
   if (live.reactions.failovers === null) {
     return `no node reported a leader's role, only ${sentenceList(reportedRoles(live))}; if one of these leads, name it in leaderRole`;
   }
+  if (spec.plan !== null) return 'the faults had fixed times, and no new leader served a write';
   if (isShort) {
     return `no new leader served a write within the time limit of ${formatDuration(spec.timeLimitMs)}; omit --time-limit to wait for one`;
   }
