@@ -17,9 +17,11 @@ export function claimsToLead(
   return leader === node || isLeaderRole(role);
 }
 
-/** These roles exist only in a system that elects a leader. */
+/** These roles exist only in a system that has a leader. */
 export function awaitsLeader(role: string): boolean {
-  return /^(?:state[ _-]?)?(?:follower|following|(?:pre[ _-]?)?candidate)$/i.test(role);
+  return /^(?:state[ _-]?)?(?:follower|following|standby|secondary|slave|(?:pre[ _-]?)?candidate)$/i.test(
+    role,
+  );
 }
 
 /** A witness votes, but holds no data. */

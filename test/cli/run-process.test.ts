@@ -107,8 +107,10 @@ describe('a generated plan with partitions', () => {
     const read = (name: string): string => readFileSync(join(latest(), name), 'utf8');
     expect(stdout).toMatch(/^(valid|unknown) {2}/);
     expect(stderr).toMatch(/^healed f0 .*; n\d was the new leader at /m);
-    expect(stdout).toMatch(/^ {2}\d+ failovers? seen$/m);
-    expect(read('report.html')).toMatch(/<p>\d+ failovers? seen\.<\/p>/);
+    expect(stdout).toMatch(/^ {2}\d+ failovers? seen; measured failover time: \S+$/m);
+    expect(read('report.html')).toMatch(
+      /<p>\d+ failovers? seen; measured failover time: \S+\.<\/p>/,
+    );
     const plan = JSON.parse(read('plan.json'));
     expect(plan[0]).toMatchObject({ id: 'f0', params: { shape: 'leader' } });
     expect(plan[0]).not.toHaveProperty('endsWhen');

@@ -75,6 +75,12 @@ export class NodeBaseline {
     return this.#latest[access].has(node) || this.answers[access].served.has(node);
   }
 
+  /** Whether the node's latest result was a success after this time. */
+  servesSince(node: NodeId, access: Access, time: number): boolean {
+    const latest = this.#latest[access].get(node);
+    return latest?.type === 'ok' && latest.time > time;
+  }
+
   isFailing(node: NodeId, access: Access): boolean {
     const error = this.#errorOf(node, access);
     return error !== null && !this.isHealthyError(node, error);
@@ -93,7 +99,8 @@ export class NodeBaseline {
     const served = new Set([...read.served, ...write.served]);
     const refusal = this.#errorOf(node, 'write');
     // A server error is a refusal if the client declares it definite, or a former leader shares it.
-    const isTrusted = write.served.size > 1 || (refusal?.type === 'fail' && !isUnreached(refusal));
+    const isDefinite = refusal?.type === 'fail' && !isUnreached(refusal);
+    const isTrusted = !write.followersServe && (write.served.size > 1 || isDefinite);
     const isIdle = !served.has(node) && (read.followersServe || write.followersServe);
     for (const access of ['write', 'read'] as const) {
       const error = this.#errorOf(node, access);

@@ -3,6 +3,9 @@
 import type { NodeId } from '../../node/types.ts';
 import type { NodeNeed } from '../recovery/service.ts';
 import type { NodeBaseline } from './node-baseline.ts';
+import type { Access } from './refusals.ts';
+
+type Rule = Pick<NodeNeed, 'isAwaited' | 'isOptional' | 'applies' | 'accepts'>;
 
 const ACCESSES = ['write', 'read'] as const;
 
@@ -22,36 +25,42 @@ export class NodeNeeds {
     );
   }
 
-  /** Any answer will do, because the first fault only waits for the baseline. */
+  /** The first fault waits for the baseline, but a node that gets no request does not fail the run. */
   atStart(): readonly NodeNeed[] {
-    return this.#nodes().map((node) => ({
-      node,
-      name: `request to ${node}`,
+    const baseline = this.#baseline;
+    return this.#each((node, access) => ({
       isAwaited: true,
-      applies: () => true,
-      matches: (invocation) => invocation.node === node,
-      accepts: () => ACCESSES.some((access) => this.#baseline.hasAnswered(node, access)),
-      isOutage: () => false,
+      isOptional: true,
+      applies: () => this.#nodes().some((each) => baseline.hasAnswered(each, access)),
+      accepts: () => baseline.hasAnswered(node, access),
     }));
   }
 
   /** The final reads go to each node anyway, so reads are awaited only after one has failed. */
   afterFault(): readonly NodeNeed[] {
     const baseline = this.#baseline;
+    return this.#each((node, access) => ({
+      isAwaited:
+        baseline.isFailing(node, access) ||
+        (access === 'write') === baseline.hasAnswered(node, 'write'),
+      isOptional: false,
+      applies: () => this.#nodes().includes(node),
+      // A node that never worked is reported at the end, and must not stop the faults.
+      accepts: (error) =>
+        baseline.isHealthyError(node, error) || !baseline.answers[access].wereHealthy.has(node),
+    }));
+  }
+
+  #each(ruleOf: (node: NodeId, access: Access) => Rule): readonly NodeNeed[] {
+    const baseline = this.#baseline;
     return this.#nodes().flatMap((node) =>
       ACCESSES.map(
         (access): NodeNeed => ({
           node,
           name: `${access} on ${node}`,
-          isAwaited:
-            baseline.isFailing(node, access) ||
-            (access === 'write') === baseline.hasAnswered(node, 'write'),
-          applies: () => this.#nodes().includes(node),
           matches: (op) => op.node === node && baseline.accessOf(op) === access,
-          // A node that never worked is reported at the end, and must not stop the faults.
-          accepts: (error) =>
-            baseline.isHealthyError(node, error) || !baseline.answers[access].wereHealthy.has(node),
           isOutage: (error) => baseline.isOutage(node, error),
+          ...ruleOf(node, access),
         }),
       ),
     );

@@ -73,6 +73,11 @@ export class ReplicaReads {
     return this.#reads.filter(({ results }) => !results.has(node));
   }
 
+  /** The last error of a node that has not answered all reads. */
+  errorOf(node: NodeId): Op | null {
+    return this.unanswered(node).length > 0 ? (this.replicas.get(node)?.error ?? null) : null;
+  }
+
   servedBy(node: NodeId): readonly FinalRead[] {
     if (this.replicas.get(node)?.served === 0) return [];
     return this.#reads.filter(({ results }) => results.get(node));

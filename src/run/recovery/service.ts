@@ -52,7 +52,9 @@ export interface NodeNeed {
   readonly name: string;
   /** Whether to wait for a first such operation. */
   readonly isAwaited: boolean;
-  /** False once the node has left the cluster. */
+  /** Whether the round passes without it, once it is idle or the time is up. */
+  readonly isOptional: boolean;
+  /** False, for example, once the node has left the cluster. */
   readonly applies: () => boolean;
   readonly matches: (invocation: Op) => boolean;
   /** Whether an error is as good as a success, as a follower's refusal is. */
@@ -177,7 +179,7 @@ export class Service {
       const { role, servedAt, triedAt, need, failures } = subject;
       if (servedAt !== null || need?.applies() === false) return false;
       // At a low rate, a failing node may get no request for a long time.
-      if (need !== undefined && failures.at(-1)?.kind === 'error') return true;
+      if (need?.isOptional === false && failures.at(-1)?.kind === 'error') return true;
       if (role === 'replica' && this.#servingReplicas >= this.#needs.replicasMin) return false;
       return role === 'mandatory' || now - triedAt < IDLE_NS || this.#oldestOpen(subject) !== null;
     });
@@ -195,6 +197,7 @@ export class Service {
 
   #obstacleOf(subject: Subject, since: number): Obstacle | null {
     const { role, name, failures, need } = subject;
+    if (need?.isOptional) return null;
     const mayBeStandby = role === 'replica' && this.#servingReplicas >= this.#needs.replicasProven;
     const obstacle = (isCertain: boolean, text: string, ops: readonly Op[]): Obstacle => ({
       kind: 'not-recovered',

@@ -7,13 +7,13 @@ import { count } from '../../base/text.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import { onThreads } from '../../generator/on-threads.ts';
 import type { OpTemplate } from '../../generator/template.ts';
-import { isUnreached } from '../../history/expected-error.ts';
 import { eventsBetween, positionAt } from '../../history/recorded-history.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { LiveRun } from '../live-run.ts';
 import { awaitAgreement } from '../nodes/catch-up.ts';
 import { NodeBaseline } from '../nodes/node-baseline.ts';
+import { isReferral } from '../nodes/refusals.ts';
 import { fromMostBehind, type Replica, ReplicaReads } from '../nodes/replica-reads.ts';
 import { OVERLOADED } from '../recovery/result.ts';
 import { errorOf } from '../recovery/service.ts';
@@ -130,14 +130,9 @@ async function readReplicas(
     reads.disputed.length === 0 &&
     [...reads.replicas.values()].some(({ isRouted }) => isRouted)
   ) {
-    // A follower need not let clients read its copy.
     const answering = obliged.filter((node) => reads.unanswered(node).length === 0);
-    copies = new ReplicaReads(requests, answering, (_, error) => !isUnreached(error));
-    starvation ??= await awaitAgreement(live, copies, {
-      ...settings,
-      isAwaited: () => false,
-      onHome: true,
-    });
+    copies = new ReplicaReads(requests, answering, (_, error) => isReferral(error, 'read'));
+    starvation ??= await awaitAgreement(live, copies, { ...settings, onHome: true });
   }
   if (signals.work.aborted) return;
   const stall = stallExcuse(cluster.remote?.stalls() ?? [], { from, to: cluster.clock.now() });
@@ -146,11 +141,13 @@ async function readReplicas(
   const results: NodeRead[] = [];
   run.finalReads = {};
   for (const [node, replica] of reads.replicas) {
-    const error = reads.unanswered(node).length > 0 ? replica.error : null;
+    const error = reads.errorOf(node) ?? copies.errorOf(node);
     const copy = copies.replicas.get(node);
     run.finalReads[node] = outcomeOf(copy?.served ? copy : replica, error, behind.includes(node));
     if (error === null || !isAwaited(node)) continue;
-    const isCertain = isGuaranteed(run) && excuse === null && baseline.isOutage(node, error);
+    // The run has no baseline for the reads of a copy.
+    const isOutage = reads.errorOf(node) !== null && baseline.isOutage(node, error);
+    const isCertain = isGuaranteed(run) && excuse === null && isOutage;
     results.push({ node, request: error.f, error: errorOf(error), time: error.time, isCertain });
   }
   if (results.length > 0) run.nodeReads = checkNodeReads(results, limitMs);

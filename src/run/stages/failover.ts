@@ -4,7 +4,13 @@
 import { formatDuration } from '../../base/duration.ts';
 import { sentenceList } from '../../base/text.ts';
 import type { FaultController } from '../../faults/controller.ts';
-import { failoverMsOf, OPENING_ID, type Opening, openingFor } from '../../faults/plan/opening.ts';
+import {
+  failoverMsOf,
+  MARGIN_MS,
+  OPENING_ID,
+  type Opening,
+  openingFor,
+} from '../../faults/plan/opening.ts';
 import { rehearsalFor } from '../../faults/plan/rehearsal.ts';
 import { awaitsLeader, claimsToLead, isLeaderRole } from '../../system/roles.ts';
 import { runDefaults } from '../defaults.ts';
@@ -32,8 +38,7 @@ export async function awaitLeader(run: PreparedRun, live: LiveRun): Promise<void
 
 function expectsLeader({ dependencies }: PreparedRun, live: LiveRun): boolean {
   const { recovery, roles } = dependencies.system;
-  // Without a `status`, every node reports this role, whichever roles are declared.
-  const reported = reportedRoles(live).filter((role) => role !== 'node');
+  const reported = reportedRoles(live);
   if (recovery === undefined || reported.length === 0 || live.roster.members.length < 2)
     return false;
   return (
@@ -41,8 +46,11 @@ function expectsLeader({ dependencies }: PreparedRun, live: LiveRun): boolean {
   );
 }
 
+/** Leaves out `node`, the role of any node without a `status`. */
 function reportedRoles({ monitor }: LiveRun): readonly string[] {
-  return [...new Set([...monitor.last.values()].flatMap((status) => status?.role ?? []))];
+  return [...new Set([...monitor.last.values()].flatMap((status) => status?.role ?? []))].filter(
+    (role) => role !== 'node',
+  );
 }
 
 /** Null if the plan is executed as it is. */
@@ -56,14 +64,22 @@ export function planOpening(
   if (live.reactions.leadership.leaders.length !== 1) return null;
   if (live.recovery === null)
     return system.roles.length > 0 ? openingFor(spec, plan, nemeses) : null;
+  // The stored plan of a rehearsed run gets the recovery limit that the run had.
+  const stored = spec.plan?.find(({ id }) => id === OPENING_ID);
+  if (stored !== undefined) scaleRecovery(run, stored.until - stored.at - MARGIN_MS);
   if (spec.plan !== null || !testsFailover(run, live)) return null;
   const rehearsal = rehearsalOf(run, () => {
     const failoverMs = failoverMsOf(faults.records) ?? 0;
-    const neededMs = Math.ceil((FAILOVERS_PER_RECOVERY * failoverMs) / 1_000) * 1_000;
-    run.recoverWithinMs = system.recovery?.withinMs ?? Math.max(run.recoverWithinMs, neededMs);
+    scaleRecovery(run, failoverMs);
     return failoverMs;
   });
   return rehearsal ?? openingFor(spec, plan, nemeses, false);
+}
+
+function scaleRecovery(run: PreparedRun, failoverMs: number): void {
+  const neededMs = Math.ceil((FAILOVERS_PER_RECOVERY * failoverMs) / 1_000) * 1_000;
+  const { withinMs } = run.dependencies.system.recovery ?? {};
+  run.recoverWithinMs = withinMs ?? Math.max(run.recoverWithinMs, neededMs);
 }
 
 function rehearsalOf(run: PreparedRun, measure: () => number): Opening | null {
@@ -94,12 +110,18 @@ function testsFailover({ spec, dependencies }: PreparedRun, live: LiveRun): bool
 /** Call it after healing. `firstLeaders` is the number of leaders before the first fault. */
 export function reportMissingFailover(run: PreparedRun, live: LiveRun, firstLeaders: number): void {
   const { failovers } = live.reactions;
-  if (!testsFailover(run, live) || (failovers ?? 0) > 0 || firstLeaders > 1) return;
-  if (failovers === null && !expectsLeader(run, live)) return;
+  if (!testsFailover(run, live) || (failovers ?? 0) > 0) return;
+  const mayBeLeaderless = failovers === null && !expectsLeader(run, live);
+  if (mayBeLeaderless && reportedRoles(live).length < 2) return;
   const isShort = run.spec.plan !== null || rehearsalOf(run, () => 0) === null;
-  const text = `no failover was tested: ${explain(run, live, isShort)}`;
-  const isExcused = isShort || (failovers !== null && run.spec.nodes < NODES_MIN);
-  (isExcused ? run.warnings : run.doubts).push({ code: 'no-failover', text });
+  const why =
+    firstLeaders > 1 ? `${firstLeaders} nodes led at the start` : explain(run, live, isShort);
+  const isSmall = failovers !== null && run.spec.nodes < NODES_MIN;
+  const isExcused = isShort || isSmall || mayBeLeaderless || firstLeaders > 1;
+  (isExcused ? run.warnings : run.doubts).push({
+    code: 'no-failover',
+    text: `no failover was tested: ${why}`,
+  });
 }
 
 function explain({ spec }: PreparedRun, live: LiveRun, isShort: boolean): string {

@@ -91,10 +91,20 @@ export async function awaitRecovery(run: PreparedRun, live: LiveRun): Promise<bo
 function mayServeReads({ dependencies, work }: PreparedRun, live: LiveRun): boolean {
   const { recovery } = dependencies.system;
   if (recovery === undefined || work.probes !== undefined) return false;
-  if (recovery.isApplication && live.nodes === null) return false;
-  if ([...live.monitor.last.values()].some((status) => status !== null)) return true;
-  const served = lastEvent(live.recording.recorder.history, ({ type }) => type === 'ok');
-  return served !== undefined && live.faults.every(({ healedAt }) => healedAt < served.time);
+  const { nodes, clients, faults, exits, reactions, recording } = live;
+  const since = Math.max(faults.at(-1)?.healedAt ?? 0, exits.unexpected.at(-1)?.time ?? 0);
+  if (nodes === null) {
+    const served = lastEvent(recording.recorder.history, ({ type }) => type === 'ok');
+    const isAlone = clients.renewal.clientNodes.length === 1;
+    return !recovery.isApplication && isAlone && (served?.time ?? 0) > since;
+  }
+  // Replicas that have lost their leader cannot catch up, although it may have all the data.
+  const { clientNodes } = clients.renewal;
+  return (
+    reactions.leadership.leaders.length > 0 ||
+    clientNodes.some((node) => nodes.servesSince(node, 'write', since)) ||
+    clientNodes.every((node) => nodes.servesSince(node, 'read', since))
+  );
 }
 
 /** The end of a sentence that names the first failed status request; empty if there is none. */
