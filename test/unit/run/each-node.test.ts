@@ -1,0 +1,134 @@
+// Whole runs of a cluster whose nodes exist only in its client: n1 is the primary.
+
+import { describe, expect, it } from 'vitest';
+import { registryOf } from '../../../src/config/load-config.ts';
+import { defineSystem, image } from '../../../src/library/ordeal.ts';
+import { FakeServers } from './support/fake-servers.ts';
+
+const MAIN_SECONDS = 8;
+const kill = (node) => [
+  { id: 'f1', kind: 'kill', at: 3_000, until: 4_000, targets: { select: 'nodes', nodes: [node] } },
+];
+const broken = () => Promise.reject(new Error('index is corrupt'));
+const codes = (reasons = []) => reasons.map(({ code }) => code);
+
+/** `define` gets a function that returns the time in seconds. */
+function run(workload, define, spec = {}) {
+  const servers = new FakeServers();
+  const { operations, ...fields } = define(() => servers.clock.now() / 1e9);
+  const system = defineSystem({
+    name: 'store',
+    node: () => ({ run: image('store'), ports: { client: 80 } }),
+    status: ({ home }) => ({ role: home === 'n1' ? 'Primary' : 'replica' }),
+    workloads: [workload],
+    client(links) {
+      links.url('client');
+      return { [workload]: operations(links) };
+    },
+    ...fields,
+  });
+  const registry = registryOf({ systems: [system] }, { path: '/ordeal.config.ts', text: '' });
+  return Object.assign(servers, { registry }).run({
+    workload,
+    nemesis: [],
+    plan: [],
+    rate: 20,
+    operationsPerKeyMax: 1e6,
+    ...spec,
+  });
+}
+
+describe('the copy on a standby, whose client uses the primary,', () => {
+  function withCopy(copyOf) {
+    const list = [];
+    return run('append', (now) => ({
+      operations: ({ home, routedTo }) => ({
+        append: (_, element) => void list.push(element),
+        read(_, { onHome }) {
+          if (!onHome) routedTo('n1');
+          return onHome && home === 'n3' ? copyOf([...list], now()) : [...list];
+        },
+      }),
+    }));
+  }
+
+  it.each([
+    ['lags', (list, now) => (now < MAIN_SECONDS + 2 ? [] : list), 'valid', 'served'],
+    ['has lost data', () => [], 'invalid', 'behind'],
+    ['cannot be read', broken, 'unknown', 'failed'],
+  ])('%s', async (_, copyOf, verdict, outcome) => {
+    expect(await withCopy(copyOf)).toMatchObject({
+      verdict,
+      finalReads: { n2: { outcome: 'served' }, n3: { outcome } },
+    });
+  });
+});
+
+it('replicas that lag behind a dead primary have lost nothing', async () => {
+  const set = [];
+  const define = (now) => ({
+    status: ({ home }) =>
+      home !== 'n1' ? { role: 'replica' } : now() < 3 ? { role: 'primary' } : null,
+    operations: ({ home }) => ({
+      add: (_, element) => (now() < 3 ? void set.push(element) : broken()),
+      read: () => (home !== 'n1' ? set.slice(0, -2) : now() < 3 ? [...set] : broken()),
+    }),
+  });
+  expect((await run('set', define, { plan: kill('n1') })).verdict).toBe('unknown');
+});
+
+it('an optional operation must not always end in an error', async () => {
+  let held = null;
+  const write = (_, value) => {
+    held = value;
+  };
+  const { doubts } = await run('register', () => ({
+    operations: () => ({ read: () => held, write, cas: broken }),
+  }));
+  expect(doubts).toEqual([{ code: 'operations-failed', text: expect.stringMatching(/^no cas/) }]);
+});
+
+it.each([
+  [null, []],
+  ['n3', ['node-behind']],
+])('with a stalled watcher on %s, the reasons are %j', async (stalled, expected) => {
+  const log = [];
+  const operations = ({ home }) => ({
+    write: (_, value) => void log.push(value),
+    watch(_, from) {
+      const events = log.slice(from ?? 0, home === stalled ? 5 : undefined);
+      return { events, next: (from ?? 0) + events.length };
+    },
+  });
+  expect(codes((await run('watch', () => ({ operations }))).doubts)).toEqual(expected);
+});
+
+describe('a leader that is never replaced', () => {
+  const DEFAULT_LENGTH = { timeLimitMs: 15_000, baseTimeLimitMs: 15_000 };
+  const roles = (first, others) => ({
+    status: ({ home }) => ({ role: home === 'n1' ? first : others }),
+  });
+
+  it.each([
+    ['by default', {}, DEFAULT_LENGTH, 'reason'],
+    ['in a short run', {}, {}, 'warning'],
+    ['by design', { automaticFailover: false }, DEFAULT_LENGTH, null],
+    ['beside standbys', roles('active', 'standby'), DEFAULT_LENGTH, 'reason'],
+    ['under unusual names', roles('head', 'tail'), DEFAULT_LENGTH, 'warning'],
+    ['with leaderRole', { ...roles('Head', 'tail'), leaderRole: 'head' }, DEFAULT_LENGTH, 'reason'],
+  ])('%s', async (_, fields, length, expected) => {
+    const set = [];
+    const operations = () => ({
+      add: (_, element) => void set.push(element),
+      read: () => [...set],
+    });
+    const spec = { ...length, nemesis: ['kill'], plan: null };
+    const { doubts, warnings } = await run(
+      'set',
+      () => ({ operations, failoverWithin: '5s', ...fields }),
+      spec,
+    );
+    expect(codes(doubts).includes('no-failover')).toBe(expected === 'reason');
+    expect(codes(warnings).includes('no-failover')).toBe(expected === 'warning');
+  });
+});
