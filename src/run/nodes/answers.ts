@@ -10,7 +10,16 @@ import { type Access, isDeliberate, isReferral, patternOf } from './refusals.ts'
 const TURNS = { minimum: 10, spanNs: 2e9 };
 /** An election makes a node stop serving once; a sharded store does so all the time. */
 const RELAPSES_MIN = 4;
+/** Followers may share an error once or twice because of an election. */
+const CONFIRMATIONS_MIN = 3;
 const PATTERNS_MAX = 100;
+
+interface Refusal {
+  /** A serving node also returns the `regular` ones, such as an aborted transaction. */
+  readonly kind: 'deliberate' | 'regular' | 'error';
+  /** Whether all followers returned it while one node served. */
+  isShared: boolean;
+}
 
 export interface ClusterFacts {
   /** All nodes, which errors may name. */
@@ -36,10 +45,12 @@ export class Answers {
   followersServe = false;
   readonly #access: Access;
   readonly #cluster: ClusterFacts;
-  /** The patterns of healthy refusals, each with whether it is deliberate. */
-  readonly #refusals = new Map<string, boolean>();
+  /** By pattern. */
+  readonly #refusals = new Map<string, Refusal>();
   /** The kinds of operation that all followers have refused alike. */
   readonly #agreed = new Set<string>();
+  /** How many times in a row all followers have shared a deliberate refusal. */
+  #confirmations = 0;
   #isSharded = false;
   #hasHadFault = false;
   #period = new Period();
@@ -69,7 +80,7 @@ export class Answers {
     this.followersServe ||= ++turns.count >= TURNS.minimum && time - turns.since >= TURNS.spanNs;
   }
 
-  /** Takes the errors that no fault overlapped. A serving node also returns the `isRegular` ones. */
+  /** Takes the errors that no fault overlapped. */
   learnError(node: NodeId, error: Op, isRegular: boolean): void {
     const { serving, errors, relapses } = this.#period;
     if (serving.has(node) && (isRegular || isUnreached(error))) return;
@@ -84,30 +95,44 @@ export class Answers {
     const followers = this.#cluster.clientNodes().filter((each) => !serving.has(each));
     const isShared =
       serving.size === 1 && followers.every((each) => errors.get(each)?.get(error.f) === pattern);
-    if (isDeliberate(error, this.#access)) {
-      const isFirst = !this.#hasHadFault || !this.wereHealthy.has(node);
-      const isNew = isShared && !this.#agreed.has(error.f);
-      if (isFirst || isNew || (isShared && !this.knowsDeliberateRefusal))
-        this.#learn(pattern, true);
-    } else if (isShared && !this.knowsDeliberateRefusal && !this.followersServe) {
-      // A written plan may begin before each node has had a request.
-      const isFirst = !this.#agreed.has(error.f) && !isUnreached(error);
-      if (!this.#hasHadFault || isFirst) this.#learn(pattern, false);
-    }
-    if (isShared && this.#refusals.has(pattern)) {
-      this.#agreed.add(error.f);
-      for (const each of followers) this.wereHealthy.add(each);
-    }
+    const kind = isRegular ? 'regular' : isDeliberate(error, this.#access) ? 'deliberate' : 'error';
+    if (isShared && kind === 'error' && !this.#hasHadFault) this.#confirmations = 0;
+    const isNew = this.#refusals.size < PATTERNS_MAX && !this.#refusals.has(pattern);
+    if (isNew && this.#isCredible(node, error, { kind, isShared }))
+      this.#refusals.set(pattern, { kind, isShared });
+    const refusal = this.#refusals.get(pattern);
+    if (refusal === undefined || !isShared) return;
+    refusal.isShared = true;
+    if (kind !== 'regular') this.#agreed.add(error.f);
+    if (kind === 'deliberate') this.#confirmations++;
+    else if (!this.#refuseDeliberately) this.#confirmations = 0;
+    for (const each of followers) this.wereHealthy.add(each);
   }
 
-  #learn(pattern: string, isMeant: boolean): void {
-    // The server errors so far were those of followers that were still starting.
-    if (isMeant && !this.knowsDeliberateRefusal) this.#refusals.clear();
-    if (this.#refusals.size < PATTERNS_MAX) this.#refusals.set(pattern, isMeant);
+  /** Whether an error that was not seen before is a healthy refusal. */
+  #isCredible(node: NodeId, error: Op, { kind, isShared }: Refusal): boolean {
+    if (!this.#hasHadFault) return isShared || kind === 'deliberate';
+    // A written plan may begin before each node has had each kind of request.
+    const isFirst = !this.#agreed.has(error.f);
+    // A replica may be read-only.
+    if (!isShared)
+      return kind === 'deliberate' && this.#access === 'write' && !this.wereHealthy.has(node);
+    if (kind === 'deliberate') return isFirst || !this.#refuseDeliberately;
+    return isFirst && !this.#refuseDeliberately && !this.followersServe && !isUnreached(error);
   }
 
-  get knowsDeliberateRefusal(): boolean {
-    return [...this.#refusals.values()].includes(true);
+  /** If so, the server errors that the followers once shared were those of their start. */
+  get #refuseDeliberately(): boolean {
+    return this.#confirmations >= CONFIRMATIONS_MIN;
+  }
+
+  /** Whether this error refers to the leader, or all followers have returned it alike. */
+  isCommon(error: Op): boolean {
+    return isReferral(error, this.#access) || this.#refusalOf(error)?.isShared === true;
+  }
+
+  #refusalOf(error: Op): Refusal | undefined {
+    return this.#refusals.get(patternOf(error, this.#cluster.names));
   }
 
   /** Whether a node must serve in any role. */
@@ -119,16 +144,16 @@ export class Answers {
   isHealthy(node: NodeId, error: Op): boolean {
     if (this.mustServe(node)) return false;
     if (isReferral(error, this.#access)) return true;
-    const isMeant = this.#refusals.get(patternOf(error, this.#cluster.names));
-    return isMeant === true || (isMeant === false && !this.followersServe);
+    const kind = this.#refusalOf(error)?.kind;
+    if (kind === undefined) return false;
+    return kind === 'deliberate' || !(this.followersServe || this.#refuseDeliberately);
   }
 
   /** For an error that is not healthy: whether the run has seen enough to be sure of that. */
   isOutage(node: NodeId, error: Op): boolean {
     if (!this.wereHealthy.has(node)) return false;
     if (this.mustServe(node)) return true;
-    return (
-      !isDeliberate(error, this.#access) && (this.knowsDeliberateRefusal || isUnreached(error))
-    );
+    if (isDeliberate(error, this.#access) || this.isCommon(error)) return false;
+    return this.#refuseDeliberately || isUnreached(error);
   }
 }

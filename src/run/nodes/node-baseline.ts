@@ -15,6 +15,8 @@ export class NodeBaseline {
   readonly #open = new Map<Op['process'], Op>();
   /** Each node's latest result that no fault overlapped, since the cluster first served. */
   readonly #latest = { read: new Map<NodeId, Op>(), write: new Map<NodeId, Op>() };
+  /** The latest of those that counted as a healthy refusal. */
+  readonly #refusals = { read: new Map<NodeId, Op>(), write: new Map<NodeId, Op>() };
   #servedAt = Number.POSITIVE_INFINITY;
   #faultAt = 0;
   #activeFaults = 0;
@@ -59,6 +61,8 @@ export class NodeBaseline {
       this.#latest[access].set(node, completion);
       if (isOk) answers.learnSuccess(node, completion.time);
       else answers.learnError(node, completion, isRegularRefusal(completion, this.#operations));
+      if (!isOk && answers.isHealthy(node, completion))
+        this.#refusals[access].set(node, completion);
     }
     if (isOk || answers.isHealthy(node, completion)) answers.wereHealthy.add(node);
   }
@@ -96,18 +100,21 @@ export class NodeBaseline {
   /** The last error of a node that never served reads or writes, unless its role explains that. */
   unexplainedError(node: NodeId): Op | null {
     const { read, write } = this.answers;
-    const served = new Set([...read.served, ...write.served]);
-    const refusal = this.#errorOf(node, 'write');
-    // A server error is a refusal if the client declares it definite, or a former leader shares it.
+    const hasServed = read.served.has(node) || write.served.has(node);
+    const followersServe = read.followersServe || write.followersServe;
+    const refusal = this.#refusals.write.get(node);
     const isDefinite = refusal?.type === 'fail' && !isUnreached(refusal);
+    // A server error is a refusal if the client declares it definite, or a former leader shares it.
     const isTrusted = !write.followersServe && (write.served.size > 1 || isDefinite);
-    const isIdle = !served.has(node) && (read.followersServe || write.followersServe);
     for (const access of ['write', 'read'] as const) {
-      const error = this.#errorOf(node, access);
-      if (error === null || this.answers[access].served.has(node)) continue;
+      const answers = this.answers[access];
+      const last = this.#errorOf(node, access);
+      if (last === null || answers.served.has(node)) continue;
+      const error = this.#refusals[access].get(node) ?? last;
       const isRefusal =
-        isTrusted || isDeliberate(error, access) || this.answers[access].knowsDeliberateRefusal;
-      if (isIdle || !isRefusal || !this.answers[access].wereHealthy.has(node)) return error;
+        answers.isHealthy(node, error) && (isTrusted || isDeliberate(error, access));
+      const isLikeOthers = !followersServe && answers.isCommon(error);
+      if (!isRefusal || !(hasServed || isLikeOthers)) return last;
     }
     return null;
   }

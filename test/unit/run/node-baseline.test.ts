@@ -13,10 +13,8 @@ const DOWN = error('ECONNREFUSED', 'connect ECONNREFUSED');
 const LOADING = error('http-503', 'loading snapshot');
 const STANDBY = error('http-405', 'standby');
 const names = ['ash', 'birch', 'cedar'];
-const followers = (answer) => [
-  ['birch', answer],
-  ['cedar', answer],
-];
+const once = (answer) => names.slice(1).map((node) => [node, answer]);
+const followers = (answer) => [...once(answer), ...once(answer)];
 const FAULT = ['kill-start', 'kill-heal'];
 
 /** A step is a node with its answer, or an event of a fault. Each takes a second. */
@@ -103,7 +101,7 @@ it("the followers' refusal replaces the error of their start", () => {
   );
   expect(baseline.isHealthyError('ash', STANDBY)).toBe(true);
   expect(baseline.isHealthyError('cedar', LOADING)).toBe(false);
-  expect(baseline.isOutage('cedar', LOADING)).toBe(true);
+  expect(baseline.isOutage('cedar', WEDGED)).toBe(true);
 });
 
 it.each([WEDGED, error('http-500', 'EROFS: read-only file system')])(
@@ -137,4 +135,35 @@ it.each([
 it('an election before the first fault does not show that followers serve', () => {
   const baseline = after(['ash', OK], ['birch', OK], ['ash', NOT_LEADER], ...FAULT);
   expect(baseline.isHealthyError('birch', NOT_LEADER)).toBe(true);
+});
+
+it.each([
+  [
+    'a conflict on the leader',
+    [
+      ['ash', { type: 'ok', f: 'read' }],
+      ['ash', error('conflict', '')],
+    ],
+  ],
+  ['one referral', [['ash', OK], ...followers(GO_TO('ash')), ...once(NOT_LEADER)]],
+])("%s does not replace the followers' usual refusal", (_, steps) => {
+  const baseline = after(...steps, ['ash', OK], ...followers(GO_TO('ash')), ...FAULT);
+  expect(baseline.isHealthyError('ash', GO_TO('birch'))).toBe(true);
+});
+
+it('a node that only refuses must do so like the other followers', () => {
+  const own = error('storage-error', 'storage failed to open');
+  const baseline = after(['ash', OK], ['birch', NOT_LEADER], ['cedar', own]);
+  expect(baseline.unexplainedError('cedar')).toMatchObject(own);
+});
+
+it('followers that forward writes must not fail every read', () => {
+  const failed = { ...(WEDGED as object), type: 'fail', f: 'read' };
+  const baseline = after(
+    ['ash', OK],
+    ...followers(OK),
+    ['ash', { type: 'ok', f: 'read' }],
+    ...followers(failed),
+  );
+  expect(baseline.unexplainedError('cedar')).toMatchObject(failed);
 });
