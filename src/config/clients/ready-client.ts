@@ -4,6 +4,7 @@ import { createRealClock, sleep } from '../../base/clock.ts';
 import { assert, InputError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
+import type { NodeId } from '../../node/types.ts';
 import { loadSuite } from '../../registry/suites.ts';
 import { isLeaderRole } from '../../system/roles.ts';
 import type {
@@ -110,10 +111,24 @@ export function readyClientWith(
       throw error;
     }
   };
+  /** Several primaries at the start may be unrelated servers, of which clients must use only one. */
+  let onlyHome: NodeId | undefined;
+  const firstOfSeveralPrimaries = async (
+    cluster: HookLinks,
+    signal: AbortSignal,
+  ): Promise<NodeId | undefined> => {
+    // The etcd client uses any member, and does not look for a primary.
+    if (cluster.nodes.length < 2 || name === 'etcd') return undefined;
+    const statuses = await Promise.all(
+      cluster.nodes.map((home) => status({ ...cluster, home }, signal).catch(() => null)),
+    );
+    const primaries = cluster.nodes.filter((_, index) => isLeaderRole(statuses[index]?.role));
+    return primaries.length > 1 ? primaries[0] : undefined;
+  };
   const open: ClientMaker = async (links) => {
     const system = await databaseOf(name);
     if (system.client === undefined) throw new InputError({ message: `${name} has no client` });
-    return system.client(adapt(links, system));
+    return system.client(adapt({ ...links, home: onlyHome ?? links.home }, system));
   };
   return Object.assign(open, {
     database: name,
@@ -139,6 +154,7 @@ export function readyClientWith(
       for (;;) {
         try {
           await login.attempt((user) => system.setup?.(adapt(cluster, system, user), signal));
+          onlyHome = await firstOfSeveralPrimaries(cluster, signal);
           return;
         } catch (error) {
           await sleep(clock, SETUP_EVERY_MS, signal);

@@ -145,3 +145,15 @@ it('needs no workloads in TypeScript', () => {
   expect(load('redis').systems.get('mine').workloads).toEqual(['set', 'register']);
   expect(() => load('redsi')).toThrow("unknown bundled client 'redsi'");
 });
+
+it('uses only the first of two unrelated primaries', async () => {
+  const servers = { a: await serve(['ordeal']), b: await serve(['ordeal']) };
+  const address = (_, node) => servers[node].links.address('postgresql');
+  const routes = [];
+  const links = { ...servers.a.links, nodes: ['a', 'b'], address };
+  const client = readyClient('postgresql');
+  await client.setup({ ...links, home: 'a' }, signal);
+  const opened = await client({ ...links, home: 'b', routedTo: (node) => routes.push(node) });
+  await opened.query('SELECT 1');
+  expect(routes).toEqual(['a']);
+});
