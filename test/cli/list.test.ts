@@ -27,7 +27,7 @@ describe('ordeal list', () => {
 
   it('includes the systems of the nearest config, with their moments', async () => {
     const folder = projectWith({
-      'ordeal.config.mjs': `export default { systems: [{
+      'ordeal.config.mjs': `console.log('loading'); export default { systems: [{
         name: 'my-store',
         node: () => ({ run: { kind: 'command', path: 'store' }, ports: { http: 80 } }),
         moments: [{ name: 'election', summary: 'a node leads', event: 'logs elected' }],
@@ -35,6 +35,7 @@ describe('ordeal list', () => {
     });
     const all = await startOrdeal(['list', 'systems'], {}, folder);
     expect(all.stdout).toMatch(/my-store.*raft-kv/s);
+    expect(all.stdout).not.toContain('loading');
     const one = await startOrdeal(['list', 'systems', 'my-store'], {}, folder);
     expect(one.stdout).toContain('moments: election (a node leads)');
   });

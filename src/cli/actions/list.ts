@@ -31,7 +31,9 @@ export async function run(
       hint: hintFor(what, catalogueNames),
     });
   }
-  const found = options.config === null ? await readFoundCatalogue(output) : null;
+  // A config is code, so only a list with systems loads one that the user did not name.
+  const findsConfig = options.config === null && (known ?? 'systems') === 'systems';
+  const found = findsConfig ? await readFoundCatalogue(output) : null;
   const lists = found ?? (await readCatalogue(options.config));
   const chosen = lists
     .filter(({ name }) => known === undefined || name === known)
@@ -60,6 +62,9 @@ function onlyEntry(list: Catalogue, entryName: string): Catalogue {
 async function readFoundCatalogue(
   output: CommandContext['output'],
 ): Promise<readonly Catalogue[] | null> {
+  // A config may print while it loads, as dotenv does, which would corrupt the JSON.
+  const { write } = process.stdout;
+  process.stdout.write = process.stderr.write.bind(process.stderr);
   try {
     const found = findConfig(process.cwd());
     return found && (await (await import('../catalogue.ts')).loadFoundCatalogue(found));
@@ -67,6 +72,8 @@ async function readFoundCatalogue(
     if (!(error instanceof InputError || error instanceof UsageError)) throw error;
     output.progress([span('dim', 'note  '), ` your config is not listed: ${error.message}`]);
     return null;
+  } finally {
+    process.stdout.write = write;
   }
 }
 
