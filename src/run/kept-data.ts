@@ -69,7 +69,7 @@ export class KeptData {
   }
 
   /** Scans each chunk before writing it, so that a killed run leaves no secret behind. */
-  async #copy(content: AsyncIterable<Buffer>, target: string): Promise<void> {
+  async #copy(content: AsyncIterable<Uint8Array>, target: string): Promise<void> {
     const { secrets, signal } = this.#parts;
     const longest = (secrets?.known.values ?? []).reduce((n, { length }) => Math.max(n, length), 0);
     const file = await open(target, 'w', 0o600);

@@ -1,9 +1,11 @@
 // Reads the writable volumes of a node's stopped containers.
 
-import { posix } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import { extract } from 'tar-stream';
+import type { ServerMount } from '../implementation.ts';
 import { ASSERTION_DIRECTORY } from '../observation/assertion-output.ts';
 import type { DataFile } from '../observation/data-files.ts';
 import { call } from './engine.ts';
@@ -18,6 +20,22 @@ export async function* containerDataFiles(
     if (!isWritable || path === ASSERTION_DIRECTORY || seen.has(path)) continue;
     seen.add(path);
     yield* filesAt(container, path);
+  }
+}
+
+/** Leaves out the files that were copied from the project, which may include `.env` and keys. */
+export async function* withoutProjectFiles(
+  files: AsyncIterable<DataFile>,
+  mounts: readonly ServerMount[],
+): AsyncIterable<DataFile> {
+  const innermostFirst = mounts.toSorted((a, b) => b.target.length - a.target.length);
+  for await (const file of files) {
+    const mount = innermostFirst.find(({ target }) =>
+      posix.join(file.path, '/').startsWith(posix.join(target, '/')),
+    );
+    const source = mount?.copyOf && join(mount.copyOf, posix.relative(mount.target, file.path));
+    if (!source || !existsSync(source)) yield file;
+    else for await (const _ of file.content ?? []);
   }
 }
 

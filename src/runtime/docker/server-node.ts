@@ -23,6 +23,7 @@ import type { DataFile } from '../observation/data-files.ts';
 import type { NodeLog } from '../observation/node-log.ts';
 import type { ClusterSpec, NodeState } from '../types.ts';
 import type { ClusterNode } from './cluster-node.ts';
+import { withoutProjectFiles } from './container-data.ts';
 import type { NodePlace } from './container-specs.ts';
 import type { ContainerVolumes } from './container-volumes.ts';
 import { createContainer } from './create-container.ts';
@@ -324,7 +325,9 @@ export class ServerNode implements ClusterNode, StartingService {
   async *dataFiles(): AsyncIterable<DataFile> {
     await this.kill();
     const seen = new Set<string>();
-    for (const container of this.#containers) yield* container.dataFiles(seen);
+    const mounts = this.#processes.flatMap(({ container }) => container?.mounts ?? []);
+    for (const container of this.#containers)
+      yield* withoutProjectFiles(container.dataFiles(seen), mounts);
   }
 
   close(): void {

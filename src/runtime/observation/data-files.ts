@@ -8,7 +8,7 @@ import type { NodeId } from '../../node/types.ts';
 export interface DataFile {
   readonly path: string;
   /** Null for a directory. It must be read to its end before the next file is requested. */
-  readonly content: AsyncIterable<Buffer> | null;
+  readonly content: AsyncIterable<Uint8Array> | null;
 }
 
 /** Never rejects. */

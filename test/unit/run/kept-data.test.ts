@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Secrets } from '../../../src/base/secrets/secrets.ts';
 import { KeptData } from '../../../src/run/kept-data.ts';
+import { withoutProjectFiles } from '../../../src/runtime/docker/container-data.ts';
 import { localDataFiles } from '../../../src/runtime/observation/data-files.ts';
 import { projectWith } from '../../support/project-files.ts';
 
@@ -24,4 +25,12 @@ it('leaves out links, and a file with a secret that spans two chunks', async () 
   expect(warnings).toContain('--keep-data: left out 1 file with secrets: n1/users');
   data.discard();
   expect(readdirSync(directory)).toEqual([]);
+});
+
+it("leaves out the project's files in a copied bind mount", async () => {
+  const mounts = [{ target: '/app', copyOf: projectWith({ '.env': 'KEY=1' }) }];
+  const files = ['/app/.env', '/app/wal', '/apps/.env'].map((path) => ({ path, content: [] }));
+  const kept = [];
+  for await (const { path } of withoutProjectFiles(files, mounts)) kept.push(path);
+  expect(kept).toEqual(['/app/wal', '/apps/.env']);
 });
