@@ -152,7 +152,7 @@ test('the scanners know every field that the general readers use', () => {
   );
   for (const general of [eventOfJepsen, opOfJson]) general(event, { file: 'file', line: 1 });
   // The importer drops notes.
-  expect(used).toEqual(new Set([...COMMON_FIELDS, ...RARE_FIELDS, 'notes']));
+  expect(used).toEqual(new Set([...COMMON_FIELDS, ...RARE_FIELDS, 'notes', 'node']));
 });
 
 test('a process under another name is still reported', () => {
