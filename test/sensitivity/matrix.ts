@@ -31,6 +31,8 @@ interface Expectation {
   readonly workload?: 'set';
   /** The flaw needs a new leader without the old one, which two nodes cannot elect. */
   readonly needsFailover?: true;
+  /** A write must be in flight as a fault begins. At a low rate, a run may never trigger the flaw. */
+  readonly needsDefaultRate?: true;
 }
 
 export const EXPECTATIONS: Readonly<Record<Flaw, Expectation>> = {
@@ -44,14 +46,16 @@ export const EXPECTATIONS: Readonly<Record<Flaw, Expectation>> = {
   'stops-applying': { violation: LOST_ELEMENT, workload: 'set' },
   'empty-after-pause': { violation: LOST_ELEMENT, workload: 'set' },
   'keeps-divergent-suffix': { violation: LOST_WRITE, needsFailover: true },
-  'retries-forwarded-write': { violation: /^list-append\/duplicate/ },
+  'retries-forwarded-write': { violation: /^list-append\/duplicate/, needsDefaultRate: true },
   'false-failure': { violation: /^list-append\/G1a$/ },
   'failed-assertion': { violation: /^panic\// },
 };
 
 export function setupsFor(flaw: Flaw): readonly Setup[] {
-  const { needsFailover } = EXPECTATIONS[flaw];
-  return SETUPS.filter((setup) => !(needsFailover && setup.includes('--nodes 2')));
+  const { needsFailover, needsDefaultRate } = EXPECTATIONS[flaw];
+  return SETUPS.filter((setup) => !(needsFailover && setup.includes('--nodes 2'))).map((setup) =>
+    needsDefaultRate ? (setup.replace(/ --rate \d+/, '') as Setup) : setup,
+  );
 }
 
 export async function expectInvalid(
