@@ -68,6 +68,8 @@ export const processVariables: Variables = [
 /** Those that it reads from the environment of a service or a simulated program. */
 export const serviceVariables: Variables = [
   ['POSTGRES_USER POSTGRES_PASSWORD POSTGRES_DB', 'the login for PostgreSQL'],
+  ['PATRONI_SUPERUSER_USERNAME PATRONI_SUPERUSER_PASSWORD', 'the login for Patroni'],
+  ['PGUSER_SUPERUSER PGPASSWORD_SUPERUSER', 'the login for Spilo'],
   [
     'MYSQL_ROOT_PASSWORD MYSQL_RANDOM_ROOT_PASSWORD MYSQL_ROOT_HOST MYSQL_USER MYSQL_PASSWORD MYSQL_DATABASE',
     'the login for MySQL and MariaDB, as root if possible; also with the prefix `MARIADB_`',

@@ -40,7 +40,10 @@ const etcd = defineSystem({
     const hashDeadline = AbortSignal.timeout(HASH_WITHIN_MS);
     const status = await post(node, 'maintenance/status', {}, signal);
     const { leader, header, version = '' } = status;
-    const hash = await storeHash(node.url('client'), Number(header.revision), hashDeadline);
+    const hash =
+      node.options['hashes'] === 'off'
+        ? null
+        : await storeHash(node.url('client'), Number(header.revision), hashDeadline);
     const role = leader === header.member_id ? 'leader' : 'follower';
     return { role, details: { version, ...hash } };
   },
@@ -53,6 +56,12 @@ const etcd = defineSystem({
       summary: 'serializable reads may be stale',
       default: 'linearizable',
       choices: ['linearizable', 'serializable'],
+    },
+    {
+      name: 'hashes',
+      summary: 'whether status polls compare the members’ key-value hashes',
+      default: 'on',
+      choices: ['on', 'off'],
     },
     {
       name: 'locks',
@@ -93,6 +102,8 @@ const etcd = defineSystem({
     { name: 'stuck-proposals', rule: 'etcd_server_proposals_pending > 0 for 2s' },
     { name: 'slow-fsync', rule: 'average(etcd_disk_wal_fsync_duration_seconds) > 0.05' },
   ],
+  // A known bug: a member that is shutting down serves a read from its closed database (etcd#14256).
+  panics: { allow: ['nil pointer dereference \\(tx\\.go:'] },
   invariants: [equalHashes],
   membership,
   maintenance,

@@ -37,6 +37,8 @@ export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
     {
       workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch', 'set'],
       packages: [],
+      // Only the suite has the invariant that compares them.
+      options: { hashes: 'off' },
       roles: ['leader', 'follower'],
     },
   ],
