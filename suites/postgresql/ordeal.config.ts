@@ -13,6 +13,7 @@ import { findings } from './findings.ts';
 import { maintenance } from './maintenance.ts';
 import { server, simulatedServer } from './server.ts';
 import { connect, readFrom, roleOf, Session } from './session.ts';
+import { createTables } from './tables.ts';
 
 const LEVELS = ['serializable', 'repeatable-read', 'read-committed'] as const;
 
@@ -75,16 +76,7 @@ const postgresql = defineSystem({
       await client.end();
     }
   },
-  async setup(cluster) {
-    const primary = new Session(cluster, 'primary');
-    const tables = [
-      'lists (key text PRIMARY KEY, value int[] NOT NULL)',
-      'registers (key text PRIMARY KEY, value int NOT NULL)',
-      'sets (key text, value int, PRIMARY KEY (key, value))',
-    ];
-    for (const table of tables) await primary.query(`CREATE TABLE IF NOT EXISTS ${table}`, []);
-    primary.close();
-  },
+  setup: createTables,
   progress: 'The primary is running and can reach the standbys that commits wait for.',
   options: [
     {

@@ -134,6 +134,8 @@ export function readyClientWith(
   };
   return Object.assign(open, {
     database: name,
+    // The attempt that succeeds may start late, and then wait for replicas.
+    setupMs: SETUP_MS,
     ...{ workloads: known?.workloads ?? [], packages: known?.packages ?? [] },
     check() {
       if (readyClients.has(name)) return null;

@@ -25,13 +25,21 @@ function message(type: string, body: string): Buffer {
 }
 
 /** Accepts `users`, records each login, and answers every query with the row of a status. */
-async function serve(users: readonly string[], isStandby = false) {
+async function serve(users: readonly string[], isStandby = false, isBehind = () => false) {
   const [logins, concealed] = [[], []];
   const ready = message('Z', 'I');
   const column = (name: string, type: string) =>
     `${name}${'\0'.repeat(10)}${type}${'\0'.repeat(8)}`;
   const answer = (text: string): Buffer[] => {
     if (text.startsWith('X')) return [];
+    if (text.includes('AS behind')) {
+      return [
+        message('T', `\0\x01${column('behind', '\x10')}`),
+        message('D', `\0\x01\0\0\0\x01${isBehind() ? 't' : 'f'}`),
+        message('C', 'SELECT 1\0'),
+        ready,
+      ];
+    }
     if (text.startsWith('Q')) {
       return [
         message('T', `\0\x02${column('follows', '\x10')}${column('server_version', '\x19')}`),
@@ -156,4 +164,14 @@ it('uses only the first of two unrelated primaries', async () => {
   const opened = await client({ ...links, home: 'b', routedTo: (node) => routes.push(node) });
   await opened.query('SELECT 1');
   expect(routes).toEqual(['a']);
+});
+
+it('ends the setup when the standby has the tables', async () => {
+  const answers = [true, true, false];
+  const standby = await serve(['ordeal'], true, () => answers.shift());
+  const servers = { a: await serve(['ordeal']), b: standby };
+  const address = (_, node) => servers[node].links.address('postgresql');
+  const links = { ...standby.links, home: 'a', nodes: ['a', 'b'], address };
+  await readyClient('postgresql').setup(links, signal);
+  expect(answers).toEqual([]);
 });

@@ -1,0 +1,49 @@
+// Creates the workloads' tables, and waits for them to reach the standbys.
+
+import { setTimeout } from 'node:timers/promises';
+import type { Links, NodeId } from 'ordeal';
+import { connect, Session } from './session.ts';
+
+const TABLES = [
+  'lists (key text PRIMARY KEY, value int[] NOT NULL)',
+  'registers (key text PRIMARY KEY, value int NOT NULL)',
+  'sets (key text, value int, PRIMARY KEY (key, value))',
+];
+
+/** Patroni creates a replication slot within 10 s, and a standby reconnects every 5 s. */
+const REPLICATION_MS = 20_000;
+const POLL_MS = 200;
+
+/**
+ * A standby accepts connections before it replicates. If it were promoted without the tables, every
+ * operation would fail, and no read could show which writes were lost. A standby that is still
+ * behind at the limit may be delayed on purpose, so the run starts anyway.
+ */
+export async function createTables(cluster: Links, signal: AbortSignal): Promise<void> {
+  const primary = new Session(cluster, 'primary');
+  for (const table of TABLES) await primary.query(`CREATE TABLE IF NOT EXISTS ${table}`, []);
+  primary.close();
+  if (cluster.nodes.length === 1) return;
+  const end = performance.now() + REPLICATION_MS;
+  await Promise.all(
+    cluster.nodes.map(async (node) => {
+      while (performance.now() < end && (await isStandbyWithoutTables(cluster, node))) {
+        await setTimeout(POLL_MS, undefined, { signal });
+      }
+    }),
+  );
+}
+
+async function isStandbyWithoutTables(cluster: Links, node: NodeId): Promise<boolean> {
+  // Some nodes run another program, such as the coordination service.
+  const client = await connect(cluster, node).catch(() => null);
+  if (client === null) return false;
+  try {
+    const { rows } = await client.query(
+      "SELECT pg_is_in_recovery() AND to_regclass('sets') IS NULL AS behind",
+    );
+    return rows[0].behind;
+  } finally {
+    await client.end();
+  }
+}
