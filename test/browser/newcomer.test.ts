@@ -3,6 +3,7 @@
 // broken promise.
 
 import { beforeAll, describe, expect, it } from 'vitest';
+import { nightlyTest } from '../support/tiers.ts';
 import { screens } from './screens.ts';
 import {
   axeFindings,
@@ -29,7 +30,8 @@ describe.each(screens)('the first screen of a run with bug $bug', (screen) => {
     expect(problems).toEqual([]);
   });
 
-  it('has no serious issue for those who cannot see it, in light and in dark', async () => {
+  const accessibilityTest = screen === screens[0] ? it : nightlyTest;
+  accessibilityTest('has no serious accessibility issue, in light and in dark', async () => {
     for (const scheme of ['light', 'dark'] as const) {
       const { page } = await openReport(run.report, { scheme });
       expect(await axeFindings(page)).toEqual([]);

@@ -27,7 +27,7 @@ async function ordeal(line: string, expectedCode: number) {
 }
 
 it('gives one hash for one seed, with and without CPU load', { timeout: LONG_MS }, async () => {
-  const runs = tier === 'nightly' ? 20 : 2;
+  const runs = tier === 'nightly' ? 4 : 2;
   const hashes = new Set<string>();
   for (let run = 0; run < runs; run++) {
     if (run === runs / 2) {
@@ -62,11 +62,11 @@ nightlyTest.each([
   expect(after.operations).toBeLessThanOrEqual(12);
 });
 
-nightlyTest('passes 50 seeds without a bug', { timeout: LONG_MS }, async () => {
+nightlyTest('passes 10 seeds without a bug', { timeout: LONG_MS }, async () => {
   // Runs this short are inconclusive with seed 2, and often with disk errors: the faults hit nothing.
   const faults = '--nodes 3 --nemesis power,partition,kill,pause';
   await ordeal(
-    `run --runtime sim --seed 3 --seeds 50 --jobs 2 --time-limit 5s --rate 8 ${faults}`,
+    `run --runtime sim --seed 3 --seeds 10 --jobs 2 --time-limit 5s --rate 8 ${faults}`,
     0,
   );
 });

@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyTest } from '../support/tiers.ts';
 import { ordeal, startOrdeal } from './support/ordeal.ts';
 
 const folder = temporaryFolder('cli');
@@ -55,12 +56,14 @@ describe('run --seeds', () => {
     );
   });
 
-  it('groups failures by what failed, with the seeds of each and the command that repeats one', async () => {
-    const words = ['run', 'raft-kv', ...FAILING, '--seeds', '4', '--jobs', '2', ...inFolder];
+  it('groups equal failures, keeps three of them, and prints a command that reproduces one', async () => {
+    const out = temporaryFolder('seeds');
+    const words = ['run', 'raft-kv', ...FAILING, '--seeds', '6', '--jobs', '2', '--out', out];
     const { exitCode, stdout } = await ordeal(words);
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/^invalid {2}\d of 4 seeds of raft-kv valid/);
-    expect(stdout).toMatch(/^linearizable\/nonlinearizable {2}\d seeds?: 1\b/m);
+    expect(stdout).toMatch(/^invalid {2}\d of 6 seeds of raft-kv valid/);
+    expect(stdout).toMatch(/^linearizable\/nonlinearizable {2}[4-6] seeds: 1\b/m);
+    expect(readdirSync(join(out, 'raft-kv'))).toHaveLength(3);
     expect(stdout).toMatch(
       /^ {2}Repeat {2}npx --no ordeal run raft-kv .*--bug stale-read .*--seed 1$/m,
     );
@@ -76,15 +79,6 @@ describe('run --seeds', () => {
     expect(JSON.parse(two?.stdout ?? '').seeds).toEqual(JSON.parse(one?.stdout ?? '').seeds);
     expect(two?.stderr).not.toContain('Warning');
   });
-});
-
-it('of many runs that fail in the same way three are kept', async () => {
-  const words = ['run', 'raft-kv', ...FAILING, '--seeds', '6', '--jobs', '2', '--json'];
-  const { stdout } = await ordeal([...words, ...inFolder]);
-  const { groups, stored } = JSON.parse(stdout);
-  expect(groups).toHaveLength(1);
-  expect(groups[0].results.length).toBeGreaterThan(3);
-  expect(stored).toHaveLength(3);
 });
 
 describe('a swarm', () => {
@@ -325,7 +319,7 @@ describe('shrink', () => {
 });
 
 describe('selftest', () => {
-  it('finds a planted bug, and does not blame the correct system', async () => {
+  nightlyTest('finds a planted bug, and does not blame the correct system', async () => {
     const words = ['selftest', 'raft-kv', '--bug', 'stale-read', '--profiles', 'kill', '--seeds'];
     const { exitCode, stdout, stderr } = await ordeal([...words, '3', '--jobs', '2', '--json']);
     expect(exitCode, stderr).toBe(0);

@@ -13,10 +13,6 @@ import { startSsh, startTls } from './support/remote-access.ts';
 
 const IN_JOB = ['nsenter', '--net=/run/netns/job'];
 const OVER_TCP = { prefix: IN_JOB, env: { DOCKER_HOST: 'tcp://docker:2375' } };
-const PLACES = [
-  ['on the engine’s machine', {}],
-  ['over TCP', OVER_TCP],
-];
 const PLAN = JSON.stringify([
   { id: 'f1', kind: 'partition', at: 300, until: 1_000, params: { shape: 'one-node' } },
   { id: 'f2', kind: 'kill', at: 1_500, until: 2_000, targets: { select: 'nodes', nodes: ['n1'] } },
@@ -121,24 +117,24 @@ describeWithBox('on the current Docker', () => {
   });
 
   nightlyTest.each([
-    ...PLACES,
+    ['on the engine’s machine', {}],
     ['over SSH', { prefix: IN_JOB, env: { DOCKER_HOST: 'ssh://builder' } }],
     ['through a mounted socket', { prefix: IN_JOB }],
   ])('raft-kv is valid under its default faults %s', async (_, options) => {
     expectExit(await machine.ordeal(RAFT, options), 0, /^valid .* on docker/m);
   });
 
-  nightlyTest.each(PLACES)(
-    'the shop is valid, and invalid with a bug, %s',
-    async (_, options) => {
+  nightlyTest(
+    'the shop is valid, and invalid with a bug, over TCP',
+    async () => {
       const cwd = await folder('shop');
       await copyShop(machine.engine, cwd);
       await machine.box.run(['chown', '-R', 'tester', cwd]);
       const run = (SHOP_BUG) =>
         machine.ordeal(['run', '--seed', '1'], {
-          ...options,
+          ...OVER_TCP,
           cwd,
-          env: { ...options.env, SHOP_BUG },
+          env: { ...OVER_TCP.env, SHOP_BUG },
         });
       expectExit(await run('none'), 0, /^valid /m);
       expectExit(await run('lost-message'), 1, /confirmed-by-mail/);

@@ -12,8 +12,7 @@ export const tier = (process.env['ORDEAL_TEST_TIER'] ?? 'nightly') as keyof type
  * `minimum` when the test needs that many to reach every outcome that it asserts.
  */
 export function scaled(count: number, minimum = 1): number {
-  const least = tier === 'fast' ? minimum : Math.max(minimum, 2);
-  return Math.max(Math.ceil(count / DIVISORS[tier]), Math.min(least, count));
+  return Math.max(Math.ceil(count / DIVISORS[tier]), Math.min(minimum, count));
 }
 
 const unregistered = Object.assign(() => undefined, { each: () => () => undefined });
@@ -37,7 +36,7 @@ export function nightlyRows<Row>(...rows: Row[]): readonly Row[] {
 
 /** An evenly spread share of the rows of a table, as `scaled` counts it. */
 export function scaledRows<Row>(rows: readonly Row[]): readonly Row[] {
-  const step = Math.ceil(rows.length / scaled(rows.length));
+  const step = Math.ceil(rows.length / scaled(rows.length, tier === 'fast' ? 1 : 2));
   return rows.filter((_, index) => index % step === 0);
 }
 

@@ -68,7 +68,7 @@ describe('TCP in a simulated Node.js program', () => {
         ).toBeGreaterThan(8);
         expect(new Set(final[0]).size).toBe(80);
         expect(final).toEqual([final[0], final[0], final[0]]);
-        for (let run = 1; run < scaled(5); run++)
+        for (let run = 1; run < scaled(10); run++)
           expect((await replicate(program(name))).hash).toBe(hash);
       },
       240_000,
