@@ -19,9 +19,6 @@ const SLOW_FILES = [
   'test/unit/type-assertions.test.ts',
 ];
 
-/** Files of nightly tests only: vitest fails a file that registers no test. */
-const NIGHTLY_FILES = ['test/docker/{gitea,swarm}.test.ts', 'test/platforms/kubernetes.test.ts'];
-
 /** The tests of commands that are part of the fast tier. */
 const FAST_COMMANDS = ['test/cli/{check,list,report}.test.ts', 'test/sensitivity/broken.test.ts'];
 
@@ -30,14 +27,14 @@ const PARALLEL_COMMANDS = [
   ...FAST_COMMANDS,
   'test/cli/{check,simulated}-*.test.ts',
   'test/parity/sim.test.ts',
-  'test/sensitivity/{cases,correct}.test.ts',
-  'test/cli/{code-coverage,coverage,express-kv,observe}.test.ts',
+  'test/sensitivity/{cases,correct,*.nightly}.test.ts',
+  'test/cli/{code-coverage,coverage,express-kv,observe,workflows}.test.ts',
   'test/cli/{conclude,database-steps,rule-evidence,service-lifetimes}.test.ts',
   'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage}.test.ts',
 ];
 
-/** Set by scripts/run-full-tier.mjs. */
-const ALREADY_PASSED: string[] = JSON.parse(process.env['ORDEAL_TEST_EXCLUDE'] ?? '[]');
+/** Set by scripts/testing/lanes.ts. */
+const EXCLUDED: string[] = JSON.parse(process.env['ORDEAL_TEST_EXCLUDE'] ?? '[]');
 
 /**
  * Workers are reused between files, and Node.js loads the product's modules itself: vitest's module
@@ -54,10 +51,12 @@ function productModules(): RegExp {
   return new RegExp(`^${root}/(src|systems|checkers|workloads|nemeses)/.*\\.ts$`);
 }
 
-/** Naming files selects the full tier, so that every test of any file can be run without flags. */
+/** Naming files selects a tier that has them, so that any file can be run without flags. */
 function tierOf(mode: string): string {
   if (['fast', 'full', 'nightly'].includes(mode)) return mode;
-  return parseCLI(['vitest', ...process.argv.slice(2)]).filter.length > 0 ? 'full' : 'fast';
+  const { filter } = parseCLI(['vitest', ...process.argv.slice(2)]);
+  if (filter.some((name) => name.includes('.nightly.'))) return 'nightly';
+  return filter.length > 0 ? 'full' : 'fast';
 }
 
 function computed(exclude: string[]): Project {
@@ -65,7 +64,10 @@ function computed(exclude: string[]): Project {
     ...sharedModules,
     name: 'computed',
     include: ['test/**/*.test.ts'],
-    exclude: ['test/{cli,docker,browser,end-to-end,parity,platforms,sensitivity}/**', ...exclude],
+    exclude: [
+      'test/{cli,docker,browser,end-to-end,installed,parity,platforms,sensitivity}/**',
+      ...exclude,
+    ],
     setupFiles: [...sharedModules.setupFiles, 'test/support/setup/fixed-seed.ts'],
   };
 }
@@ -98,7 +100,7 @@ function projectsOf(tier: string): Project[] {
   return [
     computed(hasRecordings ? [] : ['test/conformance/**']),
     { ...sharedModules, name: 'commands', include: PARALLEL_COMMANDS },
-    clusters(['test/{end-to-end,cli,docker,parity,platforms,sensitivity}/**/*.test.ts']),
+    clusters(['test/{end-to-end,cli,docker,installed,parity,platforms,sensitivity}/**/*.test.ts']),
     { name: 'browser', include: ['test/browser/**/*.test.ts'], sequence: { groupOrder: 2 } },
   ];
 }
@@ -117,8 +119,8 @@ export default defineConfig(({ mode }) => {
       ...project,
       exclude: [
         ...(project.exclude ?? []),
-        ...ALREADY_PASSED,
-        ...(tier === 'nightly' ? [] : NIGHTLY_FILES),
+        ...EXCLUDED,
+        ...(tier === 'nightly' ? [] : ['**/*.nightly.test.ts']),
       ],
       setupFiles: [...(project.setupFiles ?? []), 'test/support/setup/clean-up.ts'],
     },

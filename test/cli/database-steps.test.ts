@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { InputError } from '../../src/base/errors.ts';
 import { SERVICES, startDatabase } from '../support/database-servers.ts';
 import { clusterAt, databaseStep } from '../support/database-step.ts';
+import { isThere } from '../support/requirements.ts';
 import { nightlyTest, tier } from '../support/tiers.ts';
 
 const UUID = '0b7e6f3c-8f0e-4c57-9a44-6d1f0c2b9e11';
@@ -11,9 +12,16 @@ const HEX = UUID.replaceAll('-', '');
 const BIG = '9007199254740993';
 const TEXTS = ["O'Brien", 'C:\\', '\\\' " ` $$ $& ? $1 {id} -- /* é😀\n;', '$price', ''];
 
+const PROGRAMS = {
+  postgres: 'pg_ctlcluster',
+  mariadb: 'mariadb-install-db',
+  mongo: 'mongod',
+  redis: 'redis-server',
+};
+
 function withServer(name, kind, ping, tests) {
   if (tier !== 'nightly' && ['mariadb', 'mongo'].includes(name)) return;
-  describe(name, () => {
+  describe.runIf(isThere(PROGRAMS[name], `${kind} steps`))(name, () => {
     let server: Awaited<ReturnType<typeof startDatabase>>;
     const read = async (
       query,

@@ -1,26 +1,18 @@
 // The package as a user gets it: installed into an empty project from a tarball and from a git URL,
 // then compiled against and run there.
 
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { entryPoints } from '../support/entry-points.ts';
 import { root } from '../support/imports.ts';
 import { libraryPrograms } from '../support/library-page.ts';
 import { deadLinksIn } from '../support/markdown-links.ts';
+import { isThere } from '../support/requirements.ts';
+import { at, createCheckout, install, installTarball, pack } from '../support/tarball.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyRows, nightlyTest, tier } from '../support/tiers.ts';
-import { isThere } from './support/is-there.ts';
 
 const folder = temporaryFolder('package');
 const checkout = join(folder, 'checkout');
@@ -32,89 +24,19 @@ let packed: readonly string[] = [];
 /** The only commit of `checkout`. */
 let commit = '';
 
-/** Made by builds and runs, or no part of what is packed. */
-const LEFT_OUT = new Set(['.git', 'coverage', 'dist', 'node_modules', 'reports', 'runs', 'types']);
-
-/** Trying an example leaves such files behind. Git ignores them, but `npm pack` does not. */
-const LEFTOVERS = ['examples/shop/runs/test.json', 'examples/shop/node_modules/pg/index.js'];
-
 beforeAll(async () => {
-  await createCheckout();
+  commit = await createCheckout(checkout);
+  packed = await pack(checkout);
   await Promise.all([
-    pack().then((tarball) => install(project, tarball)),
+    installTarball(project),
     tier === 'nightly' && install(gitProject, `git+${pathToFileURL(checkout)}`),
   ]);
   for (const { name, source } of programs) writeFileSync(join(project, `${name}.ts`), source);
 }, 600_000);
 
-/** A new repository of the work tree, so that neither its branch nor uncommitted changes matter. */
-async function createCheckout(): Promise<void> {
-  cpSync(root, checkout, {
-    recursive: true,
-    filter: (path) => !LEFT_OUT.has(path.slice(root.length).split('/')[0] ?? ''),
-  });
-  for (const path of LEFTOVERS) cpSync(join(root, 'LICENSE'), join(checkout, path));
-  const identity = ['-c', 'user.name=Test', '-c', 'user.email=test@example.invalid'];
-  await at(checkout, 'git', ['init', '--quiet']);
-  await at(checkout, 'git', ['add', '.']);
-  await at(checkout, 'git', [...identity, 'commit', '--quiet', '--no-gpg-sign', '-m', 'Test']);
-  commit = (await at(checkout, 'git', ['rev-parse', 'HEAD'])).stdout.trim();
-  mkdirSync(join(checkout, 'node_modules/.bin'), { recursive: true });
-  for (const name of readdirSync(join(root, 'node_modules'))) {
-    if (name.startsWith('.')) continue;
-    symlinkSync(join(root, 'node_modules', name), join(checkout, 'node_modules', name));
-  }
-  symlinkSync('../../bin/checkout.mjs', join(checkout, 'node_modules/.bin/ordeal'));
-}
-
-async function install(into: string, source: string): Promise<void> {
-  mkdirSync(into);
-  write(join(into, 'package.json'), { name: 'project', private: true, type: 'module' });
-  await at(into, 'npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source]);
-}
-
-/** Packs the checkout, and returns the path of the tarball. */
-async function pack(): Promise<string> {
-  const words = ['pack', '--json', '--pack-destination', folder];
-  const { stdout } = await at(checkout, 'npm', words);
-  // What scripts print comes before the JSON.
-  const [report] = JSON.parse(stdout.slice(stdout.search(/^\[$/m))) as [
-    { readonly filename: string; readonly files: readonly { readonly path: string }[] },
-  ];
-  packed = report.files.map(({ path }) => path);
-  return join(folder, report.filename);
-}
-
 /** What a file of the package says where it is installed. */
 function installed(path: string, cwd = project): string {
   return readFileSync(join(cwd, 'node_modules/ordeal', path), 'utf8');
-}
-
-/** Runs a command as a newcomer's shell would; what npm tells its scripts is not passed on. */
-async function at(cwd: string, command: string, words: readonly string[], expected = 0) {
-  const { PATH = '', HOME = '' } = process.env;
-  const env = { PATH, HOME, DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
-  const { exitCode, stdout, stderr } = await execa(command, words, {
-    cwd,
-    env: { ...env, ...npmSettings() },
-    extendEnv: false,
-    reject: false,
-    stdin: 'ignore',
-    stripFinalNewline: false,
-  });
-  expect(exitCode, `${command} ${words.join(' ')}: ${stdout}${stderr}`).toBe(expected);
-  return { stdout, stderr };
-}
-
-/** Where packages come from on this machine. */
-function npmSettings(): Record<string, string> {
-  const names = ['npm_config_cache', 'npm_config_registry', 'npm_config_userconfig'];
-  return Object.fromEntries(
-    names.flatMap((name) => {
-      const value = process.env[name];
-      return value === undefined ? [] : [[name, value]];
-    }),
-  );
 }
 
 function write(path: string, content: unknown): void {

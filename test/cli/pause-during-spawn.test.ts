@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { projectWith } from '../support/project-files.ts';
-import { isThere } from './support/is-there.ts';
+import { isThere } from '../support/requirements.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
 /** Neither process leaves posix_spawn, because the FIFO has no writer. One has a second thread. */

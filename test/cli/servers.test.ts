@@ -7,6 +7,7 @@ import { execa } from 'execa';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { findPrivilege } from '../../src/runtime/process/privilege.ts';
 import { root } from '../support/imports.ts';
+import { cannotTest } from '../support/requirements.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { entry } from './support/ordeal.ts';
 import { processesNaming } from './support/processes.ts';
@@ -38,9 +39,8 @@ async function allowsOrdinaryUsers(): Promise<boolean> {
 
 for (const [who, { can }] of Object.entries(users)) {
   if (can) continue;
-  const text = `no tests of servers as ${who}: not allowed here, or not built`;
-  if (process.env['CI'] && who !== 'root') throw new Error(text);
-  process.stderr.write(`\n*** SKIPPED, ${text} ***\n\n`);
+  const remedy = 'run npm run build, allow user namespaces, and run the tests as root';
+  cannotTest(`servers as ${who}`, 'not allowed here, or not built', remedy);
 }
 
 let folder: string;

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
 import { serverClock } from '../../src/runtime/deployment/server-capabilities.ts';
 import { ClockKeeper } from '../../src/runtime/sandbox/clock/clock-keeper.ts';
-import { isThere } from './support/is-there.ts';
+import { isThere } from '../support/requirements.ts';
 
 /** For each line that it is given: all its clocks, in milliseconds. */
 const PROGRAM = `

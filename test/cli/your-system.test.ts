@@ -3,9 +3,9 @@
 
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { root } from '../support/imports.ts';
+import { isThere } from '../support/requirements.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { startOrdeal } from './support/ordeal.ts';
@@ -23,7 +23,7 @@ const typedIn = (text: string): readonly Typed[] =>
     exitCode: Number(exitCode),
   }));
 
-describe('docs/your-system.md', async () => {
+describe('docs/your-system.md', () => {
   const page = readFileSync(join(root, 'docs/your-system.md'), 'utf8');
   const steps = page
     .split('```ts\n// ordeal.config.ts')
@@ -32,18 +32,13 @@ describe('docs/your-system.md', async () => {
       const [config = '', ...rest] = step.split('\n```\n');
       return { config: `//${config}`, typed: typedIn(rest.join('\n')) };
     });
-  const isThere = (await execa('etcd', ['--version'], { reject: false })).exitCode === 0;
-  if (!isThere) {
-    const why = 'no tests of docs/your-system.md: etcd is missing (apt-get install etcd-server)';
-    if (process.env['CI']) throw new Error(why);
-    process.stderr.write(`\n*** SKIPPED, ${why} ***\n\n`);
-  }
+  const hasEtcd = isThere('etcd', 'docs/your-system.md');
 
   it('has two files, each with what to type', () => {
     expect(steps.map(({ typed }) => typed.length)).toEqual([1, 1]);
   });
 
-  it.runIf(isThere).each(steps)('works as it says, $typed.0.line', async ({ config, typed }) => {
+  it.runIf(hasEtcd).each(steps)('works as it says, $typed.0.line', async ({ config, typed }) => {
     const folder = temporaryFolder('your-system');
     writeFileSync(join(folder, 'ordeal.config.ts'), config);
     for (const { line, exitCode } of typed) {

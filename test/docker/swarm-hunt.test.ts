@@ -7,12 +7,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ordeal } from '../cli/support/ordeal.ts';
 import { huntCampaign } from '../support/hunt-campaign.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { OwnEngine, whatEnginesLack } from './support/own-engine.ts';
+import { canStartEngines, OwnEngine } from './support/own-engine.ts';
 
-const lack = await whatEnginesLack();
-if (lack !== null) process.stderr.write(`skipped: hunts on a swarm: ${lack}\n`);
-
-describe.skipIf(lack !== null)('hunts on a swarm', () => {
+describe.runIf(canStartEngines())('hunts on a swarm', () => {
   const folder = temporaryFolder('swarm-hunt');
   const engine = new OwnEngine(folder, `ordeal-${process.pid.toString(36)}-h`);
   const corpus = join(folder, 'corpus');

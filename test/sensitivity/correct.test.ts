@@ -2,14 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { nightlyRows } from '../support/tiers.ts';
-import { DEFAULTS, expectValid, runVariants, SETUPS, type Setup, type Variant } from './matrix.ts';
-import { VARIANTS } from './store/switches.ts';
+import { expectValid, runVariants, SETUPS, type Setup, type Variant } from './matrix.ts';
 
 type Cell = readonly [readonly Variant[], Setup];
-
-const alone = (Object.keys(VARIANTS) as Variant[])
-  .filter((variant) => variant !== 'no-leader')
-  .map((variant) => [variant]);
 
 /** Every variant once, in few runs. */
 const COMBINED: readonly (readonly Variant[])[] = [
@@ -28,11 +23,6 @@ describe('a correct store', () => {
   it.each([...cells, ...nightlyRows(...SETUPS.map((setup): Cell => [[], setup]))])(
     'is valid with %j: %s',
     async (variants, setup) => expectValid(await runVariants(variants, setup)),
-  );
-
-  it.each(nightlyRows([[]], ...alone.map((variants) => [variants])))(
-    'is valid with %j: default flags',
-    async (variants) => expectValid(await runVariants(variants, DEFAULTS)),
   );
 
   it('is unknown if it never elects a leader', async () => {

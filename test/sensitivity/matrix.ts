@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest';
 import { copyProject, type Environment, expectViolation, type Run, runIn } from './run-project.ts';
-import type { FLAWS, VARIANTS } from './store/switches.ts';
+import { FLAWS, type VARIANTS } from './store/switches.ts';
 
 export type Flaw = keyof typeof FLAWS;
 export type Variant = keyof typeof VARIANTS;
@@ -55,6 +55,23 @@ export function setupsFor(flaw: Flaw): readonly Setup[] {
   const { needsFailover, needsDefaultRate } = EXPECTATIONS[flaw];
   return SETUPS.filter((setup) => !(needsFailover && setup.includes('--nodes 2'))).map((setup) =>
     needsDefaultRate ? (setup.replace(/ --rate \d+/, '') as Setup) : setup,
+  );
+}
+
+export const flaws = Object.keys(FLAWS) as Flaw[];
+
+/** The flaws take the setups in turn, so that these cells cover every flaw and every setup. */
+export const covering = flaws.map((flaw, index) => {
+  const setups = setupsFor(flaw);
+  return [flaw, setups[index % setups.length]] as const;
+});
+
+/** The cells with this kind of client that `covering` leaves out. */
+export function remainingCells(client: 'mapping' | 'functions') {
+  return covering.flatMap(([flaw, covered]) =>
+    setupsFor(flaw)
+      .filter((setup) => setup !== covered && setup.startsWith(client))
+      .map((setup) => [flaw, setup] as const),
   );
 }
 

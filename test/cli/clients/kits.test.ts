@@ -9,8 +9,8 @@ import { root } from '../../support/imports.ts';
 import { keyValueServer } from '../../support/key-value-server.ts';
 import { clientsOf } from '../../support/own-client.ts';
 import { tellStory } from '../../support/register-story.ts';
+import { isThere } from '../../support/requirements.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { isThere } from '../support/is-there.ts';
 import { ordeal } from '../support/ordeal.ts';
 
 const runs = temporaryFolder('cli');

@@ -7,8 +7,8 @@ import { readHistoryFile } from '../../../src/history/jsonl.ts';
 import { readyClient, readyClients } from '../../../src/library/ordeal.ts';
 import { loadSuite } from '../../../src/registry/suites.ts';
 import { root } from '../../support/imports.ts';
+import { isThere } from '../../support/requirements.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { isThere } from '../support/is-there.ts';
 import { ordeal } from '../support/ordeal.ts';
 
 const runs = temporaryFolder('cli');

@@ -3,9 +3,9 @@
 import { chmodSync, cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { hasPythonModule, isThere } from '../../support/requirements.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { nightlyTest } from '../../support/tiers.ts';
-import { isThere } from '../support/is-there.ts';
 import { startOrdeal } from '../support/ordeal.ts';
 import { canMount, useDisk } from './support/mounted.ts';
 
@@ -21,7 +21,12 @@ const LOSSY = [
 ];
 const POWER = { kind: 'power', params: { unsynced: 'lost' } };
 
-describe.runIf(canMount() && isThere('mkfs.ext4', 'the ext4 oracle'))('storage engines', () => {
+const hasTools =
+  canMount() &&
+  isThere('mkfs.ext4', 'the ext4 oracle') &&
+  ['lmdb', 'plyvel'].every((name) => hasPythonModule(name, 'storage engines'));
+
+describe.runIf(hasTools)('storage engines', () => {
   const { call, mount, python } = useDisk();
   let project: string;
 

@@ -1,9 +1,9 @@
 // Compares random operation sequences on Ordeal's file system with the same ones on real ext4.
 
 import { beforeAll, describe, expect, it } from 'vitest';
+import { isThere } from '../../support/requirements.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { scaled } from '../../support/tiers.ts';
-import { isThere } from '../support/is-there.ts';
 import { canMount, useDisk } from './support/mounted.ts';
 
 describe.runIf(canMount() && isThere('mkfs.ext4', 'the ext4 oracle'))('compared with ext4', () => {

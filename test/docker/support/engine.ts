@@ -6,15 +6,12 @@ import { build } from 'esbuild';
 import { afterAll, describe } from 'vitest';
 import { type Engine, findEngine } from '../../../src/runtime/docker/engine.ts';
 import type { Payload } from '../../../src/runtime/docker/package-files.ts';
+import { cannotTest } from '../../support/requirements.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { startRelay } from './relay.ts';
 
 const search = await findEngine();
-if (!search.found) {
-  const text = `no Docker tests: ${search.reason} (${search.remedy})`;
-  if (process.env['CI']) throw new Error(text);
-  process.stderr.write(`\n*** SKIPPED, ${text} ***\n\n`);
-}
+if (!search.found) cannotTest('Docker', search.reason, search.remedy);
 
 /** Imitates Docker Desktop: the tunnel, and a socket proxy. See CONTRIBUTING.md. */
 const isProxied = search.found && process.env['ORDEAL_TEST_PROXIED'] === '1';

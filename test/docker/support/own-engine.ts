@@ -5,15 +5,11 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { processesNaming } from '../../cli/support/processes.ts';
+import { isRoot, isThere } from '../../support/requirements.ts';
 
-/** What is missing on this machine, or null where everything is there. */
-export async function whatEnginesLack(): Promise<string | null> {
-  if (process.getuid?.() !== 0) return 'starting a Docker engine needs root';
-  for (const tool of ['dockerd', 'containerd', 'ip', 'nsenter', 'unshare', 'docker']) {
-    const { exitCode } = await execa('which', [tool], { reject: false });
-    if (exitCode !== 0) return `${tool} is missing`;
-  }
-  return null;
+export function canStartEngines(): boolean {
+  const tools = ['dockerd', 'containerd', 'ip', 'nsenter', 'unshare', 'docker'];
+  return isRoot('Swarm') && tools.every((tool) => isThere(tool, 'Swarm'));
 }
 
 export class OwnEngine {

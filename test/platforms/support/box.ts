@@ -5,19 +5,22 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe } from 'vitest';
 import { root } from '../../support/imports.ts';
+import { cannotTest, isRoot } from '../../support/requirements.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 export const labScript = (name) => join(root, 'scripts/lab', name);
 
-function obstacle() {
-  if (process.getuid?.() !== 0) return 'it needs root';
-  if (!existsSync('/etc/debian_version')) return 'it needs Debian';
-  return existsSync('/sys/fs/cgroup/freezer') ? null : 'it needs cgroup v1';
+function canStartBox() {
+  const untested = 'other platforms';
+  if (existsSync('/etc/debian_version') && existsSync('/sys/fs/cgroup/freezer')) {
+    return isRoot(untested);
+  }
+  const remedy =
+    'boot Debian with systemd.unified_cgroup_hierarchy=0, or set ORDEAL_TEST_WITHOUT=test/platforms';
+  return cannotTest(untested, 'a box needs Debian and cgroup v1', remedy);
 }
 
-if (obstacle() !== null) process.stderr.write(`\n*** SKIPPED, no box: ${obstacle()} ***\n\n`);
-
-export const describeWithBox = obstacle() === null ? describe : describe.skip;
+export const describeWithBox = canStartBox() ? describe : describe.skip;
 
 /** Every user can read `folder`. The box also ends when this process does. */
 export async function startBox(packages) {

@@ -1,11 +1,10 @@
 // A user's machine: a box with the current Docker and `mount`, an account without privileges, and
 // Ordeal installed from its tarball.
 
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { openEngine } from '../../../src/runtime/docker/engine.ts';
-import { root } from '../../support/imports.ts';
+import { installTarball } from '../../support/tarball.ts';
 import { labScript, startBox } from './box.ts';
 
 const PACKAGES = [
@@ -14,27 +13,13 @@ const PACKAGES = [
 ];
 const AS_USER = ['setpriv', '--reuid=tester', '--regid=tester', '--init-groups'];
 
-/** Packs a copy of the current build: the package's scripts would rebuild it under other tests. */
-async function install(folder, home) {
-  const cwd = join(folder, 'package');
-  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  for (const name of ['bin', 'clients', 'dist', 'schemas']) {
-    cpSync(join(root, name), join(cwd, name), { recursive: true });
-  }
-  writeFileSync(join(cwd, 'package.json'), JSON.stringify({ ...manifest, scripts: {} }));
-  const tarball = join(cwd, (await execa('npm', ['pack', '--silent'], { cwd })).stdout);
-  writeFileSync(join(home, 'package.json'), '{ "private": true }');
-  const flags = ['--prefer-offline', '--no-audit', '--no-fund'];
-  await execa('npm', ['install', ...flags, tarball, 'ioredis@6', 'pg@8'], { cwd: home });
-}
-
 export async function startMachine() {
   const box = await startBox(PACKAGES);
   const home = join(box.folder, 'home');
   mkdirSync(home);
   await box.run(['groupadd', '--force', 'docker']);
   await box.run(['useradd', '--password=*', '--groups=docker', `--home-dir=${home}`, 'tester']);
-  await Promise.all([install(box.folder, home), box.run([labScript('engine.sh')])]);
+  await Promise.all([installTarball(home, 'ioredis@6', 'pg@8'), box.run([labScript('engine.sh')])]);
   await box.run(['chown', '-R', 'tester', home]);
   const docker = async (...words) => (await box.run(['docker', ...words])).stdout;
   return {

@@ -11,6 +11,7 @@ import { startError } from '../../../src/runtime/abilities/refusals.ts';
 import { importedSymbols } from '../../../src/runtime/sim/nodejs/bindings/add-ons/imported-symbols.ts';
 import { findImpurity } from '../../../src/runtime/sim/nodejs/bindings/add-ons/purity.ts';
 import { otherNodeBinaries } from '../../support/node-binaries.ts';
+import { isThere } from '../../support/requirements.ts';
 import { simulateServers } from '../../support/simulated-servers.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { nightlyTest, slowTest } from '../../support/tiers.ts';
@@ -96,6 +97,7 @@ async function refusalsOf(main: string, name: string, index: string) {
   const folder = join(dirname(n1), 'node_modules', name);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'index.js'), index);
+  if (!isThere('cc', 'native add-ons')) return;
   execFileSync('cc', ['-shared', '-fPIC', '-xc', '-', '-o', join(folder, 'level.node')], {
     input: 'int fsync(int); int save(int fd) { return fsync(fd); }',
   });

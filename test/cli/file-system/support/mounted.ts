@@ -9,8 +9,8 @@ import {
   localDiskCapability,
   startLocalDisk,
 } from '../../../../src/runtime/process/local-disk.ts';
+import { cannotTest, isRoot, isThere } from '../../../support/requirements.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
-import { isThere } from '../../support/is-there.ts';
 
 const PRELUDE = `import json, os, sys
 sys.path.insert(0, sys.argv[1])
@@ -19,9 +19,11 @@ from sequences import *
 result = None`;
 
 export function canMount(): boolean {
-  const isAllowed = process.getuid?.() === 0 && localDiskCapability().available;
-  if (!isAllowed) process.stderr.write('\n*** SKIPPED: mounting requires root and FUSE ***\n\n');
-  return isAllowed && isThere('python3', 'the file system');
+  const untested = 'the file system';
+  if (!isRoot(untested)) return false;
+  return localDiskCapability().available
+    ? isThere('python3', untested)
+    : cannotTest(untested, 'FUSE is unavailable', 'provide /dev/fuse, and install mount');
 }
 
 /** Call it within `describe`. */

@@ -5,12 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ordeal, startOrdeal } from '../cli/support/ordeal.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { nightlyTest } from '../support/tiers.ts';
-import { whatEnginesLack } from './support/own-engine.ts';
+import { canStartEngines } from './support/own-engine.ts';
 import { startTwoEngines, type TwoEngines } from './support/two-engines.ts';
-
-const lack = await whatEnginesLack();
-if (lack !== null) process.stderr.write(`skipped: campaigns on a swarm: ${lack}\n`);
 
 interface Summary {
   readonly exitCode: number;
@@ -18,7 +14,7 @@ interface Summary {
   readonly cells: readonly { readonly id: string; readonly status: string }[];
 }
 
-describe.skipIf(lack !== null)('a campaign on a swarm of two nodes', () => {
+describe.runIf(canStartEngines())('a campaign on a swarm of two nodes', () => {
   let folder: string;
   let engines: TwoEngines;
   beforeAll(async () => {
@@ -85,30 +81,22 @@ describe.skipIf(lack !== null)('a campaign on a swarm of two nodes', () => {
     expect(await engines.manager.docker('service', 'ls', '-q')).toBe('');
   });
 
-  nightlyTest(
-    'of which one is cut off says unknown for what is missing',
-    { timeout: 400_000 },
-    async () => {
-      const { code, summary } = await submitAndCut(file('cut'));
-      expect(code).toBe(2);
-      expect(summary.counts['not-run']).toBeGreaterThan(0);
-      expect(summary.counts['valid']).toBeGreaterThan(0);
-      expect(summary.counts['invalid'] ?? 0).toBe(0);
-      expect(summary.cells).toHaveLength(8);
-    },
-  );
+  it('of which one is cut off says unknown for what is missing', { timeout: 400_000 }, async () => {
+    const { code, summary } = await submitAndCut(file('cut'));
+    expect(code).toBe(2);
+    expect(summary.counts['not-run']).toBeGreaterThan(0);
+    expect(summary.counts['valid']).toBeGreaterThan(0);
+    expect(summary.counts['invalid'] ?? 0).toBe(0);
+    expect(summary.cells).toHaveLength(8);
+  });
 
-  nightlyTest(
-    'of which one is cut off still fails for a failure',
-    { timeout: 400_000 },
-    async () => {
-      // In every shard, so that whatever is lost one of them is seen.
-      const buggy =
-        'include: [{ systems: raft-kv, bugs: stale-read, runtimes: sim, seeds: 1..20, label: buggy }]';
-      const { code, summary } = await submitAndCut(file('failing', buggy));
-      expect(code).toBe(1);
-      expect(summary.counts['not-run']).toBeGreaterThan(0);
-      expect(summary.counts['invalid']).toBeGreaterThan(0);
-    },
-  );
+  it('of which one is cut off still fails for a failure', { timeout: 400_000 }, async () => {
+    // In every shard, so that whatever is lost one of them is seen.
+    const buggy =
+      'include: [{ systems: raft-kv, bugs: stale-read, runtimes: sim, seeds: 1..20, label: buggy }]';
+    const { code, summary } = await submitAndCut(file('failing', buggy));
+    expect(code).toBe(1);
+    expect(summary.counts['not-run']).toBeGreaterThan(0);
+    expect(summary.counts['invalid']).toBeGreaterThan(0);
+  });
 });

@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { startOrdeal } from '../cli/support/ordeal.ts';
 import { root } from '../support/imports.ts';
+import { isThere } from '../support/requirements.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
 import { buildGiteaImage } from './support/gitea.ts';
@@ -20,6 +21,8 @@ const PLAN = JSON.stringify([
     targets: { select: 'nodes', nodes: ['gitea'] },
   },
 ]);
+
+isThere('micromamba', 'Gitea');
 
 describeWithEngine('the Gitea example', () => {
   let folder = '';

@@ -6,7 +6,9 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { chromiumPath } from '../support/chromium.ts';
 import { root } from '../support/imports.ts';
+import { isThere } from '../support/requirements.ts';
 import { describeWithBox, labScript, startBox } from './support/box.ts';
 
 const TINY = `name: tiny
@@ -16,6 +18,8 @@ const PLANTED = `name: planted
 matrix: { systems: raft-kv, workloads: register, runtimes: sim, seeds: 1..4, hunt: 20s }
 include: [{ systems: raft-kv, workloads: register, bugs: stale-read, runtimes: sim, seeds: 1 }]`;
 const PATIENT = { timeout: 200_000, interval: 500 };
+
+isThere(chromiumPath, 'the report of a Kubernetes job');
 
 describeWithBox('a real Kubernetes', { timeout: 600_000 }, () => {
   let box: Awaited<ReturnType<typeof startBox>>;
@@ -97,7 +101,7 @@ describeWithBox('a real Kubernetes', { timeout: 600_000 }, () => {
 
     const run = join('runs', groups[0].directory);
     const browser = await chromium.launch({
-      executablePath: process.env['CHROMIUM'] ?? '/usr/bin/chromium',
+      executablePath: chromiumPath,
     });
     try {
       const page = await browser.newPage();

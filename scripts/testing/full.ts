@@ -1,0 +1,19 @@
+// `npm run test:full [-- DIRECTORY]`: runs the full tier, and writes its JSON reports into the
+// directory. If that holds reports of other tiers, files that would only be repeated are left out.
+
+import { existsSync } from 'node:fs';
+import { runLanes } from './lanes.ts';
+import { passedFiles, readResults } from './reports.ts';
+import { dependsOnTier, selectForMachine, testFiles } from './tier-files.ts';
+
+const [reports] = process.argv.slice(2);
+const passedIn = (tier: string): string[] =>
+  reports !== undefined && existsSync(reports) ? passedFiles(readResults(reports, tier)) : [];
+
+const repeated = [
+  ...passedIn('fast').filter((path) => !dependsOnTier(path)),
+  ...passedIn('nightly'),
+];
+const files = selectForMachine(testFiles()).filter((path) => !repeated.includes(path));
+const { hasPassed } = await runLanes({ tier: 'full', files, reports });
+process.exitCode = hasPassed ? 0 : 1;

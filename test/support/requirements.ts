@@ -1,0 +1,53 @@
+// Tools that tests need. In CI and in the nightly tier, a missing tool is a failure with a remedy.
+// Elsewhere, its tests are skipped with the same message.
+
+import { spawnSync } from 'node:child_process';
+import { basename } from 'node:path';
+
+const apt = (name) => `run: apt-get install ${name}`;
+const conda = (name) =>
+  `run: micromamba create -p DIRECTORY -c conda-forge ${name}, and add DIRECTORY/bin to PATH`;
+
+/** For programs that are not in a Debian package of the same name. */
+const REMEDIES = {
+  actionlint: conda('actionlint'),
+  cc: apt('gcc libc6-dev'),
+  docker: apt('docker.io'),
+  dockerd: apt('docker.io'),
+  etcd: apt('etcd-server'),
+  go: apt('golang-go'),
+  ip: apt('iproute2'),
+  'mariadb-install-db': apt('mariadb-server'),
+  micromamba: 'install it as https://mamba.readthedocs.io describes',
+  'mkfs.ext4': apt('e2fsprogs'),
+  mongod: conda('mongodb'),
+  nsenter: apt('util-linux'),
+  pg_ctlcluster: apt('postgresql'),
+  postgres: apt('postgresql'),
+  unshare: apt('util-linux'),
+};
+
+/** Throws if tests must not be skipped, and otherwise returns false. */
+export function cannotTest(untested: string, reason: string, remedy: string): false {
+  const text = `cannot test ${untested}: ${reason}; ${remedy}`;
+  if (process.env['CI'] || process.env['ORDEAL_TEST_TIER'] === 'nightly') throw new Error(text);
+  process.stderr.write(`\n*** SKIPPED, ${text} ***\n\n`);
+  return false;
+}
+
+export function isThere(program: string, untested: string): boolean {
+  if (spawnSync('/bin/sh', ['-c', 'command -v "$1"', 'sh', program]).status === 0) return true;
+  const name = basename(program);
+  return cannotTest(untested, `${program} is not installed`, REMEDIES[name] ?? apt(name));
+}
+
+export function hasPythonModule(name: string, untested: string): boolean {
+  return (
+    spawnSync('/usr/bin/python3', ['-c', `import ${name}`]).status === 0 ||
+    cannotTest(untested, `the Python module ${name} is not installed`, apt(`python3-${name}`))
+  );
+}
+
+export function isRoot(untested: string): boolean {
+  return process.getuid?.() === 0 || cannotTest(untested, 'not root', 'run the tests as root');
+}

@@ -1,0 +1,85 @@
+// Packs the work tree with `npm pack`, and installs the tarball as a user would.
+
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect } from 'vitest';
+import { root } from './imports.ts';
+import { temporaryFolder } from './temporary-folder.ts';
+
+/** Made by builds and runs, or not part of the package. */
+const LEFT_OUT = new Set(['.git', 'coverage', 'dist', 'node_modules', 'reports', 'runs', 'types']);
+
+/** Trying an example leaves such files behind. Git ignores them, but `npm pack` does not. */
+const LEFTOVERS = ['examples/shop/runs/test.json', 'examples/shop/node_modules/pg/index.js'];
+
+/** The files of one worker share a tarball. It is kept in memory, because their folders are removed. */
+let lastPacked: Buffer | undefined;
+
+/** Makes a new repository of the work tree, with its uncommitted changes. Returns the only commit. */
+export async function createCheckout(checkout: string): Promise<string> {
+  cpSync(root, checkout, {
+    recursive: true,
+    filter: (path) => !LEFT_OUT.has(path.slice(root.length).split('/')[0] ?? ''),
+  });
+  for (const path of LEFTOVERS) cpSync(join(root, 'LICENSE'), join(checkout, path));
+  const identity = ['-c', 'user.name=Test', '-c', 'user.email=test@example.invalid'];
+  await at(checkout, 'git', ['init', '--quiet']);
+  await at(checkout, 'git', ['add', '.']);
+  await at(checkout, 'git', [...identity, 'commit', '--quiet', '--no-gpg-sign', '-m', 'Test']);
+  mkdirSync(join(checkout, 'node_modules/.bin'), { recursive: true });
+  for (const name of readdirSync(join(root, 'node_modules'))) {
+    if (name.startsWith('.')) continue;
+    symlinkSync(join(root, 'node_modules', name), join(checkout, 'node_modules', name));
+  }
+  symlinkSync('../../bin/checkout.mjs', join(checkout, 'node_modules/.bin/ordeal'));
+  return (await at(checkout, 'git', ['rev-parse', 'HEAD'])).stdout.trim();
+}
+
+/** Packs a checkout for `installTarball`, and returns the paths in the tarball. */
+export async function pack(checkout: string): Promise<string[]> {
+  const folder = temporaryFolder('packed');
+  const { stdout } = await at(checkout, 'npm', ['pack', '--json', '--pack-destination', folder]);
+  // The output of the package's scripts comes before the JSON.
+  const [{ filename, files }] = JSON.parse(stdout.slice(stdout.search(/^\[$/m)));
+  lastPacked = readFileSync(join(folder, filename));
+  return files.map(({ path }) => path);
+}
+
+/** Makes a project with the tarball and these other packages. */
+export async function installTarball(project: string, ...packages: string[]): Promise<void> {
+  const folder = temporaryFolder('tarball');
+  if (lastPacked === undefined) {
+    await createCheckout(join(folder, 'checkout'));
+    await pack(join(folder, 'checkout'));
+  }
+  writeFileSync(join(folder, 'ordeal.tgz'), lastPacked);
+  await install(project, join(folder, 'ordeal.tgz'), ...packages);
+}
+
+export async function install(project: string, ...sources: string[]): Promise<void> {
+  mkdirSync(project, { recursive: true });
+  const manifest = { name: 'project', private: true, type: 'module' };
+  writeFileSync(join(project, 'package.json'), JSON.stringify(manifest));
+  await at(project, 'npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', ...sources]);
+}
+
+/** Runs a command as a new user's shell would, without the variables that npm sets for scripts. */
+export async function at(cwd: string, command: string, words, expected = 0, variables = {}) {
+  const { PATH, HOME, npm_config_cache, npm_config_registry, npm_config_userconfig } = process.env;
+  const { exitCode, stdout, stderr } = await execa(command, words, {
+    cwd,
+    env: {
+      ...{ PATH, HOME, npm_config_cache, npm_config_registry, npm_config_userconfig },
+      npm_config_update_notifier: 'false',
+      DOCKER_HOST: 'unix:///nonexistent/docker.sock',
+      ...variables,
+    },
+    extendEnv: false,
+    reject: false,
+    stdin: 'ignore',
+    stripFinalNewline: false,
+  });
+  expect(exitCode, `${command} ${words.join(' ')}: ${stdout}${stderr}`).toBe(expected);
+  return { stdout, stderr };
+}
