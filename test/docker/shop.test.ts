@@ -36,6 +36,7 @@ const MORE_CHECKS = `      by-command:
         command: cat /data/idz | sort
 `;
 
+/** test/installed/shop.test.ts runs the tutorial's sweep. */
 const isSweep = ({ words }) => words[0] === 'sweep';
 
 describeWithEngine('the shop', () => {
@@ -106,13 +107,6 @@ describeWithEngine('the shop', () => {
       expect.stringMatching(/charged-once\s+valid/),
     ]);
     expect(outputs[2]).not.toContain('open-sesame');
-  });
-
-  nightlyTest('is swept as its tutorial says', { timeout: 600_000 }, async () => {
-    const { words, env } = commandsOf('docs/your-application.md').find(isSweep);
-    writeFileSync(join(folder, 'ordeal.yaml'), config);
-    const { stdout } = await startOrdeal(words, { DOCKER_HOST: engine().address, ...env }, folder);
-    expect(stdout).toMatch(/`charged-once` fails if .*`COMMIT` after `INSERT INTO outbox`/);
   });
 
   nightlyTest('charges twice during an upgrade with the bad migration', async () => {

@@ -1,4 +1,5 @@
 // Cells of the sensitivity test in containers and local processes, where a client can be a program.
+// test/installed/cluster.test.ts has two more cells in Docker.
 
 import { it } from 'vitest';
 import { describeWithEngine, engine } from '../docker/support/engine.ts';
@@ -8,14 +9,8 @@ import { expectInvalid, expectValid, runVariants } from './matrix.ts';
 describeWithEngine('in Docker', () => {
   const env = () => ({ DOCKER_HOST: engine().address });
 
-  it('a split brain is invalid', () =>
-    expectInvalid('split-brain', 'program --rate 20 --stop-on-violation', 'docker', env()));
-
   it('a failed assertion is invalid', () =>
     expectInvalid('failed-assertion', 'functions --rate 20 --stop-on-violation', 'docker', env()));
-
-  it('a correct store is valid', async () =>
-    expectValid(await runVariants(['redirects', 'logs-panic'], 'mapping', 'docker', env())));
 });
 
 nightlyTest.each(['deposed-leader-reads', 'wedged-after-restart', 'stops-applying'] as const)(

@@ -10,13 +10,13 @@ import { findPayload } from '../../../src/runtime/docker/package-files.ts';
 import { root } from '../../support/imports.ts';
 import { useLocalPostgres } from './postgres.ts';
 
-const SHOP = join(root, 'examples/shop');
-
-export async function copyShop(engine: Engine, folder: string) {
-  cpSync(SHOP, folder, { recursive: true });
+/** `from` is the directory of the checkout, or of an installed package. */
+export async function copyShop(engine: Engine, folder: string, from = root) {
+  const shop = join(from, 'examples/shop');
+  cpSync(shop, folder, { recursive: true });
   const node = await ensureNodeImage(engine, findPayload(), () => undefined);
   await build({
-    entryPoints: ['app.js', 'mailer.js'].map((name) => join(SHOP, name)),
+    entryPoints: ['app.js', 'mailer.js'].map((name) => join(shop, name)),
     outdir: folder,
     bundle: true,
     platform: 'node',

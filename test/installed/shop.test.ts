@@ -1,0 +1,38 @@
+// The package's shop in Docker, with the first runs and the sweep of its tutorial.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { describeWithEngine, engine } from '../docker/support/engine.ts';
+import { copyShop } from '../docker/support/shop.ts';
+import { commandsOf } from '../support/page-commands.ts';
+import { installedProject } from './project.ts';
+
+const [brokenRun, correctRun, brokenSweep] = commandsOf('docs/your-application.md');
+
+describeWithEngine('the shop', { timeout: 700_000 }, () => {
+  const { folder, ordeal } = installedProject('pg@8');
+  const cwd = join(folder, 'shop');
+  const run = ({ words, env }, exitCode) => ordeal(words.join(' '), exitCode, { cwd, env });
+
+  beforeAll(() => copyShop(engine(), cwd, join(folder, 'node_modules/ordeal')));
+
+  it('charges twice in a run with its bug', async () => {
+    expect(await run(brokenRun, 1)).toMatch(/more than once.*check: charged-once/s);
+  });
+
+  it('is valid in a run without a bug', async () => {
+    expect(await run(correctRun, 0)).toMatch(/^valid .* on docker.*charged-once\s+valid/s);
+  });
+
+  it('fails a sweep at the commit with its bug, and passes there without', async () => {
+    const sweep = () => JSON.parse(readFileSync(join(cwd, 'runs/latest/sweep.json'), 'utf8'));
+    expect(await run(brokenSweep, 1)).toMatch(
+      /`charged-once` fails if .*`COMMIT` after `INSERT INTO outbox`/,
+    );
+    const { point } = sweep().violations[0].faults[0];
+    expect(await ordeal(`sweep --only ${point.id} --seed 2`, 0, { cwd })).toMatch(/^valid /);
+    expect(sweep().counts).toMatchObject({ pending: 0, skipped: 0 });
+    expect(sweep().counts.passed).toBeGreaterThan(0);
+  });
+});
