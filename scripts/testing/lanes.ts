@@ -8,6 +8,8 @@ import { execa } from 'execa';
 import { describeSlowest, type FileResult, readResults } from './reports.ts';
 import { testFiles } from './tier-files.ts';
 
+const REPORTER = './scripts/testing/timed-reporter.ts';
+
 export interface TierRun {
   readonly tier: 'full' | 'nightly';
   readonly files: readonly string[];
@@ -33,7 +35,7 @@ export async function runLanes({ tier, files, reports, env }: TierRun): Promise<
     writeFileSync(report, '');
     const words = [
       ...['run', `--mode=${tier}`, ...projects.map((name) => `--project=${name}`)],
-      ...['--reporter=default', '--reporter=json', `--outputFile.json=${report}`],
+      ...['--reporter=default', `--reporter=${REPORTER}`, `--outputFile.json=${report}`],
       // A slice may have no file for one of the lanes.
       ...(tier === 'nightly' ? ['--passWithNoTests'] : []),
     ];

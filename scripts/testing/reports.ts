@@ -10,7 +10,6 @@ export interface FileResult {
   readonly path: string;
   /** False if a test failed or was skipped. */
   readonly hasPassed: boolean;
-  /** From the start of the first test to the end of the last, without `beforeAll`. */
   readonly seconds: number;
 }
 
