@@ -17,23 +17,27 @@ describeWithEngine('the installed package', () => {
   const { folder, ordeal } = installedProject();
   const read = (path) => readFileSync(join(folder, path), 'utf8');
 
-  describe.each([
-    ['raft-kv', 'stale-read'],
-    ['two-phase-commit', 'no-read-locks'],
-    ['lock-server', 'grant-both'],
-  ])('%s', (system, bug) => {
-    it('is valid with default flags', async () => {
+  it.each(['raft-kv', 'two-phase-commit', 'lock-server'])(
+    'runs %s with default flags',
+    async (system) => {
       expect(await ordeal(`run ${system} --seed 1`, 0)).toMatch(/^valid .* on docker/);
-    });
+    },
+  );
 
-    it(`stops at the first violation with ${bug}, and leaves only its run`, async () => {
-      const stdout = await ordeal(`run ${system} --bug ${bug} --stop-on-violation --seed 1`, 1);
-      expect(stdout).toMatch(/^invalid .* on docker/);
-      expect(stdout).toMatch(/^ {2}stopped at [\d.]+s, when \S+ found a violation/m);
-      expect(read('runs/latest/report.html')).toContain('<title>invalid');
-      const { runId } = JSON.parse(read('runs/latest/test.json'));
-      expect((await findLeftovers(engine())).filter(({ run }) => run === runId)).toEqual([]);
-    });
+  it.each([
+    [
+      'raft-kv --bug stale-read --stop-on-violation',
+      /^ {2}stopped at [\d.]+s, when linearizable found/m,
+    ],
+    ['two-phase-commit --bug no-read-locks --stop-on-violation', /list-append invalid/],
+    ['lock-server --bug grant-both', /overlapping-leases/],
+  ])('finds the bug in %s, and leaves only its run', async (words, pattern) => {
+    const stdout = await ordeal(`run ${words} --seed 1`, 1);
+    expect(stdout).toMatch(/^invalid .* on docker/);
+    expect(stdout).toMatch(pattern);
+    expect(read('runs/latest/report.html')).toContain('<title>invalid');
+    const { runId } = JSON.parse(read('runs/latest/test.json'));
+    expect((await findLeftovers(engine())).filter(({ run }) => run === runId)).toEqual([]);
   });
 
   describe('a campaign', () => {

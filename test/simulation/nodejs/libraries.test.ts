@@ -97,7 +97,7 @@ async function refusalsOf(main: string, name: string, index: string) {
   const folder = join(dirname(n1), 'node_modules', name);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'index.js'), index);
-  if (!isThere('cc', 'native add-ons')) return;
+  expect(isThere('cc', 'native add-ons')).toBe(true);
   execFileSync('cc', ['-shared', '-fPIC', '-xc', '-', '-o', join(folder, 'level.node')], {
     input: 'int fsync(int); int save(int fd) { return fsync(fd); }',
   });
