@@ -2,6 +2,7 @@
 
 import { setTimeout } from 'node:timers/promises';
 import type { Links, NodeId } from 'ordeal';
+import type { Client } from 'pg';
 import { connect, Session } from './session.ts';
 
 const TABLES = [
@@ -13,6 +14,8 @@ const TABLES = [
 /** Patroni creates a replication slot within 10 s, and a standby reconnects every 5 s. */
 const REPLICATION_MS = 20_000;
 const POLL_MS = 200;
+/** The server is starting, or has not yet received the database or the role. */
+const NOT_YET = /^(57P03|3D000|28...)$/;
 
 /**
  * A standby accepts connections before it replicates. If it were promoted without the tables, every
@@ -35,15 +38,17 @@ export async function createTables(cluster: Links, signal: AbortSignal): Promise
 }
 
 async function isStandbyWithoutTables(cluster: Links, node: NodeId): Promise<boolean> {
-  // Some nodes run another program, such as the coordination service.
-  const client = await connect(cluster, node).catch(() => null);
-  if (client === null) return false;
+  let client: Client | undefined;
   try {
+    client = await connect(cluster, node);
     const { rows } = await client.query(
       "SELECT pg_is_in_recovery() AND to_regclass('sets') IS NULL AS behind",
     );
     return rows[0].behind;
+  } catch (error) {
+    // After any other failed login, the node may run another program, such as etcd.
+    return client !== undefined || NOT_YET.test((error as { readonly code?: string }).code ?? '');
   } finally {
-    await client.end();
+    await client?.end();
   }
 }

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { readyClient } from '../../../../src/config/clients/ready-client.ts';
 import { registryOf } from '../../../../src/config/load-config.ts';
 import { readYamlConfig } from '../../../../src/config/yaml/read-config.ts';
@@ -174,4 +174,17 @@ it('ends the setup when the standby has the tables', async () => {
   const links = { ...standby.links, home: 'a', nodes: ['a', 'b'], address };
   await readyClient('postgresql').setup(links, signal);
   expect(answers).toEqual([]);
+});
+
+it('waits in the setup for a standby that does not have the role yet', async () => {
+  const [users, isBehind] = [[], vi.fn(() => false)];
+  const standby = await serve(users, true, isBehind);
+  const servers = { a: await serve(['app']), b: standby };
+  const address = (_, node) => servers[node].links.address('postgresql');
+  const links = { ...standby.links, home: 'a', nodes: ['a', 'b'], address };
+  const setup = readyClient('postgresql', { user: 'app' }).setup(links, signal);
+  await expect.poll(() => standby.logins).not.toEqual([]);
+  users.push('app');
+  await setup;
+  expect(isBehind).toHaveBeenCalledOnce();
 });
