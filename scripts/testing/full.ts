@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { runLanes } from './lanes.ts';
 import { passedFiles, readResults } from './reports.ts';
-import { dependsOnTier, selectForMachine, testFiles } from './tier-files.ts';
+import { dependsOnTier, NIGHTLY_SUFFIX, selectForMachine, testFiles } from './tier-files.ts';
 
 const [reports] = process.argv.slice(2);
 const passedIn = (tier: string): string[] =>
@@ -14,6 +14,9 @@ const repeated = [
   ...passedIn('fast').filter((path) => !dependsOnTier(path)),
   ...passedIn('nightly'),
 ];
-const files = selectForMachine(testFiles()).filter((path) => !repeated.includes(path));
+const hasRecordings = Boolean(process.env['ORDEAL_TEST_HISTORIES']);
+const files = selectForMachine(testFiles())
+  .filter((path) => !path.endsWith(NIGHTLY_SUFFIX) && !repeated.includes(path))
+  .filter((path) => hasRecordings || !path.startsWith('test/conformance/'));
 const { hasPassed } = await runLanes({ tier: 'full', files, reports });
 process.exitCode = hasPassed ? 0 : 1;

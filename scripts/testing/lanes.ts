@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { describeSlowest, type FileResult, readResults } from './reports.ts';
+import { describeSlowest, type FileResult, passedFiles, readResults } from './reports.ts';
 import { testFiles } from './tier-files.ts';
 
 const REPORTER = './scripts/testing/timed-reporter.ts';
@@ -63,7 +63,11 @@ export async function runLanes({ tier, files, reports, env }: TierRun): Promise<
     ]);
     const results = readResults(directory, tier);
     console.log(describeSlowest(results));
-    return { hasPassed: passed.every(Boolean), results };
+    const complete = passedFiles(results);
+    const others = files.filter((path) => !complete.includes(path));
+    for (const path of others) console.error(`failed, skipped or not run: ${path}`);
+    const maySkip = !(env?.['CI'] ?? process.env['CI']);
+    return { hasPassed: passed.every(Boolean) && (maySkip || others.length === 0), results };
   } finally {
     if (reports === undefined) rmSync(directory, { recursive: true });
   }

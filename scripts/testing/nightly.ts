@@ -29,11 +29,11 @@ async function run(choice: string, { seed, list, reports, record }: Options): Pr
   if (!/^\d{1,15}$/.test(seed)) command.error(`--seed: expected an integer, got "${seed}"`);
   const slice = parseSlice(choice);
   const all = testFiles().filter(isNightlyFile);
-  const files = selectForMachine(
-    slice === 'all' ? all : (divide(all, readDurations())[slice - 1] ?? []),
-  );
+  const chosen = slice === 'all' ? all : (divide(all, readDurations())[slice - 1] ?? []);
+  const files = selectForMachine(chosen);
   const name = slice === 'all' ? 'the nightly tier' : `nightly slice ${slice} of ${SLICE_COUNT}`;
-  const repeat = `reproduce with: npm run test:nightly -- ${slice} --seed ${seed}`;
+  const words = `${slice} --seed ${seed}`;
+  const repeat = `reproduce with \`npm run test:nightly -- ${words}\`, or \`.ci/run nightly ${words}\` to install its tools`;
   console.log([`${name}; ${repeat}`, ...files].join('\n  '));
   if (list) return;
 
@@ -41,12 +41,10 @@ async function run(choice: string, { seed, list, reports, record }: Options): Pr
   const env = { CI: 'true', ORDEAL_TEST_SEED: seed };
   const { hasPassed, results } = await runLanes({ tier: 'nightly', files, reports, env });
   if (record) recordDurations(all, results);
-  const passed = passedFiles(results);
-  const others = files.filter((path) => !passed.includes(path));
-  for (const path of others) console.error(`failed, skipped or not run: ${path}`);
-  const isComplete = hasPassed && others.length === 0;
-  console.log(`${name} ${isComplete ? 'passed' : 'failed'}; ${repeat}`);
-  process.exitCode = isComplete ? 0 : 1;
+  const leftOut = chosen.length - files.length;
+  const counts = `${passedFiles(results).length} of ${chosen.length} files passed`;
+  console.log(`${name}: ${counts}${leftOut > 0 ? `, ${leftOut} left out` : ''}; ${repeat}`);
+  process.exitCode = hasPassed ? 0 : 1;
 }
 
 function parseSlice(choice: string): number | 'all' {

@@ -5,7 +5,7 @@ import { importsOf, readSource, sourcesIn } from '../../test/support/imports.ts'
 const TIERS = 'test/support/tiers.ts';
 
 /** Files of nightly tests only are named like this. */
-const NIGHTLY_SUFFIX = '.nightly.test.ts';
+export const NIGHTLY_SUFFIX = '.nightly.test.ts';
 
 /** An import of only those helpers that are the same in the full and nightly tiers. */
 const FULL_TIER_IMPORT =

@@ -47,7 +47,7 @@ describeWithEngine('the installed package', () => {
       writeFileSync(join(folder, 'gate.yaml'), CAMPAIGN);
       expect(await ordeal(COMMAND, 0)).toMatch(/^valid {2}campaign gate: 2 cells/);
       expect(read('gate.html')).toContain('lock-server');
-      expect(read('gate.xml')).not.toContain('<failure');
+      expect(read('gate.xml')).toMatch(/<testsuites .*tests="2" failures="0" errors="0"/);
     });
 
     it("with a broken system fails, and its report links to the run's report", async () => {

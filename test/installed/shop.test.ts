@@ -32,7 +32,7 @@ describeWithEngine('the shop', { timeout: 700_000 }, () => {
     );
     const { point } = sweep().violations[0].faults[0];
     expect(await ordeal(`sweep --only ${point.id} --seed 2`, 0, { cwd })).toMatch(/^valid /);
-    expect(sweep().counts).toMatchObject({ pending: 0, skipped: 0 });
+    expect(sweep().counts).toMatchObject({ pending: 0, violated: 0 });
     expect(sweep().counts.passed).toBeGreaterThan(0);
   });
 });

@@ -19,7 +19,7 @@ matrix: { systems: raft-kv, workloads: register, runtimes: sim, seeds: 1..4, hun
 include: [{ systems: raft-kv, workloads: register, bugs: stale-read, runtimes: sim, seeds: 1 }]`;
 const PATIENT = { timeout: 200_000, interval: 500 };
 
-isThere(chromiumPath, 'the report of a Kubernetes job');
+for (const program of ['micromamba', chromiumPath]) isThere(program, 'Kubernetes');
 
 describeWithBox('a real Kubernetes', { timeout: 600_000 }, () => {
   let box: Awaited<ReturnType<typeof startBox>>;

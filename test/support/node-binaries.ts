@@ -1,7 +1,12 @@
 // The other versions of Node.js on which the simulator is tested. .ci/run provides them.
 
 import { delimiter } from 'node:path';
+import { cannotTest } from './requirements.ts';
 
-export const otherNodeBinaries = (process.env['ORDEAL_TEST_NODE_BINARIES'] ?? '')
-  .split(delimiter)
-  .filter(Boolean);
+const { ORDEAL_TEST_NODE_BINARIES: binaries, ORDEAL_TEST_TIER: tier } = process.env;
+if (binaries === undefined && tier === 'nightly') {
+  const remedy = 'list their binaries in it, or use .ci/run nightly, which installs them';
+  cannotTest('other versions of Node.js', 'ORDEAL_TEST_NODE_BINARIES is not set', remedy);
+}
+
+export const otherNodeBinaries = (binaries ?? '').split(delimiter).filter(Boolean);

@@ -1,7 +1,7 @@
 // A user's machine: a box with the current Docker and `mount`, an account without privileges, and
 // Ordeal installed from its tarball.
 
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openEngine } from '../../../src/runtime/docker/engine.ts';
 import { installTarball } from '../../support/tarball.ts';
@@ -20,6 +20,8 @@ export async function startMachine() {
   await box.run(['groupadd', '--force', 'docker']);
   await box.run(['useradd', '--password=*', '--groups=docker', `--home-dir=${home}`, 'tester']);
   await Promise.all([installTarball(home, 'ioredis@6', 'pg@8'), box.run([labScript('engine.sh')])]);
+  // Like a project from `npm init`, this one is not an ES module.
+  writeFileSync(join(home, 'package.json'), '{ "private": true }');
   await box.run(['chown', '-R', 'tester', home]);
   const docker = async (...words) => (await box.run(['docker', ...words])).stdout;
   return {

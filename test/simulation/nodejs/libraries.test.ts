@@ -14,7 +14,7 @@ import { otherNodeBinaries } from '../../support/node-binaries.ts';
 import { isThere } from '../../support/requirements.ts';
 import { simulateServers } from '../../support/simulated-servers.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { nightlyTest, slowTest } from '../../support/tiers.ts';
+import { nightlyTest, slowTest, tier } from '../../support/tiers.ts';
 import { program } from './kernel/programs.ts';
 
 type Outcome = Record<'lines' | 'clients' | 'exits' | 'problems', string[]>;
@@ -91,20 +91,21 @@ describe('the imports of an add-on', () => {
   });
 });
 
+const addOnTest = tier === 'fast' ? slowTest : slowTest.runIf(isThere('cc', 'native add-ons'));
+
 /** The refusals of a program that can load a package with an add-on that does I/O. */
 async function refusalsOf(main: string, name: string, index: string) {
   const n1 = program(main);
   const folder = join(dirname(n1), 'node_modules', name);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'index.js'), index);
-  expect(isThere('cc', 'native add-ons')).toBe(true);
   execFileSync('cc', ['-shared', '-fPIC', '-xc', '-', '-o', join(folder, 'level.node')], {
     input: 'int fsync(int); int save(int fd) { return fsync(fd); }',
   });
   return (await simulateServers({ n1 })).cluster.refusals.list();
 }
 
-slowTest('an add-on that does I/O is refused with its package and a remedy', async () => {
+addOnTest('an add-on that does I/O is refused with its package and a remedy', async () => {
   const index = `exports.open = () => require('./level.node')`;
   const refusals = await refusalsOf(`require('store').open()`, 'store', index);
   const error = startError('test', refusals, new Error('n1 exited'));
@@ -114,7 +115,7 @@ slowTest('an add-on that does I/O is refused with its package and a remedy', asy
   );
 });
 
-slowTest.each([
+addOnTest.each([
   [`try { require('store') } catch {}`, 'store', `throw new Error('no build')`, false],
   [`import('store').catch(() => null)`, 'store', `throw new Error('no build')`, false],
   [`require('store'); try { require('none') } catch {}`, 'store', '', true],
