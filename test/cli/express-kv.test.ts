@@ -62,11 +62,14 @@ nightlyTest.each([
   expect(after.operations).toBeLessThanOrEqual(12);
 });
 
-nightlyTest('passes 10 seeds without a bug', { timeout: LONG_MS }, async () => {
-  // Runs this short are inconclusive with seed 2, and often with disk errors: the faults hit nothing.
+nightlyTest('finds no violation in 10 seeds without a bug', { timeout: LONG_MS }, async () => {
   const faults = '--nodes 3 --nemesis power,partition,kill,pause';
-  await ordeal(
-    `run --runtime sim --seed 3 --seeds 10 --jobs 2 --time-limit 5s --rate 8 ${faults}`,
-    0,
-  );
+  const line = `run --runtime sim --seed 3 --seeds 10 --time-limit 5s --rate 8 ${faults} --json`;
+  const { stdout } = await startOrdeal([...line.split(' '), '--out', out], {}, EXAMPLE);
+  const { seeds, groups } = JSON.parse(stdout);
+  expect(seeds.filter(({ verdict }) => verdict === 'valid').length).toBeGreaterThan(6);
+  // In a run this short, all faults can fall between two bursts of operations.
+  for (const { name } of groups) {
+    expect(name).toBe('unknown: no operation was in progress during any fault');
+  }
 });

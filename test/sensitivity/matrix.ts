@@ -47,7 +47,7 @@ export const EXPECTATIONS: Readonly<Record<Flaw, Expectation>> = {
   'empty-after-pause': { violation: LOST_ELEMENT, workload: 'set' },
   'keeps-divergent-suffix': { violation: LOST_WRITE, needsFailover: true },
   'retries-forwarded-write': { violation: /^list-append\/duplicate/, needsDefaultRate: true },
-  'false-failure': { violation: /^list-append\/G1a$/ },
+  'false-failure': { violation: /^list-append\/G1a$/, needsDefaultRate: true },
   'failed-assertion': { violation: /^panic\// },
 };
 

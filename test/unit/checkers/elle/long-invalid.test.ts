@@ -105,7 +105,10 @@ describe.each([
     const report = check(history, { everyModel: true, budget });
     expect(budget.now()).toBeLessThan(500);
     const { ops } = report.anomalies[0]!;
-    expect(ops.length).toBeLessThanOrEqual(4);
+    // Lists prove a stale snapshot without real time. That cycle has one step for each generation of
+    // keys between the old read and the new ones, and a read that proves the order of each step.
+    const spansKeys = kind === 'list-append' && anomaly === 'stale-snapshot';
+    expect(ops.length).toBeLessThanOrEqual(spansKeys ? 14 : 4);
     const table = readTransactions(history, kind);
     const witness = excerpt(table, withSources(table, transactionsOf(table, ops)));
     expect(check(witness).verdict).toBe('invalid');
