@@ -86,6 +86,12 @@ export async function expectInvalid(
   expectViolation(await runIn(copyProject('store'), flags, env), violation);
 }
 
+/** Stopping at the first violation saves time, but a set can only be checked at the end. */
+export function expectInvalidEarly(flaw: Flaw, setup: Setup): Promise<void> {
+  const isSet = EXPECTATIONS[flaw].workload === 'set';
+  return expectInvalid(flaw, isSet ? setup : `${setup} --stop-on-violation`);
+}
+
 export function runVariants(
   variants: readonly Variant[],
   setup: Setup,
