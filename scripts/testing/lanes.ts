@@ -52,14 +52,17 @@ export async function runLanes({ tier, files, reports, env }: TierRun): Promise<
       stdout: ['pipe', 'inherit'],
       stderr: ['pipe', 'inherit'],
     });
-    console.log(`${projects.join(' and ')}: ${failed ? 'failed' : 'passed'}`);
+    console.log(`${projects.join(', ')}: ${failed ? 'failed' : 'passed'}`);
     return !failed;
   }
 
   try {
     const passed = await Promise.all([
-      runLane(['clusters', 'browser']),
-      runLane(['computed', 'commands'], Math.max(1, Math.floor(availableParallelism() / 2))),
+      runLane(['clusters']),
+      runLane(
+        ['computed', 'commands', 'browser'],
+        Math.max(1, Math.floor(availableParallelism() / 2)),
+      ),
     ]);
     const results = readResults(directory, tier);
     console.log(describeSlowest(results));
