@@ -8,15 +8,24 @@ type Project = NonNullable<TestProjectInlineConfiguration['test']>;
 
 /** Files that only compute, but for too long for the fast tier. */
 const SLOW_FILES = [
+  // Bundled systems rarely change, and history-hashes.test.ts runs one seed of each in the fast tier.
+  'test/simulation/{paxos,regional,ring,zab}-kv.test.ts',
+  'test/simulation/{two,three}-phase-commit.test.ts',
+  'test/simulation/{gossip,job-runner,load-balancer,lock-server,log-broker,log-search}.test.ts',
+  'test/simulation/{primary-backup,quorum-register,raft-core,redlock}.test.ts',
+  'test/simulation/{failing-disks,library-run,sim-faults,sim-liveness}.test.ts',
   'test/simulation/{long-run-confirm,verdict-agreement}.test.ts',
   'test/simulation/{late-failures,long-run-report,metrics,shrink-liveness,sim-other-node}.test.ts',
   'test/unit/campaign/kubernetes.test.ts',
+  'test/unit/checkers/{elle/contradiction,elle/long-invalid,windows/against-whole}.test.ts',
+  'test/unit/checkers/linearizable/{budgets,threads,decide/long}.test.ts',
   'test/unit/cli/{check-apart,partial-run}.test.ts',
   'test/unit/compatibility/*.test.ts',
   'test/unit/config/mistakes.test.ts',
   'test/unit/docs/snippets.test.ts',
   'test/unit/runtime/docker/image-failure.test.ts',
-  'test/unit/type-assertions.test.ts',
+  'test/unit/{run/seed-pool,spec/same-spec,workloads/operations}.test.ts',
+  'test/unit/{fault-kinds,parser-fuzz,type-assertions}.test.ts',
 ];
 
 /** The tests of commands that are part of the fast tier. */
