@@ -11,8 +11,8 @@ export function installedProject(...packages: string[]) {
   beforeAll(() => installTarball(folder, ...packages), 600_000);
 
   /** Runs the installed command, checks its exit code, and returns its stdout. */
-  async function ordeal(line: string, exitCode: number, { cwd = folder, env = {} } = {}) {
-    const words = ['--no', 'ordeal', ...line.split(' ')];
+  async function ordeal(line, exitCode, { cwd = folder, env = {} } = {}) {
+    const words = ['--no', 'ordeal', ...(Array.isArray(line) ? line : line.split(' '))];
     const { stdout } = await at(cwd, 'npx', words, exitCode, {
       DOCKER_HOST: engine().address,
       ...env,

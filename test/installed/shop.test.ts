@@ -13,7 +13,7 @@ const [brokenRun, correctRun, brokenSweep] = commandsOf('docs/your-application.m
 describeWithEngine('the shop', { timeout: 700_000 }, () => {
   const { folder, ordeal } = installedProject('pg@8');
   const cwd = join(folder, 'shop');
-  const run = ({ words, env }, exitCode) => ordeal(words.join(' '), exitCode, { cwd, env });
+  const run = ({ words, env }, exitCode) => ordeal(words, exitCode, { cwd, env });
 
   beforeAll(() => copyShop(engine(), cwd, join(folder, 'node_modules/ordeal')));
 
@@ -30,8 +30,9 @@ describeWithEngine('the shop', { timeout: 700_000 }, () => {
     expect(await run(brokenSweep, 1)).toMatch(
       /`charged-once` fails if .*`COMMIT` after `INSERT INTO outbox`/,
     );
-    const { point } = sweep().violations[0].faults[0];
-    expect(await ordeal(`sweep --only ${point.id} --seed 2`, 0, { cwd })).toMatch(/^valid /);
+    // By text: the id of the failing point need not occur in another sweep.
+    const words = ['sweep', '--only', '`COMMIT` after `INSERT INTO outbox`', '--seed', '2'];
+    expect(await run({ words, env: {} }, 0)).toMatch(/^valid /);
     expect(sweep().counts).toMatchObject({ pending: 0, violated: 0 });
     expect(sweep().counts.passed).toBeGreaterThan(0);
   });
