@@ -10,6 +10,12 @@ import { installedProject } from './project.ts';
 
 const [brokenRun, correctRun, brokenSweep] = commandsOf('docs/your-application.md');
 
+/**
+ * The id of the point at which app-1 commits an order. Its description also matches every
+ * interleaving with the outbox's calls, and a sweep reaches app-2 only after other faults.
+ */
+const ORDER_COMMIT = 'cc605904cd';
+
 describeWithEngine('the shop', { timeout: 700_000 }, () => {
   const { folder, ordeal } = installedProject('pg@8');
   const cwd = join(folder, 'shop');
@@ -30,8 +36,7 @@ describeWithEngine('the shop', { timeout: 700_000 }, () => {
     expect(await run(brokenSweep, 1)).toMatch(
       /`charged-once` fails if .*`COMMIT` after `INSERT INTO outbox`/,
     );
-    // By text: the id of the failing point need not occur in another sweep.
-    const words = ['sweep', '--only', '`COMMIT` after `INSERT INTO outbox`', '--seed', '2'];
+    const words = ['sweep', '--only', ORDER_COMMIT, '--seed', '2'];
     expect(await run({ words, env: {} }, 0)).toMatch(/^valid /);
     expect(sweep().counts).toMatchObject({ pending: 0, violated: 0 });
     expect(sweep().counts.passed).toBeGreaterThan(0);
