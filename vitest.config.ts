@@ -9,13 +9,11 @@ type Project = NonNullable<TestProjectInlineConfiguration['test']>;
 /** Files that only compute, but for too long for the fast tier. */
 const SLOW_FILES = [
   // Bundled systems rarely change, and history-hashes.test.ts runs one seed of each in the fast tier.
-  'test/simulation/{paxos,regional,ring,zab}-kv.test.ts',
-  'test/simulation/{two,three}-phase-commit.test.ts',
-  'test/simulation/{gossip,job-runner,load-balancer,lock-server,log-broker,log-search}.test.ts',
-  'test/simulation/{primary-backup,quorum-register,raft-core,redlock}.test.ts',
+  'test/simulation/{two-phase-commit,job-runner,lock-server,log-broker}.test.ts',
+  'test/simulation/{quorum-register,raft-core}.test.ts',
   'test/simulation/{failing-disks,library-run,sim-faults,sim-liveness}.test.ts',
   'test/simulation/{long-run-confirm,verdict-agreement}.test.ts',
-  'test/simulation/{late-failures,long-run-report,metrics,shrink-liveness,sim-other-node}.test.ts',
+  'test/simulation/{long-run-report,metrics,shrink-liveness,sim-other-node}.test.ts',
   'test/unit/campaign/kubernetes.test.ts',
   'test/unit/checkers/{elle/contradiction,elle/long-invalid,windows/against-whole}.test.ts',
   'test/unit/checkers/linearizable/{budgets,threads,decide/long}.test.ts',

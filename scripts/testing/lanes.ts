@@ -69,7 +69,7 @@ export async function runLanes({ tier, files, reports, env }: TierRun): Promise<
     const complete = passedFiles(results);
     const others = files.filter((path) => !complete.includes(path));
     for (const path of others) console.error(`failed, skipped or not run: ${path}`);
-    const maySkip = !(env?.['CI'] ?? process.env['CI']);
+    const maySkip = tier === 'full' && !process.env['CI'];
     return { hasPassed: passed.every(Boolean) && (maySkip || others.length === 0), results };
   } finally {
     if (reports === undefined) rmSync(directory, { recursive: true });

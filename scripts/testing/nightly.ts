@@ -37,8 +37,7 @@ async function run(choice: string, { seed, list, reports, record }: Options): Pr
   console.log([`${name}; ${repeat}`, ...files].join('\n  '));
   if (list) return;
 
-  // With CI set, a missing tool is a failure.
-  const env = { CI: 'true', ORDEAL_TEST_SEED: seed };
+  const env = { ORDEAL_TEST_SEED: seed };
   const { hasPassed, results } = await runLanes({ tier: 'nightly', files, reports, env });
   if (record) recordDurations(all, results);
   const leftOut = chosen.length - files.length;

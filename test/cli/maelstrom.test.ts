@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyTest } from '../support/tiers.ts';
 import { ordeal, startOrdeal } from './support/ordeal.ts';
 
 const folder = temporaryFolder('maelstrom');
@@ -221,7 +222,7 @@ it('kafka can be totally available', async () => {
   expect([exitCode, stdout]).toEqual([0, expect.stringContaining('availability valid')]);
 });
 
-it('a node that tells others once only is invalid once it was cut off', async () => {
+nightlyTest('a node that tells others once only is invalid once it was cut off', async () => {
   const { exitCode, stdout } = await ordeal([
     ...['run', 'broadcast', '--config', join(root, 'examples/maelstrom/ordeal.config.ts')],
     ...['--finding', 'tells-once', '--out', folder],
@@ -230,7 +231,7 @@ it('a node that tells others once only is invalid once it was cut off', async ()
   expect(exitCode).toBe(1);
 });
 
-it('is a system like any other in a campaign', async () => {
+nightlyTest('is a system like any other in a campaign', async () => {
   const file = join(folder, 'campaign.yaml');
   writeFileSync(
     file,

@@ -74,7 +74,7 @@ describe('a generated plan', () => {
   const pending = { noRows: 'eventually', service: 'store', get: '/pending', within: '3s' };
   it.each([
     ['dead-pool', 'not-recovered', { finished: FINISHED }, 'the pool is closed'],
-    ['stalls', 'stalled', { finished: FINISHED }, 'finished saw no effect'],
+    ...nightlyRows(['stalls', 'stalled', { finished: FINISHED }, 'finished saw no effect']),
     ['stalls', 'stalled', { pending }, 'the rows of the check pending remained'],
   ])('does not cure %s with a later kill', async (flaw, kind, checks, text) => {
     const { exitCode, anomaly, faults } = await run(project(flaw, { system: { checks } }), KILLS);
@@ -89,7 +89,11 @@ describe('a generated plan', () => {
 describe('after the last fault', () => {
   it.each([
     ['hangs', {}, /within 30 s: no order succeeded/],
-    ['slow-recovery', { system: { recoverWithin: '4s' } }, /within 4 s: .*reconnecting/],
+    ...nightlyRows([
+      'slow-recovery',
+      { system: { recoverWithin: '4s' } },
+      /within 4 s: .*reconnecting/,
+    ]),
     [
       'dead-pool',
       { spare: true, system: { actions: { order: { ...ORDER, retries: 1 } } } },

@@ -287,7 +287,7 @@ describe('shrink', () => {
     expect(replayed.exitCode).toBe(1);
   });
 
-  it('by Ctrl-C keeps the smallest run so far, and exits 130', async () => {
+  nightlyTest('by Ctrl-C keeps the smallest run so far, and exits 130', async () => {
     const before = runs();
     const child = startOrdeal(['shrink', failing, ...inFolder]);
     child.stderr.once('data', () => child.kill('SIGINT'));

@@ -16,7 +16,7 @@ const SEQUENCES = [
   { pages: ['docs/lab.md'], count: 12, isNightly: true },
 ];
 
-/** Run by test/docker/shop.test.ts and test/cli/your-system.test.ts. */
+/** Run by test/docker/shop.nightly.test.ts and test/cli/your-system.test.ts. */
 const PAGES_WITH_SERVERS = ['docs/your-application.md', 'docs/your-system.md'];
 
 /** Commands without an `# exits` comment, by what runs them. */

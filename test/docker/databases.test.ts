@@ -7,6 +7,7 @@ import { expect, it } from 'vitest';
 import { ordeal } from '../cli/support/ordeal.ts';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyRows } from '../support/tiers.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
 
 /** By database: a finding, a control. */
@@ -35,11 +36,16 @@ describeWithEngine('databases', () => {
     { system, name: control, allowed: [0, 2] },
   ]);
 
-  it.each(cases)('$system: $name', async ({ system, name, allowed }) => {
-    const words = ['run', system, '--finding', name, '--runtime', 'docker', '--time-limit', '8s'];
-    const finished = await ordeal([...words, '--out', temporaryFolder('databases')], {
-      DOCKER_HOST: engine().address,
-    });
-    expect(allowed, finished.stdout + finished.stderr).toContain(finished.exitCode);
-  });
+  const [finding, control, ...others] = cases;
+
+  it.each([finding, control, ...nightlyRows(...others)])(
+    '$system: $name',
+    async ({ system, name, allowed }) => {
+      const words = ['run', system, '--finding', name, '--runtime', 'docker', '--time-limit', '8s'];
+      const finished = await ordeal([...words, '--out', temporaryFolder('databases')], {
+        DOCKER_HOST: engine().address,
+      });
+      expect(allowed, finished.stdout + finished.stderr).toContain(finished.exitCode);
+    },
+  );
 });

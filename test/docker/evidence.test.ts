@@ -88,8 +88,8 @@ describeWithEngine('a run in containers', () => {
   });
 
   it.each([
-    ['a partition whose iptables rules are gone', 'partition', cut, DROP_NOTHING],
-    ['a clock whose file is not what it was', 'clock', jump, CLOCK_IS_RIGHT],
+    ...nightlyRows(['a partition whose iptables rules are gone', 'partition', cut, DROP_NOTHING]),
+    ...nightlyRows(['a clock whose file is not what it was', 'clock', jump, CLOCK_IS_RIGHT]),
     ['a delay whose redirection is gone', 'packet', delay, RELAY_NOTHING],
   ])('is unknown for %s, and names it', async (_, kind, plan, script) => {
     const { verdict, doubts, faults } = await run(plan, script);

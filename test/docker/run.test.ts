@@ -7,6 +7,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { findLeftovers } from '../../src/runtime/docker/clean.ts';
 import { ordeal, startOrdeal } from '../cli/support/ordeal.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyTest } from '../support/tiers.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
 
 let folder: string;
@@ -48,40 +49,43 @@ async function atWork(): Promise<{ readonly child: ReturnType<typeof startOrdeal
 }
 
 describeWithEngine('a run in containers', () => {
-  it('under four kinds of faults finds no violation, shows evidence, and leaves nothing', async () => {
-    const { exitCode, stdout } = await ordeal(
-      words(
-        ...[
-          '--nemesis',
-          'partition,kill,pause,clock',
-          '--time-limit',
-          '8s',
-          '--seed',
-          '7',
-          '--verbose',
-        ],
-      ),
-      withEngine(),
-    );
-    // A machine that is busy with other things may leave a fault without evidence; a violation is
-    // never right.
-    expect([0, 2], stdout).toContain(exitCode);
-    expect(stdout).toMatch(
-      /register, 5 nodes on docker, partition, kill, pause, clock, 8s, seed 7/,
-    );
-    // From the journals that the nodes have left.
-    const { reached } = JSON.parse(readFileSync(join(latest(), 'results.json'), 'utf8'));
-    expect(reached.invariants['log-matching']).toBe(true);
-    for (const mechanism of [
-      'iptables',
-      'SIGKILL by the engine',
-      'cgroup freezer',
-      'libfaketime',
-    ]) {
-      expect(stdout).toContain(mechanism);
-    }
-    expect(await leftoversOfLatest()).toEqual([]);
-  });
+  nightlyTest(
+    'under four kinds of faults finds no violation, shows evidence, and leaves nothing',
+    async () => {
+      const { exitCode, stdout } = await ordeal(
+        words(
+          ...[
+            '--nemesis',
+            'partition,kill,pause,clock',
+            '--time-limit',
+            '8s',
+            '--seed',
+            '7',
+            '--verbose',
+          ],
+        ),
+        withEngine(),
+      );
+      // A machine that is busy with other things may leave a fault without evidence; a violation is
+      // never right.
+      expect([0, 2], stdout).toContain(exitCode);
+      expect(stdout).toMatch(
+        /register, 5 nodes on docker, partition, kill, pause, clock, 8s, seed 7/,
+      );
+      // From the journals that the nodes have left.
+      const { reached } = JSON.parse(readFileSync(join(latest(), 'results.json'), 'utf8'));
+      expect(reached.invariants['log-matching']).toBe(true);
+      for (const mechanism of [
+        'iptables',
+        'SIGKILL by the engine',
+        'cgroup freezer',
+        'libfaketime',
+      ]) {
+        expect(stdout).toContain(mechanism);
+      }
+      expect(await leftoversOfLatest()).toEqual([]);
+    },
+  );
 
   it('that is interrupted heals, removes all it made, keeps the run, and exits 130', async () => {
     const { child } = await atWork();

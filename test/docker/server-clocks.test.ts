@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { startOrdeal } from '../cli/support/ordeal.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyRows } from '../support/tiers.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
 
 const targets = { select: 'all' };
@@ -16,20 +17,23 @@ const PLAN = [
 ];
 
 describeWithEngine('the clock of Redis', () => {
-  it.for(['docker', 'process'])('stays wrong over a kill in %s', async (runtime, { skip }) => {
-    skip(process.arch !== 'x64', 'clocks of servers are set on x86-64 only');
-    const folder = temporaryFolder('clocks');
-    writeFileSync(join(folder, 'plan.json'), JSON.stringify(PLAN));
-    const words = `run redis --nodes 1 --plan plan.json --time-limit 8s --json --runtime ${runtime}`;
-    const variables = { DOCKER_HOST: engine().address };
-    const { stdout, stderr } = await startOrdeal(words.split(' '), variables, folder);
-    const { faults = [], doubts } = JSON.parse(stdout || '{}').results ?? {};
-    expect(faults, stderr).toContainEqual(
-      expect.objectContaining({
-        kind: 'clock',
-        evidence: expect.objectContaining({ effective: true, mechanism: 'vDSO of each process' }),
-      }),
-    );
-    expect(doubts).not.toContainEqual(expect.objectContaining({ code: 'fault-not-carried-out' }));
-  });
+  it.for(['docker', ...nightlyRows('process')])(
+    'stays wrong over a kill in %s',
+    async (runtime, { skip }) => {
+      skip(process.arch !== 'x64', 'clocks of servers are set on x86-64 only');
+      const folder = temporaryFolder('clocks');
+      writeFileSync(join(folder, 'plan.json'), JSON.stringify(PLAN));
+      const words = `run redis --nodes 1 --plan plan.json --time-limit 8s --json --runtime ${runtime}`;
+      const variables = { DOCKER_HOST: engine().address };
+      const { stdout, stderr } = await startOrdeal(words.split(' '), variables, folder);
+      const { faults = [], doubts } = JSON.parse(stdout || '{}').results ?? {};
+      expect(faults, stderr).toContainEqual(
+        expect.objectContaining({
+          kind: 'clock',
+          evidence: expect.objectContaining({ effective: true, mechanism: 'vDSO of each process' }),
+        }),
+      );
+      expect(doubts).not.toContainEqual(expect.objectContaining({ code: 'fault-not-carried-out' }));
+    },
+  );
 });

@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { beforeAll, expect, it } from 'vitest';
 import { entry } from '../cli/support/ordeal.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { nightlyTest } from '../support/tiers.ts';
+import { nightlyRows, nightlyTest } from '../support/tiers.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
 import { crashRun, createStoreProject } from './support/storage.ts';
 
@@ -75,11 +75,14 @@ describeWithEngine('storage faults on a server', () => {
     expect(JSON.stringify(checkers.restart.anomalies)).toContain('fatal: elements are missing');
   });
 
-  it.each(['process', 'docker'])('are inconclusive with data elsewhere (%s)', async (runtime) => {
-    const { verdict, doubts } = await run(runtime, 'outside', POWER);
-    expect(verdict).toBe('unknown');
-    expect(JSON.stringify(doubts)).toMatch(/elements\.dat.*data\(/);
-  });
+  it.each([...nightlyRows('process'), 'docker'])(
+    'are inconclusive with data elsewhere (%s)',
+    async (runtime) => {
+      const { verdict, doubts } = await run(runtime, 'outside', POWER);
+      expect(verdict).toBe('unknown');
+      expect(JSON.stringify(doubts)).toMatch(/elements\.dat.*data\(/);
+    },
+  );
 
   it.each([
     ['without /dev/fuse', 'mount -t tmpfs none /dev && touch /dev/null', /require FUSE: ENOENT/],
@@ -100,7 +103,7 @@ describeWithEngine('storage faults on a server', () => {
 
   it.each([
     ['process', 'both', { mountsBeforeClean: 0 }],
-    ['docker', 'ordeal', { mountsBeforeClean: 0 }],
+    ...nightlyRows(['docker', 'ordeal', { mountsBeforeClean: 0 }]),
     ['docker', 'both', { mountsBeforeClean: 2 }],
     ['docker', 'disk', { stdout: expect.stringMatching(/^unknown.*file system .* was lost/s) }],
   ])('leave nothing on %s after a SIGKILL of %s', async (runtime, victim, expected) => {

@@ -15,7 +15,7 @@ import { createLockServer } from '../../systems/lock-server/node.ts';
 import { createRaftKv } from '../../systems/raft-kv/node.ts';
 import { partsOf } from '../support/bundled.ts';
 import { raftKvSpec } from '../support/run-spec.ts';
-import { firstOrAll, slowTest } from '../support/tiers.ts';
+import { scaledRows, slowTest } from '../support/tiers.ts';
 import { sleepVirtually, startSimulation } from './support/clusters.ts';
 import { reply } from './support/programs.ts';
 import { traceOf } from './support/trace.ts';
@@ -114,7 +114,7 @@ test('calls that the host woke the harness for are counted', async () => {
   await cluster.stop();
 });
 
-test.each(firstOrAll([...systems.values()]))(
+test.each(scaledRows([...systems.values()]))(
   'nothing outside of the simulation wakes $name',
   async (system) => {
     const clusters: SimCluster[] = [];

@@ -7,7 +7,6 @@ import { startOrdeal } from '../cli/support/ordeal.ts';
 import { root } from '../support/imports.ts';
 import { commandsOf } from '../support/page-commands.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { nightlyTest } from '../support/tiers.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
 import { copyShop } from './support/shop.ts';
 
@@ -86,7 +85,7 @@ describeWithEngine('the shop', () => {
     expect(stored.filter((content) => content.includes('shop:example@'))).toEqual([]);
   });
 
-  nightlyTest('behaves as its tutorial says, with the added rule and login', async () => {
+  it('behaves as its tutorial says, with the added rule and login', async () => {
     const page = 'docs/your-application.md';
     const text = readFileSync(join(root, page), 'utf8');
     const [rule] = /^ {6}never-oversold:[^`]*/m.exec(text);
@@ -109,7 +108,7 @@ describeWithEngine('the shop', () => {
     expect(outputs[2]).not.toContain('open-sesame');
   });
 
-  nightlyTest('charges twice during an upgrade with the bad migration', async () => {
+  it('charges twice during an upgrade with the bad migration', async () => {
     const text = config.replace('exactlyOnce: order', '$&\n        within: 1s');
     const { exitCode, stdout, stderr } = await run('bad-migration', text, UPGRADE, '12s');
     expect(exitCode, stdout + stderr).toBe(1);
@@ -118,13 +117,13 @@ describeWithEngine('the shop', () => {
     expect(checkers['stock-adds-up'].verdict).toBe('valid');
   });
 
-  nightlyTest('keeps its rules during an upgrade with the safe migration', async () => {
+  it('keeps its rules during an upgrade with the safe migration', async () => {
     const { exitCode, stdout, stderr } = await run('none', config, UPGRADE, '12s');
     expect(exitCode, stdout + stderr).toBe(0);
     expect(JSON.parse(stdout).results.faults[0].evidence.summary).toContain('app-1 app-2: v1 → v2');
   });
 
-  nightlyTest('is inconclusive if the new image does not start', async () => {
+  it('is inconclusive if the new image does not start', async () => {
     const text = config.replace(
       'environment: { SHOP_VERSION: 2 }',
       'image: "ordeal-test/postgres:15"',
