@@ -1,8 +1,8 @@
 // The tables of docs/configuration.md, from the schemas of both forms of a config.
 
 import type { JsonObject } from '../src/base/json.ts';
-import { httpClientSchema } from '../src/config/clients/http-schema.ts';
 import { describedNodeSchema, nodeSchemas, systemSchema } from '../src/config/definition-schema.ts';
+import { httpClientSchema } from '../src/config/mapping/http-schema.ts';
 import { selectorSchema, stepProperties, stepSchema } from '../src/config/steps/step-schema.ts';
 import { DATA_FIELDS, DATA_OR_HOOK_FIELDS } from '../src/config/typescript/declared-fields.ts';
 import { configSchema } from '../src/config/yaml/config-schema.ts';

@@ -4,8 +4,7 @@
 import standalone from 'ajv/dist/standalone/index.js';
 import type { JsonObject } from '../src/base/json.ts';
 import { campaignSchema } from '../src/campaign/file-schema.ts';
-import { httpClientSchema } from '../src/config/clients/http-schema.ts';
-import { processClientSchema } from '../src/config/clients/process-client.ts';
+import { processClientSchema } from '../src/clients/process/process-client.ts';
 import {
   describedNodeSchema,
   nodeSchemas,
@@ -13,6 +12,7 @@ import {
   systemSchema,
   workloadSchema,
 } from '../src/config/definition-schema.ts';
+import { httpClientSchema } from '../src/config/mapping/http-schema.ts';
 import { configSchema } from '../src/config/yaml/config-schema.ts';
 import { referencedSchemas, storedSchema } from '../src/run/stored-json.ts';
 import { schemaSet } from '../src/schema/compile.ts';

@@ -7,12 +7,12 @@ import { parseByteSize } from '../base/byte-size.ts';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import { hintFor } from '../base/suggest.ts';
+import type { ClientMaker } from '../clients/client-maker.ts';
+import { type ReadyClientMaker, readyClients } from '../clients/ready/ready-client.ts';
 import { planSchema } from '../faults/plan/schema.ts';
 import { shown } from '../schema/messages.ts';
 import { keysOf, problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkChanges } from './changes/check-changes.ts';
-import type { ClientMaker } from './clients/client-maker.ts';
-import { type ReadyClientMaker, readyClients } from './clients/ready-client.ts';
 import type { NodeDefinition, ProcessDefinition, SystemDefinition } from './definition.ts';
 import {
   describedNodeSchema,

@@ -2,16 +2,16 @@
 
 import type { InputError } from '../base/errors.ts';
 import { hintFor } from '../base/suggest.ts';
+import { hookLinksOf, MESSAGE_MS } from '../clients/hook-links.ts';
+import { portOf } from '../clients/hooks/http-status.ts';
+import { maintenanceHook } from '../clients/hooks/maintenance.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Maintenance } from '../system/maintenance.ts';
 import { usualNodes } from '../system/node-names.ts';
 import { NAME, NAME_HINT, problemsOf } from './changes/check-changes.ts';
-import type { MaintenanceDefinition, MaintenanceHook } from './definition.ts';
-import { hookLinksOf, MESSAGE_MS } from './hook-links.ts';
-import { send } from './http/send.ts';
+import type { MaintenanceDefinition } from './definition.ts';
 import type { OwnSystem } from './own.ts';
 import type { FoundFile } from './place-in.ts';
-import { portOf, urlOf } from './yaml/http-status.ts';
 
 /** `word` leads to the position within one command. */
 type Problem = (word: string, text: string, hint: string) => InputError;
@@ -20,7 +20,7 @@ export function maintenanceOf(own: OwnSystem): readonly Maintenance[] {
   return (own.definition.maintenance ?? []).map((command) => {
     const { name, workloads } = command;
     const nodes = nodesOf(own, command);
-    const hook = hookOf(command);
+    const hook = maintenanceHook(command);
     return {
       name,
       ...(nodes && { nodes }),
@@ -37,16 +37,6 @@ function nodesOf(
   { services }: MaintenanceDefinition,
 ): readonly NodeId[] | undefined {
   return services?.flatMap((service) => instances?.get(service) ?? []);
-}
-
-function hookOf({ run, post, port }: MaintenanceDefinition): MaintenanceHook {
-  if (typeof run === 'function') return run;
-  if (run !== undefined)
-    return ({ exec }) => exec(typeof run === 'string' ? ['sh', '-c', run] : run);
-  return async (node, signal) => {
-    const { ok, status } = await send({ url: urlOf(node, port) + post, method: 'POST' }, signal);
-    if (!ok) throw new Error(`POST ${post} returned status ${status}`);
-  };
 }
 
 /** The definition must match its schema. Throws an `InputError` that names the line. */

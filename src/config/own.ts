@@ -74,9 +74,3 @@ export function nodeCount({ nodes = NODES_DEFAULT }: SystemDefinition): System['
   const { minimum = 1, ...rest } = nodes;
   return { minimum, ...rest };
 }
-
-/** Every option has a value, also where the run names none. */
-export function settled({ options = [] }: SystemDefinition, given: JsonObject): JsonObject {
-  const usual = Object.fromEntries(options.map((option) => [option.name, option.default]));
-  return { ...usual, ...given };
-}

@@ -1,5 +1,6 @@
 // The argument of `defineSystem`: a definition, and the fields that it shares with `ordeal.yaml`.
 
+import type { ClockRequest, NodeRequest, StatusRequest } from '../clients/hooks/http-status.ts';
 import type {
   ClusterDefinition,
   ServedDefinition,
@@ -7,7 +8,6 @@ import type {
   WorkloadName,
 } from './definition.ts';
 import type { RulesDefinition } from './rules/definition.ts';
-import type { ClockRequest, NodeRequest, StatusRequest } from './yaml/http-status.ts';
 
 /** The argument of `defineSystem`. Some hooks can also be written as data, as in `ordeal.yaml`. */
 export type SystemConfig<W extends WorkloadName = WorkloadName> = Omit<

@@ -7,8 +7,8 @@ import { errorAt } from '../base/errors.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readText } from '../base/input/read-file.ts';
 import type { Json } from '../base/json.ts';
+import { type Scope, VARIABLES, variablesIn } from '../clients/template.ts';
 import type { UsedVariable } from '../system/variables.ts';
-import { type Scope, VARIABLES, variablesIn } from './clients/template.ts';
 import { parseEnvFile } from './compose/env-file.ts';
 import { shownFile } from './place-in.ts';
 

@@ -39,25 +39,29 @@ export type {
 } from '../../workloads/workload.ts';
 export type { Json, JsonObject } from '../base/json.ts';
 export type { Random } from '../base/random.ts';
-export type { ClientMaker, ClientProblem } from '../config/clients/client-maker.ts';
-export { httpClient } from '../config/clients/http-client.ts';
+export type { ClientMaker, ClientProblem } from '../clients/client-maker.ts';
+export type {
+  ClockRequest,
+  NodeRequest,
+  StatusRequest,
+  YamlPort,
+} from '../clients/hooks/http-status.ts';
 export type {
   HttpMapping,
   HttpOperations,
   HttpRequest,
   HttpSettings,
-} from '../config/clients/http-mapping.ts';
-export { httpClientSchema } from '../config/clients/http-schema.ts';
+} from '../clients/mapping/http-mapping.ts';
 export {
   type ProcessClientSettings,
   processClient,
   processClientSchema,
-} from '../config/clients/process-client.ts';
+} from '../clients/process/process-client.ts';
 export {
   type ReadyClient,
   readyClient,
   readyClients,
-} from '../config/clients/ready-client.ts';
+} from '../clients/ready/ready-client.ts';
 export type { DatabaseStep } from '../config/databases/definition.ts';
 export {
   build,
@@ -103,6 +107,8 @@ export type {
   WorkloadName,
 } from '../config/definition.ts';
 export { type MaelstromSettings, maelstrom } from '../config/maelstrom/maelstrom.ts';
+export { httpClient } from '../config/mapping/http-client.ts';
+export { httpClientSchema } from '../config/mapping/http-schema.ts';
 export type {
   ActionDefinition,
   CheckDefinition,
@@ -121,12 +127,6 @@ export type {
 } from '../config/steps/definition.ts';
 export type { StubDefinition, StubReply } from '../config/stubs/definition.ts';
 export type { ApplicationDefinition, HooksOrData, SystemConfig } from '../config/system-config.ts';
-export type {
-  ClockRequest,
-  NodeRequest,
-  StatusRequest,
-  YamlPort,
-} from '../config/yaml/http-status.ts';
 export type { GeneratedOp, Generator, GeneratorContext, Step } from '../generator/generator.ts';
 export type {
   History,

@@ -2,8 +2,8 @@
 
 import { createRealClock } from '../../src/base/clock.ts';
 import type { JsonObject } from '../../src/base/json.ts';
-import type { ClientMaker } from '../../src/config/clients/client-maker.ts';
-import { openClient } from '../../src/config/open-client.ts';
+import type { ClientMaker } from '../../src/clients/client-maker.ts';
+import { openClient } from '../../src/clients/open-client.ts';
 import { defineSystem, image } from '../../src/library/ordeal.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import type { Address } from '../../src/runtime/types.ts';

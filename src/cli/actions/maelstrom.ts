@@ -7,7 +7,7 @@ import { objectIn } from '../../base/json.ts';
 import { packageRoot } from '../../base/package-root.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { expectedError } from '../../base/system-error.ts';
-import { workloadsByName } from '../../config/maelstrom/clients.ts';
+import { workloadsByName } from '../../clients/maelstrom.ts';
 import { openRegistry, registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
 import { readJsonLines } from '../../report/stored/read-lines.ts';

@@ -1,6 +1,6 @@
 // The options of `ordeal maelstrom`: Maelstrom's own, by their names and with their defaults.
 
-import { workloadsByName } from '../../config/maelstrom/clients.ts';
+import { workloadsByName } from '../../clients/maelstrom.ts';
 import { latencyKinds } from '../../config/maelstrom/maelstrom.ts';
 import { topologyNames } from '../../config/maelstrom/topologies.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';

@@ -2,7 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { UsageError } from '../../base/errors.ts';
-import { workloadsByName } from '../../config/maelstrom/clients.ts';
+import { workloadsByName } from '../../clients/maelstrom.ts';
 import type { TestRequest } from '../../spec/request.ts';
 import { CLIENTS_MAX, type MaelstromOptions } from '../options/maelstrom.ts';
 

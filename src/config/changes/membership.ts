@@ -1,6 +1,7 @@
 // Turns the `membership` hooks of a definition into those of a system.
 
 import { hintFor } from '../../base/suggest.ts';
+import { hookLinksOf, MESSAGE_MS } from '../../clients/hook-links.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { ServerNode } from '../../runtime/implementation.ts';
 import type { MemberHook, Members, Membership } from '../../system/changes.ts';
@@ -13,7 +14,6 @@ import type {
   SystemDefinition,
 } from '../definition.ts';
 import type { Guard } from '../guard.ts';
-import { hookLinksOf, MESSAGE_MS } from '../hook-links.ts';
 import type { OwnSystem } from '../own.ts';
 
 /** The smallest majority-based cluster that tolerates a fault. */

@@ -5,6 +5,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { assert, InputError, UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { count } from '../../base/text.ts';
+import { portName } from '../../clients/known-servers.ts';
+import { settled } from '../../clients/options.ts';
 import type { NodeId } from '../../node/types.ts';
 import type {
   Dependency,
@@ -15,11 +17,11 @@ import type {
 import { problemsOf } from '../changes/check-changes.ts';
 import { withJoiningEnv } from '../changes/membership.ts';
 import type { ComposeDefinition, SystemDefinition } from '../definition.ts';
-import { type OwnNodes, settled } from '../own.ts';
+import type { OwnNodes } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
 import { checkSpares, checkVersion } from './changing-services.ts';
 import { type Lifetime, lifetimeOf, longRunning } from './jobs.ts';
-import { imageNameOf, knownServer, portName } from './known-images.ts';
+import { imageNameOf, knownServer } from './known-images.ts';
 import { projectOf } from './open-project.ts';
 import { disablesRestart } from './restart-policy.ts';
 import type { ComposeProject, ComposeService } from './types.ts';

@@ -1,38 +1,11 @@
-// Servers that many people run, by the names of their images: where they listen, and which client
-// that comes with Ordeal can talk to them.
+// Recognises well-known servers among Compose services.
 
+import type { KnownServer } from '../../clients/known-servers.ts';
+import { knownServers, SENTINEL } from '../../clients/known-servers.ts';
 import type { ComposeService } from './types.ts';
 
-export interface KnownServer {
-  /** What an image is called, without registry and version. */
-  readonly images: readonly string[];
-  /** For clients first. */
-  readonly ports: Readonly<Record<string, number>>;
-  /** Over which its nodes reach each other. */
-  readonly peers?: readonly number[];
-  /** The suite with a client for it. */
-  readonly client?: string;
-}
-
-const SENTINEL = 26_379;
 const PATRONI_IMAGE = /(^|-)patroni$|^spilo(-|$)/;
 const PATRONI_PORTS = [5432, 8008];
-
-export const knownServers: readonly KnownServer[] = [
-  { images: ['redis', 'valkey'], ports: { redis: 6379 }, client: 'redis' },
-  { images: ['postgres', 'postgresql'], ports: { postgresql: 5432 }, client: 'postgresql' },
-  { images: ['etcd'], ports: { client: 2379 }, peers: [2380], client: 'etcd' },
-  { images: ['mysql', 'mariadb'], ports: { mysql: 3306 } },
-  { images: ['mongo', 'mongodb'], ports: { mongodb: 27_017 } },
-  { images: ['nats'], ports: { nats: 4222 }, peers: [6222] },
-  { images: ['rabbitmq'], ports: { amqp: 5672 }, peers: [4369, 25_672] },
-  { images: ['zookeeper'], ports: { zookeeper: 2181 }, peers: [2888, 3888] },
-  { images: ['consul'], ports: { consul: 8500 }, peers: [8300, 8301] },
-  { images: ['cockroach', 'cockroachdb'], ports: { sql: 26_257 } },
-  { images: ['cassandra', 'scylla'], ports: { cql: 9042 }, peers: [7000] },
-  { images: ['kafka', 'cp-kafka'], ports: { kafka: 9092 } },
-  { images: ['nginx', 'httpd', 'caddy'], ports: { http: 80 } },
-];
 
 /** What an image of this name runs; undefined where that is not known. */
 export function knownServer(image: string): KnownServer | undefined {
@@ -52,13 +25,6 @@ function shortName(image: string): string {
 /** A sentinel is another program of the same image. */
 export function isSentinel(words: readonly string[]): boolean {
   return words.some((word) => /redis-sentinel|valkey-sentinel|--sentinel/.test(word));
-}
-
-/** What a port is called; those that nobody knows by their number. */
-export function portName(port: number): string {
-  if (port === SENTINEL) return 'sentinel';
-  const names = knownServers.flatMap(({ ports }) => Object.entries(ports));
-  return names.find(([, number]) => number === port)?.[0] ?? `port-${port}`;
 }
 
 /** Where a server listens that is known by its image. */

@@ -1,15 +1,16 @@
 // Finds the Compose service that a database step addresses, and the driver for it.
 
 import { hintFor } from '../../base/suggest.ts';
+import type { Driver } from '../../clients/databases/driver.ts';
+import { mongodb } from '../../clients/databases/mongodb.ts';
+import { mysql } from '../../clients/databases/mysql.ts';
+import { postgresql } from '../../clients/databases/postgresql.ts';
+import { redis } from '../../clients/databases/redis.ts';
+import { portName } from '../../clients/known-servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { imageNameOf, isSentinel, portName, wordsOf } from '../compose/known-images.ts';
+import { imageNameOf, isSentinel, wordsOf } from '../compose/known-images.ts';
 import type { ComposeService } from '../compose/types.ts';
 import { isComposed, type RuleTargets } from '../rules/targets.ts';
-import type { Driver } from './driver.ts';
-import { mongodb } from './mongodb.ts';
-import { mysql } from './mysql.ts';
-import { postgresql } from './postgresql.ts';
-import { redis } from './redis.ts';
 
 export interface Database {
   readonly name: string;

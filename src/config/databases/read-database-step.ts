@@ -2,16 +2,15 @@
 
 import { assert, InputError } from '../../base/errors.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
+import { databaseSource } from '../../clients/databases/database-source.ts';
+import { fillMongo } from '../../clients/databases/mongo-template.ts';
+import { fillRedis } from '../../clients/databases/redis-template.ts';
+import type { RowSource } from '../../clients/steps/source.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { fillKnown, type Scope } from '../clients/template.ts';
 import { instancesOf } from '../compose/composed-nodes.ts';
 import { type Credentials, credentialsOf } from '../compose/credentials.ts';
 import type { RuleTargets } from '../rules/targets.ts';
-import type { RowSource } from '../steps/source.ts';
 import { databaseInUrls, findDatabase, findPort } from './find-database.ts';
-import { fillMongo } from './mongo-template.ts';
-import { queryPrimary } from './query-primary.ts';
-import { fillRedis } from './redis-template.ts';
 
 export const DATABASE_KINDS = ['sql', 'mongo', 'redis'] as const;
 
@@ -76,31 +75,17 @@ export function readDatabaseStep(
   if (query.key === 'mongo' && (at.field('database') ?? inferred.database) === undefined) {
     throw at.problem('mongo needs the name of a database', 'add database: NAME');
   }
-  return {
-    packages: [database.package],
-    async read(cluster, scope, signal) {
-      const credentials = { ...inferred, ...overridesOf(at, scope) };
-      // Spares and removed nodes are left out.
-      const members = instances.filter(
-        ({ node }) => cluster.nodes.includes(node) || !cluster.allNodes.includes(node),
-      );
-      const servers = (members.length > 0 ? members : instances).map(({ node, port }) => ({
-        ...cluster.address(port, node),
-        ...credentials,
-      }));
-      return await queryPrimary(
-        database.driver,
-        servers,
-        { template: query.value as Json, scope, expectsNoRows },
-        signal,
-      );
-    },
-  };
-}
-
-function overridesOf(at: LocatedValue, scope: Scope): Credentials {
-  const fields = ['user', 'password', 'database'].flatMap((name) => at.field(name) ?? []);
-  return Object.fromEntries(fields.map((field) => [field.key, fillKnown(field.text(), scope)]));
+  const overrides = ['user', 'password', 'database']
+    .flatMap((name) => at.field(name) ?? [])
+    .map((field) => [field.key, field.text()] as const);
+  return databaseSource({
+    database,
+    instances,
+    inferred,
+    overrides,
+    template: query.value as Json,
+    expectsNoRows,
+  });
 }
 
 /** Finds the mistakes that show without a server. */

@@ -4,10 +4,10 @@
 import { basename, extname } from 'node:path';
 import type { JsonObject } from '../../base/json.ts';
 import type { Random } from '../../base/random.ts';
+import { maelstromClient, maelstromWorkloads } from '../../clients/maelstrom.ts';
 import type { Finding, SystemOption } from '../../system/system.ts';
 import { defineSystem } from '../define.ts';
 import type { SystemDefinition } from '../definition.ts';
-import { maelstromClient, maelstromWorkloads } from './clients.ts';
 import { topologyNames, topologyOf } from './topologies.ts';
 
 /** Optional settings for `maelstrom`. */

@@ -3,8 +3,8 @@
 import { parseDuration } from '../../base/duration.ts';
 import type { Json } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
+import { undeclaredOption } from '../../clients/template.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { undeclaredOption } from '../clients/template.ts';
 import { portChoices, type RuleService } from './targets.ts';
 
 export function checkName(at: LocatedValue, reserved: readonly string[]): void {

@@ -2,9 +2,10 @@
 
 import { OBSERVE, OBSERVE_FINAL } from '../../../checkers/rules/rule.ts';
 import type { ActionLoad } from '../../../workloads/rules/actions.ts';
+import type { Step } from '../../clients/steps/step.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
+import type { SystemContext } from '../steps/context.ts';
 import { capturedBy, neededMs, readFlow } from '../steps/read-step.ts';
-import type { Step, SystemContext } from '../steps/step.ts';
 import type { ActionDefinition } from './definition.ts';
 import { checkName } from './fields.ts';
 

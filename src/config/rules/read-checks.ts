@@ -1,16 +1,17 @@
 // Reads `checks`. The values have passed the schema.
 
 import type { Rule } from '../../../checkers/rules/rule.ts';
+import { METHODS, targetOf } from '../../clients/mapping/http-mapping.ts';
+import { type Observe, observeRows, observeVerdict } from '../../clients/rules/observe.ts';
+import type { PageSettings } from '../../clients/rules/pages.ts';
+import type { Step } from '../../clients/steps/step.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { METHODS, targetOf } from '../clients/http-mapping.ts';
+import type { SystemContext } from '../steps/context.ts';
 import type { StepDefinition } from '../steps/definition.ts';
-import { capturedBy, isUserCode, neededMs, readFlow } from '../steps/read-step.ts';
-import { readSelector } from '../steps/selector.ts';
-import type { Step, SystemContext } from '../steps/step.ts';
+import { readSelector } from '../steps/read-selector.ts';
+import { capturedBy, neededMs, readFlow } from '../steps/read-step.ts';
 import type { CheckDefinition } from './definition.ts';
 import { checkName, durationOf } from './fields.ts';
-import { type Observe, observeRows, observeVerdict } from './observe.ts';
-import type { PageSettings } from './pages.ts';
 import type { ReadAction } from './read-actions.ts';
 import { readCondition } from './read-condition.ts';
 
@@ -54,7 +55,7 @@ export function readCheck(
   const last = steps.at(-1) as Step;
   const rule: Rule = {
     name: at.key,
-    condition: readCondition(at, actions, isUserCode(last)),
+    condition: readCondition(at, actions, last.isUserCode === true),
     everyMs: durationOf(at.field('every')) ?? (noRows === 'always' ? EVERY_MS : null),
     withinMs: durationOf(at.field('within')) ?? WITHIN_MS,
     watchMs: durationOf(at.field('watch')) ?? 0,

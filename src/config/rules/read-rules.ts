@@ -2,15 +2,15 @@
 
 import { rulesWorkload } from '../../../workloads/rules/rules.ts';
 import type { Workload } from '../../../workloads/workload.ts';
+import type { ClientMaker } from '../../clients/client-maker.ts';
+import { type RulesParts, rulesClient } from '../../clients/rules/rules-client.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import type { ClientMaker } from '../clients/client-maker.ts';
+import type { SystemContext } from '../steps/context.ts';
+import { readSession } from '../steps/read-session.ts';
 import { capturedBy, readSteps } from '../steps/read-step.ts';
-import { readSession } from '../steps/session.ts';
-import type { SystemContext } from '../steps/step.ts';
 import { ConfigVariables } from '../variables.ts';
 import { readAction } from './read-actions.ts';
 import { readCheck } from './read-checks.ts';
-import { type RulesParts, rulesClient } from './rules-client.ts';
 import type { RuleTargets } from './targets.ts';
 
 export interface Rules {

@@ -1,10 +1,10 @@
 // The services that actions and checks address: those of a Compose file, or one Node.js program.
 
 import { hintFor } from '../../base/suggest.ts';
+import { portName } from '../../clients/known-servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { chooseServices } from '../compose/choose-services.ts';
 import { lifetimeOf } from '../compose/jobs.ts';
-import { portName } from '../compose/known-images.ts';
 import type { ComposeProject, ComposeService } from '../compose/types.ts';
 
 /** A program that every node runs. It is named after its system. */

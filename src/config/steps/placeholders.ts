@@ -1,10 +1,10 @@
 // Validates the placeholders of a step, and records its variables.
 
 import type { Json } from '../../base/json.ts';
+import { namesIn, variablesIn } from '../../clients/template.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { namesIn, variablesIn } from '../clients/template.ts';
 import { checkOptions } from '../rules/fields.ts';
-import type { StepContext } from './step.ts';
+import type { StepContext } from './context.ts';
 
 /** Returns the placeholders that `template` uses. Throws an `InputError` for an unknown one. */
 export function readTemplate(

@@ -1,18 +1,18 @@
 // Reads steps. The values have passed the schema, and each error is an `InputError` with a position.
 
+import { METHODS } from '../../clients/mapping/http-mapping.ts';
+import type { Selector, Step, StepKind } from '../../clients/steps/step.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { METHODS } from '../clients/http-mapping.ts';
 import { DATABASE_KINDS, readDatabaseStep } from '../databases/read-database-step.ts';
 import { checkName, durationOf, theOneOf } from '../rules/fields.ts';
 import { readStubStep } from '../stubs/read-stub-step.ts';
+import type { StepContext } from './context.ts';
 import type { StepDefinition } from './definition.ts';
-import { readFunctionStep } from './function-step.ts';
-import { BODY_FIELDS, readHttpStep } from './http-step.ts';
-import { readScriptStep } from './script-step.ts';
-import { readSelector } from './selector.ts';
-import { readCommandStep, readSourceStep } from './service-steps.ts';
+import { BODY_FIELDS, readHttpStep } from './read-http-step.ts';
+import { readFunctionStep, readScriptStep } from './read-run-step.ts';
+import { readSelector } from './read-selector.ts';
+import { readCommandStep, readSourceStep } from './read-service-steps.ts';
 import { nodesOf, servicesOf } from './services.ts';
-import type { Selector, Step, StepContext, StepKind } from './step.ts';
 import { stepProperties } from './step-schema.ts';
 
 interface KindReader {
@@ -77,11 +77,6 @@ export function neededMs(steps: readonly Step[]): number {
       (timeoutMs ?? (program === undefined ? 0 : SCRIPT_MS)) * (1 + retries),
   );
   return limits.some((ms) => ms > 0) ? limits.reduce((sum, ms) => sum + (ms || STEP_MS), 0) : 0;
-}
-
-/** Whether the step is a script or a function. */
-export function isUserCode({ program, at }: Step): boolean {
-  return program !== undefined || isFunction(at);
 }
 
 function isFunction(at: LocatedValue): boolean {

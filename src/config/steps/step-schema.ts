@@ -1,7 +1,7 @@
 // The schema of a step.
 
 import type { JsonObject } from '../../base/json.ts';
-import { METHODS } from '../clients/http-mapping.ts';
+import { METHODS } from '../../clients/mapping/http-mapping.ts';
 import { databaseSchemas } from '../databases/read-database-step.ts';
 
 export const text = (description: string): JsonObject => ({

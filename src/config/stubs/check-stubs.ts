@@ -1,9 +1,9 @@
 // Checks what the schema of `stubs` cannot express.
 
 import type { InputError } from '../../base/errors.ts';
-import { namesIn, variablesIn } from '../clients/template.ts';
+import { parseRoute } from '../../clients/stubs/route.ts';
+import { namesIn, variablesIn } from '../../clients/template.ts';
 import type { StubDefinition, StubReply } from './definition.ts';
-import { parseRoute } from './route.ts';
 
 /** Creates an error with the position of a field. */
 type Problem = (path: readonly string[], message: string, hint: string) => InputError;

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { builtFile } from '../../base/built-files.ts';
+import { DEFINITION_VARIABLE, portsOf } from '../../clients/stubs/protocol.ts';
 import type {
   Dependency,
   ServerNode,
@@ -15,7 +16,6 @@ import type { OwnNodes } from '../own.ts';
 import type { FoundFile } from '../place-in.ts';
 import { checkStubs } from './check-stubs.ts';
 import type { StubDefinition } from './definition.ts';
-import { DEFINITION_VARIABLE, portsOf } from './protocol.ts';
 
 /** Throws an `InputError` that names the line. */
 export function withStubs(file: FoundFile, definition: SystemDefinition, own: OwnNodes): OwnNodes {

@@ -2,9 +2,9 @@
 // (schemas/config.schema.json).
 
 import type { JsonObject } from '../../base/json.ts';
-import { httpClientSchema } from '../clients/http-schema.ts';
-import { processClientSchema } from '../clients/process-client.ts';
+import { processClientSchema } from '../../clients/process/process-client.ts';
 import { disksSchema } from '../disks.ts';
+import { httpClientSchema } from '../mapping/http-schema.ts';
 import { recoverySchemas } from '../recovery.ts';
 import { rulesSchemas } from '../rules/rules-schema.ts';
 import { stubsSchema } from '../stubs/stubs-schema.ts';

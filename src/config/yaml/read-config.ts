@@ -3,16 +3,23 @@
 
 import { basename, dirname } from 'node:path';
 import { hintFor } from '../../base/suggest.ts';
+import type { ClientMaker } from '../../clients/client-maker.ts';
+import {
+  askClock,
+  askStatus,
+  type ClockRequest,
+  portOf,
+  type StatusRequest,
+  type YamlPort,
+} from '../../clients/hooks/http-status.ts';
+import { parsePath } from '../../clients/json-path.ts';
+import type { HttpMapping } from '../../clients/mapping/http-mapping.ts';
+import { type ProcessClientSettings, processClient } from '../../clients/process/process-client.ts';
 import { APPLICATION_NEMESES } from '../../system/application-nemeses.ts';
 import type { SystemOption } from '../../system/system.ts';
 import { checkSchema } from '../../yaml/check-schema.ts';
 import { LocatedFile } from '../../yaml/located-file.ts';
 import { LocatedValue } from '../../yaml/located-value.ts';
-import type { ClientMaker } from '../clients/client-maker.ts';
-import { httpClient } from '../clients/http-client.ts';
-import type { HttpMapping } from '../clients/http-mapping.ts';
-import { parsePath } from '../clients/json-path.ts';
-import { type ProcessClientSettings, processClient } from '../clients/process-client.ts';
 import { likelyNodes } from '../compose/composed-nodes.ts';
 import { databaseOf, runsPatroni } from '../compose/known-images.ts';
 import { openProject, projectOfSystem } from '../compose/open-project.ts';
@@ -24,6 +31,7 @@ import type {
   VersionDefinition,
 } from '../definition.ts';
 import { systemNameOf } from '../find-config.ts';
+import { httpClient } from '../mapping/http-client.ts';
 import { type FoundFile, shownFile } from '../place-in.ts';
 import { type Rules, readRules } from '../rules/read-rules.ts';
 import {
@@ -34,14 +42,6 @@ import {
   type RuleTargets,
 } from '../rules/targets.ts';
 import { configSchema } from './config-schema.ts';
-import {
-  askClock,
-  askStatus,
-  type ClockRequest,
-  portOf,
-  type StatusRequest,
-  type YamlPort,
-} from './http-status.ts';
 import { readMembership } from './read-membership.ts';
 import { readNode, readProgram } from './read-node.ts';
 import { readReadyClient, readyClientName, statusOfClient } from './read-ready-client.ts';

@@ -2,10 +2,10 @@
 
 import { hintFor } from '../../base/suggest.ts';
 import { clip } from '../../base/text.ts';
+import { fillText, namesIn } from '../../clients/template.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Members } from '../../system/changes.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { fillText, namesIn } from '../clients/template.ts';
 import type { MembershipDefinition, MembershipHook } from '../definition.ts';
 import { ConfigVariables } from '../variables.ts';
 

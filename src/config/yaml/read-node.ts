@@ -3,11 +3,11 @@
 import { resolve } from 'node:path';
 import { isFile } from '../../base/node-package.ts';
 import { hintFor } from '../../base/suggest.ts';
+import { portName } from '../../clients/known-servers.ts';
+import { fillText, namesIn } from '../../clients/template.ts';
 import type { ServerSource } from '../../runtime/implementation.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { fillText, namesIn } from '../clients/template.ts';
-import { portName } from '../compose/known-images.ts';
 import { nodeProgram } from '../define.ts';
 import type { ClusterDefinition, NodeDefinition, NodePlace } from '../definition.ts';
 import { PROGRAM_HINT } from '../node-programs.ts';

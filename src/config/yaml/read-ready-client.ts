@@ -2,10 +2,14 @@
 // reports the status of the nodes.
 
 import { hintFor } from '../../base/suggest.ts';
+import type { ClientMaker } from '../../clients/client-maker.ts';
+import {
+  type ReadyClientMaker,
+  readyClients,
+  readyClientWith,
+} from '../../clients/ready/ready-client.ts';
+import { fillKnown } from '../../clients/template.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import type { ClientMaker } from '../clients/client-maker.ts';
-import { type ReadyClientMaker, readyClients, readyClientWith } from '../clients/ready-client.ts';
-import { fillKnown } from '../clients/template.ts';
 import { type Credentials, credentialsOf, patroniCredentials } from '../compose/credentials.ts';
 import { clientOfService, imageNameOf, runsPatroni } from '../compose/known-images.ts';
 import type { ComposeService } from '../compose/types.ts';

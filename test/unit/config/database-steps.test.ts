@@ -3,10 +3,10 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
+import { fillMongo } from '../../../src/clients/databases/mongo-template.ts';
+import { fillRedis } from '../../../src/clients/databases/redis-template.ts';
+import { fillSql } from '../../../src/clients/databases/sql-template.ts';
 import { credentialsOf } from '../../../src/config/compose/credentials.ts';
-import { fillMongo } from '../../../src/config/databases/mongo-template.ts';
-import { fillRedis } from '../../../src/config/databases/redis-template.ts';
-import { fillSql } from '../../../src/config/databases/sql-template.ts';
 import { clusterAt, databaseStep, projectOfServices } from '../../support/database-step.ts';
 
 const MONGO = { db: { image: 'mongo' } };

@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../../src/base/random.ts';
-import { maelstromClient, maelstromWorkloads } from '../../../src/config/maelstrom/clients.ts';
+import { maelstromClient, maelstromWorkloads } from '../../../src/clients/maelstrom.ts';
 import { maelstrom } from '../../../src/config/maelstrom/maelstrom.ts';
 import { topologyNames, topologyOf } from '../../../src/config/maelstrom/topologies.ts';
 import type { Body } from '../../../src/node/types.ts';

@@ -4,9 +4,9 @@
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { openClient } from '../../../src/clients/open-client.ts';
+import { openLinks } from '../../../src/clients/own-links.ts';
 import { registryOf } from '../../../src/config/load-config.ts';
-import { openClient } from '../../../src/config/open-client.ts';
-import { openLinks } from '../../../src/config/own-links.ts';
 import { placeIn } from '../../../src/config/place-in.ts';
 import {
   type Call,

@@ -3,7 +3,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readExposition, scrape } from '../../../src/config/scrape.ts';
+import { readExposition, scrape } from '../../../src/clients/hooks/scrape.ts';
 import type { NodeAccess } from '../../../src/system/node-access.ts';
 
 const TEXT = `# HELP requests_total Requests by method.

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { InputError } from '../../../src/base/errors.ts';
+import { Stub } from '../../../src/clients/stubs/stub.ts';
 import { checkStubs } from '../../../src/config/stubs/check-stubs.ts';
 import type { StubDefinition } from '../../../src/config/stubs/definition.ts';
-import { Stub } from '../../../src/config/stubs/stub.ts';
 
 function payments() {
   const replies = {

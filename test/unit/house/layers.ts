@@ -73,7 +73,14 @@ describe('imports', () => {
   });
 
   it('nobody but runtimes, nodes and the registry looks at how nodes come to life', () => {
-    const knowing = ['src/runtime/', 'src/node/', 'src/registry/', 'src/config/', 'systems/'];
+    const knowing = [
+      'src/runtime/',
+      'src/node/',
+      'src/registry/',
+      'src/config/',
+      'src/clients/hook-links.ts',
+      'systems/',
+    ];
     // A field of it, or its fields by name.
     const look = /(?<!\/)\bimplementation\??\.\w|\}\s*=\s*[\w.]*\bimplementation\b/;
     const others = sources.filter((path) => !knowing.some((room) => path.startsWith(room)));

@@ -11,8 +11,8 @@ const READERS =
 const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'applies a limit': [
     'base/input/',
-    'config/http/send.ts',
-    'config/stubs/stub-main.ts',
+    'clients/http/send.ts',
+    'clients/stubs/stub-main.ts',
     'runtime/observation/assertion-files.ts',
   ],
   streams: [

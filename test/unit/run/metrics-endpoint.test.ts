@@ -3,7 +3,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it } from 'vitest';
-import { readExposition } from '../../../src/config/scrape.ts';
+import { readExposition } from '../../../src/clients/hooks/scrape.ts';
 import { serveMetrics } from '../../../src/run/metrics/endpoint.ts';
 import { exposition } from '../../../src/run/metrics/exposition.ts';
 

@@ -1,7 +1,7 @@
 // The signs of a next page, each beside the same response for a complete list of two rows.
 
 import { expect, it } from 'vitest';
-import { nextPageSign } from '../../../../src/config/rules/next-page.ts';
+import { nextPageSign } from '../../../../src/clients/rules/next-page.ts';
 
 const items = ['a', 'b'];
 const signIn = (fields) =>

@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
+import { askClock } from '../../../../src/clients/hooks/http-status.ts';
 import type { HookLinks } from '../../../../src/config/definition.ts';
-import { askClock } from '../../../../src/config/yaml/http-status.ts';
 
 it.each([
   [1_500_000_000_123, 1_500_000_000_123],

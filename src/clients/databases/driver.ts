@@ -1,0 +1,53 @@
+// What the drivers of database steps have in common: their interface and their limits.
+
+import type { Readable } from 'node:stream';
+import { InputError, messageOf } from '../../base/errors.ts';
+import type { Json } from '../../base/json.ts';
+import type { Credentials } from '../../config/compose/credentials.ts';
+import type { Address } from '../../runtime/types.ts';
+import type { Scope } from '../template.ts';
+
+export interface Query {
+  readonly template: Json;
+  readonly scope: Scope;
+  /** If no rows satisfy the check, a misspelt collection must not count as an empty one. */
+  readonly expectsNoRows: boolean;
+}
+
+export interface DatabaseConnection {
+  /** Connects, and resolves to false if the server is a replica, whose data may be stale. */
+  open(): Promise<boolean>;
+  /** Fills in the step's template, and executes it. */
+  query(query: Query): Promise<readonly Json[]>;
+  /** Does not wait for the server. It may be called at any time. */
+  close(): void;
+}
+
+/** Loads the client library. The connection calls `abort` if a result exceeds a limit. */
+export type Driver = (
+  target: Address & Credentials,
+  abort: (reason: Error) => void,
+) => Promise<DatabaseConnection>;
+
+export const CONNECT_TIMEOUT_MS = 3_000;
+export const MAX_ROWS = 1_000_000;
+export const MAX_BYTES = 64 * 2 ** 20;
+
+export function tooLarge(): InputError {
+  return new InputError({
+    message: `the result has more than ${MAX_ROWS} rows or ${MAX_BYTES / 2 ** 20} MiB`,
+    hint: 'select only the rows and fields that the step needs',
+  });
+}
+
+export function limitBytes(socket: Readable, abort: (reason: Error) => void): void {
+  let bytes = 0;
+  socket.on('data', (chunk: Buffer) => {
+    bytes += chunk.length;
+    if (bytes > MAX_BYTES) abort(tooLarge());
+  });
+}
+
+export function wrongQuery(cause: unknown): InputError {
+  return new InputError({ message: messageOf(cause), hint: 'correct the query', cause });
+}

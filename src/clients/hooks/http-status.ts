@@ -1,0 +1,89 @@
+// How a node is, asked over HTTP: `status`, `ready` and `clock` of `ordeal.yaml`.
+
+import { epochMsOf } from '../../base/clock.ts';
+import type { Json } from '../../base/json.ts';
+import type { HookLinks, StatusAnswer } from '../../config/definition.ts';
+import { get, type HttpResponse, wholeText } from '../http/send.ts';
+import { parsePath, pathFrom, valueAt } from '../json-path.ts';
+import { portName } from '../known-servers.ts';
+
+/** By its number, or by its name. */
+export type YamlPort = number | string;
+
+/** A GET request to a node. */
+export interface NodeRequest {
+  /** A path. */
+  readonly http: string;
+  readonly port?: YamlPort;
+}
+
+/** A request that returns a node's time. */
+export interface ClockRequest extends NodeRequest {
+  /** Where the answer has the time, as `$.now`. */
+  readonly value: string;
+}
+
+/** A request that returns a node's status. */
+export interface StatusRequest extends NodeRequest {
+  /** Where the answer has it, as `$.role`; absent: it has none. */
+  readonly role?: string;
+  readonly leader?: string;
+}
+
+export function portOf(port: YamlPort): string {
+  return typeof port === 'number' ? portName(port) : port;
+}
+
+/** As `status` of a definition. A node has no status unless `ready` succeeds too. */
+export function askStatus({ role, leader, ...request }: StatusRequest, ready?: NodeRequest) {
+  const places = { role: parsePath(role ?? ''), leader: parsePath(leader ?? '') };
+  return async (node: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
+    const [response] = await Promise.all([
+      ask(request, node, signal),
+      ready && requireReady(ready, node, signal),
+    ]);
+    if (!response.ok) return null;
+    if (places.role === null) return { role: 'node' };
+    const answer = JSON.parse(wholeText(response)) as Json;
+    const leads = places.leader === null ? undefined : valueAt(answer, places.leader);
+    const named = node.nodes.find((id) => id === leads);
+    return {
+      role: String(valueAt(answer, places.role)),
+      ...(named === undefined ? {} : { leader: named }),
+    };
+  };
+}
+
+/** Throws, so that the error of a failed start says which of the two requests failed. */
+async function requireReady(
+  ready: NodeRequest,
+  node: HookLinks,
+  signal: AbortSignal,
+): Promise<void> {
+  const response = await ask(ready, node, signal);
+  if (!response.ok) throw new Error(`ready: ${ready.http} returned status ${response.status}`);
+}
+
+/** As `clock` of a definition. */
+export function askClock({ value, ...request }: ClockRequest) {
+  const place = pathFrom(value);
+  return async (node: HookLinks, signal: AbortSignal): Promise<number> => {
+    const response = await ask(request, node, signal);
+    const time = valueAt(JSON.parse(wholeText(response)) as Json, place);
+    return typeof time === 'number' ? time : epochMsOf(String(time));
+  };
+}
+
+function ask(
+  { http, port }: NodeRequest,
+  node: HookLinks,
+  signal: AbortSignal,
+): Promise<HttpResponse> {
+  return get(urlOf(node, port) + http, signal);
+}
+
+/** The default is the node's first port. */
+export function urlOf(node: HookLinks, port: YamlPort | undefined): string {
+  const [first = ''] = Object.keys(node.addresses[node.home] ?? {});
+  return node.url(port === undefined ? first : portOf(port));
+}

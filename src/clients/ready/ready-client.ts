@@ -1,0 +1,192 @@
+// The clients of the bundled database suites, adapted to users' deployments of these databases.
+
+import { createRealClock, sleep } from '../../base/clock.ts';
+import { assert, InputError } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { hintFor } from '../../base/suggest.ts';
+import type {
+  HookLinks,
+  Links,
+  SecretLinks,
+  StatusAnswer,
+  SystemDefinition,
+} from '../../config/definition.ts';
+import type { NodeId } from '../../node/types.ts';
+import { loadSuite } from '../../registry/suites.ts';
+import { isLeaderRole } from '../../system/roles.ts';
+import type { ClientMaker } from '../client-maker.ts';
+import { settled } from '../options.ts';
+import { explainLogin, isLoginRefusal, Login } from './login.ts';
+
+/** Metadata of a bundled database client, available without loading the client. */
+export interface ReadyClient {
+  readonly workloads: readonly string[];
+  readonly packages: readonly string[];
+  /** Option overrides for a deployment mode in which the client must behave differently. */
+  readonly options?: JsonObject;
+  /** The roles that nodes can report. Absent if some nodes may run a different program. */
+  readonly roles?: readonly string[];
+  /** Whether the client can query a node's clock. */
+  readonly tellsTime?: boolean;
+}
+
+/** The bundled database clients, by name. */
+export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
+  [
+    'etcd',
+    {
+      workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch', 'set'],
+      packages: [],
+      // Only the suite has the invariant that compares them.
+      options: { hashes: 'off' },
+      roles: ['leader', 'follower'],
+    },
+  ],
+  [
+    'postgresql',
+    {
+      workloads: ['list-append', 'rw-register', 'set', 'register', 'append'],
+      packages: ['pg'],
+      roles: ['leader', 'follower'],
+      tellsTime: true,
+    },
+  ],
+  [
+    'redis',
+    // Its locks want nodes that know nothing of each other.
+    {
+      workloads: ['set', 'register'],
+      packages: ['ioredis'],
+      options: { primary: 'asked' },
+      tellsTime: true,
+    },
+  ],
+]);
+
+/** A server may take connections before it serves. */
+const SETUP_EVERY_MS = 200;
+/** Less than a setup may take: what is in the way is then told, not that it took too long. */
+const SETUP_MS = 20_000;
+
+/**
+ * Returns the bundled client for a database: `etcd`, `postgresql` or `redis`. It uses a node's
+ * first port, unless a port has the name that the client expects. `options` accepts `user`,
+ * `password`, `database`, and the options that `ordeal list` shows for this database.
+ */
+export function readyClient(name: string, options: JsonObject = {}): ClientMaker {
+  return readyClientWith(name, options, {});
+}
+
+export interface ReadyClientMaker extends ClientMaker {
+  /** Its key in `readyClients`. */
+  readonly database: string;
+}
+
+/** `inferred` is the login that a Compose file implies. `options` override it. */
+export function readyClientWith(
+  name: string,
+  options: JsonObject,
+  inferred: JsonObject,
+): ReadyClientMaker {
+  const known = readyClients.get(name);
+  const login = new Login(name);
+  const adapt = <L extends Links & Partial<SecretLinks>>(
+    links: L,
+    system: SystemDefinition,
+    defaults: JsonObject = login.accepted,
+  ): L => {
+    if (typeof options['password'] === 'string') links.conceal?.(options['password']);
+    const all = { ...defaults, ...links.options, ...known?.options, ...inferred, ...options };
+    return { ...withAnyPort(links), options: settled(system, all) };
+  };
+  const status = async (node: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
+    const system = await databaseOf(name);
+    try {
+      const answer = await login.attempt((user) =>
+        system.status?.(adapt(node, system, user), signal),
+      );
+      if (answer == null || name !== 'postgresql') return answer ?? null;
+      return { ...answer, role: isLeaderRole(answer.role) ? 'leader' : 'follower' };
+    } catch (error) {
+      // The server is up. The system's setup may create the account; if not, `setup` reports this.
+      if (isLoginRefusal(error)) return { role: 'node' };
+      throw error;
+    }
+  };
+  /** Several primaries at the start may be unrelated servers, of which clients must use only one. */
+  let onlyHome: NodeId | undefined;
+  const firstOfSeveralPrimaries = async (
+    cluster: HookLinks,
+    signal: AbortSignal,
+  ): Promise<NodeId | undefined> => {
+    // The etcd client uses any member, and does not look for a primary.
+    if (cluster.nodes.length < 2 || name === 'etcd') return undefined;
+    const statuses = await Promise.all(
+      cluster.nodes.map((home) => status({ ...cluster, home }, signal).catch(() => null)),
+    );
+    const primaries = cluster.nodes.filter((_, index) => isLeaderRole(statuses[index]?.role));
+    return primaries.length > 1 ? primaries[0] : undefined;
+  };
+  const open: ClientMaker = async (links) => {
+    const system = await databaseOf(name);
+    if (system.client === undefined) throw new InputError({ message: `${name} has no client` });
+    return system.client(adapt({ ...links, home: onlyHome ?? links.home }, system));
+  };
+  return Object.assign(open, {
+    database: name,
+    // The attempt that succeeds may start late, and then wait for replicas.
+    setupMs: SETUP_MS,
+    ...{ workloads: known?.workloads ?? [], packages: known?.packages ?? [] },
+    check() {
+      if (readyClients.has(name)) return null;
+      const hint = hintFor(name, [...readyClients.keys()]);
+      return { field: name, message: `unknown bundled client '${name}'`, hint };
+    },
+    ...(known?.roles !== undefined && { roles: known.roles, status }),
+    ...(known?.tellsTime === true && {
+      async clock(node: HookLinks, signal: AbortSignal) {
+        const system = await databaseOf(name);
+        assert(system.clock !== undefined, `${name} tells the time`);
+        return system.clock(adapt(node, system), signal);
+      },
+    }),
+    async setup(cluster: HookLinks, signal: AbortSignal) {
+      const system = await databaseOf(name);
+      const clock = createRealClock();
+      const end = clock.now() + SETUP_MS * 1e6;
+      login.reset();
+      for (;;) {
+        try {
+          await login.attempt((user) => system.setup?.(adapt(cluster, system, user), signal));
+          onlyHome = await firstOfSeveralPrimaries(cluster, signal);
+          return;
+        } catch (error) {
+          await sleep(clock, SETUP_EVERY_MS, signal);
+          if (signal.aborted || clock.now() > end) throw explainLogin(error);
+        }
+      }
+    },
+  });
+}
+
+async function databaseOf(name: string): Promise<SystemDefinition> {
+  const { config } = await loadSuite(name);
+  return config.systems[0] as SystemDefinition;
+}
+
+const PATRONI_API_PORT = 'port-8008';
+
+/** Uses a node's first port in place of a name that the node does not have. */
+function withAnyPort<L extends Links>(links: L): L {
+  const nameFor = (port: string, node = links.home): string => {
+    const ports = Object.keys(links.addresses[node] ?? {});
+    if (port === 'sql' && ports[0] === PATRONI_API_PORT && ports.includes('postgresql'))
+      return 'postgresql';
+    return ports.includes(port) ? port : (ports[0] ?? port);
+  };
+  return {
+    ...links,
+    address: (port, node = links.home) => links.address(nameFor(port, node), node),
+    url: (port, node = links.home) => links.url(nameFor(port, node), node),
+  };
+}

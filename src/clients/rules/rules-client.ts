@@ -1,0 +1,171 @@
+// The client of a system with business rules: performs its actions and its observations.
+
+import { OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS } from '../../../checkers/rules/rule.ts';
+import { type Progress, progressIn } from '../../../workloads/rules/background.ts';
+import { assert, messageOf } from '../../base/errors.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import type { ClientLinks, HookLinks } from '../../config/definition.ts';
+import type { ReadAction } from '../../config/rules/read-actions.ts';
+import type { ReadCheck } from '../../config/rules/read-checks.ts';
+import type { ConfigVariables } from '../../config/variables.ts';
+import type { ClientRun } from '../../system/client-run.ts';
+import { type Call, type Outcome, ok } from '../../system/outcome.ts';
+import type { ClientMaker } from '../client-maker.ts';
+import type { ReadSession } from '../steps/session.ts';
+import type { Step } from '../steps/step.ts';
+import type { IsEnough } from './observe.ts';
+import { performAction } from './perform-action.ts';
+import { prepare, prepareLimitMs } from './prepare.ts';
+import type { Reading } from './rows.ts';
+import { RunState, type User } from './run-state.ts';
+
+/** A few rows show that there are some. */
+const UNEXPECTED_ROWS_MAX = 20;
+
+export interface RulesParts {
+  readonly workload: string;
+  readonly setup: readonly Step[];
+  readonly session: ReadSession | null;
+  readonly actions: readonly ReadAction[];
+  readonly checks: readonly ReadCheck[];
+  readonly variables: ConfigVariables;
+}
+
+export function rulesClient(parts: RulesParts): ClientMaker {
+  const { workload, setup, session, actions, checks, variables } = parts;
+  const steps = [
+    ...setup,
+    ...[session, ...actions, ...checks].flatMap((each) => each?.steps ?? []),
+  ];
+  // Several runs may use one config at once. Their clusters have different addresses.
+  const prepared = new Map<string, RunState>();
+  const running = new WeakMap<ClientRun, Promise<RunState>>();
+  const takeState = async ({ inspect, run }: ClientLinks): Promise<RunState> => {
+    const key = JSON.stringify((await inspect(run.signal)).addresses);
+    const state = prepared.get(key);
+    assert(state !== undefined, 'the setup precedes the clients');
+    prepared.delete(key);
+    return state;
+  };
+  const open = async (links: ClientLinks): Promise<object> => {
+    const state = running.get(links.run) ?? takeState(links);
+    running.set(links.run, state);
+    return openClient(parts, await state, links);
+  };
+  return Object.assign(open, {
+    workloads: [workload],
+    packages: [...new Set(steps.flatMap(({ packages = [] }) => packages))],
+    program: steps.find(({ program }) => program !== undefined)?.program,
+    variables: () => variables.used,
+    setupMs: prepareLimitMs(setup, checks),
+    async setup(cluster: HookLinks, signal: AbortSignal): Promise<void> {
+      const state = new RunState({ ...variables.scope, options: cluster.options }, session, signal);
+      await prepare(setup, checks, state, cluster, signal);
+      prepared.set(JSON.stringify(cluster.addresses), state);
+    },
+  });
+}
+
+function openClient(
+  { workload, actions, checks }: RulesParts,
+  state: RunState,
+  links: ClientLinks,
+): object {
+  const { home, process, inspect, run } = links;
+  let user: User | null = null;
+  const performers = actions.map(({ load, steps }) => {
+    const kept = checks.flatMap(({ rule: { condition } }) =>
+      'action' in condition && condition.action === load.name ? (condition.by ?? []) : [],
+    );
+    const perform = async (values: JsonObject, { signal, timeoutMs }: Call): Promise<Outcome> => {
+      state.start(timeoutMs, run.signal);
+      user ??= state.take(home);
+      const { client, session } = user;
+      const scope = { process, client, ...state.scope, ...values };
+      const expiries = session?.expiries;
+      const outcome = await performAction(steps, kept, {
+        links,
+        inspect,
+        scope,
+        session,
+        signal,
+        timeoutMs,
+      });
+      if (session?.expiries !== expiries || showsFault(outcome)) state.observer.session?.forget();
+      return outcome;
+    };
+    return [load.name, perform];
+  });
+  return {
+    [workload]: { ...Object.fromEntries(performers), ...observers(checks, state, links) },
+    close() {
+      if (user !== null) state.release(home, user);
+      user = null;
+    },
+  };
+}
+
+function showsFault(outcome: Outcome): boolean {
+  return outcome.type === 'ok'
+    ? outcome.notes?.attempts !== undefined
+    : !outcome.error.code.startsWith('refused');
+}
+
+/** Observations do not use the client's connections, which faults may break. */
+function observers(
+  checks: readonly ReadCheck[],
+  state: RunState,
+  { inspect, run }: ClientLinks,
+): object {
+  const checkOf = (name: string): ReadCheck =>
+    checks.find(({ rule }) => rule.name === name) as ReadCheck;
+  /** Rejects if rows may be missing, unless those that were read are enough. */
+  const read = async (
+    name: string,
+    { signal, timeoutMs }: Call,
+    isEnough: IsEnough,
+  ): Promise<Reading> => {
+    state.start(timeoutMs, run.signal);
+    const { session } = state.observer;
+    const cluster = await inspect(signal);
+    const links = { ...cluster, home: cluster.nodes[0] ?? cluster.home };
+    const parts = {
+      links,
+      inspect,
+      scope: state.scope,
+      session,
+      signal,
+      timeoutMs,
+      turn: state.nextTurn(name),
+    };
+    const reading = await checkOf(name)
+      .observe(parts, isEnough)
+      .catch((error: unknown) => {
+        // It worked in its trial, so the system is at fault, and the run continues.
+        throw new Error(messageOf(error));
+      });
+    if (reading.incomplete === undefined || isEnough(reading.rows)) return reading;
+    throw new Error(reading.incomplete);
+  };
+  const observe = async (name: string, call: Call): Promise<Outcome<readonly Json[]>> => {
+    const expectsNone = checkOf(name).rule.condition.kind === 'noRows';
+    const { rows, notes } = await read(name, call, (found) => expectsNone && found.length > 0);
+    return {
+      ...ok(expectsNone ? rows.slice(0, UNEXPECTED_ROWS_MAX) : rows),
+      ...(notes && { notes }),
+    };
+  };
+  const lookFor = async (name: string, ids: readonly string[], call: Call): Promise<Progress> => {
+    const { rows, notes } = await read(
+      name,
+      call,
+      (some) => progressIn(some, ids).found.length > 0,
+    );
+    return { ...progressIn(rows, ids), rows: notes?.total ?? rows.length };
+  };
+  const observeFinally: typeof observe = (name, call) => {
+    state.enterFinalPhase();
+    return observe(name, call);
+  };
+  return { [OBSERVE]: observe, [OBSERVE_FINAL]: observeFinally, [OBSERVE_PROGRESS]: lookFor };
+}

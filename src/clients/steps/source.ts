@@ -1,0 +1,15 @@
+// The interface of steps that read from or write to a service directly, such as a database.
+
+import type { Json } from '../../base/json.ts';
+import type { HookLinks } from '../../config/definition.ts';
+import type { Scope } from '../template.ts';
+
+export interface RowSource {
+  /** The npm packages that it loads. */
+  readonly packages: readonly string[];
+  /**
+   * Performs the step, and resolves to its rows. Rejects with an `InputError` if the step itself is
+   * wrong, so that retrying is useless.
+   */
+  read(cluster: HookLinks, scope: Scope, signal: AbortSignal): Promise<readonly Json[]>;
+}
