@@ -55,6 +55,8 @@ export const http = defineNemesis<HttpFault, Params<readonly Link[]>>({
   }),
   resolvedSchema: { links: linksSchema, errors: errorsSchema, percent: percentSchema },
   actors: ({ links }) => sendersOf(links),
+  lateStatuses: ({ errors }) =>
+    errors.flatMap(({ status, when }) => (when === 'after' ? status : [])),
   asks: (fault) => ({ links: askOf(fault.links, { exchanges: exchangeFaults(fault) }) }),
   evidence: (fault, context) => measureErrors(fault.links, exchangeFaults(fault), context),
   evidenceRules: httpEvidenceRules,

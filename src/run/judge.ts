@@ -18,6 +18,7 @@ import { INSIDE } from '../system/invariant.ts';
 import { doubtFailureRate } from './failure-rate.ts';
 import { endedEarly, unconfirmed, wasCutShort, wasInterrupted } from './interruption.ts';
 import { withoutExplained } from './recovery/result.ts';
+import { checkDespiteRelayedErrors } from './relayed-errors.ts';
 import { doubtLinks } from './service-results.ts';
 import { checkRecorded } from './soak/check-recorded.ts';
 import { windowEventsOf } from './soak/memory-need.ts';
@@ -173,7 +174,9 @@ async function checkHistory(
 ): Promise<readonly NamedResult[]> {
   const { spec, work, measured } = run;
   const { liveness, stopped } = measured;
-  const results = await check(work.checkers, history, budget, windowEventsOf(spec));
+  const results = await checkDespiteRelayedErrors(history, measured.faults, (events) =>
+    check(work.checkers, events, budget, windowEventsOf(spec)),
+  );
   const isPremature = (name: string): boolean =>
     endedEarly(measured) &&
     name !== stopped?.checker &&

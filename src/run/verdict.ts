@@ -155,7 +155,8 @@ export function doubtStop(
   { checker, index }: EarlyStop,
   results: Readonly<Record<string, CheckResult>>,
 ): readonly Doubt[] {
-  if (results[checker]?.verdict === 'invalid') return [];
+  // An undecided check has its own reason.
+  if ((results[checker]?.verdict ?? 'valid') !== 'valid') return [];
   const text = `the run was stopped at event ${index}, where ${checker} reported a violation that it does not find in the full history: please report this as a bug in Ordeal`;
   return [{ code: 'checkers-disagree', text }];
 }

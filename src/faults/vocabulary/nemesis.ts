@@ -130,6 +130,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   readonly resolvedSchema: JsonObject;
   /** The nodes without which it can show no effect: for links those that send. */
   actors(resolved: Resolved): readonly NodeId[];
+  /** The HTTP error statuses that it sends after the callee did the work. */
+  lateStatuses?(resolved: Resolved): readonly number[];
 
   /** What it asks of the cluster from its injection on. */
   asks(resolved: Resolved): Asks;
