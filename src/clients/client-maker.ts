@@ -1,6 +1,7 @@
 // What a system's definition can have in the place of a function that makes clients.
 
 import type { Workload } from '../../workloads/workload.ts';
+import { InputError } from '../base/errors.ts';
 import type { ClientLinks, HookLinks, StatusAnswer } from '../config/definition.ts';
 import type { UsedVariable } from '../config/variables.ts';
 
@@ -40,4 +41,14 @@ export interface ClientProblem {
   readonly message: string;
   /** How to fix the error. */
   readonly hint: string;
+}
+
+/** A problem that shows only during a run. `openClient` adds its position in the config. */
+export class ClientDefinitionError extends InputError {
+  readonly field: string;
+
+  constructor({ field, message, hint }: ClientProblem) {
+    super({ message, hint });
+    this.field = field;
+  }
 }

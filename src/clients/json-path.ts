@@ -9,6 +9,8 @@ export type PathStep = string | number;
 
 export interface JsonPath {
   readonly segments: readonly jsonpath.JSONPathSegment[];
+  /** The name or index of each segment; null for a wildcard or filter. */
+  readonly keys: readonly (PathStep | null)[];
   /** The names and indices before the first wildcard or filter: the way to the list. */
   readonly prefix: readonly PathStep[];
   /** Whether it names one value. Any other path gives a list. */
@@ -17,15 +19,25 @@ export interface JsonPath {
   readonly lists: number;
 }
 
+/** Paths may contain the values of placeholders, so their number has no limit. */
+const PARSED_MAX = 1_000;
+const parsed = new Map<string, JsonPath | null>();
+
 /** Null if the text is not a valid path. */
 export function parsePath(text: string): JsonPath | null {
   if (!text.startsWith('$')) return null;
+  if (parsed.size === PARSED_MAX) parsed.clear();
+  if (!parsed.has(text)) parsed.set(text, compile(text));
+  return parsed.get(text) ?? null;
+}
+
+function compile(text: string): JsonPath | null {
   try {
     const { segments } = jsonpath.compile(text);
     const keys = segments.map(keyOf);
     const isSingular = !keys.includes(null);
     const prefix = (isSingular ? keys : keys.slice(0, keys.indexOf(null))) as PathStep[];
-    return { segments, prefix, isSingular, lists: keys.filter((key) => key === null).length };
+    return { segments, keys, prefix, isSingular, lists: keys.filter((key) => key === null).length };
   } catch (error) {
     if (error instanceof JSONPathError) return null;
     throw error;
@@ -51,8 +63,7 @@ function isDescendant(segment: jsonpath.JSONPathSegment): boolean {
 }
 
 /** Undefined if the path matches nothing. Each wildcard or filter adds one level of lists. */
-export function valueAt(root: Json | undefined, { segments }: JsonPath): Json | undefined {
-  const keys = segments.map(keyOf);
+export function valueAt(root: Json | undefined, { segments, keys }: JsonPath): Json | undefined {
   const follow = (value: Json | undefined, depth: number): Json | undefined => {
     const [segment, key] = [segments[depth], keys[depth]];
     if (segment === undefined) return value;

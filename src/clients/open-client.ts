@@ -2,12 +2,13 @@
 // does, it ends the run: it would be so in every operation.
 
 import type { OperationShape, Workload } from '../../workloads/workload.ts';
-import { assert, InputError, messageOf } from '../base/errors.ts';
+import { assert, errorAt, InputError, messageOf, type OrdealError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { HookLinks } from '../config/definition.ts';
 import type { OwnSystem } from '../config/own.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Client, ClientContext } from '../system/system.ts';
+import { ClientDefinitionError } from './client-maker.ts';
 import { hookLinksOf } from './hook-links.ts';
 import { settled } from './options.ts';
 import { type ClientMistake, isSlip, OwnClient, type OwnClientParts } from './own-client.ts';
@@ -72,7 +73,8 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
   );
   if (missing !== undefined) context.giveUp(lackOf(own, workload, missing));
   return new OwnClient({
-    ...{ context, workload, functions, asked, route, blame },
+    ...{ workload, functions, asked, route, blame },
+    context: { ...context, giveUp: (error) => context.giveUp(withPlace(own, error)) },
     close() {
       try {
         if (typeof close === 'function') void Promise.resolve(close.call(made)).catch(blameClose);
@@ -94,6 +96,12 @@ export function clientNodesOf(
   const ports = nodes.map((node) => own.shapeOf(node, members, options).ports);
   const port = ports[0]?.[0];
   return nodes.filter((_, index) => port === undefined || ports[index]?.includes(port));
+}
+
+function withPlace({ placeOfField }: OwnSystem, error: OrdealError): OrdealError {
+  return error instanceof ClientDefinitionError
+    ? errorAt(placeOfField('client', error.field), error)
+    : error;
 }
 
 function lackOf(

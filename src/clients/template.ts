@@ -63,22 +63,24 @@ export function fill(template: Json, scope: Scope): Json | undefined {
   return Object.fromEntries(filled);
 }
 
+/** A match of `REFERENCES`, with its groups. */
+type Reference = [string, ...(string | undefined)[]];
 type Encode = (text: string) => string;
 
 /** Null and unknown names give an empty string, and lists and objects their JSON. */
 export function fillText(template: string, scope: Scope, encode: Encode = String): string {
-  return template.replace(REFERENCES, (reference) => textOf(reference, scope, encode) ?? '');
+  return template.replace(REFERENCES, (...match: Reference) => textOf(match, scope, encode) ?? '');
 }
 
 /** Keeps unknown names, for languages that have braces of their own, such as SQL. */
 export function fillKnown(template: string, scope: Scope, encode: Encode = String): string {
-  return template.replace(REFERENCES, (reference) =>
-    reference === '{options}' ? reference : (textOf(reference, scope, encode) ?? reference),
+  return template.replace(REFERENCES, (...match: Reference) =>
+    match[0] === '{options}' ? match[0] : (textOf(match, scope, encode) ?? match[0]),
   );
 }
 
-function textOf(reference: string, scope: Scope, encode: Encode): string | undefined {
-  const [, escaped, variable, fallback = '', name = ''] = referencesIn(reference)[0] ?? [];
+function textOf(match: Reference, scope: Scope, encode: Encode): string | undefined {
+  const [reference, escaped, variable, fallback = '', name = ''] = match;
   const written = (value: Json): string => encode(textOfValue(value));
   const placeholder = lookUp(variable ?? name, scope);
   if (placeholder !== undefined) {
@@ -107,4 +109,8 @@ export function lookUp(name: string, scope: Scope): Json | undefined {
     value = (value as Scope)[part];
   }
   return value;
+}
+
+export function rootOf(name: string): string {
+  return name.split('.')[0] ?? '';
 }

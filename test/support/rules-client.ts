@@ -70,6 +70,7 @@ export async function rulesClient({
     received,
     secrets,
     folder,
+    address: { host: '127.0.0.1', port: ports.up },
     act: (script = [200], values = {}) => call('act', { id: 7, ...values }, script),
     observe: (...script) => call('observe', 'rule', script),
     observeFinally: (...script) => call('observe-final', 'rule', script),

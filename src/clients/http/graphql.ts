@@ -1,6 +1,8 @@
 // Placeholders in a GraphQL document. They are replaced only in arguments: elsewhere, `{id}` selects
 // a field.
 
+import type { RequestStep } from '../../config/steps/definition.ts';
+import { targetOf } from '../mapping/http-mapping.ts';
 import { fill, fillText, REFERENCES, type Scope } from '../template.ts';
 
 const STRING = /"""[\s\S]*?"""|"(?:[^"\\]|\\.)*"/.source;
@@ -11,6 +13,20 @@ const BARE_VALUE = /^([a-z_]\w*|-?\d+(\.\d+)?)$/i;
 
 export function looksLikeGraphql(text: string): boolean {
   return /^(\s|#.*\n)*((query|mutation|fragment)\b[^{]*)?\{[\w\s,:.]+[({]/.test(text);
+}
+
+/** Also recognises a document in a text body or a URL, and a persisted query. */
+export function isGraphqlRequest(request: RequestStep): boolean {
+  const { graphql, headers, body, form, multipart } = request;
+  const { path } = targetOf(request);
+  if (graphql !== undefined || /graphql|\bgql\b/i.test(JSON.stringify([path, headers])))
+    return true;
+  const text = JSON.stringify([path, body, form, multipart])
+    .replace(/\\+[nrt]/g, '\n')
+    .replaceAll('\\', '');
+  return /"(operationName|persistedQuery)"|query"?\s*[:=]\s*"?(\s|#.*\n)*((query|mutation|fragment)\b|\{(?![\w.|-]+\})\s*\w)/.test(
+    text,
+  );
 }
 
 export function graphqlTemplates(document: string): readonly string[] {

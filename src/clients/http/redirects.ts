@@ -2,13 +2,7 @@
 // look like a refused write, and a login page like an acknowledgement.
 
 import { messageOf } from '../../base/errors.ts';
-import {
-  type FilledRequest,
-  type HttpResponse,
-  REDIRECTS,
-  REDIRECTS_MAX,
-  send,
-} from '../http/send.ts';
+import { type FilledRequest, type HttpResponse, REDIRECTS, REDIRECTS_MAX, send } from './send.ts';
 
 /** Only these statuses say that the request was not performed. */
 const RESEND = [307, 308];
@@ -24,40 +18,30 @@ export interface RedirectSettings {
   readonly onRedirect?: (target: URL) => void;
 }
 
-export interface Followed {
-  readonly response: HttpResponse;
-  /** Whether a server that redirected may also have performed the request. */
-  readonly mayHaveHappened: boolean;
-  /** Whether the response is that of another resource than the requested one. */
-  readonly isElsewhere: boolean;
-  readonly hasOtherPath: boolean;
-}
-
 /** After a redirect, rejects only with errors that `attempt` treats as indeterminate. */
 export async function followRedirects(
-  { url, ...request }: FilledRequest,
+  request: FilledRequest,
   { signal, listed, hasResult, onRedirect }: RedirectSettings,
-): Promise<Followed> {
-  const { method } = request;
+): Promise<HttpResponse> {
+  let response = await send(request, signal);
+  if (!REDIRECTS.includes(response.status)) return response;
+  const { url, method } = request;
   const headers = { ...request.headers };
   const sendTo = ({ href }: URL): Promise<HttpResponse> =>
     send({ ...request, url: href, headers }, signal);
   const isRead = method === 'GET' && hasResult;
   const first = new URL(url);
   let current = first;
-  let response = await sendTo(first);
   let mayHaveHappened = false;
   for (let redirects = 0; ; redirects++) {
     const { status } = response;
     const location = response.headers.get('location');
     if (!REDIRECTS.includes(status) || listed.includes(status) || location === null) {
       const isElsewhere = !isSameResource(first, current) && !endsAlike(first, current);
-      return {
-        response,
-        mayHaveHappened,
-        isElsewhere,
-        hasOtherPath: first.pathname !== current.pathname,
-      };
+      const hasOtherPath = first.pathname !== current.pathname;
+      return redirects === 0
+        ? response
+        : { ...response, redirect: { mayHaveHappened, isElsewhere, hasOtherPath } };
     }
     const next = new URL(location, current);
     // Without the query, which may hold a secret.

@@ -11,18 +11,13 @@ import type { FilledRequest } from './send.ts';
 
 const FORM = 'application/x-www-form-urlencoded';
 
-/** `origin` is `http://host:port`. Throws if a value cannot be sent as text. */
-export function fillRequest(
-  origin: string,
-  request: RequestStep,
-  scope: Scope,
-  folder = '.',
-): FilledRequest {
+/** The `url` of the result is a path. Throws if a value cannot be sent as text. */
+export function fillRequest(request: RequestStep, scope: Scope, folder: string): FilledRequest {
   const { method, path } = targetOf(request);
   const headers = fillHeaders(request, scope);
   const [type, body] = bodyOf(request, scope, headers['content-type'], folder);
   return {
-    url: origin + fillPath(path, scope),
+    url: fillPath(path, scope),
     method,
     headers: type === undefined ? headers : { ...headers, 'content-type': type },
     body,

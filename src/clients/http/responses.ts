@@ -9,6 +9,8 @@ const GRAPHQL_FIELDS = ['data', 'errors', 'extensions'];
 
 /** JSON if it parses, whatever the headers say; otherwise the text. */
 export function readAnswer(text: string): Json {
+  // A failed parse is slow.
+  if (!/^\s*[-\d"[{tfn]/.test(text)) return text;
   try {
     return JSON.parse(text) as Json;
   } catch {
@@ -47,19 +49,21 @@ export function outlineOf(body: Json): string {
 }
 
 /** `status 500: …`, or `status 302: redirect to /login`. */
-export function responseText({ status, headers }: HttpResponse, body: string): string {
+export function responseText({ status, headers, redirect }: HttpResponse, body: string): string {
   const location = status >= 300 && status < 400 ? headers.get('location') : null;
   // Parameters and credentials may be secret, and the body of a redirect often repeats them.
   const target = location?.replace(/[?#;].*/, '').replace(/\/\/[^/]*@/, '//');
-  return `status ${status}: ${clip(target === undefined ? body : `redirect to ${target}`, SHOWN_LENGTH)}`;
+  return `status ${status}${redirect ? ' after a redirect' : ''}: ${clip(target === undefined ? body : `redirect to ${target}`, SHOWN_LENGTH)}`;
 }
 
 /** The message of an error in the format of GraphQL or JSON-RPC, or null. */
-export function protocolError(body: Json): string | null {
+export function protocolError(body: Json, mayBeGraphql = true): string | null {
   const fields = objectIn(body);
   const { errors, error, jsonrpc } = fields;
   const isGraphql =
-    Array.isArray(errors) && Object.keys(fields).every((name) => GRAPHQL_FIELDS.includes(name));
+    mayBeGraphql &&
+    Array.isArray(errors) &&
+    Object.keys(fields).every((name) => GRAPHQL_FIELDS.includes(name));
   if (!isGraphql && jsonrpc === undefined) return null;
   const { message } = objectIn(isGraphql ? errors[0] : error);
   return typeof message === 'string' ? message : null;

@@ -24,10 +24,18 @@ export interface HttpResponse {
   readonly url: string;
   readonly status: number;
   readonly ok: boolean;
-  readonly headers: Headers;
+  readonly headers: Pick<Headers, 'get' | 'has' | 'getSetCookie'> & Iterable<[string, string]>;
   readonly text: string;
   /** Why `text` is only the start of the body. */
   readonly cut: 'broken' | 'too-large' | null;
+  /** Present if redirects were followed. */
+  readonly redirect?: {
+    /** Whether a server that redirected may also have performed the request. */
+    readonly mayHaveHappened: boolean;
+    /** Whether the response is that of another resource than the requested one. */
+    readonly isElsewhere: boolean;
+    readonly hasOtherPath: boolean;
+  };
 }
 
 /** Rejects if there is no status. */
@@ -52,15 +60,21 @@ export async function send(
   const abort = (): void => void request.destroy(new Error(messageOf(signal.reason)));
   signal.addEventListener('abort', abort);
   try {
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      request.on('response', resolve).on('error', reject);
-      request.on('close', () => reject(new Error('the connection closed without a response')));
-      request.end(typeof body === 'string' ? Buffer.from(body) : body);
-    });
+    const [response, received] = await new Promise<[IncomingMessage, Promise<Buffer | null>]>(
+      (resolve, reject) => {
+        const onClose = (): void => reject(new Error('the connection closed without a response'));
+        request.on('error', reject).on('close', onClose);
+        request.on('response', (head) => {
+          request.off('close', onClose);
+          resolve([head, receive(head, bytesMax)]);
+        });
+        request.end(typeof body === 'string' ? Buffer.from(body) : body);
+      },
+    );
     const { statusCode: status = 0 } = response;
-    const { text, cut } = await readBody(response, bytesMax);
+    const { text, cut } = await decodeBody(response, await received, bytesMax);
     const ok = status >= 200 && status < 300;
-    return { url, status, ok, headers: headersOf(response), text, cut };
+    return { url, status, ok, headers: new ResponseHeaders(response), text, cut };
   } finally {
     signal.removeEventListener('abort', abort);
   }
@@ -87,36 +101,65 @@ export function wholeText({ text, cut }: HttpResponse): string {
   throw new Error(`the response ${cut === 'broken' ? 'was cut off' : TOO_LARGE}`);
 }
 
-function headersOf({ headersDistinct }: IncomingMessage): Headers {
-  return new Headers(
-    Object.entries(headersDistinct).flatMap(([name, values = []]) =>
-      values.map((value): [string, string] => [name, value]),
-    ),
-  );
+/** A real `Headers` object would cost a large part of a request's time. */
+class ResponseHeaders {
+  readonly #response: IncomingMessage;
+
+  constructor(response: IncomingMessage) {
+    this.#response = response;
+  }
+
+  get(name: string): string | null {
+    return this.#response.headersDistinct[name.toLowerCase()]?.join(', ') ?? null;
+  }
+
+  has(name: string): boolean {
+    return Object.hasOwn(this.#response.headers, name.toLowerCase());
+  }
+
+  getSetCookie(): string[] {
+    return this.#response.headers['set-cookie'] ?? [];
+  }
+
+  *[Symbol.iterator](): Iterator<[string, string]> {
+    for (const name of Object.keys(this.#response.headers).sort())
+      yield [name, this.get(name) ?? ''];
+  }
 }
 
-async function readBody(
-  response: IncomingMessage,
-  bytesMax: number,
-): Promise<Pick<HttpResponse, 'text' | 'cut'>> {
-  const chunks: Buffer[] = [];
-  const decode = (bytes: Buffer = Buffer.concat(chunks)): string =>
-    bytes.toString().replace(/^\uFEFF/, '');
-  try {
+/** Stops after more than `bytesMax`. Resolves to null if the connection breaks first. */
+function receive(response: IncomingMessage, bytesMax: number): Promise<Buffer | null> {
+  return new Promise((resolve) => {
+    const chunks: Buffer[] = [];
     let bytes = 0;
-    for await (const chunk of response as AsyncIterable<Buffer>) {
+    const onEnd = (): void => resolve(Buffer.concat(chunks));
+    const onBreak = (): void => resolve(null);
+    response.on('end', onEnd).on('error', onBreak).on('close', onBreak);
+    response.on('data', (chunk: Buffer) => {
       chunks.push(chunk);
       bytes += chunk.length;
-      if (bytes > bytesMax) return { text: decode(), cut: 'too-large' };
-    }
-    const encoding = response.headers['content-encoding'] ?? '';
-    if (bytes === 0 || !/^(gzip|deflate|br)$/.test(encoding)) return { text: decode(), cut: null };
-    const { brotliDecompressSync, unzipSync } = await import('node:zlib');
-    const unpack = encoding === 'br' ? brotliDecompressSync : unzipSync;
-    return {
-      text: decode(unpack(Buffer.concat(chunks), { maxOutputLength: bytesMax })),
-      cut: null,
-    };
+      if (bytes <= bytesMax) return;
+      onEnd();
+      response.destroy();
+    });
+  });
+}
+
+async function decodeBody(
+  { headers }: IncomingMessage,
+  body: Buffer | null,
+  bytesMax: number,
+): Promise<Pick<HttpResponse, 'text' | 'cut'>> {
+  const decode = (bytes: Buffer): string => bytes.toString().replace(/^\uFEFF/, '');
+  if (body === null) return { text: '', cut: 'broken' };
+  if (body.length > bytesMax) return { text: decode(body), cut: 'too-large' };
+  const encoding = headers['content-encoding'] ?? '';
+  if (body.length === 0 || !/^(gzip|deflate|br)$/.test(encoding))
+    return { text: decode(body), cut: null };
+  const { brotliDecompressSync, unzipSync } = await import('node:zlib');
+  const unpack = encoding === 'br' ? brotliDecompressSync : unzipSync;
+  try {
+    return { text: decode(unpack(body, { maxOutputLength: bytesMax })), cut: null };
   } catch (error) {
     const isLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
     return { text: '', cut: isLarge ? 'too-large' : 'broken' };

@@ -2,7 +2,7 @@
 // observation, login or setup.
 
 import { basename } from 'node:path';
-import { createRealClock, within } from '../../base/clock.ts';
+import { createRealClock } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { InputError, messageOf } from '../../base/errors.ts';
 import type { Json } from '../../base/json.ts';
@@ -10,8 +10,11 @@ import type { RequestAttempt } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import { Cookies } from '../http/cookies.ts';
 import { outlineOf } from '../http/responses.ts';
+import { findMissing, MISSING_VALUE_HINT, missingText } from '../missing-value.ts';
+import { rootOf } from '../template.ts';
 import { chooseNode } from './instances.ts';
 import type { Identity, Step, StepInput, StepResult } from './step.ts';
+import { withinLimit } from './time-limit.ts';
 
 /** A client's login, as flows use it. */
 export interface Logins {
@@ -101,7 +104,7 @@ export class Flow {
   ): Promise<StepResult> {
     const { links, inspect, scope } = this.#parts;
     const session = step.usesSession ? this.#parts.session : null;
-    let isSent = false;
+    let isLoggedIn = false;
     const work = async (signal: AbortSignal, mayRenew: boolean): Promise<StepResult> => {
       const identity = (await session?.identity(node, inspect)) ?? {
         cookies: this.cookies,
@@ -109,7 +112,19 @@ export class Flow {
         captures: {},
       };
       signal.throwIfAborted();
-      isSent = true;
+      isLoggedIn = true;
+      const values = { ...scope, ...identity.captures, ...this.captures, ...overrides.scope };
+      const missing = findMissing(step.placeholders, values);
+      if (missing !== undefined) {
+        // A response may lack a field only during a fault. The other values never change.
+        const code = Object.hasOwn(scope, rootOf(missing.name)) ? 'no-value' : 'no-capture';
+        return {
+          kind: 'unsent',
+          code,
+          text: missingText(missing, values),
+          hint: MISSING_VALUE_HINT,
+        };
+      }
       const result = await step.perform({
         links: links.nodes.includes(node) ? links : await inspect(signal),
         node,
@@ -117,7 +132,7 @@ export class Flow {
         identity,
         signal,
         mapPath: overrides.mapPath,
-        scope: { ...scope, ...identity.captures, ...this.captures, ...overrides.scope },
+        scope: values,
       });
       const expiry = session?.expiry(identity, step, result) ?? null;
       if (expiry === 'renew' && mayRenew) return await work(signal, false);
@@ -132,22 +147,11 @@ export class Flow {
         text: `${result.text}: the client is not logged in`,
       };
     };
-    const guarded = (signal: AbortSignal): Promise<StepResult> =>
-      work(signal, true).catch((error: unknown) => {
-        signal.throwIfAborted();
-        return resultOfError(error);
-      });
-    const result = await within(this.#clock, limitMs, guarded, this.#parts.signal).catch(
-      (): StepResult => {
-        const limit = formatDuration(Math.max(10, Math.round(limitMs / 10) * 10));
-        return {
-          kind: 'indeterminate',
-          code: 'timeout',
-          text: `${isSent ? 'it' : 'the login'} took longer than ${limit}`,
-        };
-      },
-    );
-    return isSent ? result : { ...result, kind: 'unsent', code: 'client-login' };
+    const result =
+      (await withinLimit(this.#clock, limitMs, this.#parts.signal, (signal) =>
+        work(signal, true).catch(resultOfError),
+      )) ?? timedOut(isLoggedIn ? 'it' : 'the login', limitMs);
+    return isLoggedIn ? result : { ...result, kind: 'unsent', code: 'client-login' };
   }
 
   /** A refusal is searched too, because `notIfFailed` looks for its id. */
@@ -192,6 +196,11 @@ export function looksSecret(name: string): boolean {
 /** `POST /login (ordeal.yaml:7:9): status 401`. The history must not depend on the directory. */
 export function stepText({ label, at }: Step, { text }: StepResult): string {
   return `${label} (${basename(at.place)}): ${text}`;
+}
+
+function timedOut(subject: string, limitMs: number): StepResult {
+  const limit = formatDuration(Math.max(10, Math.round(limitMs / 10) * 10));
+  return { kind: 'indeterminate', code: 'timeout', text: `${subject} took longer than ${limit}` };
 }
 
 function textsIn(value: Json): readonly string[] {

@@ -5,10 +5,12 @@ import type { ResponseMatch, StepDefinition } from '../../config/steps/definitio
 import type { NodeId } from '../../node/types.ts';
 import { fillMatch, matches } from '../http/match.ts';
 import { fillHeaders } from '../http/request.ts';
+import { findMissing, MISSING_VALUE_HINT, missingText } from '../missing-value.ts';
 import { asPreparation } from '../preparation.ts';
 import type { Scope } from '../template.ts';
+import { rootOf } from '../template.ts';
 import { Flow, type Logins, stepText } from './flow.ts';
-import type { Identity, Step, StepInput, StepResult } from './step.ts';
+import type { Identity, LocatedPlaceholder, Step, StepInput, StepResult } from './step.ts';
 
 const LOGIN_PAGE = /^[^?]*\/(log|sign)[-_]?in(\.\w+)?\/?([?;]|$)/i;
 /** An unexpected answer that is neither a server error nor a rate limit. */
@@ -19,6 +21,7 @@ export interface ReadSession {
   readonly steps: readonly Step[];
   /** The session's headers that need none of its captures, such as `Host`. */
   readonly loginHeaders: Readonly<Record<string, string>>;
+  readonly placeholders: readonly LocatedPlaceholder[];
   readonly renewOn: readonly ResponseMatch[];
 }
 
@@ -121,8 +124,14 @@ export class Session implements Logins {
   }
 
   async #logIn(home: NodeId, inspect: StepInput['inspect']): Promise<Identity> {
-    const { steps, definition, loginHeaders } = this.#read;
+    const { steps, definition, loginHeaders, placeholders } = this.#read;
     const scope = this.#scope();
+    const isCaptured = (name: string): boolean =>
+      steps.some(({ captures }) => captures.has(rootOf(name)));
+    requireValues(
+      placeholders.filter(({ name }) => !isCaptured(name)),
+      scope,
+    );
     const links = { ...(await inspect(this.limits.signal)), home };
     const flow = new Flow({
       ...this.limits,
@@ -137,6 +146,7 @@ export class Session implements Logins {
       steps.length === 0 ? null : await asPreparation(links, steps, () => flow.run(steps));
     if (result !== null && result.kind !== 'ok') throw new LoginError(result);
     const { cookies, captures } = flow;
+    requireValues(placeholders, { ...scope, ...captures });
     this.#rejected.clear();
     this.loginMs = flow.elapsedMs;
     const identity = {
@@ -147,4 +157,10 @@ export class Session implements Logins {
     this.#current.set(this.#isPerNode ? home : '', identity);
     return identity;
   }
+}
+
+function requireValues(placeholders: readonly LocatedPlaceholder[], scope: Scope): void {
+  const missing = findMissing(placeholders, scope);
+  if (missing !== undefined)
+    throw missing.at.problem(missingText(missing, scope), MISSING_VALUE_HINT);
 }

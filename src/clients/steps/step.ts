@@ -7,6 +7,7 @@ import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { Cookies } from '../http/cookies.ts';
 import type { HttpResponse } from '../http/send.ts';
 import type { JsonPath } from '../json-path.ts';
+import type { FieldPlaceholder } from '../missing-value.ts';
 import type { Scope } from '../template.ts';
 
 export interface Reply {
@@ -73,8 +74,13 @@ export interface StepKind {
   perform(input: StepInput): Promise<StepResult>;
 }
 
+export interface LocatedPlaceholder extends FieldPlaceholder {
+  readonly at: LocatedValue;
+}
+
 export interface Step extends StepKind {
   readonly at: LocatedValue;
+  readonly placeholders: readonly LocatedPlaceholder[];
   /** The instances of its service, or all nodes of a program. */
   readonly nodes: readonly NodeId[] | 'all';
   readonly usesSession: boolean;

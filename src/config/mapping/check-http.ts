@@ -15,7 +15,7 @@ import {
   partsOf,
   requestsIn,
 } from '../../clients/mapping/http-mapping.ts';
-import { isOnePlaceholder, namesIn } from '../../clients/template.ts';
+import { isOnePlaceholder, namesIn, rootOf } from '../../clients/template.ts';
 import { keysOf, problemIn, withDottedPath } from '../../schema/problem.ts';
 import { httpClientSchema } from './http-schema.ts';
 
@@ -111,6 +111,24 @@ export function checkRequests(
   return null;
 }
 
+/** A shared header may use the parts of any operation, or a placeholder of another workload's requests. */
+export function checkSharedHeaders(
+  mapping: HttpMapping,
+  { operations }: Workload,
+): ClientProblem | null {
+  const known = [
+    ...['key', 'value', 'process', 'options'],
+    ...Object.values(operations).flatMap(({ takes }) => partsOf(takes)),
+  ];
+  const elsewhere = namesIn([...requestsIn(mapping).values()] as Json);
+  const field = namesIn(mapping.headers ?? {}).find(
+    (name) => ![...known, ...elsewhere].includes(rootOf(name)),
+  );
+  if (field === undefined) return null;
+  const hint = `valid values: ${[...new Set(known)].map(braced).join(', ')}; write a variable as \${NAME}`;
+  return { field, message: `headers: unknown placeholder {${field}}`, hint };
+}
+
 function checkNames(
   { where, f }: Place,
   { key, takes }: OperationShape,
@@ -127,7 +145,7 @@ function checkNames(
   const compared = failFields(request).flatMap(([, value]) =>
     typeof value === 'string' && isOnePlaceholder(value) ? namesIn(value) : [],
   );
-  const strange = [...used, ...compared].find((name) => !known.includes(name.split('.')[0] ?? ''));
+  const strange = [...used, ...compared].find((name) => !known.includes(rootOf(name)));
   if (strange !== undefined) {
     const message = `${where}: unknown placeholder {${strange}}`;
     return { field: f, message, hint: `valid values: ${known.map(braced).join(', ')}` };
@@ -139,7 +157,7 @@ function checkNames(
     const message = `${where} does not send {${missing}}`;
     return { field: f, message, hint: 'add it to the path, headers or body' };
   }
-  if (takes === null || used.some((name) => ['value', ...parts].includes(name.split('.')[0] ?? '')))
+  if (takes === null || used.some((name) => ['value', ...parts].includes(rootOf(name))))
     return null;
   const hint = `add ${sentenceList(['value', ...parts].map(braced))} to the path or body; the argument is ${takes}`;
   return { field: f, message: `${where} does not send its argument`, hint };

@@ -32,7 +32,11 @@ export function readMatches(at: LocatedValue | null): readonly ResponseMatch[] {
   });
 }
 
-export function readConditions(at: LocatedValue, context: StepContext): Classify {
+export function readConditions(
+  at: LocatedValue,
+  context: StepContext,
+  request: StepDefinition | null,
+): Classify {
   const [ok, fail] = [readMatches(at.field('ok')), readMatches(at.field('fail'))];
   readTemplate(at, [ok, fail], context);
   const both = fail.find((status) => ok.includes(status));
@@ -40,5 +44,6 @@ export function readConditions(at: LocatedValue, context: StepContext): Classify
   if (ok.length === 0 && fail.some((each) => typeof each === 'number' && each < 300)) {
     throw at.problem('fail lists a 2xx status, so ok must list the others', 'add ok: 201');
   }
-  return classifier({ ok, fail, role: context.role, request: at.value as StepDefinition });
+  const { role } = context;
+  return classifier({ ok, fail, role, request, hasResult: role === 'check' });
 }

@@ -1,7 +1,9 @@
 // Validates the placeholders of a step, and records its variables.
 
 import type { Json } from '../../base/json.ts';
-import { namesIn, variablesIn } from '../../clients/template.ts';
+import { METHODS } from '../../clients/mapping/http-mapping.ts';
+import type { LocatedPlaceholder } from '../../clients/steps/step.ts';
+import { namesIn, rootOf, variablesIn } from '../../clients/template.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { checkOptions } from '../rules/fields.ts';
 import type { StepContext } from './context.ts';
@@ -37,6 +39,27 @@ export function knownNamesIn(
   return all.map(rootOf).filter((name) => names.includes(name));
 }
 
-function rootOf(name: string): string {
-  return name.split('.')[0] ?? '';
+/** The placeholders with a dot in these fields of `at`. Only the run can show whether they exist. */
+export function readFieldPlaceholders(
+  at: LocatedValue,
+  keys: readonly string[],
+  names: readonly string[],
+): readonly LocatedPlaceholder[] {
+  return keys.flatMap((key) => {
+    const field = at.field(key);
+    if (field === null) return [];
+    const isCode = key === 'run' || key === 'command';
+    const template = isCode ? [field.value].flat().map(withoutCode) : (field.value as Json);
+    const allowsNull = ![...METHODS, 'headers', 'basicAuth'].includes(key) && !isCode;
+    return namesIn(template)
+      .filter(
+        (name) => name.includes('.') && rootOf(name) !== 'options' && names.includes(rootOf(name)),
+      )
+      .map((name) => ({ name, allowsNull, at: field }));
+  });
+}
+
+/** A command may contain a program with expressions such as `${user.id}` or `{process.pid}`. */
+function withoutCode(word: unknown): string {
+  return typeof word === 'string' ? word.replace(/\$\{|\{(process|client|page|offset)\./g, '') : '';
 }

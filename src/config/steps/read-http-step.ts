@@ -23,7 +23,7 @@ export function readHttpStep(at: LocatedValue, context: StepContext): StepKind {
   const { method, path } = targetOf(step);
   checkPort(at, servicesOf(at, context.targets));
   checkBody(at, context.folder);
-  const classify = readConditions(at, context);
+  const classify = readConditions(at, context, step);
   return {
     // The query may hold a token.
     label: `${method} ${path.split('?')[0]}`,

@@ -17,7 +17,7 @@ import { nodesOf, servicesOf } from './services.ts';
 export function readFunctionStep(at: LocatedValue, context: StepContext): StepKind {
   const step = (at.isMap ? at.value : { run: at.value }) as StepDefinition;
   checkPort(at, servicesOf(at, context.targets));
-  const perform = functionStep(step, context.role, readConditions(at, context));
+  const perform = functionStep(step, context.role, readConditions(at, context, null));
   return { label: 'a function', uses: context.names, isUserCode: true, perform };
 }
 

@@ -6,7 +6,7 @@ import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { SessionDefinition } from '../rules/definition.ts';
 import { readMatches } from './conditions.ts';
 import type { StepContext, SystemContext } from './context.ts';
-import { readTemplate } from './placeholders.ts';
+import { readFieldPlaceholders, readTemplate } from './placeholders.ts';
 import { capturedBy, readSteps } from './read-step.ts';
 
 /** Throws an `InputError` with the position. */
@@ -23,5 +23,12 @@ export function readSession(at: LocatedValue, system: SystemContext): ReadSessio
     ([, field]) => !usesIn(field).some((name) => capturedBy(steps).includes(name)),
   );
   const loginHeaders = Object.fromEntries(early.map(([name, field]) => [name, field.text()]));
-  return { definition, steps, loginHeaders, renewOn: readMatches(at.field('renewOn')) };
+  const placeholders = readFieldPlaceholders(at, ['headers', 'basicAuth', 'renewOn'], names);
+  return {
+    definition,
+    steps,
+    placeholders,
+    loginHeaders,
+    renewOn: readMatches(at.field('renewOn')),
+  };
 }

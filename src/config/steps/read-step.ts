@@ -8,6 +8,7 @@ import { checkName, durationOf, theOneOf } from '../rules/fields.ts';
 import { readStubStep } from '../stubs/read-stub-step.ts';
 import type { StepContext } from './context.ts';
 import type { StepDefinition } from './definition.ts';
+import { readFieldPlaceholders } from './placeholders.ts';
 import { BODY_FIELDS, readHttpStep } from './read-http-step.ts';
 import { readFunctionStep, readScriptStep } from './read-run-step.ts';
 import { readSelector } from './read-selector.ts';
@@ -100,6 +101,7 @@ function readStep(at: LocatedValue, context: StepContext): Step {
   return {
     ...step,
     at,
+    placeholders: readFieldPlaceholders(at, [kind, ...reader.fields], names),
     nodes: nodesOf(servicesOf(at, context.targets)),
     usesSession: mayUseSession && needsLogin,
     captures: readCaptures(at),

@@ -125,7 +125,7 @@ const cases: Readonly<Record<string, Case>> = {
     operation: { f: 'add', key: 'k1', value: 3 },
     sent: 'POST /counters/k1 3',
     answer: [503, 'no leader'],
-    outcome: { type: 'info', error: { text: 'it answered with status 503: "no leader"' } },
+    outcome: { type: 'info', error: { text: expect.stringMatching(/^status 503: .*no leader/) } },
   },
   'an error with which it did nothing': {
     workload: 'counter',
@@ -133,7 +133,10 @@ const cases: Readonly<Record<string, Case>> = {
     operation: { f: 'add', key: 'k1', value: 3 },
     sent: 'POST /counters/k1 add 3',
     answer: [400, 'not now'],
-    outcome: { type: 'fail', error: { code: 'http-400', text: '"not now"' } },
+    outcome: {
+      type: 'fail',
+      error: { code: 'http-400', text: expect.stringContaining('not now') },
+    },
   },
 };
 
@@ -153,17 +156,44 @@ it.each(Object.entries(cases))('%s', async (_, each) => {
 });
 
 it.each([
-  [{ '$.ok': false }, 409, 'fail'],
-  [{ '$.ok': false }, 504, 'fail'],
-  [{ status: 409, '$.ok': false }, 504, 'info'],
-  [{ '$.error': 'expected {amount}' }, 200, 'fail'],
-])('fail: %j with status %d is %s', async (fail, status, type) => {
-  await using server = await serve(() => [status, { ok: false, error: 'expected {amount}' }]);
-  const client = httpClient({ register: { ...register, write: { ...register.write, fail } } });
-  expect(client.check?.(bundled.workloads.get('register') as Workload)).toBe(null);
-  const clients = clientsOf(client, { workload: 'register', address: server.address });
-  const completion = await (await clients.open()).invoke({ f: 'write', key: 'k1', value: 1 });
-  expect(completion.type).toBe(type);
+  ['register', 'write', { put: '/', absent: 404 }, 404, 'fail'],
+  ['register', 'write', { put: '/', absent: 500 }, 500, 'info'],
+  ['register', 'cas', { post: '/', absent: 404 }, 404, 'fail'],
+  ['lock', 'release', { delete: '/', absent: 404 }, 404, 'fail'],
+  ['kafka', 'send', { post: '/', absent: 404 }, 404, 'fail'],
+  ['kafka', 'send', { post: '/', value: '$.offset', absent: 'missing' }, 200, 'info'],
+  ['queue', 'dequeue', { post: '/', absent: 404 }, 404, 'ok'],
+])('absent acknowledges no write: %s.%s %j', async (workload, f, request, status, type) => {
+  await using server = await serve(() => [status, {}]);
+  const maker = httpClient({ [workload]: { [f]: request } });
+  const client = await clientsOf(maker, { workload, address: server.address }).open();
+  expect((await client.invoke({ f, key: 'k1', value: 1 })).type).toBe(type);
+});
+
+it.each([
+  ['key not found', 'ok'],
+  ['getaddrinfo ENOTFOUND db', 'fail'],
+  ['timeout', 'fail'],
+])('a read with the GraphQL error "%s" is %s', async (message, type) => {
+  await using server = await serve(() => [200, { data: null, errors: [{ message }] }]);
+  const read = { post: '/graphql', value: '$.data.value', absent: 'missing' };
+  const clients = clientsOf(httpClient({ register: { read } }), {
+    workload: 'register',
+    address: server.address,
+  });
+  expect((await (await clients.open()).invoke({ f: 'read', key: 'k1' })).type).toBe(type);
+});
+
+it('sends no request with a placeholder that has no value', async () => {
+  const paths = [];
+  await using server = await serve((path) => [200, paths.push(path)]);
+  const maker = httpClient({ register: { ...register, write: { put: '/{key}/{value.id}' } } });
+  const clients = clientsOf(maker, { workload: 'register', address: server.address });
+  await (await clients.open()).invoke({ f: 'write', key: 'k1', value: 1 });
+  expect(clients.why).toEqual([
+    'client: the placeholder {value.id} has no value: value is a number',
+  ]);
+  expect(paths).toEqual([]);
 });
 
 it('ends the run where a path leads nowhere', async () => {
@@ -172,7 +202,7 @@ it('ends the run where a path leads nowhere', async () => {
     ...{ workload: 'register', address: server.address },
   });
   await (await clients.open()).invoke({ f: 'read', key: 'k1' });
-  expect(clients.why).toEqual(['"$.value" matches nothing in the response: {"val":5}']);
+  expect(clients.why).toEqual(['client: "$.value" matches nothing in the response: {"val":5}']);
 });
 
 describe('a mapping that does not fit is refused before there is a run', () => {
@@ -205,6 +235,7 @@ describe('a mapping that does not fit is refused before there is a run', () => {
     [{ definite: 4000, register: { read, write } }, 'definite: expected at most 599'],
     [{ register: { read, write: { ...write, fail: { status: 'no' } } } }, 'expected a status'],
     [{ register: { read, write: { ...write, fail: { '$.a': '{ky}' } } } }, 'placeholder {ky}'],
+    [{ headers: { auth: '{TOKEN}' }, register }, 'headers: unknown placeholder {TOKEN}'],
     [undefined, 'expected an object'],
   ];
 

@@ -1,0 +1,95 @@
+// Takes the result of a mapped operation from its classified response.
+
+import type { OperationShape } from '../../../workloads/workload.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import { clip } from '../../base/text.ts';
+import { info, type Outcome } from '../../system/outcome.ts';
+import { ClientDefinitionError } from '../client-maker.ts';
+import { answerReaderFor, protocolError, SHOWN_LENGTH } from '../http/responses.ts';
+import { parsePath, valueAt } from '../json-path.ts';
+import { redacted } from '../own-links.ts';
+import type { StepResult } from '../steps/step.ts';
+import { fill, fillText, type Scope } from '../template.ts';
+import type { HttpRequest } from './http-mapping.ts';
+import type { MappedOperation } from './operation.ts';
+
+/** How a GraphQL or JSON-RPC error usually reports an absent key. */
+const NOT_FOUND =
+  /(?<!(method|leader|host|node|server|shard) |\bE)not.?found|does not exist|no such key/i;
+
+/** The reader returns undefined if the operation or the response has no result. */
+export function resultReader({
+  links,
+  request,
+  shape,
+}: MappedOperation): (result: StepResult, scope: Scope) => Json | Outcome<never> | undefined {
+  const { value = '$', parse = false } = request;
+  const absent = [request.absent].flat();
+  const mayBeMissing = absent.includes('missing');
+  const empty = emptyResult(request, shape);
+  const read = answerReaderFor(links.workload.name);
+  return ({ kind, code, reply }, scope) => {
+    if (shape.gives === null || reply?.http === undefined) return undefined;
+    const { http, body, text } = reply;
+    const shown = (): string => clip(redacted(links, text), SHOWN_LENGTH);
+    const taken = kind === 'ok' && code !== 'absent' ? take(value, body, scope) : undefined;
+    const found = taken !== undefined && parse ? parsed(taken, read) : taken;
+    if (http.redirect?.isElsewhere && (found === undefined || shape.fits?.(found) === false)) {
+      // If only the reads that found a value were checked, a lost write would go unnoticed.
+      if ((kind === 'ok' && mayBeMissing) || absent.includes(http.status)) {
+        links.run.misspoke(
+          'a read was redirected to another resource, so it is unclear whether its key was absent',
+        );
+      }
+      return info('redirected', `status ${http.status} after a redirect: ${shown()}`);
+    }
+    if (found !== undefined) return found;
+    if (code === 'absent') return empty;
+    if (kind !== 'ok') {
+      const isNotFound = http.ok && NOT_FOUND.test(protocolError(body) ?? '');
+      return isNotFound && (mayBeMissing || take(value, body, scope) === null) ? empty : undefined;
+    }
+    const message = `${JSON.stringify(value)} matches nothing in the response: ${shown()}`;
+    if (mayBeMissing) return empty === undefined ? info('client-error', message) : empty;
+    throw new ClientDefinitionError({
+      field: typeof value === 'string' ? value.replace(/^\W+|\W+$/g, '') : 'value',
+      message,
+      hint: 'correct the path, or set absent: missing if this response means that the key is absent',
+    });
+  };
+}
+
+/** The result if nothing was found; undefined for a write, which "not found" does not acknowledge. */
+export function emptyResult(
+  request: HttpRequest,
+  { gives, takes, fits, idempotent, refused }: OperationShape,
+): Json | undefined {
+  // Deleting an absent key succeeds, unless the workload expects a refusal, as for a lock.
+  if (gives === null)
+    return request.delete !== undefined && refused === undefined ? null : undefined;
+  if (fits?.(null) ?? true) return null;
+  if (!idempotent && takes !== null && request.get === undefined) return undefined;
+  const candidates: readonly Json[] = [[], 0, {}];
+  return candidates.find((each) => fits?.(each)) ?? null;
+}
+
+/** Replaces the JSON paths in a template with their values. */
+function take(template: Json, answer: Json, scope: Scope): Json | undefined {
+  if (typeof template === 'string') {
+    const path = parsePath(fillText(template, scope));
+    return path === null ? fill(template, scope) : valueAt(answer, path);
+  }
+  if (typeof template !== 'object' || template === null) return template;
+  const taken = Object.entries(template).map(
+    ([name, each]) => [name, take(each, answer, scope)] as const,
+  );
+  if (taken.some(([, value]) => value === undefined)) return undefined;
+  if (Array.isArray(template)) return taken.map(([, value]) => value as Json);
+  return Object.fromEntries(taken) as JsonObject;
+}
+
+/** Parses a string, or each string of a list. */
+function parsed(found: Json, read: (text: string) => Json): Json {
+  if (Array.isArray(found)) return found.map((each) => parsed(each, read));
+  return typeof found === 'string' ? read(found) : found;
+}
