@@ -112,7 +112,7 @@ async function measureOrdeal(setup: Setup, seconds: number): Promise<Usage> {
   const results = JSON.parse(readFileSync(join(run.directory, 'results.json'), 'utf8'));
   return {
     seconds: [...used.values()].reduce((sum, each) => sum + each),
-    operations: results.operations.ok,
+    operations: results.operations.invoked,
   };
 }
 

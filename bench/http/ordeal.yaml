@@ -7,6 +7,7 @@ systems:
         register:
           read: { get: "/kv/{key}", value: $.value }
           write: { put: "/kv/{key}", body: { value: "{value}" } }
+          cas: { put: "/kv/{key}", body: { from: "{from}", value: "{to}" }, fail: 409 }
   action:
     node: { program: ./server.mjs, count: 1, ports: [8080] }
     actions:

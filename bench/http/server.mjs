@@ -5,10 +5,14 @@ import { createServer } from 'node:http';
 const registers = new Map();
 let orders = 0;
 
-function answer({ method, url }, body) {
+function answer({ method, url }, body, response) {
   if (url === '/orders') return method === 'POST' ? ++orders : orders;
-  if (method === 'PUT') registers.set(url, JSON.parse(body).value);
-  return registers.get(url) ?? null;
+  const current = registers.get(url) ?? null;
+  if (method === 'GET') return current;
+  const { from = current, value } = JSON.parse(body);
+  if (from === current) registers.set(url, value);
+  else response.statusCode = 409;
+  return current;
 }
 
 createServer((request, response) => {
@@ -18,6 +22,6 @@ createServer((request, response) => {
   });
   request.on('end', () => {
     response.setHeader('content-type', 'application/json');
-    response.end(JSON.stringify({ value: answer(request, body) }));
+    response.end(JSON.stringify({ value: answer(request, body, response) }));
   });
 }).listen(8080);

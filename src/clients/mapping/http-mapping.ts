@@ -1,5 +1,4 @@
-// How the operations of workloads are asked over HTTP, as data: `http:` in `ordeal.yaml`, and what
-// `httpClient` is given.
+// An HTTP mapping as users write it: `http:` in `ordeal.yaml`, or the argument of `httpClient`.
 
 import type { WorkloadClients } from '../../../workloads/client-types.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
@@ -49,7 +48,7 @@ export interface HttpRequest {
   readonly absent?: number | 'missing' | readonly (number | 'missing')[];
   /**
    * Status codes or response contents that mean "rejected": `{ $.succeeded: false }`. Contents match
-   * with any status, unless the condition has a `status`.
+   * with a status below 500, unless the condition has a `status`.
    */
   readonly fail?: number | JsonObject | readonly (number | JsonObject)[];
 }
