@@ -64,13 +64,14 @@ function missingPackages(
   ];
 }
 
-/** Seen from a file. */
+/** Whether the file at `path` can load the package, with `require` or `import`. */
 function isInstalled(name: string, path: string): boolean {
   try {
     createRequire(path).resolve(name);
     return true;
-  } catch {
-    return false;
+  } catch (error) {
+    // The package was found, but exports only subpaths, or only for `import`.
+    return (error as NodeJS.ErrnoException).code === 'ERR_PACKAGE_PATH_NOT_EXPORTED';
   }
 }
 
