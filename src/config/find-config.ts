@@ -93,8 +93,7 @@ export function systemNameOf(folder: string): string {
   return name.replace(/^-+|-+$/g, '') || 'stack';
 }
 
-/** A JavaScript config may be a bundle with its dependencies. */
+/** A config that is code may contain generated data, or be bundled with its dependencies. */
 export function configLimit(path: string): Limit {
-  if (/\.[cm]?ts$/.test(path)) return LIMITS.typeScriptConfig;
-  return /\.[cm]?js$/.test(path) ? LIMITS.program : LIMITS.config;
+  return /\.[cm]?[jt]s$/.test(path) ? LIMITS.program : LIMITS.config;
 }

@@ -46,7 +46,7 @@ it('refuses a blob that expands to 1 GiB', () => {
 
 it.each([
   [400_000, '4 MiB'],
-  [200_000, '250,000 YAML tokens'],
+  [200_000, '1,000,000 YAML tokens'],
 ])('refuses a config of %i lines', (lines, limit) => {
   file('huge.yaml', `systems: {}\nx-list:\n${'  - {a: 1, b: two}\n'.repeat(lines)}`);
   return expectAnswer(`${LIST} huge.yaml`, `huge.yaml: exceeds the limit of ${limit}`);
@@ -59,7 +59,7 @@ nightlyTest('refuses JSON that would overflow the heap', () =>
   expectAnswer(`merge ${file('a.json', `[${'{},'.repeat(1e7)}{}]`)}`, 'Node.js heap limit'),
 );
 
-nightlyTest('reads a Compose file just under the limit', () => {
+nightlyTest('reads a Compose file with 60,000 variables', () => {
   const variables = numbered(60_000, (index) => `      K${index}: v\n`);
   file('large.yaml', `services:\n  a:\n    image: a\n    environment:\n${variables}`);
   return expectAnswer(`${LIST} large.yaml`, 'services of large.yaml', {

@@ -95,7 +95,7 @@ describe('a file', () => {
 
   it.each<[string, Limit, (path: string, folder: string) => unknown]>([
     ['ordeal.yaml', LIMITS.config, (path) => loadConfig(path)],
-    ['ordeal.config.ts', LIMITS.typeScriptConfig, (path) => loadConfig(path)],
+    ['ordeal.config.ts', LIMITS.program, (path) => loadConfig(path)],
     ['ordeal.config.mjs', LIMITS.program, (path) => loadConfig(path)],
     ['.env', LIMITS.settings, (_, folder) => new ConfigVariables(folder).valueOf('A')],
     ['Dockerfile', LIMITS.settings, exposedBy],
@@ -151,7 +151,6 @@ describe('YAML', () => {
     `- &a0 ${first}\n${numbered(levels, (n) => `- &a${n + 1} [*a${n}, *a${n}]\n`)}`;
 
   it.each<[string, string, Limit]>([
-    ['tokens', `[${'1,'.repeat(125_000)}]`, LIMITS.configTokens],
     ['nested lists', '['.repeat(100_000), LIMITS.yamlDepth],
     ['nested blocks', '- '.repeat(100_000), LIMITS.yamlDepth],
     ['nested keys', '{'.repeat(100) + '}'.repeat(100), LIMITS.yamlKeyDepth],
@@ -178,6 +177,11 @@ describe('YAML', () => {
     '',
   ])("has the library's value for %j", (text) => {
     expect(new LocatedFile('a.yaml', text).value()).toEqual(parse(text, { merge: true }));
+  });
+
+  it('with too many tokens is refused', () => {
+    const limit = { ...LIMITS.configTokens, max: 1_000 };
+    expect(() => new LocatedFile('a.yaml', `[${'1,'.repeat(500)}]`, limit)).toThrow(over(limit));
   });
 
   it('with a second document is refused', () => {

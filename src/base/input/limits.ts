@@ -33,14 +33,9 @@ export const LIMITS = {
   },
   configTokens: {
     subject: 'a YAML config or Compose file',
-    max: 250_000,
+    max: 1_000_000,
     unit: 'YAML tokens',
     remedy: 'move large data into separate files, and repeat less with aliases',
-  },
-  typeScriptConfig: {
-    subject: 'a TypeScript config',
-    max: MIB,
-    remedy: 'read large data from a JSON file',
   },
   settings: {
     subject: 'a settings file',

@@ -9,6 +9,9 @@ const CONDITIONS: ReadonlyMap<string, RestartPolicy['when'] | null> = new Map([
   ['', null],
   ['no', null],
   ['none', null],
+  // YAML 1.1 tools rewrite an unquoted `no` as `false`.
+  ['false', null],
+  ['never', null],
   ['always', 'always'],
   ['any', 'always'],
   ['unless-stopped', 'always'],

@@ -9,6 +9,8 @@ const read = (services) => implementationOf({ app: {}, ...services }, ['app']);
 it.each([
   [{}, undefined],
   [{ restart: 'no' }, undefined],
+  [{ restart: false }, undefined],
+  [{ restart: 'never' }, undefined],
   [{ restart: 'always' }, { when: 'always' }],
   [{ restart: 'unless-stopped' }, { when: 'always' }],
   [{ restart: 'on-failure:0' }, { when: 'on-failure' }],
