@@ -183,14 +183,17 @@ describe('coverage', () => {
   });
 });
 
-describe('stored-7bfbb3a', () => {
+describe.each([
+  ['stored-7bfbb3a', '0.2.0', 8],
+  ['stored-607d7da', '0.3.0', 7],
+])('%s', (name, version, runCount) => {
   it('lists, checks, explains, reports and serves every run', async () => {
-    const { ordeal, folder, printed, runs, out, serving } = unpack('stored-7bfbb3a');
+    const { ordeal, folder, printed, runs, out, serving } = unpack(name);
     const listed = (await ordeal('runs', '--json')).json.runs;
     expect(
       listed.map((run) => ({ ...run, directory: relative(folder, run.directory) })),
     ).toMatchObject(printed('runs').runs);
-    expect(runs).toHaveLength(8);
+    expect(runs).toHaveLength(runCount);
     const config = ['--config', join(folder, 'ordeal.yaml')];
     for (const { directory, test, results } of runs) {
       const { verdict, operations } = results;
@@ -200,14 +203,14 @@ describe('stored-7bfbb3a', () => {
       }
       expect((await ordeal('report', directory)).exitCode).toBe(0);
       const page = await serving((get) => get(`/runs/${relative(out, directory)}/`));
-      expect(page.text).toContain('<dt>Ordeal</dt><dd>0.2.0');
+      expect(page.text).toContain(`<dt>Ordeal</dt><dd>${version}`);
     }
     const { json } = await ordeal('coverage', '--json');
     expect(json.systems.map(({ system }) => system)).toEqual(['raft-kv', 'till']);
   });
 
   it('replays the bundled system byte for byte', async () => {
-    const { ordeal, runs } = unpack('stored-7bfbb3a');
+    const { ordeal, runs } = unpack(name);
     const bundled = runs.filter(({ test }) => test.spec.system === 'raft-kv');
     expect(bundled).toHaveLength(6);
     for (const { directory } of bundled) {
@@ -217,7 +220,7 @@ describe('stored-7bfbb3a', () => {
   });
 
   it('merges its blobs and resumes its campaign', async () => {
-    const { ordeal, folder, printed } = unpack('stored-7bfbb3a');
+    const { ordeal, folder, printed } = unpack(name);
     const blobs = [join(folder, 'blob-1.json'), join(folder, 'blob-2.json')];
     const merged = printed('merge');
     expect((await ordeal('merge', ...blobs, '--json')).json).toMatchObject({
@@ -225,7 +228,36 @@ describe('stored-7bfbb3a', () => {
       cells: cellsOf(merged),
     });
     const { json } = await ordeal('campaign', join(folder, 'small.yaml'), '--resume', '--json');
-    const cells = cellsOf(printed('campaign')).map((cell) => ({ ...cell, keptFrom: '0.2.0' }));
+    const cells = cellsOf(printed('campaign')).map((cell) => ({ ...cell, keptFrom: version }));
     expect(json).toMatchObject({ exitCode: 0, cells });
+  });
+});
+
+describe('the sweeps of stored-607d7da', () => {
+  it('checks and reports the runs of the finished sweep', async () => {
+    const { ordeal, folder, printed } = unpack('stored-607d7da');
+    const { directory, results } = printed('sweep-finished');
+    expect(results.runs).toHaveLength(3);
+    for (const run of results.runs) {
+      const path = join(folder, directory, run.directory);
+      const { json } = await ordeal(
+        'check',
+        path,
+        '--config',
+        join(folder, 'ordeal.yaml'),
+        '--json',
+      );
+      expect(json.verdict).toBe(readJson(path, 'results.json').verdict);
+      expect((await ordeal('report', path)).exitCode).toBe(0);
+    }
+  });
+
+  it('completes the unfinished sweep', async () => {
+    const { ordeal, folder, printed } = unpack('stored-607d7da');
+    const { json } = await ordeal(
+      ...['sweep', 'till', '--config', join(folder, 'ordeal.yaml'), '--jobs', '1', '--json'],
+      ...['--resume', join(folder, printed('sweep-unfinished').directory), '--time-limit', '5m'],
+    );
+    expect(json).toMatchObject({ exitCode: 0, results: { counts: { passed: 14, pending: 0 } } });
   });
 });

@@ -20,6 +20,7 @@ const RELEASES = {
     'WorkloadClients.json-kv',
   ],
   '7bfbb3a': [],
+  '607d7da': [],
 };
 
 function breaksIn({ checker, exportsOf }, released, current) {
