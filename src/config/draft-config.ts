@@ -7,6 +7,7 @@ import { InputError } from '../base/errors.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readHead, readText } from '../base/input/read-file.ts';
 import { chooseServices } from './compose/choose-services.ts';
+import { explainChoice } from './compose/explain-choice.ts';
 import { findCluster } from './compose/find-cluster.ts';
 import { openProject } from './compose/open-project.ts';
 import { exposedBy } from './compose/ports.ts';
@@ -19,6 +20,8 @@ export interface ConfigDraft {
   readonly system: string;
   /** What was seen, in a few words. */
   readonly seen: string;
+  /** For a Compose file: the choice for each service, with its reason. */
+  readonly choices?: readonly string[];
   /** Whether there is a client in it; else only recovery is judged. */
   readonly hasClient: boolean;
 }
@@ -101,6 +104,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
     system: name,
     hasClient: client !== null,
     seen: `${compose} with ${nodes.join(', ')}`,
+    choices: explainChoice(project, nodes, clientServices),
     text: `${SCHEMA}systems:\n  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}${advice}`,
   };
 }

@@ -1,4 +1,4 @@
-// What `ordeal init` does: looks around, and writes a config file.
+// `ordeal init`: writes a config file for the current directory, and explains its choices.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -38,7 +38,7 @@ export async function run(
       hint: 'run init in the directory of your Compose file, Dockerfile or program; for a demo, try ordeal run raft-kv',
     });
   }
-  const { name, text, system, seen, hasClient } = draft;
+  const { name, text, system, seen, hasClient, choices } = draft;
   if (present !== undefined && present !== name) {
     const hint = `move or delete ${present} first: a directory can have only one config file`;
     throw new UsageError({ message: `cannot write ${name}: ${present} already exists`, hint });
@@ -56,9 +56,15 @@ export async function run(
   output.result([
     [`Found ${seen}; wrote ${name}.`],
     [],
+    ...(choices === undefined ? [] : choiceLines(choices, name)),
     ...steps.map((step, place) => [place === 0 ? span('heading', 'Next') : '    ', '  ', ...step]),
   ]);
   return exitCodes.valid;
+}
+
+function choiceLines(choices: readonly string[], file: string): readonly Line[] {
+  const remedy = `To change this, edit nodes (faults) and clientServices (requests) in ${file}.`;
+  return [...choices.map((choice) => [`  ${choice}`]), [], [remedy], []];
 }
 
 async function askPort(program: string): Promise<number> {

@@ -1,16 +1,16 @@
 // What `ordeal init` proposes for a Compose project: the services that get faults, and those that
 // get the clients' requests. The choice is written into the config, where the user can correct it.
 
-import { isNamedLikeJob, longRunning } from './jobs.ts';
+import { whyNotNode } from './jobs.ts';
 import {
   clientOfService,
   databaseOf,
   imageNameOf,
   isSentinel,
-  programOf,
   runsPatroni,
   wordsOf,
 } from './known-images.ts';
+import { isProxy, isStore, isTool } from './service-kinds.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 export interface ServiceChoice {
@@ -24,16 +24,9 @@ export interface ServiceChoice {
   readonly hasApplication: boolean;
 }
 
-/** These patterns match the last part of an image's name. */
-const TOOL =
-  /adminer|pgadmin|php.*admin|kafka-connect|schema-registry|pgweb|mongo-express|commander|insight|[-_]ui$|kafdrop|akhq|console|control-center|kibana|grafana|prometheus|alertmanager|exporter|cadvisor|jaeger|zipkin|all-in-one|otel|opentelemetry|loki|promtail|logstash|beat$|fluent|mailhog|mailpit|maildev|portainer|watchtower|certbot|busybox/;
-const PROXY = /^(nginx|httpd|caddy|traefik|haproxy|envoy)/;
-const STORE =
-  /redis|valkey|keydb|dragonfly|memcached|postgres|postgis|pgvector|timescale|mysql|maria|percona|mssql|^server$|sql-edge|mongo|couch|cassandra|scylla|cockroach|clickhouse|influx|neo4j|elasticsearch|opensearch|minio|etcd|consul|zookeeper|kafka|redpanda|rabbitmq|nats|pulsar|activemq|mosquitto|openldap/;
-
 export function chooseServices({ services }: ComposeProject): ServiceChoice {
   const all = [...services.values()];
-  const lasting = longRunning(all).filter((service) => !isNamedLikeJob(service));
+  const lasting = all.filter((service) => whyNotNode(service, all) === null);
   const nodes = lasting.length > 0 ? lasting : all;
   const stores = nodes.filter(isStore);
   const applications = nodes.filter((service) => !stores.includes(service) && !isTool(service));
@@ -49,26 +42,6 @@ export function chooseServices({ services }: ComposeProject): ServiceChoice {
   // A ready client finds the primary among all services of its database, sentinels included.
   const asked = client === null ? served : nodes.filter((each) => databaseOf(each) === client);
   return { ...choice, hasApplication: false, clientServices: names(asked), client };
-}
-
-export function isStore(service: ComposeService): boolean {
-  const isKnown = matches(STORE, service) || runsPatroni(service) || programOf(service) === 'etcd';
-  return isKnown && !isTool(service);
-}
-
-export function isTool(service: ComposeService): boolean {
-  return matches(TOOL, service);
-}
-
-/** A service that is built has only its name to go by, so the pattern must match all of that. */
-function matches(pattern: RegExp, service: ComposeService): boolean {
-  const image = imageNameOf(service);
-  if (image !== null) return pattern.test(image);
-  return service.name !== 'server' && pattern.exec(service.name)?.[0] === service.name;
-}
-
-export function isProxy(service: ComposeService): boolean {
-  return PROXY.test(imageNameOf(service) ?? '') || /nginx|proxy/.test(service.name);
 }
 
 /** The service that uses a database has the API that matters; a front end only calls it. */

@@ -1,9 +1,10 @@
 // Recognises a cluster of equal services for `ordeal init`. Its members hold the data themselves,
 // unlike the replicas of an application, which share a database.
 
-import { isProxy, isStore, isTool, type ServiceChoice } from './choose-services.ts';
+import type { ServiceChoice } from './choose-services.ts';
 import { instancesOf } from './composed-nodes.ts';
 import { imageNameOf, programOf, runsPatroni, wordsOf } from './known-images.ts';
+import { isProxy, isStore, isTool } from './service-kinds.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 export interface FoundCluster {

@@ -4,7 +4,8 @@
 import { durationOf } from './amounts.ts';
 import type { ComposeValue } from './compose-value.ts';
 import { checkKeys } from './fields.ts';
-import { runsTool, startsTool, wordsOf } from './known-images.ts';
+import { mentionsTool, startsTool, wordsOf } from './known-images.ts';
+import { isStore } from './service-kinds.ts';
 import type { ComposeService, JobSettings } from './types.ts';
 
 export type Lifetime = 'job' | 'long-running' | 'unknown';
@@ -38,32 +39,65 @@ export function lifetimeOf(service: ComposeService, all: readonly ComposeService
   if (awaited.some(({ until }) => until === 'completed')) return 'job';
   if (awaited.some(({ until }) => until === 'healthy') || isServer(service)) return 'long-running';
   const script = wordsOf(service).join(' ');
-  // In `migrate && exec app`, the last command decides.
-  const command = script.split(/&&|[;\n]/).findLast((part) => part.trim() !== '') ?? '';
+  const command = lastCommandOf(service);
   const looksLikeJob = JOB_NAME.test(name) || JOB_COMMAND.test(command) || startsTool(service);
-  // An option such as --bootstrap-server says nothing about the program.
-  const words = `${name} ${command}`.replace(/\s-\S+/g, '');
-  if (WORKER.test(words) || ENDLESS.test(script)) return looksLikeJob ? 'unknown' : 'long-running';
+  if (namesWorker(`${name} ${command}`) || ENDLESS.test(script))
+    return looksLikeJob ? 'unknown' : 'long-running';
   return looksLikeJob ? 'job' : 'unknown';
+}
+
+/** In `migrate && exec app`, the last command decides. */
+function lastCommandOf(service: ComposeService): string {
+  const commands = wordsOf(service)
+    .join(' ')
+    .split(/&&|[;\n]/);
+  return commands.findLast((part) => part.trim() !== '') ?? '';
+}
+
+/** An option such as --bootstrap-server says nothing about the program. */
+function namesWorker(words: string): boolean {
+  return WORKER.test(words.replace(/\s-\S+/g, ''));
 }
 
 /** A job often shares its image, and so the image's ports, with a server, but not its command. */
 function isServer(service: ComposeService): boolean {
-  const { at, ports, process, restartPolicy } = service;
+  const { ports, process, restartPolicy } = service;
   if (restartPolicy?.when === 'always' || (process.healthcheck ?? []).length > 0) return true;
-  const listsPorts = (at.field('ports') ?? at.field('expose')) !== null;
-  return ports.length > 0 && (listsPorts || wordsOf(service).length === 0);
+  return ports.length > 0 && (listsPorts(service) || wordsOf(service).length === 0);
+}
+
+function listsPorts({ at }: ComposeService): boolean {
+  return (at.field('ports') ?? at.field('expose')) !== null;
 }
 
 /** The candidates for nodes. A database's command-line tool is not one, even in a loop. */
 export function longRunning(services: readonly ComposeService[]): readonly ComposeService[] {
-  return services.filter(
-    (service) =>
-      lifetimeOf(service, services) !== 'job' && (service.job !== null || !runsTool(service)),
-  );
+  return services.filter((each) => lifetimeOf(each, services) !== 'job' && !runsOnlyTool(each));
 }
 
-/** Whether its name suggests that it is a job. */
-export function isNamedLikeJob({ name, job }: ComposeService): boolean {
-  return job === null && JOB_NAME.test(name) && !WORKER.test(name);
+/** An application may name its database in an argument, or wait for it with such a tool. */
+function runsOnlyTool(service: ComposeService): boolean {
+  if (service.job !== null) return false;
+  if (isStore(service)) return mentionsTool(service);
+  const endsInWorker = namesWorker(lastCommandOf(service));
+  return startsTool(service) && !listsPorts(service) && !endsInWorker;
+}
+
+/** The reason why `init` does not make a service a node; null if it does. */
+export function whyNotNode(service: ComposeService, all: readonly ComposeService[]): string | null {
+  if (service.job !== null) return service.job.isJob ? 'x-ordeal declares it a job' : null;
+  const waiting = all.find(({ after }) =>
+    after.some((each) => each.service === service.name && each.until === 'completed'),
+  );
+  if (waiting !== undefined) return `${waiting.name} waits for it to complete`;
+  if (runsOnlyTool(service)) return "it runs a database's command-line tool";
+  if (isNamedLikeJob(service)) return 'its name suggests a one-shot job';
+  return lifetimeOf(service, all) === 'job' ? 'its name or command suggests a one-shot job' : null;
+}
+
+/** False for servers such as `cassandra-seed`, or `seed-shop` with a published port. */
+function isNamedLikeJob(service: ComposeService): boolean {
+  const { name, at } = service;
+  const serves = at.field('ports') !== null || isStore(service);
+  return JOB_NAME.test(name) && !WORKER.test(name) && !(serves && wordsOf(service).length === 0);
 }

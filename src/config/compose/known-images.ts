@@ -42,10 +42,11 @@ export function wordsOf({ process: { args, container } }: ComposeService): reado
   return [...(container?.entrypoint ?? []), ...args];
 }
 
-/** Whether it does something once, with a tool of the image, and is no server. */
-export function runsTool(service: ComposeService): boolean {
+/** Whether its command names a database's command-line tool, and no server. */
+export function mentionsTool(service: ComposeService): boolean {
   const words = wordsOf(service).join(' ');
-  return TOOL.test(words) && !SERVER.test(words);
+  // A command of options only, such as `--user=mysql`, is passed to the image's server.
+  return TOOL.test(words) && !SERVER.test(words) && !words.startsWith('-');
 }
 
 const TOOL_COMMAND = new RegExp(
@@ -54,13 +55,13 @@ const TOOL_COMMAND = new RegExp(
 
 /** The same, but not for a mere argument, such as `--db mysql://db/shop`. */
 export function startsTool(service: ComposeService): boolean {
-  return runsTool(service) && TOOL_COMMAND.test(wordsOf(service).join(' '));
+  return mentionsTool(service) && TOOL_COMMAND.test(wordsOf(service).join(' '));
 }
 
 /** The suite of the database that a service runs, or watches; null where there is none. */
 export function databaseOf(service: ComposeService): string | null {
   const [source] = service.process.sources;
-  if (source?.kind !== 'image' || runsTool(service)) return null;
+  if (source?.kind !== 'image' || mentionsTool(service)) return null;
   return knownServer(source.name)?.client ?? null;
 }
 
@@ -76,7 +77,7 @@ export function programOf(service: ComposeService): string {
 
 /** Patroni has no official image, and the image of its demo also runs etcd and HAProxy. */
 export function runsPatroni(service: ComposeService): boolean {
-  if (/^(etcd|haproxy|patronictl)$/.test(programOf(service)) || runsTool(service)) return false;
+  if (/^(etcd|haproxy|patronictl)$/.test(programOf(service)) || mentionsTool(service)) return false;
   return (
     PATRONI_IMAGE.test(imageNameOf(service) ?? '') ||
     'PATRONI_NAME' in service.process.env ||

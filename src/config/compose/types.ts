@@ -17,6 +17,8 @@ export interface ComposeProject {
   readonly variables: readonly UsedVariable[];
   /** The host names of the services that are not started. */
   readonly absentHosts?: readonly string[];
+  /** The reason why each of those services is not started. */
+  readonly excluded?: ReadonlyMap<string, string>;
   /** The IPv4 subnets that hold the fixed addresses of its services. */
   readonly subnets?: readonly string[];
 }

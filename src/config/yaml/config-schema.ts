@@ -187,7 +187,9 @@ const system: JsonObject = {
     node,
     without: texts('services to leave out, together with every dependency on them'),
     nodes: texts('services to inject faults into; default: inferred from the Compose file'),
-    clientServices: texts('the services among the nodes that clients use; default: all'),
+    clientServices: texts(
+      'the services among the nodes that clients use; default: all, or with actions the choice of init',
+    ),
     application: {
       type: 'boolean',
       description:

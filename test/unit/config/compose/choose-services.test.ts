@@ -107,6 +107,66 @@ it.each([
   ]);
 });
 
+const choicesFor = async (services, without = []) =>
+  (await draftConfig(project(services), null, without)).choices;
+
+it.each([
+  ...[
+    'hotel-api',
+    'admin-console',
+    'heartbeat',
+    'consulting',
+    'server',
+    'redis-shop',
+    'spring-mongo',
+    'order-exporter',
+  ].map((name) => ({ image: `example/${name}:1` })),
+  { command: 'node server.js --database mongodb://mongo/test' },
+  { command: 'sh -c "until psql -h db; do sleep 1; done; node index.js"' },
+])('init sends requests to the application %j', async (fields) => {
+  expect(await choicesFor({ db, app: { ...app, ...fields } })).toContain(
+    'app  faults and requests',
+  );
+});
+
+it.each([
+  ['otel/opentelemetry-collector-contrib', 'tool'],
+  ['docker.elastic.co/beats/heartbeat:8', 'tool'],
+  ['redpandadata/console', 'tool'],
+  ['oliver006/redis_exporter', 'tool'],
+  ['redis/redis-stack-server', 'database'],
+  ['mcr.microsoft.com/mssql/server:2022', 'database'],
+  ['example/shop-postgres', 'database'],
+])('init recognises %s as a %s', async (image, kind) => {
+  const [choice] = await choicesFor({ other: { ...app, image, expose: [9000] }, app, db });
+  expect(choice).toContain(kind);
+});
+
+it('init says why it leaves each service out', async () => {
+  const services = {
+    app: { ...app, depends_on: { assets: { condition: 'service_completed_successfully' } } },
+    mailer: { image: 'shop:1', command: 'node mailer.js mysql://db/shop' },
+    seed: { image: 'cassandra' },
+    assets: { image: 'shop:1' },
+    setup: { image: 'shop:1' },
+    shell: { image: 'redis', command: 'redis-cli monitor' },
+    debug: { image: 'shop:1', profiles: ['debug'] },
+    spare: { image: 'shop:1', scale: 0 },
+    db,
+  };
+  expect(await choicesFor(services, ['db'])).toEqual([
+    'app     faults and requests',
+    'mailer  faults, no requests: it declares no port',
+    'seed    faults, no requests: it looks like a database or broker that other services use',
+    'assets  no faults or requests: app waits for it to complete',
+    'setup   no faults or requests: its name suggests a one-shot job',
+    "shell   no faults or requests: it runs a database's command-line tool",
+    'debug   not started: COMPOSE_PROFILES lists none of its profiles',
+    'spare   not started: it has 0 replicas',
+    'db      not started: it is listed in "without"',
+  ]);
+});
+
 it('a config without nodes keeps the released choice', async () => {
   const names = async (fields) => {
     const { nodes } = await systemOf({ db, app: replicas }, fields);
