@@ -13,6 +13,8 @@ export interface UsedVariable {
   readonly place: string;
   /** True for an ordinary setting of a Compose file, which is not hidden. */
   readonly isPublic?: boolean;
+  /** True for a secret in a file that a service loads. The user does not have to set it. */
+  readonly isFromFile?: boolean;
 }
 
 /** Throws an `InputError` with the first use of each required variable that is not set. */
@@ -30,16 +32,22 @@ export function requireVariables(variables: readonly UsedVariable[] = []): void 
 
 /** The sorted names of the variables that must be set again to reproduce a run. */
 export function neededVariables(variables: readonly UsedVariable[] = []): readonly string[] {
-  const needed = variables.filter(({ value, isRequired }) => isRequired || value !== undefined);
-  return firstUses(needed)
-    .map(({ name }) => name)
-    .sort();
+  const needed = variables.filter(
+    ({ value, isRequired, isFromFile }) => !isFromFile && (isRequired || value !== undefined),
+  );
+  return [...new Set(needed.map(({ name }) => name))].sort();
 }
 
 export function secretVariables(variables: readonly UsedVariable[] = []): readonly UsedVariable[] {
   return firstUses(variables.filter(({ value = '', isPublic }) => value !== '' && !isPublic));
 }
 
+/** One name can have several values, such as in the env files of two services. */
 function firstUses(variables: readonly UsedVariable[]): readonly UsedVariable[] {
-  return variables.filter((each) => variables.find(({ name }) => name === each.name) === each);
+  const first = new Map<string, UsedVariable>();
+  for (const each of variables) {
+    const key = `${each.name}=${each.value}`;
+    if (!first.has(key)) first.set(key, each);
+  }
+  return [...first.values()];
 }

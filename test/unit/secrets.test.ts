@@ -115,12 +115,10 @@ describe('secrets', () => {
     environment: [BUG=$BUG, DB_PASSWORD=$B, "URL=pg://me:$C@db", OTHER=$D, API_KEY]`,
     });
     const { variables } = projectOf({ path: `${folder}/ordeal.yaml`, text: '' }, 'compose.yaml');
-    expect(secretVariables(variables).map(({ name }) => name)).toEqual([
-      'B',
-      'C',
-      'D',
-      'API_KEY',
-      'A',
-    ]);
+    expect(
+      secretVariables(variables)
+        .map(({ name }) => name)
+        .sort(),
+    ).toEqual(['A', 'API_KEY', 'B', 'C', 'D']);
   });
 });

@@ -4,6 +4,12 @@
 import { InputError } from '../../base/errors.ts';
 import { clip } from '../../base/text.ts';
 import type { Findings } from './findings.ts';
+import { labelledVariablesIn, labelsCredential, urlPasswordsIn } from './secret-values.ts';
+import type { VariableRole } from './secret-variables.ts';
+
+/** The fields with names and paths, which messages quote. Any other field may hold a secret. */
+const NAME_FIELD =
+  /^(image|platform|name|container_name|hostname|aliases|networks|extra_hosts|ports|user|working_dir|volumes|source|target|build|context|dockerfile|file|path|env_file|include)$/;
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -113,11 +119,17 @@ export class ComposeValue {
     return this.parts.content as readonly ComposeValue[];
   }
 
+  /** The items of a command in list form. */
+  words(): readonly string[] {
+    return this.items().map((word, index, all) => word.text(all[index - 1]?.written));
+  }
+
   oneOrMore(): readonly ComposeValue[] {
     return this.isList ? this.items() : [this];
   }
 
-  text(): string {
+  /** Records the variables in the text. `label` is a user-defined key, or a command's previous word. */
+  text(label?: string): string {
     const { scalar } = this;
     if (scalar === null) throw this.#expected('a string');
     if (scalar.failure !== null) {
@@ -133,9 +145,18 @@ export class ComposeValue {
           : `${name} is not set and counts as empty`;
       this.parts.origin.findings.note(this, note);
     }
-    const { findings, environment } = this.parts.origin;
-    for (const name of scalar.used ?? []) findings.noteVariable(this, name, environment[name]);
+    if (scalar.used?.length) this.#noteVariables(scalar, label);
     return scalar.text;
+  }
+
+  /** Reads a variable, and records that it is used here. */
+  variable(
+    name: string,
+    role: VariableRole = 'unknown',
+    environment: Environment = this.parts.origin.environment,
+  ): string | undefined {
+    this.parts.origin.findings.noteVariable(this, name, environment[name], role);
+    return environment[name];
   }
 
   whole(minimum: number, maximum: number): number {
@@ -153,6 +174,19 @@ export class ComposeValue {
   /** An error that quotes the value. Not for values that may be secrets. */
   invalid(expected: string, hint?: string): InputError {
     return this.problem(`${this.key}: expected ${expected}, got "${this.written}"`, hint);
+  }
+
+  #noteVariables({ text, written, used }: Scalar, label: string | undefined): void {
+    if (label === undefined && NAME_FIELD.test(this.key)) {
+      for (const name of new Set(used)) this.variable(name, 'name');
+      return;
+    }
+    const labelled = labelsCredential(label ?? '') ? new Set(used) : labelledVariablesIn(written);
+    const passwords = new Set<string | undefined>(urlPasswordsIn(text));
+    for (const name of new Set(used)) {
+      const isSecret = labelled.has(name) || passwords.has(this.parts.origin.environment[name]);
+      this.variable(name, isSecret ? 'secret' : 'unknown');
+    }
   }
 
   #expected(expected: string): InputError {

@@ -28,7 +28,9 @@ export function withEnvFiles(
 ): Environment {
   const found = paths.reduce<Values>(
     (earlier, path) =>
-      files.read(path, (text) => parseEnvFile(text, (name) => environment[name], earlier)),
+      files.read(path, (text) =>
+        parseEnvFile(text, (name) => path.at.variable(name, 'unknown', environment), earlier),
+      ),
     {},
   );
   // Without a prototype, `$constructor` is an unset variable like any other.
@@ -39,7 +41,6 @@ export function withEnvFiles(
 export function readEnvironment(service: ComposeValue, context: ComposeContext): Values {
   const { files, findings, environment } = context;
   const own = readPairs(service.field('environment'));
-  const outer = (name: string) => environment[name] ?? own.get(name);
   let fromFiles: Values = {};
   for (const entry of service.field('env_file')?.oneOrMore() ?? []) {
     findings.attempt(() => {
@@ -51,7 +52,13 @@ export function readEnvironment(service: ComposeValue, context: ComposeContext):
       const path = files.locate(name);
       if (path.kind === 'missing' && entry.field('required')?.flag() === false) return;
       const parse = format === null ? parseEnvFile : parseRawEnvFile;
-      fromFiles = files.read(path, (text) => parse(text, outer, fromFiles));
+      const outer = (key: string) => entry.variable(key, 'unknown', environment) ?? own.get(key);
+      const earlier = fromFiles;
+      fromFiles = files.read(path, (text) => parse(text, outer, earlier));
+      for (const [key, value] of Object.entries(fromFiles)) {
+        if (value === earlier[key] || own.has(key)) continue;
+        findings.variables.addFromFile({ name: key, value, place: entry.place }, 'unknown');
+      }
     });
   }
   return definedValues([...Object.entries(fromFiles), ...own]);
@@ -72,7 +79,7 @@ export function readPairs(
     findings.each(fields, ([name, value]) => [
       [
         name,
-        value.isNull ? (environment ?? value.parts.origin.environment)[name] : value.text(),
+        value.isNull ? value.variable(name, 'unknown', environment) : value.text(name),
       ] as const,
     ]),
   );

@@ -2,7 +2,7 @@
 
 import { InputError, InputErrorList } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
-import type { UsedVariable } from '../../system/variables.ts';
+import { ProjectVariables, type VariableRole } from './secret-variables.ts';
 
 /** Anything that has a position: `compose.yaml:12:5`. */
 interface Placed {
@@ -10,10 +10,10 @@ interface Placed {
 }
 
 const PROBLEMS_MAX = 1_000;
+const ALWAYS_SET = ['HOME', 'PATH', 'PWD', 'USER'];
 
 export class Findings {
-  /** The variables of the shell that the project uses. */
-  readonly variables: UsedVariable[] = [];
+  readonly variables = new ProjectVariables();
   /** By message: an anchor can bring the same problem into several services. */
   readonly #problems = new Map<string, InputError>();
   /** The places of each note. */
@@ -27,11 +27,16 @@ export class Findings {
     this.#shell = new Set(shell);
   }
 
-  /** Values may be secrets and are not stored, so the user has to supply them again. */
-  noteVariable(at: Placed, name: string, value?: string): void {
-    if (!this.#shell.has(name)) return;
-    this.variables.push({ name, value, isRequired: false, place: at.place, isPublic: true });
-    this.note(at, `${name} comes from the shell; set it again to reproduce this run`);
+  /**
+   * Call this wherever a variable is read. Its value is hidden if it may be a secret. No value is
+   * stored, so the user has to supply those of the shell again.
+   */
+  noteVariable(at: Placed, name: string, value?: string, role: VariableRole = 'unknown'): void {
+    if (value === undefined || ALWAYS_SET.includes(name)) return;
+    const isFromShell = this.#shell.has(name);
+    this.variables.addVariable({ name, value, place: at.place }, role, isFromShell);
+    if (isFromShell)
+      this.note(at, `${name} comes from the shell; set it again to reproduce this run`);
   }
 
   note({ place }: Placed, text: string): void {

@@ -1,6 +1,10 @@
 // The `secrets` and `configs` of a service: files that it can only read.
 
+import { isUtf8 } from 'node:buffer';
 import { posix } from 'node:path';
+import { InputError } from '../../base/errors.ts';
+import { formatLimit, LIMITS, type Limit } from '../../base/input/limits.ts';
+import { readBytes } from '../../base/input/read-file.ts';
 import type { ServerMount } from '../../runtime/implementation.ts';
 import type { ComposeValue } from './compose-value.ts';
 import { checkKeys } from './fields.ts';
@@ -12,6 +16,9 @@ export interface Granted {
   /** The content of those that come from a variable or from the Compose file, by target. */
   readonly files: Readonly<Record<string, string>>;
 }
+
+/** Each line of a secret is searched for in every log line, in all of its encodings. */
+const HIDDEN_FILE: Limit = { ...LIMITS.settings, max: 64 * 1024 };
 
 type Grant = ServerMount | { readonly target: string; readonly content: string };
 
@@ -51,13 +58,14 @@ function grantOf(
   if (file !== null) {
     const found = files.locate(file);
     files.require(found, found.kind === 'folder' ? 'folder' : 'file');
+    if (kind === 'secrets') hideContent(declared, found.real);
     return { target, path: found.real, isReadOnly: true };
   }
   const variable = declared.field('environment');
   const content =
     variable === null
-      ? declared.field('content')?.text()
-      : variable.parts.origin.environment[variable.text()];
+      ? declared.field('content')?.text(kind === 'secrets' ? 'secret' : declared.key)
+      : variable.variable(variable.text(), kind === 'secrets' ? 'secret' : 'unknown');
   if (content !== undefined) return { target, content };
   if (variable !== null) {
     throw variable.problem(
@@ -69,4 +77,27 @@ function grantOf(
     `${declared.key} needs file, environment or content`,
     `external ${kind} are not available in a test`,
   );
+}
+
+function hideContent(secret: ComposeValue, path: string): void {
+  const { findings } = secret.parts.origin;
+  const name = `the secret ${secret.key}`;
+  const value = textIn(path);
+  if (value !== null)
+    findings.variables.addFromFile({ name, value, place: secret.place }, 'secret');
+  else {
+    const expected = `a readable text file of at most ${formatLimit(HIDDEN_FILE)}`;
+    findings.note(secret, `${name} is not ${expected}, so it is not hidden in logs and reports`);
+  }
+}
+
+/** The engine can also mount a directory, or a file that this user cannot read. */
+function textIn(path: string): string | null {
+  try {
+    const bytes = readBytes(path, HIDDEN_FILE);
+    return isUtf8(bytes) ? bytes.toString().trim() : null;
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
 }

@@ -12,7 +12,6 @@ import { hostNamesOf, noteMergedAliases, subnetsOf } from './networks.ts';
 import { parseFile } from './parse-file.ts';
 import { contains, ProjectFiles } from './project-file.ts';
 import { type ComposeSource, readTree } from './project-tree.ts';
-import { secretVariablesOf } from './secret-variables.ts';
 import { readService } from './service.ts';
 import { withBuiltImages } from './source.ts';
 import type { ComposeContext, ComposeProject, ComposeService, ProjectChoices } from './types.ts';
@@ -30,14 +29,12 @@ const FIELDS = [
   'models',
 ];
 
-const ALWAYS_SET = ['HOME', 'PATH', 'PWD', 'USER'];
+const NO_PROFILE = 'COMPOSE_PROFILES lists none of its profiles';
 
 /** Throws an `InputError` that lists every problem with its position. */
 export function readProject(source: ComposeSource & ProjectChoices): ComposeProject {
   const { folder, root = folder, without = [], spares = [], version } = source;
-  const findings = new Findings(
-    Object.keys(source.environment).filter((name) => !ALWAYS_SET.includes(name)),
-  );
+  const findings = new Findings(Object.keys(source.environment));
   const top = contains(root, folder) ? root : folder;
   const files = new ProjectFiles(top);
   // Mounts from $PWD expect Compose to start in the project, but Ordeal can start anywhere.
@@ -51,8 +48,7 @@ export function readProject(source: ComposeSource & ProjectChoices): ComposeProj
   });
   findings.throwProblems(without);
   const read = project as ComposeProject;
-  const secrets = [...read.services.values()].flatMap(({ at }) => secretVariablesOf(at));
-  return { ...read, notes: findings.notes, variables: [...findings.variables, ...secrets] };
+  return { ...read, notes: findings.notes, variables: findings.variables.all };
 }
 
 function projectOf(
@@ -94,14 +90,18 @@ function projectOf(
   );
   noteMergedAliases(services, context);
   const subnets = subnetsOf(services, context);
-  const absentHosts = [...listed.values()]
-    .filter(({ key }) => !names.has(key))
-    .flatMap(hostNamesOf);
+  const absent = [...listed.values()].filter(({ key }) => !names.has(key));
+  const absentHosts = absent.flatMap(hostNamesOf);
+  const whyAbsent = (at: ComposeValue): string => {
+    if (without.includes(at.key)) return 'it is listed in "without"';
+    return enabled.includes(at) ? 'it has 0 replicas' : NO_PROFILE;
+  };
+  const excluded = new Map(absent.map((at) => [at.key, whyAbsent(at)]));
   return {
     name: tree.field('name')?.text() ?? null,
     services: new Map(services.map((service) => [service.name, service])),
     ...(subnets.length === 0 ? {} : { subnets }),
-    ...(absentHosts.length === 0 ? {} : { absentHosts }),
+    ...(absentHosts.length === 0 ? {} : { absentHosts, excluded }),
   };
 }
 
@@ -110,6 +110,6 @@ function isEnabled(service: ComposeValue, { environment, findings }: ComposeCont
   const profiles = (service.field('profiles')?.items() ?? []).map((profile) => profile.text());
   if (profiles.length === 0 || active.includes('*')) return true;
   if (profiles.some((profile) => active.includes(profile))) return true;
-  findings.note(service, `${service.key} is excluded: COMPOSE_PROFILES lists none of its profiles`);
+  findings.note(service, `${service.key} is excluded: ${NO_PROFILE}`);
   return false;
 }

@@ -1,49 +1,48 @@
-// Finds the variables that may bring a secret into a service. Compose files also use variables for
-// ordinary settings, and hiding those would make logs and reports unreadable.
+// Collects the variables and secrets of a Compose project as they are read. Compose files also use
+// variables for ordinary settings, and hiding those would make logs and reports unreadable.
 
-import { namesCredential } from '../../base/secrets/credential-name.ts';
 import type { UsedVariable } from '../../system/variables.ts';
-import type { ComposeValue } from './compose-value.ts';
-import { longForm } from './merge.ts';
+import {
+  credentialsIn,
+  isCredential,
+  isDefaultPassword,
+  isOrdinary,
+  looksGenerated,
+} from './secret-values.ts';
 
-/** A word, a number, or something as short as `v2` or `512mb`. */
-const ORDINARY_PART = /^([A-Z]?[a-z]{0,15}|[A-Z]{1,15}|\d+|[a-z\d]{1,5})$/;
-const URL_PASSWORD = /:\/\/[^/@:]*:([^/@]*)@/;
+/** What the position of a variable shows about its value. Ordeal prints a `name` or path itself. */
+export type VariableRole = 'secret' | 'name' | 'unknown';
 
-/** The service has been read without problems. */
-export function secretVariablesOf(service: ComposeValue): readonly UsedVariable[] {
-  const environment = service.field('environment');
-  const pairs = environment === null ? [] : longForm(environment, 'environment').fields();
-  const commands = [
-    service.field('command'),
-    service.field('entrypoint'),
-    service.field('healthcheck')?.field('test'),
-  ].flatMap((command) => command?.oneOrMore() ?? []);
-  return [
-    ...pairs.flatMap(([key, at]) => secretsIn(at, at.isNull ? [key] : at.scalar?.used, key)),
-    ...commands.flatMap((at, index) =>
-      secretsIn(at, at.scalar?.used, commands[index - 1]?.written),
-    ),
-  ];
+interface Use extends Pick<UsedVariable, 'name' | 'place'> {
+  readonly value: string;
 }
 
-/** `label` is the key of the value, or the previous word of a command. */
-function secretsIn(
-  at: ComposeValue,
-  names: readonly string[] = [],
-  label = '',
-): readonly UsedVariable[] {
-  const words = [label, ...(at.scalar?.written ?? '').split(/\s+/)];
-  const [, password] = URL_PASSWORD.exec(at.scalar?.text ?? '') ?? [];
-  return names.flatMap((name) => {
-    const value = at.parts.origin.environment[name];
-    if (value === undefined || name === 'PWD') return [];
-    const position = words.findIndex((word, index) => index > 0 && word.includes(name));
-    const before = `${words[position - 1] ?? ''} ${words[position]?.split('$')[0] ?? ''}`;
-    const isSecret =
-      namesCredential(`${name} ${label} ${before}`) ||
-      value === password ||
-      !value.split(/[-_.,:/= ]/).every((part) => ORDINARY_PART.test(part));
-    return isSecret ? [{ name, value, isRequired: false, place: at.place }] : [];
-  });
+export class ProjectVariables {
+  readonly #certain: UsedVariable[] = [];
+  /** Values that look like secrets. They stay visible if they are also names, as a commit hash is. */
+  readonly #suspected: UsedVariable[] = [];
+  readonly #names = new Set<string | undefined>();
+
+  get all(): readonly UsedVariable[] {
+    return [...this.#certain, ...this.#suspected.filter(({ value }) => !this.#names.has(value))];
+  }
+
+  /** A variable of the shell or of `.env`. */
+  addVariable(use: Use, role: VariableRole, isFromShell: boolean): void {
+    const variable = { ...use, isRequired: false };
+    if (isFromShell) this.#certain.push({ ...variable, isPublic: true });
+    if (role === 'secret' || isCredential(use.name)) this.#certain.push(variable);
+    else if (role === 'name') this.#names.add(use.value);
+    else if (!isOrdinary(use.value)) this.#suspected.push(variable);
+    for (const value of credentialsIn(use.value)) this.#certain.push({ ...variable, value });
+  }
+
+  /** An entry of an `env_file`, most of which are settings, or the content of a secret's file. */
+  addFromFile(use: Use, role: VariableRole): void {
+    const entry = { ...use, isRequired: false, isFromFile: true };
+    if (isDefaultPassword(use.value)) return;
+    if (role === 'secret' || isCredential(use.name)) this.#certain.push(entry);
+    else if (looksGenerated(use.value)) this.#suspected.push(entry);
+    for (const value of credentialsIn(use.value)) this.#certain.push({ ...entry, value });
+  }
 }

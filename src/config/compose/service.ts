@@ -95,7 +95,7 @@ function wordsOf(
   { findings }: ComposeContext,
 ): readonly string[] | undefined {
   if (at === null) return undefined;
-  if (at.isList) return at.items().map((word) => word.text());
+  if (at.isList) return at.words();
   const text = at.text();
   let command: SplitCommand;
   try {
@@ -147,7 +147,7 @@ function readHealthcheck(
   const test = at.field('test');
   if (test === null) return undefined;
   if (!test.isList) return ['/bin/sh', '-c', test.text()];
-  const [kind, ...words] = test.items().map((word) => word.text());
+  const [kind, ...words] = test.words();
   if (kind === undefined) return undefined;
   if (kind === 'NONE') return [];
   if (kind === 'CMD') return words;

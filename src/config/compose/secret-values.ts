@@ -1,0 +1,69 @@
+// Distinguishes secrets from settings, by their names and values. docs/secrets.md has the rules.
+
+import { namesCredential } from '../../base/secrets/credential-name.ts';
+
+/** `TOKEN_URL` and `--password-file` describe a credential, but do not contain it. */
+const ABOUT_CREDENTIAL =
+  /[-_.](file|path|dir|ur[il]|endpoint|domain|name|header|type|algorithm|encryption|issuer|audience|ttl|lifetime|expiry|expiration|expires_in|length|rounds|secure|same_?site|enabled)\W{0,3}$|allow_empty/i;
+/** A word, a number, or something as short as `v2` or `512mb`. */
+const ORDINARY_PART = /^([A-Z]?[a-z]{0,15}|[A-Z]{1,15}|\d+|[a-z\d]{1,5})$/;
+const DEFAULT_PASSWORD =
+  /^(password|secret|example|default|postgres(ql)?|mysql|mariadb|mongo(db)?|redis|rabbitmq|elastic|root|admin|guest|test|true|false|Bearer|Basic)$/;
+const UUID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/i;
+const URL_PASSWORD = /:\/\/[^/@:\s]*:([^/@\s]+)@/g;
+/** The value is in a lookahead, because it may contain further assignments. */
+const ASSIGNMENT =
+  /(?<![\w./-])([\w.-]{1,80})(?:["']? ?=|["']:|: ) *(?="([^"\n]{1,4096})"|'([^'\n]{1,4096})'|([^\s;&,"']{1,256}))/g;
+
+/** Whether the value of a variable, key or flag of this name is a credential. */
+export function isCredential(name: string): boolean {
+  return namesCredential(name) && !ABOUT_CREDENTIAL.test(name);
+}
+
+export function isOrdinary(value: string): boolean {
+  return value.split(/[-_.,:/= ]/).every((part) => ORDINARY_PART.test(part));
+}
+
+/** These protect nothing, and are common words in logs. */
+export function isDefaultPassword(value: string): boolean {
+  return DEFAULT_PASSWORD.test(value);
+}
+
+/** Random text changes between digits, capitals and small letters more often than `OrderService2`. */
+export function looksGenerated(value: string): boolean {
+  const isRandom = (word: string): boolean => {
+    const parts = word.match(/[A-Z]?[a-z]+|[A-Z]+|\d+/g)?.length ?? 0;
+    return (parts >= 4 && word.length < 3 * parts) || (word.length >= 20 && /\d\D/.test(word));
+  };
+  return UUID.test(value) || (value.match(/[a-z\d]{8,}/gi) ?? []).some(isRandom);
+}
+
+/** The passwords inside a URL, a connection string or a settings file. */
+export function credentialsIn(text: string): readonly string[] {
+  const assigned = [...text.matchAll(ASSIGNMENT)].flatMap(([, name = '', ...forms]) =>
+    isCredential(name) ? forms.join('') : [],
+  );
+  return [...urlPasswordsIn(text), ...assigned].filter((value) => !isDefaultPassword(value));
+}
+
+export function urlPasswordsIn(text: string): readonly string[] {
+  return [...text.matchAll(URL_PASSWORD)].map(([, password = '']) => password);
+}
+
+/** The variables that follow a credential's name, as in `--password $A` and `token=${B}`. */
+export function labelledVariablesIn(written: string): ReadonlySet<string> {
+  const names = written.split(/(?<!\\)\n/).flatMap((line) =>
+    line.split(/[\s\\]+/).flatMap((word, index, words) => {
+      const [prefix = '', ...references] = word.split('$');
+      const previous = words[index - (words[index - 1] === '=' ? 2 : 1)] ?? '';
+      const isLabelled = isCredential(prefix) || labelsCredential(previous);
+      return isLabelled ? references.flatMap((each) => /\w+/.exec(each)?.[0] ?? []) : [];
+    }),
+  );
+  return new Set(names);
+}
+
+/** Whether a credential follows this key or word. `--token=$A` has its value already. */
+export function labelsCredential(word: string): boolean {
+  return !/\$|=./.test(word) && isCredential(word);
+}
