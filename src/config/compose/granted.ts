@@ -1,10 +1,9 @@
 // The `secrets` and `configs` of a service: files that it can only read.
 
-import { isUtf8 } from 'node:buffer';
 import { posix } from 'node:path';
 import { InputError } from '../../base/errors.ts';
 import { formatLimit, LIMITS, type Limit } from '../../base/input/limits.ts';
-import { readBytes } from '../../base/input/read-file.ts';
+import { readText } from '../../base/input/read-file.ts';
 import type { ServerMount } from '../../runtime/implementation.ts';
 import type { ComposeValue } from './compose-value.ts';
 import { checkKeys } from './fields.ts';
@@ -94,8 +93,8 @@ function hideContent(secret: ComposeValue, path: string): void {
 /** The engine can also mount a directory, or a file that this user cannot read. */
 function textIn(path: string): string | null {
   try {
-    const bytes = readBytes(path, HIDDEN_FILE);
-    return isUtf8(bytes) ? bytes.toString().trim() : null;
+    const text = readText(path, HIDDEN_FILE);
+    return text.includes('\uFFFD') ? null : text.trim();
   } catch (error) {
     if (error instanceof InputError) return null;
     throw error;
