@@ -27,6 +27,7 @@ export class AssertionWatch {
   readonly #failures = new Map<string, Anomaly>();
   readonly #drops = new Map<NodeId, { readonly first: string; times: number }>();
   readonly #redirected = new Set<NodeId>();
+  readonly #reusing = new Set<NodeId>();
 
   /** Without `isChecked`, assertions count for coverage only. */
   constructor(isChecked: boolean) {
@@ -36,6 +37,7 @@ export class AssertionWatch {
   readonly record: RecordAssertion = (node, time, { kind, text }) => {
     if (kind === 'dropped') this.#drop(node, text);
     if (kind === 'redirected' && !NEEDS_NO_WARNING.test(text)) this.#redirected.add(node);
+    if (kind === 'reused') this.#reusing.add(node);
     if (kind !== 'line') return;
     const line = parseAssertionLine(text);
     if (line.kind === 'assertion') this.#add(node, time, line.assertion);
@@ -90,9 +92,17 @@ export class AssertionWatch {
   }
 
   get warning(): string | null {
-    if (!this.#isChecked || this.#redirected.size === 0) return null;
-    const nodes = [...this.#redirected].sort().join(', ');
-    return `${ASSERTION_VARIABLE} is already set for ${nodes}: unset it to check the assertions in that file`;
+    if (!this.#isChecked) return null;
+    const [redirected, reusing] = [this.#redirected, this.#reusing].map((nodes) =>
+      [...nodes].sort().join(', '),
+    );
+    const warnings = [
+      redirected &&
+        `${ASSERTION_VARIABLE} is already set for ${redirected}: unset it to check the assertions in that file`,
+      reusing &&
+        `so many processes of ${reusing} opened the assertion file that later ones may have overwritten each other’s lines: print assertions as log lines instead`,
+    ];
+    return warnings.filter(Boolean).join('; ') || null;
   }
 }
 

@@ -3,10 +3,12 @@
 // A pipe does not work, because the Go SDK disables its output if it cannot truncate the file. Most
 // SDKs truncate on opening, so a second process, such as a health check, would erase the lines of
 // the first. Once a file has been opened, a new one therefore takes its path, and the old one is
-// followed by its descriptor.
+// followed by its descriptor. Processes that open the path before that still share a file, so
+// overwritten lines are reported as dropped output.
 
 import {
   closeSync,
+  type FSWatcher,
   fchmodSync,
   fstatSync,
   ftruncateSync,
@@ -14,6 +16,7 @@ import {
   openSync,
   readSync,
   renameSync,
+  watch,
 } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import type { Clock } from '../../base/clock.ts';
@@ -27,6 +30,10 @@ const LINES_MAX = 50_000;
 /** The Java SDK opens the file again for every line. The last file stays at the path. */
 const FILES_MAX = 128;
 const CHUNK_BYTES = 64 * 1024;
+/** Each read compares the whole file, so a larger one is only polled. */
+const WATCHED_BYTES_MAX = 256 * 1024;
+const OVERWRITTEN =
+  'processes that opened the file at the same time overwrote each other’s lines; print assertions as log lines instead';
 
 export class AssertionFiles {
   readonly #clock: Clock;
@@ -55,11 +62,11 @@ interface OpenFile {
   readonly fd: number;
   readonly decoder: StringDecoder;
   readonly split: (chunk: string) => void;
-  offset: number;
+  watcher?: FSWatcher;
   /** 0 until a program opens the file. */
   modifiedMs: number;
-  /** The bytes before `offset`, by which a rewritten file is recognised. */
-  lastChunk: Buffer;
+  /** The bytes that were read so far. */
+  content: Buffer;
 }
 
 class FollowedPath {
@@ -76,8 +83,7 @@ class FollowedPath {
     this.#guard(() => this.#replace());
     const poll = (): void => {
       this.#readAll();
-      const isOpened = (this.#files.at(-1)?.modifiedMs ?? 0) !== 0;
-      if (isOpened && this.#files.length < FILES_MAX) this.#guard(() => this.#replace());
+      this.#replaceIfOpened();
       this.#timer = clock.setTimer(POLL_MS, poll);
     };
     this.#timer = clock.setTimer(POLL_MS, poll);
@@ -85,8 +91,11 @@ class FollowedPath {
 
   close(): void {
     this.#timer.cancel();
+    // An overwrite within one tick of the file system's clock changes neither size nor time.
+    for (const file of this.#files) file.modifiedMs = 0;
     this.#readAll();
-    for (const { fd, split } of this.#files.splice(0)) {
+    for (const { fd, split, watcher } of this.#files.splice(0)) {
+      watcher?.close();
       split('\n');
       closeSync(fd);
     }
@@ -104,23 +113,43 @@ class FollowedPath {
     }
   }
 
+  #replaceIfOpened(): void {
+    const isOpened = (this.#files.at(-1)?.modifiedMs ?? 0) !== 0;
+    if (isOpened && this.#files.length < FILES_MAX) this.#guard(() => this.#replace());
+  }
+
   #replace(): void {
     const fd = openSync(`${this.#path}.new`, 'wx+');
-    this.#files.push({
+    const file: OpenFile = {
       fd,
       decoder: new StringDecoder(),
       split: createAssertionSplitter((output) => {
         this.#lines += 1;
         if (this.#lines <= LINES_MAX + 1) this.#report(output);
       }),
-      offset: 0,
       modifiedMs: 0,
-      lastChunk: Buffer.alloc(0),
-    });
+      content: Buffer.alloc(0),
+    };
+    this.#files.push(file);
     // The program may run as any user, and may change its user.
     fchmodSync(fd, 0o666);
     futimesSync(fd, 0, 0);
     renameSync(`${this.#path}.new`, this.#path);
+    this.#watch(file);
+  }
+
+  /** Reacts sooner than the next poll, which remains the fallback. */
+  #watch(file: OpenFile): void {
+    const changed = (): void => {
+      this.#guard(() => this.#read(file));
+      this.#replaceIfOpened();
+      if (this.#isFull || file.content.length > WATCHED_BYTES_MAX) file.watcher?.close();
+    };
+    try {
+      file.watcher = watch(this.#path, { persistent: false }, changed).on('error', () => undefined);
+    } catch {
+      // The machine's limit on watches has been reached.
+    }
   }
 
   #readAll(): void {
@@ -128,24 +157,26 @@ class FollowedPath {
   }
 
   #read(file: OpenFile): void {
-    const { fd, lastChunk } = file;
+    const { fd, content: before } = file;
     const { size, mtimeMs } = fstatSync(fd);
     if (this.#isFull) {
       if (size > 0) ftruncateSync(fd);
       return;
     }
-    if (size === file.offset && mtimeMs === file.modifiedMs) return;
+    if (size === before.length && mtimeMs === file.modifiedMs) return;
     file.modifiedMs = mtimeMs;
-    if (!readAt(fd, file.offset - lastChunk.length, lastChunk.length).equals(lastChunk)) {
+    file.content = readStart(fd, Math.min(size, BYTES_MAX + 1));
+    let offset = before.length;
+    if (!file.content.subarray(0, offset).equals(before)) {
+      // The last file stays at the path, where each health check truncates it.
+      const isLast = file === this.#files[FILES_MAX - 1];
+      this.#report(isLast ? { kind: 'reused', text: '' } : { kind: 'dropped', text: OVERWRITTEN });
       file.split('\n');
-      file.offset = 0;
-      file.lastChunk = Buffer.alloc(0);
+      offset = 0;
     }
-    while (!this.#isFull) {
-      const chunk = readAt(fd, file.offset, CHUNK_BYTES);
+    for (; !this.#isFull; offset += CHUNK_BYTES) {
+      const chunk = file.content.subarray(offset, offset + CHUNK_BYTES);
       if (chunk.length === 0) return;
-      file.offset += chunk.length;
-      file.lastChunk = chunk;
       this.#bytes += chunk.length;
       file.split(file.decoder.write(chunk));
     }
@@ -153,7 +184,7 @@ class FollowedPath {
   }
 }
 
-function readAt(fd: number, offset: number, length: number): Buffer {
+function readStart(fd: number, length: number): Buffer {
   const buffer = Buffer.allocUnsafe(length);
-  return buffer.subarray(0, readSync(fd, buffer, 0, length, offset));
+  return buffer.subarray(0, readSync(fd, buffer, 0, length, 0));
 }

@@ -17,8 +17,9 @@ export interface AssertionOutput {
    * - `line`: `text` is a line from the SDK's file or from the log.
    * - `dropped`: output was lost, and `text` is the reason.
    * - `redirected`: the user has set the variable to `text`.
+   * - `reused`: a process has overwritten a file that an earlier one may still be using.
    */
-  readonly kind: 'line' | 'dropped' | 'redirected';
+  readonly kind: 'line' | 'dropped' | 'redirected' | 'reused';
   readonly text: string;
 }
 

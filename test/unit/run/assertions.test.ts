@@ -111,8 +111,8 @@ describe('assertion files', () => {
       timers.push(callback);
       return { cancel: () => void timers.pop() };
     };
-    const files = new AssertionFiles({ ...createRealClock(), setTimer }, ({ text }) =>
-      texts.push(text),
+    const files = new AssertionFiles({ ...createRealClock(), setTimer }, ({ kind, text }) =>
+      texts.push(text || kind),
     );
     files.open(path);
     return { path, texts, files, poll: () => timers.pop()?.() };
@@ -139,7 +139,32 @@ describe('assertion files', () => {
       poll();
     }
     files.close();
-    expect(texts).toEqual(lines);
+    expect(texts.filter((text) => text !== 'reused')).toEqual(lines);
+    expect(texts.includes('reused')).toBe(write === writeFileSync);
+  });
+
+  it('report that two workers overwrite each other, and read the lines of both', () => {
+    const { path, texts, files, poll } = follow();
+    const [first, second] = [openSync(path, 'w'), openSync(path, 'w')];
+    for (const line of ['passed\n', 'later\n']) {
+      writeSync(first, line);
+      poll();
+    }
+    writeSync(second, 'failed\n');
+    files.close();
+    for (const fd of [first, second]) closeSync(fd);
+    expect(texts).toEqual(
+      expect.arrayContaining(['passed', 'failed', expect.stringContaining('overwrote')]),
+    );
+  });
+
+  it('give the next worker a new file without waiting for a poll', async () => {
+    const { path, texts, files } = follow();
+    writeFileSync(path, 'first\n');
+    await expect.poll(() => texts, { timeout: 60_000 }).toEqual(['first']);
+    writeFileSync(path, 'second\n');
+    files.close();
+    expect(texts).toEqual(['first', 'second']);
   });
 
   it('are emptied after a flood', () => {
