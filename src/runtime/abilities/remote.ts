@@ -5,6 +5,8 @@ export interface Remote {
   readonly wallMs: () => number;
   /** When the tunnel did not answer. The system is not to blame for these times. */
   readonly stalls: () => readonly Stall[];
+  /** The share of a processor, from 0 to 1, that a busy process gets on the nodes' machine. */
+  readonly processorShare: () => Promise<number>;
 }
 
 /** In nanoseconds on the run's clock. */

@@ -178,7 +178,11 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const container = new TunnelContainer(this.#engine, this.clock, (error) => this.fail(error));
     this.#tunnelContainer = container;
     const { tunnel } = container;
-    this.remote = { wallMs: () => wallMsOf(tunnel), stalls: () => tunnel.heartbeat.stalls };
+    this.remote = {
+      wallMs: () => wallMsOf(tunnel),
+      stalls: () => tunnel.heartbeat.stalls,
+      processorShare: async () => this.member(this.nodes[0] ?? '').sandbox.agent.processorShare(),
+    };
     const labels = runLabels(id, cell);
     await container.start(this.#resources, { network, labels, image: this.#image });
   }

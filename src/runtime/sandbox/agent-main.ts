@@ -13,6 +13,7 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { createRealClock } from '../../base/clock.ts';
 import { assert } from '../../base/errors.ts';
+import { processorShare } from '../../base/processor-share.ts';
 import type { ClockSetting } from '../abilities/clocks.ts';
 import type { ExchangeFault } from '../abilities/exchanges.ts';
 import type { Address } from '../abilities/servers.ts';
@@ -39,6 +40,7 @@ export type AgentRequest =
       readonly stdin: string;
     }
   | { readonly id: number; readonly op: 'ping' }
+  | { readonly id: number; readonly op: 'processor-share' }
   | { readonly id: number; readonly op: 'read'; readonly path: string }
   | { readonly id: number; readonly op: 'write'; readonly path: string; readonly text: string }
   | {
@@ -188,6 +190,8 @@ async function perform(request: AgentRequest): Promise<string> {
       return await runTool(request.argv, request.stdin);
     case 'ping':
       return '';
+    case 'processor-share':
+      return String(processorShare());
     case 'read':
       return readFileSync(request.path, 'utf8');
     case 'write':

@@ -32,6 +32,8 @@ export interface Agent {
    */
   run(argv: readonly string[], stdin?: string): Promise<string>;
   ping(): Promise<void>;
+  /** See `Remote.processorShare`. */
+  processorShare(): Promise<number>;
   read(path: string): Promise<string>;
   /** Replaces a file atomically. */
   write(path: string, text: string): Promise<void>;
@@ -103,6 +105,10 @@ class DistantAgent extends Channel<PortsNotice | AssertionNotice | CallsNotice> 
 
   async ping(): Promise<void> {
     await this.ask({ op: 'ping' } satisfies WithoutId<AgentRequest>, 'a ping', null);
+  }
+
+  async processorShare(): Promise<number> {
+    return Number(await this.#ask({ op: 'processor-share' }, 'measuring the processor share'));
   }
 
   read(path: string): Promise<string> {
