@@ -85,7 +85,7 @@ export interface FileOperation {
   readonly hasData: boolean;
   /** Whether a power loss could undo anything on the node's volumes. */
   readonly hasUnsynced: boolean;
-  /** Set if nothing can tear: no data is unsynced, or this syncs an append within one sector. */
+  /** Set if nothing can tear: no data is unsynced, or this syncs an append within one block. */
   readonly isAtomic?: boolean;
   /** Whether another service can write to this volume. */
   readonly isShared?: boolean;

@@ -12,6 +12,7 @@ import { type Range, Ranges, WHOLE_FILE, wholePages } from './ranges.ts';
 
 /** The cache file's space is freed after so many bytes; doing it at every sync is slow. */
 const CACHE_RECLAIM_BYTES = 4 * 1024 * 1024;
+const APPENDS_MAX = 1_024;
 
 export class Content {
   readonly durable: BackingFile;
@@ -29,6 +30,8 @@ export class Content {
   readonly #device: BackingFile;
   /** Changes of the size that are not durable, oldest first. */
   #resizes: { readonly size: number }[] = [];
+  /** The size after each of the first appends since the last sync. */
+  #appends: number[] = [];
   #size: number;
   #cacheBytes = 0;
   #hasDropped = false;
@@ -56,6 +59,11 @@ export class Content {
     return this.#resizes.reduce((least, { size }) => Math.min(least, size), this.durable.size);
   }
 
+  /** Sizes that the file had between two unsynced appends, in ascending order. */
+  get sizesBetweenAppends(): number[] {
+    return this.#appends.filter((size) => size > this.durable.size && size < this.#size);
+  }
+
   read(offset: number, length: number): Buffer {
     const end = Math.min(offset + length, this.#size);
     const data = Buffer.alloc(Math.max(0, end - offset));
@@ -79,6 +87,7 @@ export class Content {
     this.#cacheBytes += data.length;
     this.#cached.add(offset, end);
     this.dirty.add(offset, end);
+    if (end > this.#size && this.#appends.length < APPENDS_MAX) this.#appends.push(end);
     this.#size = Math.max(this.#size, end);
     if (!this.#hasDropped) return;
     // Linux writes whole pages, so dropped bytes in the same pages become dirty again.
@@ -161,6 +170,7 @@ export class Content {
   }
 
   #cut(size: number): void {
+    this.#appends = this.#appends.filter((end) => end <= size);
     this.#cached.truncate(size);
     this.dirty.truncate(size);
     this.#submitted.truncate(size);

@@ -26,7 +26,9 @@ export function describeChange(
     ...(target !== undefined && { target: volume.shown({ path: target }) }),
     hasData: inode instanceof File && inode.content.size > 0,
     isAtomic:
-      (name === 'sync' && inode instanceof File && isAtomicAppend(inode.content)) ||
+      (name === 'sync' &&
+        inode instanceof File &&
+        isAtomicAppend(inode.content, volume.tree.model)) ||
       !all.some(({ tree }) => tree.hasUnsyncedData()),
     hasUnsynced: all.some(({ tree }) => tree.hasUnsynced()),
   };

@@ -1,11 +1,11 @@
 // Decides which unsynced changes survive a power loss, and discards the rest.
 
 import type { Random } from '../../../base/random.ts';
-import type { PowerFate } from '../../faults.ts';
+import type { CrashModel, PowerFate } from '../../faults.ts';
 import type { Content } from './content.ts';
 import type { File } from './inodes.ts';
 import type { OperationLabel } from './journal.ts';
-import { type Range, WHOLE_FILE } from './ranges.ts';
+import { PAGE_BYTES, type Range, WHOLE_FILE } from './ranges.ts';
 import type { Tree } from './tree.ts';
 
 export interface TreeLoss {
@@ -18,6 +18,8 @@ export interface TreeLoss {
 
 /** A disk writes one sector atomically. */
 const SECTOR_BYTES = 512;
+/** A single write extends a file in steps of this size. */
+const GROWTH_BYTES: Record<CrashModel, number> = { ext4: PAGE_BYTES, posix: SECTOR_BYTES };
 /** A long range is torn into about this many pieces. */
 const PIECES = 64;
 
@@ -69,10 +71,8 @@ function keepSome(tree: Tree, fate: 'partial' | 'torn', random: Random): Map<Fil
  */
 function* tear(content: Content, { model, tearsInHalf }: Tree, random: Random): Iterable<Range> {
   const oldSize = content.durable.size;
-  const cut = tearsInHalf
-    ? middleOfAppend(content)
-    : oldSize + random.float() * (content.size - oldSize + SECTOR_BYTES);
-  const newSize = Math.max(oldSize, sectorStart(cut));
+  const cut = tearsInHalf ? middleOfAppend(content, model) : sampleSize(content, model, random);
+  const newSize = Math.max(oldSize, cut);
   // The old last sector is written whole if the file grows.
   const appendStart = newSize > oldSize ? sectorStart(oldSize) : oldSize;
   const unorderedEnd = model === 'ext4' ? appendStart : newSize;
@@ -87,17 +87,39 @@ function* tear(content: Content, { model, tearsInHalf }: Tree, random: Random): 
   yield* content.dirty.within(unorderedEnd, newSize);
 }
 
-/** Rounds down to a sector boundary within the append, if it has one. */
-function middleOfAppend({ durable, size }: Content): number {
-  return Math.min(size - 1, Math.max((durable.size + size) / 2, durable.size + SECTOR_BYTES));
+/** ext4 records the size that a file had at its writeback, or the end of a written block. */
+function sampleSize(content: Content, model: CrashModel, random: Random): number {
+  const { durable, size } = content;
+  if (model === 'ext4' && random.chance(1, 3)) {
+    return random.pick([...content.sizesBetweenAppends, size]);
+  }
+  const step = GROWTH_BYTES[model];
+  return roundDown(durable.size + random.float() * (size - durable.size + step), step);
 }
 
-/** Whether all unsynced data extends a file that has durable data, within one sector. */
-export function isAtomicAppend({ dirty, stableSize, size }: Content): boolean {
+/** Prefers a boundary that can lie within a write to one between two writes. */
+function middleOfAppend(content: Content, model: CrashModel): number {
+  const { durable, size, sizesBetweenAppends: between } = content;
+  const step = GROWTH_BYTES[model];
+  const middle = Math.min(size - 1, Math.max((durable.size + size) / 2, durable.size + step));
+  const cut = roundDown(middle, step);
+  return cut > durable.size || model !== 'ext4' ? cut : (between[between.length >> 1] ?? cut);
+}
+
+/**
+ * Whether a sweep should wait for a later append to tear: all unsynced data extends a file that has
+ * durable data, and crosses no boundary at which a write can tear.
+ */
+export function isAtomicAppend({ dirty, stableSize, size }: Content, model: CrashModel): boolean {
   const isAppend = stableSize > 0 && dirty.all[0]?.[0] === stableSize;
-  return isAppend && sectorStart(stableSize) === sectorStart(size - 1);
+  const step = GROWTH_BYTES[model];
+  return isAppend && roundDown(stableSize, step) === roundDown(size - 1, step);
 }
 
 function sectorStart(offset: number): number {
-  return Math.floor(offset / SECTOR_BYTES) * SECTOR_BYTES;
+  return roundDown(offset, SECTOR_BYTES);
+}
+
+function roundDown(offset: number, step: number): number {
+  return Math.floor(offset / step) * step;
 }

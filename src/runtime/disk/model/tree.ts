@@ -25,7 +25,7 @@ import { innerPages, PAGE_BYTES, type Range, Ranges, WHOLE_FILE, wholePages } fr
 export interface SyncScope {
   /** `fdatasync`, `msync` or O_DSYNC. */
   readonly isDataOnly?: boolean;
-  /** The bytes of a write with O_SYNC or O_DSYNC. */
+  /** The bytes of an `msync`, or of a write with O_SYNC or O_DSYNC. */
   readonly range?: Range | undefined;
 }
 

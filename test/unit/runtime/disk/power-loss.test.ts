@@ -18,6 +18,7 @@ describe.each(MODELS)('the %s model', (model) => {
     let synced = 'A'.repeat(1 + random.int(4000));
     let written = synced;
     const file = durable('log', synced);
+    const sizes = [synced.length];
     for (const letter of 'abcdef') {
       if (random.chance(1, 4)) {
         tree.sync(file);
@@ -27,10 +28,11 @@ describe.each(MODELS)('the %s model', (model) => {
       const text = letter.repeat(1 + random.int(1500));
       write(file, text, offset);
       written = written.slice(0, offset) + text + written.slice(offset + text.length);
+      sizes.push(written.length);
     }
     expect(textOf(file)).toBe(written);
     const { files } = crash(fate, seed);
-    return { synced, written, after: textOf(file), lostBytes: files[0]?.bytes ?? 0 };
+    return { sizes, synced, written, after: textOf(file), lostBytes: files[0]?.bytes ?? 0 };
   }
 
   it.each([
@@ -39,10 +41,12 @@ describe.each(MODELS)('the %s model', (model) => {
     ['torn', expect.arrayContaining(['mixed'])],
   ] as const)('%s: leaves each sector old or new, and counts the loss', (fate, expected) => {
     const seen = outcomes((seed) => {
-      const { synced, written, after, lostBytes } = crashAfterWrites(fate, seed);
+      const { sizes, synced, written, after, lostBytes } = crashAfterWrites(fate, seed);
       expect(after.length).toBeGreaterThanOrEqual(synced.length);
       expect(
-        after.length % 512 === 0 || [synced.length, written.length].includes(after.length),
+        isExt4
+          ? after.length % 4096 === 0 || sizes.includes(after.length)
+          : after.length % 512 === 0 || [synced.length, written.length].includes(after.length),
       ).toBe(true);
       // Only POSIX allows zeros in place of appended data.
       const old = isExt4 ? synced : synced.padEnd(after.length, '\0');
@@ -157,3 +161,24 @@ it.each([
   expect(crash('torn')).toMatchObject({ unsyncedBytes });
   expect(textOf(file)).toBe(`${start.padEnd(offset, '\0')}later`);
 });
+
+it.each([
+  [[1500], false, [100, 1600]],
+  [[700, 800], false, [100, 800, 1600]],
+  [[8000], false, [100, 4096, 8100]],
+  [[700, 800], true, [800]],
+  [[700, 8000], true, [4096]],
+] as const)(
+  'ext4 tears appends of %j bytes at blocks or writes (sweep: %s)',
+  (lengths, isSweep, sizes) => {
+    const seen = outcomes((seed) => {
+      const { tree, durable, write, crash } = createModel();
+      const file = durable('log', 'x'.repeat(100));
+      for (const length of lengths) write(file, 'y'.repeat(length));
+      tree.tearsInHalf = isSweep;
+      crash('torn', seed);
+      return file.content.size;
+    });
+    expect(new Set(seen)).toEqual(new Set(sizes));
+  },
+);
