@@ -74,6 +74,13 @@ export type Capabilities = Readonly<Record<Ability, Capability>> &
   Readonly<Partial<Record<ExtraAbility, Capability>>>;
 
 /** What a cluster is started from. */
+/** Something that a runtime could not observe in this run, and that may affect the verdict. */
+export interface RuntimeWarning {
+  readonly code: 'output-unverified' | 'files-outside-volumes' | 'sync-assumed' | 'syncs-untraced';
+  /** One sentence. */
+  readonly text: string;
+}
+
 export interface ClusterSpec {
   /** Unique per run; part of every label and name that the runtime gives out. */
   readonly runId: string;
@@ -112,6 +119,8 @@ export interface ClusterSpec {
   readonly onMessage?: RecordMessage;
   /** Receives the assertion output of nodes and helpers, whether or not logs are kept. */
   readonly onAssertion?: RecordAssertion;
+  /** May receive the same warning several times. */
+  readonly onWarning?: (warning: RuntimeWarning) => void;
   /** Receives the log lines and process ends of nodes and helpers, whether or not logs are kept. */
   readonly onOutput?: RecordOutput | undefined;
   /** Receives the data of each node and helper while a real cluster stops. */

@@ -39,7 +39,12 @@ describeWithEngine('through the tunnel and a socket proxy', () => {
     const [system] = (await loadConfig(join(folder, 'compose.yaml'))).systems.values();
     const payload = await buildPayload('parrot');
     const runtime = createDockerRuntime({ engine: relay.engine, payload });
-    const spec = { ...specFor(['kv'], folder, newRunId()), implementation: system.implementation };
+    const onWarning = vi.fn();
+    const spec = {
+      ...specFor(['kv'], folder, newRunId()),
+      onWarning,
+      implementation: system.implementation,
+    };
     const { signal } = new AbortController();
     const cluster = await runtime.start(spec, signal);
     try {
@@ -48,6 +53,10 @@ describeWithEngine('through the tunnel and a socket proxy', () => {
       const address = await cluster.servers.endpoint('c1', 'kv', 'port-8080');
       expect(address.host).toBe('127.0.0.1');
       expect(await (await fetch(`http://127.0.0.1:${address.port}`)).text()).toBe('hello');
+      expect(await cluster.remote.processorShare()).toBeGreaterThan(0);
+      // This image has no shell.
+      expect(await cluster.servers.execute('kv', ['node', '-p', '1'], signal)).toBe('1\n');
+      expect(onWarning.mock.calls).toMatchObject([[{ code: 'output-unverified' }]]);
 
       await cluster.processes.kill('kv');
       await cluster.processes.restart('kv');

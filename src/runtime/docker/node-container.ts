@@ -19,7 +19,7 @@ import { call } from './engine.ts';
 import { statusOf } from './engine-errors.ts';
 import { freeze } from './freeze.ts';
 import type { Resources } from './resources.ts';
-import { runInside } from './run-inside.ts';
+import { canMarkOutput, isShellCommand, runInside } from './run-inside.ts';
 import { waitForExit } from './wait-for-exit.ts';
 
 interface End {
@@ -61,6 +61,7 @@ export class NodeContainer {
   #life: Life | null = null;
   #isRemoved = false;
   #outputEnded: Promise<unknown> = Promise.resolve();
+  #canMarkOutput: boolean | undefined;
 
   constructor(
     id: string,
@@ -248,13 +249,16 @@ export class NodeContainer {
     return `exited with code ${code}; ${words}`;
   }
 
-  /** See `Servers.execute`. */
-  execute(
+  /** See `Servers.execute`. `isVerified` is false if cut output could have gone unnoticed. */
+  async execute(
     argv: readonly string[],
     signal: AbortSignal,
     onStderr?: (text: string) => void,
-  ): Promise<string> {
-    return runInside(this.#container, argv, signal, onStderr);
+  ): Promise<{ stdout: string; isVerified: boolean }> {
+    if (!isShellCommand(argv)) this.#canMarkOutput ??= await canMarkOutput(this.#container, signal);
+    const isVerified = isShellCommand(argv) || this.#canMarkOutput === true;
+    const stdout = await runInside(this.#container, argv, signal, onStderr, isVerified);
+    return { stdout, isVerified };
   }
 
   /** What the engine measures of it, and of another container; empty where it is down. */

@@ -10,30 +10,54 @@ import { createDemultiplexer } from './demultiplex.ts';
  * command that has a shell prints this last.
  */
 const END_MARK = '[ordeal: end of output]';
+const SHELL = '/bin/sh';
 
 /** The words are passed in variables: `pgrep -f` and `pkill -f` must not match the wrapper. */
 function withEndMark(shell: string, argv: readonly string[]): Docker.ExecCreateOptions {
   const names = argv.map((_, index) => `_word${index}`);
   const restore = `set -- ${names.map((name) => `"$${name}"`).join(' ')}; unset ${names.join(' ')}`;
-  const script = `${restore} _script; "$@"; code=$?; printf %s '${END_MARK}'; exit $code`;
+  const script = `${restore} _script; (exec "$@"); code=$?; printf %s '${END_MARK}'; exit $code`;
   return {
     Cmd: [shell, '-c', 'eval "$_script"'],
     Env: [`_script=${script}`, ...names.map((name, index) => `${name}=${argv[index]}`)],
   };
 }
 
-/** Resolves to what it printed; see `Servers.execute`. */
+/** Whether the container has a shell that would pass its environment on unchanged. */
+export async function canMarkOutput(
+  container: Docker.Container,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { Config: config } = await container.inspect();
+  // Some shells drop variables with names such as `discovery.type`.
+  if ((config.Env ?? []).some((entry) => !/^[a-z_]\w*(=|$)/i.test(entry))) return false;
+  try {
+    await runInside(container, [SHELL, '-c', ':'], signal);
+    return true;
+  } catch (error) {
+    signal.throwIfAborted();
+    // Engines report a missing program in different ways. A stopped container proves nothing.
+    const { State: state } = await container.inspect();
+    if (!state.Running || state.Paused) throw error;
+    return false;
+  }
+}
+
+export function isShellCommand([program]: readonly string[]): boolean {
+  return program === 'sh' || program === SHELL;
+}
+
+/** Resolves to its stdout; see `Servers.execute`. With `hasShell`, cut output is always detected. */
 export async function runInside(
   container: Docker.Container,
   argv: readonly string[],
   signal: AbortSignal,
   onStderr?: (text: string) => void,
+  hasShell: boolean = isShellCommand(argv),
 ): Promise<string> {
   signal.throwIfAborted();
-  const [program = ''] = argv;
-  const hasShell = ['sh', '/bin/sh'].includes(program);
   const execution = await container.exec({
-    ...(hasShell ? withEndMark(program, argv) : { Cmd: [...argv] }),
+    ...(hasShell ? withEndMark(argv[0] === 'sh' ? 'sh' : SHELL, argv) : { Cmd: [...argv] }),
     AttachStdout: true,
     AttachStderr: true,
   });

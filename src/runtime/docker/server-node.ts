@@ -59,7 +59,7 @@ export interface ServerNodeParts {
   readonly addresses: AddressPlan;
   /** Null without storage faults. */
   readonly volumes: ContainerVolumes | null;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs'>;
+  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs' | 'onWarning'>;
   readonly launches: LaunchTable;
   /** The address under which nodes reach a node. */
   readonly hostOf: (node: NodeId) => string;
@@ -273,16 +273,27 @@ export class ServerNode implements ClusterNode, StartingService {
   }
 
   /** In its first container; see `Servers.execute`. */
-  execute(
+  async execute(
     argv: readonly string[],
     signal: AbortSignal,
     onStderr?: (text: string) => void,
   ): Promise<string> {
+    const { stdout, isVerified } = await this.#commandContainer.execute(argv, signal, onStderr);
+    const { engine, place, spec } = this.#parts;
+    const mayHaveProxy = place.tunnel !== null || !engine.address.startsWith('unix:');
+    if (!isVerified && mayHaveProxy) {
+      const text = `commands on ${this.id} cannot run through /bin/sh, so Ordeal cannot detect output that a proxy in front of the engine has cut off`;
+      spec.onWarning?.({ code: 'output-unverified', text });
+    }
+    return stdout;
+  }
+
+  get #commandContainer(): NodeContainer {
     const [first] = this.#containers;
     if (first === undefined) {
       throw new NodeError({ message: `cannot run a command on ${this.id}: it was never started` });
     }
-    return first.execute(argv, signal, onStderr);
+    return first;
   }
 
   /** Whether its definition has a health check. */
@@ -298,7 +309,9 @@ export class ServerNode implements ClusterNode, StartingService {
         hint: 'add a health check, or use the condition service_started',
       });
     }
-    return this.execute(check, AbortSignal.timeout(HEALTH_CHECK_MS)).then(() => null, messageOf);
+    return this.#commandContainer
+      .execute(check, AbortSignal.timeout(HEALTH_CHECK_MS))
+      .then(() => null, messageOf);
   }
 
   /** That of its definition goes before that of its image. */
@@ -358,6 +371,7 @@ export async function createServerNode(parts: ServerNodeParts): Promise<ServerNo
   const node = new ServerNode(parts, sandbox);
   parts.volumes?.disks.add(place.id, {
     agentPid: (await call(`inspecting ${place.id}`, sandbox.container.inspect())).State.Pid,
+    root: '/',
     isUp: () => node.isUp,
     kill: () => node.kill(),
   });

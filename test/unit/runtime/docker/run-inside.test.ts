@@ -1,20 +1,21 @@
 import { spawnSync } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
-import { runInside } from '../../../../src/runtime/docker/run-inside.ts';
+import { canMarkOutput, runInside } from '../../../../src/runtime/docker/run-inside.ts';
 
 /** Runs the command on this machine, and delivers at most `bytes` of its output. */
-function run(script, bytes = 255) {
+function run(script, bytes = 255, hasShell = undefined) {
   const exec = async ({ Cmd: [program, ...words], Env = [] }) => {
     const { stdout, status } = spawnSync('env', [...Env, program, ...words]);
-    const frames = [Buffer.of(1, 0, 0, 0, 0, 0, 0, stdout.length), stdout.subarray(0, bytes)];
+    const frames =
+      bytes === 0 ? [] : [Buffer.of(1, 0, 0, 0, 0, 0, 0, stdout.length), stdout.subarray(0, bytes)];
     return {
       start: async () => Readable.from(frames),
       inspect: async () => ({ ExitCode: status }),
     };
   };
   const argv = Array.isArray(script) ? script : ['sh', '-c', script];
-  return runInside({ exec }, argv, new AbortController().signal);
+  return runInside({ exec }, argv, new AbortController().signal, undefined, hasShell);
 }
 
 it('returns the output and the exit code of a shell command', async () => {
@@ -59,3 +60,28 @@ it('rejects output that ends between frames while the command still runs', async
   const { signal } = new AbortController();
   await expect(runInside({ exec }, ['psql'], signal)).rejects.toThrow('lost its output');
 });
+
+it('rejects output of any command that ends between frames, if the container has a shell', async () => {
+  // The shell's own `echo` would interpret the backslash.
+  expect(await run(['echo', 'a\\tb'], 255, true)).toBe('a\\tb\n');
+  await expect(run(['echo', '6040'], 0, true)).rejects.toThrow('lost its output');
+});
+
+it.each([
+  ['a shell', 0, 'A=1', true],
+  ['no shell', 126, 'A=1', false],
+  ['a variable that a shell would drop', 0, 'discovery.type=single', false],
+])(
+  'decides whether to mark the output in a container with %s',
+  async (_, ExitCode, variable, expected) => {
+    const mark = Buffer.from('[ordeal: end of output]');
+    const container = {
+      inspect: async () => ({ Config: { Env: [variable] }, State: { Running: true } }),
+      exec: async () => ({
+        start: async () => Readable.from([Buffer.of(1, 0, 0, 0, 0, 0, 0, mark.length), mark]),
+        inspect: async () => ({ ExitCode }),
+      }),
+    };
+    expect(await canMarkOutput(container, new AbortController().signal)).toBe(expected);
+  },
+);
