@@ -55,10 +55,10 @@ describeWithEngine('storage faults on a server', () => {
     expect(faults[0].evidence.summary).not.toContain('may have been missed');
   });
 
-  it('work in a user namespace', async () => {
+  it('cannot confirm a loss in a user namespace, where sync calls are not traced', async () => {
     const { exitCode, stdout, stderr } = await runWithin(['unshare', '--map-root-user', '--net']);
-    expect(exitCode, stdout).toBe(1);
-    expect(stdout).toContain('lost-element');
+    expect(exitCode, stdout).toBe(2);
+    expect(stdout).toContain('sync calls were not traced, so this is not confirmed');
     expect(stderr).toContain('may have been missed: tracing requires root');
   });
 
@@ -75,14 +75,15 @@ describeWithEngine('storage faults on a server', () => {
     expect(JSON.stringify(checkers.restart.anomalies)).toContain('fatal: elements are missing');
   });
 
-  it.each([...nightlyRows('process'), 'docker'])(
-    'are inconclusive with data elsewhere (%s)',
-    async (runtime) => {
-      const { verdict, doubts } = await run(runtime, 'outside', POWER);
-      expect(verdict).toBe('unknown');
-      expect(JSON.stringify(doubts)).toMatch(/elements\.dat.*data\(/);
-    },
-  );
+  it.each([
+    ...nightlyRows(['process', 'outside'], ['process', 'closed']),
+    ['docker', 'outside'],
+    ['docker', 'closed'],
+  ])('are inconclusive with data elsewhere (%s, %s)', async (runtime, mode) => {
+    const { verdict, doubts } = await run(runtime, mode, POWER);
+    expect(verdict).toBe('unknown');
+    expect(JSON.stringify(doubts)).toMatch(/elements\.dat.*data\(/);
+  });
 
   it.each([
     ['without /dev/fuse', 'mount -t tmpfs none /dev && touch /dev/null', /require FUSE: ENOENT/],

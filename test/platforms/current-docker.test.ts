@@ -70,7 +70,8 @@ describeWithBox('on the current Docker', () => {
   nightlyTest('Redis loses writes in a power loss', async () => {
     await startOrdeal(['images', 'build', 'redis'], { DOCKER_HOST: machine.engine.address });
     const words = ['run', 'redis', '--finding', 'power-loss', '--seed', '1'];
-    expectExit(await machine.ordeal(words), 1, /^invalid .* on docker/m);
+    // The box has its own PID namespace, where sync calls cannot be traced to confirm the loss.
+    expectExit(await machine.ordeal(words), 2, /set-full: a power loss discarded data/);
   });
 
   it('a service gets this machine’s files over TCP, and the debug log has no secret', async () => {

@@ -47,6 +47,15 @@ export interface DiskApi {
   failedSyncs(paths: Paths): Promise<readonly FailedSyncs[]>;
   /** Data files that the processes beside a node's agent write outside all volumes. */
   outsideFiles(agentPid: number): Promise<readonly string[]>;
+  /** Also finds closed files, but only below `root`, to which no other node may write. */
+  modifiedFiles(agentPid: number, root: string): Promise<ModifiedFiles>;
+}
+
+/** The files outside all volumes that a running node has modified since the checkpoint. */
+export interface ModifiedFiles {
+  readonly paths: readonly string[];
+  /** Whether the node started after the checkpoint. Earlier incarnations are not included. */
+  readonly hasRestarted: boolean;
 }
 
 export interface DiskRequest {
@@ -69,6 +78,8 @@ export interface OperationNotice {
 export type DiskNotice = SyncNotice | OperationNotice;
 
 export interface VolumeLoss extends Omit<DataLoss, 'time' | 'files'> {
+  /** The assumptions about sync calls that may have persisted too much. */
+  readonly assumed?: readonly string[];
   readonly files: readonly (Omit<LostFile, 'syncedAt'> & { readonly syncedAgoMs: number | null })[];
 }
 

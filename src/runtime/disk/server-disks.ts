@@ -12,7 +12,9 @@ import type { ClusterSpec } from '../types.ts';
 import type { OperationNotice, Paths, VolumePlace } from './api.ts';
 import type { DiskClient } from './client.ts';
 import { damageLimit } from './damage-limit.ts';
+import { OutsideFiles } from './outside-files.ts';
 import { toDataLoss, toStatistics } from './statistics.ts';
+import { lossWarnings } from './warnings.ts';
 
 export type DataDirectory = Omit<VolumePlace, 'seed'>;
 
@@ -20,6 +22,8 @@ export type DataDirectory = Omit<VolumePlace, 'seed'>;
 export interface DiskUser {
   /** The agent in its network namespace, as the file system's process sees it. */
   readonly agentPid: number;
+  /** The directory to which only this node writes, as the node sees it. */
+  readonly root: string;
   isUp(): boolean;
   kill(): Promise<void>;
 }
@@ -29,7 +33,7 @@ interface Member extends DiskUser {
   readonly volumes: Map<string, string>;
   readonly losses: DataLoss[];
   readonly damages: string[];
-  readonly outside: Set<string>;
+  readonly outside: OutsideFiles;
   readonly shared: Set<string>;
   readonly random: Random;
   /** What a crash during its next sync does. */
@@ -48,6 +52,7 @@ export class ServerDisks {
   readonly #random: Random;
   readonly #members = new Map<NodeId, Member>();
   readonly #mounted = new Set<string>();
+  #isInMainPhase = false;
 
   /** `fail` ends the run. */
   constructor(client: DiskClient, spec: ClusterSpec, clock: Clock, fail: (error: Error) => void) {
@@ -63,7 +68,10 @@ export class ServerDisks {
     const { replicas, minority } = damageLimit(spec);
     this.ability = {
       spareDisks: this.#random.shuffle(replicas).slice(0, minority),
-      checkpoint: () => client.call('checkpoint', spec.needs?.includes('restore-files') === true),
+      checkpoint: async () => {
+        await client.call('checkpoint', spec.needs?.includes('restore-files') === true);
+        this.#isInMainPhase = true;
+      },
       withVolumes: () => spec.nodes.filter((id) => this.#member(id).volumes.size > 0),
       setDisk: (id, state) => client.call('setState', this.#exclusive(id), state),
       damageDisk: (id, damage) => this.#damage(id, damage),
@@ -82,7 +90,7 @@ export class ServerDisks {
       volumes: new Map(),
       losses: [],
       damages: [],
-      outside: new Set(),
+      outside: new OutsideFiles(id, this.#spec.onWarning),
       shared: new Set(),
       random: this.#random.fork(id),
       armed: 'lost',
@@ -163,6 +171,7 @@ export class ServerDisks {
       const now = this.#clock.now();
       const loss = await this.#client.call('cutPower', paths, fate);
       member.losses.push(toDataLoss(loss, time, now));
+      for (const warning of lossWarnings(loss)) this.#spec.onWarning?.(warning);
     });
     return member.crash;
   }
@@ -182,11 +191,15 @@ export class ServerDisks {
     const { volumes, losses, damages, outside, shared } = member;
     await member.crash;
     await this.#findOutside(member);
+    if (this.#isInMainPhase && member.isUp() && outside.data.size === 0) {
+      const modified = await this.#client.call('modifiedFiles', member.agentPid, member.root);
+      outside.addModified(modified, volumes.size > 0);
+    }
     return toStatistics(await this.#client.call('counts', [...volumes.keys()]), damages, {
       model: this.#model,
       volumes: volumes.size,
       losses: [...losses],
-      outside: [...outside],
+      outside: [...outside.data],
       shared: [...shared],
       failedSyncs: await this.#client.call('failedSyncs', [...volumes.keys()]),
     });
@@ -194,7 +207,7 @@ export class ServerDisks {
 
   async #findOutside({ agentPid, outside, isUp }: Member): Promise<void> {
     if (!isUp()) return;
-    for (const path of await this.#client.call('outsideFiles', agentPid)) outside.add(path);
+    for (const path of await this.#client.call('outsideFiles', agentPid)) outside.data.add(path);
   }
 
   /** The volumes that no other node, and no running helper, writes to. */

@@ -2,7 +2,7 @@
 // folder, and its lives.
 
 import { execFile } from 'node:child_process';
-import { chmodSync, rmSync } from 'node:fs';
+import { chmodSync, realpathSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
 import { assert } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
@@ -79,6 +79,7 @@ export class CommandNode {
     this.#assertions = new LocalAssertions(parts.marks.ORDEAL_FOLDER, parts.log.reportAssertion);
     parts.storage?.disks.add(parts.id, {
       agentPid: parts.local.pid,
+      root: realpathSync(parts.marks.ORDEAL_FOLDER),
       isUp: () => this.#life?.isOver === false,
       kill: () => this.kill(),
     });

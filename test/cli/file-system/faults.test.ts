@@ -48,6 +48,16 @@ memory[:] = b'one'; memory.flush(); memory[:] = b'two'; os.kill(os.getpid(), 9)`
     expect(read()).toBe('one');
   });
 
+  it('persists only the range of an msync', async () => {
+    const script = `file = os.open('log', os.O_RDWR)
+os.write(file, b'o' * 4 * PAGE); os.fsync(file)
+memory = mmap.mmap(file, 3 * PAGE, offset=PAGE)
+os.pwrite(file, b'n' * 4 * PAGE, 0); memory.flush(PAGE, 1)`;
+    await python(path, script);
+    await cutPower();
+    expect(read().replace(/(.)\1{4095}/g, '$1')).toBe('oono');
+  });
+
   it.each(['os.O_SYNC', 'os.O_DSYNC', 'os.O_DIRECT | os.O_DSYNC'])(
     'syncs once for a write with %s',
     async (flags) => {
@@ -65,6 +75,18 @@ memory[:] = b'one'; memory.flush(); memory[:] = b'two'; os.kill(os.getpid(), 9)`
 
   it.each([
     ['syncfs in a child process', "os.system('sync -f .')", 'new'],
+    ['syncfs and a close', 'libc.syncfs(file); os.close(file)', 'new'],
+    [
+      'syncfs of a directory and a close',
+      "fd = os.open('.', 0); libc.syncfs(fd); os.close(fd)",
+      'new',
+    ],
+    [
+      'syncfs of another file system and a close',
+      "fd = os.open('/dev/shm', 0); libc.syncfs(fd); os.close(fd)",
+      'old',
+    ],
+    ['syncfs of another file system in a child process', "os.system('sync -f /dev/shm')", 'old'],
     ['a failed syncfs', 'libc.syncfs(-1)', 'old'],
     ['sync_file_range alone', 'sync_file_range(file)', 'old'],
     ['sync_file_range and a close', "sync_file_range(file); os.close(file); sync_path('.')", 'new'],

@@ -50,6 +50,17 @@ describe('a power loss', () => {
     expect(report(results)).toMatch(/acknowledged at 0.\d+s; wal on n1 was last synced at 0.000s/);
   });
 
+  it.each([
+    ['syncs-untraced', true, 'unknown'],
+    ['syncs-untraced', false, 'valid'],
+    ['sync-assumed', true, 'invalid'],
+  ] as const)('with the warning %s (lost writes: %s) is %s', async (code, losesData, verdict) => {
+    Object.assign(servers, { losesData, warning: { code, text: 'the reason' } });
+    const results = await run(power(1, 'n1'));
+    expect(results.verdict).toBe(verdict);
+    expect(results.warnings).toContainEqual(servers.warning);
+  });
+
   it('is inconclusive if the target writes outside its volumes', async () => {
     servers.files['n1'] = { outside: ['/srv/db'] };
     const { doubts } = await run(power(1, 'n1'));

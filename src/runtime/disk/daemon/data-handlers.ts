@@ -41,10 +41,10 @@ type SyncWrites = Map<number, { readonly inodeId: number; readonly range: Range 
 
 export function dataHandlers(volume: Volume): Handlers {
   const syncWrites: SyncWrites = new Map();
-  const sync = ({ inodeId, pid, body, mustFail }: Request): Reply | Promise<Reply> => {
+  const sync = ({ inodeId, pid, body, mustFail, mapped }: Request): Reply | Promise<Reply> => {
     const written = syncWrites.get(pid);
     syncWrites.delete(pid);
-    const range = written?.inodeId === inodeId ? written.range : undefined;
+    const range = written?.inodeId === inodeId ? written.range : mapped;
     const isDataOnly = (body.readUInt32LE(8) & DATA_ONLY) !== 0;
     return volume.sync(volume.inode(inodeId), { isDataOnly, range }, pid, mustFail);
   };

@@ -74,7 +74,10 @@ function listingHandlers(volume: Volume): Handlers {
   const listings = new Map<number, Buffer[]>();
   let lastHandle = 0;
   return {
-    opendir: () => encodeOpen(++lastHandle, false),
+    opendir() {
+      volume.openDirectories++;
+      return encodeOpen(++lastHandle, false);
+    },
     readdir({ inodeId, body }) {
       const [handle, start] = [readUInt64(body, 0), readUInt64(body, 8)];
       if (start === 0) listings.delete(handle);
@@ -88,6 +91,7 @@ function listingHandlers(volume: Volume): Handlers {
       return Buffer.concat(listing.slice(start, end));
     },
     releasedir({ body }) {
+      volume.openDirectories--;
       listings.delete(readUInt64(body, 0));
       return 0;
     },

@@ -9,8 +9,10 @@ import {
   readFileSync,
   readlinkSync,
 } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { neighboursIn, networkOf } from '../../sandbox/neighbours.ts';
 import { labelOf, listMounts } from '../fuse/mounts.ts';
+import { type Range, wholePages } from '../model/ranges.ts';
 import { NOT_DATA } from '../statistics.ts';
 
 const SIGKILL_BIT = 1n << 8n;
@@ -88,6 +90,26 @@ export function fileOf(threadId: number, fd: number): { device: string; inodeId:
     const device = listMounts(threadId).find(({ id }) => id === mountId)?.device;
     return device === undefined ? null : { device, inodeId };
   }, null);
+}
+
+/**
+ * The offsets of a file that a thread has mapped at these addresses; undefined if they are unknown.
+ * The read is asynchronous, because it can wait for a page fault that this process must serve.
+ */
+export async function mappedRange(
+  threadId: number,
+  inodeId: number,
+  addresses: Range,
+): Promise<Range | undefined> {
+  const [start, end] = wholePages(addresses);
+  const maps = await readFile(`/proc/${threadId}/maps`, 'latin1').catch(() => '');
+  const shared = new RegExp(String.raw`^(\w+)-(\w+) ...s (\w+) \S+ ${inodeId} `, 'gm');
+  const offsets = [...maps.matchAll(shared)].flatMap(([, ...fields]) => {
+    const [from = 0, to = 0, offset = 0] = fields.map((hex) => Number.parseInt(hex, 16));
+    if (to <= start || from >= end) return [];
+    return [Math.max(from, start), Math.min(to, end)].map((address) => address - from + offset);
+  });
+  return offsets.length === 0 ? undefined : [Math.min(...offsets), Math.max(...offsets)];
 }
 
 interface Descriptor {

@@ -12,6 +12,7 @@ import {
   type DiskApi,
   type DiskNotice,
   type IoCounts,
+  type ModifiedFiles,
   type Paths,
   VOLUMES_MAX,
   type VolumeLoss,
@@ -31,6 +32,7 @@ import {
 } from '../model/volume-group.ts';
 import { dataHandlers } from './data-handlers.ts';
 import { abortHungDaemons } from './hung-daemons.ts';
+import { findModifiedFiles } from './modified-files.ts';
 import { nameHandlers } from './name-handlers.ts';
 import { OperationGate } from './operation-gate.ts';
 import { findOutsideFiles } from './processes.ts';
@@ -97,7 +99,11 @@ export class DiskService implements DiskApi {
   }
 
   async checkpoint(savesOlder: boolean): Promise<void> {
-    for (const volume of this.#volumes.values()) volume.checkpoint(savesOlder);
+    this.#traced.catchUp();
+    for (const volume of this.#volumes.values()) {
+      volume.checkpoint(savesOlder);
+      volume.assumed.clear();
+    }
     this.#checkpointEpochMs = hostWallMs();
   }
 
@@ -142,7 +148,12 @@ export class DiskService implements DiskApi {
       this.#select(paths).map(async (volume) => ({ volume, ...(await volume.cutPower(fate)) })),
     );
     const { problem } = this.#traced;
-    return { ...sumLosses(losses, nowMs), ...(problem !== null && { untraced: problem }) };
+    const assumed = losses.flatMap(({ volume }) => [...volume.assumed]);
+    return {
+      ...sumLosses(losses, nowMs),
+      ...(assumed.length > 0 && { assumed }),
+      ...(problem !== null && { untraced: problem }),
+    };
   }
 
   async damage(paths: Paths, damage: DiskDamage, seed: number): Promise<string | null> {
@@ -163,6 +174,10 @@ export class DiskService implements DiskApi {
   async outsideFiles(agentPid: number): Promise<readonly string[]> {
     const paths = new Set(findOutsideFiles(agentPid, this.#checkpointEpochMs));
     return [...paths].slice(0, LISTED_FILES_MAX);
+  }
+
+  modifiedFiles(agentPid: number, root: string): Promise<ModifiedFiles> {
+    return findModifiedFiles(agentPid, root, this.#checkpointEpochMs);
   }
 
   /** Importing such a directory would read from this process's own mount. */

@@ -1,5 +1,6 @@
 // Applies `sync`, `syncfs` and `sync_file_range`, which Linux does not pass to FUSE, from a kernel
 // trace. The trace is read before every change, so each call takes effect in program order.
+// It also supplies the range of an `msync`, which FUSE receives as a sync of the whole file.
 
 import { createRealClock, hostMonotonicMs, sleep } from '../../../base/clock.ts';
 import { assert, messageOf } from '../../../base/errors.ts';
@@ -7,14 +8,13 @@ import { neighboursIn } from '../../sandbox/neighbours.ts';
 import { labelOf, listMounts } from '../fuse/mounts.ts';
 import type { Handler, Handlers, Reply, Request } from '../fuse/protocol.ts';
 import { File } from '../model/inodes.ts';
+import type { Range } from '../model/ranges.ts';
 import type { RangeCall, ThreadEvent } from '../trace/events.ts';
 import { removeInstances, TraceInstance } from '../trace/instance.ts';
 import { isFromMapping } from './data-handlers.ts';
-import { fileOf, isExiting, nodeNetworkOf, threadsOf } from './processes.ts';
+import { fileOf, isExiting, mappedRange, nodeNetworkOf, threadsOf } from './processes.ts';
+import { type NodeVolumes, SyncfsCalls } from './syncfs-calls.ts';
 import type { Volume } from './volume.ts';
-
-/** The volumes that the threads of one node have used. */
-type NodeVolumes = Set<Volume>;
 
 /** Requests that change nothing, and return no descriptor. */
 const PASSIVE = /^(init|lookup|forget|batchForget|statfs|releasedir|(get|list|read).*)$/;
@@ -36,7 +36,9 @@ export class TracedSyncs {
   readonly #syncedAtMs = new Map<Volume, number>();
   /** The latest `syncfs` or `sync_file_range` of each thread. */
   readonly #calls = new Map<number, RangeCall>();
-  readonly #syncsElsewhere = new Map<number, boolean>();
+  readonly #syncfs = new SyncfsCalls(this.#byDevice, (volumes) => this.#syncAll(volumes));
+  /** The addresses of the `msync` that each thread is executing. */
+  readonly #msyncs = new Map<number, Range>();
   /** Calls whose descriptor was closed before the trace was read. The `flush` names their file. */
   #closedCalls: (RangeCall & { readonly thread: number })[] = [];
 
@@ -44,20 +46,35 @@ export class TracedSyncs {
   observe(volume: Volume, handlers: Handlers): Handlers {
     const observed = Object.entries(handlers).map(([name, handler]) => [
       name,
-      PASSIVE.test(name) ? handler : this.#wrap(volume, handler, name === 'write'),
+      PASSIVE.test(name)
+        ? handler
+        : this.#wrap(
+            volume,
+            name === 'fsync' ? this.#withRange(handler) : handler,
+            name === 'write',
+          ),
     ]);
     const mount = listMounts('self').findLast(({ path }) => path === volume.realPath);
     assert(mount !== undefined, `${volume.realPath} is in the mount table`);
     assert(labelOf(mount) !== null, `${volume.realPath} has Ordeal's label in the mount table`);
     this.#byDevice.set(mount.device, volume);
-    return { ...Object.fromEntries(observed), flush: (request) => this.#flush(volume, request) };
+    return {
+      ...Object.fromEntries(observed),
+      flush: (request) => this.#flush(volume, request),
+      releasedir: (request) => {
+        this.catchUp(volume);
+        return handlers.releasedir?.(request) ?? 0;
+      },
+    };
   }
 
-  /** Applies all calls that have returned. */
-  catchUp(): void {
+  /** Applies all calls that have returned. See `SyncfsCalls.succeeded` for `releasing`. */
+  catchUp(releasing?: Volume): void {
     for (const event of this.#trace?.read() ?? []) {
-      if (event.type === 'overflow') this.problem = 'the trace buffer overflowed';
-      else this.#apply(event);
+      if (event.type === 'overflow') {
+        this.problem = 'the trace buffer overflowed';
+        this.#msyncs.clear();
+      } else this.#apply(event, releasing);
     }
   }
 
@@ -74,7 +91,10 @@ export class TracedSyncs {
       const { pid } = request;
       this.catchUp();
       if (isWrite && isFromMapping(request)) return this.#writeBack(volume, handler, request);
-      if (pid !== 0) this.#syncedAtMs.delete(volume);
+      if (pid !== 0) {
+        this.#syncedAtMs.delete(volume);
+        this.#syncfs.continued(pid);
+      }
       this.#closedCalls = this.#closedCalls.filter(({ thread }) => thread !== pid);
       const isFollowed = this.#byThread.get(pid)?.add(volume) !== undefined;
       const isUnavailable = this.#trace === null && this.problem !== null;
@@ -84,6 +104,16 @@ export class TracedSyncs {
       if (network === null && (!isWrite || volume.isInSetup)) return handler(request);
       const copy: Request = { ...request, body: Buffer.from(request.body) };
       return this.#follow(pid, network, volume).then(() => handler(copy) ?? 0);
+    };
+  }
+
+  #withRange(sync: Handler): Handler {
+    return (request) => {
+      const { pid, inodeId, body } = request;
+      const addresses = this.#msyncs.get(pid);
+      if (addresses === undefined) return sync(request);
+      const copy: Request = { ...request, body: Buffer.from(body) };
+      return mappedRange(pid, inodeId, addresses).then((mapped) => sync({ ...copy, mapped }) ?? 0);
     };
   }
 
@@ -123,7 +153,7 @@ export class TracedSyncs {
     }
   }
 
-  #apply(event: ThreadEvent): void {
+  #apply(event: ThreadEvent, releasing?: Volume): void {
     const { thread } = event;
     const volumes = this.#byThread.get(thread);
     switch (event.type) {
@@ -133,10 +163,15 @@ export class TracedSyncs {
       case 'exited':
         this.#byThread.delete(thread);
         this.#calls.delete(thread);
-        this.#syncsElsewhere.delete(thread);
+        this.#msyncs.delete(thread);
+        return;
+      case 'msync':
+        if (event.addresses === null) this.#msyncs.delete(thread);
+        else this.#msyncs.set(thread, event.addresses);
         return;
       case 'syncfs-succeeded':
-        if (!this.#isElsewhere(thread)) this.#syncAll(volumes);
+        if (volumes === undefined) return;
+        this.#syncfs.succeeded(thread, this.#calls.get(thread)?.fd ?? -1, volumes, releasing);
         return;
       case 'synced-all':
         this.#syncAll(volumes);
@@ -159,16 +194,11 @@ export class TracedSyncs {
   /** On FUSE, `syncfs` only starts the writeback of mapped pages, which arrives after it returns. */
   #writeBack(volume: Volume, handler: Handler, request: Request): ReturnType<Handler> {
     const reply = handler(request);
+    if (this.problem !== null)
+      volume.assumed.add(`each msync was counted for its whole file (${this.problem})`);
     const sinceMs = hostMonotonicMs() - (this.#syncedAtMs.get(volume) ?? Number.NEGATIVE_INFINITY);
     if (sinceMs < WRITEBACK_MS) volume.syncAll();
     return reply;
-  }
-
-  /** Whether the latest `syncfs` named another file system; if its descriptor is gone, the one before. */
-  #isElsewhere(thread: number): boolean {
-    const file = fileOf(thread, this.#calls.get(thread)?.fd ?? -1);
-    if (file !== null) this.#syncsElsewhere.set(thread, !this.#byDevice.has(file.device));
-    return this.#syncsElsewhere.get(thread) === true;
   }
 
   #completeCall(thread: number): void {
@@ -184,6 +214,7 @@ export class TracedSyncs {
   /** A thread closes a descriptor, and waits for this reply. */
   #flush(volume: Volume, { pid, inodeId }: Request): Reply {
     this.catchUp();
+    this.#syncfs.flushed(pid, volume);
     if (this.#closedCalls.length === 0) return 0;
     const threads = threadsOf(pid);
     const own = this.#closedCalls.filter(({ thread }) => threads.includes(thread));

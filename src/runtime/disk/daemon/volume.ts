@@ -28,6 +28,10 @@ export class Volume extends FaultyVolume {
   readonly realPath: string;
   /** Called when a sync begins. */
   onSync: ((inode: Inode, scope: SyncScope) => void) | null = null;
+  /** See `VolumeLoss.assumed`. */
+  readonly assumed = new Set<string>();
+  /** The number of open directory handles. */
+  openDirectories = 0;
   readonly #base: string;
 
   /** `base` is the link in /proc/self/fd to the real directory below the mount. */

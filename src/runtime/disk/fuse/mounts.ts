@@ -22,13 +22,14 @@ export interface Mount {
   readonly path: string;
   readonly type: string;
   readonly source: string;
+  readonly isReadOnly: boolean;
 }
 
 /**
  * The label of one of Ordeal's mounts; null for any other. The type does not identify them: a
  * `mount` that uses the kernel's new mount API drops the subtype.
  */
-export function labelOf({ type, source }: Mount): string | null {
+export function labelOf({ type, source }: Pick<Mount, 'type' | 'source'>): string | null {
   return ['fuse', FILE_SYSTEM_TYPE].includes(type) && LABEL.test(source) ? source : null;
 }
 
@@ -63,7 +64,8 @@ export function listMounts(pid: number | 'self'): Mount[] {
   return lines.map((line) => {
     const fields = line.split(' ').map(decodeOctal);
     const [type = '', source = ''] = fields.slice(fields.indexOf('-') + 1);
-    return { id: Number(fields[0]), device: fields[2] ?? '', path: fields[4] ?? '', type, source };
+    const [id, , device = '', , path = '', options = ''] = fields;
+    return { id: Number(id), device, path, type, source, isReadOnly: options.startsWith('ro') };
   });
 }
 

@@ -51,6 +51,8 @@ export interface Request {
   readonly body: Buffer;
   /** Set by Ordeal on a sync that a sweep fails. */
   readonly mustFail?: boolean;
+  /** Set by Ordeal on the sync of an `msync`: the offsets that the call covers. */
+  readonly mapped?: readonly [start: number, end: number] | undefined;
 }
 
 /** A body, or an error number; 0 is success without a body. */

@@ -1,4 +1,4 @@
-// Parses the kernel's trace of the sync calls that FUSE does not receive.
+// Parses the kernel's trace of the sync calls that FUSE does not receive, or receives without a range.
 
 import type { Range } from '../model/ranges.ts';
 
@@ -8,6 +8,8 @@ export const TRACEPOINTS: readonly string[] = [
   'syscalls:sys_enter_syncfs',
   'syscalls:sys_exit_syncfs',
   'syscalls:sys_exit_sync',
+  'syscalls:sys_enter_msync',
+  'syscalls:sys_exit_msync',
   'sched:sched_process_fork',
   'sched:sched_process_exit',
 ];
@@ -21,6 +23,8 @@ export interface RangeCall {
 
 export type ThreadEvent = { readonly thread: number } & (
   | { readonly type: 'called'; readonly call: RangeCall }
+  /** `addresses` is null when the call returns. */
+  | { readonly type: 'msync'; readonly addresses: Range | null }
   | { readonly type: 'forked'; readonly child: number }
   | { readonly type: 'range-succeeded' | 'syncfs-succeeded' | 'synced-all' | 'exited' }
 );
@@ -43,6 +47,14 @@ export function parseEvent(line: string): TraceEvent | null {
       return { type: 'exited', thread };
     case 'sys_sync':
       return hasSucceeded ? { type: 'synced-all', thread } : null;
+    case 'sys_msync': {
+      const [start, length = 0] = parseArguments(rest);
+      return {
+        type: 'msync',
+        thread,
+        addresses: start === undefined ? null : [start, start + length],
+      };
+    }
     case 'sys_syncfs':
     case 'sys_sync_file_range':
       if (rest.startsWith('(')) return { type: 'called', thread, call: parseCall(rest) };
@@ -53,9 +65,13 @@ export function parseEvent(line: string): TraceEvent | null {
   }
 }
 
-/** The numbers are hexadecimal, with or without a prefix. A length of 0 means the rest of the file. */
+/** The numbers are hexadecimal, with or without a prefix. */
+function parseArguments(text: string): number[] {
+  return [...text.matchAll(/: (\w+)/g)].map(([, hex = '']) => Number.parseInt(hex, 16));
+}
+
+/** A length of 0 means the rest of the file. */
 function parseCall(text: string): RangeCall {
-  const numbers = [...text.matchAll(/: (\w+)/g)].map(([, hex = '']) => Number.parseInt(hex, 16));
-  const [fd = -1, offset = 0, length = 0, flags = 0] = numbers;
+  const [fd = -1, offset = 0, length = 0, flags = 0] = parseArguments(text);
   return { fd, flags, range: [offset, length === 0 ? Number.POSITIVE_INFINITY : offset + length] };
 }

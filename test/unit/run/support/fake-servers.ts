@@ -13,7 +13,12 @@ import type {
   DiskState,
   FileStatistics,
 } from '../../../../src/runtime/abilities/disks.ts';
-import type { Capabilities, Cluster, NodeExit } from '../../../../src/runtime/types.ts';
+import type {
+  Capabilities,
+  Cluster,
+  NodeExit,
+  RuntimeWarning,
+} from '../../../../src/runtime/types.ts';
 import { runSpec } from '../../../support/run-spec.ts';
 import { createVirtualClock } from '../../../support/virtual-clock.ts';
 
@@ -30,6 +35,8 @@ export class FakeServers {
   exitsAtStart: (node: string) => boolean = () => false;
   isSilent: (node: string) => boolean = () => false;
   fail: (error: Error) => void = () => undefined;
+  /** Reported by the runtime. */
+  warning: RuntimeWarning | null = null;
   #exited: (exit: NodeExit) => void = () => undefined;
   #elements: number[] = [];
   readonly #down = new Set<string>();
@@ -54,7 +61,10 @@ export class FakeServers {
       runtime: {
         name: 'process',
         capabilities: async () => capabilities,
-        start: async () => this.#cluster(),
+        start: async ({ onWarning }) => {
+          if (this.warning !== null) onWarning?.(this.warning);
+          return this.#cluster();
+        },
       },
       directory,
       observer: { op: (op) => void this.history.push(op) },

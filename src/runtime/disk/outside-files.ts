@@ -1,0 +1,45 @@
+// Decides which files that a node has modified outside its volumes are data, in every runtime.
+
+import { sanitize } from '../../base/text.ts';
+import type { ClusterSpec } from '../types.ts';
+import type { ModifiedFiles } from './api.ts';
+import { NOT_DATA } from './statistics.ts';
+
+/** Installed software, caches, configuration and Ordeal's own files. A directory ends in a slash. */
+const REGENERATED =
+  /^\/(etc|ordeal|(usr\/(local\/)?)?(s?bin|lib\d*|libexec|include|share)|var\/lib\/(apt|dpkg))\/|\/(node_modules|site-packages|vendor|__pycache__|\.git|\.npm|([^/]*[.-])?cache)\/|\.(conf|cfg|cnf|ini|so)$|\/assertions-\w+\.jsonl$/;
+/** The folder of a local node is in /tmp too. */
+const TEMPORARY = /^\/(var\/|ordeal-)?tmp\/(?!(.*\/)?ordeal-node-)/;
+
+export function mayHoldData(path: string): boolean {
+  return !NOT_DATA.test(path) && !REGENERATED.test(path);
+}
+
+export class OutsideFiles {
+  /** The files that make the run `unknown`. */
+  readonly data = new Set<string>();
+  readonly #node: string;
+  readonly #warn: ClusterSpec['onWarning'];
+  #hasWarned = false;
+
+  constructor(node: string, warn: ClusterSpec['onWarning']) {
+    this.#node = node;
+    this.#warn = warn;
+  }
+
+  /**
+   * Correct programs write files in temporary directories, when they start, and on stateless nodes.
+   * Ordeal cannot distinguish those from data, so they only cause a warning.
+   */
+  addModified({ paths, hasRestarted }: ModifiedFiles, hasVolumes: boolean): void {
+    const candidates = paths.filter(mayHoldData);
+    for (const path of candidates) {
+      if (hasVolumes && !hasRestarted && !TEMPORARY.test(path)) this.data.add(path);
+    }
+    const [first] = candidates;
+    if (first === undefined || this.data.size > 0 || this.#hasWarned) return;
+    this.#hasWarned = true;
+    const text = `${this.#node} modified ${sanitize(first)}, which storage faults cannot reach: if it holds data, put it under a data() directory or a Compose volume`;
+    this.#warn?.({ code: 'files-outside-volumes', text });
+  }
+}
