@@ -22,7 +22,7 @@ import { checkDespiteRelayedErrors } from './relayed-errors.ts';
 import { doubtLinks } from './service-results.ts';
 import { checkRecorded } from './soak/check-recorded.ts';
 import { windowEventsOf } from './soak/memory-need.ts';
-import { doubtStorage } from './storage-doubts.ts';
+import { doubtStorage, unlessUntraced } from './storage-doubts.ts';
 import type { Doubt, RunResults, RunSpec } from './types.ts';
 import { doubtCheckers, doubtLoad } from './untested.ts';
 import {
@@ -119,10 +119,11 @@ export async function concludeHistory(
   ]);
   const derived = budget === null ? [] : deriveDoubts(history, run, checkers);
   const kept = known.filter(({ text }) => derived.every((doubt) => doubt.text !== text));
-  const { verdict, doubts } = judgeRun(checkers, [...kept, ...derived]);
+  const confirmed = unlessUntraced(checkers, measured.warnings);
+  const { verdict, doubts } = judgeRun(confirmed, [...kept, ...derived]);
   return {
     verdict,
-    checkers,
+    checkers: confirmed,
     doubts,
     operations: countOperations(history),
     reachedRate: reachedRate(history, measured.phasesNs),

@@ -14,7 +14,7 @@ import type { Evidence, FaultPlan, Hit, PlannedFault, ResolvedFault } from '../r
 import type { GivenProgram } from '../runtime/implementation.ts';
 import type { MessageFate } from '../runtime/observation/message-trace.ts';
 import type { SimProfile } from '../runtime/sim/profile.ts';
-import type { NodeExit, RuntimeName } from '../runtime/types.ts';
+import type { NodeExit, RuntimeName, RuntimeWarning } from '../runtime/types.ts';
 import type { NodeStatus } from '../system/system.ts';
 import type { Zones } from '../system/zones.ts';
 import type { MetricLine } from './metrics/metric-log.ts';
@@ -234,7 +234,7 @@ export interface Doubt {
 }
 
 export interface RunWarning {
-  readonly code: 'no-failover' | 'node-untested' | 'node-behind';
+  readonly code: 'no-failover' | 'node-untested' | 'node-behind' | RuntimeWarning['code'];
   /** One sentence. */
   readonly text: string;
 }

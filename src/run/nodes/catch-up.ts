@@ -39,7 +39,9 @@ export async function awaitAgreement(
   const { clock } = live.cluster;
   const signal = live.signals.work;
   const deadline = clock.now() + limitMs * 1e6;
-  const starvation = isRealTime ? new Starvation(limitMs) : null;
+  const starvation = isRealTime
+    ? new Starvation(limitMs, live.cluster.remote?.processorShare)
+    : null;
   for (let pauseMs = PAUSE_MS.minimum; !signal.aborted; ) {
     const [before, isOverdue] = [reads.results, clock.now() >= deadline];
     const recorder = onHome

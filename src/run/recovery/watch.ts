@@ -39,6 +39,7 @@ export interface RecoveryWatchParts {
   readonly isRealTime: boolean;
   /** Absent without a tunnel. */
   readonly stalls?: Remote['stalls'] | undefined;
+  readonly remoteShare?: Remote['processorShare'] | undefined;
   /** Why the nodes are not known to be up since that time; null if they are. */
   readonly nodesObstacle: (since: number) => Obstacle | null;
   /** Whether waiting is pointless, because the run cannot be `valid` any more. */
@@ -216,7 +217,7 @@ export class RecoveryWatch {
     const from = clock.now();
     const needs = { ...baseline.needs(acceptsRefusals), nodes: perNode };
     const round = new Round({ needs, probes, limitMs, from });
-    const starvation = isRealTime ? new Starvation(limitMs) : null;
+    const starvation = isRealTime ? new Starvation(limitMs, this.#parts.remoteShare) : null;
     this.round = round;
     for (let before = from; ; ) {
       await sleep(clock, TICK_MS, signal);

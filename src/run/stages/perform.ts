@@ -128,6 +128,9 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     gate: run.points?.gate,
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,
+    onWarning(warning) {
+      if (run.warnings.every(({ text }) => text !== warning.text)) run.warnings.push(warning);
+    },
     onOutput: run.panics?.record,
     saveData: dependencies.saveData,
   };

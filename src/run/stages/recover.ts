@@ -65,6 +65,7 @@ export function watchRecovery(
       : undefined,
     clock: live.cluster.clock,
     stalls: live.cluster.remote?.stalls,
+    remoteShare: live.cluster.remote?.processorShare,
     probes: work.probes && (run.points === null ? work.probes : withoutBacklogs(work.probes)),
     signal: live.signals.work,
     nodesObstacle: (since) => crashLoop(live) ?? unready(live, faults, since),

@@ -67,7 +67,7 @@ it.each([
   ['overloaded', 0.1, 0, 'a process got 10 % of a processor'],
   ['suspended', 1, 20_000, 'Ordeal itself was held up for 20.0 s'],
 ])('starvation of a host that is %s', (_, share, lateMs, evidence) => {
-  const starvation = new Starvation(30_000, () => share);
+  const starvation = new Starvation(30_000, undefined, () => share);
   starvation.paused(20, 20 + lateMs);
   for (let ms = lateMs; ms < 30_000; ms += 20) starvation.paused(20, 20);
   expect(starvation.evidence).toBe(evidence);

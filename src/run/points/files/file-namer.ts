@@ -73,7 +73,7 @@ export function effectsAt(operation: FileOperation): PointEffect[] {
   const { name, hasData, hasUnsynced, isAtomic, isShared } = operation;
   if (isShared === true || !hasUnsynced) return ['kill'];
   const crashes: PointEffect[] = ['kill', 'power-lost'];
-  // A small record tears only when it crosses a sector, so the fault waits for such a one.
+  // A small record tears only when it crosses a block, so the fault waits for such a one.
   if (isAtomic !== true) crashes.unshift('power-torn');
   return name === 'sync' && hasData ? [...crashes, 'sync-error'] : crashes;
 }

@@ -100,6 +100,7 @@ export class SimServerDisks {
         disks: this.#disks,
         random: random.fork(`node:${node}`),
         gate: spec.gate,
+        onWarning: spec.onWarning,
         powerOff: (reason, isRequested) => this.#options.powerOff(node, reason, isRequested),
       });
     this.#disks.set(node, disk);

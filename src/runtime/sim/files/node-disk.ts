@@ -4,6 +4,7 @@ import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { DataLoss, DiskDamage, DiskState, DiskStatistics } from '../../abilities/disks.ts';
 import type { FileDecision } from '../../abilities/points.ts';
+import type { ModifiedFiles } from '../../disk/api.ts';
 import type { FaultyVolume } from '../../disk/model/faulty-volume.ts';
 import { describeChange, type FileChange } from '../../disk/model/file-change.ts';
 import { File } from '../../disk/model/inodes.ts';
@@ -15,6 +16,7 @@ import {
   sumCounts,
   sumLosses,
 } from '../../disk/model/volume-group.ts';
+import { OutsideFiles } from '../../disk/outside-files.ts';
 import { toDataLoss, toStatistics } from '../../disk/statistics.ts';
 import type { PowerFate, UnsyncedFate } from '../../faults.ts';
 import type { ClusterSpec } from '../../types.ts';
@@ -36,12 +38,14 @@ export interface NodeDiskOptions {
   readonly disks: ReadonlyMap<NodeId, NodeDisk>;
   readonly random: Random;
   readonly gate?: ClusterSpec['gate'];
+  readonly onWarning?: ClusterSpec['onWarning'];
   powerOff(reason: string, isRequested: boolean): void;
 }
 
 export interface DiskProcess {
   /** The data files that it is writing outside the volumes. */
   outsideFiles(): string[];
+  modifiedFiles(): ModifiedFiles;
   checkpoint(): void;
   /** No system call takes effect or returns from now on. */
   freeze(): void;
@@ -74,7 +78,7 @@ export class NodeDisk {
   readonly #targets: Random;
   readonly #losses: DataLoss[] = [];
   readonly #damages: string[] = [];
-  readonly #outside = new Set<string>();
+  readonly #outside: OutsideFiles;
   #state: DiskState = {};
   /** The volumes to which that state applies. */
   #faulted: FaultyVolume[] = [];
@@ -84,6 +88,7 @@ export class NodeDisk {
   constructor(options: NodeDiskOptions) {
     const { stores, random } = options;
     this.#options = options;
+    this.#outside = new OutsideFiles(options.node, options.onWarning);
     this.#syncs = random.fork('syncs');
     this.#targets = random.fork('damage');
     this.stores = stores;
@@ -197,7 +202,7 @@ export class NodeDisk {
       model: this.stores.model,
       volumes: this.volumes.length,
       losses: [...this.#losses],
-      outside: [...this.#outside].slice(0, LISTED_FILES_MAX),
+      outside: [...this.#outside.data].slice(0, LISTED_FILES_MAX),
       shared: this.#shared.map(({ label }) => label),
       failedSyncs: listFailedSyncs(this.volumes),
     });
@@ -205,7 +210,8 @@ export class NodeDisk {
 
   #findOutside(): void {
     for (const process of this.processes) {
-      for (const path of process.outsideFiles()) this.#outside.add(path);
+      for (const path of process.outsideFiles()) this.#outside.data.add(path);
+      this.#outside.addModified(process.modifiedFiles(), this.volumes.length > 0);
     }
   }
 

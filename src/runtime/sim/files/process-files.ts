@@ -2,6 +2,7 @@
 
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
+import type { ModifiedFiles } from '../../disk/api.ts';
 import type { FaultyVolume } from '../../disk/model/faulty-volume.ts';
 import { File } from '../../disk/model/inodes.ts';
 import type { SyncScope } from '../../disk/model/tree.ts';
@@ -28,6 +29,10 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
   readonly #scratch: readonly FaultyVolume[];
   readonly #names: Namespace;
   readonly #calls: FileSystem;
+  readonly #mounts: readonly OpenMount[];
+  /** The files that Ordeal writes at each start. */
+  readonly #provided: readonly string[];
+  #hasCheckpoint = false;
   #isFrozen = false;
 
   constructor(disk: NodeDisk, scheduler: Scheduler, layout: FileLayout) {
@@ -39,6 +44,8 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     this.#disk = disk;
     this.#scheduler = scheduler;
     this.#scratch = mounts.flatMap(({ store }) => (store.kind === 'volume' ? [] : store.volume));
+    this.#mounts = mounts;
+    this.#provided = Object.keys(layout.files ?? {}).map((path) => posix.resolve('/', path));
     this.#names = new Namespace(host, mounts, aliases);
     this.#calls = new FileSystem(this.#names, (volume, change) => disk.decide(volume, change));
     if (isNew)
@@ -76,7 +83,23 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
       .filter((path) => !NOT_DATA.test(path));
   }
 
+  modifiedFiles(): ModifiedFiles {
+    const paths = this.#mounts
+      .filter(({ store }) => store.kind !== 'volume')
+      .flatMap(({ store, part, path }) => {
+        const [from, to] = [`${fromRaw(part)}`, `${fromRaw(path)}`];
+        return store.volume.tree
+          .files()
+          .filter(({ isActive, links, content }) => isActive && links > 0 && content.size > 0)
+          .filter((file) => from === '/' || `${file.path}/`.startsWith(`${from}/`))
+          .map((file) => rebase(file.path, from, to));
+      })
+      .filter((path) => !this.#provided.includes(path));
+    return { paths, hasRestarted: !this.#hasCheckpoint };
+  }
+
   checkpoint(): void {
+    this.#hasCheckpoint = true;
     for (const volume of this.#scratch) volume.checkpoint(false);
   }
 

@@ -17,6 +17,7 @@ const LAYOUT: FileLayout = {
   mounts: [
     ...HOST_LAYOUT.mounts,
     { path: '/data/db', access: 'write', store: { id: 'db', kind: 'volume', content: [] } },
+    { path: '/layer', access: 'write', store: { id: 'layer', kind: 'layer', content: [] } },
   ],
   files: { '/etc/app.conf': 'a', '/data/db/id': 'b' },
 };
@@ -124,15 +125,15 @@ test('a sync covers all earlier writes, and only sometimes those during it', asy
   expect(seen).toEqual(new Set(['a', 'ab']));
 });
 
-test('a torn append ends at a sector boundary that the seed decides', async () => {
+test('a torn append ends at a block boundary that the seed decides', async () => {
   const tear = async (seed: number): Promise<number> => {
     const node = machine('ext4', seed);
-    node.append(LOG, 'x'.repeat(1024));
+    node.append(LOG, 'x'.repeat(8192));
     await node.powerCycle('torn');
     return node.read(LOG).length;
   };
   const lengths = await Promise.all(SEEDS.map(tear));
-  expect(new Set(lengths)).toEqual(new Set([0, 512, 1024]));
+  expect(new Set(lengths)).toEqual(new Set([0, 4096, 8192]));
   expect(await Promise.all(SEEDS.map(tear))).toEqual(lengths);
 });
 
@@ -193,6 +194,13 @@ test('configuration and temporary files are not evidence of a storage fault', as
     syncs: 0,
     files: { writes: 0, outside: ['/ordeal-tmp/state'] },
   });
+});
+
+test('a file outside the volumes is noticed after it was closed', async () => {
+  const node = machine();
+  await node.checkpoint();
+  node.call('close', node.append('/layer/state', 'x'));
+  expect((await node.diskStatistics('n1', false)).files?.outside).toEqual(['/layer/state']);
 });
 
 test('faults leave out a volume that another node writes to', async () => {
