@@ -14,16 +14,46 @@ import { eventsOf, faultsBetween, NAMED_MAX, traceOf } from './trace.ts';
 const LISTED_MAX = 1_000;
 
 /** The rows with one id, and the actions that have it. A server that lost data may reuse an id. */
-interface Tally {
-  readonly rows: number;
+export interface Tally {
+  rows: number;
+  failed: number;
   acknowledged: number;
   notFailed: number;
 }
 
+export function talliesOf(actions: readonly Action[]): ReadonlyMap<string, Tally> {
+  const tallies = new Map<string, Tally>();
+  for (const { id, completion } of actions) {
+    const tally = tallies.get(id) ?? { rows: 0, failed: 0, acknowledged: 0, notFailed: 0 };
+    if (completion?.type === 'fail') tally.failed += 1;
+    else tally.notFailed += 1;
+    tallies.set(id, tally);
+  }
+  return tallies;
+}
+
+/** Whether an id has more rows than the condition allows. */
+export function hasSurplus({ kind }: EffectCondition, { rows, failed, notFailed }: Tally): boolean {
+  if (kind === 'notIfFailed') return failed > 0 && rows > notFailed;
+  return kind !== 'atLeastOnce' && rows > Math.max(1, notFailed);
+}
+
+export function requiresEffect({ kind }: EffectCondition): boolean {
+  return kind === 'exactlyOnce' || kind === 'atLeastOnce';
+}
+
+export function hasConstantId({ by }: EffectCondition, actions: readonly Action[]): boolean {
+  return by !== undefined && actions.length > 2 && actions.every(({ id }) => id === actions[0]?.id);
+}
+
 interface Violation {
   readonly kind: string;
-  readonly appliesTo: readonly EffectCondition['kind'][];
-  readonly isShownBy: (action: Action, tally: Tally, observation: Observation) => boolean;
+  readonly isShownBy: (
+    condition: EffectCondition,
+    tally: Tally,
+    action: Action,
+    observation: Observation,
+  ) => boolean;
   /** Follows "3 requests to POST /orders". */
   readonly text: string;
 }
@@ -31,22 +61,22 @@ interface Violation {
 const violations: readonly Violation[] = [
   {
     kind: 'duplicate-effect',
-    appliesTo: ['exactlyOnce', 'atMostOnce'],
-    isShownBy: (_, { rows, notFailed }) => rows > Math.max(1, notFailed),
+    isShownBy: (condition, tally) =>
+      condition.kind !== 'notIfFailed' && hasSurplus(condition, tally),
     text: 'took effect more than once',
   },
   {
     kind: 'lost-effect',
-    appliesTo: ['exactlyOnce', 'atLeastOnce'],
-    isShownBy: (action, { rows, acknowledged }, observation) =>
-      rows < acknowledged && isAcknowledged(action, observation),
+    isShownBy: (condition, { rows, acknowledged }, action, observation) =>
+      requiresEffect(condition) && rows < acknowledged && isAcknowledged(action, observation),
     text: 'had no effect despite an acknowledgement',
   },
   {
     kind: 'effect-of-failed-action',
-    appliesTo: ['notIfFailed'],
-    isShownBy: ({ completion }, { rows, notFailed }) =>
-      rows > notFailed && completion?.type === 'fail',
+    isShownBy: (condition, tally, { completion }) =>
+      condition.kind === 'notIfFailed' &&
+      hasSurplus(condition, tally) &&
+      completion?.type === 'fail',
     text: 'failed but took effect',
   },
 ];
@@ -71,40 +101,35 @@ export function checkEffects(
   if (odd !== undefined) {
     return { verdict: 'unknown', reason: `expected one id per row, got ${rowText(odd)}` };
   }
-  const times = countIds(observation.rows, new Set(actions.map(({ id }) => id)));
+  const byId = talliesOf(actions);
+  const times = countIds(observation.rows, byId);
   const timesOf = ({ id }: Action): number => times.get(id) ?? 0;
-  const tallies = new Map<string, Tally>();
-  for (const action of actions) {
-    const tally = tallies.get(action.id) ?? {
-      rows: timesOf(action),
-      acknowledged: 0,
-      notFailed: 0,
-    };
+  const tallies = actions.map((action) => {
+    const tally = byId.get(action.id) as Tally;
+    tally.rows = timesOf(action);
     if (isAcknowledged(action, observation)) tally.acknowledged += 1;
-    if (action.completion?.type !== 'fail') tally.notFailed += 1;
-    tallies.set(action.id, tally);
-  }
-  if (condition.by !== undefined && tallies.size === 1 && actions.length > 2) {
+    return tally;
+  });
+  if (hasConstantId(condition, actions)) {
     const reason = `every ${condition.action} captured ${rowText(actions[0]?.id)} as ${condition.by}; by needs a value that identifies one request`;
     return { verdict: 'unknown', reason };
   }
-  const anomalies = violations
-    .filter(({ appliesTo }) => appliesTo.includes(condition.kind))
-    .flatMap((violation): Anomaly[] => {
-      const found = actions.filter((each) =>
-        violation.isShownBy(each, tallies.get(each.id) as Tally, observation),
-      );
-      return found.length === 0
-        ? []
-        : [anomalyOf(violation, condition, found, timesOf, observation, faults)];
-    });
+  const anomalies = violations.flatMap((violation): Anomaly[] => {
+    const found = actions.filter((each, at) =>
+      violation.isShownBy(condition, tallies[at] as Tally, each, observation),
+    );
+    return found.length === 0
+      ? []
+      : [anomalyOf(violation, condition, found, timesOf, observation, faults)];
+  });
   const acknowledged = actions.filter((action) => isAcknowledged(action, observation));
   const failed = actions.filter(({ completion }) => completion?.type === 'fail').length;
+  const observed = actions.filter((_, at) => (tallies[at] as Tally).rows > 0);
   const statistics: EffectCounts = {
     acknowledged: acknowledged.length,
     failed,
-    observed: actions.filter((action) => timesOf(action) > 0).length,
-    observedAcknowledged: acknowledged.filter((action) => timesOf(action) > 0).length,
+    observed: observed.length,
+    observedAcknowledged: observed.filter((action) => isAcknowledged(action, observation)).length,
   };
   if (anomalies.length > 0 && (statistics.observed > 0 || showsEffect(all, actions))) {
     return { verdict: 'invalid', anomalies, statistics };
@@ -122,7 +147,9 @@ export function showsEffect(
   actions: readonly Action[],
 ): boolean {
   const ids = new Set(actions.map(({ id }) => id));
-  return observations.some(({ rows }) => [...countIds(rows, ids).keys()].some((id) => ids.has(id)));
+  return observations.some(({ changes }) =>
+    [...countIds(changes.added, ids).keys()].some((id) => ids.has(id)),
+  );
 }
 
 function whyUnseen(

@@ -16,7 +16,7 @@ interface Evidence {
   readonly saw: string;
   readonly warning?: string;
   /** Why the rule is `unknown`. */
-  readonly doubt?: string;
+  readonly doubt?: string | undefined;
 }
 
 /** False if the rows did not have the form that the condition needs. */
@@ -38,6 +38,7 @@ export function withEvidence(
   const { stderr } = observation.notes;
   const warnings = [
     warning ?? [],
+    partialListWarning(result, rule, log, observation) ?? [],
     counts['unclaimed'] === undefined
       ? []
       : `${count(Number(counts['unclaimed']), 'row')} with an unknown id may be from indeterminate requests, or duplicates; observe {id} to be sure`,
@@ -58,6 +59,37 @@ export function withEvidence(
     : { verdict: 'unknown', reason: doubt, statistics };
 }
 
+/** For a result that depends on a list whose completeness the history cannot show. */
+function partialListWarning(
+  { verdict }: CheckResult,
+  { name, condition }: Rule,
+  log: RuleLog,
+  { notes }: Observation,
+): string | undefined {
+  if (verdict === 'valid') return condition.kind === 'noRows' ? notes.mayBePartial : undefined;
+  const usesBaseline =
+    condition.kind === 'change' || ('by' in condition && condition.by !== undefined);
+  const atStart = usesBaseline ? log.baseline(name)?.notes.mayBePartial : undefined;
+  return atStart && `before the first action, ${atStart}`;
+}
+
+/** Whether unread rows may hold this many missing ids. */
+export function mayHideIds({ size, notes }: Observation, missing: number): boolean {
+  return missing > 0 && (notes.mayBePartial !== undefined || (notes.total ?? 0) >= size + missing);
+}
+
+/** Whether unread rows may hold the amounts of some of the acknowledged requests. */
+export function mayHideAmounts({ size, notes }: Observation, acknowledged: number): boolean {
+  return (
+    notes.mayBePartial !== undefined ||
+    (notes.total !== undefined && looksLimited(size, acknowledged))
+  );
+}
+
+function looksLimited(rows: number, acknowledged: number): boolean {
+  return USUAL_PAGE_SIZES.includes(rows) && rows < acknowledged;
+}
+
 function evidenceOf(
   { name, condition }: Rule,
   log: RuleLog,
@@ -71,16 +103,19 @@ function evidenceOf(
   if (condition.kind === 'change') return amountEvidence(counts, observation, holds);
   if (condition.kind !== 'sum')
     return idEvidence(condition, counts as EffectCounts, observation, holds);
-  const saw = `a sum of ${counts['sum']} over ${count(observation.rows.length, 'row')}`;
-  return holds ? { saw, ...changeEvidence(observations, log.baseline(name)) } : { saw };
+  const saw = `a sum of ${counts['sum']} over ${count(observation.size, 'row')}`;
+  return holds
+    ? { saw, ...changeEvidence(observations, log.baseline(name)) }
+    : { saw, doubt: observation.notes.mayBePartial };
 }
 
 function idEvidence(
   { kind, action }: EffectCondition,
   { acknowledged, observedAcknowledged, failed }: EffectCounts,
-  { rows: { length: rows }, notes }: Observation,
+  observation: Observation,
   holds: boolean,
 ): Evidence {
+  const { size: rows, notes } = observation;
   const failures = kind === 'notIfFailed' ? `, and looked for ${count(failed, 'failed id')}` : '';
   const saw = `${formatNumber(observedAcknowledged)} of ${count(acknowledged, 'acknowledged id')}${failures}`;
   if (kind === 'notIfFailed' && failed === 0) {
@@ -88,13 +123,15 @@ function idEvidence(
   }
   if (observedAcknowledged === acknowledged) return { saw };
   // The rest of the list may hold the missing ids, or duplicates.
-  const hasMore = (notes.total ?? 0) >= rows + acknowledged - observedAcknowledged;
+  const hasMore = mayHideIds(observation, acknowledged - observedAcknowledged);
   const isCut = holds && USUAL_PAGE_SIZES.includes(rows) && observedAcknowledged * 2 < acknowledged;
   if (hasMore || isCut) {
     const sign = hasMore ? `of a total of ${notes.total}` : 'and most ids are missing';
     return {
       saw,
-      doubt: `the list seems to be a first page: it has ${count(rows, 'row')} ${sign}; add next, {page} or {offset}, or query the database`,
+      doubt:
+        notes.mayBePartial ??
+        `the list seems to be a first page: it has ${count(rows, 'row')} ${sign}; add next, {page} or {offset}, or query the database`,
     };
   }
   if (USUAL_PAGE_SIZES.includes(rows)) {
@@ -111,7 +148,7 @@ function idEvidence(
 }
 
 function rowEvidence(observations: readonly Observation[]): Evidence {
-  const withRows = observations.filter(({ rows }) => rows.length > 0).length;
+  const withRows = observations.filter(({ size }) => size > 0).length;
   const all = count(observations.length, 'observation');
   if (withRows > 0) return { saw: `rows in ${formatNumber(withRows)} of ${all}` };
   return {
@@ -121,24 +158,26 @@ function rowEvidence(observations: readonly Observation[]): Evidence {
 }
 
 function passEvidence(observations: readonly Observation[]): Evidence {
-  const passed = observations.filter(({ rows }) => rows.length === 0).length;
+  const passed = observations.filter(({ size }) => size === 0).length;
   const saw = `${formatNumber(passed)} of ${count(observations.length, 'run')} pass`;
   return passed > 0 ? { saw } : { saw, warning: 'it also failed before the first action' };
 }
 
 function amountEvidence(
   { change, requests, range, acknowledged }: JsonObject,
-  { rows: { length: rows }, notes }: Observation,
+  observation: Observation,
   holds: boolean,
 ): Evidence {
+  const { size: rows, notes } = observation;
   const saw = `a change of ${change} after ${requests}`;
   if (holds) {
     const warning = `indeterminate requests can hide an error of up to ${range}; also run with --nemesis none`;
     return range === '0' ? { saw } : { saw, warning };
   }
-  if (!USUAL_PAGE_SIZES.includes(rows) || rows >= Number(acknowledged)) return { saw };
   const text = `exactly ${count(rows, 'row')} were returned; check that the list has no limit`;
-  return notes.total === undefined ? { saw, warning: text } : { saw, doubt: text };
+  if (mayHideAmounts(observation, Number(acknowledged)))
+    return { saw, doubt: notes.mayBePartial ?? text };
+  return looksLimited(rows, Number(acknowledged)) ? { saw, warning: text } : { saw };
 }
 
 /** A sum is conserved trivially if the actions change nothing. */
@@ -146,12 +185,15 @@ function changeEvidence(
   observations: readonly Observation[],
   baseline: Observation | null,
 ): Omit<Evidence, 'saw'> {
-  const states = observations
-    .map(({ rows }) => rows.map(String))
-    .filter((rows) => rows.length > 0 || baseline?.rows.length === 0);
-  if (new Set(states.map((rows) => rows.toSorted().join())).size > 1) return {};
+  const [first, ...later] = observations.filter(({ size }) => size > 0 || baseline?.size === 0);
+  const changed = later.filter(({ changes }) => changes.added.length + changes.removed.length > 0);
+  const differs = (textOf: (rows: readonly string[]) => string): boolean => {
+    const start = textOf(first?.rows.map(String) ?? []);
+    return changed.some(({ rows }) => textOf(rows.map(String)) !== start);
+  };
+  if (differs((rows) => rows.toSorted().join())) return {};
   const unproven = 'so the actions may have had no effect';
-  if (new Set(states.map((rows) => rows.join())).size > 1) {
+  if (later.some(({ changes }) => changes.reordered) || differs((rows) => rows.join())) {
     return { warning: `only the order of its rows changed, ${unproven}` };
   }
   if (baseline === null) return { warning: `it saw no change in its rows, ${unproven}` };

@@ -9,6 +9,7 @@ const UUID = /^([\da-f]{8})-?([\da-f]{4})-?([\da-f]{4})-?([\da-f]{4})-?([\da-f]{
 /** Databases may pad an id, and return a UUID in upper case or without hyphens. */
 export function idOf(row: unknown): string {
   const text = String(row).trim();
+  if (text.length === 36 && text === text.toLowerCase()) return text;
   return UUID.exec(text)?.slice(1).join('-').toLowerCase() ?? text;
 }
 
@@ -34,10 +35,13 @@ export function countIds(
   known: { has(id: string): boolean },
 ): ReadonlyMap<string, number> {
   const whole = rows.map(idOf);
-  const ids = whole.some((id) => known.has(id))
-    ? whole
-    : whole.flatMap((row) => [...new Set(requestIdsIn(row))]);
+  const ids = whole.some((id) => known.has(id)) ? whole : whole.flatMap(idsInside);
   const times = new Map<string, number>();
   for (const id of ids) times.set(id, (times.get(id) ?? 0) + 1);
   return times;
+}
+
+/** Each id in the text, once. */
+export function idsInside(text: string): readonly string[] {
+  return [...new Set(requestIdsIn(text))];
 }

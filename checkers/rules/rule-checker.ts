@@ -6,11 +6,15 @@ import { objectIn } from '../../src/base/json.ts';
 import type { Checker, CheckResult } from '../checker.ts';
 import { type RecordedFault, recordedFaults } from '../fault-windows.ts';
 import { checkEffects, showsEffect } from './effects.ts';
-import { wasChecked, withEvidence } from './evidence.ts';
+import { withEvidence } from './evidence.ts';
 import { checkNoRows } from './no-rows.ts';
+import { checkPartialLists } from './partial-lists.ts';
+import { effectScan } from './periodic/effect-scan.ts';
+import type { Scan } from './periodic/scan.ts';
+import { changeScan, sumScan } from './periodic/sum-scan.ts';
 import type { Observation, Rule } from './rule.ts';
 import { RuleLog } from './rule-log.ts';
-import { checkSum } from './sum.ts';
+import { checkSum, isDoubtfulZero } from './sum.ts';
 import { checkChange } from './sum-change.ts';
 import { traceOf } from './trace.ts';
 import { checkUnclaimed } from './unclaimed-rows.ts';
@@ -28,24 +32,30 @@ export function ruleChecker(rule: Rule): Checker {
       for (const op of history) log.push(op);
       // The liveness phase is recorded like a fault.
       const faults = recordedFaults(history).filter(({ kind }) => kind !== 'liveness');
-      return checkRule(rule, log, faults);
+      return checkPartialLists(rule, log, faults) ?? checkRule(rule, log, faults);
     },
   };
 }
 
 function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFault[]): CheckResult {
-  const { name, condition, everyMs, watchMs = 0 } = rule;
-  const { observations, final } = log.observed(name);
-  // Otherwise each observation would search all the others for an effect.
-  const isBlind = 'action' in condition && !showsEffect(observations, log.identified(condition));
+  const { name, everyMs, watchMs = 0 } = rule;
+  const { observations, final, damagedAt } = log.observed(name);
+  if (damagedAt !== undefined) {
+    const reason = `the history is damaged: event ${damagedAt} has neither rows nor the changes since the previous observation`;
+    return { verdict: 'unknown', reason };
+  }
   const checked: Observation[] = [];
-  if (everyMs !== null && !isBlind) {
+  if (everyMs !== null) {
+    const scan = scanOf(rule, log);
     let doubted: CheckResult | null = null;
     let heldAt = 0;
     for (const observation of observations) {
+      const finding = scan(observation);
+      if (finding === 'unchecked' || whyNoList(rule, log, observation) !== null) continue;
+      checked.push(observation);
+      if (finding === 'passed') heldAt = observation.time;
+      if (finding === 'passed' || (finding === 'doubtful' && doubted !== null)) continue;
       const result = checkObservation(rule, log, observation, faults, heldAt);
-      if (result.verdict === 'valid') heldAt = observation.time;
-      if (wasChecked(result)) checked.push(observation);
       if (result.verdict !== 'invalid') continue;
       const violation = withEvidence(result, rule, log, observation);
       if (violation.verdict === 'invalid') return violation;
@@ -72,19 +82,26 @@ function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFault[]): 
   };
 }
 
+export function scanOf({ name, condition }: Rule, log: RuleLog): Scan {
+  if (condition.kind === 'sum') return sumScan(condition.total, log.baseline(name));
+  if (condition.kind === 'change') return changeScan(name, condition.terms, log);
+  if (!('action' in condition)) return ({ size }) => (size === 0 ? 'passed' : 'violated');
+  return showsEffect(log.observed(name).observations, log.identified(condition))
+    ? effectScan(name, condition, log)
+    : () => 'unchecked';
+}
+
 /** `faults` and `heldAt`, the time at which the rule last held, only explain a violation. */
 export function checkObservation(
-  { name, condition }: Rule,
+  rule: Rule,
   log: RuleLog,
   observation: Observation,
   faults: readonly RecordedFault[] = [],
   heldAt = 0,
 ): CheckResult {
-  if (!hasList(name, log, observation) || (condition.kind === 'sum' && observation.notes.wasNull)) {
-    const reason =
-      'expected rows, got null or no list, which may hide an error; check value, or add absent: missing if this means an empty list';
-    return { verdict: 'unknown', reason };
-  }
+  const { name, condition } = rule;
+  const reason = whyNoList(rule, log, observation);
+  if (reason !== null) return { verdict: 'unknown', reason };
   if (condition.kind === 'noRows' || condition.kind === 'passes')
     return checkNoRows(condition.kind, log, observation, faults, heldAt);
   if (condition.kind === 'change')
@@ -110,9 +127,26 @@ export function checkObservation(
   if (condition.total !== 'unchanged') return checkSum([condition.total], observation, trace);
   const baseline = log.baseline(name);
   const result = baseline && checkSum(baseline.rows, observation, trace);
-  // A null is no proof that the sum was zero.
-  if (result !== null && !(result.verdict === 'invalid' && baseline?.notes.wasNull)) return result;
+  if (result !== null && !(result.verdict === 'invalid' && isDoubtfulZero(baseline))) return result;
   return { verdict: 'unknown', reason: 'the sum was not observed before the first action' };
+}
+
+/** Null if the response counts as a list. */
+function whyNoList(
+  { name, condition }: Rule,
+  log: RuleLog,
+  observation: Observation,
+): string | null {
+  const { wasNull, title, mayBePartial } = observation.notes;
+  if (!hasList(name, log, observation) || (condition.kind === 'sum' && wasNull))
+    return 'expected rows, got null or no list, which may hide an error; check value, or add absent: missing if this means an empty list';
+  if (condition.kind !== 'noRows' || observation.size > 0 || title === undefined) return null;
+  const usual = log.baseline(name)?.notes.title ?? title;
+  // A title may contain a count or a page number.
+  const wordsOf = (text: string): string => text.replace(/page|\P{L}/giu, '');
+  return wordsOf(title) === wordsOf(usual)
+    ? null
+    : `the title changed from "${usual}" to "${title}", and ${mayBePartial}`;
 }
 
 /** Go encodes an empty list as null, or omits it. A list that starts as null and then gets rows shows this. */
@@ -122,5 +156,5 @@ function hasList(rule: string, log: RuleLog, { notes }: Observation): boolean {
   if (notes.otherFields?.some((name) => !usual?.includes(name))) return false;
   if (notes.wasNull !== true) return true;
   const startsAsNull = first?.wasNull === true;
-  return startsAsNull && log.observed(rule).observations.some(({ rows }) => rows.length > 0);
+  return startsAsNull && log.observed(rule).hasRows === true;
 }

@@ -1,15 +1,17 @@
 // The actions and observations of a history, collected event by event. The checker reads a whole
 // history into it; the workload follows the running one, to know when to stop observing.
 
-import type { Json, JsonObject } from '../../src/base/json.ts';
+import type { JsonObject } from '../../src/base/json.ts';
 import type { Op } from '../../src/history/types.ts';
 import { idOfAction } from './ids.ts';
+import { ChainedObservation } from './observation-chain.ts';
 import {
   type EffectCondition,
   OBSERVE,
   OBSERVE_FINAL,
   OBSERVE_PROGRESS,
   type Observation,
+  type ObservationEvent,
   REHEARSAL,
 } from './rule.ts';
 
@@ -27,7 +29,13 @@ export function isAcknowledged({ completion }: Action, { invoked }: Observation)
 
 export interface Observed {
   /** Those that succeeded, in order. */
-  readonly observations: Observation[];
+  readonly observations: ChainedObservation[];
+  /** Those that failed, but recorded the pages that they had read. */
+  readonly partial: ObservationEvent[];
+  /** Whether a successful observation had a row. */
+  hasRows?: true;
+  /** The index of the first observation whose rows cannot be rebuilt. */
+  damagedAt?: number;
   /** The completion of the last final observation, successful or not. */
   final: Op | null;
   /** When the first final observation completed, in nanoseconds. */
@@ -64,16 +72,22 @@ export class RuleLog {
       observed.final = op;
       observed.finalSince ??= op.time;
     }
-    if (op.type !== 'ok') return;
-    const rows = op.value as readonly Json[];
-    observed.observations.push({
+    const event: ObservationEvent = {
       invoked: open.invocation.index,
       completed: op.index,
       time: op.time,
       notes: op.notes ?? {},
       phase: isFinal ? 'final' : open.invocation.value === REHEARSAL ? 'rehearsal' : 'main',
-      rows,
-    });
+    };
+    if (Array.isArray(op.notes?.pages)) observed.partial.push(event);
+    if (op.type !== 'ok') return;
+    const observation = ChainedObservation.after(observed.observations.at(-1), event, op.value);
+    if (observation === null) {
+      observed.damagedAt ??= op.index;
+      return;
+    }
+    observed.observations.push(observation);
+    if (observation.size > 0) observed.hasRows = true;
   }
 
   actions(name: string): Action[] {
@@ -108,7 +122,7 @@ export class RuleLog {
   }
 
   observed(rule: string): Observed {
-    const observed = this.#observed.get(rule) ?? { observations: [], final: null };
+    const observed = this.#observed.get(rule) ?? { observations: [], partial: [], final: null };
     this.#observed.set(rule, observed);
     return observed;
   }

@@ -2,6 +2,7 @@
 // actions that clients performed.
 
 import type { Json } from '../../src/base/json.ts';
+import type { RowChanges } from '../../src/history/row-changes.ts';
 import type { OpNotes } from '../../src/history/types.ts';
 
 /** An observation during the main phase. Its key is the rule's name, and its result the rows. */
@@ -52,7 +53,7 @@ export interface Rule {
   readonly watchMs?: number;
 }
 
-export interface Observation {
+export interface ObservationEvent {
   /** The indices of its invocation and its completion in the history. */
   readonly invoked: number;
   readonly completed: number;
@@ -60,5 +61,13 @@ export interface Observation {
   readonly time: number;
   readonly notes: OpNotes;
   readonly phase: 'rehearsal' | 'main' | 'final';
+}
+
+export interface Observation extends ObservationEvent {
+  /** May be rebuilt on demand. A loop over all observations must use `size` and `changes`. */
   readonly rows: readonly Json[];
+  /** The number of rows. */
+  readonly size: number;
+  /** Since the rule's previous successful observation. */
+  readonly changes: RowChanges;
 }

@@ -3,15 +3,14 @@
 
 import { type Json, objectIn } from '../../src/base/json.ts';
 import { count } from '../../src/base/text.ts';
+import type { Op } from '../../src/history/types.ts';
 import type { CheckResult } from '../checker.ts';
 import type { RecordedFault } from '../fault-windows.ts';
 import type { Observation, SumTerm } from './rule.ts';
 import { isAcknowledged, type RuleLog } from './rule-log.ts';
-import { nonNumberIn, sumOf, textOf } from './sum.ts';
+import { SubsetSums } from './subset-sums.ts';
+import { nonNumberIn, RunningSum, sumOf, textOf } from './sum.ts';
 import { traceOf } from './trace.ts';
-
-/** Beyond so many bit operations, only the range and the common divisor are checked. */
-const SUBSET_WORK_MAX = 100_000_000n;
 
 export function checkChange(
   name: string,
@@ -30,7 +29,7 @@ export function checkChange(
   const change = sumOf(observation.rows) - start;
   const { acknowledged, open } = amountsOf(terms, log, observation);
   const low = total(acknowledged) + total(open.filter((amount) => amount < 0n));
-  const sizes = open.map((amount) => (amount < 0n ? -amount : amount));
+  const sizes = open.map(sizeOf);
   const high = low + total(sizes);
   const expected = low === high ? textOf(low) : `${textOf(low)} to ${textOf(high)}`;
   const requests = `${count(acknowledged.length, 'acknowledged request')} worth ${textOf(total(acknowledged))}, and ${open.length} indeterminate`;
@@ -41,7 +40,7 @@ export function checkChange(
     acknowledged: acknowledged.length,
     range: textOf(high - low),
   };
-  if (log.observed(name).observations.every(({ rows }) => sumOf(rows) === start)) {
+  if (staysAt(start, log.observed(name).observations)) {
     return {
       verdict: 'unknown',
       reason: `the sum stayed at ${textOf(start)} after ${requests}; check that the observation selects these amounts`,
@@ -59,8 +58,13 @@ export function checkChange(
   return { verdict: 'invalid', anomalies: [anomaly], statistics };
 }
 
+export function staysAt(sum: bigint, observations: readonly Observation[]): boolean {
+  const running = new RunningSum();
+  return observations.every(({ changes }) => running.apply(changes) === sum);
+}
+
 /** In SQL, the sum of no rows is null. */
-function amountsIn({ rows }: Observation): readonly Json[] {
+export function amountsIn({ rows }: Observation): readonly Json[] {
   return rows.length === 1 && rows[0] === null ? [] : rows;
 }
 
@@ -72,16 +76,15 @@ export function amountsOf(
   since = 0,
 ): { readonly acknowledged: readonly bigint[]; readonly open: readonly bigint[] } {
   const amounts = { acknowledged: [] as bigint[], open: [] as bigint[] };
-  for (const { action: name, value, sign } of terms) {
-    for (const action of log.actions(name)) {
+  for (const term of terms) {
+    for (const action of log.actions(term.action)) {
       const { invocation, completion } = action;
       if (invocation.index > observation.completed) break;
       if (invocation.index < since) continue;
       // While a request is in progress, it may have an effect that it undoes before it fails.
       if (completion?.type === 'fail' && completion.index < observation.invoked) continue;
-      const amount = sumOf([value === undefined ? 1 : (objectIn(invocation.value)[value] ?? 0)]);
       amounts[isAcknowledged(action, observation) ? 'acknowledged' : 'open'].push(
-        BigInt(sign) * amount,
+        amountOf(term, invocation),
       );
     }
   }
@@ -89,16 +92,15 @@ export function amountsOf(
 }
 
 export function isSubsetSum(wanted: bigint, sizes: readonly bigint[]): boolean {
-  if (wanted <= 0n || wanted > total(sizes)) return wanted === 0n;
-  const unit = sizes.reduce(greatestDivisor, 0n);
-  if (wanted % unit !== 0n) return false;
-  if ((total(sizes) / unit) * BigInt(sizes.length) > SUBSET_WORK_MAX) return true;
-  const reachable = sizes.reduce((bits, size) => bits | (bits << (size / unit)), 1n);
-  return ((reachable >> (wanted / unit)) & 1n) === 1n;
+  return new SubsetSums().has(wanted, sizes);
 }
 
-function greatestDivisor(a: bigint, b: bigint): bigint {
-  return b === 0n ? a : greatestDivisor(b, a % b);
+export function amountOf({ value, sign }: SumTerm, invocation: Op): bigint {
+  return BigInt(sign) * sumOf([value === undefined ? 1 : (objectIn(invocation.value)[value] ?? 0)]);
+}
+
+export function sizeOf(amount: bigint): bigint {
+  return amount < 0n ? -amount : amount;
 }
 
 export function total(amounts: readonly bigint[]): bigint {

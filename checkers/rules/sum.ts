@@ -3,6 +3,7 @@
 
 import type { Json, JsonObject } from '../../src/base/json.ts';
 import { clip } from '../../src/base/text.ts';
+import type { RowChanges } from '../../src/history/row-changes.ts';
 import type { CheckResult } from '../checker.ts';
 import type { Observation } from './rule.ts';
 
@@ -10,6 +11,7 @@ import type { Observation } from './rule.ts';
 const PLACES = 6;
 /** Rows are added with more places, so that their rounding does not add up. */
 const EXTRA_PLACES = 12;
+const UNIT = 10n ** BigInt(EXTRA_PLACES);
 
 /** `expected` are rows too: the configured total, or the first observation. */
 export function checkSum(
@@ -44,9 +46,32 @@ export function nonNumberIn(rows: readonly Json[]): string | null {
 
 /** In units of the last compared place. */
 export function sumOf(rows: readonly Json[]): bigint {
-  const sum = rows.reduce<bigint>((total, row) => total + (scaled(row) ?? 0n), 0n);
-  const unit = 10n ** BigInt(EXTRA_PLACES);
-  return (sum + (sum < 0n ? -unit : unit) / 2n) / unit;
+  return new RunningSum().apply({ added: rows, removed: [] });
+}
+
+/** The sum of a list that changes. */
+export class RunningSum {
+  nonNumbers = 0;
+  #exact = 0n;
+
+  /** Returns the new sum, in units of the last compared place. */
+  apply({ added, removed }: RowChanges): bigint {
+    for (const row of added) this.#count(row, 1);
+    for (const row of removed) this.#count(row, -1);
+    return (this.#exact + (this.#exact < 0n ? -UNIT : UNIT) / 2n) / UNIT;
+  }
+
+  #count(row: Json, step: 1 | -1): void {
+    const amount = scaled(row);
+    if (amount === null) this.nonNumbers += step;
+    else this.#exact += step > 0 ? amount : -amount;
+  }
+}
+
+/** Neither a null nor a page without matches proves that the sum was zero. */
+export function isDoubtfulZero(observation: Observation | null): boolean {
+  const { wasNull = false, mayBePartial } = observation?.notes ?? {};
+  return wasNull || (observation?.size === 0 && mayBePartial !== undefined);
 }
 
 /** Databases return `bigint` and `numeric` columns as strings. Null for anything but a number. */

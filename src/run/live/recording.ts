@@ -17,6 +17,7 @@ import { RunFiles } from '../run-files.ts';
 import { redactingHistory } from '../secrets/redact-events.ts';
 import { RunFile } from '../stored-run.ts';
 import type { Doubt, RunSpec } from '../types.ts';
+import { compactingObservations } from './compact-observations.ts';
 import { type Standing, watchStatuses } from './status-watch.ts';
 
 /** How long a node may take to tell its metrics. */
@@ -53,11 +54,12 @@ export class Recording {
     // A simulation repeats itself: a killed one loses nothing that cannot be had again.
     const gathering = { gather: spec.runtime === 'sim' };
     const history = this.#files.open(RunFile.history, gathering);
-    this.recorder = createRecorder(
+    const recorder = createRecorder(
       cluster.clock,
       redactingHistory(history, dependencies.secrets),
       onOp,
     );
+    this.recorder = compactingObservations(recorder, dependencies.workload);
     this.storeFault = this.#files.openJson(RunFile.faults);
     this.#storeStatus = this.#files.openJson(RunFile.status);
     // The hook's answer is compared with the host's clock. The simulator knows the exact offsets.
