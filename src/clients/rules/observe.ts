@@ -34,14 +34,12 @@ export function observeRows(steps: readonly Step[], settings: PageSettings): Obs
       const page: Page = isAbsent
         ? { rows: [], items: null }
         : await pageOf(reply, settings, (text) => redacted(parts.links, text));
-      if (page.incomplete !== undefined) return { rows: pages.rows, incomplete: page.incomplete };
+      if (page.incomplete !== undefined) return pages.partial(page.incomplete);
       const next = isAbsent ? null : await pages.add(reply, page);
       if (next === null && (await skippedPageZero(flow, last, pages, settings))) {
-        return {
-          rows: pages.rows,
-          incomplete:
-            'page 0 has other rows than page 1; add firstPage: 0 if pages start there, or else firstPage: 1',
-        };
+        return pages.partial(
+          'page 0 has other rows than page 1; add firstPage: 0 if pages start there, or else firstPage: 1',
+        );
       }
       if (next === null || isEnough?.(page.rows)) return pages.reading(isAbsent);
       request = next;

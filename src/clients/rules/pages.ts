@@ -8,7 +8,7 @@ import { BODY_BYTES_MAX, TOO_LARGE } from '../http/send.ts';
 import type { StepOverrides } from '../steps/flow.ts';
 import type { Reply, Selector } from '../steps/step.ts';
 import { textOfValue } from '../template.ts';
-import { largerTotal, nextLink, nextPageSign } from './next-page.ts';
+import { largerTotal, nextLink, nextPageHint, nextPageSign } from './next-page.ts';
 import type { Page, Reading, RowSettings } from './rows.ts';
 
 const PAGES_MAX = 1_000;
@@ -31,8 +31,8 @@ export interface PageSettings extends RowSettings {
 
 /** The pages of one observation. */
 export class Pages {
-  readonly rows: Json[] = [];
   count = 0;
+  readonly #pages: (readonly Json[])[] = [];
   readonly #settings: PageSettings;
   readonly #visited = new Set<string>();
   readonly #records = new Set<string>();
@@ -64,7 +64,7 @@ export class Pages {
   /** Returns the request for the next page, or null after the last. Throws if they never end. */
   async add(reply: Reply, page: Page): Promise<StepOverrides | null> {
     const items = page.items ?? [];
-    for (const row of page.rows) this.rows.push(row);
+    this.#pages.push(page.rows);
     this.#first ??= { fields: Object.keys(objectIn(reply.body)), items };
     this.#last = [reply, page];
     this.count += 1;
@@ -92,40 +92,51 @@ export class Pages {
     );
   }
 
+  /** The rows so far, with the reason why others may be missing. */
+  partial(incomplete: string): Reading {
+    return { rows: this.#pages.flat(), pages: this.#pages, incomplete };
+  }
+
   /** All rows. `endsAbsent`: the request after the last added page had a status in `absent`. */
   reading(endsAbsent: boolean): Reading {
-    const { rows } = this;
+    const rows = this.#pages.flat();
     if (this.#last === null) return { rows };
     const [{ http, body }, { items, notes }] = this.#last;
     if (this.#overlaps) {
-      const incomplete =
-        'a record is on two pages, so another may be on none; sort the list by a unique field, or query the database';
-      return { rows, incomplete };
+      return this.partial(
+        'a record is on two pages, so another may be on none; sort the list by a unique field, or query the database',
+      );
     }
     const unusual = notes?.otherFields?.find((name) => !this.#first?.fields.includes(name));
     if (unusual !== undefined)
-      return { rows, incomplete: `page ${this.count} has the field ${unusual} instead of a list` };
-    const kept = this.count === 1 && notes !== undefined ? { notes } : {};
+      return this.partial(`page ${this.count} has the field ${unusual} instead of a list`);
+    const kept = notes !== undefined && (this.count === 1 || notes.mayBePartial) ? { notes } : {};
     if (items === null) return { rows, ...kept };
     const path = this.#settings.value?.path?.prefix ?? [];
     const read = {
       pages: this.count,
       endsEmpty: endsAbsent || (items.length === 0 && this.count > 1),
     };
-    const sign = nextPageSign(http?.headers ?? new Headers(), body, path, this.#items, read);
-    if (sign !== null) {
-      const remedy = this.#settings.followsLinks
-        ? 'check or add next, use {page} or {offset}'
-        : 'request all rows at once';
-      return {
-        rows,
-        incomplete: `the list has a next page after ${count(this.#items, 'row')} (${sign}); ${remedy}, or query the database`,
-      };
-    }
-    const total = largerTotal(body, path, this.#items);
-    return total === null || notes?.wasNull
-      ? { rows, ...kept }
-      : { rows, notes: { ...notes, total } };
+    const headers = http?.headers ?? new Headers();
+    const remedy = this.#settings.followsLinks
+      ? 'check or add next, use {page} or {offset}'
+      : 'request all rows at once';
+    const nextPage = (sign: string): string =>
+      `a next page after ${count(this.#items, 'row')} (${sign}); ${remedy}, or query the database`;
+    const sign = nextPageSign(headers, body, path, this.#items, read);
+    if (sign !== null) return this.partial(`the list has ${nextPage(sign)}`);
+    const total = notes?.wasNull ? null : largerTotal(body, path, this.#items);
+    const hint =
+      this.count === 1 && !endsAbsent ? nextPageHint(headers, body, path, this.#items) : null;
+    if (total === null && hint === null) return { rows, ...kept };
+    return {
+      rows,
+      notes: {
+        ...notes,
+        ...(total !== null && { total }),
+        ...(hint !== null && { mayBePartial: `the list may have ${nextPage(hint)}` }),
+      },
+    };
   }
 
   async #next(

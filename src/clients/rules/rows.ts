@@ -13,6 +13,8 @@ export interface Reading {
   readonly rows: readonly Json[];
   /** Why rows may be missing, although the system answered. */
   readonly incomplete?: string;
+  /** The rows of each page, if the list is incomplete. */
+  readonly pages?: readonly (readonly Json[])[];
   readonly notes?: OpNotes;
 }
 
@@ -25,11 +27,17 @@ export interface RowSettings {
   readonly value: Selector | null;
   readonly isSum: boolean;
   readonly absent: readonly (number | 'missing')[];
+  /** Whether `ok` tests the body, which tells the list's page from an error page. */
+  readonly checksBody: boolean;
 }
 
 /** Database clients print such lines when they succeed, for example about a password argument. */
 const HARMLESS_LINE = /warning|\bnotice:|deprecated/i;
 const PASSWORD_FIELD = /<input[^<>]*type=["']?password/i;
+const HTML_DOCUMENT = /<(!doctype html|html|body)[\s>]/i;
+const TITLE = /<title[^<>]*>([^<]*)/i;
+const UNMATCHED =
+  'a page without matches may be an error page instead of an empty list; add ok: { contains: TEXT } with text that only the right page has';
 const WHOLE_BODY = pathFrom('$');
 
 /** Rejects with an `InputError` if the reply does not have the expected form. */
@@ -42,7 +50,7 @@ export async function pageOf(
   const shown = (text: string): string => clip(redact(text), SHOWN_LENGTH);
   const path = value === null && reply.stderr === undefined ? WHOLE_BODY : value?.path;
   const page = await (path == null
-    ? textPage(reply, value)
+    ? textPage(reply, settings, shown)
     : jsonPage(reply, path, settings, shown));
   const errors = linesOf(reply.stderr ?? '');
   if (errors.length === 0) return page;
@@ -54,15 +62,28 @@ export async function pageOf(
   return { ...page, incomplete: `the command printed no rows, and wrote to stderr: ${stderr}` };
 }
 
-async function textPage(reply: Reply, value: Selector | null): Promise<Page> {
+async function textPage(
+  reply: Reply,
+  { value, checksBody, absent }: RowSettings,
+  shown: (text: string) => string,
+): Promise<Page> {
   const rows = value === null ? linesOf(reply.text) : await value.select(reply);
-  if (rows.length > 0 || !PASSWORD_FIELD.test(reply.text)) return { rows, items: rows };
-  return {
-    rows,
-    items: rows,
-    incomplete:
-      'the page has no rows, and is a login form; add a session, or list this page in its renewOn',
-  };
+  const page = { rows, items: rows };
+  if (rows.length > 0) return page;
+  if (PASSWORD_FIELD.test(reply.text)) {
+    const incomplete =
+      'the page has no rows, and is a login form; add a session, or list this page in its renewOn';
+    return { ...page, incomplete };
+  }
+  if (checksBody || absent.includes('missing') || !mayBeErrorPage(reply)) return page;
+  const title = shown(TITLE.exec(reply.text)?.[1]?.trim() ?? '');
+  return { ...page, notes: { mayBePartial: UNMATCHED, title } };
+}
+
+function mayBeErrorPage({ http, body, text }: Reply): boolean {
+  if (http === undefined) return HTML_DOCUMENT.test(text);
+  if (text.trim() === '') return /html/i.test(http.headers.get('content-type') ?? '');
+  return typeof body === 'string' || looksLikeError(body);
 }
 
 async function jsonPage(

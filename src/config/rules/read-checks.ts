@@ -123,12 +123,17 @@ function readPageSettings(
     next: next && readSelector(next),
     isSum: condition.kind === 'sum' || condition.kind === 'change',
     absent: [absent].flat(),
+    checksBody: [last.at.field('ok')?.value].flat().every(testsBody),
     uses,
     firstPage,
     cursorParameter: uses.includes('cursor') ? (parameter ?? null) : null,
     followsLinks: everyMs === null || condition.kind === 'noRows',
     hasServerIds: !('action' in condition) || condition.by !== undefined,
   };
+}
+
+function testsBody(condition: unknown): boolean {
+  return Object.keys(condition ?? {}).some((key) => key === 'contains' || key.startsWith('$'));
 }
 
 function refuse(at: LocatedValue, names: readonly string[], where: string): void {

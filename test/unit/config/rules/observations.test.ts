@@ -95,11 +95,18 @@ it.each([
   [{ get: '/{offset}', value: '$.all' }, [page([1]), { message: 'busy' }], 'the field message'],
   [{ value: { css: 'td' } }, ['<td>1</td><a rel="next" href="?p=2">'], 'links to the next one'],
   [{ get: '/{page}', absent: 404 }, [404, [1]], 'add firstPage: 0'],
-  [{ every: '1s' }, [linked([1], '/2')], 'the list has a next page'],
   [{ get: '/{page}', value: '$.all' }, [page([2]), page([], { totalCount: 2 })], 'totalCount is 2'],
   [{ value: '$[*].ref' }, [linked([{ id: 1, ref: 7 }], '/2'), [{ id: 1, ref: 7 }]], 'on two pages'],
 ])('returns no partial list for %j', async (check, script, message) => {
   await expect((await open(check)).observe(...script)).rejects.toThrow(message);
+});
+
+it('follows no pages with every, and keeps the rows of the first', async () => {
+  expect(await (await open({ every: '1s' })).observe(linked([1], '/2'))).toMatchObject({
+    type: 'fail',
+    error: { text: expect.stringContaining('the list has a next page') },
+    notes: { pages: [[1]] },
+  });
 });
 
 it('reports pages that never end before the run, with the position', async () => {
