@@ -89,8 +89,10 @@ async function checkMs(path: string, rule: Rule, times: number): Promise<number>
   // The garbage of earlier work must not count.
   globalThis.gc?.();
   const start = process.cpuUsage();
-  for (let turn = 0; turn < times; turn++) {
-    const result = await ruleChecker(rule).check(readHistoryFile(path), BUDGET);
+  // Ten short histories are held at once, so that both sizes fill the same heap. A single one would
+  // never leave V8's young generation in a warm process.
+  for (const history of Array.from({ length: times }, () => readHistoryFile(path))) {
+    const result = await ruleChecker(rule).check(history, BUDGET);
     if (result.verdict !== 'valid') throw new Error(`${rule.name}: ${JSON.stringify(result)}`);
   }
   const { user, system } = process.cpuUsage(start);
