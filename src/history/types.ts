@@ -41,6 +41,12 @@ export interface OpNotes {
   readonly otherFields?: readonly string[];
   /** A `total` or `count` in the response that exceeds the number of rows. */
   readonly total?: number;
+  /** Why the rows may not be the whole list, and the remedy. */
+  readonly mayBePartial?: string;
+  /** The title of a page without matches. */
+  readonly title?: string;
+  /** The rows of each page of an observation that failed because its list was incomplete. */
+  readonly pages?: readonly (readonly Json[])[];
   /** What the command of an observation wrote to stderr. */
   readonly stderr?: string;
 }

@@ -1,26 +1,20 @@
 // The client of a system with business rules: performs its actions and its observations.
 
-import { OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS } from '../../../checkers/rules/rule.ts';
-import { type Progress, progressIn } from '../../../workloads/rules/background.ts';
-import { assert, messageOf } from '../../base/errors.ts';
-import type { Json, JsonObject } from '../../base/json.ts';
+import { assert } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
 import type { ClientLinks, HookLinks } from '../../config/definition.ts';
 import type { ReadAction } from '../../config/rules/read-actions.ts';
 import type { ReadCheck } from '../../config/rules/read-checks.ts';
 import type { ConfigVariables } from '../../config/variables.ts';
 import type { ClientRun } from '../../system/client-run.ts';
-import { type Call, type Outcome, ok } from '../../system/outcome.ts';
+import type { Call, Outcome } from '../../system/outcome.ts';
 import type { ClientMaker } from '../client-maker.ts';
 import type { ReadSession } from '../steps/session.ts';
 import type { Step } from '../steps/step.ts';
-import type { IsEnough } from './observe.ts';
+import { observers } from './observers.ts';
 import { performAction } from './perform-action.ts';
 import { prepare, prepareLimitMs } from './prepare.ts';
-import type { Reading } from './rows.ts';
 import { RunState, type User } from './run-state.ts';
-
-/** A few rows show that there are some. */
-const UNEXPECTED_ROWS_MAX = 20;
 
 export interface RulesParts {
   readonly workload: string;
@@ -109,63 +103,4 @@ function showsFault(outcome: Outcome): boolean {
   return outcome.type === 'ok'
     ? outcome.notes?.attempts !== undefined
     : !outcome.error.code.startsWith('refused');
-}
-
-/** Observations do not use the client's connections, which faults may break. */
-function observers(
-  checks: readonly ReadCheck[],
-  state: RunState,
-  { inspect, run }: ClientLinks,
-): object {
-  const checkOf = (name: string): ReadCheck =>
-    checks.find(({ rule }) => rule.name === name) as ReadCheck;
-  /** Rejects if rows may be missing, unless those that were read are enough. */
-  const read = async (
-    name: string,
-    { signal, timeoutMs }: Call,
-    isEnough: IsEnough,
-  ): Promise<Reading> => {
-    state.start(timeoutMs, run.signal);
-    const { session } = state.observer;
-    const cluster = await inspect(signal);
-    const links = { ...cluster, home: cluster.nodes[0] ?? cluster.home };
-    const parts = {
-      links,
-      inspect,
-      scope: state.scope,
-      session,
-      signal,
-      timeoutMs,
-      turn: state.nextTurn(name),
-    };
-    const reading = await checkOf(name)
-      .observe(parts, isEnough)
-      .catch((error: unknown) => {
-        // It worked in its trial, so the system is at fault, and the run continues.
-        throw new Error(messageOf(error));
-      });
-    if (reading.incomplete === undefined || isEnough(reading.rows)) return reading;
-    throw new Error(reading.incomplete);
-  };
-  const observe = async (name: string, call: Call): Promise<Outcome<readonly Json[]>> => {
-    const expectsNone = checkOf(name).rule.condition.kind === 'noRows';
-    const { rows, notes } = await read(name, call, (found) => expectsNone && found.length > 0);
-    return {
-      ...ok(expectsNone ? rows.slice(0, UNEXPECTED_ROWS_MAX) : rows),
-      ...(notes && { notes }),
-    };
-  };
-  const lookFor = async (name: string, ids: readonly string[], call: Call): Promise<Progress> => {
-    const { rows, notes } = await read(
-      name,
-      call,
-      (some) => progressIn(some, ids).found.length > 0,
-    );
-    return { ...progressIn(rows, ids), rows: notes?.total ?? rows.length };
-  };
-  const observeFinally: typeof observe = (name, call) => {
-    state.enterFinalPhase();
-    return observe(name, call);
-  };
-  return { [OBSERVE]: observe, [OBSERVE_FINAL]: observeFinally, [OBSERVE_PROGRESS]: lookFor };
 }
