@@ -12,10 +12,13 @@ import { count } from '../base/text.ts';
 export interface EtcdReport extends Coverage {
   readonly name: string;
   readonly files: readonly string[];
+  /** The watch.json files of the report's folder. */
+  readonly watches: readonly string[];
 }
 
 const CLIENT = /^client-(\d+)$/;
 const OPERATIONS = /^operations\.json(?:\.gz|\.zst)?$/;
+const WATCHES = /^watch\.json(?:\.gz|\.zst)?$/;
 /** etcd saves a report as RESULTS_DIR/TEST/TIMESTAMP. */
 const DEPTH_MAX = 3;
 const HEAD_BYTES = 65_536;
@@ -46,16 +49,20 @@ function reportOf(folder: string | null, files: readonly string[]): EtcdReport {
   if (folder === null) {
     const name = files.length === 1 ? first : count(files.length, 'etcd client');
     const missing = "other clients may be missing; pass the report's folder";
-    return { name, files, missing, isPartial: false };
+    return { name, files, watches: [], missing, isPartial: false };
   }
   const shown = join(first, '..', '..');
   const name = basename(shown).startsWith('.') ? folder : shown;
+  const watches = clientsIn(name).flatMap((client) => {
+    const file = namesIn(client).find((each) => WATCHES.test(each));
+    return file === undefined ? [] : join(client, file);
+  });
   const all = clientsIn(folder).flatMap(operationsIn).length;
   if (files.length < all) {
     const missing = `they cover only ${files.length} of ${all} clients; pass the folder ${name}`;
-    return { name, files, missing, isPartial: true };
+    return { name, files, watches, missing, isPartial: true };
   }
-  return { name, files, missing: absentClients(folder), isPartial: false };
+  return { name, files, watches, missing: absentClients(folder), isPartial: false };
 }
 
 /** etcd numbers its clients from 1, has several, and makes a folder for each. */

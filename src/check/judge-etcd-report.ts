@@ -1,11 +1,13 @@
-// Checks a report of etcd's robustness tests for linearizability.
+// Checks a report of etcd's robustness tests: its key-value requests and its watches.
 
-import type { Anomaly, CheckBudget, CheckResult } from '../../checkers/checker.ts';
+import type { Anomaly, CheckBudget, Checker, CheckResult } from '../../checkers/checker.ts';
 import { etcdChecker } from '../../checkers/etcd/checker.ts';
+import { etcdWatchChecker } from '../../checkers/etcd/watches.ts';
 import { InputError } from '../base/errors.ts';
 import { objectIn } from '../base/json.ts';
 import { count } from '../base/text.ts';
 import { readEtcdHistory } from '../history/import/etcd/read-report.ts';
+import { readEtcdWatches } from '../history/import/etcd/read-watches.ts';
 import type { Place } from '../history/place.ts';
 import { runCheckers } from '../run/run-checkers.ts';
 import type { EtcdReport } from './etcd-reports.ts';
@@ -13,8 +15,7 @@ import { resultsOfHistory } from './history-results.ts';
 import type { HistoryFileJudgement } from './judge-history-file.ts';
 import { type CheckObserver, USUAL_EFFORT } from './watched-source.ts';
 
-const NOT_CHECKED =
-  "not checked: watches (watch.json), lease expiry, the errors of failed requests, and the servers' data";
+const NOT_CHECKED = "lease expiry, the errors of failed requests, and the servers' data";
 
 /** Throws nothing that the files are to blame for. */
 export async function judgeEtcdReport(
@@ -26,17 +27,30 @@ export async function judgeEtcdReport(
   try {
     const { history, places } = await readEtcdHistory(files);
     observer?.judging(Math.ceil(history.length / 2), USUAL_EFFORT);
-    const checked = Object.entries(await runCheckers([etcdChecker(report)], history, budget));
+    const checkers = [etcdChecker(report), ...(await watchCheckers(report))];
+    const checked = Object.entries(await runCheckers(checkers, history, budget));
     const placed = checked.map(([name, result]) => [name, withPlaces(result, places)]);
     const results = resultsOfHistory(Object.fromEntries(placed), history, []);
     const warnings = [
       `${file}: checking the key-value requests of ${count(files.length, 'client')} against a model of etcd`,
-      NOT_CHECKED,
+      `not checked: ${report.watches.length === 0 ? 'watches (no watch.json was found), ' : ''}${NOT_CHECKED}`,
     ];
     return { file, workload: 'etcd', history, results, warnings, processNames: new Map() };
   } catch (error) {
     if (error instanceof InputError) return { file, error };
     throw error;
+  }
+}
+
+/** Unreadable watches prevent `valid`, but do not hide a violation among the requests. */
+async function watchCheckers(report: EtcdReport): Promise<readonly Checker[]> {
+  if (report.watches.length === 0) return [];
+  try {
+    return [etcdWatchChecker(await readEtcdWatches(report.watches), report)];
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const check = (): CheckResult => ({ verdict: 'unknown', reason: error.message });
+    return [{ ...etcdWatchChecker([], report), check }];
   }
 }
 

@@ -81,3 +81,30 @@ export function isReadOnly(request: EtcdRequest): boolean {
   if (request.type !== 'txn') return request.type === 'range' || request.type === 'defragment';
   return [...request.onSuccess, ...request.onFailure].every(({ type }) => type === 'range');
 }
+
+/** A put, or a delete if the value is null. */
+export interface EtcdChange {
+  readonly key: string;
+  readonly value: EtcdValue | null;
+  readonly revision: number;
+}
+
+export interface EtcdWatchEvent extends EtcdChange {
+  readonly isCreate: boolean;
+  /** Null if it was not requested, was compacted or does not exist. */
+  readonly previous: Omit<EtcdChange, 'key'> | null;
+}
+
+export interface EtcdWatch {
+  /** The file and line. */
+  readonly source: string;
+  readonly key: string;
+  readonly isPrefix: boolean;
+  /** The first revision to deliver; 0 starts after the current one. */
+  readonly revision: number;
+  readonly responses: readonly {
+    readonly events: readonly EtcdWatchEvent[];
+    /** The revision of a progress notification. */
+    readonly progress: number | null;
+  }[];
+}

@@ -228,6 +228,62 @@ describe('the model', () => {
   });
 });
 
+describe('watches', () => {
+  const event = (Key, Value, Revision, more = {}) => ({
+    Type: 'put-operation',
+    Key,
+    Value: { Value },
+    Revision,
+    IsCreate: true,
+    ...more,
+  });
+  const replacing = (Value) => ({
+    IsCreate: false,
+    PrevValue: { Value: { Value }, ModRevision: 2 },
+  });
+  const [a2, b3, c3] = [event('a', '1', 2), event('b', '2', 3), event('c', '3', 3)];
+  const [a4, d5] = [event('a', '4', 4, replacing('1')), event('d', '5', 5)];
+  const rows = [
+    putA,
+    [txn(null, [putStep('b', '2'), putStep('c', '3')]), done(3, [{}, {}])],
+    [put('a', '4'), done(4)],
+    [put('d', '5'), timeout],
+  ];
+  const all = { Key: '', WithPrefix: true, Revision: 1 };
+
+  // A list is a response with events, and a number is a progress notification.
+  it.each([
+    ['valid', 'every change', all, [[a2], 2, [b3, c3, a4], [d5], 5]],
+    ['valid', 'one key, from the current revision', { Key: 'a' }, [[a4]]],
+    ['watch-missed-event', 'a late start', all, [[b3, c3]]],
+    ['watch-missed-event', 'half a revision', all, [[a2, b3, a4]]],
+    ['watch-missed-event', 'early progress', { Key: 'a' }, [[a2], 4]],
+    ['watch-missed-event', 'an empty revision', all, [[a2, b3, c3, a4], 5]],
+    ['watch-duplicate', 'a repeated event', all, [[a2], [a2]]],
+    ['watch-out-of-order', 'an older event', all, [[b3, c3, a2]]],
+    ['watch-split-revision', 'a revision in two responses', all, [[a2, b3], [c3]]],
+    ['watch-progress', 'an event behind the progress', all, [2, [a2]]],
+    ['watch-wrong-event', 'another key', { Key: 'b' }, [[a2]]],
+    ['watch-wrong-event', 'another value', all, [[event('a', '9', 2)]]],
+    ['watch-wrong-event', 'an unwritten value', { Key: 'd' }, [[event('d', '9', 5)]]],
+    ['watch-wrong-previous', 'PrevValue', { Key: 'a' }, [[event('a', '4', 4, replacing('9'))]]],
+    ['watch-wrong-previous', 'IsCreate', { Key: 'a' }, [[event('a', '4', 4)]]],
+    ['unknown', 'a revision that no client saw', { Key: 'd', Revision: 1 }, [5]],
+    ['unknown', 'an unsupported option', { Key: 'a', WithFilterPut: true }, []],
+  ])('%s: %s', async (expected, _name, Request, responses) => {
+    const report = writeReport(rows);
+    const Responses = responses.map((each) =>
+      Array.isArray(each) ? { Events: each } : { IsProgressNotify: true, Revision: each },
+    );
+    writeFileSync(join(report, 'client-2/watch.json'), textOf([{ Request, Responses }]));
+    const { verdict, results } = await check(report);
+    expect(results.checkers.linearizable.verdict).toBe('valid');
+    expect(verdict === 'invalid' ? results.checkers.watch.anomalies[0].kind : verdict).toBe(
+      expected,
+    );
+  });
+});
+
 describe('the arguments', () => {
   const rows = [putA, [get('a'), found(2, [a])], putB, [get('b'), found(3, [b])]];
   const stale = [putA, [get('a'), found(1)]];
@@ -239,7 +295,7 @@ describe('the arguments', () => {
     const whole = await check(report);
     expect(whole).toMatchObject({ verdict: 'valid', exitCode: 0, file: report });
     expect(whole.results.operations.ok).toBe(4);
-    expect(whole.notes.join('\n')).toContain('not checked: watches');
+    expect(whole.notes.join('\n')).toContain('not checked: lease expiry');
     expect(await check(fileOf(report, 1), watch, fileOf(report, 2), report)).toEqual(whole);
   });
 

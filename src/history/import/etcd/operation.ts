@@ -135,7 +135,7 @@ function leaseOf(struct: GoStruct): LeaseId | null {
 }
 
 /** The puts of a transaction are recorded unhashed, and reads of the same values hashed. */
-function valueIn(struct: GoStruct): EtcdValue {
+export function valueIn(struct: GoStruct): EtcdValue {
   const value = struct.struct('Value').only('Value', 'Hash');
   const hash = value.integer('Hash');
   if (hash !== 0) return hash;

@@ -16,19 +16,28 @@ export interface EtcdHistory {
   readonly places: readonly Place[];
 }
 
-/** Throws `InputError`. */
-export async function readEtcdHistory(sources: readonly HistorySource[]): Promise<EtcdHistory> {
-  const operations: EtcdOperation[] = [];
+/** Parses each JSON object of the files. Throws `InputError`. */
+export async function readObjects<T>(
+  sources: readonly HistorySource[],
+  parse: (text: string, place: Place) => T,
+): Promise<T[]> {
+  const objects: T[] = [];
   for (const source of sources) {
     const { name: file, chunks } = await openSource(source);
     const splitter = new FormSplitter(
       file,
       { notation: 'json', isList: true, allowTruncated: false, onWarning: () => undefined },
-      (text, line) => operations.push(parseEtcdOperation(text, { file, line })),
+      (text, line) => objects.push(parse(text, { file, line })),
     );
     await feedLines(chunks, splitter, file);
     splitter.finish();
   }
+  return objects;
+}
+
+/** Throws `InputError`. */
+export async function readEtcdHistory(sources: readonly HistorySource[]): Promise<EtcdHistory> {
+  const operations = await readObjects(sources, parseEtcdOperation);
   operations.sort((a, b) => a.call - b.call);
   refuseOverlaps(operations);
   // The sort is stable: at equal times calls come first, so that the operations are concurrent.
