@@ -1,7 +1,7 @@
-// Beyond 2^53 JSON.parse rounds, and two different numbers of a history could become one. A checker
-// would then call a stale read fresh, so a whole number that a double does not hold is refused.
+// JSON.parse rounds to doubles, so two different numbers of a history could become one. A checker
+// would then accept a stale read, so a number that loses digits is refused.
 
-import type { Json } from '../../base/json.ts';
+import { type Json, objectIn } from '../../base/json.ts';
 import { parseJsonLine } from '../jsonl.ts';
 import { badInput, type Place, shortened } from '../place.ts';
 import { withQuotedTimes } from './wide-times.ts';
@@ -12,6 +12,11 @@ const STRING = /"(?:[^"\\]|\\.)*"/g;
  * number.
  */
 const LONG_NUMBER = /(?<![\d.])-?\d{16,}(?![\d.eE])/g;
+const STRING_OR_NUMBER = new RegExp(`${STRING.source}|-?\\d[\\d.eE+-]*`, 'g');
+/** A fraction or an exponent, with enough digits to be rounded or to underflow. */
+const MAY_BE_ROUNDED = /\.(?:\d{8}|(?<=\d{8}\.))|\d{16}[eE]|[eE]-\d{3}/;
+/** The fields of an operation that checkers compare. */
+const COMPARED = ['key', 'value', 'arg', 'ret', 'position', 'link'];
 /** A decimal with more trailing zeros keeps its exponent, which may be huge. */
 const ZEROS_MAX = 308n;
 
@@ -39,6 +44,33 @@ export function checkExact(json: Json, text: string, place: Place): void {
   if (/[eE][+-]?\d{2}/.test(text) && hasInfinity(json)) {
     throw badInput(place, 'a number is too large to represent');
   }
+  if (MAY_BE_ROUNDED.test(text)) checkFractions(json, text, place);
+}
+
+/** Other fields, such as a latency, may be rounded. */
+function checkFractions(json: Json, text: string, place: Place): void {
+  const marked = text.replace(STRING_OR_NUMBER, (token) =>
+    token.startsWith('"') || canonicalDecimal(token) === canonicalDecimal(String(Number(token)))
+      ? token
+      : `"${token}"`,
+  );
+  if (marked === text) return;
+  const compared = (op: Json): Json =>
+    Array.isArray(op) ? op : COMPARED.map((field) => objectIn(op)[field] ?? null);
+  const rounded = firstQuoted(compared(json), compared(parseJsonLine(marked, place)));
+  if (rounded === undefined) return;
+  const hint = 'write such numbers as strings, or with at most 15 significant digits';
+  throw badInput(place, `the number ${shortened(rounded)} cannot be represented exactly`, hint);
+}
+
+/** The first string of `marked` that is a number in `json`. */
+function firstQuoted(json: Json, marked: Json): string | undefined {
+  if (typeof json === 'number' && typeof marked === 'string') return marked;
+  if (typeof json !== 'object' || json === null) return undefined;
+  const items = Object.values(marked as object);
+  return Object.values(json)
+    .map((item, at) => firstQuoted(item, items[at]))
+    .find(Boolean);
 }
 
 /** True when a double holds the whole number with these digits. */

@@ -21,6 +21,19 @@ describe('numbers that a double does not hold', () => {
     );
   });
 
+  it.each(['0.10000000000000001', '9007199254740993.0', '123456789012345678901e5', '-1e-400'])(
+    '%s is refused in a field that checkers compare',
+    (number) => {
+      for (const text of [
+        `{"value":{"a":[${number}]}}`,
+        `{"ret":${number}}`,
+        `[0,"ok","read",${number}]`,
+      ]) {
+        expect(() => check(text)).toThrow(`file:3: the number ${number} cannot be represented`);
+      }
+    },
+  );
+
   it('are refused when they are infinite', () => {
     expect(() => check('[1e999]')).toThrow('file:3: a number is too large to represent');
   });
@@ -29,9 +42,9 @@ describe('numbers that a double does not hold', () => {
     '9007199254740992',
     '"9007199254740993"',
     '"a \\" 9007199254740993"',
-    '0.12345678901234567890',
+    '{"value":0.30000000000000004,"latency":0.12345678901234567890}',
+    '{"value":[1.50000000000000000000,"0.12345678901234567890"]}',
     '1e300',
-    '123456789012345678901e5',
   ])('%s is none', (text) => {
     expect(() => check(text)).not.toThrow();
   });
