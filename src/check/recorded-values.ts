@@ -5,6 +5,7 @@ import { isObject } from '../history/op-shape.ts';
 import type { Op } from '../history/types.ts';
 
 const CONVERSIONS: ReadonlyMap<string, (op: Op) => Op> = new Map([
+  ['bank', withNumberedAccounts],
   ['echo', withEchoOnly],
   ['set', withEmptySet],
   ['set-full', withEmptySet],
@@ -17,6 +18,14 @@ export function forRecordedValues(workload: string, checker: Checker): Checker {
   const convert = CONVERSIONS.get(workload);
   if (convert === undefined) return checker;
   return { ...checker, check: (history, budget) => checker.check(history.map(convert), budget) };
+}
+
+/** Older Jepsen tests record the balances as a vector, indexed by account. */
+function withNumberedAccounts(op: Op): Op {
+  const { f, type, value } = op;
+  if (f !== 'read' || type !== 'ok' || !Array.isArray(value)) return op;
+  if (!value.some((balance) => typeof balance === 'number')) return op;
+  return { ...op, value: Object.fromEntries(value.entries()) };
 }
 
 /** Maelstrom records the whole body of the reply. */
