@@ -52,6 +52,7 @@ export const atomicCommit: Workload = {
       key: false,
       takes: '`{participants}`',
       gives: '`{participant: ids}`',
+      repeats: { keys: 'participants' },
       idempotent: true,
     },
     inspect: {
@@ -60,6 +61,7 @@ export const atomicCommit: Workload = {
       takes: '`{participant}`',
       gives:
         '`{participant, applied, decisions}`: its ids, and for each id `committed`, `aborted` or `in-doubt`',
+      repeats: 'value',
       idempotent: true,
     },
   } satisfies OperationsOf<'atomic-commit'>,

@@ -19,6 +19,7 @@ import { setFullChecker } from '../checkers/set-full.ts';
 import { totalQueueChecker } from '../checkers/total-queue.ts';
 import { uniqueIdsChecker } from '../checkers/unique-ids.ts';
 import type { Json } from '../src/base/json.ts';
+import type { ResultContract } from '../src/history/replies.ts';
 import type { RegisterAssumption } from './register-assumptions.ts';
 
 export interface HistorySettings {
@@ -44,7 +45,25 @@ export interface HistorySettings {
   readonly initial?: Json;
 }
 
-/** One way to judge a history. */
+/** What results repeat, and which operations `valid` needs, as a workload declares them. */
+export interface HistoryContract {
+  readonly operations: ResultContract;
+  readonly required: readonly string[];
+}
+
+const STEPS = { repeats: 'steps' } as const;
+
+/** Jepsen records sends and polls as steps, under any of these functions. */
+export const JEPSEN_KAFKA: HistoryContract = {
+  operations: { send: STEPS, poll: STEPS, txn: STEPS },
+  required: [],
+};
+
+function readAnd(write: string): HistoryContract {
+  return { operations: { [write]: { repeats: 'value' } }, required: [write, 'read'] };
+}
+
+/** One way to check a history. */
 export interface HistoryJudge {
   readonly name: string;
   /** One line. */
@@ -53,8 +72,10 @@ export interface HistoryJudge {
   readonly functions: readonly string[];
   /** The settings that mean something to it. */
   readonly settings: readonly (keyof HistorySettings)[];
-  /** Without a success of one of these there is nothing to judge. Default: of any function. */
-  readonly judged?: readonly string[];
+  /** Only for a name that no workload has. Otherwise the workload's contract applies. */
+  readonly contract?: HistoryContract;
+  /** For a required operation, another one that other tools record in its place. */
+  readonly substitutes?: Readonly<Record<string, string>>;
   create(settings: HistorySettings): Checker;
 }
 
@@ -100,13 +121,14 @@ export const historyJudges: readonly HistoryJudge[] = [
     ['transact', 'read', 'inspect'],
     atomicCommitChecker,
   ),
-  judge('counter', 'additions to a counter, and reads', ['add', 'read'], counterChecker, ['read']),
+  judge('counter', 'additions to a counter, and reads', ['add', 'read'], counterChecker),
   judge('set', 'additions to a set, and a final read', ['add', 'read'], setChecker),
   {
     name: 'set-full',
     summary: 'additions to a set, with concurrent reads',
     functions: ['add', 'read'],
     settings: ['linearizable'],
+    contract: readAnd('add'),
     create: ({ linearizable }) => setFullChecker({ linearizable: linearizable === true }),
   },
   judge(
@@ -114,22 +136,21 @@ export const historyJudges: readonly HistoryJudge[] = [
     'enqueues and dequeues; only enqueued elements are dequeued',
     ['enqueue', 'dequeue'],
     queueChecker,
-    ['dequeue'],
   ),
   judge(
     'total-queue',
     'enqueues, dequeues and a drain; every enqueued element is dequeued',
     ['enqueue', 'dequeue', 'drain'],
     totalQueueChecker,
+    { substitutes: { dequeue: 'drain' } },
   ),
-  judge('unique-ids', 'generated ids, which must be unique', ['generate'], uniqueIdsChecker, [
-    'generate',
-  ]),
+  judge('unique-ids', 'generated ids, which must be unique', ['generate'], uniqueIdsChecker),
   {
     name: 'long-fork',
     summary: 'keys written once, and reads of groups of them',
     functions: ['write', 'read'],
     settings: [],
+    contract: { operations: { write: STEPS, read: STEPS }, required: ['write', 'read'] },
     create: () => longForkChecker({}),
   },
   judge(
@@ -137,19 +158,21 @@ export const historyJudges: readonly HistoryJudge[] = [
     'two inserts per key, each only if a predicate read finds no row',
     ['insert'],
     adyaG2Checker,
-    ['insert'],
+    { contract: { operations: { insert: { repeats: 'value' } }, required: ['insert'] } },
   ),
   judge(
     'causal-register',
     'one causal order of writes and reads for each register',
     ['read-init', 'read', 'write'],
     causalRegisterChecker,
+    { contract: readAnd('write') },
   ),
   judge(
     'causal-reverse',
     'inserts, and reads that must not see one without all earlier ones',
     ['write', 'read'],
     causalReverseChecker,
+    { contract: readAnd('write') },
   ),
 ];
 
@@ -162,10 +185,9 @@ function judge(
   summary: string,
   functions: readonly string[],
   checker: Checker,
-  judged?: readonly string[],
+  more: Pick<HistoryJudge, 'contract' | 'substitutes'> = {},
 ): HistoryJudge {
-  const what = judged === undefined ? {} : { judged };
-  return { name, summary, functions, settings: [], create: () => checker, ...what };
+  return { name, summary, functions, settings: [], create: () => checker, ...more };
 }
 
 function transactional({

@@ -49,6 +49,7 @@ export const jobs: Workload = {
       takes: '`{id}`',
       gives:
         '`{id, state}`: `absent`, `running`, `failed` with a `reason`, or `done` with the `output`: `[word, count]` pairs in any order, or the sorted numbers',
+      repeats: 'value',
       idempotent: true,
     },
   } satisfies OperationsOf<'jobs'>,

@@ -41,6 +41,7 @@ export const kafka: Workload = {
       key: false,
       takes: '`{keys, from}`: `from` is `committed` or `start`',
       gives: 'the committed offset of each key, or null',
+      repeats: { keys: 'keys', mayOmit: true },
       idempotent: true,
     },
     subscribe: {

@@ -52,6 +52,7 @@ export const saga: Workload = {
       key: false,
       takes: '`{place}`',
       gives: '`{place, left, taken}`: `taken` is the amount per order',
+      repeats: 'value',
       idempotent: true,
     },
     outcomes: {

@@ -5,6 +5,7 @@ import type { Checker } from '../checkers/checker.ts';
 import type { Json, JsonObject } from '../src/base/json.ts';
 import type { Random } from '../src/base/random.ts';
 import type { Generator } from '../src/generator/generator.ts';
+import type { Repeats } from '../src/history/replies.ts';
 import type { LoadShape } from './load-shape.ts';
 
 /** Run settings for workloads, other than load. Each workload lists the ones that it supports. */
@@ -46,7 +47,7 @@ export interface WorkloadRun {
   /** The time limit for the final reads, in milliseconds. Default: 20,000. */
   readonly finalTimeoutMs?: number;
   readonly checkers: readonly Checker[];
-  /** Operation names (`f`) that must each succeed at least once, or the run is inconclusive. */
+  /** The evidence that `valid` needs: operations (`f`) that must each succeed at least once. */
   readonly required: readonly string[];
 }
 
@@ -68,6 +69,11 @@ export interface OperationShape {
   readonly gives: string | null;
   /** Whether a result is well-formed. A client that returns a malformed result aborts the run. */
   readonly fits?: (value: Json) => boolean;
+  /**
+   * The part of the request that a result repeats. A result that differs prevents `valid`. With
+   * `steps`, `valid` also needs a committed read and a committed write.
+   */
+  readonly repeats?: Repeats;
   /** The operation has no side effects, so an error or timeout is a `fail`, never an `info`. */
   readonly idempotent?: boolean;
   /** Describes when `fail` is an expected result. */

@@ -18,17 +18,19 @@ import {
 import { explanationText } from '../../checkers/linearizable/explain/text.ts';
 import { type Model, ModelError, withArticle } from '../../checkers/linearizable/model.ts';
 import { timeLeft } from '../../checkers/time-left.ts';
-import { assert, InputError, messageOf, OrdealError } from '../base/errors.ts';
+import { InputError, messageOf, OrdealError } from '../base/errors.ts';
 import type { Json } from '../base/json.ts';
 import { formatNumber } from '../base/text.ts';
 import type { OperationColumns } from '../history/columns.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { FormatName } from '../history/import/formats.ts';
 import { withProcessNames } from '../history/import/process-names.ts';
-import { readHistory } from '../history/import/read-history.ts';
+import { readColumns } from '../history/import/read-history.ts';
 import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
+import { ReplyCheck } from '../history/replies.ts';
 import { initialHintOfColumns } from './initial-hint.ts';
+import { compareTransactions, failedReads, MODEL_CONTRACT } from './model-contract.ts';
 import { hintForFunctions, type ModelChoice, modelFor } from './model-names.ts';
 import {
   type CheckObserver,
@@ -112,9 +114,10 @@ async function judge(
   const { budget, checkpoints } = tools;
   const started = budget.now();
   const source = watchedSource(path, file, tools.observer);
-  const imported = await readHistory(source, { format, isKeyed, allowTruncated, as: 'columns' });
-  assert(imported.as === 'columns', 'the history was not read in the requested form');
+  const replies = new ReplyCheck(MODEL_CONTRACT, 'line');
+  const imported = await readColumns(source, { format, isKeyed, allowTruncated, replies });
   const { columns, summary, processNames } = imported;
+  if (summary.format === 'operations') compareTransactions(columns, replies);
   const read = budget.now();
   tools.observer?.judging(summary.operationCount, USUAL_EFFORT);
   const judged = (decided: Decided): JudgedFile => {
@@ -122,10 +125,11 @@ async function judge(
     const { name, initial } = settings.model;
     const startsEmpty = initial === undefined && ['register', 'cas-register'].includes(name);
     const hints = startsEmpty && named.verdict === 'invalid' ? initialHintOfColumns(columns) : [];
+    const mismatches = named.verdict === 'invalid' && replies.mismatch ? [replies.mismatch] : [];
     return {
       outcome: 'judged',
       file,
-      summary: { ...summary, warnings: [...summary.warnings, ...hints] },
+      summary: { ...summary, warnings: [...summary.warnings, ...mismatches, ...hints] },
       ...named,
       explanationText: named.explanation === null ? null : explanationText(named.explanation),
       readMs: read - started,
@@ -135,7 +139,10 @@ async function judge(
   const model = modelFor(settings.model, summary.format);
   const limits = { ...budget, deadline: read + timeLeft(budget) };
   const save = (decided: Decided) => checkpoints?.save(judged(decided));
-  return judged(await decide(columns, model, settings, limits, file, save));
+  const decided = await decide(columns, model, settings, limits, file, save);
+  if (decided.verdict !== 'valid') return judged(decided);
+  const detail = replies.mismatch ?? (settings.allowEmpty ? null : failedReads(columns));
+  return judged(detail === null ? decided : { ...decided, verdict: 'unknown', detail });
 }
 
 type Decided = Pick<JudgedFile, 'verdict' | 'detail' | 'statistics' | 'lines' | 'explanation'>;

@@ -9,6 +9,8 @@ import { packageVersion } from '../base/package-root.ts';
 import { fileLines } from '../history/file-bytes.ts';
 import { readHistoryFile } from '../history/jsonl.ts';
 import { openHistory } from '../history/long-history.ts';
+import { ReplyCheck } from '../history/replies.ts';
+import type { Op } from '../history/types.ts';
 import type { Registry } from '../registry/registry.ts';
 import { createWork } from '../run/create-work.ts';
 import { wasInterrupted } from '../run/interruption.ts';
@@ -26,6 +28,7 @@ import {
   writeRunFile,
 } from '../run/stored-run.ts';
 import type { Doubt, RunResults, RunSpec } from '../run/types.ts';
+import { doubtReplies } from '../run/untested.ts';
 import { NO_MEASUREMENTS } from './history-results.ts';
 import { type CheckObserver, type Checkpoints, USUAL_EFFORT } from './watched-source.ts';
 
@@ -60,7 +63,7 @@ export async function rejudgeRun(
   const spec = respec(test.spec);
   const workload = workloadOf(spec, registry);
   const work = createWork(workload, spec);
-  const run: JudgedRun = {
+  const stored: JudgedRun = {
     spec,
     work,
     operations: workload.operations,
@@ -71,12 +74,15 @@ export async function rejudgeRun(
     const mayBeFromRedaction = test.hasRedactedResults && before?.verdict === 'valid';
     if (soFar.verdict === 'invalid' && !mayBeFromRedaction) await checkpoints?.save(soFar);
   };
-  if (checkpoints !== undefined) await save(await withoutHistory(run));
+  if (checkpoints !== undefined) await save(await withoutHistory(stored));
   const path = join(directory, RunFile.history);
-  const options = { allowTruncated: before === null, onWarning: warn };
+  const replies = new ReplyCheck(workload.operations, 'event');
+  const onEvent = (op: Op): void => replies.push(op, op.index);
+  const options = { allowTruncated: before === null, onWarning: warn, onEvent };
   const history = fitsEasily(path, budget)
     ? readHistoryFile(path, options)
     : openHistory(path, options);
+  const run = withDoubts(stored, doubtReplies(replies));
   observer?.judging(history.length / 2, USUAL_EFFORT);
   const onViolation =
     checkpoints &&
@@ -105,11 +111,15 @@ export async function rejudgeRun(
 
 /** Only the results of the live run, such as a violated invariant. */
 function withoutHistory(run: JudgedRun): Promise<RunResults> {
-  const doubts: Doubt[] = [
-    ...run.measured.doubts,
-    { code: 'checker-undecided', text: 'the check of the history did not finish' },
-  ];
-  return concludeHistory([], { ...run, measured: { ...run.measured, doubts } }, null);
+  const text = 'the check of the history did not finish';
+  return concludeHistory([], withDoubts(run, [{ code: 'checker-undecided', text }]), null);
+}
+
+/** Adds the doubts that the run did not report itself. */
+function withDoubts(run: JudgedRun, found: readonly Doubt[]): JudgedRun {
+  const { doubts } = run.measured;
+  const added = found.filter(({ text }) => doubts.every((doubt) => doubt.text !== text));
+  return { ...run, measured: { ...run.measured, doubts: [...doubts, ...added] } };
 }
 
 function leftByKilledRun(directory: string): Pick<JudgedRun, 'live' | 'measured'> {

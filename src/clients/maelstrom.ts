@@ -62,9 +62,7 @@ export function maelstromClient(links: Pick<ClientLinks, 'request' | 'run'>) {
   const transact = async <Part extends Read | Append | Write>(parts: readonly Part[]) => {
     const txn = parts.map(([f, key, value]): Json[] => [f, numberOf(key), value]);
     const done = await take<readonly Json[][]>({ type: 'txn', txn }, 'txn', isListOfLists);
-    if (outlineOf(done) !== outlineOf(txn))
-      reportViolation(done, `the micro-operations of ${JSON.stringify(txn)}`);
-    return done.map(([f, , value], place) => [f, parts[place]?.[1], value ?? null]) as never;
+    return done.map(([f = null, key, value = null]) => [f, `k${key}`, value]) as never;
   };
   return {
     echo: {
@@ -103,11 +101,6 @@ export function maelstromClient(links: Pick<ClientLinks, 'request' | 'run'>) {
     'list-append': { txn: (parts) => transact(parts) },
     'rw-register': { txn: (parts) => transact(parts) },
   } satisfies Pick<WorkloadClients, (typeof maelstromWorkloads)[number] & keyof WorkloadClients>;
-}
-
-/** A transaction without the results of its reads. */
-function outlineOf(txn: readonly Json[][]): string {
-  return txn.map(([f, key, value]) => (f === 'r' ? [f, key] : [f, key, value])).join(' ');
 }
 
 type Offsets = Record<string, number>;

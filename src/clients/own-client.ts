@@ -109,7 +109,9 @@ export class OwnClient implements Client {
     { f, key, value }: Invocation,
     call: Call,
   ): Promise<Completion> {
-    const words = [...(shape.key ? [key] : []), ...(shape.takes === null ? [] : [value]), call];
+    // A client may edit its argument, and the result must be compared with the original.
+    const given = shape.repeats === undefined ? value : structuredClone(value);
+    const words = [...(shape.key ? [key] : []), ...(shape.takes === null ? [] : [given]), call];
     const { context } = this.#parts;
     let answer: unknown;
     try {

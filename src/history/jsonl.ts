@@ -16,6 +16,8 @@ export interface ReadHistoryOptions {
   readonly allowTruncated?: boolean;
   /** Called with a one-sentence warning when a line is skipped. */
   readonly onWarning?: (sentence: string) => void;
+  /** Called with each event, in order. */
+  readonly onEvent?: (op: Op) => void;
 }
 
 const BLANKS: ReadonlySet<number> = new Set(Buffer.from(' \t\r'));
@@ -50,6 +52,7 @@ export function* historyEntries(
     if (op === undefined) return;
     checkSequence(op, position++, time, place);
     time = op.time;
+    options.onEvent?.(op);
     yield { op, end };
   }
 }

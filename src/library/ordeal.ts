@@ -128,6 +128,7 @@ export type {
 export type { StubDefinition, StubReply } from '../config/stubs/definition.ts';
 export type { ApplicationDefinition, HooksOrData, SystemConfig } from '../config/system-config.ts';
 export type { GeneratedOp, Generator, GeneratorContext, Step } from '../generator/generator.ts';
+export type { Repeats } from '../history/replies.ts';
 export type {
   History,
   Op,

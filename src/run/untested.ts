@@ -3,14 +3,17 @@
 
 import { baseName } from '../../checkers/result-names.ts';
 import { statsChecker } from '../../checkers/stats.ts';
+import type { HistoryContract } from '../../workloads/histories.ts';
 import type { OperationShape, WorkloadRun } from '../../workloads/workload.ts';
 import { eventsWith, firstEvent, lastEvent, someEvent } from '../history/recorded-history.ts';
+import { isRead, isSteps, type ReplyCheck, type ResultContract } from '../history/replies.ts';
 import type { Op } from '../history/types.ts';
 import type { Doubt, RunResults, RunSpec } from './types.ts';
 import { doubtRequired } from './verdict.ts';
 
 export interface LoadContext {
   readonly work: Pick<WorkloadRun, 'required'>;
+  readonly operations: ResultContract;
   readonly rate: RunSpec['rate'];
   readonly phasesNs: RunResults['phasesNs'];
 }
@@ -18,7 +21,8 @@ export interface LoadContext {
 export function doubtLoad(history: Iterable<Op>, context: LoadContext): readonly Doubt[] {
   // Final reads alone could satisfy a workload.
   if (context.rate === 0) return [untested('the rate is 0')];
-  const missing = doubtRequired(history, context.work.required);
+  const { operations, work } = context;
+  const missing = doubtEvidence(history, { operations, required: work.required });
   if (missing.length > 0) return missing;
   if (!someEvent(history, (op) => op.type === 'ok' && isOfClient(op))) {
     return [untested('no operation succeeded')];
@@ -27,7 +31,37 @@ export function doubtLoad(history: Iterable<Op>, context: LoadContext): readonly
   if ((firstEvent(history, isOfClient) as Op).time >= (liveness ?? heal)) {
     return [untested('no operation began before the time limit')];
   }
-  return doubtTransactions(history);
+  return [];
+}
+
+/** The evidence that a workload requires and a history lacks, for runs and files alike. */
+export function doubtEvidence(
+  history: Iterable<Op>,
+  { operations, required }: HistoryContract,
+): readonly Doubt[] {
+  const missing = doubtRequired(history, required);
+  if (missing.length > 0) return missing;
+  const functions = Object.keys(operations).filter((f) => operations[f]?.repeats === 'steps');
+  if (functions.length === 0) {
+    // A custom workload may have transactions without declaring their steps.
+    const hasWrites =
+      'txn' in operations && someEvent(eventsWith(history, 'f', 'txn'), isWritingTransaction);
+    return hasWrites ? doubtCommitted(history, 'write', isWritingTransaction) : [];
+  }
+  return (['write', 'read'] as const).flatMap((access) =>
+    doubtCommitted(
+      history,
+      access,
+      ({ f, value }) =>
+        functions.includes(f) &&
+        isSteps(value) &&
+        value.some((step) => isRead(step) === (access === 'read')),
+    ),
+  );
+}
+
+export function doubtReplies({ mismatch }: ReplyCheck): readonly Doubt[] {
+  return mismatch === null ? [] : [{ code: 'client-misspoke', text: mismatch }];
 }
 
 function isOfClient({ process }: Op): boolean {
@@ -40,18 +74,15 @@ export function doubtCheckers(checkers: WorkloadRun['checkers']): readonly Doubt
   return [{ code: 'no-checker', text: 'the workload has no checker, so nothing was checked' }];
 }
 
-/** Reads of an empty database are consistent under every isolation level. */
-function doubtTransactions(history: Iterable<Op>): readonly Doubt[] {
-  if (
-    someEvent(eventsWith(history, 'f', 'txn'), (op) => op.type === 'ok' && isWritingTransaction(op))
-  )
-    return [];
-  const last = lastEvent(
-    eventsWith(history, 'f', 'txn'),
-    (op) => op.type !== 'invoke' && isWritingTransaction(op),
-  );
-  if (last === undefined) return [];
-  return [untested('no transaction with a write committed', last.error?.text)];
+/** Reads alone, or writes alone, are consistent under every isolation level. */
+function doubtCommitted(
+  history: Iterable<Op>,
+  access: 'read' | 'write',
+  hasAccess: (op: Op) => boolean,
+): readonly Doubt[] {
+  if (someEvent(history, (op) => op.type === 'ok' && hasAccess(op))) return [];
+  const last = lastEvent(history, (op) => op.type !== 'invoke' && hasAccess(op));
+  return [untested(`no transaction with a ${access} committed`, last?.error?.text)];
 }
 
 /** False for reads, and for transactions that only read. */

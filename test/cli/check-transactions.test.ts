@@ -216,7 +216,13 @@ describe('registers', () => {
 
 test('operations that the checker does not look at are counted and said', async () => {
   const other = ['invoke', 'ok'].map((type) => ({ type, process: 3, f: 'read', value: 9 }));
-  const path = history('others.jsonl', [...done([['w', 'x', 1]]), ...other]);
+  const path = history('others.jsonl', [
+    ...done([
+      ['r', 'x', null],
+      ['w', 'x', 1],
+    ]),
+    ...other,
+  ]);
   const { exitCode, stderr } = await ordeal(['check', path, '--workload', 'rw-register']);
   expect([exitCode, stderr]).toEqual([
     0,
@@ -230,8 +236,23 @@ describe('other workloads', () => {
       { type: 'invoke', process: 0, f: 'read' },
       { type: 'ok', process: 0, f: 'read', value: balances },
     ];
-    const good = history('bank.jsonl', [...read({ a: 3, b: 7 }), ...read({ a: 10, b: 0 })]);
-    const below = history('below.jsonl', [...read({ a: 3, b: 7 }), ...read({ a: 11, b: -1 })]);
+    const transfer = (amount: number): Event[] =>
+      ['invoke', 'ok'].map((type) => ({
+        type,
+        process: 0,
+        f: 'transfer',
+        value: { from: 'b', to: 'a', amount },
+      }));
+    const good = history('bank.jsonl', [
+      ...read({ a: 3, b: 7 }),
+      ...transfer(7),
+      ...read({ a: 10, b: 0 }),
+    ]);
+    const below = history('below.jsonl', [
+      ...read({ a: 3, b: 7 }),
+      ...transfer(8),
+      ...read({ a: 11, b: -1 }),
+    ]);
     expect((await ordeal(['check', good, '--workload', 'bank'])).exitCode).toBe(0);
     expect((await ordeal(['check', below, '--workload', 'bank'])).exitCode).toBe(1);
     const allowed = ['check', below, '--workload', 'bank', '--negative-balances'];
@@ -392,7 +413,14 @@ const register = (f, value) => done(value).map((event) => ({ ...event, f }));
 const startsAtZero = [...register('read', 0), ...register('write', 0)];
 
 test.each([
-  ['transactions that start at 0', done([['r', 'x', 0]]), []],
+  [
+    'transactions that start at 0',
+    done([
+      ['r', 'x', 0],
+      ['w', 'x', 1],
+    ]),
+    [],
+  ],
   ['a register that starts at 0', startsAtZero, []],
   ['a model that starts at 0', startsAtZero, ['--model', 'register']],
   [

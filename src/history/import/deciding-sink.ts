@@ -11,6 +11,7 @@ import type { OperationColumns } from '../columns.ts';
 import type { PackedHistory } from '../packed/packed-history.ts';
 import type { PackedTransactions } from '../packed/packed-transactions.ts';
 import { badInput, quoted } from '../place.ts';
+import type { ReplyCheck } from '../replies.ts';
 import type { Op } from '../types.ts';
 import type { EventSink, ImportedEvent } from './event.ts';
 import { ColumnsSink, OpsSink, PackedSink } from './event-sinks.ts';
@@ -41,6 +42,8 @@ export interface SinkOptions {
   readonly as: SunkHistory['as'] | undefined;
   /** Values are pairs [key, value]; `undefined`: found out. */
   readonly isKeyed: boolean | undefined;
+  /** Takes each event, because columns do not keep the key of a result. */
+  readonly replies?: ReplyCheck | undefined;
 }
 
 export type SunkHistory =
@@ -132,7 +135,9 @@ export class DecidingSink implements EventSink {
 
   #pass(event: ImportedEvent): void {
     if (this.#sink !== undefined) {
-      this.#sink.push(this.#isKeyed === true ? this.#withKey(event) : event);
+      const whole = this.#isKeyed === true ? this.#withKey(event) : event;
+      this.#sink.push(whole);
+      this.#options.replies?.push(whole, whole.line);
       return;
     }
     this.#held.push(event);

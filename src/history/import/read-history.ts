@@ -6,7 +6,7 @@ import { HistoryError } from '../history-error.ts';
 import type { PackedHistory } from '../packed/packed-history.ts';
 import { badInput } from '../place.ts';
 import type { Op } from '../types.ts';
-import type { SunkHistory } from './deciding-sink.ts';
+import type { SinkOptions, SunkHistory } from './deciding-sink.ts';
 import type { FormatName } from './formats.ts';
 import type { HistorySource } from './history-source.ts';
 import type { ProcessNames } from './process-names.ts';
@@ -102,9 +102,16 @@ export function readPackedHistory(
   });
 }
 
+type ReadOptions = Omit<ImportOptions, 'as'> & Pick<SinkOptions, 'replies'>;
+
+/** Like `readHistory` with `as: 'columns'`, and passes each event to `replies`. */
+export function readColumns(source: HistorySource, options: ReadOptions): Promise<ImportedColumns> {
+  return readHistory(source, { ...options, as: 'columns' });
+}
+
 async function readAs<Result>(
   source: HistorySource,
-  options: Omit<ImportOptions, 'as'>,
+  options: ReadOptions,
   as: SunkHistory['as'] | undefined,
   resultOf: (sunk: SunkHistory, processNames: ProcessNames, facts: FileFacts) => Result,
 ): Promise<Result> {
@@ -115,6 +122,7 @@ async function readAs<Result>(
     const { sunk, lineCount, ignoredCount, processNames } = await readFormat(format, opened, {
       as,
       isKeyed: options.isKeyed,
+      replies: options.replies,
       allowTruncated: options.allowTruncated ?? false,
       onWarning: (sentence) => warnings.push(sentence),
     });

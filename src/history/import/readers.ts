@@ -8,7 +8,7 @@ import { HistoryError } from '../history-error.ts';
 import { PackedHistory } from '../packed/packed-history.ts';
 import { readCobra } from './cobra.ts';
 import { readDbcop } from './dbcop.ts';
-import { DecidingSink, type SunkHistory } from './deciding-sink.ts';
+import { DecidingSink, type SinkOptions, type SunkHistory } from './deciding-sink.ts';
 import { FormSplitter } from './form-splitter.ts';
 import type { FormatName, Notation } from './formats.ts';
 import { readJepsenBinary } from './jepsen-binary.ts';
@@ -24,7 +24,7 @@ import { AwditLines, PlumeLines } from './session-lines.ts';
 import type { OpenSource } from './source.ts';
 import { TransactionScanner } from './transaction-scanner.ts';
 
-export interface ReadOptions extends TruncationOptions {
+export interface ReadOptions extends TruncationOptions, Pick<SinkOptions, 'replies'> {
   readonly as: SunkHistory['as'] | undefined;
   readonly isKeyed: boolean | undefined;
 }
@@ -53,6 +53,7 @@ export async function readFormat(
   const sink = new DecidingSink({
     file: source.name,
     as: options.as,
+    replies: options.replies,
     isKeyed: format === 'ordeal' ? false : (options.isKeyed ?? KEYED_BY_FORMAT[format]),
   });
   const { remarks, processNames } = sink;

@@ -5,7 +5,7 @@
 // stored, and the first read is "2 elements of that list". A read that diverges starts a new list.
 
 import type { Json } from '../../base/json.ts';
-import { MICRO_OP_NAMES, MICRO_OP_WIDTH } from './micro-op-layout.ts';
+import { MICRO_OP_NAMES, MICRO_OP_WIDTH, READ_NAME } from './micro-op-layout.ts';
 import { ValueCodes } from './value-codes.ts';
 
 const PAGE_BITS = 16;
@@ -79,6 +79,24 @@ export class PackedTransactions {
       mops[i] = this.microOpAt(page, at);
     }
     return mops;
+  }
+
+  /**
+   * Whether two transactions have the same codes, apart from the results of reads. False proves
+   * nothing: equal values may have different codes, and a handle may be -1.
+   */
+  haveSameSteps(one: number, other: number): boolean {
+    if (one < 0 || other < 0 || this.sizeOf(one) !== this.sizeOf(other)) return false;
+    const a = this.pageOf(one);
+    const b = this.pageOf(other);
+    let i = this.startOf(one);
+    let j = this.startOf(other);
+    for (let left = this.sizeOf(one); left > 0; left--, i += MICRO_OP_WIDTH, j += MICRO_OP_WIDTH) {
+      if (a[i + 1] !== b[j + 1]) return false;
+      const areReads = (a[i] as number) <= READ_NAME && (b[j] as number) <= READ_NAME;
+      if (!areReads && (a[i] !== b[j] || a[i + 2] !== b[j + 2])) return false;
+    }
+    return true;
   }
 
   /** The number of micro-operations in a transaction. */

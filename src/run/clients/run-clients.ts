@@ -6,6 +6,7 @@ import type { Encounters } from '../../faults/encounters.ts';
 import type { Roster } from '../../faults/roster.ts';
 import type { Generator } from '../../generator/generator.ts';
 import type { Recorder } from '../../history/recorder.ts';
+import { ReplyCheck } from '../../history/replies.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Cluster, Connection } from '../../runtime/types.ts';
@@ -23,6 +24,7 @@ import {
 import type { Monitor } from '../monitor.ts';
 import { connectTo, endpointOf } from '../reach-node.ts';
 import type { Doubt, RunSpec } from '../types.ts';
+import { doubtReplies } from '../untested.ts';
 import { ClientConduct } from './conduct.ts';
 import { healthClient } from './health-client.ts';
 import { Homes } from './homes.ts';
@@ -57,6 +59,7 @@ export class RunClients {
   readonly #parts: RunClientsParts;
   readonly #threads: Threads;
   readonly #conduct: ClientConduct;
+  readonly #replies: ReplyCheck;
   readonly #retired: RetiredClients;
   /** By thread. */
   readonly #homes: NodeId[] = [];
@@ -75,6 +78,7 @@ export class RunClients {
     this.renewal = new ClientRenewal(parts.roster, workload.operations, this.homes);
     this.#threads = createThreads(parts.spec.concurrency);
     this.#conduct = new ClientConduct(parts.cluster.servers?.lastSent);
+    this.#replies = new ReplyCheck(workload.operations, 'event');
     this.#retired = new RetiredClients(
       (clients, idleSince) => this.#forget(clients, idleSince),
       parts.spec.runtime === 'sim' ? SIMULATED_BATCH_MIN : 1,
@@ -84,6 +88,7 @@ export class RunClients {
   /** Takes each event of the history. */
   op(op: Op): void {
     this.renewal.op(op);
+    this.#replies.push(op, op.index);
     if (op.type !== 'info' || op.process === 'nemesis') return;
     this.#conduct.retired(op);
     this.#retired.add(op);
@@ -104,7 +109,7 @@ export class RunClients {
 
   /** Client behaviour that could make a correct system look wrong. */
   get doubts(): readonly Doubt[] {
-    return this.#conduct.doubts;
+    return [...doubtReplies(this.#replies), ...this.#conduct.doubts];
   }
 
   /** The threads whose clients are on this node. */

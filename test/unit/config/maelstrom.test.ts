@@ -48,12 +48,15 @@ describe('a client', () => {
     [{ type: 'banana', txn: [['append', 3, 4]] }, 'expected txn_ok'],
     [{ type: 'txn_ok' }, 'expected txn_ok with txn'],
     [{ type: 'txn_ok', txn: [7] }, 'expected txn_ok with txn'],
-    [{ type: 'txn_ok', txn: [['append', 999, 4]] }, 'expected the micro-operations'],
-    [{ type: 'txn_ok', txn: [] }, 'expected the micro-operations'],
   ])('checks the reply %j against the protocol', async (reply, problem) => {
     const { client, violations } = clientOf(() => reply);
     await client['list-append'].txn([['append', 'k3', 4]]).catch(() => undefined);
     expect(violations).toEqual(problem === null ? [] : [expect.stringContaining(problem)]);
+  });
+
+  it('keeps the keys of a reply, so that the run can compare them with the request', async () => {
+    const { client } = clientOf(() => ({ type: 'txn_ok', txn: [['append', 999, 4]] }));
+    expect(await client['list-append'].txn([['append', 'k3', 4]])).toEqual([['append', 'k999', 4]]);
   });
 
   it('has every workload that is offered', () => {

@@ -143,6 +143,7 @@ export const ordealNames: Names = {
     'ReadyClient',
     'RecordSettings',
     'RegisterTransactions',
+    'Repeats',
     'RequestAttempt',
     'RequestStep',
     'ResponseMatch',
