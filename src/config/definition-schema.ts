@@ -225,6 +225,7 @@ const operation = object(
   {
     summary: string,
     fits: callable,
+    repeats: either({ enum: ['value', 'steps'] }, object({ keys: name }, { mayOmit: boolean })),
     idempotent: boolean,
     refused: string,
     optional: boolean,

@@ -4,20 +4,23 @@
 import { independentKeys } from '../../../checkers/independent.ts';
 import { jepsenKafkaChecker } from '../../../checkers/kafka-jepsen.ts';
 import { statsChecker } from '../../../checkers/stats.ts';
-import { findHistoryJudge, type HistorySettings } from '../../../workloads/histories.ts';
+import {
+  findHistoryJudge,
+  type HistorySettings,
+  JEPSEN_KAFKA,
+} from '../../../workloads/histories.ts';
 import { findWorkload } from '../../../workloads/index.ts';
 import { UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { count, sentenceList } from '../../base/text.ts';
+import { doubtContract } from '../../check/file-contract.ts';
 import type { RecordedOptions } from '../../check/jepsen-store.ts';
 import type { HistoryJudging } from '../../check/judge-history-file.ts';
 import { modelNames } from '../../check/model-names.ts';
 import { forRecordedValues } from '../../check/recorded-values.ts';
 import { USUAL_EFFORT } from '../../check/watched-source.ts';
-import type { EventKind, PackedHistory } from '../../history/packed/packed-history.ts';
+import type { PackedHistory } from '../../history/packed/packed-history.ts';
 import { createWork } from '../../run/create-work.ts';
-import type { Doubt } from '../../run/types.ts';
-import { doubtRequired } from '../../run/verdict.ts';
 import type { CheckOptions } from '../options/check.ts';
 import { consistencyModels } from '../run/consistency-models.ts';
 import { flagHints } from './flag-hints.ts';
@@ -69,7 +72,7 @@ export function judgingBy(
         ...judging,
         notes,
         checkers: [jepsenKafkaChecker, statsChecker],
-        doubts: doubtNothingDone,
+        doubts: () => doubtContract(history, JEPSEN_KAFKA),
       };
     }
     const checkers = judging.checkers.map((checker) => forRecordedValues(name, checker));
@@ -126,13 +129,21 @@ function judgingOf(
     };
     const checker = judge.create(settings);
     const checkers = [hasKeys ? independentKeys(checker) : checker];
-    const doubts = (history: PackedHistory) => doubtNothingDone(history, judge.judged);
+    const contract = judge.contract ?? workNamed(name);
+    const doubts = (history: PackedHistory) => doubtContract(history, contract, judge.substitutes);
     const by = settings.consistency?.join(', ');
     const note = `the history has no invocations, so real-time order is unknown: checking ${by}`;
     const judgesModels = models.length > 0 && options.consistency === null;
     const effort = judgesModels ? EVERY_MODEL_EFFORT : USUAL_EFFORT;
     return { workload: name, checkers, doubts, notes: isOther ? [note] : [], effort };
   }
+  const work = workNamed(name);
+  historySettings(name, null, options);
+  const doubts = (history: PackedHistory) => doubtContract(history, work);
+  return { workload: name, checkers: work.checkers, doubts, notes: [], effort: USUAL_EFFORT };
+}
+
+function workNamed(name: string) {
   const workload = findWorkload(name);
   if (workload === null) {
     const hint = modelNames().includes(name)
@@ -140,11 +151,8 @@ function judgingOf(
       : hintFor(name, judgedNames());
     throw new UsageError({ message: `unknown workload '${name}'`, hint });
   }
-  historySettings(name, null, options);
   const seedless = { seed: 0, concurrency: 1, keys: 1, operationsPerKeyMax: 1, options: {} };
-  const { checkers, required } = createWork(workload, seedless);
-  const doubts = (history: PackedHistory) => doubtRequired(history, required);
-  return { workload: name, checkers, doubts, notes: [], effort: USUAL_EFFORT };
+  return { ...createWork(workload, seedless), operations: workload.operations };
 }
 
 function modelsOf({ consistency }: HistorySettings): readonly string[] {
@@ -174,17 +182,4 @@ function passedOver(name: string, history: PackedHistory, hasCalls: boolean): re
     ([f, times]) =>
       `ignored ${count(times, `${f} operation`)}; ${name} checks only ${sentenceList(known)}`,
   );
-}
-
-/**
- * A checker that only objects to what it sees would call a history valid in which nothing
- * succeeded.
- */
-function doubtNothingDone(history: PackedHistory, judged?: readonly string[]): readonly Doubt[] {
-  const says = ({ type, f, isClient }: EventKind) =>
-    type === 'ok' && isClient && judged?.includes(f) !== false;
-  if (history.kinds.some(says)) return [];
-  const what = judged === undefined ? 'operation' : judged.join(' or ');
-  const text = `no ${what} succeeded, so there was nothing to check`;
-  return [{ code: 'required-operation-missing', text }];
 }
