@@ -18,20 +18,39 @@ export interface ProbedRun extends WorkloadRun {
 export interface Probes {
   /** Returns a new request of one of the workload's `required` operations, with the `values` that it allows. */
   request(f: string, values?: JsonObject): OpTemplate;
+  /** The action that renews the resource of `f`, if any. */
+  renewalOf(f: string): string | undefined;
+  /** What to do if `f` keeps being refused. */
+  remedyFor(f: string): string;
+  /** The actions that seem to have used up their resource for good. */
+  usedUp(): readonly string[];
+  /** An order of requests in which each of these actions can succeed. It includes their renewals. */
+  turns(actions: readonly string[]): readonly string[];
+  /** Groups the workload's requests for renewed resources into rounds. */
+  inRounds(load: Generator): Generator;
+  /** Called after the load. `from` is the index of the first event after the rehearsal. */
+  gaps(from: number): Gaps;
   /** Requests that together cover the declared values of all actions. */
   variants(): readonly { readonly action: string; readonly values: JsonObject }[];
   /** Returns a new reader for each check. */
   readSymptoms(): readonly SymptomReader[];
   /** `limitMs` is how long an action may take to be acknowledged for the first time. */
-  rehearse(limitMs: number): Rehearsal;
+  rehearse(limitMs: number, concurrency?: number): Rehearsal;
   /** Returns new watches of the work that the system does after it has acknowledged a request. */
   watchBackground(): readonly BackgroundWatch[];
+}
+
+/** One sentence for each part of the config that the run did not test. */
+export interface Gaps {
+  /** Reasons for `unknown`. */
+  readonly untested: readonly string[];
+  readonly warnings: readonly string[];
 }
 
 export interface Rehearsal {
   readonly generator: Generator;
   readonly limitMs: number;
-  /** Once the generator has ended: one sentence for each action that was never acknowledged. */
+  /** Once the generator has ended: one sentence for each reason why the run cannot continue. */
   problems(): readonly string[];
 }
 

@@ -75,7 +75,7 @@ const learned = object(
     periodMs: time,
     startMs: time,
   },
-  { interleaved: list(text) },
+  { interleaved: list(text), scarce: list(text) },
 );
 
 export const sweepSchema: JsonObject = {

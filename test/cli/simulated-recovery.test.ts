@@ -113,7 +113,7 @@ describe('after the last fault', () => {
 
   it.each([
     ['expired-token', /401: token expired/],
-    ['sold-out', /409: sold out/],
+    ['sold-out', /409: sold out.*renewedBy/],
   ])('an application that only refuses (%s) is unknown', async (flaw, text) => {
     const { verdict, doubts } = await run(project(flaw), KILL_STORE);
     expect(verdict).toBe('unknown');

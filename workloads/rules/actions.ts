@@ -18,6 +18,14 @@ export interface ActionLoad {
   readonly values: Readonly<Record<string, ValueChoice>>;
   /** Its share among the actions. */
   readonly weight: number;
+  /** Set if it uses up a resource that another action renews. */
+  readonly renewal?: Renewal;
+}
+
+export interface Renewal {
+  readonly action: string;
+  /** The requests do not identify their round, so all rounds use the same resource. */
+  readonly isRefill: boolean;
 }
 
 /** Above the ids of seeded rows, and within a signed 32-bit column. */

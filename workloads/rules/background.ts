@@ -8,12 +8,16 @@ import {
   OBSERVE_PROGRESS,
   type Rule,
 } from '../../checkers/rules/rule.ts';
+import type { RuleLog } from '../../checkers/rules/rule-log.ts';
 import { type Json, objectIn } from '../../src/base/json.ts';
 import { requestIdsIn } from '../../src/base/request-ids.ts';
 import { clip, count } from '../../src/base/text.ts';
 import type { OpTemplate } from '../../src/generator/template.ts';
 import type { Op } from '../../src/history/types.ts';
 import type { BackgroundWatch, Stall } from '../probes.ts';
+
+/** A query that shows a request this soon does not wait for its rows to age. */
+const PROMPT_NS = 1e9;
 
 /** The result of `OBSERVE_PROGRESS`. All rows after every fault would bloat the history. */
 export type Progress = { readonly rows: number; readonly found: readonly string[] };
@@ -38,8 +42,24 @@ export function backgroundWatches(
   return rules.flatMap((rule): BackgroundWatch[] => {
     const action = awaitedAction(rule);
     if (action !== null) return [new EffectWatch(rule, action, proven)];
-    const isEventual = rule.condition.kind === 'noRows' && rule.everyMs === null;
-    return isEventual ? [new BacklogWatch(rule, actions)] : [];
+    return isBacklog(rule) ? [new BacklogWatch(rule, actions)] : [];
+  });
+}
+
+function isBacklog({ condition, everyMs }: Rule): boolean {
+  return condition.kind === 'noRows' && everyMs === null;
+}
+
+/** Whether a backlog may consist only of old rows, so that an empty one is no proof of progress. */
+export function mayLag(rule: Rule, log: RuleLog): boolean {
+  if (!isBacklog(rule)) return false;
+  const sentAt = new Map(log.allActions().map(({ id, invocation }) => [id, invocation.time]));
+  const firstAt = [...sentAt.values()].reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  const seeded = log.baseline(rule.name)?.rows.length ?? Number.POSITIVE_INFINITY;
+  return !log.observed(rule.name).observations.some(({ rows, time }) => {
+    const causes = requestIdsIn(JSON.stringify(rows)).flatMap((id) => sentAt.get(id) ?? []);
+    if (rows.length > seeded) causes.push(firstAt);
+    return causes.some((at) => time - at < PROMPT_NS);
   });
 }
 

@@ -14,12 +14,20 @@ const PAUSE_NS = 1e9;
 /** How long an observation that fails at the rule's deadline is still repeated. */
 export const FAILING_GRACE_MS = 3_000;
 
-/** `log` has the events so far, and gets those of these observations. */
-export function finalObservations(rules: readonly Rule[], log: RuleLog): Generator {
-  return recorded(finalErrands(rules.map((rule) => untilSettled(rule, log))), log);
+/**
+ * `log` has the events so far, and gets those of these observations. The `lagging` rules are observed
+ * for their whole `within`, so that the rows of a stalled worker become old enough to appear.
+ */
+export function finalObservations(
+  rules: readonly Rule[],
+  log: RuleLog,
+  lagging: readonly Rule[] = [],
+): Generator {
+  const errands = rules.map((rule) => untilSettled(rule, log, lagging.includes(rule)));
+  return recorded(finalErrands(errands), log);
 }
 
-function untilSettled(rule: Rule, log: RuleLog): Errand {
+function untilSettled(rule: Rule, log: RuleLog, mayLag: boolean): Errand {
   const { withinMs, watchMs = 0 } = rule;
   let holdsSince: number | null = null;
   const errand: Errand = {
@@ -39,7 +47,7 @@ function untilSettled(rule: Rule, log: RuleLog): Errand {
       if (lateMs >= 0 || (verdict === 'invalid' && mustHold)) return null;
       holdsSince = verdict === 'valid' ? (holdsSince ?? time) : null;
       const isSettled = holdsSince !== null && time - holdsSince >= SETTLED_NS;
-      return isSettled && watchedMs >= watchMs ? null : errand;
+      return isSettled && !mayLag && watchedMs >= watchMs ? null : errand;
     },
   };
   return errand;

@@ -40,7 +40,7 @@ export function likelyCause(completion: Op): string {
   if (status === 401 || status === 403) return 'the credentials are missing, wrong or expired';
   if (status === 429) return 'the application limits the rate of requests';
   if (completion.type === 'fail') {
-    return 'the data that the action needs is missing; add a seed job, or an action that creates it';
+    return 'the data that the action needs is missing; add a seed job, or an action that creates it (see renewedBy)';
   }
   if (status < 300) return 'the response does not match ok, or its body reports an error';
   if (status < 400)

@@ -6,8 +6,11 @@ import type { Random } from '../../src/base/random.ts';
 import type { OpTemplate } from '../../src/generator/template.ts';
 import type { Probes } from '../probes.ts';
 import { type ActionLoad, allowed, valuesOf } from './actions.ts';
-import { backgroundWatches } from './background.ts';
+import { backgroundWatches, mayLag } from './background.ts';
+import { gapsOf } from './gaps.ts';
 import { rehearsal } from './rehearsal.ts';
+import { inRound, isUsedUp, remedyFor, turnsOf } from './renewals.ts';
+import { inRounds } from './rounds.ts';
 import { symptomReader } from './symptoms.ts';
 import { variantsOf } from './variants.ts';
 
@@ -16,27 +19,44 @@ const FIRST_REHEARSED = 1_000_000_000;
 /** A shrunk run rehearses anew but replays its other probes, so their ids must not meet. */
 const FIRST_PROBED = 1_010_000_000;
 
+export interface RuleProbes extends Probes {
+  /** The rules on which a recovery relied, although they may show a stalled worker only later. */
+  lagging(): readonly Rule[];
+}
+
 export function ruleProbes(
   random: Random,
   actions: readonly ActionLoad[],
   rules: readonly Rule[],
   log: RuleLog,
   observationMs: number,
-): Probes {
+): RuleProbes {
   const proven = new Set<string>();
   const names = actions.map(({ name }) => name);
+  const actionOf = (f: string): ActionLoad => actions[names.indexOf(f)] as ActionLoad;
   const requestsFrom = (first: number): Probes['request'] => {
     const draws = random.fork(`probes ${first}`);
     let serial = first;
     return (f, values = {}): OpTemplate => {
-      const action = actions[names.indexOf(f)] as ActionLoad;
-      return { f, value: { ...valuesOf(draws, action, serial++), ...allowed(action, values) } };
+      const action = actionOf(f);
+      const value = { ...valuesOf(draws, action, serial++), ...allowed(action, values) };
+      return inRound({ f, value }, action, log);
     };
   };
   // An observation that has never worked is reported by its check, and not blamed on a fault.
   const wasObserved = ({ name }: Rule): boolean => log.observed(name).observations.length > 0;
+  const request = requestsFrom(FIRST_PROBED);
+  let watched: readonly Rule[] = [];
+  const lagging = (): readonly Rule[] => watched.filter((rule) => mayLag(rule, log));
   return {
-    request: requestsFrom(FIRST_PROBED),
+    request,
+    lagging,
+    renewalOf: (f) => actionOf(f).renewal?.action,
+    remedyFor: (f) => remedyFor(actionOf(f)),
+    usedUp: () => names.filter((name) => isUsedUp(log.actions(name))),
+    turns: (wanted) => turnsOf(actions, wanted),
+    inRounds: (load) => inRounds(load, { actions, rules, log, request }),
+    gaps: (from) => gapsOf(actions, rules, lagging(), log, from),
     variants() {
       const draws = random.fork('variants');
       return draws.shuffle(
@@ -46,11 +66,15 @@ export function ruleProbes(
       );
     },
     readSymptoms: () => rules.map((rule) => symptomReader(rule, log)),
-    rehearse: (limitMs) =>
+    rehearse: (limitMs, concurrency = 1) =>
       rehearsal(
         { actions, rules, log, observationMs, proven, request: requestsFrom(FIRST_REHEARSED) },
         limitMs,
+        concurrency,
       ),
-    watchBackground: () => backgroundWatches(rules.filter(wasObserved), names, proven),
+    watchBackground() {
+      watched = rules.filter(wasObserved);
+      return backgroundWatches(watched, names, proven);
+    },
   };
 }

@@ -3,16 +3,22 @@
 
 import { type EffectCondition, OBSERVE, REHEARSAL, type Rule } from '../../checkers/rules/rule.ts';
 import type { Action, RuleLog } from '../../checkers/rules/rule-log.ts';
-import type { Json } from '../../src/base/json.ts';
+import { sumOf, textOf } from '../../checkers/rules/sum.ts';
+import { type Json, objectIn } from '../../src/base/json.ts';
 import { clip, count } from '../../src/base/text.ts';
+import type { Generator } from '../../src/generator/generator.ts';
+import { nothing } from '../../src/generator/nothing.ts';
 import { phases } from '../../src/generator/phases.ts';
 import type { OpTemplate } from '../../src/generator/template.ts';
 import { type Errand, finalErrands } from '../final-reads.ts';
-import type { Rehearsal } from '../probes.ts';
+import type { Probes, Rehearsal } from '../probes.ts';
 import type { ActionLoad } from './actions.ts';
 import { awaitedAction, progressIn } from './background.ts';
+import { burst, RIVALS } from './burst.ts';
 import { recorded } from './final-observations.ts';
 import { likelyCause, mayPass } from './likely-cause.ts';
+import { consumersOf, turnsOf } from './renewals.ts';
+import { isSum } from './symptoms.ts';
 
 /** How long a request is repeated that the application rejects as wrong. */
 const REJECTED_MS = 3_000;
@@ -20,6 +26,8 @@ const PAUSE_NS = 50e6;
 const OBSERVATION_PAUSE_NS = 250e6;
 /** Each observation has already worked once, during the setup. */
 const OBSERVATION_ATTEMPTS = 5;
+/** Later attempts are single requests, in case concurrency itself makes the action fail. */
+const BURSTS_MAX = 3;
 
 export interface RehearsalParts {
   readonly actions: readonly ActionLoad[];
@@ -27,17 +35,25 @@ export interface RehearsalParts {
   readonly log: RuleLog;
   /** The longest time limit that an observation has of its own. */
   readonly observationMs: number;
-  readonly request: (f: string) => OpTemplate;
+  readonly request: Probes['request'];
   /** Receives the rules whose observation showed an effect. */
   readonly proven: Set<string>;
 }
 
-export function rehearsal(parts: RehearsalParts, limitMs: number): Rehearsal {
+export function rehearsal(parts: RehearsalParts, limitMs: number, concurrency: number): Rehearsal {
   const { actions, rules, log } = parts;
   const awaited = rules.filter((rule) => awaitedAction(rule) !== null);
+  const renewals = actions.filter(({ name }) => consumersOf(actions, name).length > 0);
+  const sums = rules.filter(isSum);
+  const mistakes: string[] = [];
   const generator = phases(
     finalErrands(rules.map(observeOnce)),
-    finalErrands([performAll(parts, limitMs)]),
+    ...(sums.length === 0 ? [] : renewals).map(({ name }) =>
+      burst([parts.request(name)], () =>
+        finalErrands(sums.map((rule) => compareSum(rule, name, log, mistakes))),
+      ),
+    ),
+    performAll(parts, limitMs, Math.min(RIVALS, concurrency)),
     finalErrands(
       rules.map((rule) => (awaited.includes(rule) ? awaitEffect(rule, parts) : observeOnce(rule))),
     ),
@@ -49,9 +65,15 @@ export function rehearsal(parts: RehearsalParts, limitMs: number): Rehearsal {
         (limitMs +
           actions.reduce((sum, { timeoutMs }) => sum + timeoutMs, 0) +
           parts.observationMs) +
+      renewals.length * Math.max(0, ...sums.map(({ withinMs }) => withinMs)) +
       Math.max(0, ...awaited.map(({ withinMs }) => withinMs)),
-    problems: () =>
-      unacknowledged(actions, log).map((action) => problemOf(action, log.actions(action.name))),
+    problems() {
+      const missing = unacknowledged(actions, log);
+      const causes = missing.filter(
+        ({ renewal }) => !missing.some(({ name }) => name === renewal?.action),
+      );
+      return [...mistakes, ...causes.map((action) => problemOf(action, log.actions(action.name)))];
+    },
   };
 }
 
@@ -65,25 +87,75 @@ function observeOnce({ name }: Rule): Errand {
   return errand;
 }
 
-/** All actions take turns, also those that work, because one may depend on another. */
-function performAll({ actions, log, request }: RehearsalParts, limitMs: number): Errand {
-  let start: number | null = null;
-  const errandAt = (turn: number): Errand => ({
-    op: request((actions[turn % actions.length] as ActionLoad).name),
+/** A sum that a renewal changes must list that renewal. Otherwise a correct system would violate it. */
+function compareSum(rule: Rule, renewal: string, log: RuleLog, mistakes: string[]): Errand {
+  const { name, condition, withinMs } = rule;
+  const before = log.observed(name).observations.at(-1);
+  // The effect of a listed renewal may still be arriving.
+  const isListed =
+    condition.kind === 'change' &&
+    condition.terms.some(({ action }) => log.actions(action).length > 0);
+  if (before === undefined || isListed) return observeOnce(rule);
+  const errand: Errand = {
+    ...observeOnce(rule),
     attemptsMax: Number.POSITIVE_INFINITY,
-    pauseNs: PAUSE_NS,
-    after({ time }) {
-      start ??= time;
-      const missing = unacknowledged(actions, log);
-      const hasHope = missing.every(({ name }) =>
-        mayPass(log.actions(name).at(-1)?.completion ?? null, missing.length < actions.length),
+    after({ type, time, value }) {
+      const change = type === 'ok' ? sumOf(value as readonly Json[]) - sumOf(before.rows) : 0n;
+      if (change === 0n) return null;
+      if (rule.everyMs === null && time - before.time < withinMs * 1e6) return errand;
+      mistakes.push(
+        `the renewal ${renewal} changed the sum of the check ${name} by ${textOf(change)}; if that is intended, list it in sum, as ${renewal} or ${renewal}.VALUE`,
       );
-      const isLate = time - start >= (hasHope ? limitMs : REJECTED_MS) * 1e6;
-      const hasHadTurns = turn + 1 >= 2 * actions.length;
-      return missing.length === 0 || (isLate && hasHadTurns) ? null : errandAt(turn + 1);
+      return null;
     },
-  });
-  return errandAt(0);
+  };
+  return errand;
+}
+
+/** All actions take turns, also those that work, because one may depend on another. */
+function performAll(parts: RehearsalParts, limitMs: number, rivals: number): Generator {
+  const { actions, log } = parts;
+  const turns = turnsOf(
+    actions,
+    actions.map(({ name }) => name),
+  );
+  let start: number | null = null;
+  const isOver = (turn: number, time: number): boolean => {
+    start ??= time;
+    const missing = unacknowledged(actions, log);
+    const hasHope = missing.every(({ name }) =>
+      mayPass(log.actions(name).at(-1)?.completion ?? null, missing.length < actions.length),
+    );
+    const isLate = time - start >= (hasHope ? limitMs : REJECTED_MS) * 1e6;
+    return missing.length === 0 || (isLate && turn + 1 >= 2 * turns.length);
+  };
+  const turnAt = (turn: number, from: number): Generator =>
+    burst(
+      requestsOf(turns[turn % turns.length] as string, parts, rivals),
+      ({ type, time }) =>
+        isOver(turn, time) ? nothing : turnAt(turn + 1, type === 'ok' ? 0 : time + PAUSE_NS),
+      from,
+    );
+  return turnAt(0, 0);
+}
+
+/**
+ * An action's first success may take the only seat, so several clients compete for it. A value may
+ * name the resource or the buyer, so the requests come in pairs with equal values.
+ */
+function requestsOf(
+  f: string,
+  { actions, log, request }: RehearsalParts,
+  rivals: number,
+): readonly OpTemplate[] {
+  const competes =
+    unacknowledged(actions, log).some(({ name }) => name === f) &&
+    consumersOf(actions, f).length === 0 &&
+    log.actions(f).length < BURSTS_MAX * rivals;
+  const ops = [request(f)];
+  while (competes && ops.length < rivals)
+    ops.push(request(f, ops.length % 2 === 1 ? objectIn(ops.at(-1)?.value) : {}));
+  return ops;
 }
 
 /** The run continues without an effect, because a worker may wait for a full batch. */

@@ -1,6 +1,7 @@
 // The workload of a system with business rules: the user's actions at random, observations between
 // them, and one checker for each rule.
 
+import type { Checker } from '../../checkers/checker.ts';
 import { OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS, type Rule } from '../../checkers/rules/rule.ts';
 import { ruleChecker } from '../../checkers/rules/rule-checker.ts';
 import { RuleLog } from '../../checkers/rules/rule-log.ts';
@@ -12,7 +13,10 @@ import type { ProbedRun } from '../probes.ts';
 import type { OperationShape, Workload } from '../workload.ts';
 import { type ActionLoad, pickAction, valuesOf } from './actions.ts';
 import { FAILING_GRACE_MS, finalObservations, recorded } from './final-observations.ts';
+import { warnOfLateSetup } from './late-setup.ts';
 import { ruleProbes } from './probes.ts';
+import { consumersOf } from './renewals.ts';
+import { isSum } from './symptoms.ts';
 
 /** Added to the rules' own time for the observations that are in progress at its end. */
 const FINAL_MARGIN_MS = 15_000;
@@ -43,8 +47,13 @@ export function rulesWorkload(
   actions: readonly ActionLoad[],
   rules: readonly Rule[],
   observationMs = 0,
+  hasSetup = false,
 ): Workload {
   const periodic = rules.filter(({ everyMs }) => everyMs !== null);
+  // Renewals are sent at the start of each round instead.
+  const sampled = actions.filter((action) => consumersOf(actions, action.name).length === 0);
+  const checkerOf = (rule: Rule): Checker =>
+    hasSetup && isSum(rule) ? warnOfLateSetup(ruleChecker(rule)) : ruleChecker(rule);
   const withinMs = Math.max(...rules.map((rule) => Math.max(rule.withinMs, rule.watchMs ?? 0)));
   return {
     name,
@@ -58,12 +67,13 @@ export function rulesWorkload(
     },
     create({ random }): ProbedRun {
       const log = new RuleLog();
+      const probes = ruleProbes(random, actions, rules, log, observationMs);
       return {
-        generator: recorded(load(random, actions, periodic), log),
-        final: () => finalObservations(rules, log),
+        generator: recorded(load(random, sampled, periodic), log),
+        final: () => finalObservations(rules, log, probes.lagging()),
         finalTimeoutMs: withinMs + FAILING_GRACE_MS + FINAL_MARGIN_MS + 2 * observationMs,
-        checkers: [...rules.map(ruleChecker), statsChecker],
-        probes: ruleProbes(random, actions, rules, log, observationMs),
+        checkers: [...rules.map(checkerOf), statsChecker],
+        probes,
         required: actions.map((action) => action.name),
       };
     },

@@ -10,14 +10,23 @@ import { type Json, objectIn } from '../../src/base/json.ts';
 import { requestIdsIn } from '../../src/base/request-ids.ts';
 import type { Symptom, SymptomReader } from '../probes.ts';
 
+/** Whether the rule describes a state, which a later request may overwrite. */
+export function isOverwritable({ condition }: Rule): boolean {
+  return condition.kind === 'noRows' || condition.kind === 'passes';
+}
+
+export function isSum({ condition }: Rule): boolean {
+  return condition.kind === 'sum' || condition.kind === 'change';
+}
+
 export function symptomReader(rule: Rule, log: RuleLog): SymptomReader {
-  const { name, withinMs, condition } = rule;
-  const drift = ['sum', 'change'].includes(condition.kind) ? new Drift(rule, log) : null;
+  const { name, withinMs } = rule;
+  const drift = isSum(rule) ? new Drift(rule, log) : null;
   return {
     check: name,
     withinMs,
     mustAlwaysHold: rule.everyMs !== null,
-    isOverwritable: ['noRows', 'passes'].includes(condition.kind),
+    isOverwritable: isOverwritable(rule),
     probe: { f: OBSERVE, key: name },
     read() {
       const observation = log.observed(name).observations.at(-1);

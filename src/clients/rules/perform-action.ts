@@ -11,12 +11,14 @@ export async function performAction(
   steps: readonly Step[],
   kept: readonly string[],
   parts: FlowParts,
+  onAcknowledged?: (captures: Flow['captures']) => void,
 ): Promise<Outcome> {
   const flow = new Flow({
     ...parts,
     isSecret: (name) => looksSecret(name) && !kept.includes(name),
   });
   const outcome = outcomeOf(steps, await flow.run(steps));
+  if (outcome.type === 'ok') onAcknowledged?.(flow.captures);
   const captures = Object.entries(flow.captures).filter(([name]) => kept.includes(name));
   const notes = {
     ...(flow.attempts.length > 0 && { attempts: flow.attempts }),

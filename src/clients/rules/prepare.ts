@@ -1,6 +1,7 @@
 // Runs the setup, and then tries the login and each observation. A mistake is reported with its
 // position before the run, instead of at its end.
 
+import { isSum } from '../../../workloads/rules/symptoms.ts';
 import { createRealClock, sleep } from '../../base/clock.ts';
 import { InputError, messageOf } from '../../base/errors.ts';
 import type { HookLinks } from '../../config/definition.ts';
@@ -10,6 +11,7 @@ import { Flow, type FlowParts } from '../steps/flow.ts';
 import { LoginError, type Session } from '../steps/session.ts';
 import type { Step, StepResult } from '../steps/step.ts';
 import { LOGIN_MS_MAX, type RunState } from './run-state.ts';
+import { settleSum } from './settle-sum.ts';
 
 /** How long the system has to create its tables and routes before a step counts as wrong. */
 const TRIAL_MS = 15_000;
@@ -22,7 +24,7 @@ const SETUP_PAUSE_MS = 1_000;
 export function prepareLimitMs(setup: readonly Step[], checks: readonly ReadCheck[]): number {
   const limits = [
     ...setup.map(({ timeoutMs, retries }) => (timeoutMs ?? SETUP_STEP_MS) * (2 + retries)),
-    ...checks.map(({ timeoutMs }) => timeoutMs),
+    ...checks.map(({ timeoutMs, rule }) => 2 * timeoutMs + rule.withinMs),
     LOGIN_MS_MAX,
   ];
   return limits.reduce((sum, ms) => sum + ms + 2 * TRIAL_MS, 0);
@@ -46,9 +48,11 @@ export async function prepare(
     signal,
   });
   const flow = new Flow({ ...partsFor(SETUP_STEP_MS), isSecret: () => true });
+  let isDeferred = false;
   for (const step of setup) {
     if (step.usesSession && session !== null) await tryLogin(session, cluster, signal);
-    await performSetup(flow, step, cluster, signal);
+    const result = await performSetup(flow, step, cluster, signal);
+    isDeferred ||= result?.reply?.http?.status === 202;
     state.scope = { ...state.scope, ...flow.captures };
   }
   if (session !== null) await tryLogin(session, cluster, signal);
@@ -56,6 +60,18 @@ export async function prepare(
     checks.map((check) => tryCheck(check, partsFor(Math.max(TRIAL_TIMEOUT_MS, check.timeoutMs)))),
   );
   for (const trial of trials) if (trial.status === 'rejected') throw trial.reason;
+  const sums = checks.filter(({ rule }) => setup.length > 0 && isSum(rule));
+  await Promise.all(
+    sums.map(({ rule, steps, observe, timeoutMs }) => {
+      const parts = partsFor(Math.max(TRIAL_TIMEOUT_MS, timeoutMs));
+      return settleSum(
+        rule,
+        () => asPreparation(cluster, steps, () => observe(parts)),
+        isDeferred,
+        signal,
+      );
+    }),
+  );
 }
 
 /** Whether the service is probably still starting, and has not performed the step. */
@@ -70,13 +86,13 @@ async function performSetup(
   step: Step,
   cluster: HookLinks,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<StepResult | null> {
   const clock = createRealClock();
   const once = { ...step, retries: 0, timeoutMs: step.timeoutMs ?? SETUP_STEP_MS };
   let { retries } = step;
   while (!signal.aborted) {
     const result = await asPreparation(cluster, [step], () => flow.perform(once));
-    if (result.kind === 'ok') return;
+    if (result.kind === 'ok') return result;
     const isEarly = isStarting(result) && clock.now() < once.timeoutMs * 1e6;
     if (!isEarly && (result.kind === 'refused' || retries-- === 0)) {
       throw step.at.problem(
@@ -87,6 +103,7 @@ async function performSetup(
     }
     await sleep(clock, SETUP_PAUSE_MS, signal);
   }
+  return null;
 }
 
 /** A rejected login is not repeated, because that may lock the account. */

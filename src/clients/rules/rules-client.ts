@@ -9,7 +9,7 @@ import type { ReadAction } from '../../config/rules/read-actions.ts';
 import type { ReadCheck } from '../../config/rules/read-checks.ts';
 import type { ConfigVariables } from '../../config/variables.ts';
 import type { ClientRun } from '../../system/client-run.ts';
-import { type Call, type Outcome, ok } from '../../system/outcome.ts';
+import { type Call, fail, type Outcome, ok } from '../../system/outcome.ts';
 import type { ClientMaker } from '../client-maker.ts';
 import type { ReadSession } from '../steps/session.ts';
 import type { Step } from '../steps/step.ts';
@@ -77,19 +77,20 @@ function openClient(
     const kept = checks.flatMap(({ rule: { condition } }) =>
       'action' in condition && condition.action === load.name ? (condition.by ?? []) : [],
     );
+    const { name, renewal } = load;
+    const isRenewal = actions.some((each) => each.load.renewal?.action === name);
     const perform = async (values: JsonObject, { signal, timeoutMs }: Call): Promise<Outcome> => {
+      const round = renewal && state.capturesOf(renewal.action, values['round']);
+      if (renewal?.isRefill === false && round === undefined)
+        return fail('not-sent', `its renewal ${renewal.action} was not acknowledged`);
       state.start(timeoutMs, run.signal);
       user ??= state.take(home);
       const { client, session } = user;
-      const scope = { process, client, ...state.scope, ...values };
+      const scope = { process, client, ...state.scope, ...round, ...values };
       const expiries = session?.expiries;
-      const outcome = await performAction(steps, kept, {
-        links,
-        inspect,
-        scope,
-        session,
-        signal,
-        timeoutMs,
+      const parts = { links, inspect, scope, session, signal, timeoutMs };
+      const outcome = await performAction(steps, kept, parts, (captures) => {
+        if (isRenewal) state.beginRound(name, values['id'], captures);
       });
       if (session?.expiries !== expiries || showsFault(outcome)) state.observer.session?.forget();
       return outcome;

@@ -1,4 +1,4 @@
-// What the setup and the clients of one run share: the setup's captures, and the sessions.
+// What the setup and the clients of one run share: captures and sessions.
 
 import type { NodeId } from '../../node/types.ts';
 import { type ReadSession, Session } from '../steps/session.ts';
@@ -7,6 +7,8 @@ import type { Scope } from '../template.ts';
 export const LOGIN_MS_MAX = 30_000;
 /** All clients may log in at once, which takes much longer than the first login did alone. */
 const LOGIN_SLOWDOWN = 10;
+/** Requests use the latest renewals, so a long run can forget the others. */
+const ROUNDS_KEPT = 1_000;
 
 export interface User {
   /** `{client}`: 0 for the setup and observations, and from 1 for clients. */
@@ -25,6 +27,7 @@ export class RunState {
   readonly #session: ReadSession | null;
   readonly #idle = new Map<NodeId, User[]>();
   readonly #turns = new Map<string, number>();
+  readonly #rounds = new Map<string, Map<unknown, Scope>>();
   #limits: Session['limits'];
   #users = 0;
   #isFinal = false;
@@ -65,6 +68,17 @@ export class RunState {
     const turn = this.#turns.get(check) ?? 0;
     this.#turns.set(check, turn + 1);
     return turn;
+  }
+
+  /** Keeps the captures of an acknowledged renewal here, because the history must not hold secrets. */
+  beginRound(renewal: string, id: unknown, captures: Scope): void {
+    const rounds = this.#rounds.get(renewal) ?? new Map<unknown, Scope>();
+    this.#rounds.set(renewal, rounds.set(id, captures));
+    if (rounds.size > ROUNDS_KEPT) rounds.delete(rounds.keys().next().value);
+  }
+
+  capturesOf(renewal: string, id: unknown): Scope | undefined {
+    return this.#rounds.get(renewal)?.get(id);
   }
 
   #newUser(): User {

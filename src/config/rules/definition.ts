@@ -35,6 +35,8 @@ export interface ActionDefinition extends StepDefinition {
   readonly id?: 'uuid' | 'integer';
   readonly values?: Readonly<Record<string, ValueChoice>>;
   readonly weight?: number;
+  /** The action that renews this one's resource before each round of concurrent requests. */
+  readonly renewedBy?: string;
 }
 
 /** A condition, and the step or `steps` that observe its rows. */

@@ -2,6 +2,7 @@
 
 import { OBSERVE, OBSERVE_FINAL } from '../../../checkers/rules/rule.ts';
 import type { ActionLoad } from '../../../workloads/rules/actions.ts';
+import { hintFor } from '../../base/suggest.ts';
 import type { Step } from '../../clients/steps/step.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { SystemContext } from '../steps/context.ts';
@@ -15,7 +16,52 @@ export interface ReadAction {
 }
 
 /** Throws an `InputError` with the position. */
-export function readAction(at: LocatedValue, context: SystemContext): ReadAction {
+export function readActions(all: LocatedValue, context: SystemContext): readonly ReadAction[] {
+  return all.fields().map(([, at]) => {
+    const field = at.field('renewedBy');
+    return field === null
+      ? readAction(at, context)
+      : readRenewed(at, findRenewal(field, all), context);
+  });
+}
+
+function findRenewal(field: LocatedValue, all: LocatedValue): LocatedValue {
+  const name = field.text();
+  const actions = new Map(all.fields());
+  const renewal = actions.get(name);
+  if (renewal === undefined)
+    throw field.problem(`renewedBy: unknown action ${name}`, hintFor(name, [...actions.keys()]));
+  for (const other of ['renewedBy', 'weight']) {
+    const extra = renewal.field(other);
+    if (extra === null) continue;
+    throw extra.problem(
+      `${other} cannot be used in the renewal ${name}`,
+      'remove it; a renewal is a separate action that runs once in each round',
+    );
+  }
+  return renewal;
+}
+
+/** The action can use its renewal's captures, and its renewal's id as `{round}`. */
+function readRenewed(
+  at: LocatedValue,
+  renewalAt: LocatedValue,
+  context: SystemContext,
+): ReadAction {
+  const provided = ['round', ...capturedBy(readAction(renewalAt, context).steps)];
+  for (const [name, choice] of at.field('values')?.fields() ?? []) {
+    if (provided.includes(name))
+      throw choice.problem(`{${name}} comes from the renewal ${renewalAt.key}`, 'use another name');
+  }
+  const { load, steps } = readAction(at, { ...context, names: [...context.names, ...provided] });
+  // A script or function receives all placeholders, whether or not it needs them.
+  const isRefill = !steps.some(({ uses, isUserCode }) =>
+    isUserCode ? provided.length > 1 : uses.some((name) => provided.includes(name)),
+  );
+  return { load: { ...load, renewal: { action: renewalAt.key, isRefill } }, steps };
+}
+
+function readAction(at: LocatedValue, context: SystemContext): ReadAction {
   const { id = 'uuid', values = {}, weight = 1 } = at.value as ActionDefinition;
   checkName(at, [OBSERVE, OBSERVE_FINAL, 'close']);
   const names = ['id', ...Object.keys(values), 'process', 'client', ...context.names];

@@ -9,7 +9,7 @@ import type { SystemContext } from '../steps/context.ts';
 import { readSession } from '../steps/read-session.ts';
 import { capturedBy, readSteps } from '../steps/read-step.ts';
 import { ConfigVariables } from '../variables.ts';
-import { readAction } from './read-actions.ts';
+import { readActions } from './read-actions.ts';
 import { readCheck } from './read-checks.ts';
 import type { RuleTargets } from './targets.ts';
 
@@ -64,7 +64,7 @@ export function readRules(
     names: ['options'],
     sessionNames: null,
   });
-  const actions = actionsAt.fields().map(([, at]) => readAction(at, context));
+  const actions = readActions(actionsAt, context);
   const checks = checksAt.fields().map(([, at]) => readCheck(at, actions, context));
   const name = `${system.key}-rules`;
   return {
@@ -73,6 +73,7 @@ export function readRules(
       actions.map(({ load }) => load),
       checks.map(({ rule }) => rule),
       Math.max(...checks.map(({ timeoutMs }) => timeoutMs)),
+      setup.length > 0,
     ),
     client: rulesClient({ workload: name, setup, session, actions, checks, variables }),
     nodes: nodes.map((service) => service.name),

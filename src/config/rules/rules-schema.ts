@@ -49,6 +49,9 @@ const action: JsonObject = {
         ],
       },
     },
+    renewedBy: text(
+      "the action that renews this one's resource before each round of concurrent requests",
+    ),
     weight: {
       type: 'integer',
       minimum: 1,

@@ -5,6 +5,7 @@ import type { ProbedRun } from '../../../workloads/probes.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { Need } from '../../faults/vocabulary/nemesis.ts';
 import { needsByKind, type PointKind } from '../../faults/vocabulary/point.ts';
+import { limit } from '../../generator/limit.ts';
 import type { Op } from '../../history/types.ts';
 import type { PointGate } from '../../runtime/abilities/points.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
@@ -24,6 +25,9 @@ const explorers: Record<PointKind, (session: PointSession) => Explorer> = {
   calls: (session) => new CallExplorer(session),
   files: (session) => new FileExplorer(session),
 };
+
+/** The concurrent load that ends a sweep's first run, if the config renews a resource. */
+const COMPETITION = { requests: 100, limitMs: 5_000 };
 
 const NOTHING_LEARNED: Learned = {
   background: [],
@@ -52,6 +56,9 @@ export class PointRun {
   readonly needs: readonly Need[];
   readonly #explorers: readonly Explorer[];
   #symptoms: SymptomWatch | null = null;
+  /** The results before the concurrent load, whose calls cannot be attributed. */
+  #discovered: Explored | undefined;
+  #scarce: readonly string[] = [];
   #startMs = 0;
   #announcedPoints = 0;
   #isComplete = false;
@@ -110,6 +117,17 @@ export class PointRun {
     this.#announce();
     if (session.injections.length > 0) await stepper.awaitRecovery();
     else live.recovery?.cancel();
+    if (session.spec.exploration?.group !== null) return;
+    this.#scarce = work.probes?.usedUp() ?? [];
+    await this.#compete(stepper);
+  }
+
+  /** Holding a call cannot reveal a race inside one process, so clients also compete directly. */
+  async #compete({ work: { probes, required }, live, load }: Stepper): Promise<void> {
+    if (probes === undefined || !required.some((action) => probes.renewalOf(action))) return;
+    this.#discovered = this.#explored(true);
+    const rounds = probes.inRounds(limit(COMPETITION.requests, load));
+    await live.clients.interpret(rounds, COMPETITION.limitMs);
   }
 
   /** Waits for the faults in progress, and allows no further one. */
@@ -141,6 +159,7 @@ export class PointRun {
   #explored(isFinal: boolean): Explored | undefined {
     const { table, spec, notes, injections, start } = this.session;
     if (table === null) return undefined;
+    if (this.#discovered !== undefined) return { ...this.#discovered, notes: [...notes] };
     const symptoms = this.#symptoms;
     const repaired = [...(symptoms?.repaired ?? [])];
     const hurried = new Set(repaired.map(({ point }) => point.id));
@@ -158,6 +177,7 @@ export class PointRun {
       isComplete: this.#isComplete,
       learned: Object.assign(
         { ...NOTHING_LEARNED, startMs: this.#startMs, lagsMs: symptoms?.lagsMs ?? {} },
+        this.#scarce.length > 0 && { scarce: this.#scarce },
         spec.exploration?.learned,
         ...this.#explorers.map((explorer) => explorer.learned?.()),
       ),

@@ -35,6 +35,8 @@ export interface SteppedRun {
 export interface Request {
   readonly action?: string | undefined;
   readonly values?: JsonObject | undefined;
+  /** Uses the resource as it is, even if it is used up. */
+  readonly skipsRenewal?: boolean;
 }
 
 /** How long a workload may take to offer its next operation. */
@@ -57,6 +59,8 @@ export class Stepper {
   /** Set to go straight to the final observations, without another request. */
   isFrozen = false;
   readonly #operations: Workload['operations'];
+  /** The order in which actions take turns. */
+  readonly #turns: readonly string[];
   readonly #busy = new Set<number>();
   readonly #deadline: number;
   #turn = 0;
@@ -68,6 +72,7 @@ export class Stepper {
     this.work = work;
     this.load = work.generator;
     this.#operations = operations;
+    this.#turns = work.probes?.turns(work.required) ?? [];
     this.#deadline = this.now + spec.timeLimitMs * 1e6;
   }
 
@@ -108,12 +113,21 @@ export class Stepper {
     return Math.min(RETRY_MS.maximum, Math.max(RETRY_MS.minimum, shareMs));
   }
 
-  /** Performs an action, or else the workload's next operation. Null if there was none. */
-  next({ action, values }: Request = {}): Promise<Op | null> {
+  /** Performs an action after its renewal, or else the workload's next operation. Null if there was none. */
+  next({ action, values, skipsRenewal }: Request = {}): Promise<Op | null> {
     const { probes, required } = this.work;
     if (probes === undefined) return this.#one((context) => this.load.next(context));
-    const f = required.find((name) => name === action) ?? required[this.#turn++ % required.length];
-    return this.perform(probes.request(f as string, values));
+    const send = (f: string): Promise<Op | null> => this.perform(probes.request(f, values));
+    if (action === undefined || !required.includes(action))
+      return send(this.#turns[this.#turn++ % this.#turns.length] as string);
+    const renewal = skipsRenewal ? undefined : probes.renewalOf(action);
+    if (renewal === undefined) return send(action);
+    // A refill may be refused because the resource is still there.
+    return send(renewal).then((op) =>
+      op !== null && (op.type === 'ok' || isRegularRefusal(op, this.#operations))
+        ? send(action)
+        : op,
+    );
   }
 
   /** Only for business rules, whose generator accepts the events of other operations. */
@@ -201,12 +215,12 @@ export class Stepper {
   }
 
   #probe({ time, free, processes }: GeneratorContext): Step {
-    const { probes, required } = this.work;
+    const { probes } = this.work;
     const turn = this.#turn++;
     const process = processes[free[turn % free.length] as number] as number;
     const probe =
       this.live.recovery?.round?.takeProbe(time, () => process) ??
-      (probes?.request(required[turn % required.length] as string) as OpTemplate);
+      (probes?.request(this.#turns[turn % this.#turns.length] as string) as OpTemplate);
     return perform({ ...probe, time, process }, this.load);
   }
 }

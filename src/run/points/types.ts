@@ -31,6 +31,8 @@ export interface Learned {
   readonly merged: readonly string[];
   /** The services whose paths ignore reads. */
   readonly interleaved?: readonly string[];
+  /** The actions that used up their resource in the run without faults. */
+  readonly scarce?: readonly string[];
   /** By check, how long it takes to hold again after an action. */
   readonly lagsMs: Readonly<Record<string, number>>;
   /** The longest wait for a background job. */

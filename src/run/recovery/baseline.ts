@@ -63,6 +63,7 @@ export class Baseline {
       isWrite: (op) => this.#isWrite(op),
       writeName: this.#hasWrites ? 'write' : 'operation',
       mandatory: probes === undefined ? [] : required,
+      remedyFor: probes?.remedyFor,
       optional: probes === undefined ? required.filter((f) => this.#succeeded.has(f)) : [],
       replicas: this.#replicas.size > 1 ? [...this.#replicas].sort() : [],
       replicasMin: this.#replicas.size - standbys,

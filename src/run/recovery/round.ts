@@ -88,13 +88,13 @@ export class Round {
   }
 
   isOverdue(now: number): boolean {
-    return now >= this.#period(now).until;
+    return now >= this.#period(now).until || this.#service.isSoldOut(now);
   }
 
   /** What the second half of the period has shown. Null if the system works. */
   obstacle(now: number): Obstacle | null {
     const { from, until } = this.#period(now);
-    const since = (from + until) / 2;
+    const since = this.#service.isSoldOut(now) ? from : (from + until) / 2;
     const unserved = this.#service.obstacle(now, since);
     const stalls = this.#awaited.map((watch) => watch.stall(since));
     const stall = stalls.find(({ isCertain }) => isCertain) ?? stalls[0];
@@ -128,7 +128,7 @@ export class Round {
     const needsEffects = isHeld && this.#awaited.some(({ needsRequests }) => needsRequests);
     if (probes === undefined || (missing.length === 0 && !needsEffects)) return null;
     const unserved = needs.mandatory.filter((f) => missing.includes(f));
-    const kinds = isHeld || unserved.length === 0 ? needs.mandatory : unserved;
+    const kinds = probes.turns(isHeld || unserved.length === 0 ? needs.mandatory : unserved);
     return probes.request(kinds[this.#requests++ % kinds.length] as string);
   }
 }

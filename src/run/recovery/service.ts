@@ -33,6 +33,10 @@ export interface ServiceNeeds {
   readonly writeName: string;
   /** Each of these kinds must succeed. */
   readonly mandatory: readonly string[];
+  /** What to do if a mandatory kind keeps being refused. */
+  readonly remedyFor?: ((f: string) => string) | undefined;
+  /** The mandatory kinds that are known to use up their resource even without faults. */
+  readonly scarce?: readonly string[] | undefined;
   /** These kinds must not keep failing. */
   readonly optional: readonly string[];
   /** `replicasMin` of these must not keep failing. The others may be standbys. */
@@ -174,6 +178,16 @@ export class Service {
     return this.#missing(now).map(({ name }) => name);
   }
 
+  /** Whether only scarce kinds are awaited, and keep being refused. Waiting cannot help then. */
+  isSoldOut(now: number): boolean {
+    const { scarce = [] } = this.#needs;
+    const missing = scarce.length === 0 ? [] : this.#missing(now);
+    const isRefused = ({ name, failures }: Subject): boolean =>
+      scarce.includes(name) &&
+      failures.filter(({ kind }) => kind === 'refused').length === FAILURES_KEPT;
+    return missing.length > 0 && missing.every(isRefused);
+  }
+
   #missing(now: number): readonly Subject[] {
     return this.#subjects.filter((subject) => {
       const { role, servedAt, triedAt, need, failures } = subject;
@@ -216,7 +230,12 @@ export class Service {
         kind === 'error' ? `no ${name} succeeded; the last error` : `every ${name} ${ALL_REFUSED}`;
       const isCertain =
         errors.length >= Math.min(ERRORS_MIN, late.length) && (need?.isOutage(completion) ?? true);
-      return obstacle(isCertain, `${what}: ${errorOf(completion)}`, [invocation, completion]);
+      const { remedyFor } = this.#needs;
+      const remedy = kind === 'refused' && remedyFor ? `; ${remedyFor(name)}` : '';
+      return obstacle(isCertain, `${what}: ${errorOf(completion)}${remedy}`, [
+        invocation,
+        completion,
+      ]);
     }
     const open = this.#oldestOpen(subject);
     if (open !== null && open.time < since)

@@ -32,6 +32,8 @@ export interface RecoveryWatchParts {
   readonly clock: Clock;
   readonly baseline: Baseline;
   readonly probes: Probes | undefined;
+  /** See `ServiceNeeds.scarce`. */
+  readonly scarce?: readonly string[] | undefined;
   /** Absent unless the system is a cluster. */
   readonly nodeNeeds?: NodeNeeds | undefined;
   /** Read at the start of each round. */
@@ -214,7 +216,11 @@ export class RecoveryWatch {
   ): Promise<number | null> {
     const { clock, baseline, probes, limitMs, isRealTime, nodesObstacle, isFutile } = this.#parts;
     const from = clock.now();
-    const needs = { ...baseline.needs(acceptsRefusals), nodes: perNode };
+    const needs = {
+      ...baseline.needs(acceptsRefusals),
+      nodes: perNode,
+      scarce: this.#parts.scarce,
+    };
     const round = new Round({ needs, probes, limitMs, from });
     const starvation = isRealTime ? new Starvation(limitMs) : null;
     this.round = round;

@@ -22,7 +22,7 @@ import { readFromEachNode } from './node-reads.ts';
 import type { PreparedRun } from './prepare.ts';
 import { awaitRecovery, awaitStart } from './readiness.ts';
 import { awaitLastRecovery, exemptionOf, watchRecovery } from './recover.ts';
-import { rehearse } from './rehearse.ts';
+import { rehearse, reportGaps } from './rehearse.ts';
 import { needsSupervision, superviseRestarts } from './restarts.ts';
 import { storeExploredPlan, storeResolvedPlan } from './store.ts';
 
@@ -43,6 +43,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     run.statuses = describeStatuses(live.monitor.last);
     return;
   }
+  const rehearsedEvents = recording.recorder.history.length;
   choosePlan(run, live);
   void attempts?.run(signals.watch);
   const { disks } = live.cluster;
@@ -70,6 +71,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   // A violation stands, whatever the final reads would show.
   const goesOn = !signals.run.aborted && live.stopped === null;
   if (goesOn) reportMissingFailover(run, live, firstLeaders);
+  if (goesOn) reportGaps(run, live, rehearsedEvents);
   if (goesOn && needsSupervision(live, faults)) {
     run.restart = await superviseRestarts(live, faults);
   }

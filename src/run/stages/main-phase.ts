@@ -30,7 +30,9 @@ export async function mainPhase(
   const isPaced = pacing?.isGenerated === true && plan.length > 0;
   const prefix = opening !== null ? 'a failover and up to ' : isPaced ? 'up to ' : '';
   phases.enter('main', `${prefix}${count(plan.length, 'fault')} planned`, clock);
-  const generator = mainGenerator(spec, random.fork('pace'), work.generator);
+  const load = mainGenerator(spec, random.fork('pace'), work.generator);
+  // A script already contains its rounds.
+  const generator = work.probes && spec.script === null ? work.probes.inRounds(load) : load;
   let injecting = faults.run(signals.work, opening, pacing);
   const start = clock.now();
   if (opening?.extendsRun) {

@@ -66,6 +66,7 @@ export function watchRecovery(
     clock: live.cluster.clock,
     stalls: live.cluster.remote?.stalls,
     probes: work.probes && (run.points === null ? work.probes : withoutBacklogs(work.probes)),
+    scarce: spec.exploration?.learned?.scarce,
     signal: live.signals.work,
     nodesObstacle: (since) => crashLoop(live) ?? unready(live, faults, since),
     isFutile: () => !isGuaranteed(run) && live.exits.hasAbandonedNode,

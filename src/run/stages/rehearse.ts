@@ -1,4 +1,5 @@
-// Tries a workload's actions and observations before the first fault.
+// Tries a workload's actions and observations before the first fault, and reports those that the rest
+// of the run did not test.
 
 import { startError } from '../../runtime/abilities/refusals.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -12,7 +13,9 @@ export async function rehearse(run: PreparedRun, live: LiveRun): Promise<boolean
   phases.enter('start', 'rehearsing each action and observation');
   // A short `recoverWithin` says nothing about the first request.
   const { withinMs = 0 } = dependencies.system.recovery ?? {};
-  const rehearsal = work.probes.rehearse(Math.max(withinMs, defaultLimitMs(live)));
+  // A run with points attributes each call to the only action in progress.
+  const concurrency = run.points === null ? spec.concurrency : 1;
+  const rehearsal = work.probes.rehearse(Math.max(withinMs, defaultLimitMs(live)), concurrency);
   await live.clients.interpret(rehearsal.generator, rehearsal.limitMs);
   if (live.signals.run.aborted) return false;
   const problems = rehearsal.problems();
@@ -20,4 +23,18 @@ export async function rehearse(run: PreparedRun, live: LiveRun): Promise<boolean
     throw startError(dependencies.system.name, live.refusals);
   for (const text of problems) run.doubts.push({ code: 'rehearsal-failed', text });
   return problems.length === 0;
+}
+
+/** `from` is the index of the first event after the rehearsal. */
+export function reportGaps(run: PreparedRun, live: LiveRun, from: number): void {
+  const { spec, work, points } = run;
+  // A script, or a fault at a point, is meant to test only some actions.
+  const isPartial = spec.script !== null || (points !== null && spec.exploration?.group !== null);
+  if (work.probes === undefined || spec.rate === 0 || isPartial || live.recovery?.failure) return;
+  const { untested, warnings } = work.probes.gaps(from);
+  for (const text of untested) run.doubts.push({ code: 'action-untested', text });
+  for (const text of warnings) {
+    run.warnings.push({ code: 'rule-untested', text });
+    points?.session.notes.add(text);
+  }
 }

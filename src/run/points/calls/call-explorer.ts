@@ -21,7 +21,7 @@ const SLOW_SEARCH = { actions: 20, ns: 20e9 };
 /** Work that follows an action has ended after a pause this long. */
 const QUIET = { ns: 8e6, limitMs: 100 };
 /** How often a point is aimed at before it counts as not reached. */
-const ATTEMPTS = { alone: 8, afterFault: 2, ofJob: 3 };
+const ATTEMPTS = { alone: 8, afterFault: 2, ofJob: 3, renewed: 3 };
 /** A branch may depend on an id or a counter, so this many actions must miss it too. */
 const MISSES_MIN = 200;
 const RESTART_MS = 5_000;
@@ -161,7 +161,9 @@ export class CallExplorer implements Explorer {
     const fields = Object.entries(values ?? {});
     const varied = (attempts.count % (fields.length + 1)) - 1;
     const kept = Object.fromEntries(fields.filter((_, index) => index !== varied));
-    await this.#act(stepper, { action, values: kept });
+    // A point that a renewed resource does not lead to may be on the path of a refusal.
+    const skipsRenewal = attempts.count % ATTEMPTS.alone >= ATTEMPTS.renewed;
+    await this.#act(stepper, { action, values: kept, skipsRenewal });
     const hasFault = (): boolean => session.trial.length > 0;
     const awaitsJob = phase === 'background' || (phase === 'session' && attempts.count > 0);
     // Without a request's id in its calls, a job may be attributed to the wrong action.

@@ -52,6 +52,15 @@ it.each([
   [{ action: '{ post: "/{id}", ok: 303, fail: 303 }' }, 4, 'status 303 is in both'],
   [{ action: '{ post: "/{id}", fail: 200 }' }, 4, 'ok must list the others'],
   [{ action: '{ post: "/{id}", values: { n: { min: 2, max: 1 } } }' }, 4, 'min to be at most max'],
+  [{ action: '{ post: "/{id}", renewedBy: opn }' }, 4, 'renewedBy: unknown action opn'],
+  [{ action: '{ post: "/{id}", renewedBy: order }' }, 4, 'cannot be used in the renewal order'],
+  [{ action: '{ post: /, renewedBy: b }, b: { post: /, weight: 2 }' }, 4, 'weight cannot be used'],
+  [
+    { action: '{ post: /, renewedBy: b, values: { round: [1] } }, b: { post: / }' },
+    4,
+    '{round} comes from the renewal b',
+  ],
+  [{ action: '{ post: "/{id}/{round}" }' }, 4, 'unknown placeholder {round}'],
   [{ action: '{ post: /orders }' }, 5, 'the action order does not send {id}'],
   [
     {
