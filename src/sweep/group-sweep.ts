@@ -101,6 +101,9 @@ export class GroupSweep {
       for (const key of passed) this.#state.ledger.settle(key, 'passed');
       return this.#resize(passed.length > 0 ? 2 * this.#faultsMax : tried.length / 2);
     }
+    // The stock also ran out without faults, so no fault is a suspect.
+    if (this.#state.learned?.scarce !== undefined && wasSoldOut(results))
+      return this.#narrow(run, tried);
     if (!(isExplained && signatures.length > 0) && !this.#confirmer.settleUnanswered(run)) {
       const guesses = guessedSuspicions(results, explored, positions);
       const unexplained = guesses.filter(({ signature }) => !direct.explained.has(signature));
@@ -176,6 +179,10 @@ export class GroupSweep {
   #resize(faults: number): void {
     this.#faultsMax = Math.min(FAULTS_MAX, Math.ceil(faults));
   }
+}
+
+function wasSoldOut({ verdict, doubts }: RunResults): boolean {
+  return verdict === 'unknown' && doubts.every(({ text }) => text.includes(ALL_REFUSED));
 }
 
 function wasFullyChecked({ doubts, faults }: RunResults): boolean {

@@ -9,6 +9,7 @@ import { startOrdeal } from './support/ordeal.ts';
 
 const SERVER = readFileSync(join(import.meta.dirname, 'fixtures/box-office/server.mjs'), 'utf8');
 const CALM = ['run', '--nemesis', 'none', '--time-limit', '1s'];
+const SWEEP = ['sweep', '--points', 'calls'];
 const oversold = { noRows: 'always', get: '/oversold' };
 const ONE_SEAT = { actions: { book: { post: '/book/0', fail: 409 } }, checks: { oversold } };
 const RENEWED = {
@@ -44,27 +45,24 @@ describe('the only seat', () => {
     expect([exitCode, checked.exitCode]).toEqual([2, 2]);
   });
 
-  it('ends a sweep before its first fault', async () => {
-    const { exitCode, output } = await ordeal('none', ONE_SEAT, ['sweep']);
+  nightlyTest('ends a sweep before its first fault', async () => {
+    const { exitCode, output } = await ordeal('none', ONE_SEAT, SWEEP);
     expect([exitCode, output]).toEqual([2, expect.stringMatching(/only in the rehearsal/)]);
     expect(output).not.toContain('did not recover');
   });
 });
 
 nightlyTest('a sweep does not wait for a shop that has sold out', async () => {
-  const { output } = await ordeal('none', { ...ONE_SEAT, setup: [{ post: '/refill/2' }] }, [
-    'sweep',
-  ]);
+  const { output } = await ordeal('none', { ...ONE_SEAT, setup: [{ post: '/refill/2' }] }, SWEEP);
   expect(output).toMatch(/within \d(\.\d)? s: every book was refused.*renewedBy/);
 });
 
 describe('a renewed seat', () => {
   it.each([
-    ['none', 'run', 0],
-    ['racy', 'sweep', 1],
-    ...nightlyRows(['racy', 'run', 1], ['none', 'sweep', 0]),
-  ])('with the flaw %s, ordeal %s exits with %i', async (flaw, command, expected) => {
-    const { exitCode, output } = await ordeal(flaw, RENEWED, [command]);
+    ['none', ['run', '--time-limit', '3s', '--rate', '20'], 0],
+    ...nightlyRows(['none', ['run'], 0], ['racy', CALM, 1], ['none', SWEEP, 0], ['racy', SWEEP, 1]),
+  ])('with the flaw %s, %j exits with %i', async (flaw, words, expected) => {
+    const { exitCode, output } = await ordeal(flaw, RENEWED, words);
     expect(exitCode, output).toBe(expected);
   });
 });
