@@ -217,6 +217,7 @@ export interface Doubt {
     | 'node-untested'
     | 'node-behind'
     | 'rehearsal-failed'
+    | 'action-untested'
     | 'node-exited'
     | 'node-stuck'
     | 'not-simulated'
@@ -234,7 +235,12 @@ export interface Doubt {
 }
 
 export interface RunWarning {
-  readonly code: 'no-failover' | 'node-untested' | 'node-behind' | RuntimeWarning['code'];
+  readonly code:
+    | 'no-failover'
+    | 'node-untested'
+    | 'node-behind'
+    | 'rule-untested'
+    | RuntimeWarning['code'];
   /** One sentence. */
   readonly text: string;
 }
