@@ -30,6 +30,7 @@ export async function performAction(
 function outcomeOf(steps: readonly Step[], result: StepResult & { readonly step: Step }): Outcome {
   const { kind, code, step } = result;
   if (kind === 'ok') return ok();
+  if (code === 'no-value') throw step.at.problem(result.text, result.hint);
   const text = steps.length > 1 || result.hint !== undefined ? stepText(step, result) : result.text;
   if (kind === 'indeterminate') return info(code, text);
   if (step === steps[0] || (kind === 'refused' && step === steps.at(-1))) return fail(code, text);

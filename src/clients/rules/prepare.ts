@@ -75,10 +75,9 @@ export async function prepare(
 }
 
 /** Whether the service is probably still starting, and has not performed the step. */
-function isStarting({ kind, code, text }: StepResult): boolean {
-  return (
-    kind === 'unsent' || /^http-50[23]$/.test(code) || /database system is starting up/.test(text)
-  );
+function isStarting({ kind, code, text, hint }: StepResult): boolean {
+  if (kind === 'unsent') return hint === undefined;
+  return /^http-50[23]$/.test(code) || /database system is starting up/.test(text);
 }
 
 async function performSetup(

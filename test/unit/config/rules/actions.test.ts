@@ -284,3 +284,45 @@ describe('a session', () => {
     expect(received[1].url).toBe('/demo');
   });
 });
+
+describe('a placeholder without a value is never sent', () => {
+  const wallet = { number: 7, owner: null };
+
+  it.each([
+    { post: '/{wallet.id}' },
+    { post: '/{wallet.owner}' },
+    { post: '/', headers: { wallet: '{wallet.id}' } },
+    { post: '/', body: { to: ['{wallet.number.id}'] } },
+    { post: '/', form: { to: '{wallet.id|text}' } },
+    { post: '/', graphql: 'mutation { pay(to: {wallet.id}) }' },
+    { post: '/', fail: { '$.wallet': '{wallet.id}' } },
+    { command: 'echo {wallet.id}' },
+    { run: ['echo', '{wallet.id}'] },
+  ])('in %j', async (step) => {
+    const { act, received } = await rulesClient({
+      action: { ...step, values: { wallet: [wallet] } },
+    });
+    await expect(act([200], { wallet })).rejects.toThrow(
+      /^ordeal.yaml:1.* has no value: wallet is \{ number, owner: null \}/,
+    );
+    expect(received).toEqual([]);
+  });
+
+  it('in a later step, which ends only its action', async () => {
+    const steps = [{ post: '/a', capture: { wallet: '$' } }, { post: '/{wallet.id}' }];
+    const { act, received } = await rulesClient({ action: { steps } });
+    expect(await act([wallet])).toMatchObject({ type: 'info', error: { code: 'no-capture' } });
+    expect(received.map(({ url }) => url)).toEqual(['/a']);
+  });
+
+  it.each([
+    { setup: [{ post: '/', capture: { wallet: '$' } }, { post: '/{wallet.id}' }] },
+    {
+      session: { steps: [{ post: '/', capture: { wallet: '$' } }], headers: { a: '{wallet.id}' } },
+    },
+  ])('before the run: %j', async (fields) => {
+    await expect(rulesClient({ ...fields, trial: [wallet] })).rejects.toThrow(
+      '{wallet.id} has no value',
+    );
+  });
+});
