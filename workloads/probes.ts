@@ -26,6 +26,8 @@ export interface Probes {
   usedUp(): readonly string[];
   /** An order of requests in which each of these actions can succeed. It includes their renewals. */
   turns(actions: readonly string[]): readonly string[];
+  /** Lets the workload forget old events, and read them again when it needs them. */
+  useHistory(read: () => Iterable<Op>): void;
   /** Groups the workload's requests for renewed resources into rounds. */
   inRounds(load: Generator): Generator;
   /** Called after the load. `from` is the index of the first event after the rehearsal. */

@@ -42,14 +42,26 @@ export interface Observed {
   finalSince?: number;
 }
 
+/** Of each action, while the older requests can be read again. */
+const RECENT_MAX = 2_000;
+
 export class RuleLog {
-  readonly #actions = new Map<string, Action[]>();
+  #actions = new Map<string, Action[]>();
   readonly #observed = new Map<string, Observed>();
-  readonly #open = new Map<Op['process'], Action>();
+  #open = new Map<Op['process'], Action>();
+  #readHistory: (() => Iterable<Op>) | null = null;
+  #hasForgotten = false;
+  #lastIndex = -1;
   /** The index of the first action's invocation. */
   firstAction = Number.POSITIVE_INFINITY;
 
+  /** Keeps the memory of a long run flat: old actions are forgotten until a caller needs them all. */
+  useHistory(read: () => Iterable<Op>): void {
+    this.#readHistory = read;
+  }
+
   push(op: Op): void {
+    this.#lastIndex = op.index;
     if (op.process === 'nemesis' || op.f === OBSERVE_PROGRESS) return;
     const isObservation = op.f === OBSERVE || op.f === OBSERVE_FINAL;
     if (op.type === 'invoke') {
@@ -58,7 +70,7 @@ export class RuleLog {
       this.#open.set(op.process, action);
       if (isObservation) return;
       this.firstAction = Math.min(this.firstAction, op.index);
-      this.actions(op.f).push(action);
+      this.#add(action);
       return;
     }
     const open = this.#open.get(op.process);
@@ -90,10 +102,34 @@ export class RuleLog {
     if (observation.size > 0) observed.hasRows = true;
   }
 
-  actions(name: string): Action[] {
-    const actions = this.#actions.get(name) ?? [];
-    this.#actions.set(name, actions);
-    return actions;
+  #add(action: Action): void {
+    const { f } = action.invocation;
+    let actions = this.#actions.get(f) ?? [];
+    if (this.#readHistory !== null && actions.length >= RECENT_MAX) {
+      const latest = this.lastAcknowledged(f);
+      actions = actions.filter((each) => each === latest || each.completion === null);
+      this.#hasForgotten = true;
+    }
+    actions.push(action);
+    this.#actions.set(f, actions);
+  }
+
+  #restore(): void {
+    if (!this.#hasForgotten || this.#readHistory === null) return;
+    const whole = new RuleLog();
+    for (const op of this.#readHistory()) if (op.index <= this.#lastIndex) whole.push(op);
+    this.#actions = whole.#actions;
+    this.#open = whole.#open;
+    this.#readHistory = null;
+  }
+
+  actions(name: string): readonly Action[] {
+    this.#restore();
+    return this.#actions.get(name) ?? [];
+  }
+
+  lastAcknowledged(name: string): Action | undefined {
+    return this.#actions.get(name)?.findLast(({ completion }) => completion?.type === 'ok');
   }
 
   /** The actions of a condition, each with the id by which rows name it. */
@@ -106,6 +142,7 @@ export class RuleLog {
   }
 
   allActions(): readonly Action[] {
+    this.#restore();
     return [...this.#actions.values()].flat();
   }
 

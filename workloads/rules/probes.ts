@@ -55,6 +55,7 @@ export function ruleProbes(
     remedyFor: (f) => remedyFor(actionOf(f)),
     usedUp: () => names.filter((name) => isUsedUp(log.actions(name))),
     turns: (wanted) => turnsOf(actions, wanted),
+    useHistory: (read) => log.useHistory(read),
     inRounds: (load) => inRounds(load, { actions, rules, log, request }),
     gaps: (from) => gapsOf(actions, rules, lagging(), log, from),
     variants() {

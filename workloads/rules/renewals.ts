@@ -37,8 +37,7 @@ export function consumersOf(actions: readonly ActionLoad[], name: string): reado
 
 /** Directs a request to the resource of the latest acknowledged renewal. No other is known to exist. */
 export function inRound(op: OpTemplate, action: ActionLoad, log: RuleLog): OpTemplate {
-  const renewals = action.renewal === undefined ? [] : log.actions(action.renewal.action);
-  const latest = renewals.findLast(({ completion }) => completion?.type === 'ok');
+  const latest = action.renewal && log.lastAcknowledged(action.renewal.action);
   if (latest === undefined) return op;
   const { id: round = null, ...values } = objectIn(latest.invocation.value);
   return { f: op.f, value: { ...objectIn(op.value), ...allowed(action, values), round } };

@@ -20,11 +20,14 @@ export interface FilledRequest {
   readonly body?: string | Buffer | undefined;
 }
 
+export type HeaderReader = Pick<Headers, 'get' | 'has' | 'getSetCookie'> &
+  Iterable<[string, string]>;
+
 export interface HttpResponse {
   readonly url: string;
   readonly status: number;
   readonly ok: boolean;
-  readonly headers: Pick<Headers, 'get' | 'has' | 'getSetCookie'> & Iterable<[string, string]>;
+  readonly headers: HeaderReader;
   readonly text: string;
   /** Why `text` is only the start of the body. */
   readonly cut: 'broken' | 'too-large' | null;

@@ -1,6 +1,7 @@
 // Recognises the usual signs that a list in an HTTP response is only one of several pages.
 
 import { type Json, type JsonObject, objectIn } from '../../base/json.ts';
+import type { HeaderReader } from '../http/send.ts';
 import { type PathStep, valueAtKeys } from '../json-path.ts';
 
 // These match names in lower case, without punctuation or a prefix such as `X-` or `@odata.`.
@@ -40,7 +41,7 @@ interface Field {
 }
 
 /** The target of `Link: <…>; rel="next"`, or null. */
-export function nextLink(headers: Headers): string | null {
+export function nextLink(headers: HeaderReader): string | null {
   const next = /<([^>]*)>[^<]*;\s*rel\s*=\s*(["']([^"']* )?)?next(?![\w-])/i;
   return next.exec(headers.get('link') ?? '')?.[1] ?? null;
 }
@@ -50,7 +51,7 @@ export function nextLink(headers: Headers): string | null {
  * been read. After an empty last page, only a count is a sign.
  */
 export function nextPageSign(
-  headers: Headers,
+  headers: HeaderReader,
   body: Json,
   path: readonly PathStep[],
   rows: number,
@@ -76,7 +77,7 @@ export function nextPageSign(
  * lacks expected rows.
  */
 export function nextPageHint(
-  headers: Headers,
+  headers: HeaderReader,
   body: Json,
   path: readonly PathStep[],
   rows: number,
@@ -116,7 +117,11 @@ function innerStart(path: readonly PathStep[]): number {
   return path.findLastIndex((step) => typeof step === 'number') + 1;
 }
 
-function fieldsAround(headers: Headers, body: Json, path: readonly PathStep[]): readonly Field[] {
+function fieldsAround(
+  headers: HeaderReader,
+  body: Json,
+  path: readonly PathStep[],
+): readonly Field[] {
   const start = innerStart(path);
   const fields = start === 0 ? headerFields(headers) : [];
   for (let depth = start; depth < path.length; depth++) {
@@ -128,7 +133,7 @@ function fieldsAround(headers: Headers, body: Json, path: readonly PathStep[]): 
   return fields;
 }
 
-function headerFields(headers: Headers): Field[] {
+function headerFields(headers: HeaderReader): Field[] {
   return [...headers].map(([header, text]): Field => {
     const label = `the header ${header}`;
     if (header === 'content-range') {

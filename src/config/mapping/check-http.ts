@@ -120,7 +120,7 @@ export function checkSharedHeaders(
     ...['key', 'value', 'process', 'options'],
     ...Object.values(operations).flatMap(({ takes }) => partsOf(takes)),
   ];
-  const elsewhere = namesIn([...requestsIn(mapping).values()] as Json);
+  const elsewhere = namesIn([...requestsIn(mapping).values()].flatMap(Object.values));
   const field = namesIn(mapping.headers ?? {}).find(
     (name) => ![...known, ...elsewhere].includes(rootOf(name)),
   );

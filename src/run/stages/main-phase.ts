@@ -32,6 +32,7 @@ export async function mainPhase(
   phases.enter('main', `${prefix}${count(plan.length, 'fault')} planned`, clock);
   const load = mainGenerator(spec, random.fork('pace'), work.generator);
   // A script already contains its rounds.
+  work.probes?.useHistory(() => live.recording.recorder.history);
   const generator = work.probes && spec.script === null ? work.probes.inRounds(load) : load;
   let injecting = faults.run(signals.work, opening, pacing);
   const start = clock.now();
