@@ -13,7 +13,7 @@ export function waitForDebugger(port: number, channel: Channel, parent: MessageP
   const inspectorUrl: string | undefined = inspector.url();
   if (!inspectorUrl) throw new Error(`the debugger cannot listen on 127.0.0.1:${port}`);
   // A terminated thread would wait for the debugger to disconnect, and keep the port meanwhile.
-  channel.onClose = binding('process_methods')._debugEnd;
+  channel.onClose = () => binding('process_methods')._debugEnd();
   parent.postMessage({ inspectorUrl } satisfies Notice);
   inspector.waitForDebugger();
 }

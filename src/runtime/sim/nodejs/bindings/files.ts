@@ -10,7 +10,7 @@ import { Router } from './fs/router.ts';
 import { statusOperations } from './fs/status-operations.ts';
 import { type Operation, StepRunner } from './fs/steps.ts';
 import { TREE_FUNCTIONS } from './fs/tree-functions.ts';
-import { binding, type Internal, load, replace, replaceIfPresent } from './internals.ts';
+import { binding, boundCopy, type Internal, load, replace, replaceIfPresent } from './internals.ts';
 import type { Kernel } from './kernel.ts';
 
 /** The class of requests, and functions with which the module loaders only read. */
@@ -28,7 +28,7 @@ const PUBLIC_NAMES: Readonly<Record<string, string>> = {
 
 export function installFiles(kernel: Kernel): void {
   const fs = binding('fs');
-  const native = { ...fs };
+  const native = boundCopy('fs');
   const runner = new StepRunner(kernel);
   const router = new Router(kernel, native, runner.view);
   const install = (owner: object, operations: Record<string, Operation>): void => {

@@ -18,6 +18,20 @@ export function binding(name: string): Internal {
   return internalBinding(name);
 }
 
+/**
+ * A copy of a binding whose functions keep their receiver. Once V8 has optimised a call, a native
+ * function may read its state from the receiver, and any other receiver aborts the process.
+ */
+export function boundCopy(name: string): Internal {
+  const owner = binding(name);
+  return Object.fromEntries(
+    Object.entries(owner).map(([key, value]) => [
+      key,
+      typeof value === 'function' ? value.bind(owner) : value,
+    ]),
+  );
+}
+
 /** Suppresses the module's warning, which would appear in the program's output. */
 function loadInternalBinding(): (name: string) => Internal {
   const { emitWarning } = process;

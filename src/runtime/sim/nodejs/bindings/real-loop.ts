@@ -3,11 +3,11 @@
 
 import { UNWIND_KEY } from '../protocol.ts';
 import type { Channel } from './channel.ts';
-import { binding, load } from './internals.ts';
+import { binding, boundCopy, load } from './internals.ts';
 import { findRequester } from './requester.ts';
 
 // The program's timers use replacements of these functions.
-const { immediateInfo, setupTimers, toggleImmediateRef } = binding('timers');
+const { immediateInfo, setupTimers, toggleImmediateRef } = boundCopy('timers');
 const { immediateQueue } = load('internal/timers');
 /** The indexes of `immediateInfo`. */
 const IMMEDIATES = { all: 0, referenced: 1 } as const;

@@ -1,7 +1,7 @@
 // Runs the main module and the event loop, and ends the process with the exit code of Node.js.
 
 import type { KernelParts } from './create-kernel.ts';
-import { binding, type Internal, load, replace } from './internals.ts';
+import { boundCopy, type Internal, load, replace } from './internals.ts';
 import type { Kernel } from './kernel.ts';
 import type { Steps } from './real-loop.ts';
 
@@ -58,7 +58,7 @@ export function* runProgram(main: () => void, { channel, loop }: KernelParts): S
 
 /** Node.js 20 has no such promise, and sets the exit code in an `exit` listener instead. */
 function isMainUnsettled(): boolean {
-  const { privateSymbols, getPromiseDetails, constants } = binding('util');
+  const { privateSymbols, getPromiseDetails, constants } = boundCopy('util');
   const promise = (globalThis as Internal)[privateSymbols.entry_point_promise_private_symbol];
   return promise !== undefined && getPromiseDetails(promise)[0] === constants.kPending;
 }
