@@ -3,7 +3,7 @@
 
 import { OVER, sleep } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
-import type { JsonObject } from '../base/json.ts';
+import type { Json, JsonObject } from '../base/json.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import { clip, sanitize } from '../base/text.ts';
 import { Roster } from '../faults/roster.ts';
@@ -225,19 +225,27 @@ function describeError(error: unknown): string {
   return clip(sanitize(message.includes(cause) ? message : `${message} (${cause})`), 300);
 }
 
-/** The node that leads, if any says so: the one with the highest term, where two do. */
+/** Of the nodes that claim to lead, the first with the highest term. */
 function leaderOf(statuses: Statuses): NodeId | null {
   let leader: NodeId | null = null;
-  let highest = Number.NEGATIVE_INFINITY;
+  let highest: Json = 0;
   for (const [node, status] of statuses) {
     if (status === null || !claimsToLead(status, node)) continue;
-    const term = Number(status.details['term'] ?? 0);
-    if (term > highest) {
+    const term = status.details['term'] ?? 0;
+    if (leader === null || compareTerms(term, highest) > 0) {
       leader = node;
       highest = term;
     }
   }
   return leader;
+}
+
+/** Terms that are not numbers, such as the ballots `9.n2` and `10.n1`, are in natural order. */
+function compareTerms(a: Json, b: Json): number {
+  const difference = Number(a) - Number(b);
+  if (!Number.isNaN(difference)) return difference;
+  const textOf = (term: Json): string => JSON.stringify(term).replace(/^\W+/, '');
+  return textOf(a).localeCompare(textOf(b), 'en', { numeric: true });
 }
 
 /** What the statuses say that targets stand for, and how the cluster is. */
