@@ -1,6 +1,23 @@
 // The only place that touches the host's clocks and timers. Everything else is passed a `Clock`, so
 // that the same code runs in real and in virtual time.
 
+import { performance } from 'node:perf_hooks';
+import timers from 'node:timers';
+
+/** The fakes of Vitest, Jest and Sinon refer to a clock that holds each original as `_name`. */
+function unfaked<Owner, Name extends keyof Owner & string>(owner: Owner, name: Name): Owner[Name] {
+  const { clock } = owner[name] as { readonly clock?: Record<string, Owner[Name]> };
+  return clock?.[`_${name}`] ?? owner[name];
+}
+
+// A user's test may fake the timers before or after it imports Ordeal. A simulated process loads
+// this module after its clocks have been replaced, so there these functions use virtual time.
+const setTimeout = unfaked(timers, 'setTimeout');
+const clearTimeout = unfaked(timers, 'clearTimeout');
+const setImmediate = unfaked(timers, 'setImmediate');
+const monotonicNs = unfaked(process, 'hrtime').bigint;
+const wallMs = unfaked(globalThis, 'Date').now;
+
 /** A pending timer. */
 export interface ClockTimer {
   /** After this the callback never runs. Cancelling twice, or after it ran, does nothing. */
@@ -79,9 +96,9 @@ export async function within<T>(
 
 /** Real time, counted from the moment of the call. Timers keep the process alive. */
 export function createRealClock(): Clock {
-  const start = process.hrtime.bigint();
+  const start = monotonicNs();
   return {
-    now: () => Number(process.hrtime.bigint() - start),
+    now: () => Number(monotonicNs() - start),
     setTimer(delayMs, callback) {
       const handle = setTimeout(callback, Math.max(0, delayMs));
       return { cancel: () => clearTimeout(handle) };
@@ -101,12 +118,12 @@ export function hostMonotonicMs(): number {
 export function hostWallMs(): number {
   // Not performance.timeOrigin + performance.now(): that would never see the clock being set, by
   // NTP or by a fault.
-  return Date.now();
+  return wallMs();
 }
 
 /** The host's wall clock as an ISO 8601 UTC timestamp. */
 export function hostTimestamp(): string {
-  return new Date().toISOString();
+  return timestampOf(wallMs());
 }
 
 /** Milliseconds since the Unix epoch, from ISO 8601. */

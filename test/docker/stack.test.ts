@@ -70,6 +70,18 @@ describeWithEngine('a stack', () => {
     expect(await resourcesOf(process.pid)).toBe(0);
   });
 
+  it('heals a kill and a pause without any request, under fake timers', async ({
+    onTestFinished,
+  }) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    await using stack = await start({ compose });
+    for (const kind of ['kill', 'pause']) {
+      const fault = await stack.inject({ kind, targets: 'redis' });
+      expect(await fault.heal()).toMatchObject({ effective: true });
+    }
+  });
+
   nightlyTest('requires traffic between services during a network fault', async () => {
     const redis = { extends: { file: 'base.yaml', service: 'redis' } };
     const folder = projectWith({
