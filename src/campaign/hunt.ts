@@ -4,7 +4,7 @@
 import { InterruptedError } from '../base/errors.ts';
 import { Coverage } from '../coverage/coverage.ts';
 import { nameOf } from '../coverage/sightings.ts';
-import { findSystem, type Registry } from '../registry/registry.ts';
+import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { Corpus } from '../search/corpus.ts';
 import { openCorpus } from '../search/corpus-folder.ts';
@@ -38,8 +38,7 @@ export async function hunt(
   const coverage = new Coverage();
   let failed = 0;
   try {
-    const source = findSystem(spec.system, registry)?.source?.sha256;
-    const folder = corpus === null ? null : openCorpus(corpus, first, version, source);
+    const folder = corpus === null ? null : openCorpus(corpus, first, version, registry);
     await searchSeeds({
       ...first,
       registry,

@@ -8,15 +8,17 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readText } from '../base/input/read-file.ts';
 import { randomSeed } from '../base/random.ts';
 import { shortHash } from '../base/short-hash.ts';
+import { findSystem, type Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { SeedJob } from './seed-job.ts';
+import { softwareHash } from './software-hash.ts';
 
 /** Inclusive. */
 export type SeedRange = readonly [first: number, last: number];
 
 export type CorpusEntry =
   | { readonly spec: RunSpec; readonly failure: string }
-  | { readonly passed: readonly SeedRange[] }
+  | { readonly passed: readonly SeedRange[]; readonly software?: string }
   // Earlier releases also saved runs that reached new coverage. These are ignored.
   | { readonly spec: RunSpec };
 
@@ -25,7 +27,7 @@ export interface FolderCounts {
   /** Read, from earlier searches or from others at the same time. */
   readonly read: number;
   readonly written: number;
-  /** Left out: of another version of Ordeal, another system, or of other settings. */
+  /** Skipped: from another version of Ordeal, system, program or settings. */
   readonly foreign: number;
   /** Left out: not what was written. */
   readonly damaged: number;
@@ -38,14 +40,15 @@ const ENDING = '.json';
 export class CorpusFolder {
   readonly path: string;
   readonly #subject: string;
+  readonly #software: string | undefined;
   readonly #seen = new Set<string>();
   readonly #counts = { read: 0, written: 0, foreign: 0, damaged: 0, refused: 0 };
 
   /**
-   * Makes the folder where there is none; throws an `InputError` where it cannot. `subject` tells
-   * searches apart that share nothing.
+   * Creates the folder if necessary, or throws an `InputError`. Hunts with one `subject` share their
+   * failures. They share passed seeds only if their `software` is the same too.
    */
-  constructor(path: string, subject: string) {
+  constructor(path: string, subject: string, software?: string) {
     try {
       mkdirSync(path, { recursive: true });
     } catch (cause) {
@@ -54,6 +57,7 @@ export class CorpusFolder {
     }
     this.path = path;
     this.#subject = subject;
+    this.#software = software;
   }
 
   get counts(): FolderCounts {
@@ -70,7 +74,8 @@ export class CorpusFolder {
   }
 
   write(entry: CorpusEntry): void {
-    const text = JSON.stringify({ subject: this.#subject, ...entry });
+    const software = 'passed' in entry ? this.#software : undefined;
+    const text = JSON.stringify({ subject: this.#subject, ...entry, software });
     const name = `${shortHash(text)}${ENDING}`;
     const path = join(this.path, name);
     this.#seen.add(name);
@@ -95,7 +100,7 @@ export class CorpusFolder {
       return null;
     }
     const { subject, ...entry } = JSON.parse(text) as CorpusEntry & { readonly subject: string };
-    if (subject !== this.#subject) {
+    if (subject !== this.#subject || ('passed' in entry && entry.software !== this.#software)) {
       this.#counts.foreign++;
       return null;
     }
@@ -104,17 +109,16 @@ export class CorpusFolder {
   }
 }
 
-/**
- * The folder below `path` for the system of this hunt: several may have one corpus. Throws as the
- * constructor does.
- */
+/** Each system has its own folder below `path`. Throws as the constructor does. */
 export function openCorpus(
   path: string,
   first: SeedJob,
   version: string,
-  source: string | undefined,
+  registry: Registry,
 ): CorpusFolder {
-  return new CorpusFolder(join(path, first.spec.system), subjectOf(first, version, source));
+  const { spec } = first;
+  const subject = subjectOf(first, version, findSystem(spec.system, registry)?.source?.sha256);
+  return new CorpusFolder(join(path, spec.system), subject, softwareHash(spec, registry, path));
 }
 
 /**

@@ -1,0 +1,41 @@
+// Lists the settings and files on which the behaviour of a system's simulated programs depends.
+
+import type { JsonObject } from '../../../base/json.ts';
+import { packageRootOf } from '../../../base/node-package.ts';
+import { Deployment } from '../../deployment/deployment.ts';
+import type { NodeKind, ServerProcess } from '../../implementation.ts';
+import { identifyProgram } from '../nodejs/program-hash.ts';
+import { decisions, imageKey } from '../nodejs/recognize/decisions.ts';
+import { recognize } from '../nodejs/recognize.ts';
+import { speakerCommand } from '../speaker/command.ts';
+
+export interface ProgramInputs {
+  /** Serializable as JSON. May contain secrets. */
+  readonly settings: unknown;
+  /** Files and directories of this machine. */
+  readonly paths: readonly string[];
+}
+
+export function programInputs(kind: NodeKind, options: JsonObject): readonly ProgramInputs[] {
+  if (kind.kind === 'program') return [];
+  if (kind.kind === 'server')
+    return new Deployment(kind, 'sim').all().flatMap(({ processes }) => processes.map(inputsOf));
+  const command = speakerCommand(kind, options);
+  return [{ settings: identifyProgram(command), paths: [packageRootOf(command.file)] }];
+}
+
+function inputsOf(process: ServerProcess): ProgramInputs {
+  const mounted = (process.container?.mounts ?? []).flatMap((one) => one.copyOf ?? one.path ?? []);
+  const image = decisions().images.get(imageKey(process));
+  if (image !== undefined && 'id' in image)
+    return { settings: [process, image.id], paths: mounted };
+  const commands = recognize(process)?.commands ?? [];
+  const directories = commands.flatMap(
+    ({ file, container }) =>
+      container?.directories.map(({ local }) => local) ?? packageRootOf(file),
+  );
+  return {
+    settings: [process, commands, commands.map(identifyProgram)],
+    paths: [...directories, ...mounted],
+  };
+}
