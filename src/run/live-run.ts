@@ -201,7 +201,8 @@ export class LiveRun {
     const left = await this.cluster.stop();
     for (const text of warnOfMessages(this.#messages)) this.#dependencies.observer.warning?.(text);
     for (const { text, isOptional } of this.refusals) {
-      if (isOptional) this.#dependencies.observer.warning?.(text);
+      const assumption = 'The verdict assumes that the program falls back to JavaScript';
+      if (isOptional) this.#dependencies.observer.warning?.(`${text}. ${assumption}`);
     }
     this.recording.close();
     return left;

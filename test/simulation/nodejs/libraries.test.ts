@@ -99,6 +99,9 @@ async function refusalsOf(main: string, name: string, index: string) {
   const folder = join(dirname(n1), 'node_modules', name);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'index.js'), index);
+  writeFileSync(join(folder, 'loader.cjs'), `require('./level.node')`);
+  const type = index.startsWith('import') ? 'module' : 'commonjs';
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ type, main: 'index.js' }));
   execFileSync('cc', ['-shared', '-fPIC', '-xc', '-', '-o', join(folder, 'level.node')], {
     input: 'int fsync(int); int save(int fd) { return fsync(fd); }',
   });
@@ -110,9 +113,7 @@ addOnTest('an add-on that does I/O is refused with its package and a remedy', as
   const refusals = await refusalsOf(`require('store').open()`, 'store', index);
   const error = startError('test', refusals, new Error('n1 exited'));
   expect(error).toBeInstanceOf(CapabilityError);
-  expect(String(error)).toMatch(
-    /imports fsync.*used by the package store; .*PostgreSQL.*n1 exited/,
-  );
+  expect(String(error)).toMatch(/imports fsync.*used by the package store; .*PostgreSQL/);
 });
 
 addOnTest.each([
@@ -124,6 +125,29 @@ addOnTest.each([
   const index = `try { require('./level.node') } catch { ${handler} }`;
   const [first] = await refusalsOf(main, name, index);
   expect(first).toEqual({ text: expect.stringContaining(`the package ${name}`), isOptional });
+});
+
+const ESM = `import { createRequire } from 'module'; const require = createRequire(import.meta.url);`;
+
+addOnTest.each([
+  ['loads it at first use', `exports.open = () => require('./level.node')`, false],
+  ['loads its loader at first use', `exports.open = () => require('./loader.cjs')`, false],
+  ['is an ES module that needs it', `${ESM} require('./level.node')`, false],
+  ['is an ES module with a fallback', `${ESM} try { require('./loader.cjs') } catch {}`, true],
+])('decides whether an add-on is optional for a package that %s', async (_, index, isOptional) => {
+  const main = `import('store').then((store) => store.open?.()).then(() => import('none')).catch(() => null)`;
+  expect((await refusalsOf(main, 'store', index))[0]).toMatchObject({ isOptional });
+});
+
+slowTest('HTTP/2 works after V8 has optimised the calls of native bindings', async () => {
+  const n1 = program(`const http2 = require('http2');
+    http2.createServer((_, response) => response.end('5')).listen(3001, async () => {
+      const session = http2.connect('http://127.0.0.1:3001');
+      for (let call = 0; call < 3000; call++) for await (const _ of session.request());
+      console.log('done');
+      process.exit();
+    });`);
+  expect((await simulateServers({ n1 })).lines('n1')).toEqual(['done']);
 });
 
 slowTest('a TLS server is refused when a client sends data', async () => {

@@ -151,3 +151,21 @@ it.each([
   const run = runWith([setFullChecker({ linearizable: false })], {}, { doubts, phasesNs });
   expect((await concludeHistory(events, run, budget)).verdict).toBe(verdict);
 });
+
+it('is unknown if a refused feature may have caused a violation, also in a later check', async () => {
+  const doubts = [{ code: 'not-simulated', text: 'the simulator refused TLS' }] as const;
+  const stopped = { checker: 'custom', index: 0 } as JudgedRun['measured']['stopped'];
+  const run = runWith([checker('custom', INVALID)], { inside: INVALID }, { doubts, stopped });
+  const results = await concludeHistory(history, run, budget);
+  expect(results.verdict).toBe('unknown');
+  expect(results.doubts.map(({ text }) => text)).toEqual([
+    doubts[0].text,
+    expect.stringMatching(/^checker custom: .*not confirmed: lost/),
+    expect.stringMatching(/^checker inside: .*not confirmed: lost/),
+  ]);
+  const ofOlderRelease = { ...results, doubts, checkers: { custom: INVALID, inside: INVALID } };
+  for (const stored of [results, ofOlderRelease]) {
+    const again = { ...run, ...recordedIn(stored, run.work) };
+    expect(await concludeHistory(history, again, budget)).toEqual(results);
+  }
+});

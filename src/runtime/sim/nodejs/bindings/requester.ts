@@ -23,6 +23,18 @@ export function findRequester(): string | undefined {
   return name === undefined ? load('path').basename(file) : `the package ${name}`;
 }
 
+/** Whether a package made the current call in one of its functions, after its import had ended. */
+export function isLateCallOfPackage(): boolean {
+  const [simulator, ...callers] = filesOnStack();
+  const files = callers.filter(
+    (each) => each !== simulator && !LOADERS.test(packageOf(each) ?? ''),
+  );
+  const first = files.findIndex((each) => !each.startsWith('node:'));
+  if (packageOf(files[first] ?? '') === undefined) return false;
+  const caller = files.slice(first).find((each) => packageOf(each) === undefined);
+  return !caller?.startsWith('node:internal/modules/');
+}
+
 /** Does not call the program's `Error.prepareStackTrace`. */
 function filesOnStack(): string[] {
   const { stackTraceLimit } = Error;

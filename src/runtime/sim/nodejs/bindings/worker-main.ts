@@ -43,7 +43,6 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
     );
     if (boot.recordsCalls) installCallSites(kernel);
     installFence(kernel);
-    installAddOns(kernel, parts);
     installFilePolling();
     installLogTransports(kernel);
     installHttp2(kernel, loop.real);
@@ -55,6 +54,8 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
     installDeterminism(kernel);
     installTcp(kernel);
     installFiles(kernel);
+    // This starts the ES module loader, which captures the replaced bindings.
+    installAddOns(kernel, parts);
     loop.real.drive(runProgram(main, parts));
   } catch (error) {
     channel.end('broken', String(error));
