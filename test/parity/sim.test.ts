@@ -13,7 +13,7 @@ it('notes the settings that it ignores, and refuses those that would change the 
   };
   const { exitCode, stdout, stderr } = await runStack({ app: '', services }, 'sim');
   expect(stderr).toContain('the sim runtime ignores memory (app)');
-  expect(stderr).toContain('the sim runtime ignores file permissions (user node)');
+  expect(stderr).toContain('the sim runtime assumes that user node may write to /app');
   expect(stdout + stderr).toContain('the volume data cannot be simulated');
   expect(exitCode).toBe(254);
 });

@@ -93,6 +93,15 @@ export const stacks: readonly Stack[] = [
     fault: ['kill', 'app'],
   },
   {
+    name: 'ignored write errors in a new volume, which belongs to root',
+    verdict: 'invalid',
+    app: `
+      const items = fs.readdirSync(DATA);
+      serve(({ id }) => { items.push(id); fs.writeFile(DATA + '/' + id, '', () => {}); }, () => items);`,
+    services: { app: { user: '1000:1000' } },
+    fault: ['kill', 'app'],
+  },
+  {
     name: 'keys that contain HOSTNAME',
     verdict: 'valid',
     app: `let next = 0; serve(({ id }) => post('store', { key: process.env.HOSTNAME + '/' + next++, id }), () => []);`,

@@ -10,7 +10,7 @@ import type { NodeCommand } from '../../../src/runtime/sim/nodejs/types.ts';
 import { root } from '../../support/imports.ts';
 import { projectWith } from '../../support/project-files.ts';
 import { BUILT_APP, simulateProject } from '../../support/simulated-project.ts';
-import { firstOrAll } from '../../support/tiers.ts';
+import { firstOrAll, slowTest } from '../../support/tiers.ts';
 
 const BASE = 'FROM node:22\nWORKDIR /app\n';
 const PLAIN = `${BASE}COPY . .\n`;
@@ -36,6 +36,7 @@ function builtProject(Dockerfile: string, newer: readonly string[] = NOT_SOURCES
     'node_modules/greeting/index.js': 'module.exports = "hello"',
     'settings/live.json': '"live"',
     'src/main.ts': '',
+    'src/part.ts': '',
     'dist/part.js': 'module.exports = require("greeting")',
     'dist/main.js': 'console.log(require("./part"), require(process.cwd() + "/config.json"))',
   };
@@ -133,6 +134,54 @@ it('hides local settings that the image lacks', async () => {
       fs.readFile(__dirname + '/.env', (error) => console.log(error?.code));`,
   });
   expect((await simulateProject(folder)).lines).toEqual(['false false', 'ENOENT']);
+});
+
+slowTest.each([
+  ['.dockerignore', 'COPY . .', '*\n!a.js\n!data/seed'],
+  ['COPY', 'COPY a.js .\nCOPY data/seed data/', ''],
+])('hides the files that %s leaves out', async (_, steps, ignored) => {
+  const folder = plainProject('', {
+    Dockerfile: `${BASE}${steps}\nCMD node a.js`,
+    '.dockerignore': ignored,
+    'data/seed': '',
+    'data/local.db': '',
+    'plugins/local.js': 'console.log("local")',
+    'node_modules/greeting/index.js': 'module.exports = "hello"',
+    'a.js': `const fs = require('fs');
+      console.log(require('greeting'), ...fs.readdirSync('.'), ...fs.readdirSync('/app/data'));
+      try { require('./plugins/local') } catch ({ code }) { console.log(code) }
+      import('./plugins/local.js').catch(({ code }) => {
+        console.log(code);
+        fs.mkdirSync('plugins');
+        fs.writeFileSync('plugins/local.js', 'console.log("new")');
+        require('./plugins/local.js');
+      });`,
+  });
+  expect((await simulateProject(folder)).lines).toEqual([
+    'hello a.js data node_modules seed',
+    'MODULE_NOT_FOUND',
+    'ERR_MODULE_NOT_FOUND',
+    'new',
+  ]);
+});
+
+slowTest('shows the files that an install script may generate, with a note', async () => {
+  const folder = plainProject('RUN npm ci\nCMD node a.js', {
+    '.dockerignore': 'generated',
+    'package.json': '{"scripts": {"postinstall": "prisma generate"}}',
+    'generated/index.js': 'console.log("client")',
+    'a.js': 'require("./generated")',
+  });
+  const { lines, notes } = await simulateProject(folder);
+  expect(lines).toEqual(['client']);
+  expect(notes).toContain(`the postinstall script in ${folder} may generate files`);
+});
+
+it('reports build output whose source was deleted', async () => {
+  const folder = builtProject(USUAL);
+  writeFileSync(join(folder, 'package.json'), '{"scripts": {"build": "tsc -p ."}}');
+  rmSync(join(folder, 'src/part.ts'));
+  await expect(simulateProject(folder)).rejects.toThrow('dist/part.js has no source file');
 });
 
 it("applies Node's flags to the container's files", async () => {

@@ -37,6 +37,7 @@ export interface FileCalls {
   sync(fd: number, isDataOnly?: boolean): void;
   stat(target: Target, follows: boolean): FileStatus;
   setAttributes(target: Target, follows: boolean, change: AttributeChange): void;
+  /** Fails with `EACCES` if only the file's permissions prevent a write. */
   isReadOnly(path: string): boolean;
   isFull(path: string): boolean;
   /** Sorted by name. */
@@ -70,7 +71,10 @@ export class FileFailure {
   }
 }
 
-/** Permissions are not enforced, so until a `chown`, a file belongs to each process that sees it. */
+/** The effective ids with which a process makes a call. */
+export type User = Pick<FileStatus, 'uid' | 'gid'>;
+
+/** The owner of a file that no container has created. Each process sees it as its own. */
 export const OWNER = { uid: -1, gid: -1 };
 
 const HOST_NS = 1_600_000_000n * 1_000_000_000n;

@@ -54,6 +54,10 @@ export class SimServerDisks {
   /** Takes the mounts of the whole deployment. Throws a `CapabilityError` if it cannot provide one. */
   declare(mounts: readonly UsedMount[]): void {
     checkSharing(mounts);
+    for (const { volume } of mounts) {
+      if (mounts.every((one) => one.volume.id !== volume.id || one.isRootOwned))
+        this.#stores.rootOwned.add(volume.id);
+    }
     this.copies = findCopies(mounts, needsFileSystem(this.#options.spec));
   }
 

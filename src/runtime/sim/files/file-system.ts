@@ -2,6 +2,7 @@
 
 import { constants } from 'node:fs';
 import { constants as system } from 'node:os';
+import { posix } from 'node:path';
 import type { FileDecision } from '../../abilities/points.ts';
 import type { Change, FaultyVolume } from '../../disk/model/faulty-volume.ts';
 import type { FileChange } from '../../disk/model/file-change.ts';
@@ -15,10 +16,10 @@ import {
   type FileStatus,
   fail,
   isWithin,
-  OWNER,
   type Target,
 } from './calls.ts';
 import { type Found, isSymbolicLink, type Location, type Namespace } from './namespace.ts';
+import { ACCESS } from './permissions.ts';
 
 export interface OpenFile extends Found {
   readonly flags: number;
@@ -65,8 +66,11 @@ export class FileSystem implements FileCalls {
     if (isSymbolicLink(inode)) fail('ELOOP');
     if (inode instanceof Directory && (creates || isWritable(flags))) fail('EISDIR');
     if (inode instanceof File && flags & O_DIRECTORY) fail('ENOTDIR');
+    const { permissions } = this.#names;
+    if (existing && !(flags & O_WRONLY)) permissions.check({ ...location, inode }, ACCESS.read);
     if (isWritable(flags) || flags & O_TRUNC) {
       this.#checkWritable(location);
+      if (existing) permissions.check({ ...location, inode }, ACCESS.write);
       this.#names.host.changed(inode, 'all');
     }
     if (existing instanceof File && flags & O_TRUNC) {
@@ -148,6 +152,7 @@ export class FileSystem implements FileCalls {
     const found = this.#find(target, follows);
     const { volume, inode } = found;
     this.#checkWritable(found);
+    this.#names.permissions.checkChange(found, rest);
     this.#names.host.changed(inode, inode instanceof Directory ? 'entries' : 'all');
     Object.assign(inode, rest);
     if (mode !== undefined) inode.mode = (inode.mode & S_IFMT) | (mode & PERMISSIONS);
@@ -155,7 +160,10 @@ export class FileSystem implements FileCalls {
   }
 
   isReadOnly(path: string): boolean {
-    return this.#names.find(path, true).mount.access === 'read';
+    const found = this.#names.find(path, true);
+    if (found.mount.access === 'read') return true;
+    this.#names.permissions.check(found, ACCESS.write);
+    return false;
   }
 
   isFull(path: string): boolean {
@@ -163,7 +171,9 @@ export class FileSystem implements FileCalls {
   }
 
   list(path: string): Entry[] {
-    return [...this.#names.entries(this.#names.find(path, true))]
+    const found = this.#names.find(path, true);
+    this.#names.permissions.check(found, ACCESS.read);
+    return [...this.#names.entries(found)]
       .map(([name, child]): Entry => [name, typeOf(child)])
       .sort(([a], [b]) => (a < b ? -1 : 1));
   }
@@ -255,6 +265,8 @@ export class FileSystem implements FileCalls {
   /** Must precede the creation, removal or replacement of a name. */
   #changeName(location: Location): void {
     this.#checkWritable(location);
+    const { mount, path, directory: inode } = location;
+    this.#names.permissions.check({ mount, path: posix.dirname(path), inode }, ACCESS.write);
     this.#names.host.changed(location.directory, 'entries');
     this.#names.host.changed(location.inode, 'all');
   }
@@ -264,7 +276,7 @@ export class FileSystem implements FileCalls {
     this.#changeName(location);
     const operation = (mode & S_IFMT) === S_IFDIR ? 'mkdir' : 'create';
     this.#admit(volume, 'allocation', { name: operation, path: pathOf({ directory, name }) });
-    const inode = volume.tree.create({ mode, ...OWNER });
+    const inode = volume.tree.create({ mode, ...this.#names.permissions.creator });
     volume.tree.setNames({ directory, name, inode });
     return inode;
   }

@@ -41,6 +41,18 @@ export class HostContent {
     this.changed(directory, 'entries');
   }
 
+  /** Leaves an entry of a grafted directory out of a new tree. */
+  omit(tree: Tree, path: string): void {
+    const directory = this.provide(tree, posix.dirname(path));
+    if (directory instanceof Directory) this.#pendingOf(directory).delete(posix.basename(path));
+  }
+
+  /** Zero if the inode is not from the host. */
+  originalMode(inode: Inode): number {
+    const origin = this.#origins.get(inode);
+    return origin === undefined ? 0 : (ifReadable(() => statSync(fromRaw(origin)).mode) ?? 0);
+  }
+
   /** Returns the inode at a path of a tree. Missing names become durable directories. */
   provide(tree: Tree, path: string): Inode {
     let inode: Inode = tree.root;

@@ -10,6 +10,7 @@ import type { ServerProcess } from '../../implementation.ts';
 import type { NodeCommand } from '../nodejs/types.ts';
 import { isWithin } from './calls.ts';
 import { imageContent, imageDirectories } from './image-content.ts';
+import { grantedPaths, OPEN_DIRECTORIES } from './image-owners.ts';
 import { innermost, namesOf, rebase } from './paths.ts';
 import type { FileLayout, FileMount, PathPair, Store } from './types.ts';
 import { type Copies, hostMount, volumeMounts } from './volume-mounts.ts';
@@ -20,6 +21,8 @@ export interface LayoutParts {
   readonly mounts: readonly Mount[];
   readonly copies: Copies;
   readonly hostname: string;
+  /** See `omittedFiles`. */
+  readonly omitted: readonly string[];
 }
 
 /** The host's directories that stand in for those of a base image. */
@@ -39,7 +42,7 @@ export const HOST_LAYOUT: FileLayout = {
 
 export function layoutOf(parts: LayoutParts): FileLayout {
   const { process, command, mounts, copies } = parts;
-  const base = command.container === undefined ? programLayout(command) : containerLayout(parts);
+  const base = command.container === undefined ? programLayout(parts) : containerLayout(parts);
   const tmpfs = Object.entries({ '/dev/shm': '', ...process.container?.tmpfs }).map(
     ([path, options]): FileMount => ({
       ...emptyMount(posix.resolve('/', path), 'tmpfs'),
@@ -61,7 +64,7 @@ export function layoutOf(parts: LayoutParts): FileLayout {
   };
 }
 
-function containerLayout({ process, command, mounts, hostname }: LayoutParts): FileLayout {
+function containerLayout({ process, command, mounts, hostname, omitted }: LayoutParts): FileLayout {
   const directories = command.container?.directories ?? [];
   const access = process.container?.isReadOnly === true ? 'read' : 'write';
   const aliases = directories.flatMap(({ path, local }) =>
@@ -83,10 +86,11 @@ function containerLayout({ process, command, mounts, hostname }: LayoutParts): F
   const targets = [...mounts.map(({ path }) => path), ...Object.keys(process.files)];
   return {
     mounts: [
-      { path: '/', store: { id: '/', kind: 'layer', content }, access },
+      { path: '/', store: { id: '/', kind: 'layer', content, omitted }, access },
       ...packages.map((path) => hostMount(path, path, 'layer', access)),
     ],
     files: Object.fromEntries(fromEngine.filter(([path]) => isVisible(path))),
+    granted: [...OPEN_DIRECTORIES, ...grantedPaths(process), ...Object.keys(process.files)],
     aliases: [...neighbourAliases(command, targets, packages), ...aliases],
     directories: [...PRIVATE, ...EMPTY_IN_IMAGE, ...imageDirectories(process, command)].filter(
       isVisible,
@@ -113,7 +117,7 @@ function neighbourAliases(
  * A program without a container of its own. As in the process runtime, all nodes share its package,
  * and it can read the files around that package and those that its definition names.
  */
-function programLayout(command: NodeCommand): FileLayout {
+function programLayout({ process, command }: LayoutParts): FileLayout {
   const hidden = [...PRIVATE, '/data', '/var/run', homedir()]
     .flatMap(spellingsOf)
     .filter((path) => path !== '/');
@@ -129,13 +133,15 @@ function programLayout(command: NodeCommand): FileLayout {
     .map((path) => posix.resolve(path))
     .filter((path) => ![undefined, path, '/data'].includes(hiderOf(path)));
   const shown = [...projects, ...named].filter((path) => !isWithin(path, root));
+  // Docker mounts the package of a `nodeProgram` read-only, and the process runtime does not.
+  const access = process.sources.some(({ kind }) => kind === 'node') ? 'refuse' : 'write';
   return {
     mounts: [
       HOST_ROOT,
       // Some are symbolic links to others, such as /tmp on macOS.
       ...hidden.map((path) => ({ ...emptyMount(spellingsOf(path).at(-1) ?? path, 'layer'), path })),
       ...shown.map((path) => hostMount(path, path, 'layer', 'refuse')),
-      hostMount(root, root, 'shared', 'write'),
+      hostMount(root, root, 'shared', access),
     ],
   };
 }

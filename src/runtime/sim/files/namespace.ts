@@ -7,6 +7,7 @@ import { Directory, type Inode } from '../../disk/model/inodes.ts';
 import { FileFailure, fail, isWithin } from './calls.ts';
 import type { HostContent } from './host-content.ts';
 import { HOST_STATE, innermost, namesOf, rebase, toContainer } from './paths.ts';
+import { ACCESS, type Permissions } from './permissions.ts';
 import type { OpenStore } from './stores.ts';
 import type { FileMount, PathPair } from './types.ts';
 
@@ -44,6 +45,7 @@ export function isSymbolicLink({ mode }: Inode): boolean {
 
 export class Namespace {
   readonly host: HostContent;
+  readonly permissions: Permissions;
   readonly #top: Location;
   readonly #aliases: readonly PathPair[];
   readonly #declared: readonly OpenMount[];
@@ -51,11 +53,17 @@ export class Namespace {
   readonly #devices = new Map<FaultyVolume, number>();
 
   /** `mounts` are sorted, outermost first. Creates the missing mount points. */
-  constructor(host: HostContent, mounts: readonly OpenMount[], aliases: readonly PathPair[]) {
+  constructor(
+    host: HostContent,
+    mounts: readonly OpenMount[],
+    aliases: readonly PathPair[],
+    permissions: Permissions,
+  ) {
     const mount = mounts[0] as OpenMount;
     const { volume } = mount.store;
     const { root } = volume.tree;
     this.host = host;
+    this.permissions = permissions;
     this.#top = { path: '', mount, volume, directory: root, name: '', inode: root };
     this.#aliases = aliases;
     this.#declared = mounts.slice(1);
@@ -123,6 +131,7 @@ export class Namespace {
       const parent = trail.at(-1) ?? this.#top;
       const { inode: directory = fail('ENOENT') } = parent;
       if (!(directory instanceof Directory)) fail('ENOTDIR');
+      this.permissions.check(parent as Found, ACCESS.search);
       if (name === '..') trail.pop();
       if (name === '.' || name === '..') continue;
       if (parent === this.#top && !creates) this.#checkSimulated(['', name, ...rest].join('/'));

@@ -7,11 +7,20 @@ import { File } from '../../disk/model/inodes.ts';
 import type { SyncScope } from '../../disk/model/tree.ts';
 import { NOT_DATA } from '../../disk/statistics.ts';
 import { type Scheduler, scheduleForHarness } from '../scheduler.ts';
-import { type FileCall, FileFailure, type FileResult, fromRaw, perform, toRaw } from './calls.ts';
+import {
+  type FileCall,
+  FileFailure,
+  type FileResult,
+  fromRaw,
+  perform,
+  toRaw,
+  type User,
+} from './calls.ts';
 import { FileSystem, isWritable, type OpenFile } from './file-system.ts';
 import { Namespace, type OpenMount } from './namespace.ts';
 import type { DiskProcess, NodeDisk } from './node-disk.ts';
 import { contentAt, innermost, rebase } from './paths.ts';
+import { Permissions } from './permissions.ts';
 import { toRawPair } from './stores.ts';
 import type { FileLayout, FileView, ProcessFiles, Route } from './types.ts';
 
@@ -39,7 +48,7 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     this.#disk = disk;
     this.#scheduler = scheduler;
     this.#scratch = mounts.flatMap(({ store }) => (store.kind === 'volume' ? [] : store.volume));
-    this.#names = new Namespace(host, mounts, aliases);
+    this.#names = new Namespace(host, mounts, aliases, new Permissions(disk.stores, layout));
     this.#calls = new FileSystem(this.#names, (volume, change) => disk.decide(volume, change));
     if (isNew)
       for (const path of layout.directories ?? []) this.#names.makeDirectories(toRaw(path));
@@ -48,9 +57,15 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     disk.processes.add(this);
   }
 
-  execute(call: FileCall, wallMs: () => number, reply: (result: FileResult) => void): void {
+  execute(
+    call: FileCall,
+    user: User,
+    wallMs: () => number,
+    reply: (result: FileResult) => void,
+  ): void {
     this.#after(CALL_NS, () => {
       this.#disk.stores.wallMs = wallMs();
+      this.#names.permissions.setUser(user);
       const result = perform(this.#calls, call);
       if (this.#isFrozen) return;
       // This frees removed temporary files.
@@ -121,9 +136,15 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
 
 function routesOf(mounts: readonly OpenMount[]): Route[] {
   return mounts.flatMap((mount) => {
-    const isConstant = mount.access === 'refuse';
+    const isConstant = mount.access === 'refuse' && mount.store.kind === 'layer';
+    const omitted = mount.store.omitted && new Set(mount.store.omitted.map(toRaw));
     const fromHost = contentAt(mount.store.content, mount.part)
-      .map(({ path, local }) => ({ path: rebase(path, '/', mount.path), local, isConstant }))
+      .map(({ path, local }) => ({
+        path: rebase(path, '/', mount.path),
+        local,
+        isConstant,
+        omitted,
+      }))
       .filter(({ path }) => innermost(mounts, path, (one) => one.path) === mount);
     return [{ path: mount.path }, ...fromHost];
   });

@@ -24,6 +24,8 @@ export type StoreTable = Map<string, OpenStore>;
 export class Stores {
   readonly host = new HostContent();
   readonly shared: StoreTable = new Map();
+  /** The ids of the volumes whose initial files belong to root. */
+  readonly rootOwned = new Set<string>();
   readonly model: CrashModel;
   readonly medium: Medium;
   /** The wall clock of the node that made the latest system call. */
@@ -52,6 +54,7 @@ export class Stores {
     tree.tearsInHalf = this.#spec.gate?.file !== undefined;
     const content = outermostFirst(store.content).map(toRawPair);
     for (const pair of content) this.host.graft(tree, pair);
+    for (const omitted of store.omitted ?? []) this.host.omit(tree, toRaw(omitted));
     const volume = new FaultyVolume(store.label ?? path, tree, random.fork(`volume:${path}`));
     const opened = { ...store, content, volume };
     table.set(store.id, opened);

@@ -1,13 +1,18 @@
 // The simulated disk, as one process sees it.
 
-import type { FileCall, FileResult } from './calls.ts';
+import type { FileCall, FileResult, User } from './calls.ts';
 
 export interface ProcessFiles {
   readonly view: FileView;
   /** The value of `TMPDIR`, if /tmp is not writable. */
   readonly temporary: string | undefined;
   /** Makes a system call, and replies in a later event. `wallMs` reads the node's clock. */
-  execute(call: FileCall, wallMs: () => number, reply: (result: FileResult) => void): void;
+  execute(
+    call: FileCall,
+    user: User,
+    wallMs: () => number,
+    reply: (result: FileResult) => void,
+  ): void;
   /** The process has ended. */
   close(): void;
 }
@@ -32,6 +37,8 @@ export interface Route {
   readonly local?: string;
   /** No process can change these files. */
   readonly isConstant?: boolean;
+  /** See `Store.omitted`. */
+  readonly omitted?: ReadonlySet<string> | undefined;
 }
 
 /** One tree of files. */
@@ -46,6 +53,8 @@ export interface Store {
   readonly label?: string;
   /** The host's files with which it starts, by their absolute paths within the tree. */
   readonly content: readonly PathPair[];
+  /** The paths of `content` that the tree lacks. Only for a tree that is mounted at `/`. */
+  readonly omitted?: readonly string[];
 }
 
 export interface FileMount {
@@ -72,4 +81,9 @@ export interface FileLayout {
   /** See `ServerProcess.files`. They are written into a new container. */
   readonly files?: Readonly<Record<string, string>>;
   readonly temporary?: string;
+  /**
+   * The paths of the container's layer that may belong to its user. Root owns the rest. Without
+   * this list, no permissions are checked.
+   */
+  readonly granted?: readonly string[];
 }

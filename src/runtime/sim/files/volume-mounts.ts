@@ -13,6 +13,8 @@ export interface UsedMount extends Mount {
   readonly node: NodeId;
   /** See `ProcessDriver.usesFiles`. */
   readonly usesFiles: boolean;
+  /** Whether this node's image leaves the new volume to root. */
+  readonly isRootOwned: boolean;
 }
 
 /** The writable bind mounts that have a tree of their own. The others are parts of these. */

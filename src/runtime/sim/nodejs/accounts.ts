@@ -17,7 +17,7 @@ const ACCOUNTS: readonly Account[] = [
   { uid: 65_534, gid: 65_534, username: 'nobody', homedir: '/nonexistent', shell: NO_LOGIN },
 ];
 /** The id of the first user or group that a Dockerfile adds. */
-const ADDED_ID = 1_001;
+export const ADDED_ID = 1_001;
 
 /** `text` is `USER` or `USER:GROUP`, by name or by number. */
 export function accountOf(text: string): Account {

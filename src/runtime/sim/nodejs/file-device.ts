@@ -1,11 +1,12 @@
 // The simulator's half of a Node.js process's file system.
 
-import type { FileCall, FileResult } from '../files/calls.ts';
+import type { FileCall, FileResult, User } from '../files/calls.ts';
 import type { ProcessContext } from '../os/types.ts';
 import type { Device, Emit } from './types.ts';
 
 export interface FileCommand {
   readonly call: FileCall;
+  readonly user: User;
   /** Identifies the event that answers an asynchronous call. A blocking call has none. */
   readonly id?: number;
   /** The time until the thread of an asynchronous call makes it. */
@@ -25,9 +26,11 @@ export function createFileDevice(
   const wallMs = (): number => context.wallMs();
   return {
     settings: files.view,
-    handle({ call, id, delayNs = 0 }, reply) {
-      if (id === undefined) return files.execute(call, wallMs, reply);
-      context.after(delayNs, () => files.execute(call, wallMs, (result) => emit({ id, result })));
+    handle({ call, user, id, delayNs = 0 }, reply) {
+      if (id === undefined) return files.execute(call, user, wallMs, reply);
+      context.after(delayNs, () =>
+        files.execute(call, user, wallMs, (result) => emit({ id, result })),
+      );
     },
   };
 }

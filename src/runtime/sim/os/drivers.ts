@@ -3,7 +3,7 @@
 import { assert, CapabilityError, InputError } from '../../../base/errors.ts';
 import type { OpenImage } from '../../deployment/image-files.ts';
 import type { ServerProcess, ServerSource } from '../../implementation.ts';
-import { accountOf } from '../nodejs/accounts.ts';
+import { fileAssumptions } from '../files/assumptions.ts';
 import { containerIdentity } from '../nodejs/identity.ts';
 import { startNodeProcess } from '../nodejs/process.ts';
 import { identifyProgram } from '../nodejs/program-hash.ts';
@@ -68,21 +68,17 @@ export async function prepareAhead(
   note: (text: string) => void,
 ): Promise<void> {
   expireDecisions(processes);
-  const users = new Set<string>();
+  const notes = new Set<string>();
   for (const process of processes) {
     try {
       await prepareFiles(process, openImage, note);
       const command = recognize(process)?.commands.at(-1);
-      const user = command && (process.user ?? command.container?.user);
-      if (user !== undefined && accountOf(user).uid !== 0) users.add(user);
+      for (const text of command ? fileAssumptions(process, command) : []) notes.add(text);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
     }
   }
-  if (users.size === 0) return;
-  note(
-    `the sim runtime ignores file permissions (user ${[...users].join(', ')}): use --runtime docker to check that the program may write its files`,
-  );
+  for (const text of notes) note(text);
 }
 
 async function prepareFiles(...args: Parameters<typeof chooseFiles>): Promise<void> {

@@ -12,7 +12,9 @@ import { fingerprintOf } from '../../deployment/server-versions.ts';
 import { mountsOf } from '../../deployment/volumes.ts';
 import type { ServerProcess } from '../../implementation.ts';
 import type { ClusterSpec } from '../../types.ts';
+import { isRootOwned } from '../files/image-owners.ts';
 import { HOST_LAYOUT, layoutOf } from '../files/layout.ts';
+import { omittedFiles } from '../files/omitted-files.ts';
 import type { FileLayout } from '../files/types.ts';
 import type { Copies, UsedMount } from '../files/volume-mounts.ts';
 import { nodeCommandOf } from '../nodejs/recognize.ts';
@@ -37,6 +39,8 @@ export class Installation {
   readonly #launchers = new Map<string, Launcher>();
   /** By process, the volumes of all its images so far. A later image may not declare them. */
   readonly #imageVolumes = new Map<string, ReadonlySet<string>>();
+  /** By the definition of a process, so that a restart does not scan the project again. */
+  readonly #omitted = new Map<string, readonly string[]>();
 
   constructor(id: NodeId, parts: InstallationParts) {
     this.id = id;
@@ -97,7 +101,11 @@ export class Installation {
     return [...this.#versions.values()].flatMap(({ processes, directories }) =>
       processes.flatMap((process) => {
         const user = { node: this.id, usesFiles: this.#driverOf(process).usesFiles };
-        return mountsOf(this.id, process, directories).map((mount) => ({ ...mount, ...user }));
+        return mountsOf(this.id, process, directories).map((mount) => ({
+          ...mount,
+          ...user,
+          isRootOwned: isRootOwned(process, mount),
+        }));
       }),
     );
   }
@@ -118,7 +126,10 @@ export class Installation {
     this.#imageVolumes.set(name, kept);
     const mounts = mountsOf(this.id, process, [...directories, ...kept]);
     const container = { name, definition: JSON.stringify([processes, directories]) };
-    return { ...layoutOf({ process, command, mounts, copies, hostname }), container };
+    const key = JSON.stringify(process);
+    const omitted = this.#omitted.get(key) ?? omittedFiles(process, command);
+    this.#omitted.set(key, omitted);
+    return { ...layoutOf({ process, command, mounts, copies, hostname, omitted }), container };
   }
 
   async close(): Promise<void> {

@@ -1,10 +1,11 @@
-// Checks that the local output of a build is not older than its sources.
+// Checks that the local output of a build matches its sources.
 
 import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, parse, relative, resolve } from 'node:path';
 import { ancestorsOf, isFile } from '../../../../base/node-package.ts';
 import { ImageNeeded, readText } from './command-line.ts';
 import { buildRemedy, contains, type LocalBuild } from './container-files.ts';
+import { readManifest } from './start-command.ts';
 
 const OUTPUT_NAMES = ['dist', 'build', 'out', '.next', '.output'];
 const CODE = /\.([cm]?[jt]sx?|vue|svelte|coffee|tsbuildinfo)$/;
@@ -16,9 +17,11 @@ const OTHER_TOOL =
   /^coverage$|^(vitest|jest|playwright|cypress|eslint|prettier|drizzle)\.(config|setup|workspace)\./;
 /** These commands leave a package's output directory alone. */
 const GENERATOR = /\b(prisma[ :]generate|patch-package)\b/;
+/** These commands write one module for each source, with the same name. */
+const TRANSPILER = /^((rimraf|rm) [^&;|]+&& )?(npx )?(tsc( [^&;|]+)?|nest build)$/;
 const IMPORTS_ORDEAL = /(from |require\()['"]ordeal['"/]/;
 
-/** Returns the output that it checked, or null if it found none. Throws if a source is newer. */
+/** Returns the output that it checked, or null if it found none. Throws if it is stale. */
 export function checkBuildAge(build: LocalBuild, mainFile: string): string | null {
   const { directory, inputs } = build;
   const main = join(directory, relative(realpathSync(directory), mainFile));
@@ -52,7 +55,30 @@ export function checkBuildAge(build: LocalBuild, mainFile: string): string | nul
       );
     }
   }
+  checkDeletedSources(build, output);
   return output;
+}
+
+/** A compiler leaves the output of a deleted source in place, where the program can still load it. */
+function checkDeletedSources(build: LocalBuild, output: string): void {
+  const { command, directory, inputs } = build;
+  const { scripts } = readManifest(readText, directory);
+  const name = /^(?:npm|pnpm|yarn)(?: run)? (\S+)$/.exec(command)?.[1] ?? '';
+  if (scripts?.[`post${name}`] || !TRANSPILER.test(String(scripts?.[name] ?? command))) return;
+  const isForeign = (path: string): boolean => /^(\.git|node_modules)$/.test(basename(path));
+  const names = new Set(
+    [...new Set([directory, ...inputs.flatMap(({ source }) => source ?? [])])]
+      .flatMap((root) => filesBelow(root, (path) => path === output || isForeign(path)))
+      .map((file) => parse(file).name),
+  );
+  const orphan = filesBelow(output, isForeign).find(
+    (file) => file !== output && /\.[cm]?js$/.test(file) && !names.has(parse(file).name),
+  );
+  if (orphan === undefined) return;
+  throw new ImageNeeded(
+    `the build output ${orphan} has no source file`,
+    `delete ${output} and ${buildRemedy(build)}`,
+  );
 }
 
 /** The generated file or directory that holds the main module; undefined if that is a source. */

@@ -120,7 +120,7 @@ function checkLocalBuilds({ commands, builds }: Recognized): ReadonlySet<string>
       notes.add(
         output === null
           ? `simulating the project's files, which may be stale unless you have run \`${build.command}\``
-          : `simulating the local build output ${output} in place of \`${build.command}\``,
+          : `simulating the local build output ${output} in place of \`${build.command}\`, assuming that it is a clean build with the Dockerfile's arguments and variables`,
       );
     }
     checked.add(file);

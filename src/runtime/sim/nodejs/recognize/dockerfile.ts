@@ -4,6 +4,7 @@ import { posix } from 'node:path';
 import type { ServerSource } from '../../../implementation.ts';
 import type { Variables } from './command-line.ts';
 import { type Instruction, instructionsOf, jsonWords, wordsOf } from './dockerfile-syntax.ts';
+import { effectsOf } from './run-effects.ts';
 
 export interface Image {
   readonly isNodeImage: boolean;
@@ -20,6 +21,8 @@ export interface Image {
   command: readonly string[];
   readonly volumes: string[];
   readonly steps: BuildStep[];
+  /** The paths below which an instruction may have let other users than root write. */
+  readonly granted: string[];
 }
 
 export type BuildStep =
@@ -76,6 +79,7 @@ export function plainImage(name: string): Image {
     command: [],
     volumes: [],
     steps: [],
+    granted: [],
   };
 }
 
@@ -121,7 +125,9 @@ function apply(instruction: Instruction, stage: Stage, build: Build, globals: Va
     return true;
   }
   if (name === 'RUN') {
-    image.steps.push(runStep(instruction, stage));
+    const step = runStep(instruction, stage);
+    image.steps.push(step);
+    image.granted.push(...effectsOf(step.command, step.workingDir).granted);
     return true;
   }
   if (name === 'CMD' || name === 'ENTRYPOINT') {
@@ -150,6 +156,8 @@ function apply(instruction: Instruction, stage: Stage, build: Build, globals: Va
     }
     case 'WORKDIR':
       image.workingDir = posix.resolve(image.workingDir, words.join(' '));
+      // BuildKit gives a new working directory to the current user.
+      if (image.user !== undefined) image.granted.push(image.workingDir);
       return true;
     case 'USER':
       image.user = words[0];
@@ -199,7 +207,7 @@ function runStep(instruction: Instruction, stage: Stage): RunStep {
 function copyStep(
   { name, flags, place }: Instruction,
   words: readonly string[],
-  { image: { workingDir, bases }, earlier }: Stage,
+  { image: { workingDir, bases, granted }, earlier }: Stage,
 ): BuildStep {
   const from = flags.find((flag) => flag.startsWith('from='))?.slice('from='.length);
   const origin =
@@ -211,8 +219,11 @@ function copyStep(
   const written = words.at(-1) ?? '';
   const target = posix.resolve(workingDir, written);
   const isFetched = name === 'ADD' && patterns.some((each) => /:|\.(tar(\.\w+)?|tgz)$/.test(each));
-  if (isFetched || (from !== undefined && origin === undefined))
-    return { kind: 'import', place, target };
+  const isImport = isFetched || (from !== undefined && origin === undefined);
+  // Files from another stage, an image or an archive keep their owners.
+  if (isImport || origin?.image.granted.length || flags.some((flag) => /^ch(own|mod)=/.test(flag)))
+    granted.push(target);
+  if (isImport) return { kind: 'import', place, target };
   if (flags.some((flag) => !/^(from|chown|chmod|link)(=|$)/.test(flag))) {
     return { kind: 'unsupported', place };
   }

@@ -29,6 +29,7 @@ export function commandsInImage(
     hasBusyBox: existsSync(toHost('/etc/alpine-release')),
     bases: [],
     steps: [],
+    granted: [],
   };
   // Unless they are listed, this machine's system directories cover those of the image.
   const directories = ['/', '/etc', '/usr']

@@ -10,6 +10,8 @@ export interface RunEffects {
   readonly isOpaque: boolean;
   /** The directories that `mkdir` creates. */
   readonly directories: readonly string[];
+  /** The paths below which it may change owners or modes. */
+  readonly granted: readonly string[];
 }
 
 const INSTALL = /^(yarn( +--\S+)*$|(npm|pnpm|yarn)( +-\S+)* +(ci|i|install|clean-install)( |$))/;
@@ -42,6 +44,7 @@ function isForeign(path: string, workingDir: string): boolean {
 export function effectsOf(script: string, workingDir: string): RunEffects {
   const builds: string[] = [];
   const directories: string[] = [];
+  const granted: string[] = [];
   let cwd = workingDir;
   let installsPackages = false;
   let isOpaque = false;
@@ -61,6 +64,10 @@ export function effectsOf(script: string, workingDir: string): RunEffects {
       directories.push(
         ...paths.filter((path) => !/[${~]/.test(path)).map((path) => posix.resolve(cwd, path)),
       );
+    for (const path of grantedBy(command, paths))
+      granted.push(
+        /[${~]/.test(cwd + path) ? '/' : posix.resolve(cwd, path.replace(/[^/]*[*?[].*/, '')),
+      );
     if (/^(#|$)/.test(name)) continue;
     if (/[>`(]/.test(command)) isOpaque = true;
     else if (INSTALL.test(command)) installsPackages ||= !command.includes('--ignore-scripts');
@@ -72,7 +79,18 @@ export function effectsOf(script: string, workingDir: string): RunEffects {
     } else
       isOpaque ||= !FILE_TOOL.test(command) || !paths.every((one) => isForeign(one, workingDir));
   }
-  return { builds, installsPackages, isOpaque, directories };
+  return { builds, installsPackages, isOpaque, directories, granted: isOpaque ? ['/'] : granted };
+}
+
+/** `operands` are the command's arguments without its flags. */
+function grantedBy(command: string, operands: readonly string[]): readonly string[] {
+  if (/^ch(own|mod|grp) /.test(command))
+    return operands.slice(command.includes('--reference') ? 0 : 1);
+  if (/^mkdir (.* )?-(\w*m|-mode)/.test(command)) return operands;
+  // A user owns its home directory.
+  if (/^(adduser|useradd|usermod) /.test(command))
+    return (command.match(/[$/][^\s"']*/g) ?? []).filter((path) => !path.includes('bin/'));
+  return [];
 }
 
 /** The files that a script visibly writes, apart from those of the system. */

@@ -52,7 +52,7 @@ export class Originals {
     const inContainer = toContainer(this.#view.aliases, path);
     const normal = normalize(inContainer);
     const route = this.#routeOf(normal);
-    if (route === undefined || this.isHostState(path)) return undefined;
+    if (route === undefined || this.isHostState(path) || isOmitted(route, normal)) return undefined;
     const parent = path.slice(0, Math.max(0, path.search(PACKAGE_SEARCH)));
     if (route.local === undefined) {
       const isSearch =
@@ -89,6 +89,13 @@ export class Originals {
     }
     return false;
   }
+}
+
+function isOmitted({ omitted }: Route, path: string): boolean {
+  if (!omitted?.size) return false;
+  for (let end = path.length; end > 0; end = path.lastIndexOf('/', end - 1))
+    if (omitted.has(path.slice(0, end))) return true;
+  return false;
 }
 
 function normalize(path: string): string {

@@ -7,6 +7,7 @@ import {
   FileFailure,
   type FileResult,
   fromRaw,
+  type User,
 } from '../../../files/calls.ts';
 import type { FileView } from '../../../files/types.ts';
 import type { FileCommand, FileEvent } from '../../file-device.ts';
@@ -70,7 +71,8 @@ export class StepRunner {
 
   block<T>(steps: Steps<T>): T {
     let step = steps.next();
-    while (!step.done) step = steps.next(this.#port.call({ call: step.value }));
+    while (!step.done)
+      step = steps.next(this.#port.call({ call: step.value, user: currentUser() }));
     return step.value;
   }
 
@@ -115,8 +117,12 @@ export class StepRunner {
       resource.emitDestroy();
     });
     this.#kernel.keepAlive(this, true);
-    this.#port.send({ call, id, delayNs });
+    this.#port.send({ call, user: currentUser(), id, delayNs });
   }
+}
+
+function currentUser(): User {
+  return { uid: process.geteuid?.() ?? 0, gid: process.getegid?.() ?? 0 };
 }
 
 /** Gives a failure the message and the properties of Node's error. */
