@@ -11,6 +11,10 @@ const DATABASE = /sqlite|libsql|duckdb|level(down)?$|rocksdb|lmdb/;
 export function createAddOnRefuser(kernel: Kernel): (path: string, reason: string) => Error {
   /** The last refusal that no module has survived. Loaders throw errors of their own in its place. */
   let unhandled: { readonly what: string } | undefined;
+  const loadEnded = (request: string, parent: string | undefined): void => {
+    if (unhandled !== undefined && (entersPackage(request, parent) || isLateCallOfPackage()))
+      kernel.refuse(unhandled.what);
+  };
   wrap(load('module'), '_load', (call, [request, parent]) => {
     const outer = unhandled;
     unhandled = undefined;
@@ -19,11 +23,7 @@ export function createAddOnRefuser(kernel: Kernel): (path: string, reason: strin
       unhandled = undefined;
       return exports;
     } finally {
-      if (
-        unhandled !== undefined &&
-        (entersPackage(request, parent?.filename) || isLateCallOfPackage())
-      )
-        kernel.refuse(unhandled.what);
+      loadEnded(request, parent?.filename);
       unhandled ??= outer;
     }
   });
