@@ -8,7 +8,7 @@ type Counts = NonNullable<Hunted['corpus']>;
 /** `120 read, 40 added; 2 skipped (corrupt)`. */
 export function corpusText({ read, written, foreign, damaged, refused }: Counts): string {
   const others = [
-    [foreign, 'skipped (different version, system or settings)'],
+    [foreign, 'skipped (different version, program or settings)'],
     [damaged, 'skipped (corrupt)'],
     [refused, 'could not be written'],
   ] as const;

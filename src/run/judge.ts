@@ -15,6 +15,7 @@ import { assert } from '../base/errors.ts';
 import { positionAt, type RecordedHistory } from '../history/recorded-history.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import { INSIDE } from '../system/invariant.ts';
+import { unlessDistorted } from './distortions.ts';
 import { doubtFailureRate } from './failure-rate.ts';
 import { endedEarly, unconfirmed, wasCutShort, wasInterrupted } from './interruption.ts';
 import { withoutExplained } from './recovery/result.ts';
@@ -22,7 +23,7 @@ import { checkDespiteRelayedErrors } from './relayed-errors.ts';
 import { doubtLinks } from './service-results.ts';
 import { checkRecorded } from './soak/check-recorded.ts';
 import { windowEventsOf } from './soak/memory-need.ts';
-import { doubtStorage, unlessUntraced } from './storage-doubts.ts';
+import { doubtStorage } from './storage-doubts.ts';
 import type { Doubt, RunResults, RunSpec } from './types.ts';
 import { doubtCheckers, doubtLoad } from './untested.ts';
 import {
@@ -111,19 +112,19 @@ export async function concludeHistory(
   const checked = budget === null ? [] : await checkHistory(history, run, budget, check);
   const own = { ...run.live, [RECOVERY]: withoutExplained(run.live[RECOVERY], new Map(checked)) };
   const live = (name: LiveName): readonly NamedResult[] => ownResult(run, name, own[name]);
-  const checkers = Object.fromEntries([
+  const found = Object.fromEntries([
     ...CAUSES.flatMap(live),
     ...checked,
     ...OTHERS.flatMap(live),
     ...(budget === null ? [] : ownResult(run, AVAILABILITY, availabilityOf(history, run))),
   ]);
+  const checkers = unlessDistorted(found, run.measured);
   const derived = budget === null ? [] : deriveDoubts(history, run, checkers);
   const kept = known.filter(({ text }) => derived.every((doubt) => doubt.text !== text));
-  const confirmed = unlessUntraced(checkers, measured.warnings);
-  const { verdict, doubts } = judgeRun(confirmed, [...kept, ...derived]);
+  const { verdict, doubts } = judgeRun(checkers, [...kept, ...derived]);
   return {
     verdict,
-    checkers: confirmed,
+    checkers,
     doubts,
     operations: countOperations(history),
     reachedRate: reachedRate(history, measured.phasesNs),

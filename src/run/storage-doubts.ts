@@ -1,10 +1,9 @@
-// Runs whose storage faults could not reach the data of servers, or may have discarded synced data.
+// Runs whose storage faults could not reach the data of servers.
 
 import { filesOfFault } from '../../nemeses/index.ts';
 import { whyUnreached } from '../../nemeses/parts/file-evidence.ts';
 import { count } from '../base/text.ts';
-import { unconfirmed } from './interruption.ts';
-import type { Doubt, FaultRecord, RunResults } from './types.ts';
+import type { Doubt, FaultRecord } from './types.ts';
 
 const PLACES = 'under a data() directory or a Compose volume';
 
@@ -31,16 +30,4 @@ export function doubtOutsideFiles(node: string, paths: readonly string[]): reado
   const others = rest.length === 0 ? '' : ` and ${count(rest.length, 'other file')}`;
   const text = `${node} writes to ${first}${others}, which storage faults cannot reach: put its data ${PLACES}`;
   return [{ code: 'data-outside-volumes', text }];
-}
-
-/** A power loss that may have discarded synced data can make a correct system fail any check. */
-export function unlessUntraced(
-  checkers: RunResults['checkers'],
-  warnings: RunResults['warnings'] = [],
-): RunResults['checkers'] {
-  if (!warnings.some(({ code }) => code === 'syncs-untraced')) return checkers;
-  const why = 'a power loss discarded data while sync calls were not traced';
-  return Object.fromEntries(
-    Object.entries(checkers).map(([name, result]) => [name, unconfirmed(result, why)]),
-  );
 }

@@ -36,8 +36,7 @@ export async function run(
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   for (const text of notes) note(text);
   await prepareSimulation([nodeKindOf(system, first.spec)], note);
-  const source = system.source?.sha256;
-  const folder = corpus === null ? null : openCorpus(corpus, first, version, source);
+  const folder = corpus === null ? null : openCorpus(corpus, first, version, registry);
   return search(output, chosen, first, given, { budgetMs, folder });
 }
 

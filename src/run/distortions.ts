@@ -1,0 +1,26 @@
+// If Ordeal treated a system in a way that production would not, a correct system can fail any
+// check. The violations of such a run are inconclusive.
+
+import { unconfirmed } from './interruption.ts';
+import type { RunResults } from './types.ts';
+
+type Checkers = RunResults['checkers'];
+type Findings = Pick<RunResults, 'doubts' | 'warnings'>;
+
+/** Turns each violation of a distorted run into `unknown`, with its summary in the reason. */
+export function unlessDistorted(checkers: Checkers, run: Findings): Checkers {
+  const why = distortionOf(run);
+  if (why === null) return checkers;
+  return Object.fromEntries(
+    Object.entries(checkers).map(([name, result]) => [name, unconfirmed(result, why)]),
+  );
+}
+
+function distortionOf({ doubts, warnings = [] }: Findings): string | null {
+  if (doubts.some(({ code }) => code === 'not-simulated')) {
+    return 'the simulator refused a feature of the program';
+  }
+  return warnings.some(({ code }) => code === 'syncs-untraced')
+    ? 'a power loss discarded data while sync calls were not traced'
+    : null;
+}
