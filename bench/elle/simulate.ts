@@ -65,7 +65,7 @@ export function simulate(load: SimulatedLoad, random: Random): History {
 }
 
 /** Draws transactions; hands out every value once per key. */
-class KeyPool {
+export class KeyPool {
   readonly #load: SimulatedLoad;
   readonly #random: Random;
   readonly #active: { key: number; writes: number }[];

@@ -68,6 +68,17 @@ const CHANGING: ReadonlySet<Condition> = new Set([
   'consistent-view',
 ]);
 
+/** Conditions whose search is slow on long register histories, unless an order narrows it. */
+const SLOW_WITHOUT_ORDER: ReadonlySet<Condition> = new Set([
+  'snapshot-isolation',
+  'prefix',
+  'monotonic-snapshot-read',
+]);
+/** The models that are tried in their place, fastest first. */
+const ORDERED = ['strong-snapshot-isolation', 'strong-session-snapshot-isolation'] as const;
+/** The allowance for each of these attempts, in passes over the history. */
+const ORDERED_PASSES = 2_000;
+
 const SERIALIZABLE = {
   none: 'serializable',
   process: 'strong-session-serializable',
@@ -198,7 +209,7 @@ export class Verdicts implements Deciding {
     const isSought = findings !== undefined && showsInExcerpts(model);
     const ops = isSought ? this.#case.quickViolation?.(model) : undefined;
     if (ops !== undefined) return this.#noVersionOrder(model, ops, findings);
-    const outcome = this.#outcome(condition, order, pulse);
+    const outcome = this.#strongerProof(model, pulse) ?? this.#outcome(condition, order, pulse);
     switch (outcome.verdict) {
       case 'valid':
         if (outcome.isSerializable && !this.#known.has(SERIALIZABLE[order])) {
@@ -219,6 +230,27 @@ export class Verdicts implements Deciding {
         return { model, standing: 'undecided', why };
       }
     }
+  }
+
+  /**
+   * A proof of a model that implies this one. Real-time or session order leaves far fewer version
+   * orders to search. A violation of the stronger model says nothing about this one.
+   */
+  #strongerProof(model: Model, pulse: Pulse): Outcome | undefined {
+    const { table, kind } = this.#case;
+    const isSlow = kind === 'rw-register' && SLOW_WITHOUT_ORDER.has(MODELS[model].condition);
+    if (!isSlow || !isLong(table)) return undefined;
+    for (const stronger of ORDERED) {
+      if (stronger === model || !impliedModels(stronger).has(model)) continue;
+      // The search is sound only for a model that no known anomaly refutes.
+      if (this.#known.has(stronger)) continue;
+      if (this.#case.quickViolation?.(stronger) !== undefined) continue;
+      const { condition, order } = MODELS[stronger];
+      const limit = withAllowance(pulse, ORDERED_PASSES * this.#size());
+      const outcome = attempt(() => this.#outcome(condition, order, limit));
+      if (!(outcome instanceof Stopped) && outcome.verdict === 'valid') return outcome;
+    }
+    return undefined;
   }
 
   /** contradiction.ts shrinks and explains the anomaly later. */
