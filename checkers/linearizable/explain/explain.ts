@@ -19,7 +19,7 @@ import { type Core, coreOf, staleValue } from './core.ts';
 import { elided, elidedOperation } from './elide.ts';
 import { type Linearization, longestBefore, STEPS_MAX } from './longest.ts';
 import { prefixUntil, selectRows } from './prefix.ts';
-import { failedMaker, storyOf } from './reason.ts';
+import { failedMaker, storyOf, withWriters } from './reason.ts';
 import { smallestOf } from './smallest.ts';
 
 /** An operation, for display. For an in-memory history, line numbers are event indexes. */
@@ -90,8 +90,8 @@ export interface Explanation {
     /** True if these operations alone form an invalid history. */
     readonly selfContained: boolean;
     /**
-     * True if the set is minimal: removing any operation removes the contradiction. False if that
-     * could not be established in time.
+     * True if the operations are a minimal contradiction, plus the writers of the values that it
+     * observed. False if that could not be established in time.
      */
     readonly isSmallest: boolean;
   };
@@ -101,6 +101,8 @@ export interface Explanation {
 export type InvalidResult = Extract<LinearizabilityResult, { verdict: 'invalid' }>;
 
 const PENDING_MAX = 32;
+/** A larger conflict is not listed in full, and finding each writer takes a pass over the history. */
+const TRACED_ROWS_MAX = 16;
 /** Linearizations that are told of. Knossos keeps ten; nobody reads so many. */
 const LINEARIZATIONS_MAX = 5;
 /** After an operation that is said not to have happened. */
@@ -203,7 +205,7 @@ function contradictionBy<State>(
   return { ...smallest, reason: again.reason, selfContained: true };
 }
 
-/** The same with a reason that names the operations, and one that was recorded as failed. */
+/** Adds a reason that names the operations, and the writers of the values that they observed. */
 function inWords<State>(
   part: OperationColumns,
   model: Model<State>,
@@ -212,13 +214,14 @@ function inWords<State>(
   note: (row: number) => OperationNote,
 ): Core {
   const reason = storyOf(part, core.rows, (row) => note(row).text) ?? core.reason;
+  const rows = core.rows.length > TRACED_ROWS_MAX ? core.rows : withWriters(part, core.rows);
   const failed = failedMaker(part, core.rows);
   if (failed < 0 || !wouldExplain(part, model, core.rows, failed, limits))
-    return { ...core, reason };
+    return { ...core, rows, reason };
   const text = note(failed).text.replace(FAILED, '');
   return {
     ...core,
-    rows: [...core.rows, failed].sort((a, b) => a - b),
+    rows: [...rows, failed].sort((a, b) => a - b),
     reason: `${reason}, unless ${text} took effect, which was recorded as failed; record a timeout as info, not fail`,
   };
 }

@@ -109,6 +109,36 @@ export function failedMaker(part: OperationColumns, rows: readonly number[]): nu
   return -1;
 }
 
+/**
+ * The rows, and a writer of each value that one of them observed and none of them wrote. A minimal
+ * conflict omits a writer whose timing is irrelevant, and the value then seems to have no source.
+ * The values that these writers observed are not traced, since that chain may span the history.
+ */
+export function withWriters(part: OperationColumns, rows: readonly number[]): readonly number[] {
+  const all = [...rows];
+  for (const reader of rows) {
+    const seen = observedBy(part, reader);
+    if (seen === NULL || seen === ABSENT) continue;
+    const wrote = (row: number): boolean =>
+      row !== reader &&
+      MAKERS.has(fOf(part, row)) &&
+      (writtenBy(part, row) ?? part.input[row]) === seen &&
+      part.outcome[row] !== OUTCOME_FAIL &&
+      part.outcome[row] !== OUTCOME_REFUSED;
+    if (all.some(wrote)) continue;
+    const returned = part.return[reader] as number;
+    const writer = part.call.findLastIndex((call, row) => call <= returned && wrote(row));
+    if (writer >= 0) all.push(writer);
+  }
+  return all.length === rows.length ? rows : all.sort((a, b) => a - b);
+}
+
+function observedBy(part: OperationColumns, row: number): number {
+  if (part.outcome[row] !== OUTCOME_OK) return ABSENT;
+  if (fOf(part, row) === 'cas') return part.input[row] as number;
+  return MAKERS.has(fOf(part, row)) ? ABSENT : (part.output[row] as number);
+}
+
 /** Functions that leave a value behind which others can observe. */
 const MAKERS: ReadonlySet<string> = new Set(['write', 'cas', 'put', 'append', 'enqueue', 'push']);
 

@@ -3,6 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { checkSync as checkLinearizableSync } from '../../../../../checkers/linearizable/check.ts';
+import { written } from '../../../../../checkers/linearizable/decide/overwritten.ts';
 import { explain } from '../../../../../checkers/linearizable/explain/explain.ts';
 import { prefixUntil } from '../../../../../checkers/linearizable/explain/prefix.ts';
 import type { Model } from '../../../../../checkers/linearizable/model.ts';
@@ -150,6 +151,8 @@ describe('the core of a random history', () => {
     for (const row of rows) {
       const place = known.rows.indexOf(row);
       if (row === failing || !isObserver(known.columns, model, place)) continue;
+      // The writer of an observed value is listed too, and may then suffice for the contradiction.
+      if (rows.some((each) => written(columns, each) === columns.output[row])) continue;
       if (isIllegal(rows.filter((each) => each !== row))) expect.fail(`${text()}\nnot ${row}`);
     }
     return true;

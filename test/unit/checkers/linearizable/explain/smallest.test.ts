@@ -1,12 +1,13 @@
 // The operations that an explanation names contradict one another whatever the others did, and none
-// of them can be taken out: by definition, on random histories of every model.
+// but the writer of an observed value can be taken out: on random histories of every model.
 
 import { describe, expect, it } from 'vitest';
 import { checkSync } from '../../../../../checkers/linearizable/check.ts';
 import { elided, elidedOperation } from '../../../../../checkers/linearizable/explain/elide.ts';
-import { explain } from '../../../../../checkers/linearizable/explain/explain.ts';
+import { contradictionOf, explain } from '../../../../../checkers/linearizable/explain/explain.ts';
 import { prefixUntil, selectRows } from '../../../../../checkers/linearizable/explain/prefix.ts';
 import type { Model } from '../../../../../checkers/linearizable/model.ts';
+import { modelNamed } from '../../../../../checkers/linearizable/models/registry.ts';
 import { operationOf } from '../../../../../checkers/linearizable/tables/classes.ts';
 import {
   type OperationColumns,
@@ -14,6 +15,7 @@ import {
   OUTCOME_INFO,
 } from '../../../../../src/history/columns.ts';
 import { isLinearizable } from '../brute-force.ts';
+import { columnsOf, write } from '../hand-written.ts';
 import { drawsFrom, histories, printed } from '../random-histories.ts';
 import { historyOf, SUBJECTS } from '../random-models.ts';
 
@@ -44,7 +46,45 @@ function contradict(
   return true;
 }
 
+/** Whether `writer`, called by `until`, may have written the value that `reader` observed. */
+function supplies(
+  columns: OperationColumns,
+  writer: number,
+  reader: number,
+  until: number = columns.return[reader] as number,
+): boolean {
+  const [write, read] = [operationOf(columns, writer), operationOf(columns, reader)];
+  const writes = (f: string): boolean => /^(write|cas|put|append|enqueue|push)$/.test(f);
+  if (writer === reader || !writes(write.f) || write.outcome === 'refused') return false;
+  if (read.outcome !== 'ok' || (writes(read.f) && read.f !== 'cas')) return false;
+  const seen = (read.f === 'cas' ? columns.input : columns.output)[reader] as number;
+  const made = (write.f === 'cas' ? columns.input2 : columns.input)[writer];
+  return (
+    seen === made &&
+    columns.values.value(seen) !== null &&
+    (columns.call[writer] as number) <= until
+  );
+}
+
 describe('the operations that are named', () => {
+  it('include the compare-and-set that wrote a stale value', () => {
+    const columns = columnsOf([
+      write(10, 0, 1),
+      { f: 'cas', input: [10, 20], call: 2, returned: 5 },
+      write(30, 3, 4),
+      { f: 'read', output: 20, call: 6, returned: 7 },
+    ]);
+    const model = modelNamed('cas-register');
+    const result = checkSync(columns, model);
+    if (result.verdict !== 'invalid') expect.fail(result.verdict);
+    for (const core of [
+      explain(columns, model, result).core,
+      contradictionOf(columns, model, result),
+    ]) {
+      expect(core?.operations.map(({ row }) => row)).toEqual([0, 1, 2, 3]);
+    }
+  });
+
   it.each(SUBJECTS.map((subject, nth) => ({ name: `${nth} ${subject.model.name}`, subject })))(
     'of a $name are a smallest contradiction',
     ({ subject: { model }, subject }) => {
@@ -63,8 +103,19 @@ describe('the operations that are named', () => {
         const others = [...known.columns.call.keys()].filter(mutates);
         const text = () => `seed ${seed}\n${printed(columns)}\n${rows}: ${core.reason}`;
         expect(contradict(known.columns, model, rows, others), text()).toBe(true);
+        for (const reader of rows) {
+          const writers = [...known.columns.call.keys()].filter((row) =>
+            supplies(known.columns, row, reader),
+          );
+          if (writers.length > 0)
+            expect(
+              rows.some((row) => supplies(known.columns, row, reader, Infinity)),
+              text(),
+            ).toBe(true);
+        }
         if (!core.isSmallest || rows.length === 1) continue;
         for (const row of rows) {
+          if (rows.some((reader) => supplies(known.columns, row, reader))) continue;
           const fewer = rows.filter((each) => each !== row);
           if (contradict(known.columns, model, fewer, others, row))
             expect.fail(`${text()}\n${row} can be left out`);
