@@ -72,9 +72,9 @@ export function createOutput({ stdout, stderr, env }: OutputParts): Output {
   };
 }
 
-/** As many lines as the terminal needs; one where a program reads them. */
+/** Wraps a line for a terminal. A terminal without a size reports 0 columns. */
 function fitted(line: Line, { isTTY, columns }: Stream): readonly Line[] {
-  return isTTY === true && columns !== undefined ? wrapLine(line, Math.max(20, columns)) : [line];
+  return isTTY === true && columns ? wrapLine(line, Math.max(20, columns)) : [line];
 }
 
 /** One line, harmless and coloured. */
@@ -106,7 +106,7 @@ const SHOW_CURSOR = '\x1b[?25h';
 function createLiveArea(stream: Stream, paint: Painter): LiveArea {
   /** Columns of each line on the screen; empty where nothing is. */
   let drawn: readonly number[] = [];
-  const columns = (): number => Math.max(10, stream.columns ?? 80);
+  const columns = (): number => Math.max(10, stream.columns || 80);
   /**
    * Back to the first line of what was drawn. A terminal that got narrower has wrapped the old
    * lines.

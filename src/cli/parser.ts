@@ -44,9 +44,9 @@ const HELP_COLUMNS_MAX = 100;
 /** A description beside its flag needs as much room to be read with ease. */
 const BESIDE_COLUMNS_MIN = 40;
 
-/** What the terminal has; the whole width where a program reads the help. */
+/** The terminal's width; the maximum for a pipe, or a terminal that reports 0 columns. */
 function helpColumns(): number {
-  const columns = process.stdout.columns ?? process.stderr.columns ?? HELP_COLUMNS_MAX;
+  const columns = process.stdout.columns || process.stderr.columns || HELP_COLUMNS_MAX;
   return Math.min(HELP_COLUMNS_MAX, Math.max(30, columns));
 }
 

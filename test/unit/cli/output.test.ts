@@ -40,6 +40,14 @@ const hostile: Line = [
 const control = /[\x00-\x09\x0b-\x1f\x7f-\x9f\u202a-\u202e]/;
 
 describe('the output', () => {
+  it('treats a terminal width of 0 as unknown', () => {
+    const output = open(true, {}, 0);
+    const sentence = 'one sentence that is much longer than twenty columns';
+    output.progress([sentence]);
+    expect(read('err')).toBe(`${sentence}\n`);
+    expect(output.live?.columns()).toBe(80);
+  });
+
   it('makes hostile text harmless, on both streams', () => {
     const output = open(false);
     output.result([hostile]);
