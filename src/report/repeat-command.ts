@@ -20,7 +20,7 @@ export function repeatCommand(
 }
 
 /** `:` is the shell's empty command. Unlike a comment, it also works when pasted into zsh. */
-export function needsPrefix({ variables = [] }: RunSpec): string {
+function needsPrefix({ variables = [] }: RunSpec): string {
   return variables.length === 0 ? '' : `: needs ${variables.map(shellQuote).join(' ')}; `;
 }
 
@@ -36,21 +36,42 @@ export function repeatArguments(
   return ['run', spec.system, ...words];
 }
 
+/** The command that replays the run that is stored in `directory`. */
+export function replayCommand(spec: RunSpec, directory: string, config: string | null): string {
+  return needsPrefix(spec) + commandLine(['replay', directory, ...configArguments(config)]);
+}
+
+export function configArguments(config: string | null): readonly string[] {
+  return config === null ? [] : ['--config', config];
+}
+
 /** The command that starts the same hunt. Its runs differ each time. */
-export function huntCommand(spec: RunSpec, { timeMs, open }: Hunt): string {
+export function huntCommand(
+  spec: RunSpec,
+  { timeMs, open }: Hunt,
+  config: string | null = null,
+): string {
   const { system, workload, nemesis, nodes, rate, concurrency, keys, bugs } = spec;
   const fixed = Object.entries({ workload, nemesis, nodes, rate, concurrency, keys, bugs }).filter(
     ([name]) => !open.some((drawn) => drawn === name),
   );
-  const words = settingArguments(Object.fromEntries(fixed));
+  const words = [...settingArguments(Object.fromEntries(fixed)), ...configArguments(config)];
   return (
     needsPrefix(spec) + commandLine(['hunt', system, '--time', formatDuration(timeMs), ...words])
   );
 }
 
 /** The command that starts the same sweep as a campaign's cell. */
-export function sweepCommand(spec: RunSpec, { timeMs, points, request }: Sweep): string {
-  const words = settingArguments({ ...request, timeLimitMs: timeMs });
+export function sweepCommand(
+  spec: RunSpec,
+  { timeMs, points, request }: Sweep,
+  config: string | null = null,
+): string {
+  const words = settingArguments({
+    ...request,
+    timeLimitMs: timeMs,
+    config: config ?? request.config,
+  });
   const kinds = points === undefined ? [] : ['--points', points.join(',')];
   return needsPrefix(spec) + commandLine(['sweep', spec.system, ...words, ...kinds]);
 }

@@ -67,7 +67,7 @@ async function replaySimulation(
   { output }: CommandContext,
   run: StoredRun,
   { registry, inspect }: Pick<SimulateOptions, 'registry' | 'inspect'>,
-  { times, out, messages, verbose, json }: ReplayOptions,
+  { times, out, messages, verbose, json, config }: ReplayOptions,
 ): Promise<ExitCode> {
   const { spec } = run.test;
   if (times > 1) {
@@ -103,6 +103,13 @@ async function replaySimulation(
   if (json) {
     const exitCode = comparison.same ? exitCodes.valid : exitCodeOfDifference(outcome, mayDiffer);
     const results = outcome?.results ?? null;
+    const verdict = results?.verdict ?? 'unknown';
+    if (comparison.same && verdict !== 'valid') {
+      output.progress([
+        span('unknown', 'warning'),
+        ` the replay is ${verdict}, but --json exits 0 because it matches the stored run; read results.verdict, or omit --json`,
+      ]);
+    }
     output.json({
       exitCode,
       comparison,
@@ -113,7 +120,8 @@ async function replaySimulation(
     });
     return exitCode;
   }
-  const exitCode = outcome === null ? exitCodes.unknown : printOutcome(output, outcome, verbose);
+  const exitCode =
+    outcome === null ? exitCodes.unknown : printOutcome(output, outcome, { verbose, config });
   if (outcome === null) {
     const text = ' the replay was stopped: it ran far past the end of the stored run';
     output.progress([span('unknown', 'note  '), text]);
@@ -152,9 +160,13 @@ function comparisonLines(comparison: Comparison): Line[] {
   ];
 }
 
-function printOutcome(output: Output, outcome: RunOutcome, verbose: boolean): ExitCode {
+function printOutcome(
+  output: Output,
+  outcome: RunOutcome,
+  options: Pick<ReplayOptions, 'verbose' | 'config'>,
+): ExitCode {
   const history = () => readShownEvents(outcome.directory, outcome.results);
-  return printRun(output, outcome, history, { json: false, verbose });
+  return printRun(output, outcome, history, { ...options, json: false });
 }
 
 /** When what happens depends on real time, nobody can promise more than a likeness. */
@@ -162,7 +174,7 @@ async function replayOnce(
   output: Output,
   run: StoredRun,
   again: Again,
-  { messages, verbose, json }: ReplayOptions,
+  { messages, verbose, json, config }: ReplayOptions,
 ): Promise<ExitCode> {
   const outcome = await interruptible(output, (signal) => {
     const view = startRunView(output, again.spec);
@@ -171,14 +183,14 @@ async function replayOnce(
   });
   storeReport(output, outcome.directory, outcome.results);
   if (json) {
-    const { exitCode, ...document } = runDocument(outcome);
+    const { exitCode, ...document } = runDocument(outcome, config);
     const replayOf = shownPath(run.directory);
     const verdictBefore = run.results?.verdict ?? null;
     const otherBuild = otherBuildOf(run.test);
     output.json({ exitCode, exact: false, replayOf, otherBuild, verdictBefore, ...document });
     return exitCode;
   }
-  const exitCode = printOutcome(output, outcome, verbose);
+  const exitCode = printOutcome(output, outcome, { verbose, config });
   output.result([[], ...likenessLines(run, outcome)]);
   return exitCode;
 }

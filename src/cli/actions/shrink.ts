@@ -14,7 +14,7 @@ import { systemNamed } from '../../registry/named.ts';
 import { hasOrdinaryPrograms } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
-import { needsPrefix } from '../../report/repeat-command.ts';
+import { replayCommand } from '../../report/repeat-command.ts';
 import { storyLines } from '../../report/terminal-story.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { createRunDirectory, RunFile, type StoredRun, writeRunFile } from '../../run/stored-run.ts';
@@ -97,7 +97,7 @@ async function shrinkSimulated(
   { output }: CommandContext,
   run: StoredRun,
   signature: string,
-  options: Omit<ShrinkOptions, 'config' | 'budget'> & { readonly registry: Registry },
+  options: Omit<ShrinkOptions, 'budget'> & { readonly registry: Registry },
 ): Promise<ExitCode> {
   const { registry } = options;
   const jobs = options.jobs ?? shrinkDefaults.jobs;
@@ -137,7 +137,7 @@ async function shrinkSimulated(
         wallMs: Math.round(hostMonotonicMs() - began),
       });
       storeReport(output, report.outcome.directory);
-      const exitCode = print(output, report, options.json);
+      const exitCode = print(output, report, options);
       return signal.aborted ? exitCodes.interrupted : exitCode;
     },
     { doing: 'keeping the smallest run so far' },
@@ -241,12 +241,16 @@ interface ShrinkReport {
   readonly wallMs: number;
 }
 
-function print(output: Output, report: ShrinkReport, asJson: boolean): ExitCode {
+function print(
+  output: Output,
+  report: ShrinkReport,
+  { json, config }: Pick<ShrinkOptions, 'json' | 'config'>,
+): ExitCode {
   const { outcome, signature, before, after, attempts, wallMs } = report;
   const { verdict } = outcome.results;
   const exitCode = exitCodeOfVerdict(verdict);
   const directory = shownPath(outcome.directory);
-  if (asJson) {
+  if (json) {
     output.json({ exitCode, verdict, signature, before, after, attempts, wallMs, directory });
     return exitCode;
   }
@@ -264,7 +268,7 @@ function print(output: Output, report: ShrinkReport, asJson: boolean): ExitCode 
     [
       span('heading', 'Repeat'),
       '  ',
-      span('command', `${needsPrefix(outcome.spec)}npx --no ordeal replay ${directory}`),
+      span('command', replayCommand(outcome.spec, directory, config)),
     ],
   ]);
   return exitCode;

@@ -21,7 +21,7 @@ import { findingsOf } from '../../report/account.ts';
 import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
 import { evidenceText } from '../../report/faults.ts';
 import { span } from '../../report/line.ts';
-import { commandLine } from '../../report/repeat-command.ts';
+import { commandLine, configArguments } from '../../report/repeat-command.ts';
 import { type Finding, validationLines } from '../../report/validation.ts';
 import { secretNotes } from '../../run/secrets/known-secrets.ts';
 import { createRunDirectory, RunFile } from '../../run/stored-run.ts';
@@ -104,7 +104,7 @@ export async function run(
       planned.spec.seed,
     );
     const ended = await performRun(output, { chosen: parts, planned, runtime, directory, signal });
-    violations.push(...violationFindings(ended));
+    violations.push(...violationFindings(ended, asked.config));
     return ended;
   };
   const changes = new Map<string, Finding>();
@@ -312,8 +312,8 @@ function wrongFindings({ workload }: Chosen, history: History, { results }: RunO
 }
 
 /** Each failed recovery, and the first anomaly of every other checker that found a violation. */
-function violationFindings({ results, directory }: RunOutcome): Finding[] {
-  const command = commandLine(['explain', shownPath(directory)]);
+function violationFindings({ results, directory }: RunOutcome, config: string | null): Finding[] {
+  const command = commandLine(['explain', shownPath(directory), ...configArguments(config)]);
   const hint = `a bug in the system or a mistake in its client; see ${command}`;
   const shown = new Set<string>();
   return findingsOf(results).flatMap(({ checker, anomaly: { summary } }): Finding[] => {

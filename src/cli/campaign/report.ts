@@ -11,9 +11,8 @@ import type { CampaignPlan, CellResult, PlannedCell } from '../../campaign/types
 import { span } from '../../report/line.ts';
 import {
   huntCommand,
-  needsPrefix,
   repeatCommand,
-  shellQuote,
+  replayCommand,
   sweepCommand,
 } from '../../report/repeat-command.ts';
 import { RunFile } from '../../run/stored-run.ts';
@@ -44,6 +43,7 @@ export interface CampaignOutcome {
 
 export interface ReportPlaces {
   readonly reporter: readonly ReporterChoice[];
+  readonly config?: string | null;
   readonly out: string;
   readonly json: boolean;
   /** Where files go that are given no path. */
@@ -76,7 +76,7 @@ export interface CampaignEnd {
 export function reportCampaign(
   output: Output,
   outcome: CampaignOutcome,
-  { reporter, out, json, folder, runReports = false }: ReportPlaces,
+  { reporter, out, json, folder, config = null, runReports = false }: ReportPlaces,
 ): CampaignEnd {
   const { plan, cells, results, shard, startedAt, wallMs, codes } = outcome;
   const exitCodeOf = (gates: readonly Parameters<typeof exitCodeOfGate>[0][]): ExitCode =>
@@ -90,11 +90,11 @@ export function reportCampaign(
     startedAt,
     wallMs,
     repeatOf: ({ spec, hunt, sweep }, directory) => {
-      if (sweep !== undefined) return sweepCommand(spec, sweep);
-      if (hunt === undefined) return repeatCommand(spec, null);
+      if (sweep !== undefined) return sweepCommand(spec, sweep, config);
+      if (hunt === undefined) return repeatCommand(spec, null, config);
       // What a hunt finds is in no command line, but in the run's folder.
-      if (directory === null) return huntCommand(spec, hunt);
-      return `${needsPrefix(spec)}npx --no ordeal replay ${shellQuote(shownPath(join(resolve(out), directory)))}`;
+      if (directory === null) return huntCommand(spec, hunt, config);
+      return replayCommand(spec, shownPath(join(resolve(out), directory)), config);
     },
     exitCodeOf,
   });

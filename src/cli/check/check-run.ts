@@ -27,9 +27,9 @@ export function planRunCheck(
   options: CheckOptions,
 ): CheckPlan<ExitCode | RunResults> {
   // First, because a damaged or newer test.json may explain a missing history.
-  const { spec } = readStoredTest(directory);
+  const { spec, source } = readStoredTest(directory);
   const printAbandoned = (output: Output, results: RunResults): void => {
-    const document = runDocument({ spec, results, directory });
+    const document = runDocument({ spec, results, directory }, options.config ?? source?.config);
     if (options.json) output.json(document);
     else output.result([summaryLine(document.directory, results)]);
   };

@@ -15,7 +15,9 @@ export const replayCommand = defineCommand({
     'or its nodes are ordinary Node.js programs, ' +
     'a difference exits 1 if the replay is invalid, and 2 otherwise. Docker and process runs ' +
     'are not deterministic: they are repeated with the same operations, faults and seed, and ' +
-    '--times reports how often they fail, and how often in the same way.',
+    '--times reports how often they fail, and how often in the same way. ' +
+    'With --json, a simulation that matches the stored run exits 0 whatever its verdict: ' +
+    'read results.verdict.',
   operands: [runOperand],
   options: {
     times: valueRow({
@@ -43,7 +45,7 @@ export const replayCommand = defineCommand({
     out: outRow,
     messages: flagRow('sim, process: store every message in messages.jsonl'),
     verbose: verboseRow,
-    json: flagRow('print the result as JSON'),
+    json: flagRow('print the result as JSON; a matching simulation then exits 0, even if invalid'),
   },
   examples: [
     { line: 'replay latest', what: 'reproduce the most recent run' },

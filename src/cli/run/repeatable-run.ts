@@ -7,6 +7,7 @@ import { InputError } from '../../base/errors.ts';
 import { registryFor } from '../../registry/open.ts';
 import { findSystem, type Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
+import { shellQuote } from '../../report/repeat-command.ts';
 import { wasInterrupted } from '../../run/interruption.ts';
 import { partsOf } from '../../run/parts.ts';
 import { signatureOf } from '../../run/signature.ts';
@@ -19,15 +20,21 @@ import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
 
 /**
- * The registry that a stored run needs. Its own word on where a config file was is never trusted.
+ * The registry that a stored run needs. A config is code, so the path that the run recorded is only
+ * suggested, never loaded.
  */
-export function registryForRun(
+export async function registryForRun(
   out: string,
   name: string,
   config: string | null,
 ): Promise<Registry> {
-  const { spec } = readStoredRun(findRun(out, name), { strict: true }).test;
-  return registryFor([spec.system], config);
+  const { spec, source } = readStoredRun(findRun(out, name), { strict: true }).test;
+  const registry = await registryFor([spec.system], config, { areJudged: source !== undefined });
+  if (source === undefined || findSystem(spec.system, registry)) return registry;
+  throw new InputError({
+    message: `unknown system '${spec.system}': the run loaded it from ${source.file}`,
+    hint: `pass that file, as in --config ${shellQuote(source.config ?? source.file)}`,
+  });
 }
 
 /**

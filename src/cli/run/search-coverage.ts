@@ -7,6 +7,7 @@ import type { Coverage } from '../../coverage/coverage.ts';
 import { type Overview, overviewOf } from '../../coverage/overview.ts';
 import { chanceText } from '../../report/coverage.ts';
 import { type Line, span } from '../../report/line.ts';
+import { commandLine } from '../../report/repeat-command.ts';
 import { storeSearch } from '../../search/stored-search.ts';
 import { shownPath } from '../shown-path.ts';
 
@@ -34,7 +35,7 @@ export function storeCoverage(out: string, searched: Searched): ToldCoverage {
   const lines: Line[] = [[], [`  ${chanceText(overview)}`]];
   try {
     const folder = storeSearch(out, { ...about, version: packageVersion(), kept, coverage });
-    const command = span('command', `npx --no ordeal coverage ${shownPath(folder)}`);
+    const command = span('command', commandLine(['coverage', shownPath(folder)]));
     return { overview, folder, lines: [...lines, [span('heading', '  Coverage'), '  ', command]] };
   } catch (error) {
     if (!(error instanceof HarnessError)) throw error;

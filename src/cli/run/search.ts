@@ -9,7 +9,7 @@ import { Coverage } from '../../coverage/coverage.ts';
 import { runSearch, specOfResult, storeSeed } from '../../launch/search.ts';
 import { corpusText } from '../../report/corpus.ts';
 import { type Line, span } from '../../report/line.ts';
-import { needsPrefix, repeatCommand, shellQuote } from '../../report/repeat-command.ts';
+import { repeatCommand, replayCommand } from '../../report/repeat-command.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import { nondeterminismOf } from '../../search/confirm.ts';
@@ -248,8 +248,7 @@ function commandFor(
 ): string {
   const config = chosen.request.config ?? null;
   if (result.spec !== undefined && kept !== undefined) {
-    const words = ['replay', kept.directory, ...(config === null ? [] : ['--config', config])];
-    return `${needsPrefix(result.spec)}npx --no ordeal ${words.map(shellQuote).join(' ')}`;
+    return replayCommand(result.spec, kept.directory, config);
   }
   const planFile = kept === undefined ? null : join(kept.directory, RunFile.plan);
   return repeatCommand(specOfResult(chosen, first, result), planFile, config);

@@ -12,7 +12,7 @@ import { fitsCluster } from '../../faults/plan/changes.ts';
 import { systemNamed } from '../../registry/named.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
-import { needsPrefix } from '../../report/repeat-command.ts';
+import { replayCommand } from '../../report/repeat-command.ts';
 import { violationsOf } from '../../run/signature.ts';
 import { pointLatest, RunFile, type StoredRun, writeRunFile } from '../../run/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
@@ -29,6 +29,7 @@ import { storeReport } from './report.ts';
 
 interface RealShrinkOptions {
   readonly registry: Registry;
+  readonly config: string | null;
   readonly out: string;
   readonly budgetMs: number;
   readonly json: boolean;
@@ -39,7 +40,7 @@ export async function shrinkRealRun(
   context: CommandContext,
   run: StoredRun,
   signature: string,
-  { registry, out, budgetMs, json }: RealShrinkOptions,
+  { registry, config, out, budgetMs, json }: RealShrinkOptions,
 ): Promise<ExitCode> {
   const { output } = context;
   const again = await prepareAgain(context, run, { registry, out });
@@ -80,7 +81,7 @@ export async function shrinkRealRun(
       output,
       { exitCode, ...report, directory: shownPath(directory) },
       json,
-      needsPrefix(run.test.spec),
+      replayCommand(run.test.spec, shownPath(directory), config),
     );
     return exitCode;
   };
@@ -207,7 +208,7 @@ interface RealShrinkReport {
   readonly directory: string;
 }
 
-function print(output: Output, report: RealShrinkReport, asJson: boolean, needs: string): void {
+function print(output: Output, report: RealShrinkReport, asJson: boolean, replay: string): void {
   if (asJson) {
     output.json({ verdict: 'invalid', ...report });
     return;
@@ -220,11 +221,7 @@ function print(output: Output, report: RealShrinkReport, asJson: boolean, needs:
     [span('dim', `  ${count(attempts, 'run')} tried in ${formatElapsed(wallMs)}`)],
     [],
     [span('heading', 'Files'), `   ${directory}`],
-    [
-      span('heading', 'Repeat'),
-      '  ',
-      span('command', `${needs}npx --no ordeal replay ${directory} --times 10`),
-    ],
+    [span('heading', 'Repeat'), '  ', span('command', `${replay} --times 10`)],
   ]);
 }
 

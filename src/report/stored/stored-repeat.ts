@@ -3,11 +3,11 @@
 import { join } from 'node:path';
 import { RunFile } from '../../run/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
-import { commandLine, needsPrefix, repeatCommand } from '../repeat-command.ts';
+import { repeatCommand, replayCommand } from '../repeat-command.ts';
 
 /** It uses the run's copy of the plan, because the original file may change. */
 export function storedRepeat(spec: RunSpec, directory: string, config?: string | null): string {
   // No flag of `ordeal run` expresses a sweep's exploring run.
-  if (spec.exploration !== undefined) return needsPrefix(spec) + commandLine(['replay', directory]);
+  if (spec.exploration !== undefined) return replayCommand(spec, directory, config ?? null);
   return repeatCommand(spec, join(directory, RunFile.plan), config);
 }
