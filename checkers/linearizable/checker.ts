@@ -26,7 +26,7 @@ import {
 } from './check.ts';
 import { unlessNothingCompleted } from './completed.ts';
 import { undecidedText } from './decision.ts';
-import { explain } from './explain/explain.ts';
+import { type Explanation, explain } from './explain/explain.ts';
 import { explanationText } from './explain/text.ts';
 import { type Model, withArticle } from './model.ts';
 import { OnlineLinearizability, type OnlineStatus } from './online/online.ts';
@@ -127,7 +127,7 @@ export function checkResultOf<State>(
   columns: OperationColumns,
   model: Model<State>,
   result: LinearizabilityResult,
-  budget: CheckBudget,
+  { now, deadline = Infinity }: CheckBudget,
 ): CheckResult {
   const statistics = result.statistics as unknown as Json;
   switch (result.verdict) {
@@ -136,7 +136,7 @@ export function checkResultOf<State>(
     case 'invalid':
       return {
         verdict: 'invalid',
-        anomalies: [anomalyOf(columns, model, result, budget)],
+        anomalies: [anomalyOf(explain(columns, model, result, { now, deadline, timeMsMax: 5000 }))],
         statistics,
       };
     case 'unknown':
@@ -152,26 +152,21 @@ function unknownResult(
   return { verdict: 'unknown', reason, statistics: result.statistics as unknown as Json };
 }
 
-function anomalyOf<State>(
-  columns: OperationColumns,
-  model: Model<State>,
-  result: Extract<LinearizabilityResult, { verdict: 'invalid' }>,
-  { now, deadline = Infinity }: CheckBudget,
-): Anomaly {
-  const explanation = explain(columns, model, result, { now, deadline, timeMsMax: 5000 });
-  const { core, failing } = explanation;
+/** The explanation's lines must be event indexes. */
+export function anomalyOf(explanation: Explanation): Anomaly {
+  const { core, failing, key, model } = explanation;
   const rows = core.operations.length <= OPS_MAX ? core.operations : [failing];
   const events = rows.flatMap(({ line, returnLine }) =>
     returnLine < 0 ? [line] : [line, returnLine],
   );
-  const where = result.key === undefined ? '' : ` on ${JSON.stringify(result.key)}`;
+  const where = key === undefined ? '' : ` on ${JSON.stringify(key)}`;
   return {
     kind: 'nonlinearizable',
     // A reason that names the failing operation is already a complete statement.
     summary: core.reason.startsWith(`${failing.text} `)
       ? `${failing.text}${where}${core.reason.slice(failing.text.length)}`
-      : `${failing.text}${where} is impossible for ${withArticle(model.name)}: ${core.reason}`,
-    ...(typeof result.key === 'string' ? { key: result.key } : {}),
+      : `${failing.text}${where} is impossible for ${withArticle(model)}: ${core.reason}`,
+    ...(typeof key === 'string' ? { key } : {}),
     ops: [...new Set(events)].sort((a, b) => a - b),
     details: { ...explanation, text: explanationText(explanation) } as unknown as Json,
   };

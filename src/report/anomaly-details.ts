@@ -23,7 +23,7 @@ export interface NotedOperation {
   readonly invokeIndex: number;
   /** -1 where it never returned. */
   readonly completionIndex: number;
-  readonly process: number;
+  readonly process: number | string;
   readonly text: string;
 }
 
@@ -251,7 +251,7 @@ function noted(json: Json | undefined): NotedOperation | null {
   return {
     invokeIndex: object['line'],
     completionIndex: typeof object['returnLine'] === 'number' ? object['returnLine'] : -1,
-    process: number(object['process']),
+    process: typeof object['process'] === 'string' ? object['process'] : number(object['process']),
     text: text(object['text']),
   };
 }

@@ -9,11 +9,12 @@ import {
   judgeFile,
 } from '../../check/judge-file.ts';
 import { checkModelChoice } from '../../check/model-names.ts';
+import type { ImportedColumns } from '../../history/import/read-history.ts';
 import { type Line, span } from '../../report/line.ts';
 import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
 import { printNotes } from './notes.ts';
 import { refuseRepeatedStdin } from './operands.ts';
-import type { CheckPlan } from './tasks/task.ts';
+import type { CheckPlan, TaskContext } from './tasks/task.ts';
 
 /** A file whose check ran out of memory or time. */
 interface AbandonedFile {
@@ -37,7 +38,7 @@ export function planFiles(
     tasks: paths.map((path) => ({
       name: path,
       paths: [path],
-      run: (context) => judgeFile(path, settings, context),
+      run: (context) => checkFile(path, settings, context),
       abandoned: (detail) => ({
         outcome: 'abandoned',
         file: path === '-' ? 'stdin' : path,
@@ -59,6 +60,23 @@ export function planFiles(
       return exitCode;
     },
   };
+}
+
+async function checkFile(
+  path: string,
+  settings: JudgeSettings,
+  { onChecked, ...tools }: TaskContext<FileResult>,
+): Promise<FileJudgement> {
+  if (onChecked === undefined) return judgeFile(path, settings, tools);
+  let imported: ImportedColumns | undefined;
+  const onRead = (history: ImportedColumns): void => {
+    imported = history;
+  };
+  const judged = await judgeFile(path, { ...settings, explains: true }, { ...tools, onRead });
+  if (judged.outcome === 'refused' || imported === undefined) return judged;
+  const { modelHistory } = await import('../actions.ts');
+  onChecked(modelHistory(judged, imported, settings.model.name));
+  return settings.explains ? judged : { ...judged, explanation: null, explanationText: null };
 }
 
 function exitCodeOf(judgement: FileResult): ExitCode {

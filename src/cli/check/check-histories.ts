@@ -46,7 +46,14 @@ export function planHistories(
     unit: 'file',
     tasks: checks.map((check) => ({
       ...check,
-      run: async (context) => render(await check.run(converting(context, render))),
+      async run(context) {
+        const judgement = await check.run(converting(context, render));
+        if ('results' in judgement) {
+          const { history: events, warnings: notes, workload } = judgement;
+          context.onChecked?.({ ...judgement, events, notes, subject: `workload ${workload}` });
+        }
+        return render(judgement);
+      },
       abandoned: (reason) => render(inconclusive(check.name, reason)),
     })),
     async print(output, results) {

@@ -9,7 +9,14 @@ import { elleCliOptions } from './elle-cli.ts';
 type Flag = keyof CheckOptions;
 
 const ALWAYS: readonly Flag[] = ['budget', 'memory', 'explain', 'json', 'out', 'verbose'];
-const OF_FILES: readonly Flag[] = [...ALWAYS, 'format', 'keyed', 'allowTruncated', 'initial'];
+const OF_FILES: readonly Flag[] = [
+  ...ALWAYS,
+  'format',
+  'keyed',
+  'allowTruncated',
+  'initial',
+  'report',
+];
 const TRANSACTIONS: readonly Flag[] = ['consistency', 'realTimeEdges', 'assume', 'bufferedWrites'];
 
 const MEANINGFUL = {
@@ -29,7 +36,7 @@ const MEANINGFUL = {
     words: 'without --model',
   },
   etcd: {
-    flags: ALWAYS,
+    flags: [...ALWAYS, 'report'],
     words: 'to an etcd robustness test report, which is checked against a model of etcd',
   },
   run: {

@@ -13,7 +13,13 @@ import type { CheckPlan, CheckRequest } from './tasks/task.ts';
 const loadWorkloadPlans = () => import('./plan-workloads.ts');
 
 /** Throws a `UsageError` or an `InputError` for invalid operands or options. */
-export async function planCheck({ names, options }: CheckRequest): Promise<CheckPlan> {
+export async function planCheck(request: CheckRequest): Promise<CheckPlan> {
+  const plan = await planTasks(request);
+  const { report } = request.options;
+  return report === null ? plan : (await import('../actions.ts')).withReport(plan, report);
+}
+
+async function planTasks({ names, options }: CheckRequest): Promise<CheckPlan> {
   const { model } = options;
   const reports = names.some((name) => isRun(name)) ? [] : findEtcdReports(names);
   if (reports.length > 0) {

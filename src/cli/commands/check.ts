@@ -31,6 +31,7 @@ export const checkCommand = defineCommand({
       line: 'check store',
       what: 'every test in a Jepsen or Maelstrom store/, compared with its results.edn',
     },
+    { line: 'check history.edn --report report.html', what: 'also draw the history' },
     { line: 'check - --model kv --explain', what: 'a history from standard input' },
   ],
   load: () => import('../actions/check.ts'),

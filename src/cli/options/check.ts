@@ -32,6 +32,12 @@ export const checkOptions = {
     initial: undefined,
     shown: 'null',
   }),
+  report: valueRow<string | null>({
+    placeholder: 'file.html',
+    summary: 'write an HTML report of one history file',
+    parse: anyText,
+    initial: null,
+  }),
   config: { ...configRow, summary: 'config file with the rules or workload of a stored run' },
   out: outRow,
   verbose: verboseRow,

@@ -50,7 +50,13 @@ const LINES_MAX = 14;
 const LINES_BEFORE_NS = 2e9;
 const CYCLE_LABEL_MAX = 27;
 
-export function anomaliesSection(data: ReportData): Markup {
+interface AnomalyData
+  extends Pick<ReportData, 'results' | 'history' | 'logs' | 'requestLogs' | 'overview'> {
+  /** Set for a history file, whose report shows the order of events and no times. */
+  readonly isFile?: true;
+}
+
+export function anomaliesSection(data: AnomalyData): Markup {
   const { results } = data;
   const findings = results === null ? [] : findingsOf(results);
   if (results === null || findings.length === 0) return nothing;
@@ -59,14 +65,14 @@ export function anomaliesSection(data: ReportData): Markup {
 <section id="anomalies" aria-labelledby="anomalies-title">
 <h2 id="anomalies-title">${findings.length === 1 ? 'Why this is a violation' : `Why these are violations: ${count(findings.length, 'anomaly', 'anomalies')}`}</h2>
 ${findings.slice(0, EXPLAINED_MAX).map((finding, index) => anomalyBlock(finding, index, data, results))}
-${more > 0 ? markup`<p>${count(more, 'more anomaly', 'more anomalies')} in results.json.</p>` : nothing}
+${more > 0 ? markup`<p>${count(more, 'more anomaly', 'more anomalies')} in ${data.isFile ? 'the output of --json' : 'results.json'}.</p>` : nothing}
 </section>`;
 }
 
 function anomalyBlock(
   finding: Finding,
   index: number,
-  data: ReportData,
+  data: AnomalyData,
   results: RunResults,
 ): Markup {
   const { anomaly, checker } = finding;
@@ -85,7 +91,7 @@ function anomalyBlock(
 <details class="anomaly" id="anomaly-${index + 1}"${isOpen ? markup` open` : nothing}>
 <summary><b>${anomaly.kind}</b> <span class="hint">${checker}</span> ${shortly(anomaly, linear)}</summary>
 ${special ?? drawingOf(anomaly, linear, operations, data, results)}
-${linear?.indexed === true || special !== null ? nothing : operationsTable(operations)}
+${linear?.indexed === true || special !== null ? nothing : operationsTable(operations, !data.isFile)}
 ${lostWrites(operations, results.faults).map(({ text }) => markup`<p>${capital(text)}.</p>`)}
 ${faultGroupsOf(anomaly, operations, results.faults).map(faultGroup)}${byId.length > 0 ? logBlock('Log lines of these requests', byId) : logBlock('Node logs around the anomaly', byTime)}
 </details>`;
@@ -112,7 +118,7 @@ function drawingOf(
   anomaly: Anomaly,
   linear: LinearizabilityDetails | null,
   operations: readonly Operation[],
-  data: ReportData,
+  data: AnomalyData,
   results: RunResults,
 ): Content {
   if (linear?.indexed === true) return linearizabilityContent(linear, data, results);
@@ -124,7 +130,7 @@ function drawingOf(
 ${linear === null ? nothing : markup`<p>${capital(linear.reason)}.</p>`}
 ${holds === null ? nothing : holdsDrawing(holds)}
 ${reasonsList(contradictionReasons(anomaly))}
-${intervalsDrawing(operations, results.faults, null)}
+${intervalsDrawing(operations, results.faults, null, !data.isFile)}
 ${commit === null ? nothing : commitTable(commit)}`;
 }
 
@@ -143,7 +149,7 @@ function capital(text: string): string {
 
 function linearizabilityContent(
   details: LinearizabilityDetails,
-  data: ReportData,
+  data: AnomalyData,
   results: RunResults,
 ): Content {
   const core = operationsAt(
@@ -156,7 +162,7 @@ function linearizabilityContent(
   const on = nodeSuffixes(data.history, listed);
   return markup`
 <p>These operations contradict one another: ${details.reason}.</p>
-${intervalsDrawing(core, results.faults, details.failing.invokeIndex)}
+${intervalsDrawing(core, results.faults, details.failing.invokeIndex, !data.isFile)}
 <p>The history of this key stops being linearizable when <b>${details.failing.text}</b> (#${details.failing.invokeIndex}) returns, after ${details.prefixOperations} of ${count(details.operations, 'operation')} (model ${details.model}).</p>
 ${details.steps.length === 0 ? nothing : prefixTable(details, on)}
 ${details.pending.length === 0 ? nothing : pendingList(details, on)}`;

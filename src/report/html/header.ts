@@ -4,11 +4,10 @@ import { formatDuration } from '../../base/duration.ts';
 import { count } from '../../base/text.ts';
 import { type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
-import { sentenceOf, standingOf, standingSigns } from './titles.ts';
+import { type Standing, sentenceOf, standingOf, standingSigns } from './titles.ts';
 
 export function headerSection(data: ReportData): Markup {
   const { spec, startedAt } = data.test;
-  const standing = standingOf(data);
   const faults =
     spec.plan !== null
       ? 'custom fault plan'
@@ -24,10 +23,18 @@ export function headerSection(data: ReportData): Markup {
     `seed ${spec.seed}`,
     `${startedAt.slice(0, 10)} ${startedAt.slice(11, 19)} UTC`,
   ];
+  return verdictHeader(standingOf(data), sentenceOf(data), facts);
+}
+
+export function verdictHeader(
+  standing: Standing,
+  sentence: string,
+  facts: readonly string[],
+): Markup {
   return markup`
 <header class="top">
 <p class="brand">Ordeal</p>
-<h1><span class="verdict ${standing}"><span aria-hidden="true">${standingSigns[standing]}</span> ${standing}</span> <span id="sentence">${sentenceOf(data)}</span></h1>
+<h1><span class="verdict ${standing}"><span aria-hidden="true">${standingSigns[standing]}</span> ${standing}</span> <span id="sentence">${sentence}</span></h1>
 <p class="facts">${facts.map((fact) => markup`<span>${fact}</span> `)}</p>
 </header>`;
 }

@@ -35,6 +35,8 @@ export interface FuturesPoint {
 }
 
 export interface PageModel {
+  /** Present for a history file. Its times are event indexes, and its threads are unknown. */
+  readonly file?: { readonly processNames: Readonly<Record<number, string>> };
   readonly nodes: readonly string[];
   /** Clients at one time; process numbers that are equal modulo this share a thread. */
   readonly concurrency: number;

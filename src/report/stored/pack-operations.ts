@@ -23,12 +23,17 @@ export interface Packed {
 }
 
 /** `clipped`: values that were cut before. A table of up to `bytesMin` is never cut. */
-export function packWithin(rows: OperationRows, clipped: number, bytesMin = BYTES_MIN): Packed {
+export function packWithin(
+  rows: OperationRows,
+  clipped: number,
+  bytesMin = BYTES_MIN,
+  source: string = 'history.jsonl',
+): Packed {
   const kept = rows.size > ROWS_MAX ? firstRows(rows, ROWS_MAX) : rows;
   const leftOut: string[] = [];
   if (kept.size < rows.size) {
     leftOut.push(
-      `The timeline shows the first ${formatNumber(kept.size)} of ${count(rows.size, 'operation')}; all are in history.jsonl.`,
+      `The timeline shows the first ${formatNumber(kept.size)} of ${count(rows.size, 'operation')}; all are in ${source}.`,
     );
   }
   const max = Math.min(BYTES_MAX, Math.max(bytesMin, kept.size * BYTES_PER_OPERATION));
@@ -43,7 +48,7 @@ export function packWithin(rows: OperationRows, clipped: number, bytesMin = BYTE
   }
   if (cut > 0) {
     leftOut.push(
-      `${count(cut, 'long value is', 'long values are')} truncated here; history.jsonl has the full values.`,
+      `${count(cut, 'long value is', 'long values are')} truncated here; ${source} has the full values.`,
     );
   }
   return { bytes, leftOut };

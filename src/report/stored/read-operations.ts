@@ -79,7 +79,7 @@ export function readSomeOperations(
   return { builder, history, endNs, bad, overview, focusNs };
 }
 
-function explainedEvents(results: RunResults | null): number[] {
+export function explainedEvents(results: RunResults | null): number[] {
   const findings = results === null ? [] : findingsOf(results).slice(0, EXPLAINED_MAX);
   return findings.flatMap(({ anomaly }) => eventsOf(anomaly));
 }

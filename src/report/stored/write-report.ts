@@ -21,7 +21,7 @@ export function writeReport(
 }
 
 /** The script and the styles of the page, as the build made them. */
-function readAssets(): PageAssets {
+export function readAssets(): PageAssets {
   return { script: readBuilt('report-app.js'), style: readBuilt('report-app.css') };
 }
 

@@ -9,11 +9,14 @@ import type { ExitCode } from '../../exit-codes.ts';
 import type { CheckOptions } from '../../options/check.ts';
 import type { Output } from '../../output.ts';
 import { searchMemoryBytes } from '../check-options.ts';
+import type { CheckedHistory } from '../report/history-page.ts';
 
 export interface TaskContext<Result> {
   readonly output: Output;
   readonly budget: CheckBudget;
   readonly observer: CheckObserver | undefined;
+  /** Only with `--report`. */
+  readonly onChecked?: (history: CheckedHistory) => void;
   /** Only with `--budget`. */
   readonly checkpoints?: Checkpoints<Result> | undefined;
 }

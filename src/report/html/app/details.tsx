@@ -3,7 +3,7 @@
 
 import type { OperationTable } from '../format/operations.ts';
 import type { PageModel } from '../page-model.ts';
-import { endOf } from './lanes.ts';
+import { endOf, processName } from './lanes.ts';
 import { requestOf, resultOf } from './operation-text.ts';
 import { lengthText } from './scale.ts';
 import { shown } from './shown.ts';
@@ -26,7 +26,10 @@ export function Details({
   if (row === null) {
     return (
       <div id="details" class="details" aria-live="polite">
-        <p class="hint">Select an operation to see its request, result and logs.</p>
+        <p class="hint">
+          Select an operation to see its{' '}
+          {model.file ? 'request and result' : 'request, result and logs'}.
+        </p>
       </div>
     );
   }
@@ -44,12 +47,20 @@ export function Details({
       <p>
         Operation #{table.invokeIndex[row]}
         {table.completionIndex[row] !== -1 && ` to #${table.completionIndex[row]}`}, process{' '}
-        {table.process[row]}
-        {node !== undefined && ` on ${shown(node, 80)}`}, from {seconds(from)} to{' '}
-        {Number.isFinite(to) ? `${seconds(to)} (${lengthText(to - from)})` : 'never (no response)'}.{' '}
-        {faults.length === 0
-          ? 'No fault was active.'
-          : `Active faults: ${faults.map((each) => `${each.id} ${shown(each.text, 80)}`).join('; ')}.`}
+        {processName(model, table.process[row] as number)}
+        {node !== undefined && ` on ${shown(node, 80)}`}
+        {model.file === undefined && (
+          <>
+            , from {seconds(from)} to{' '}
+            {Number.isFinite(to)
+              ? `${seconds(to)} (${lengthText(to - from)})`
+              : 'never (no response)'}
+            .{' '}
+            {faults.length === 0
+              ? 'No fault was active.'
+              : `Active faults: ${faults.map((each) => `${each.id} ${shown(each.text, 80)}`).join('; ')}.`}
+          </>
+        )}
       </p>
       <p class="controls">
         {key !== undefined && (

@@ -4,11 +4,14 @@
 // makes a million operations as quick to draw as a thousand.
 
 import { FAIL, INFO, OK, OPEN, type OperationTable } from '../format/operations.ts';
+import type { PageModel } from '../page-model.ts';
+import { shown } from './shown.ts';
 import type { Filter } from './store.ts';
 
 export interface Lane {
   /** `3`, or `3, 13, 23` where the thread had several processes. */
   readonly name: string;
+  readonly processes: ReadonlySet<number>;
   readonly rows: Int32Array;
   /** Of the first n rows, how many failed, and of how many nobody knows. */
   readonly failed: Int32Array;
@@ -25,12 +28,14 @@ export function endOf(table: OperationTable, row: number): number {
  * Lanes of the operations that pass the filter; every thread has its lane, whether something passes
  * or not.
  */
-export function lanesOf(table: OperationTable, concurrency: number, filter: Filter): Lane[] {
-  const passes = filterOf(table, filter);
-  const threads = Math.max(1, concurrency);
+export function lanesOf(table: OperationTable, model: PageModel, filter: Filter): Lane[] {
+  const passes = filterOf(table, model, filter);
+  const inferred = model.file && inferLanes(table);
+  const threads = Math.max(1, inferred ? new Set(inferred.values()).size : model.concurrency);
+  const laneOf = (process: number): number => inferred?.get(process) ?? process % threads;
   const sizes = new Int32Array(threads);
   for (let row = 0; row < table.size; row++) {
-    if (passes(row)) sizes[(table.process[row] as number) % threads]!++;
+    if (passes(row)) sizes[laneOf(table.process[row] as number)]!++;
   }
   const lanes = Array.from(sizes, (size) => ({
     rows: new Int32Array(size),
@@ -41,7 +46,7 @@ export function lanesOf(table: OperationTable, concurrency: number, filter: Filt
   }));
   for (let row = 0; row < table.size; row++) {
     const process = table.process[row] as number;
-    const lane = lanes[process % threads]!;
+    const lane = lanes[laneOf(process)]!;
     lane.processes.add(process);
     if (!passes(row)) continue;
     const at = lane.filled++;
@@ -54,8 +59,33 @@ export function lanesOf(table: OperationTable, concurrency: number, filter: Filt
     rows,
     failed,
     unknown,
-    name: nameOf([...processes]),
+    processes,
+    name: nameOf([...processes], model),
   }));
+}
+
+/** A canvas has a maximum height. Beyond this many lanes, operations are drawn over one another. */
+const LANES_MAX = 1_000;
+
+/** The lane of each process of a history file. A new process reuses that of a finished one. */
+function inferLanes(table: OperationTable): ReadonlyMap<number, number> {
+  const lastRows = new Map(Array.from(table.process, (process, row) => [process, row]));
+  const lanes = new Map<number, number>();
+  const busyUntil: number[] = [];
+  table.process.forEach((process, row) => {
+    if (lanes.has(process)) return;
+    const free = busyUntil.findIndex((end) => end < (table.invokedAt[row] as number));
+    const next = busyUntil.length < LANES_MAX ? busyUntil.length : lanes.size % LANES_MAX;
+    const lane = free < 0 ? next : free;
+    busyUntil[lane] = Math.max(busyUntil[lane] ?? 0, endOf(table, lastRows.get(process) as number));
+    lanes.set(process, lane);
+  });
+  return lanes;
+}
+
+export function processName({ file }: PageModel, process: number): string {
+  const name = file?.processNames[process];
+  return name === undefined ? String(process) : shown(name, 80);
 }
 
 /** The first place in a lane whose operation begins at or after a moment. */
@@ -87,7 +117,11 @@ export function matchingRows(lanes: readonly Lane[]): Int32Array {
 }
 
 /** Whether a row passes. Texts are searched once for each distinct value, not once for each row. */
-function filterOf(table: OperationTable, filter: Filter): (row: number) => boolean {
+function filterOf(
+  table: OperationTable,
+  model: PageModel,
+  filter: Filter,
+): (row: number) => boolean {
   const tests: ((row: number) => boolean)[] = [];
   if (filter.key !== '') {
     const id = table.keys.indexOf(filter.key);
@@ -102,8 +136,8 @@ function filterOf(table: OperationTable, filter: Filter): (row: number) => boole
     tests.push((row) => table.f[row] === id);
   }
   if (filter.process.trim() !== '') {
-    const wanted = new Set(filter.process.split(/[\s,]+/).map(Number));
-    tests.push((row) => wanted.has(table.process[row] as number));
+    const wanted = new Set(filter.process.split(/[\s,]+/));
+    tests.push((row) => wanted.has(processName(model, table.process[row] as number)));
   }
   if (filter.outcome !== '') tests.push((row) => outcomeName(table, row) === filter.outcome);
   if (filter.text.trim() !== '') tests.push(textTest(table, filter.text.trim().toLowerCase()));
@@ -131,7 +165,7 @@ function textTest(table: OperationTable, wanted: string): (row: number) => boole
     `#${table.invokeIndex[row]}` === wanted;
 }
 
-function nameOf(processes: readonly number[]): string {
-  const sorted = [...processes].sort((a, b) => a - b);
+function nameOf(processes: readonly number[], model: PageModel): string {
+  const sorted = [...processes].sort((a, b) => a - b).map((each) => processName(model, each));
   return sorted.length > 3 ? `${sorted.slice(0, 2).join(', ')} …` : sorted.join(', ');
 }

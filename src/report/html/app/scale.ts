@@ -1,5 +1,6 @@
 // Time to pixels and back, and where to put the marks of a time axis.
 
+import { EVENT_SPACING } from '../format/operations.ts';
 import type { Window } from './store.ts';
 
 export interface Scale {
@@ -32,6 +33,11 @@ export function marks({ from, to }: Window, width: number): readonly number[] {
 export function momentText(time: number, length: number): string {
   const digits = length > 20e6 ? 0 : length > 2e6 ? 1 : length > 20e3 ? 3 : 6;
   return `${(time / 1e6).toFixed(digits)}s`;
+}
+
+/** A position on the axis of a history file. */
+export function eventText(time: number): string {
+  return `#${Math.round(time / EVENT_SPACING)}`;
 }
 
 /** A length of time from microseconds: `85µs`, `2.4ms`, `1.20s`. */

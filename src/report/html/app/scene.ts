@@ -6,7 +6,7 @@ import type { FaultBand, PageModel } from '../page-model.ts';
 import { endOf, firstAfter, type Lane } from './lanes.ts';
 import { isAbsent, labelsOf } from './node-labels.ts';
 import type { Palette } from './palette.ts';
-import { marks, momentText, type Scale, scaleOf } from './scale.ts';
+import { eventText, marks, momentText, type Scale, scaleOf } from './scale.ts';
 import type { Window } from './store.ts';
 
 const AXIS = 22;
@@ -54,7 +54,7 @@ export function drawScene(
   context.rect(layout.left, 0, layout.width - layout.left, layout.height);
   context.clip();
   drawTints(context, scene.model.faults, layout, scale, palette);
-  drawAxis(context, layout, window, scale, palette);
+  drawAxis(context, scene.model, layout, window, scale, palette);
   drawNodes(context, scene.model, layout, window, scale, palette);
   scene.lanes.forEach((lane, index) => {
     const y = layout.lanesTop + index * layout.laneHeight;
@@ -83,6 +83,7 @@ function drawTints(
 
 function drawAxis(
   context: CanvasRenderingContext2D,
+  { file }: PageModel,
   layout: Layout,
   window: Window,
   scale: Scale,
@@ -95,7 +96,8 @@ function drawAxis(
     context.fillStyle = palette.rule;
     context.fillRect(x, AXIS - 5, 1, layout.height);
     context.fillStyle = palette.dim;
-    context.fillText(momentText(moment, window.to - window.from), x + 4, AXIS / 2);
+    const label = file ? eventText(moment) : momentText(moment, window.to - window.from);
+    context.fillText(label, x + 4, AXIS / 2);
   }
 }
 
@@ -274,7 +276,9 @@ function drawMarked(
   const rows = [...scene.accused].map((row) => ({ row, color: palette.accent }));
   if (selected !== null) rows.push({ row: selected, color: palette.text });
   for (const { row, color } of rows) {
-    const lane = (scene.table.process[row] as number) % Math.max(1, scene.lanes.length);
+    const lane = scene.lanes.findIndex(({ processes }) =>
+      processes.has(scene.table.process[row] as number),
+    );
     const y = layout.lanesTop + lane * layout.laneHeight;
     const left = scale.x(scene.table.invokedAt[row] as number);
     const right = Math.min(scale.x(endOf(scene.table, row)), layout.width + 9);

@@ -11,7 +11,7 @@ import { attachGestures } from './gestures.ts';
 import { endOf, firstAfter, type Lane, lanesOf, matchingRows } from './lanes.ts';
 import { Legend } from './legend.tsx';
 import { readPalette } from './palette.ts';
-import { lengthText, momentText, scaleOf } from './scale.ts';
+import { eventText, lengthText, momentText, scaleOf } from './scale.ts';
 import { drawScene, type Layout, layoutOf, type Scene } from './scene.ts';
 import { type Store, useStore } from './store.ts';
 
@@ -24,10 +24,7 @@ export interface TimelineProps {
 export function Timeline({ model, table, store }: TimelineProps) {
   const filter = useStore(store, (state) => state.filter);
   const selected = useStore(store, (state) => state.selected);
-  const lanes = useMemo(
-    () => lanesOf(table, model.concurrency, filter),
-    [table, model.concurrency, filter],
-  );
+  const lanes = useMemo(() => lanesOf(table, model, filter), [table, model, filter]);
   const accused = useMemo(() => accusedRows(table, model.accused), [table, model.accused]);
   const scene: Scene = { model, table, lanes, accused };
   const matching = useMemo(() => matchingRows(lanes), [lanes]);
@@ -63,7 +60,7 @@ export function Timeline({ model, table, store }: TimelineProps) {
   return (
     <div class="timeline">
       <FilterBar table={table} store={store} matches={matching.length} />
-      <Controls store={store} accused={accused} table={table} isPartial={model.isPartial} />
+      <Controls store={store} accused={accused} table={table} model={model} />
       <div
         ref={host}
         class="canvas"
@@ -74,8 +71,8 @@ export function Timeline({ model, table, store }: TimelineProps) {
       />
       <p id="timeline-keys" class="hint">
         Drag or use the arrow keys to pan. Press + or − to zoom, 0 to show the whole{' '}
-        {model.isPartial ? 'detailed part' : 'run'}, and comma or period to select the previous or
-        next operation. The mouse wheel zooms when the timeline has focus or Ctrl is held.
+        {wholeName(model)}, and comma or period to select the previous or next operation. The mouse
+        wheel zooms when the timeline has focus or Ctrl is held.
       </p>
       <Legend model={model} />
       <Details table={table} store={store} model={model} row={selected} />
@@ -83,13 +80,17 @@ export function Timeline({ model, table, store }: TimelineProps) {
   );
 }
 
+function wholeName({ isPartial, file }: PageModel): string {
+  return isPartial ? 'detailed part' : file ? 'history' : 'run';
+}
+
 function Controls({
   store,
   accused,
   table,
-  isPartial,
+  model,
 }: {
-  readonly isPartial: boolean;
+  readonly model: PageModel;
   readonly store: Store;
   readonly accused: ReadonlySet<number>;
   readonly table: OperationTable;
@@ -111,7 +112,7 @@ function Controls({
         →
       </button>
       <button type="button" onClick={() => store.show(store.whole)}>
-        {isPartial ? 'Whole detailed part' : 'Whole run'}
+        Whole {wholeName(model)}
       </button>
       {accused.size > 0 && (
         <button type="button" onClick={() => showRows(store, table, [...accused])}>
@@ -119,7 +120,9 @@ function Controls({
         </button>
       )}
       <output id="window" aria-label="Visible time window">
-        {momentText(window.from, length)} to {momentText(window.to, length)} ({lengthText(length)})
+        {model.file
+          ? `${eventText(window.from)} to ${eventText(window.to)}`
+          : `${momentText(window.from, length)} to ${momentText(window.to, length)} (${lengthText(length)})`}
       </output>
     </div>
   );

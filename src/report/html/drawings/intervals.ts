@@ -21,9 +21,11 @@ export function intervalsDrawing(
   operations: readonly Operation[],
   faults: readonly FaultRecord[],
   accused: number | null,
+  hasTimes: boolean = true,
 ): Markup {
   const [first] = operations;
-  if (first === undefined) return nothing;
+  // An operation that was recorded as a single event has no interval.
+  if (first === undefined || first.invoke.index === first.completion?.index) return nothing;
   const from = Math.min(...operations.map(({ invoke }) => invoke.time));
   const to = Math.max(...operations.map(({ invoke, completion }) => (completion ?? invoke).time));
   const during = faults.filter((fault) => isActive(fault, from, to));
@@ -33,7 +35,7 @@ export function intervalsDrawing(
   const height = top + operations.length * ROW + 6;
   const bands = active.map((fault, index) => bandOf(fault, index, scale, from, to, height));
   const rows = operations.map((operation, index) =>
-    rowOf(operation, top + index * ROW, scale, operation.invoke.index === accused),
+    rowOf(operation, top + index * ROW, scale, operation.invoke.index === accused, hasTimes),
   );
   return markup`
 <div class="scroll" tabindex="0" role="group" aria-label="Drawing of the operations"><svg class="intervals" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" role="img" aria-label="${labelOf(operations)}">${bands}${rows}</svg></div>
@@ -105,7 +107,13 @@ function bandOf(
 <g class="band ${fault.kind}"><rect x="${left}" y="${y}" width="${width}" height="${height - y}" class="area"/><rect x="${left}" y="${y}" width="${width}" height="3" class="edge"/><text x="4" y="${y + 9}" class="small">${fault.id} ${fault.kind}, ${formatMoment(fault.injectedAt)} to ${formatMoment(fault.healedAt)}</text></g>`;
 }
 
-function rowOf(operation: Operation, y: number, scale: Scale, isAccused: boolean): Markup {
+function rowOf(
+  operation: Operation,
+  y: number,
+  scale: Scale,
+  isAccused: boolean,
+  hasTimes: boolean,
+): Markup {
   const { invoke, completion } = operation;
   const left = scale(invoke.time);
   const isOpen = completion === null || completion.type === 'info';
@@ -118,7 +126,7 @@ function rowOf(operation: Operation, y: number, scale: Scale, isAccused: boolean
     ? markup`<path d="M${left} ${y + 5}H${right}l8 ${ROW / 2 - 5}l-8 ${ROW / 2 - 5}H${left}Z" class="bar ${kind}"/>`
     : markup`<rect x="${left}" y="${y + 5}" width="${right - left}" height="${ROW - 10}" rx="3" class="bar ${kind}"/>`;
   return markup`
-<g class="row${isAccused ? ' accused' : ''}" data-op="${invoke.index}"><text x="4" y="${middle - 1}" class="label">${isAccused ? '✗ ' : ''}${label}</text><text x="4" y="${middle + 11}" class="small">#${invoke.index}  ${processText(operation)}  ${formatMoment(invoke.time)} to ${until}</text><line x1="${LABELS}" x2="${WIDTH}" y1="${y + ROW}" y2="${y + ROW}" class="rule"/>${bar}</g>`;
+<g class="row${isAccused ? ' accused' : ''}" data-op="${invoke.index}"><text x="4" y="${middle - 1}" class="label">${isAccused ? '✗ ' : ''}${label}</text><text x="4" y="${middle + 11}" class="small">#${invoke.index}  ${processText(operation)}${hasTimes && `  ${formatMoment(invoke.time)} to ${until}`}</text><line x1="${LABELS}" x2="${WIDTH}" y1="${y + ROW}" y2="${y + ROW}" class="rule"/>${bar}</g>`;
 }
 
 function labelOf(operations: readonly Operation[]): string {

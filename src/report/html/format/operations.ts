@@ -117,3 +117,6 @@ export function unpackOperations(bytes: Uint8Array): OperationTable {
     node: fill(13, new Int16Array(size), readOrNone),
   };
 }
+
+/** In the report of a history file, an event's time in microseconds is its index times this. */
+export const EVENT_SPACING = 1000;
