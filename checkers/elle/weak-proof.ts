@@ -1,5 +1,5 @@
 // A quick proof of weak models on registers. The Biswas–Enea models take near-linear time, and
-// imply the usual read committed and read atomic, whose general procedure is many times slower.
+// imply read committed, read atomic and causal, whose general procedure is many times slower.
 // A violation of the stronger model proves nothing, so the general procedure then decides.
 
 import { sessionChecks } from '../sessions/index.ts';
@@ -12,7 +12,11 @@ import type { ModelStanding } from './standing.ts';
 import { type TransactionTable, vacuous } from './transactions.ts';
 
 /** The cheapest first. */
-const PROOFS: readonly Model[] = ['read-committed-biswas-enea', 'read-atomic-biswas-enea'];
+const PROOFS: readonly Model[] = [
+  'read-committed-biswas-enea',
+  'read-atomic-biswas-enea',
+  'causal-biswas-enea',
+];
 
 /**
  * A `valid` report on `models` and those that they imply, or undefined if there is no quick proof.

@@ -41,7 +41,7 @@ test.each([
 });
 
 test('the quick proof of weak models changes no verdict and no anomaly', () => {
-  const weak = [...impliedModels('read-atomic-biswas-enea'), 'snapshot-isolation'];
+  const weak = [...impliedModels('causal-biswas-enea'), 'snapshot-isolation'];
   const paths = new Set<string>();
   for (let seed = 1; seed <= scaled(2400); seed += 1) {
     const random = createRandom(seed);

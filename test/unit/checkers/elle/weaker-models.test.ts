@@ -33,6 +33,7 @@ const w = (key: number, value: number): Json => ['w', 9000 + key, value];
 slowDescribe('a long history of a snapshot store', () => {
   it.each([
     { lag: 0, strongest: 'strong-snapshot-isolation' },
+    { lag: 0, strongest: 'causal-biswas-enea' },
     { lag: 5, strongest: 'strong-session-snapshot-isolation' },
   ] as const)(
     'needs at most 1.5 times the work of $strongest for a weaker model',

@@ -7,7 +7,7 @@ import { elided, elidedOperation } from '../../../../../checkers/linearizable/ex
 import { contradictionOf, explain } from '../../../../../checkers/linearizable/explain/explain.ts';
 import { prefixUntil, selectRows } from '../../../../../checkers/linearizable/explain/prefix.ts';
 import type { Model } from '../../../../../checkers/linearizable/model.ts';
-import { modelNamed } from '../../../../../checkers/linearizable/models/registry.ts';
+import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
 import { operationOf } from '../../../../../checkers/linearizable/tables/classes.ts';
 import {
   type OperationColumns,
@@ -74,7 +74,7 @@ describe('the operations that are named', () => {
       write(30, 3, 4),
       { f: 'read', output: 20, call: 6, returned: 7 },
     ]);
-    const model = modelNamed('cas-register');
+    const model = casRegister();
     const result = checkSync(columns, model);
     if (result.verdict !== 'invalid') expect.fail(result.verdict);
     for (const core of [
