@@ -41,8 +41,8 @@ describe('the checker', () => {
       if (result.verdict !== 'invalid') expect.fail(`it is ${result.verdict}`);
       const [anomaly] = result.anomalies;
       expect(anomaly?.kind).toBe('nonlinearizable');
-      // The writes overlap: only the two reads, and who wrote what the last one saw.
-      expect(anomaly?.ops).toEqual([0, 3, 4, 5, 6, 7]);
+      // The two reads, and the writers of both values.
+      expect(anomaly?.ops).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
       expect(anomaly?.key).toBe(key === 'x' ? key : undefined);
       const where =
         key === undefined
