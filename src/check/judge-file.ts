@@ -25,7 +25,7 @@ import type { OperationColumns } from '../history/columns.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { FormatName } from '../history/import/formats.ts';
 import { withProcessNames } from '../history/import/process-names.ts';
-import { readColumns } from '../history/import/read-history.ts';
+import { type ImportedColumns, readColumns } from '../history/import/read-history.ts';
 import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
 import { ReplyCheck } from '../history/replies.ts';
@@ -58,6 +58,7 @@ export interface JudgeTools {
   readonly budget: CheckBudget;
   readonly checkpoints?: Checkpoints<JudgedFile> | undefined;
   readonly observer?: CheckObserver | undefined;
+  readonly onRead?: (history: ImportedColumns) => void;
 }
 
 export interface JudgedFile {
@@ -118,6 +119,7 @@ async function judge(
   const imported = await readColumns(source, { format, isKeyed, allowTruncated, replies });
   const { columns, summary, processNames } = imported;
   if (summary.format === 'operations') compareTransactions(columns, replies);
+  tools.onRead?.(imported);
   const read = budget.now();
   tools.observer?.judging(summary.operationCount, USUAL_EFFORT);
   const judged = (decided: Decided): JudgedFile => {
