@@ -56,10 +56,11 @@ export function fill(template: Json, scope: Scope): Json | undefined {
   }
   if (Array.isArray(template)) return template.map((each) => fill(each, scope) ?? null);
   if (typeof template !== 'object' || template === null) return template;
-  const filled = Object.entries(template).flatMap(([name, each]) => {
+  const filled: [string, Json][] = [];
+  for (const [name, each] of Object.entries(template)) {
     const value = fill(each, scope);
-    return value === undefined ? [] : [[fillText(name, scope), value] as const];
-  });
+    if (value !== undefined) filled.push([fillText(name, scope), value]);
+  }
   return Object.fromEntries(filled);
 }
 
@@ -69,6 +70,7 @@ type Encode = (text: string) => string;
 
 /** Null and unknown names give an empty string, and lists and objects their JSON. */
 export function fillText(template: string, scope: Scope, encode: Encode = String): string {
+  if (!template.includes('{')) return template;
   return template.replace(REFERENCES, (...match: Reference) => textOf(match, scope, encode) ?? '');
 }
 

@@ -50,9 +50,14 @@ export async function send(
   const isTls = url.startsWith('https:');
   const start = isTls ? (await import('node:https')).request : requestHttp;
   signal.throwIfAborted();
-  const request = start(url, {
+  // Node.js copies these options several times, and would derive many more from a URL.
+  const { hostname, port, pathname, search } = new URL(url);
+  const request = start({
+    host: hostname.replace(/^\[|\]$/g, ''),
+    port,
+    path: pathname + search,
     method,
-    ...(!isTls && { agent }),
+    agent: isTls ? undefined : agent,
     headers: {
       accept: '*/*',
       'user-agent': 'node',
@@ -71,7 +76,11 @@ export async function send(
           request.off('close', onClose);
           resolve([head, receive(head, bytesMax)]);
         });
-        request.end(typeof body === 'string' ? Buffer.from(body) : body);
+        // A string is written together with the headers, and so needs their encoding.
+        request.end(
+          typeof body === 'string' ? Buffer.from(body).toString('latin1') : body,
+          'latin1',
+        );
       },
     );
     const { statusCode: status = 0 } = response;

@@ -14,8 +14,9 @@ export async function performAction(
   onAcknowledged?: (captures: Flow['captures']) => void,
 ): Promise<Outcome> {
   const flow = new Flow({
-    ...parts,
+    isTimed: true,
     isSecret: (name) => looksSecret(name) && !kept.includes(name),
+    ...parts,
   });
   const outcome = outcomeOf(steps, await flow.run(steps));
   if (outcome.type === 'ok') onAcknowledged?.(flow.captures);

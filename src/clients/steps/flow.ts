@@ -30,6 +30,8 @@ export interface FlowParts extends Pick<StepInput, 'links' | 'inspect' | 'scope'
   readonly session: Logins | null;
   /** The time limit of the whole flow. */
   readonly timeoutMs: number;
+  /** Whether `signal` aborts at that limit. */
+  readonly isTimed?: true;
   /** Starts so many replicas after the client's own. */
   readonly turn?: number;
   /** For the steps that use no session. */
@@ -63,7 +65,7 @@ export class Flow {
     for (let index = 0; ; index++) {
       const step = steps[index] as Step;
       const result = await this.perform(step, {}, steps.length > 1 ? index + 1 : undefined);
-      if (result.kind !== 'ok' || index === steps.length - 1) return { ...result, step };
+      if (result.kind !== 'ok' || index === steps.length - 1) return { step, ...result };
     }
   }
 
@@ -147,10 +149,23 @@ export class Flow {
         text: `${result.text}: the client is not logged in`,
       };
     };
+    const guarded = (signal: AbortSignal): Promise<StepResult> =>
+      work(signal, true).catch(resultOfError);
+    const { signal, isTimed } = this.#parts;
+    // A plain request ends as soon as the flow's signal aborts, and a second signal is expensive.
+    const isPlain =
+      isTimed &&
+      step.isRequest &&
+      session === null &&
+      step.timeoutMs === null &&
+      step.retries === 0;
+    const ended = await (isPlain
+      ? guarded(signal)
+      : withinLimit(this.#clock, limitMs, signal, guarded));
     const result =
-      (await withinLimit(this.#clock, limitMs, this.#parts.signal, (signal) =>
-        work(signal, true).catch(resultOfError),
-      )) ?? timedOut(isLoggedIn ? 'it' : 'the login', limitMs);
+      ended === null || (isPlain && signal.aborted)
+        ? timedOut(isLoggedIn ? 'it' : 'the login', limitMs)
+        : ended;
     return isLoggedIn ? result : { ...result, kind: 'unsent', code: 'client-login' };
   }
 

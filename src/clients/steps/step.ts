@@ -68,6 +68,8 @@ export interface StepKind {
   readonly packages?: readonly string[];
   /** The program on this machine that it starts. */
   readonly program?: string;
+  /** Whether it is an HTTP request. */
+  readonly isRequest?: true;
   /** Whether it is a script or a function. */
   readonly isUserCode?: true;
   /** An error counts as an indeterminate result. */

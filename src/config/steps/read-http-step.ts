@@ -28,6 +28,7 @@ export function readHttpStep(at: LocatedValue, context: StepContext): StepKind {
     // The query may hold a token.
     label: `${method} ${path.split('?')[0]}`,
     uses: readTemplate(at, requestTemplates(step), context),
+    isRequest: true,
     perform: httpStep(step, context.folder, classify),
   };
 }

@@ -55,7 +55,7 @@ export function packWithin(
 }
 
 export function deflate(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
-  return new Uint8Array(deflateRawSync(bytes, { level: bytes.length > 20e6 ? 6 : 9 }));
+  return new Uint8Array(deflateRawSync(bytes, { level: bytes.length > 1e6 ? 6 : 9 }));
 }
 
 /** Text does not become shorter than a thirtieth; what is larger than that need not be tried. */
