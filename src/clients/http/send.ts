@@ -76,11 +76,7 @@ export async function send(
           request.off('close', onClose);
           resolve([head, receive(head, bytesMax)]);
         });
-        // A string is written together with the headers, and so needs their encoding.
-        request.end(
-          typeof body === 'string' ? Buffer.from(body).toString('latin1') : body,
-          'latin1',
-        );
+        request.end(typeof body === 'string' ? Buffer.from(body) : body);
       },
     );
     const { statusCode: status = 0 } = response;
