@@ -12,14 +12,15 @@ const SLOW_FILES = [
   'test/simulation/{two-phase-commit,job-runner,lock-server,log-broker}.test.ts',
   'test/simulation/{quorum-register,raft-core}.test.ts',
   'test/simulation/{failing-disks,library-run,sim-faults,sim-liveness}.test.ts',
-  'test/simulation/{long-run-confirm,verdict-agreement}.test.ts',
+  'test/simulation/{long-run-confirm,nothing-tested,verdict-agreement}.test.ts',
   'test/simulation/{long-run-report,metrics,shrink-liveness,sim-other-node}.test.ts',
   'test/unit/campaign/kubernetes.test.ts',
   'test/unit/checkers/{elle/contradiction,elle/long-invalid,windows/against-whole}.test.ts',
   'test/unit/checkers/linearizable/{budgets,threads,decide/long}.test.ts',
-  'test/unit/cli/{check-apart,partial-run}.test.ts',
+  'test/unit/cli/{check-apart,damaged-runs,partial-run}.test.ts',
   'test/unit/compatibility/*.test.ts',
   'test/unit/config/mistakes.test.ts',
+  'test/unit/{coverage/chance,workloads/spreading}.test.ts',
   'test/unit/docs/snippets.test.ts',
   'test/unit/runtime/docker/image-failure.test.ts',
   'test/unit/{run/seed-pool,spec/same-spec,workloads/operations}.test.ts',
@@ -27,7 +28,7 @@ const SLOW_FILES = [
 ];
 
 /** The tests of commands that are part of the fast tier. */
-const FAST_COMMANDS = ['test/cli/{check,list,report}.test.ts', 'test/sensitivity/broken.test.ts'];
+const FAST_COMMANDS = ['test/cli/{check,report}.test.ts', 'test/sensitivity/broken.test.ts'];
 
 /** The tests of commands that start no real cluster, and can therefore share the machine. */
 const PARALLEL_COMMANDS = [
@@ -35,7 +36,7 @@ const PARALLEL_COMMANDS = [
   'test/cli/{check,simulated}-*.test.ts',
   'test/parity/sim.test.ts',
   'test/sensitivity/{cases,correct,*.nightly}.test.ts',
-  'test/cli/{code-coverage,coverage,express-kv,observe,workflows}.test.ts',
+  'test/cli/{code-coverage,coverage,express-kv,list,observe,workflows}.test.ts',
   'test/cli/{conclude,database-steps,rule-evidence,service-lifetimes}.test.ts',
   'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage}.test.ts',
 ];
