@@ -4,7 +4,12 @@
 import { InputError } from '../../base/errors.ts';
 import { clip } from '../../base/text.ts';
 import type { Findings } from './findings.ts';
-import { labelledVariablesIn, labelsCredential, urlPasswordsIn } from './secret-values.ts';
+import {
+  credentialsIn,
+  labelledVariablesIn,
+  labelsCredential,
+  urlPasswordsIn,
+} from './secret-values.ts';
 import type { VariableRole } from './secret-variables.ts';
 
 /** The fields with names and paths, which messages quote. Any other field may hold a secret. */
@@ -182,7 +187,10 @@ export class ComposeValue {
       return;
     }
     const labelled = labelsCredential(label ?? '') ? new Set(used) : labelledVariablesIn(written);
-    const passwords = new Set<string | undefined>(urlPasswordsIn(text));
+    const passwords = new Set<string | undefined>([
+      ...urlPasswordsIn(text),
+      ...credentialsIn(text),
+    ]);
     for (const name of new Set(used)) {
       const isSecret = labelled.has(name) || passwords.has(this.parts.origin.environment[name]);
       this.variable(name, isSecret ? 'secret' : 'unknown');

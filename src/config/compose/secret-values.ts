@@ -38,6 +38,11 @@ export function looksGenerated(value: string): boolean {
   return UUID.test(value) || (value.match(/[a-z\d]{8,}/gi) ?? []).some(isRandom);
 }
 
+/** The keys and passwords in a secret of any format, such as JSON or `.pgpass`. */
+export function generatedWordsIn(text: string): readonly string[] {
+  return text.split(/[\s"'=:,;<>]+/).filter(looksGenerated);
+}
+
 /** The passwords inside a URL, a connection string or a settings file. */
 export function credentialsIn(text: string): readonly string[] {
   const assigned = [...text.matchAll(ASSIGNMENT)].flatMap(([, name = '', ...forms]) =>

@@ -4,6 +4,7 @@
 import type { UsedVariable } from '../../system/variables.ts';
 import {
   credentialsIn,
+  generatedWordsIn,
   isCredential,
   isDefaultPassword,
   isOrdinary,
@@ -34,7 +35,7 @@ export class ProjectVariables {
     if (role === 'secret' || isCredential(use.name)) this.#certain.push(variable);
     else if (role === 'name') this.#names.add(use.value);
     else if (!isOrdinary(use.value)) this.#suspected.push(variable);
-    for (const value of credentialsIn(use.value)) this.#certain.push({ ...variable, value });
+    for (const value of secretPartsOf(use, role)) this.#certain.push({ ...variable, value });
   }
 
   /** An entry of an `env_file`, most of which are settings, or the content of a secret's file. */
@@ -43,6 +44,10 @@ export class ProjectVariables {
     if (isDefaultPassword(use.value)) return;
     if (role === 'secret' || isCredential(use.name)) this.#certain.push(entry);
     else if (looksGenerated(use.value)) this.#suspected.push(entry);
-    for (const value of credentialsIn(use.value)) this.#certain.push({ ...entry, value });
+    for (const value of secretPartsOf(use, role)) this.#certain.push({ ...entry, value });
   }
+}
+
+function secretPartsOf({ value }: Use, role: VariableRole): readonly string[] {
+  return [...credentialsIn(value), ...(role === 'secret' ? generatedWordsIn(value) : [])];
 }

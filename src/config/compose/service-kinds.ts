@@ -1,7 +1,7 @@
 // Recognises stores, operations tools and proxies by the names of their images. A part of a name is
 // not enough: `hotel-api` contains `otel`, and `consulting` contains `consul`.
 
-import { imageNameOf, programOf, runsPatroni } from './known-images.ts';
+import { imageNameOf, knownServer, programOf, runsPatroni } from './known-images.ts';
 import type { ComposeService } from './types.ts';
 
 /** Joins patterns that are separated by white space. */
@@ -44,8 +44,15 @@ export function isStore(service: ComposeService): boolean {
   // `shop-postgres` is a store, but `spring-mongo` on port 8080 only uses one.
   const isCustom =
     CUSTOM_STORE.test(imageNameOf(service) ?? '') && !WEB_PORTS.includes(service.ports[0] ?? 0);
-  const isKnown = matches(service, STORE, PUBLISHED_STORE) || isCustom;
+  const isKnown = matches(service, STORE, PUBLISHED_STORE) || isCustom || isVariant(service);
   return (isKnown || runsPatroni(service) || programOf(service) === 'etcd') && !isTool(service);
+}
+
+/** An image such as `postgres-wal2json` that listens on the port of its store. */
+function isVariant(service: ComposeService): boolean {
+  const [product = ''] = (imageNameOf(service) ?? '').split(/[-_]/);
+  const ports = Object.values(knownServer(product)?.ports ?? {});
+  return STORE.test(product) && ports.some((port) => service.ports.includes(port));
 }
 
 export function isTool(service: ComposeService): boolean {

@@ -142,6 +142,13 @@ it.each([
   expect(choice).toContain(kind);
 });
 
+it('init recognises a variant of a database by its port', async () => {
+  const store = { image: 'example/postgres-wal2json', expose: [5432] };
+  expect(await choicesFor({ db: store, app: { image: 'shop:1', expose: [8080] } })).toContain(
+    'app  faults and requests',
+  );
+});
+
 it('init says why it leaves each service out', async () => {
   const services = {
     app: { ...app, depends_on: { assets: { condition: 'service_completed_successfully' } } },

@@ -32,6 +32,7 @@ it.each([
   ['a secret', granted('secrets', { environment: 'WORD' })],
   ['a config', granted('configs', { content: 'port = 80\npassword = $WORD' })],
   ['an env file', envFile('DB_PASSWORD=$WORD')],
+  ['a connection string', { app: { environment: { DB: 'Server=$DB_AT;Password=$WORD' } } }],
   ['.env', { app: { environment: ['TOKEN_A'] }, files: { '.env': 'TOKEN_A=$WORD' } }],
   ['a build argument', { app: { build: { args: { NPM_TOKEN: '$WORD' } } } }],
   ['a health check', { app: { healthcheck: { test: ['CMD', 'ping', '--password', '$WORD'] } } }],
@@ -49,6 +50,9 @@ it.each([
   ['swordfish', envFile('DATABASE_URL=postgres://app:swordfish@db/shop')],
   ['swordfish', envFile('DB=Server=db;Password=swordfish;Database=shop')],
   ['swordfish', secretFile('swordfish\n')],
+  ['sk_live_4Dq81xLm0Zp7', secretFile('STRIPE=sk_live_4Dq81xLm0Zp7')],
+  ['sk_live_4Dq81xLm0Zp7', secretFile('{"key":"sk_live_4Dq81xLm0Zp7"}')],
+  ['4Dq81xLm0Zp7', secretFile('db:5432:shop:app:4Dq81xLm0Zp7')],
   ['swordfish', secretFile('{"user":"app","password":"swordfish"}')],
   ['MIIEvQIBADANBg', secretFile('-----BEGIN KEY-----\nMIIEvQIBADANBg\n-----END KEY-----\n')],
 ])('hides %s from a file, and needs no variable (%#)', (secret, project) => {
