@@ -92,11 +92,18 @@ export function classifier(conditions: Conditions): Classify {
     if (refusal === success) return result('indeterminate');
     // Part of a GraphQL request may have taken effect despite an error. A check looks for errors
     // together with its rows.
-    const error =
-      success === Rank.details || role === 'check' ? null : protocolError(body, mayBeGraphql);
+    if (success === Rank.details || role === 'check') return result('ok');
+    const error = protocolError(body, mayBeGraphql || (!conditions.hasResult && !hasData(body)));
     if (error === null) return result('ok');
     return result('indeterminate', undefined, `the response reports an error: ${error}`);
   };
+}
+
+/** In any API, `errors` without a result are more than warnings. */
+function hasData(body: Json): boolean {
+  const { data = null } = objectIn(body);
+  const fields = Object.values(objectIn(data));
+  return data !== null && (fields.length === 0 || fields.some((value) => value !== null));
 }
 
 /** Whether a followed redirect may have ended at a login or error page. */

@@ -15,7 +15,7 @@ import type { MappedOperation } from './operation.ts';
 
 /** How a GraphQL or JSON-RPC error usually reports an absent key. */
 const NOT_FOUND =
-  /(?<!(method|leader|host|node|server|shard) |\bE)not.?found|does not exist|no such key/i;
+  /(?<!(method|leader|host|node|server|shard) |\bE)not.?found|(not|n't|non).?exist|\b(no|no.?such|unknown|missing|find).?(key|item|entry|record|row|document|value)s?\b/i;
 
 /** The reader returns undefined if the operation or the response has no result. */
 export function resultReader({
@@ -67,6 +67,8 @@ export function emptyResult(
   // Deleting an absent key succeeds, unless the workload expects a refusal, as for a lock.
   if (gives === null)
     return request.delete !== undefined && refused === undefined ? null : undefined;
+  // Null would grant a lock that has no token.
+  if (refused !== undefined && takes !== null) return undefined;
   if (fits?.(null) ?? true) return null;
   if (!idempotent && takes !== null && request.get === undefined) return undefined;
   const candidates: readonly Json[] = [[], 0, {}];

@@ -1,6 +1,7 @@
 // Validates the placeholders of a step, and records its variables.
 
 import type { Json } from '../../base/json.ts';
+import { closest } from '../../base/suggest.ts';
 import { METHODS } from '../../clients/mapping/http-mapping.ts';
 import type { LocatedPlaceholder } from '../../clients/steps/step.ts';
 import { namesIn, rootOf, variablesIn } from '../../clients/template.ts';
@@ -50,6 +51,7 @@ export function readFieldPlaceholders(
     if (field === null) return [];
     const isCode = key === 'run' || key === 'command';
     const template = isCode ? [field.value].flat().map(withoutCode) : (field.value as Json);
+    if (!isCode) checkSpelling(field, names);
     const allowsNull = ![...METHODS, 'headers', 'basicAuth'].includes(key) && !isCode;
     return namesIn(template)
       .filter(
@@ -57,6 +59,20 @@ export function readFieldPlaceholders(
       )
       .map((name) => ({ name, allowsNull, at: field }));
   });
+}
+
+/** `{items[0]}` is no placeholder, and a query keeps an unknown `{walet.id}`. Both would be sent. */
+function checkSpelling(field: LocatedValue, names: readonly string[]): void {
+  const paths = JSON.stringify(field.value).matchAll(
+    /(?<!\$)\{([a-z_][\w-]*)((?:\.[\w-]+|\[\d+\])+)\}/gi,
+  );
+  for (const [written, root = '', rest = ''] of paths) {
+    // In a Redis key, braces may be a hash tag.
+    const name = names.includes(root) ? root : field.key === 'redis' ? null : closest(root, names);
+    const meant = `{${name}${rest.replace(/\[(\d+)\]/g, '.$1')}}`;
+    if (name !== null && meant !== written)
+      throw field.problem(`unknown placeholder ${written}`, `did you mean ${meant}?`);
+  }
 }
 
 /** A command may contain a program with expressions such as `${user.id}` or `{process.pid}`. */

@@ -160,6 +160,10 @@ it.each([
   ['register', 'write', { put: '/', absent: 500 }, 500, 'info'],
   ['register', 'cas', { post: '/', absent: 404 }, 404, 'fail'],
   ['lock', 'release', { delete: '/', absent: 404 }, 404, 'fail'],
+  ['lock', 'acquire', { post: '/', absent: 404 }, 404, 'fail'],
+  ['lock', 'acquire', { post: '/', value: '$.grant', absent: 'missing' }, 200, 'info'],
+  ['lease', 'extend', { put: '/', absent: 404 }, 404, 'fail'],
+  ['lock-queue', 'await', { get: '/', absent: 404 }, 404, 'fail'],
   ['kafka', 'send', { post: '/', absent: 404 }, 404, 'fail'],
   ['kafka', 'send', { post: '/', value: '$.offset', absent: 'missing' }, 200, 'info'],
   ['queue', 'dequeue', { post: '/', absent: 404 }, 404, 'ok'],
@@ -172,6 +176,10 @@ it.each([
 
 it.each([
   ['key not found', 'ok'],
+  ['unknown key k1', 'ok'],
+  ["k1 doesn't exist", 'ok'],
+  ['No Item found', 'ok'],
+  ['no leader found', 'fail'],
   ['getaddrinfo ENOTFOUND db', 'fail'],
   ['timeout', 'fail'],
 ])('a read with the GraphQL error "%s" is %s', async (message, type) => {

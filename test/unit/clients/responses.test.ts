@@ -50,6 +50,8 @@ const RESPONSES = [
   ['warnings of a REST API', {}, ERRORS, 'ok'],
   ['warnings of a search', { body: { query: 'red shoes' } }, ERRORS, 'ok'],
   ['a GraphQL error', GRAPHQL, ERRORS, 'info'],
+  ['errors without data', {}, { errors: ERRORS.errors }, 'info'],
+  ['errors without a result', { body: { id: 'a1' } }, { ...ERRORS, data: { save: null } }, 'info'],
   ['an error of a bare mutation', { body: { query: 'mutation { save }' } }, ERRORS, 'info'],
   ['an error of GraphQL as text', { body: JSON.stringify(GRAPHQL.body) }, ERRORS, 'info'],
   ['an error of a persisted query', { post: '/graphql', body: { id: 'a1' } }, ERRORS, 'info'],

@@ -2,6 +2,9 @@
 
 import { Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
+import { readFieldPlaceholders } from '../../../../src/config/steps/placeholders.ts';
+import { LocatedFile } from '../../../../src/yaml/located-file.ts';
+import { LocatedValue } from '../../../../src/yaml/located-value.ts';
 import { reply, rulesClient } from '../../../support/rules-client.ts';
 
 const reset = (response) => response.socket.resetAndDestroy();
@@ -306,6 +309,23 @@ describe('a placeholder without a value is never sent', () => {
       /^ordeal.yaml:1.* has no value: wallet is \{ number, owner: null \}/,
     );
     expect(received).toEqual([]);
+  });
+
+  it.each([
+    [{ post: '/{wallets[0].id}' }, '{wallets.0.id}'],
+    [{ post: '/', body: { to: '{wallets.all[1]}' } }, '{wallets.all.1}'],
+  ])('that would be sent as written: %j', async (step, meant) => {
+    const action = { ...step, values: { wallets: [[wallet]] } };
+    await expect(rulesClient({ action })).rejects.toMatchObject({ hint: `did you mean ${meant}?` });
+  });
+
+  it('whose name is misspelt in SQL', () => {
+    const read = (sql) => {
+      const at = new LocatedValue(new LocatedFile('ordeal.yaml', '{}'), { sql }, []);
+      return readFieldPlaceholders(at, ['sql'], ['wallet']);
+    };
+    expect(() => read("select '{walet.id}'")).toThrow('unknown placeholder {walet.id}');
+    expect(read("select '{example.com}', '{wallets}'")).toEqual([]);
   });
 
   it('in a later step, which ends only its action', async () => {
