@@ -5,7 +5,7 @@
 import type { CheckResult } from '../../checkers/checker.ts';
 import { kindNamed } from '../../nemeses/index.ts';
 import { httpStatusOf } from '../history/expected-error.ts';
-import type { RecordedHistory } from '../history/recorded-history.ts';
+import { isInMemory, type RecordedHistory } from '../history/recorded-history.ts';
 import type { Op } from '../history/types.ts';
 import { unconfirmed } from './interruption.ts';
 import type { FaultRecord } from './types.ts';
@@ -24,7 +24,7 @@ export async function checkDespiteRelayedErrors(
   const [status] = suspects.values();
   if (status === undefined) return results;
   const repeated = await check(
-    Array.from(history, (op): Op => (suspects.has(op.index) ? { ...op, type: 'info' } : op)),
+    mapped(history, (op) => (suspects.has(op.index) ? { ...op, type: 'info' } : op)),
   );
   const why = `requests failed with status ${status} while a fault injected it, and a gateway may have relayed it (remove ${status} from fail and definite)`;
   return Object.fromEntries(
@@ -33,6 +33,18 @@ export async function checkDespiteRelayedErrors(
       repeated[name]?.verdict === 'invalid' ? repeated[name] : unconfirmed(result, why),
     ]),
   );
+}
+
+/** A long history stays on disk. */
+function mapped(history: RecordedHistory, change: (op: Op) => Op): RecordedHistory {
+  if (isInMemory(history)) return history.map(change);
+  return {
+    length: history.length,
+    slice: (from, to) => history.slice(from, to).map(change),
+    *[Symbol.iterator]() {
+      for (const op of history) yield change(op);
+    },
+  };
 }
 
 /** The status of each suspect failure, by its index. */

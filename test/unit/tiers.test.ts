@@ -14,7 +14,7 @@ afterEach(() => vi.unstubAllEnvs());
 
 it.each([
   ['test/unit/tiers.test.ts', false, false],
-  ['test/sensitivity/broken.test.ts', true, false],
+  ['test/cli/observe.test.ts', true, false],
   ['test/simulation/stop-on-violation.test.ts', true, true],
   ['test/simulation/checkpoint-pipeline.test.ts', true, true],
   ['test/docker/gitea.nightly.test.ts', false, true],

@@ -20,7 +20,7 @@ import { namesIn, rootOf, type Scope } from '../template.ts';
 import { type HttpMapping, type HttpRequest, partsOf } from './http-mapping.ts';
 import { emptyResult, resultReader } from './result.ts';
 
-export interface MappedOperation {
+interface MappedOperation {
   readonly mapping: HttpMapping;
   readonly links: ClientLinks;
   readonly request: HttpRequest;
@@ -34,7 +34,7 @@ export function compileOperation(
 ): (...words: unknown[]) => Promise<unknown> {
   const { links, shape } = operation;
   const perform = compileStep(operation);
-  const readResult = resultReader(operation);
+  const readResult = resultReader(operation.request, shape, links);
   const parts = partsOf(shape.takes);
   const fields = fieldPlaceholders(operation, parts);
   return async (...words) => {

@@ -3,6 +3,7 @@
 import type { OperationShape } from '../../../workloads/workload.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
 import { clip } from '../../base/text.ts';
+import type { ClientLinks } from '../../config/definition.ts';
 import { info, type Outcome } from '../../system/outcome.ts';
 import { ClientDefinitionError } from '../client-maker.ts';
 import { answerReaderFor, protocolError, SHOWN_LENGTH } from '../http/responses.ts';
@@ -11,18 +12,17 @@ import { redacted } from '../own-links.ts';
 import type { StepResult } from '../steps/step.ts';
 import { fill, fillText, type Scope } from '../template.ts';
 import type { HttpRequest } from './http-mapping.ts';
-import type { MappedOperation } from './operation.ts';
 
 /** How a GraphQL or JSON-RPC error usually reports an absent key. */
 const NOT_FOUND =
   /(?<!(method|leader|host|node|server|shard) |\bE)not.?found|(not|n't|non).?exist|\b(no|no.?such|unknown|missing|find).?(key|item|entry|record|row|document|value)s?\b/i;
 
 /** The reader returns undefined if the operation or the response has no result. */
-export function resultReader({
-  links,
-  request,
-  shape,
-}: MappedOperation): (result: StepResult, scope: Scope) => Json | Outcome<never> | undefined {
+export function resultReader(
+  request: HttpRequest,
+  shape: OperationShape,
+  links: ClientLinks,
+): (result: StepResult, scope: Scope) => Json | Outcome<never> | undefined {
   const { value = '$', parse = false } = request;
   const absent = [request.absent].flat();
   const mayBeMissing = absent.includes('missing');
