@@ -38,7 +38,7 @@ function hasCompleted<State>(history: EventsOrColumns, model: Model<State>): boo
   );
 }
 
-/** Whether a refusal says something: of a register only one of a compare-and-set does. */
-function canBeRefused<State>(f: string, { strict, shape }: Model<State>): boolean {
+/** Whether a refusal reveals the state. For a register, only that of a compare-and-set does. */
+export function canBeRefused<State>(f: string, { strict, shape }: Model<State>): boolean {
   return strict === true && (shape?.kind !== 'register' || f === 'cas');
 }

@@ -143,7 +143,7 @@ async function judge(
   const save = (decided: Decided) => checkpoints?.save(judged(decided));
   const decided = await decide(columns, model, settings, limits, file, save);
   if (decided.verdict !== 'valid') return judged(decided);
-  const detail = replies.mismatch ?? (settings.allowEmpty ? null : failedReads(columns));
+  const detail = replies.mismatch ?? (settings.allowEmpty ? null : failedReads(columns, model));
   return judged(detail === null ? decided : { ...decided, verdict: 'unknown', detail });
 }
 

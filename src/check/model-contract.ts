@@ -1,7 +1,9 @@
 // The contract of results for `--model`, where no workload declares one.
 
+import { canBeRefused } from '../../checkers/linearizable/completed.ts';
+import type { Model } from '../../checkers/linearizable/model.ts';
 import { type OperationColumns, OUTCOME_OK, OUTCOME_REFUSED } from '../history/columns.ts';
-import type { ReplyCheck, ResultContract } from '../history/replies.ts';
+import { isRead, isSteps, type ReplyCheck, type ResultContract } from '../history/replies.ts';
 import { FALSE, TRUE } from '../history/value-pool.ts';
 
 /** Other updates may have results of their own, such as the new total of a counter. */
@@ -30,15 +32,22 @@ export function compareTransactions(columns: OperationColumns, replies: ReplyChe
 }
 
 /** The reason for `unknown` if the history has operations that observe the state, and all failed. */
-export function failedReads({ functions, f, outcome, output }: OperationColumns): string | null {
-  const reads = functions.filter((name) => !BLIND_UPDATE.test(name));
-  const hasObserved = outcome.some((each, row) => {
+export function failedReads(columns: OperationColumns, model: Model<unknown>): string | null {
+  const { functions, values, f, outcome, input, output } = columns;
+  const failed = new Set<string>();
+  for (let row = 0; row < columns.size; row++) {
     const name = functions[f[row] as number] as string;
     // A set's `add` reports whether the element was new.
-    if (name === 'add') return output[row] === TRUE || output[row] === FALSE;
-    if (each === OUTCOME_REFUSED && (name === 'read' || name === 'get')) return false;
-    return reads.includes(name) && (each === OUTCOME_OK || each === OUTCOME_REFUSED);
-  });
-  if (reads.length === 0 || hasObserved) return null;
-  return `no ${reads.join(' or ')} succeeded, so nothing was tested`;
+    if (name === 'add' && (output[row] === TRUE || output[row] === FALSE)) return null;
+    if (BLIND_UPDATE.test(name)) continue;
+    const steps = name === 'txn' ? values.value(input[row] as number) : undefined;
+    if (isSteps(steps) && !steps.some(isRead)) continue;
+    if (outcome[row] === OUTCOME_OK) return null;
+    if (outcome[row] === OUTCOME_REFUSED && canBeRefused(name, model)) return null;
+    // A refused compare-and-set is a regular answer, which the model ignores without `--strict`.
+    if (outcome[row] === OUTCOME_REFUSED && name === 'cas') continue;
+    failed.add(name === 'txn' ? 'txn with a read' : name);
+  }
+  if (failed.size === 0) return null;
+  return `no ${[...failed].join(' or ')} succeeded, so nothing was tested`;
 }

@@ -232,6 +232,17 @@ describe.each(['--workload=register', '--model=cas-register'])('a register, %s',
   });
 });
 
+const refusedCas = [op('write', 1), failed(op('read')), failed(op('cas', [2, 3]))];
+
+it.each([
+  ['unknown', 'cas-register', refusedCas],
+  ['valid', 'cas-register --strict', refusedCas],
+  ['unknown', 'queue', [op('enqueue', 1), failed(op('dequeue'))]],
+  ['unknown', 'multi-register', [op('txn', [step('w', 1, 1)]), failed(op('txn', [step('r', 1)]))]],
+])('is %s with --model %s if only writes succeeded', async (verdict, model, operations) => {
+  expect((await checkFile(operations, '--model', ...model.split(' '))).verdict).toBe(verdict);
+});
+
 it.each([
   ['valid', [7, 13]],
   ['invalid', [7, 10]],
