@@ -282,6 +282,18 @@ describe('watches', () => {
       expected,
     );
   });
+
+  it.each([
+    ['has no watches', []],
+    ['responses: ', [{ Request: all, responses: [{ Events: [a4] }] }]],
+    ['Responses[0].events: ', [{ Request: all, Responses: [{ events: [a4] }] }]],
+  ])('does not take unread events for an idle watch: %s', async (reason, watches) => {
+    const report = writeReport(rows);
+    writeFileSync(join(report, 'client-2/watch.json'), textOf(watches));
+    const { verdict, results } = await check(report);
+    expect(verdict).toBe('unknown');
+    expect(results.checkers.watch.reason).toContain(reason);
+  });
 });
 
 describe('the arguments', () => {

@@ -1,21 +1,33 @@
 // Reads the watch.json files of etcd's robustness tests.
 
+import { InputError } from '../../../base/errors.ts';
 import type { EtcdWatch, EtcdWatchEvent } from '../../etcd-types.ts';
 import { parseJsonLine } from '../../jsonl.ts';
 import type { Place } from '../../place.ts';
-import type { HistorySource } from '../history-source.ts';
 import { GoStruct } from './go-struct.ts';
 import { valueIn } from './operation.ts';
 import { readObjects } from './read-report.ts';
 
+const RESPONSE_FIELDS = ['Events', 'IsProgressNotify', 'Revision', 'Time', 'Error'];
+
 /** Throws `InputError`. */
-export function readEtcdWatches(sources: readonly HistorySource[]): Promise<EtcdWatch[]> {
-  return readObjects(sources, parseWatch);
+export async function readEtcdWatches(files: readonly string[]): Promise<EtcdWatch[]> {
+  const byFile: EtcdWatch[][] = [];
+  for (const file of files) {
+    const watches = await readObjects([file], parseWatch);
+    // etcd writes no file for a client without watches.
+    if (watches.length === 0) {
+      throw new InputError({ message: `${file} has no watches; restore it, or delete it` });
+    }
+    byFile.push(watches);
+  }
+  return byFile.flat();
 }
 
 function parseWatch(text: string, place: Place): EtcdWatch {
   const watch = new GoStruct(parseJsonLine(text, place), '', place).require('Request');
   const request = watch
+    .only('Request', 'Responses')
     .struct('Request')
     .only('Key', 'Revision', 'WithPrefix', 'WithProgressNotify', 'WithPrevKV');
   return {
@@ -24,7 +36,10 @@ function parseWatch(text: string, place: Place): EtcdWatch {
     isPrefix: request.flag('WithPrefix'),
     revision: request.integer('Revision'),
     responses: watch.list('Responses').map((response) => ({
-      events: response.list('Events').map(eventOf),
+      events: response
+        .only(...RESPONSE_FIELDS)
+        .list('Events')
+        .map(eventOf),
       progress: response.flag('IsProgressNotify') ? response.integer('Revision') : null,
     })),
   };
