@@ -57,6 +57,19 @@ it('leaves no earlier report in place if the check is aborted', async () => {
   expect(stderr).toContain('out.html was not written');
 });
 
+it('leaves no earlier report in place if the history is malformed', async () => {
+  expect(await check('{:type')).toMatchObject({ exitCode: 254, page: null });
+});
+
+it('does not overwrite the history', async () => {
+  const folder = temporaryFolder('check-report');
+  const path = join(folder, 'history.html');
+  writeFileSync(path, WRITE_SKEW);
+  const { stderr } = await startOrdeal(['check', 'history.html', '--report', path], {}, folder);
+  expect(stderr).toContain('is the history to check');
+  expect(readFileSync(path, 'utf8')).toBe(WRITE_SKEW);
+});
+
 it.each([
   { flags: ['--report', 'history.edn'], message: 'expected an .html file' },
   { flags: ['history.edn'], message: 'expected one history, got 2' },

@@ -1,7 +1,7 @@
 // `ordeal check FILE --report PATH`. The task builds the page, because only its process has the
 // history. The command writes the page after it has printed the verdict.
 
-import { existsSync, rmSync, statSync } from 'node:fs';
+import { existsSync, fstatSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';
 import { span } from '../../../report/line.ts';
@@ -28,10 +28,11 @@ export function withReport(plan: CheckPlan, path: string): CheckPlan<Reported> {
           yield each.result;
         }
       }
-      const exitCode = await plan.print(output, results());
-      if (page === undefined) {
+      const exitCode = await plan.print(output, results()).finally(() => {
         // An earlier report would be mistaken for the result of this check.
-        rmSync(path, { force: true });
+        if (page === undefined) rmSync(path, { force: true });
+      });
+      if (page === undefined) {
         printNotes(output, [`${path} was not written: the time or memory limit was reached`]);
       } else {
         writeWholeFile(path, page);
@@ -75,4 +76,18 @@ function refuseUnusable({ unit, tasks }: CheckPlan, path: string): void {
       hint: 'check each history with its own --report',
     });
   }
+  if (tasks[0]?.paths.some((input) => isSameFile(input, path))) {
+    throw new UsageError({
+      message: `--report: '${path}' is the history to check`,
+      hint: 'choose another name for the report',
+    });
+  }
+}
+
+function isSameFile(input: string, path: string): boolean {
+  if (!existsSync(path) || (input !== '-' && !existsSync(input))) return false;
+  const exact = { bigint: true } as const;
+  const history = input === '-' ? fstatSync(0, exact) : statSync(input, exact);
+  const report = statSync(path, exact);
+  return history.dev === report.dev && history.ino === report.ino;
 }
