@@ -30,8 +30,11 @@ export interface Probes {
   useHistory(read: () => Iterable<Op>): void;
   /** Groups the workload's requests for renewed resources into rounds. */
   inRounds(load: Generator): Generator;
-  /** Called after the load. `from` is the index of the first event after the rehearsal. */
-  gaps(from: number): Gaps;
+  /**
+   * Called after the load. `from` is the index of the first event after the rehearsal.
+   * `precedesFaults`: this is a sweep's first run, which also reports for the runs with faults.
+   */
+  gaps(from: number, precedesFaults?: boolean): Gaps;
   /** Requests that together cover the declared values of all actions. */
   variants(): readonly { readonly action: string; readonly values: JsonObject }[];
   /** Returns a new reader for each check. */

@@ -13,6 +13,8 @@ const SETTLED_NS = 2e9;
 const PAUSE_NS = 1e9;
 /** How long an observation that fails at the rule's deadline is still repeated. */
 export const FAILING_GRACE_MS = 3_000;
+/** The extra time for rows that a lagging rule shows at its deadline. It fits into the final phase. */
+const RELAPSE_GRACE_MS = 10_000;
 
 /**
  * `log` has the events so far, and gets those of these observations. The `lagging` rules are observed
@@ -30,6 +32,7 @@ export function finalObservations(
 function untilSettled(rule: Rule, log: RuleLog, mayLag: boolean): Errand {
   const { withinMs, watchMs = 0 } = rule;
   let holdsSince: number | null = null;
+  let wasSettled = false;
   const errand: Errand = {
     op: { f: OBSERVE_FINAL, key: rule.name },
     attemptsMax: Number.POSITIVE_INFINITY,
@@ -42,11 +45,15 @@ function untilSettled(rule: Rule, log: RuleLog, mayLag: boolean): Errand {
         return lateMs < FAILING_GRACE_MS ? errand : null;
       }
       const { verdict } = checkObservation(rule, log, observation);
+      // These rows may be new work, such as a scheduled job, instead of a stalled worker's.
+      const isRelapse = mayLag && wasSettled && watchMs < withinMs && verdict === 'invalid';
+      if (isRelapse && lateMs < Math.min(withinMs, RELAPSE_GRACE_MS)) return errand;
       // One violation is enough for a rule that must always hold.
       const mustHold = rule.everyMs !== null || watchedMs >= withinMs;
       if (lateMs >= 0 || (verdict === 'invalid' && mustHold)) return null;
       holdsSince = verdict === 'valid' ? (holdsSince ?? time) : null;
       const isSettled = holdsSince !== null && time - holdsSince >= SETTLED_NS;
+      wasSettled ||= isSettled;
       return isSettled && !mayLag && watchedMs >= watchMs ? null : errand;
     },
   };

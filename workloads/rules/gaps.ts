@@ -5,7 +5,7 @@ import type { RuleLog } from '../../checkers/rules/rule-log.ts';
 import { clip, count } from '../../src/base/text.ts';
 import type { Gaps } from '../probes.ts';
 import type { ActionLoad } from './actions.ts';
-import { consumersOf, remedyFor, wasRefused } from './renewals.ts';
+import { consumersOf, isUsedUp, remedyFor, wasContested } from './renewals.ts';
 import { isOverwritable } from './symptoms.ts';
 
 /** `from` is the index of the first event after the rehearsal. */
@@ -16,9 +16,16 @@ export function gapsOf(
   log: RuleLog,
   from: number,
 ): Gaps {
+  const soldOut = actions.filter(
+    (action) => isUsedUp(log.actions(action.name)) && whyUntested(action, log, from) === null,
+  );
   return {
     untested: actions.flatMap((action) => whyUntested(action, log, from) ?? []),
     warnings: [
+      ...soldOut.map(
+        (action) =>
+          `the action ${action.name} kept being refused at the end, so a race for a last item may have been missed; ${remedyFor(action)}`,
+      ),
       ...actions.flatMap(({ name }) =>
         renewalWarnings(name, consumersOf(actions, name), rules, log),
       ),
@@ -54,10 +61,10 @@ function renewalWarnings(
       (rule) =>
         `the check ${rule.name} is made only at the end, so ${name} may have erased a violation; use noRows: always or every, or create a new resource in each round`,
     );
-  const hasRunOut = consumers.some((each) => log.actions(each.name).some(wasRefused));
+  const hasRunOut = wasContested(consumers.flatMap((each) => log.actions(each.name)));
   if (hasRunOut || consumers.length === 0) return erasable;
   return [
     ...erasable,
-    `no request for the resource of ${name} was refused, so clients may never have competed for its last item; renew a single item, and list the refusal in fail`,
+    `no request for the resource of ${name} was refused while another succeeded, so clients may never have competed for its last item; renew a single item, and list the refusal in fail`,
   ];
 }

@@ -47,7 +47,7 @@ export function ruleProbes(
   const wasObserved = ({ name }: Rule): boolean => log.observed(name).observations.length > 0;
   const request = requestsFrom(FIRST_PROBED);
   let watched: readonly Rule[] = [];
-  const lagging = (): readonly Rule[] => watched.filter((rule) => mayLag(rule, log));
+  const lagging = (among = watched): readonly Rule[] => among.filter((rule) => mayLag(rule, log));
   return {
     request,
     lagging,
@@ -57,7 +57,8 @@ export function ruleProbes(
     turns: (wanted) => turnsOf(actions, wanted),
     useHistory: (read) => log.useHistory(read),
     inRounds: (load) => inRounds(load, { actions, rules, log, request }),
-    gaps: (from) => gapsOf(actions, rules, lagging(), log, from),
+    gaps: (from, precedesFaults) =>
+      gapsOf(actions, rules, lagging(precedesFaults ? rules : watched), log, from),
     variants() {
       const draws = random.fork('variants');
       return draws.shuffle(

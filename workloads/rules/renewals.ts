@@ -16,8 +16,24 @@ export function remedyFor({ renewal }: ActionLoad): string {
     : `check that ${renewal.action} renews its resource`;
 }
 
-export function wasRefused({ completion }: Action): boolean {
+function wasRefused({ completion }: Action): boolean {
   return completion?.error !== undefined && isExpectedError(completion, true);
+}
+
+/** Whether a refused request overlapped an acknowledged one of the same round. */
+export function wasContested(requests: readonly Action[]): boolean {
+  const ends = new Map<unknown, { won: number; lost: number }>();
+  for (const request of requests.toSorted((a, b) => a.invocation.index - b.invocation.index)) {
+    const { invocation, completion } = request;
+    if (completion === null || (completion.type !== 'ok' && !wasRefused(request))) continue;
+    const { round } = objectIn(invocation.value);
+    const end = ends.get(round) ?? { won: -1, lost: -1 };
+    const outcome = completion.type === 'ok' ? 'won' : 'lost';
+    end[outcome] = Math.max(end[outcome], completion.index);
+    if (Math.min(end.won, end.lost) > invocation.index) return true;
+    ends.set(round, end);
+  }
+  return false;
 }
 
 /** Whether the requests of an action end in an unusually long series of refusals. */

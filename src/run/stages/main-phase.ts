@@ -31,8 +31,8 @@ export async function mainPhase(
   const prefix = opening !== null ? 'a failover and up to ' : isPaced ? 'up to ' : '';
   phases.enter('main', `${prefix}${count(plan.length, 'fault')} planned`, clock);
   const load = mainGenerator(spec, random.fork('pace'), work.generator);
-  // A script already contains its rounds.
   work.probes?.useHistory(() => live.recording.recorder.history);
+  // A script already contains its rounds.
   const generator = work.probes && spec.script === null ? work.probes.inRounds(load) : load;
   let injecting = faults.run(signals.work, opening, pacing);
   const start = clock.now();

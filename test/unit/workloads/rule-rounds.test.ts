@@ -83,9 +83,29 @@ it.each([
   expect(work.probes.gaps(0).warnings.join()).toMatch(warning);
 });
 
+it('warns of a renewed resource that was refused only without a successful rival', () => {
+  const work = create([book, open]);
+  perform(rounds(work), (_, turn) => turn >= 5 && turn < 10 && SOLD_OUT);
+  expect(work.probes.gaps(0).warnings.join()).toMatch(/may never have competed/);
+});
+
+it('warns of a stock that runs out after the rehearsal', () => {
+  const { generator, probes } = create([open]);
+  perform(limit(30, generator), (_, turn) => turn >= 5 && SOLD_OUT);
+  expect(probes.gaps(0).warnings.join()).toMatch(/open kept being refused.*renewedBy/);
+});
+
+it('without faults, only the first run of a sweep warns of a query that may lag', () => {
+  const { probes } = create([open]);
+  perform(probes.rehearse(30_000).generator);
+  expect(probes.gaps(0).warnings).toEqual([]);
+  expect(probes.gaps(0, true).warnings.join()).toMatch(/never showed a new request/);
+});
+
 it.each([
   ['old rows of a stalled worker', 5, 99, 'invalid', 1],
   ['old rows of a healthy worker', 5, 0.5, 'valid', 1],
+  ['a scheduled job that is pending at the deadline', 9.5, 12, 'valid', 1],
   ['all rows of a healthy worker', 0, 0.5, 'valid', 0],
 ])('after a recovery, a query for %s', (_, fromSeconds, untilSeconds, verdict, warnings) => {
   const work = create([open]);
