@@ -39,6 +39,8 @@ const ENDING = '.json';
 
 export class CorpusFolder {
   readonly path: string;
+  /** Whether the hunt has skipped a seed because it passed earlier. */
+  hasSkipped = false;
   readonly #subject: string;
   readonly #software: string | undefined;
   readonly #seen = new Set<string>();
@@ -62,6 +64,12 @@ export class CorpusFolder {
 
   get counts(): FolderCounts {
     return this.#counts;
+  }
+
+  /** The changes that `softwareHash` cannot detect; null if the hunt did not rely on that hash. */
+  get note(): string | null {
+    if (!this.hasSkipped || this.#software === undefined) return null;
+    return "skipped seeds that passed earlier: use a new --corpus directory if you have since edited node_modules, upgraded this machine's Redis or PostgreSQL, or changed a variable that only the client reads";
   }
 
   /** What was not read before. */

@@ -89,6 +89,7 @@ export async function search(
     },
     KEEPING,
   );
+  if (folder?.note) output.progress([span('dim', 'note  '), ` ${folder.note}`]);
   const { system } = spec;
   const reached = storeCoverage(out, { system, startedAt, stored, coverage });
   if (code && reached.folder && done > 0) saveCode(output, reached.folder, system, code.files);

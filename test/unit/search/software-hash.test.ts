@@ -59,3 +59,17 @@ it('takes only the failures from a corpus that did not record the software', () 
   hunt(new Corpus(new CorpusFolder(path, 'a')));
   expect(firstSeeds(new Corpus(new CorpusFolder(path, 'a', 'hash')))).toEqual([2, 1]);
 });
+
+it.each([
+  ["a user's program", 'hash', 1, true],
+  ['a bundled system', undefined, 1, false],
+  ['a retried failure', 'hash', 2, false],
+  ['other seeds', 'hash', 9, false],
+])('notes the undetectable changes only if they matter: %s', (_, software, seed, isNoted) => {
+  const path = temporaryFolder('corpus');
+  hunt(new Corpus(new CorpusFolder(path, 'a', software)));
+  const folder = new CorpusFolder(path, 'a', software);
+  const corpus = new Corpus(folder);
+  for (let run = 0; run < 2; run++) corpus.next({ ...spec, seed });
+  expect(folder.note).toEqual(isNoted ? expect.stringContaining('node_modules') : null);
+});
