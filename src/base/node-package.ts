@@ -47,7 +47,7 @@ export function packageDirectories(root: string): readonly string[] {
   );
 }
 
-function linkedPackages(directory: string): readonly string[] {
+export function linkedPackages(directory: string): readonly string[] {
   return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
     const path = join(directory, entry.name);
     if (entry.isDirectory() && entry.name.startsWith('@')) return linkedPackages(path);

@@ -177,6 +177,21 @@ slowTest('shows the files that an install script may generate, with a note', asy
   expect(notes).toContain(`the postinstall script in ${folder} may generate files`);
 });
 
+slowTest("shows the files that a workspace's install script may generate", async () => {
+  const folder = plainProject('RUN npm ci\nCMD node a.js', {
+    '.dockerignore': '**/generated',
+    'package.json': '{"workspaces": ["packages/*"], "dependencies": {"db": "*"}}',
+    'packages/db/package.json': '{"scripts": {"postinstall": "prisma generate"}}',
+    'packages/db/generated/index.js': 'console.log("client")',
+    'node_modules/.package-lock.json': '{}',
+    'a.js': 'require("db/generated")',
+  });
+  symlinkSync('../packages/db', join(folder, 'node_modules/db'));
+  const { lines, notes } = await simulateProject(folder);
+  expect(lines).toEqual(['client']);
+  expect(notes).toContain(`the postinstall script in ${folder}/packages/db may generate files`);
+});
+
 it('reports build output whose source was deleted', async () => {
   const folder = builtProject(USUAL);
   writeFileSync(join(folder, 'package.json'), '{"scripts": {"build": "tsc -p ."}}');

@@ -22,7 +22,7 @@ export function fileAssumptions(process: ServerProcess, command: NodeCommand): r
   const script = installScriptOf(process, command);
   if (script !== undefined) {
     notes.push(
-      `the ${script} script in ${command.cwd} may generate files, so the program also sees those that .dockerignore or COPY leave out, unless you set ORDEAL_SIM_FILES=image`,
+      `${script} may generate files, so the program also sees those that .dockerignore or COPY leave out, unless you set ORDEAL_SIM_FILES=image`,
     );
   }
   return notes;

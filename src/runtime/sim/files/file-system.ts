@@ -2,7 +2,6 @@
 
 import { constants } from 'node:fs';
 import { constants as system } from 'node:os';
-import { posix } from 'node:path';
 import type { FileDecision } from '../../abilities/points.ts';
 import type { Change, FaultyVolume } from '../../disk/model/faulty-volume.ts';
 import type { FileChange } from '../../disk/model/file-change.ts';
@@ -265,8 +264,7 @@ export class FileSystem implements FileCalls {
   /** Must precede the creation, removal or replacement of a name. */
   #changeName(location: Location): void {
     this.#checkWritable(location);
-    const { mount, path, directory: inode } = location;
-    this.#names.permissions.check({ mount, path: posix.dirname(path), inode }, ACCESS.write);
+    this.#names.permissions.checkName(location);
     this.#names.host.changed(location.directory, 'entries');
     this.#names.host.changed(location.inode, 'all');
   }

@@ -2,6 +2,7 @@
 
 import { type Dirent, existsSync, readdirSync, realpathSync } from 'node:fs';
 import { dirname, posix } from 'node:path';
+import { ancestorsOf, linkedPackages } from '../../../base/node-package.ts';
 import { hasNestedExceptions } from '../../deployment/ignored-files.ts';
 import type { ServerProcess } from '../../implementation.ts';
 import { readText } from '../nodejs/recognize/command-line.ts';
@@ -17,16 +18,31 @@ import type { PathPair } from './types.ts';
 const GENERATES_NOTHING =
   /^(npx )?(husky|patch-package|lefthook|simple-git-hooks)( install)?( \|\| true)?$/;
 
-/** The name of a package script that may have generated files while the image installed packages. */
+/** Describes a package script that may have generated files while the image installed packages. */
 export function installScriptOf(
   { sources }: ServerProcess,
   command: NodeCommand,
 ): string | undefined {
   if (!runsInPlace(command) || !sources.some(({ kind }) => kind === 'build')) return undefined;
-  const { scripts } = readManifest(readText, command.cwd);
-  return ['preinstall', 'install', 'postinstall', 'prepare'].find(
-    (name) => scripts?.[name] && !GENERATES_NOTHING.test(String(scripts[name])),
-  );
+  const directories = command.container?.directories ?? [];
+  // An installation also runs the scripts of a workspace's root and of its linked packages.
+  const packages = ancestorsOf(command.cwd)
+    .flatMap((one) => {
+      const modules = posix.join(one, 'node_modules');
+      return [one, ...(existsSync(modules) ? linkedPackages(modules) : [])];
+    })
+    .filter((one) => !one.includes('/node_modules/'))
+    .filter((one) =>
+      directories.some(({ local }) => isWithin(posix.join(one, 'package.json'), local)),
+    );
+  for (const directory of [command.cwd, ...packages]) {
+    const { scripts } = readManifest(readText, directory);
+    const name = ['preinstall', 'install', 'postinstall', 'prepare'].find(
+      (one) => scripts?.[one] && !GENERATES_NOTHING.test(String(scripts[one])),
+    );
+    if (name !== undefined) return `the ${name} script in ${directory}`;
+  }
+  return undefined;
 }
 
 /** The outermost paths in the container that no COPY and no mount provides. */

@@ -1,6 +1,7 @@
 // Checks the file permissions of a container's process. Where the simulator does not know an owner
 // or a group's members, it permits the access, because a wrong `EACCES` would fail a correct program.
 
+import { posix } from 'node:path';
 import type { Inode } from '../../disk/model/inodes.ts';
 import { ADDED_ID } from '../nodejs/accounts.ts';
 import { type AttributeChange, fail, isWithin, OWNER, toRaw, type User } from './calls.ts';
@@ -13,6 +14,11 @@ interface Subject {
   readonly path: string;
   readonly mount: FileMount;
   readonly inode: Inode;
+}
+
+interface Name extends Omit<Subject, 'inode'> {
+  readonly directory: Inode;
+  readonly inode?: Inode | undefined;
 }
 
 export class Permissions {
@@ -42,6 +48,12 @@ export class Permissions {
     const [asOwner, asOther] = [(mode >> 6) & access, ((mode >> 3) | mode) & access];
     if (asOwner && asOther) return;
     if (!(this.#owns(user, subject) ? asOwner : asOther)) fail('EACCES');
+  }
+
+  /** The image has every granted path, even one that the simulator lacks, as after `RUN touch`. */
+  checkName({ path, mount, directory, inode }: Name): void {
+    if (inode === undefined && this.#granted?.some((one) => isWithin(one, path))) return;
+    this.check({ mount, path: posix.dirname(path), inode: directory }, ACCESS.write);
   }
 
   checkChange(subject: Subject, { uid }: AttributeChange): void {

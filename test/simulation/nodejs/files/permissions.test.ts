@@ -9,6 +9,10 @@ import { simulateServers } from '../../../support/simulated-servers.ts';
 import { slowTest } from '../../../support/tiers.ts';
 
 const BASE = 'FROM node:22\nWORKDIR /app\n';
+/** The simulator does not create these files. */
+const PREPARED = `RUN touch /var/log/touched && chown node /var/log/touched
+RUN ln -sf /dev/stdout /var/log/linked && usermod -m -d /srv/users/app node
+`;
 const RESULTS = {
   "writeFileSync('new', '')": 'EACCES',
   "appendFileSync('a.js', '')": 'EACCES',
@@ -17,6 +21,9 @@ const RESULTS = {
   "accessSync('.', 2)": 'EACCES',
   "mkdirSync('/var/log/app')": 'EACCES',
   "mkdirSync('/var/log', { recursive: true })": 'ok',
+  "appendFileSync('/var/log/touched', 'a')": 'ok',
+  "appendFileSync('/var/log/linked', 'a')": 'ok',
+  "mkdirSync('/srv/users/app', { recursive: true })": 'ok',
   "writeFileSync('/bare/new', '')": 'EACCES',
   "writeFileSync('/prepared/new', '')": 'ok',
   "writeFileSync('uploads/new', '')": 'ok',
@@ -36,7 +43,7 @@ slowTest.each([
       `try { require('fs').${call}; console.log('ok') } catch ({ code }) { console.log(code) }`,
   );
   const folder = projectWith({
-    Dockerfile: `${BASE}COPY . .\nRUN mkdir uploads /prepared && chown node uploads /prepared\n${instruction}\nCMD node a.js`,
+    Dockerfile: `${BASE}${PREPARED}COPY . .\nRUN mkdir uploads /prepared && chown node uploads /prepared\n${instruction}\nCMD node a.js`,
     'compose.yaml':
       'services: { app: { build: ., volumes: [aa:/bare, bb:/prepared] } }\nvolumes: { aa: {}, bb: {} }',
     'a.js': start + calls.join('\n'),

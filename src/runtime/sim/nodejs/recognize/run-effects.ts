@@ -87,6 +87,8 @@ function grantedBy(command: string, operands: readonly string[]): readonly strin
   if (/^ch(own|mod|grp) /.test(command))
     return operands.slice(command.includes('--reference') ? 0 : 1);
   if (/^mkdir (.* )?-(\w*m|-mode)/.test(command)) return operands;
+  // A link, such as a log that points to /dev/stdout, has the permissions of its target.
+  if (/^ln .* \/(dev|tmp)\b/.test(command)) return operands.slice(-1);
   // A user owns its home directory.
   if (/^(adduser|useradd|usermod) /.test(command))
     return (command.match(/[$/][^\s"']*/g) ?? []).filter((path) => !path.includes('bin/'));
