@@ -73,7 +73,6 @@ export type ExtraAbility =
 export type Capabilities = Readonly<Record<Ability, Capability>> &
   Readonly<Partial<Record<ExtraAbility, Capability>>>;
 
-/** What a cluster is started from. */
 /** Something that a runtime could not observe in this run, and that may affect the verdict. */
 export interface RuntimeWarning {
   readonly code: 'output-unverified' | 'files-outside-volumes' | 'sync-assumed' | 'syncs-untraced';
@@ -81,6 +80,7 @@ export interface RuntimeWarning {
   readonly text: string;
 }
 
+/** What a cluster is started from. */
 export interface ClusterSpec {
   /** Unique per run; part of every label and name that the runtime gives out. */
   readonly runId: string;

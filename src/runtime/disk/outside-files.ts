@@ -8,8 +8,10 @@ import { NOT_DATA } from './statistics.ts';
 /** Installed software, caches, configuration and Ordeal's own files. A directory ends in a slash. */
 const REGENERATED =
   /^\/(etc|ordeal|(usr\/(local\/)?)?(s?bin|lib\d*|libexec|include|share)|var\/lib\/(apt|dpkg))\/|\/(node_modules|site-packages|vendor|__pycache__|\.git|\.npm|([^/]*[.-])?cache)\/|\.(conf|cfg|cnf|ini|so)$|\/assertions-\w+\.jsonl$/;
-/** The folder of a local node is in /tmp too. */
-const TEMPORARY = /^\/(var\/|ordeal-)?tmp\/(?!(.*\/)?ordeal-node-)/;
+/** The folder of a local node, which is in /tmp. */
+const NODE_FOLDER = /^.*\/ordeal-node-[^/]*/;
+/** Temporary files, logs, and the working files of tools and frameworks. */
+const SCRATCH = /\/((ordeal-)?te?mp|logs?|sessions|storage\/framework|\.(?!data\/)[^/]+)\//;
 
 export function mayHoldData(path: string): boolean {
   return !NOT_DATA.test(path) && !REGENERATED.test(path);
@@ -28,13 +30,14 @@ export class OutsideFiles {
   }
 
   /**
-   * Correct programs write files in temporary directories, when they start, and on stateless nodes.
+   * Correct programs write files in scratch directories, when they start, and on stateless nodes.
    * Ordeal cannot distinguish those from data, so they only cause a warning.
    */
   addModified({ paths, hasRestarted }: ModifiedFiles, hasVolumes: boolean): void {
     const candidates = paths.filter(mayHoldData);
     for (const path of candidates) {
-      if (hasVolumes && !hasRestarted && !TEMPORARY.test(path)) this.data.add(path);
+      const isScratch = SCRATCH.test(path.replace(NODE_FOLDER, ''));
+      if (hasVolumes && !hasRestarted && !isScratch) this.data.add(path);
     }
     const [first] = candidates;
     if (first === undefined || this.data.size > 0 || this.#hasWarned) return;
