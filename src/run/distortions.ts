@@ -7,6 +7,8 @@ import type { RunResults } from './types.ts';
 type Checkers = RunResults['checkers'];
 type Findings = Pick<RunResults, 'doubts' | 'warnings'>;
 
+export const UNTRACED = 'a power loss discarded data while sync calls were not traced';
+
 /** Turns each violation of a distorted run into `unknown`, with its summary in the reason. */
 export function unlessDistorted(checkers: Checkers, run: Findings): Checkers {
   const why = distortionOf(run);
@@ -20,7 +22,5 @@ function distortionOf({ doubts, warnings = [] }: Findings): string | null {
   if (doubts.some(({ code }) => code === 'not-simulated')) {
     return 'the simulator refused a feature of the program';
   }
-  return warnings.some(({ code }) => code === 'syncs-untraced')
-    ? 'a power loss discarded data while sync calls were not traced'
-    : null;
+  return warnings.some(({ code }) => code === 'syncs-untraced') ? UNTRACED : null;
 }

@@ -3,6 +3,7 @@
 
 import { OBSERVATION_FAILED } from '../../checkers/rules/rule-checker.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
+import { UNTRACED } from '../run/distortions.ts';
 import type { Explored, FaultGroup } from '../run/points/types.ts';
 import { ALL_REFUSED } from '../run/recovery/service.ts';
 import { violationsOf } from '../run/signature.ts';
@@ -167,7 +168,7 @@ export class GroupSweep {
         (code === 'checker-undecided' && !text.includes(OBSERVATION_FAILED)) ||
         text.includes(ALL_REFUSED) ||
         wasOverloaded(results);
-      if (isOfSize)
+      if (isOfSize && !text.includes(UNTRACED))
         this.#state.notes.add(`${name} was inconclusive, so it does not count: ${text}`);
       else {
         this.#state.reasons.add(`${text} (${name})`);

@@ -6,7 +6,7 @@ import type { PointFault } from '../faults/vocabulary/point.ts';
 import { keyOf } from '../run/points/selection.ts';
 import type { Explored, FaultGroup, Learned } from '../run/points/types.ts';
 import { writeRunFile } from '../run/stored-run.ts';
-import type { RunSpec } from '../run/types.ts';
+import type { RunSpec, RunWarning } from '../run/types.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Ledger } from './ledger.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
@@ -40,6 +40,13 @@ export class SweepState {
   readonly #startedMs = hostMonotonicMs();
   readonly #inconclusive = new Map<string, string>();
   readonly #injected = new Set<string>();
+  /** The warnings of a run that also limit the sweep's verdict. */
+  readonly #unnoted = new Set<RunWarning['code']>([
+    'files-outside-volumes',
+    'output-unverified',
+    'sync-assumed',
+    'syncs-untraced',
+  ]);
 
   constructor(sweep: PlannedSweep, observer: SweepObserver) {
     const { stored, selection, notes, jobs } = sweep;
@@ -66,6 +73,7 @@ export class SweepState {
         onFinished: (run, purpose) => {
           this.checkers.observe(run, purpose);
           this.violations.observe(run);
+          for (const warning of run.results.warnings ?? []) this.#noteWarning(warning);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
           this.save();
         },
@@ -84,6 +92,11 @@ export class SweepState {
 
   get isLate(): boolean {
     return this.#leftMs <= 0;
+  }
+
+  /** Once for each code, because the text can name a temporary file. */
+  #noteWarning({ code, text }: RunWarning): void {
+    if (this.#unnoted.delete(code)) this.notes.add(text);
   }
 
   #learn(explored: Explored): void {

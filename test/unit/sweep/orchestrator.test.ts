@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { ruleChecker } from '../../../checkers/rules/rule-checker.ts';
 import { InterruptedError } from '../../../src/base/errors.ts';
+import { unlessDistorted } from '../../../src/run/distortions.ts';
 import { PointTable } from '../../../src/run/points/point-table.ts';
 import { keyOf } from '../../../src/run/points/selection.ts';
 import { OVERLOADED } from '../../../src/run/recovery/result.ts';
@@ -110,6 +111,21 @@ describe('a sweep', () => {
   it('keeps a violation that needs several faults', async () => {
     const results = await sweep({ outcome: (ids) => ids.length > 2 && INVALID });
     expect(results).toMatchObject({ verdict: 'invalid', violations: [{ isConfirmed: false }] });
+  });
+
+  it('is unknown if such a violation cannot be confirmed', async () => {
+    const warnings = [{ code: 'syncs-untraced', text: 'no trace' }];
+    const checkers = unlessDistorted(INVALID.checkers, { doubts: [], warnings });
+    const distorted = { checkers, warnings, ...judgeRun(checkers, []) };
+    const results = await sweep({ outcome: (ids) => ids.length > 2 && distorted });
+    expect(results.verdict).toBe('unknown');
+  });
+
+  it('notes each kind of warning of its runs once', async () => {
+    const outcome = (_, { number }) => ({
+      warnings: [{ code: 'files-outside-volumes', text: `app modified /tmp/${number}` }],
+    });
+    expect((await sweep({ outcome })).notes).toEqual(['app modified /tmp/1']);
   });
 
   it('is unknown at its time limit, and can be resumed', async () => {

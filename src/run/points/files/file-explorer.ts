@@ -23,6 +23,8 @@ const IDLE_MS = 2_000;
 const TRIALS_MAX = 30;
 /** How often a route is taken in vain before its points count as not reached. */
 const ATTEMPTS = { alone: 4, afterFault: 2, planned: 12 };
+/** Small records take longer to cross a block. A later run must be able to get as far. */
+const UNTORN_OPERATIONS = ATTEMPTS.alone * BARREN_OPERATIONS;
 
 export class FileExplorer implements Explorer {
   readonly gate: Explorer['gate'];
@@ -57,12 +59,17 @@ export class FileExplorer implements Explorer {
     if (files.nodes.some((node) => withVolumes.includes(node))) {
       for (const variant of stepper.work.probes?.variants() ?? [])
         if (!stepper.isOver) await stepper.next(variant);
-      for (let barren = 0; barren < BARREN_OPERATIONS && !stepper.isOver; ) {
+      const limit = (): number => (files.untorn.length > 0 ? UNTORN_OPERATIONS : BARREN_OPERATIONS);
+      for (let barren = 0; barren < limit() && !stepper.isOver; ) {
         const before = table?.size;
         await load.operate(BATCH);
         barren = table?.size === before ? barren + BATCH : 0;
       }
       await stepper.sleep(3 * IDLE_MS);
+      for (const file of files.untorn)
+        this.#session.notes.add(
+          `no append to ${file} crossed a block during the search for points, so a torn record may be untested`,
+        );
     }
     for (const node of files.nodes) {
       await this.#discoverCommands(load, node);

@@ -31,12 +31,19 @@ export class FileGate {
   readonly #session: PointSession;
   readonly #patterns: FilePatterns;
   readonly #namers = new Map<NodeId, FileNamer>();
+  /** By file pattern, whether a sync under load has had data that can tear. */
+  readonly #canTear = new Map<string, boolean>();
 
   constructor(session: PointSession) {
     this.#session = session;
     this.nodes = sweptNodes(session);
     this.postponed = postponedPoints(session);
     this.#patterns = new FilePatterns((text) => session.notes.add(text));
+  }
+
+  /** The files whose appends have not crossed a block yet. */
+  get untorn(): readonly string[] {
+    return [...this.#canTear].flatMap(([file, canTear]) => (canTear ? [] : file));
   }
 
   /** Forgets the previous operations, so that a name does not depend on earlier trials. */
@@ -61,6 +68,8 @@ export class FileGate {
     const point = namer.name(operation);
     if (session.stage === 'rehearsal') return 'pass';
     const effects = effectsAt(operation).filter((each) => !this.#isPremature(point, each));
+    if (point.phase === 'serving' && effects.includes('sync-error'))
+      this.#canTear.set(point.file, this.#canTear.get(point.file) || !operation.isAtomic);
     const effect = session.see({ point, effects }).find((each) => this.#mayInject(each));
     if (effect === undefined || this.postponed.has(point.id)) return 'pass';
     this.#inject(point, effect);
