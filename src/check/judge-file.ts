@@ -30,7 +30,12 @@ import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
 import { ReplyCheck } from '../history/replies.ts';
 import { initialHintOfColumns } from './initial-hint.ts';
-import { compareTransactions, failedReads, MODEL_CONTRACT } from './model-contract.ts';
+import {
+  compareTransactions,
+  failedReads,
+  failedWrites,
+  MODEL_CONTRACT,
+} from './model-contract.ts';
 import { hintForFunctions, type ModelChoice, modelFor } from './model-names.ts';
 import {
   type CheckObserver,
@@ -143,7 +148,9 @@ async function judge(
   const save = (decided: Decided) => checkpoints?.save(judged(decided));
   const decided = await decide(columns, model, settings, limits, file, save);
   if (decided.verdict !== 'valid') return judged(decided);
-  const detail = replies.mismatch ?? (settings.allowEmpty ? null : failedReads(columns, model));
+  const detail =
+    replies.mismatch ??
+    (settings.allowEmpty ? null : (failedReads(columns, model) ?? failedWrites(columns)));
   return judged(detail === null ? decided : { ...decided, verdict: 'unknown', detail });
 }
 

@@ -2,7 +2,12 @@
 
 import { canBeRefused } from '../../checkers/linearizable/completed.ts';
 import type { Model } from '../../checkers/linearizable/model.ts';
-import { type OperationColumns, OUTCOME_OK, OUTCOME_REFUSED } from '../history/columns.ts';
+import {
+  type OperationColumns,
+  OUTCOME_FAIL,
+  OUTCOME_OK,
+  OUTCOME_REFUSED,
+} from '../history/columns.ts';
 import { isRead, isSteps, type ReplyCheck, type ResultContract } from '../history/replies.ts';
 import { FALSE, TRUE } from '../history/value-pool.ts';
 
@@ -16,6 +21,7 @@ export const MODEL_CONTRACT: ResultContract = {
 
 /** Updates that succeed in every state, so that any order of them is linearizable. */
 const BLIND_UPDATE = /^(?:write|put|append|delete|add|enqueue|insert|push(?:-front|-back)?)$/;
+const CREATES_NOTHING = /^(?:read|get|contains|peek|dequeue|poll|pop(?:-front|-back)?)$/;
 
 /** For files with one line per operation, in which only a transaction repeats its request. */
 export function compareTransactions(columns: OperationColumns, replies: ReplyCheck): void {
@@ -47,6 +53,19 @@ export function failedReads(columns: OperationColumns, model: Model<unknown>): s
     // A refused compare-and-set is a regular answer, which the model ignores without `--strict`.
     if (outcome[row] === OUTCOME_REFUSED && name === 'cas') continue;
     failed.add(name === 'txn' ? 'txn with a read' : name);
+  }
+  if (failed.size === 0) return null;
+  return `no ${[...failed].join(' or ')} succeeded, so nothing was tested`;
+}
+
+/** The reason for `unknown` if the history has updates, and all of them failed. */
+export function failedWrites({ functions, f, outcome, size }: OperationColumns): string | null {
+  const failed = new Set<string>();
+  for (let row = 0; row < size; row++) {
+    const name = functions[f[row] as number] as string;
+    const hasFailed = outcome[row] === OUTCOME_FAIL || outcome[row] === OUTCOME_REFUSED;
+    if (hasFailed && BLIND_UPDATE.test(name)) failed.add(name);
+    if (!hasFailed && !CREATES_NOTHING.test(name)) return null;
   }
   if (failed.size === 0) return null;
   return `no ${[...failed].join(' or ')} succeeded, so nothing was tested`;

@@ -226,6 +226,7 @@ describe.each(['--workload=register', '--model=cas-register'])('a register, %s',
     ['unknown', 'another written value', [ending(write, { value: 'b' }), read]],
     ['unknown', 'another compare-and-set', [write, read, keyed('cas', ['a', 'b'], ['a', 'c'])]],
     ['unknown', 'another key', [write, ending(read, { key: 'y' })]],
+    ['unknown', 'only failed writes', [failed(write), keyed('read', null)]],
     ['unknown', 'only failed reads', [write, failed(read)]],
   ])('is %s with %s', async (verdict, _case, operations) => {
     expect((await checkFile(operations, flag)).verdict).toBe(verdict);

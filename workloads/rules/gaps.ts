@@ -19,13 +19,14 @@ export function gapsOf(
   const soldOut = actions.filter(
     (action) => isUsedUp(log.actions(action.name)) && whyUntested(action, log, from) === null,
   );
+  const hadRivals = ({ name }: ActionLoad): boolean => wasContested(log.actions(name));
   return {
-    untested: actions.flatMap((action) => whyUntested(action, log, from) ?? []),
+    untested: [
+      ...actions.flatMap((action) => whyUntested(action, log, from) ?? []),
+      ...soldOut.filter((action) => !hadRivals(action)).map(soldOutText),
+    ],
     warnings: [
-      ...soldOut.map(
-        (action) =>
-          `the action ${action.name} kept being refused at the end, so a race for a last item may have been missed; ${remedyFor(action)}`,
-      ),
+      ...soldOut.filter(hadRivals).map(soldOutText),
       ...actions.flatMap(({ name }) =>
         renewalWarnings(name, consumersOf(actions, name), rules, log),
       ),
@@ -35,6 +36,10 @@ export function gapsOf(
       ),
     ],
   };
+}
+
+function soldOutText(action: ActionLoad): string {
+  return `the action ${action.name} kept being refused at the end, so a race for a last item may have been missed; ${remedyFor(action)}`;
 }
 
 function whyUntested(action: ActionLoad, log: RuleLog, from: number): string | null {

@@ -89,10 +89,10 @@ it('warns of a renewed resource that was refused only without a successful rival
   expect(work.probes.gaps(0).warnings.join()).toMatch(/may never have competed/);
 });
 
-it('warns of a stock that runs out after the rehearsal', () => {
+it('a stock whose last item had no rival is untested', () => {
   const { generator, probes } = create([open]);
   perform(limit(30, generator), (_, turn) => turn >= 5 && SOLD_OUT);
-  expect(probes.gaps(0).warnings.join()).toMatch(/open kept being refused.*renewedBy/);
+  expect(probes.gaps(0).untested.join()).toMatch(/open kept being refused.*renewedBy/);
 });
 
 it('without faults, only the first run of a sweep warns of a query that may lag', () => {

@@ -47,6 +47,7 @@ function machine(model: CrashModel = 'ext4', seed = 1) {
     const replies: unknown[] = [];
     files.execute(
       call,
+      { uid: 0, gid: 0 },
       () => 0,
       (result) => replies.push('code' in result ? result.code : (result.value ?? 'ok')),
     );
