@@ -89,10 +89,13 @@ it('warns of a renewed resource that was refused only without a successful rival
   expect(work.probes.gaps(0).warnings.join()).toMatch(/may never have competed/);
 });
 
-it('a stock whose last item had no rival is untested', () => {
+it.each([
+  [1, 'untested'],
+  [10, 'warnings'],
+])('a stock that %i clients use up is listed in %s', (clients, list) => {
   const { generator, probes } = create([open]);
-  perform(limit(30, generator), (_, turn) => turn >= 5 && SOLD_OUT);
-  expect(probes.gaps(0).untested.join()).toMatch(/open kept being refused.*renewedBy/);
+  perform(limit(30, generator), (_, turn) => turn >= 5 && SOLD_OUT, clients);
+  expect(probes.gaps(0)[list].join()).toMatch(/open kept being refused.*renewedBy/);
 });
 
 it('without faults, only the first run of a sweep warns of a query that may lag', () => {
