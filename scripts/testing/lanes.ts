@@ -58,11 +58,8 @@ export async function runLanes({ tier, files, reports, env }: TierRun): Promise<
 
   try {
     const passed = await Promise.all([
-      runLane(['clusters']),
-      runLane(
-        ['computed', 'commands', 'browser'],
-        Math.max(1, Math.floor(availableParallelism() / 2)),
-      ),
+      runLane(['clusters', 'browser']),
+      runLane(['computed', 'commands'], Math.max(1, Math.floor(availableParallelism() / 2))),
     ]);
     const results = readResults(directory, tier);
     console.log(describeSlowest(results));
