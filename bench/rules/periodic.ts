@@ -30,7 +30,7 @@ import { wholeNumber, wordsOf } from '../support/words.ts';
 
 const ORDERS_PER_SECOND = 100;
 const RATIO_MAX = 12;
-const ROUNDS = 3;
+const ROUNDS = 7;
 const BUDGET = { timeMsMax: Infinity, memoryBytesMax: Infinity, now: () => 0 };
 
 type Order = { readonly id: string; readonly amount: number };
@@ -117,12 +117,13 @@ try {
     const [small, large] = [join(folder, `${name} small`), join(folder, `${name} large`)];
     record(small, rule, apply, seconds);
     record(large, rule, apply, 10 * seconds);
-    let [smallMs, largeMs] = [Infinity, Infinity];
-    // The fastest round counts, so the first one is also the warm-up.
+    // A machine's speed varies, so only neighbouring times are compared. The median pair counts.
+    const pairs: [number, number][] = [];
     for (let round = 0; round < ROUNDS; round++) {
-      smallMs = Math.min(smallMs, await checkMs(small, rule, 10));
-      largeMs = Math.min(largeMs, await checkMs(large, rule, 1));
+      pairs.push([await checkMs(small, rule, 10), await checkMs(large, rule, 1)]);
     }
+    pairs.sort((a, b) => a[1] / a[0] - b[1] / b[0]);
+    const [smallMs, largeMs] = pairs[ROUNDS >> 1] as [number, number];
     const disk = growth(statSync(small).size / 1_000, statSync(large).size / 1_000, 'kB');
     console.log(name.padEnd(18) + growth(smallMs, largeMs, 'ms') + disk);
   }
