@@ -11,7 +11,7 @@ import { startOrdeal } from './support/ordeal.ts';
 
 /** Pages that are read in sequence share a directory: `latest` is a run of the page before. */
 const SEQUENCES = [
-  { pages: ['docs/getting-started.md', 'docs/report.md'], count: 7 },
+  { pages: ['docs/getting-started.md', 'docs/report.md'], count: 8 },
   { pages: ['docs/ci.md'], count: 1 },
   { pages: ['docs/lab.md'], count: 12, isNightly: true },
 ];
