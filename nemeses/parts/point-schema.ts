@@ -29,6 +29,7 @@ export const pointSchema: JsonObject = objectOf(
     path: { type: 'array', items: call },
     action: nameSchema,
     values: { type: 'object' },
+    iteration: { type: 'integer', minimum: 3 },
     node: nameSchema,
     operation: nameSchema,
     file: nameSchema,

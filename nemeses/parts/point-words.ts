@@ -13,7 +13,8 @@ import { CLIENT } from '../../src/runtime/abilities/points.ts';
 export function stepText(point: Point): string {
   if (point.kind === 'files') return fileText(point);
   const previous = point.path.findLast(({ from }) => from === point.call.from);
-  const step = `\`${point.call.name}\`${point.isEmpty ? ' (empty)' : ''}`;
+  const iteration = point.iteration === undefined ? '' : ` (iteration ${point.iteration})`;
+  const step = `\`${point.call.name}\`${point.isEmpty ? ' (empty)' : iteration}`;
   return previous === undefined ? step : `${step} after \`${previous.name}\``;
 }
 
@@ -56,6 +57,17 @@ export function faultText({ point, effect }: PointFault): string {
     'lost-reply': `the reply to ${step} is lost`,
     error: `${step} returns an error`,
     hold: `${step} is held while another action runs`,
+    'clean-close': `the connection is closed before the reply to ${step}`,
+    'late-reply': `the reply to ${step} is late`,
+    'early-retry': `${step} is held while the client retries its request`,
+    'error-500': `${step} takes effect but returns 500`,
+    'error-504': `${step} takes effect but returns 504`,
+    'partial-reply': `a pipeline gets its replies only up to ${step}`,
+    'idle-drop': `idle connections are dropped during ${step}`,
+    'repeated-loss': `${step} is lost many times`,
+    'repeated-error': `${step} returns an error many times`,
+    outage: `a long outage begins at ${step}`,
+    'read-only': `the open connections turn read-only at ${step}`,
     kill: `${node} is killed ${point.kind === 'files' ? 'before' : 'on completing'} ${step}`,
     'power-lost': `${node} loses power and all unsynced data before ${step}`,
     'power-torn': `${node} loses power and tears unsynced data before ${step}`,

@@ -179,6 +179,11 @@ export interface RunObserver {
   faultHealed?(record: FaultRecord): void;
   /** The provisional results of an exploring run, whenever it has a new suspect. */
   explored?(explored: Explored): void;
+  /**
+   * Polled by the run. Once it is true, the run injects no further fault at a point, and does not wait
+   * for missing effects. Their checks are then undecided, with the cause `cut-short`.
+   */
+  isHurried?(): boolean;
   nodeExit?(exit: NodeExit): void;
   /** A node's role or leader is another than before; null where it does not answer. */
   nodeStatus?(node: NodeId, status: NodeStatus | null): void;
@@ -188,8 +193,19 @@ export interface RunObserver {
   warning?(text: string): void;
 }
 
-/** Why a run shows nothing, though no checker objects (docs/architecture.md). */
+export type DoubtCause =
+  | 'all-refused'
+  | 'overloaded'
+  | 'observation-failed'
+  | 'untraced'
+  | 'cut-short';
+
+/** A reason for `unknown` (docs/architecture.md). */
 export interface Doubt {
+  /** What led to it, where the code alone does not say. */
+  readonly causes?: readonly DoubtCause[];
+  /** The check that it concerns. */
+  readonly check?: string;
   readonly code:
     | 'required-operation-missing'
     | 'operations-failed'

@@ -9,12 +9,17 @@ import type {
   TracedCall,
 } from '../faults/vocabulary/point.ts';
 import type { CallSite } from '../run/origin.ts';
+import type { SweepLevel } from '../run/points/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
+
+export type { SweepLevel };
 
 /** The settings of `ordeal sweep` that `ordeal run` does not have, or has with another meaning. */
 export interface SweepSettings {
   /** Default: those that apply. */
   readonly points?: readonly PointKind[] | undefined;
+  /** Exactly these levels and `core`, all of which must be complete. Default: those that fit the time limit. */
+  readonly levels?: readonly SweepLevel[] | undefined;
   /** Limits the whole sweep. Runs in progress are completed and checked. Default: 10 minutes. */
   readonly timeLimitMs?: number | undefined;
   /** Stops after the first confirmed violation. */
@@ -34,7 +39,8 @@ export interface SweepSettings {
  * - `violated`: it caused a violation.
  * - `inconclusive`: it was injected, but its run was `unknown`.
  * - `not-reached`: the point did not occur again, even on a fresh cluster.
- * - `skipped`: `only` or `shard` excludes it, or the fault that leads to its point has failed.
+ * - `skipped`: `only` or `shard` excludes it, the fault that leads to its point has failed, or its
+ *   level is optional and was not completed.
  * - `pending`: it is still to be tried.
  */
 export type TrialStatus =
@@ -51,6 +57,8 @@ export interface SweptPoint {
   /** The fault after which it occurs, if it needs one. */
   readonly cause?: PointFault;
   readonly trials: Readonly<Partial<Record<PointEffect, TrialStatus>>>;
+  /** The level of each fault. Absent in sweeps before version 0.4. */
+  readonly levels?: Readonly<Partial<Record<PointEffect, SweepLevel>>>;
 }
 
 /** One distinct violation. */
@@ -86,12 +94,31 @@ export interface SweepRun {
   readonly faults: number;
 }
 
+export interface LevelResult {
+  readonly level: SweepLevel;
+  /** `incomplete`: only some of its faults were decided, and none of them failed. */
+  readonly result: 'valid' | 'invalid' | 'incomplete' | 'not-run';
+  /** Whether the sweep's `valid` needs this level. */
+  readonly isRequired: boolean;
+  /** Null if the sweep has not searched for its points. */
+  readonly faults: number | null;
+  readonly tried: number;
+  /** The estimated time for its remaining faults. */
+  readonly estimatedMs: number;
+}
+
 export interface SweepResults {
   readonly verdict: Verdict;
   readonly system: string;
   readonly runtime: RuntimeName;
   readonly seed: number;
-  readonly selection: Pick<SweepSettings, 'points' | 'only' | 'shard'>;
+  readonly selection: Pick<SweepSettings, 'points' | 'only' | 'shard' | 'levels'>;
+  /** The levels that have or may have faults. Absent in sweeps before version 0.4. */
+  readonly levels?: readonly LevelResult[];
+  /** Links such as `app → db` whose calls could only be named by their position. */
+  readonly opaqueLinks?: readonly string[];
+  /** Sentences about faults after which a check failed, and which are neither confirmed nor cleared. */
+  readonly suspects?: readonly string[];
   readonly ending: 'complete' | 'time-limit' | 'bail' | 'interrupted' | 'abandoned';
   /** Why the sweep is not `valid`, apart from violations. */
   readonly reasons: readonly string[];
@@ -134,6 +161,10 @@ export interface SweepProgress {
 export interface SweepObserver {
   /** Called many times a second. */
   progress?(progress: SweepProgress): void;
+  /** Called after the search for points, and before each further set of levels. */
+  levels?(levels: readonly LevelResult[]): void;
+  /** Called as soon as a check stays broken after a fault, before its confirmation. */
+  suspect?(text: string): void;
   violation?(violation: SweepViolation, directory: string): void;
   warning?(text: string): void;
 }

@@ -31,6 +31,8 @@ export interface CallPoint {
   readonly call: CallName;
   /** The calls before it, oldest first, without repeats. */
   readonly path: readonly CallName[];
+  /** Which of the request's like calls it is. Set from the third on. */
+  readonly iteration?: number;
   /** Set for the reply to a poll that found no work. */
   readonly isEmpty?: true;
 }
@@ -65,6 +67,17 @@ export type PointEffect =
   | 'lost-reply'
   | 'error'
   | 'hold'
+  | 'clean-close'
+  | 'late-reply'
+  | 'early-retry'
+  | 'error-500'
+  | 'error-504'
+  | 'partial-reply'
+  | 'idle-drop'
+  | 'repeated-loss'
+  | 'repeated-error'
+  | 'outage'
+  | 'read-only'
   | 'kill'
   | 'power-lost'
   | 'power-torn'
@@ -72,7 +85,24 @@ export type PointEffect =
 
 /** Cheapest first. */
 export const effectsByKind: Readonly<Record<PointKind, readonly PointEffect[]>> = {
-  calls: ['lost-request', 'lost-reply', 'error', 'hold', 'kill'],
+  calls: [
+    'lost-request',
+    'lost-reply',
+    'error',
+    'clean-close',
+    'error-500',
+    'error-504',
+    'partial-reply',
+    'hold',
+    'early-retry',
+    'idle-drop',
+    'repeated-loss',
+    'repeated-error',
+    'late-reply',
+    'read-only',
+    'outage',
+    'kill',
+  ],
   files: ['kill', 'power-lost', 'power-torn', 'sync-error'],
 };
 

@@ -5,6 +5,10 @@ import type { Point, PointEffect, PointFault, PointKind } from '../../faults/voc
 /** Restarts can repair the damage of other faults, so each group has its own runs. */
 export type FaultGroup = 'calls' | 'restarts' | 'first-start' | 'files' | 'first-files';
 
+/** In the order in which a sweep adds them. */
+export const sweepLevels = ['core', 'equivalent', 'second-faults', 'startup', 'files'] as const;
+export type SweepLevel = (typeof sweepLevels)[number];
+
 /** A point that a run has seen. */
 export interface SeenPoint {
   readonly point: Point;
@@ -43,6 +47,7 @@ export interface Learned {
 export interface PointSelection {
   /** Absent if the user did not choose. */
   readonly points?: readonly PointKind[] | undefined;
+  readonly levels?: readonly SweepLevel[] | undefined;
   readonly only?: readonly string[] | undefined;
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
 }

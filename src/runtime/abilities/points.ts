@@ -29,6 +29,10 @@ export interface CallRequest {
   readonly hasReply: boolean;
   /** Whether `HeldCall.fail` is possible. */
   readonly canFail: boolean;
+  /** Whether a server that has become a replica would refuse it, and the decoder can imitate that. */
+  readonly canTurnReadOnly?: boolean | undefined;
+  /** Whether it has no lasting effect before a later `commit`. Absent if the decoder cannot know. */
+  readonly isInTransaction?: boolean | undefined;
 }
 
 /** `empty`: no rows, nil or no message, as for a poll that found no work. */

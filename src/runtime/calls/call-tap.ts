@@ -194,6 +194,8 @@ export class CallTap {
     };
     const held: HeldCall = {
       ...{ from, to, connection, protocol, name, shape, role, hasReply, canFail },
+      canTurnReadOnly: call.decoded.canTurnReadOnly,
+      isInTransaction: call.decoded.isInTransaction,
       requestIds: idsIn(call.bytes.toString('latin1', 0, PREFIX_BYTES)),
       send: (holdsReply, onReply) => act(() => this.#send(call, holdsReply, onReply)),
       release: () => {

@@ -14,7 +14,7 @@ export interface Rejection {
 
 export interface DecodedCall extends CallRequest {
   /** Needs `canFail`. Call it instead of delivering the request; it updates the decoder's state. */
-  reject(): Rejection;
+  reject(error?: 'transient' | 'read-only'): Rejection;
 }
 
 /**

@@ -1,6 +1,5 @@
 // Drives a system to its calls: first to find them all, and then to each one that lacks a fault.
 
-import { hook } from '../../../base/hook.ts';
 import { type CallPoint, serviceOf } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { Driving, Explorer } from '../explorer.ts';
@@ -10,7 +9,6 @@ import type { Request, Stepper } from '../stepper.ts';
 import type { Target } from '../targets.ts';
 import type { Learned } from '../types.ts';
 import { CallGate } from './call-gate.ts';
-import { Race } from './race.ts';
 
 /** Long enough to see a job that runs every five seconds. */
 const IDLE_MS = 6_000;
@@ -37,7 +35,6 @@ export class CallExplorer implements Explorer {
   readonly gate: Explorer['gate'];
   readonly #session: PointSession;
   readonly #calls: CallGate;
-  readonly #race = new Race();
   readonly #attempts = new Map<string, Attempts>();
   /** The actions that reached no wanted point. */
   #misses = 0;
@@ -49,8 +46,7 @@ export class CallExplorer implements Explorer {
   }
 
   op(op: Op): void {
-    this.#calls.tracker.op(op);
-    if (this.#session.trial.length === 0) this.#race.op(op);
+    this.#calls.op(op);
   }
 
   learned(): Partial<Learned> {
@@ -103,7 +99,7 @@ export class CallExplorer implements Explorer {
   async explore(driving: Driving): Promise<void> {
     const session = this.#session;
     const { stepper } = driving;
-    hook(this.#calls, 'race', (origin) => this.#race.run(stepper, origin));
+    this.#calls.drive(stepper);
     await this.#awaitTrial(driving, null);
     // A fault in the first start may have left damage that only some values reveal.
     const hasStartFault = session.injections.some(({ point }) => point.phase === 'start');
@@ -209,7 +205,7 @@ export class CallExplorer implements Explorer {
     for (let faults = 0; faults < session.trial.length; ) {
       faults = session.trial.length;
       await session.idle();
-      await this.#race.idle();
+      await this.#calls.idle();
       if (target?.cause === undefined || faults > 1) await this.#inspect({ stepper, symptoms });
       const { point } = session.trial[0] as Target;
       served = await stepper.awaitService((target?.cause ? target.point : point) as Request);

@@ -5,13 +5,17 @@ import { sleep } from '../../../base/clock.ts';
 import { hook } from '../../../base/hook.ts';
 import type { Json } from '../../../base/json.ts';
 import type { CallPoint, PointEffect, PointFault } from '../../../faults/vocabulary/point.ts';
+import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
+import type { Stepper } from '../stepper.ts';
 import { CallNames, callKey } from './call-names.ts';
-import { CallPoints, type LocatedCall, ON_REPLY } from './call-points.ts';
+import { CallPoints, type LocatedCall } from './call-points.ts';
 import { CallTracker, type TrackedCall } from './call-tracker.ts';
+import { effectsOf, ON_REPLY } from './possible-effects.ts';
+import { Race } from './race.ts';
 import { StartChain } from './start-chain.ts';
 import type { Origin, Strand } from './strand.ts';
 
@@ -31,6 +35,7 @@ export class CallGate {
   /** The calls of services that are being killed. */
   readonly #doomed = new Map<NodeId, HeldCall[]>();
   readonly #chain = new StartChain();
+  readonly #race = new Race();
 
   constructor(session: PointSession) {
     this.#session = session;
@@ -54,18 +59,28 @@ export class CallGate {
     return [...this.#points.interleaving.services];
   }
 
+  op(op: Op): void {
+    this.tracker.op(op);
+    if (this.#session.trial.length === 0) this.#race.op(op);
+  }
+
+  /** Enables the faults that send further requests. */
+  drive(stepper: Stepper): void {
+    hook(this as CallGate, 'race', (origin) => this.#race.run(stepper, origin));
+  }
+
+  /** Resolves when those requests have ended. */
+  idle(): Promise<void> {
+    return this.#race.idle();
+  }
+
   take(call: HeldCall): void {
     const doomed = this.#doomed.get(call.from);
     if (doomed !== undefined) return void doomed.push(call);
     const tracked = this.tracker.track(call, this.names.nameOf(call));
     if (tracked === null || this.#isIgnored(tracked))
       return void call.send(false, (reply) => tracked?.finish(reply));
-    if (call.protocol === 'opaque') {
-      this.#session.notes.add(
-        `traffic to ${call.to} is encrypted or of an unknown protocol, so its calls are named by position`,
-      );
-    }
-    const located = this.#points.locate(call, tracked);
+    const located = this.#points.locate(call, tracked, effectsOf(call, tracked.strand.phase));
     // Only the reply shows whether a poll has found work.
     const effects = located.effects.filter((each) => !(tracked.isPoll && ON_REPLY.includes(each)));
     const [effect] = this.#wanted({ ...located, effects }, tracked);
@@ -99,7 +114,7 @@ export class CallGate {
     const effects = located.effects.filter((each) => ON_REPLY.includes(each));
     const [effect] = this.#isIgnored(tracked)
       ? []
-      : this.#wanted({ point, effects, isMinor: located.isMinor || isEmpty }, tracked);
+      : this.#wanted({ ...located, point, effects, isMinor: located.isMinor || isEmpty }, tracked);
     if (effect === undefined) call.release();
     else this.#inject(call, tracked, point, effect);
   }

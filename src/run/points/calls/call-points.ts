@@ -2,7 +2,7 @@
 
 import type { CallPoint, Point, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
-import { CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
+import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { keyOf, pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import { callKey } from './call-names.ts';
@@ -15,9 +15,6 @@ const PATHS_MAX = { action: 64, background: 16 };
 
 /** Such a statement is the same step wherever it occurs. */
 const SCHEMA_CHANGE = /^(CREATE|ALTER|DROP) /;
-
-/** The faults that come after the callee's effect. */
-export const ON_REPLY: readonly PointEffect[] = ['lost-reply', 'kill'];
 
 export interface LocatedCall {
   readonly point: CallPoint;
@@ -43,12 +40,15 @@ export class CallPoints {
     return this.#usual.has(contextOf({ phase, ...origin, call }));
   }
 
-  locate(held: HeldCall, { name: call, path, strand }: TrackedCall): LocatedCall {
+  locate(
+    held: HeldCall,
+    { name: call, path, strand }: TrackedCall,
+    effects: readonly PointEffect[],
+  ): LocatedCall {
     const { phase, origin, fault } = strand;
     const base = { kind: 'calls', phase, ...origin, call } as const;
     const context = contextOf(base);
     const isMinor = held.role !== 'commit' && held.role !== 'write';
-    const effects = effectsOf(held, phase);
     const cheap = effects.filter((effect) => effect !== 'hold' && effect !== 'kill');
     const isStart = phase === 'start' || phase === 'restart';
     if (isSession(held)) {
@@ -135,16 +135,4 @@ export class CallPoints {
 
 function contextOf({ phase, action, call }: Pick<CallPoint, 'phase' | 'action' | 'call'>): string {
   return `${phase} ${phase === 'action' ? action : ''} ${callKey(call)}`;
-}
-
-function effectsOf(call: HeldCall, phase: CallPoint['phase']): readonly PointEffect[] {
-  const applies: readonly (readonly [PointEffect, boolean])[] = [
-    ['lost-request', true],
-    // Without a reply, the connection breaks just after the delivery.
-    ['lost-reply', true],
-    ['error', call.canFail],
-    ['hold', phase === 'action' || phase === 'background'],
-    ['kill', call.from !== CLIENT],
-  ];
-  return applies.flatMap(([effect, isPossible]) => (isPossible ? effect : []));
 }

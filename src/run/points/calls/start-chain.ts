@@ -4,7 +4,8 @@
 import type { CallName, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
 import { callKey } from './call-names.ts';
-import { type LocatedCall, ON_REPLY } from './call-points.ts';
+import type { LocatedCall } from './call-points.ts';
+import { ON_REPLY } from './possible-effects.ts';
 
 export class StartChain {
   readonly #seen = new Set<string>();
