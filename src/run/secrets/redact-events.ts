@@ -52,6 +52,7 @@ export function withSecrets(dependencies: RunDependencies, secrets: Secrets): Ru
   const { observer, onMessage } = dependencies;
   const clean = <T>(record: T): T => redactRecord(secrets, record);
   const redacting: Required<Omit<RunObserver, 'measured'>> & RunObserver = {
+    isHurried: () => observer.isHurried?.() === true,
     phase: (phase, detail) => observer.phase?.(phase, clean(detail)),
     op: (op) =>
       observer.op?.(secrets.isEmpty ? op : redactResults(secrets, redactMessages(secrets, op))),
