@@ -181,7 +181,7 @@ export type Fault = {
           | 'clients'
           | 'services';
         readonly errors: readonly {
-          readonly status: 429 | 500 | 503;
+          readonly status: 429 | 500 | 503 | 504;
           readonly when: 'before' | 'after';
         }[];
         readonly percent: number;

@@ -11,7 +11,7 @@ export const errorsSchema: JsonObject = {
   items: {
     type: 'object',
     required: ['status', 'when'],
-    properties: { status: { enum: [429, 500, 503] }, when: { enum: ['before', 'after'] } },
+    properties: { status: { enum: [429, 500, 503, 504] }, when: { enum: ['before', 'after'] } },
     additionalProperties: false,
   },
 };

@@ -15,7 +15,7 @@ export type ExchangeEffect =
   | { readonly type: 'half-open'; readonly gone: 'caller' | 'callee' };
 
 export interface HttpError {
-  readonly status: 429 | 500 | 503;
+  readonly status: 429 | 500 | 503 | 504;
   /** `before`: the callee never gets the request. `after`: the error replaces its response. */
   readonly when: 'before' | 'after';
 }
