@@ -41,6 +41,9 @@ export interface OverTime {
   readonly lines: Readonly<Record<string, readonly (number | null)[]>>;
 }
 
+/** The causes of `unknown` that a sweep treats specially. */
+export type UndecidedCause = 'observation-failed' | 'untraced' | 'cut-short';
+
 /** The result of checking a history. */
 export type CheckResult =
   | { readonly verdict: 'valid'; readonly statistics?: Json }
@@ -54,6 +57,9 @@ export type CheckResult =
       readonly verdict: 'unknown';
       /** Why the check was inconclusive, and what it did establish. */
       readonly reason: string;
+      readonly cause?: UndecidedCause;
+      /** The error of the last observation, if the cause is `observation-failed`. */
+      readonly response?: string;
       readonly statistics?: Json;
     };
 

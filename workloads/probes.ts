@@ -83,6 +83,8 @@ export interface Stall {
   readonly ops: readonly number[];
   /** The check whose violation would explain the stall, because no new request was affected. */
   readonly explainedBy?: string;
+  /** The check whose observation failed, so that no progress could be seen. */
+  readonly unobserved?: string;
 }
 
 /** One thing that is wrong in an observation. */

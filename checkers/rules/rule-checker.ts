@@ -19,7 +19,6 @@ import { checkChange } from './sum-change.ts';
 import { traceOf } from './trace.ts';
 import { checkUnclaimed } from './unclaimed-rows.ts';
 
-/** Begins the reason for `unknown`, by which a sweep recognises this case. */
 export const OBSERVATION_FAILED = 'the final observation failed: ';
 
 export function ruleChecker(rule: Rule): Checker {
@@ -66,7 +65,9 @@ function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFault[]): 
   const last = observations.at(-1);
   if (final?.type !== 'ok' || last === undefined) {
     if (final === null) return { verdict: 'unknown', reason: 'the final observation was not made' };
-    return { verdict: 'unknown', reason: OBSERVATION_FAILED + (final.error?.text ?? final.type) };
+    const response = final.error?.text ?? final.type;
+    const reason = OBSERVATION_FAILED + response;
+    return { verdict: 'unknown', reason, cause: 'observation-failed', response };
   }
   const result = withEvidence(checkObservation(rule, log, last, faults), rule, log, last);
   if (result.verdict !== 'valid') return result;

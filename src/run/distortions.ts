@@ -1,11 +1,17 @@
 // If Ordeal treated a system in a way that production would not, a correct system can fail any
 // check. The violations of such a run are inconclusive.
 
+import type { UndecidedCause } from '../../checkers/checker.ts';
 import { unconfirmed } from './interruption.ts';
 import type { RunResults } from './types.ts';
 
 type Checkers = RunResults['checkers'];
 type Findings = Pick<RunResults, 'doubts' | 'warnings'>;
+
+interface Distortion {
+  readonly text: string;
+  readonly cause?: UndecidedCause;
+}
 
 export const UNTRACED = 'a power loss discarded data while sync calls were not traced';
 
@@ -14,13 +20,18 @@ export function unlessDistorted(checkers: Checkers, run: Findings): Checkers {
   const why = distortionOf(run);
   if (why === null) return checkers;
   return Object.fromEntries(
-    Object.entries(checkers).map(([name, result]) => [name, unconfirmed(result, why)]),
+    Object.entries(checkers).map(([name, result]) => [
+      name,
+      unconfirmed(result, why.text, why.cause),
+    ]),
   );
 }
 
-function distortionOf({ doubts, warnings = [] }: Findings): string | null {
+function distortionOf({ doubts, warnings = [] }: Findings): Distortion | null {
   if (doubts.some(({ code }) => code === 'not-simulated')) {
-    return 'the simulator refused a feature of the program';
+    return { text: 'the simulator refused a feature of the program' };
   }
-  return warnings.some(({ code }) => code === 'syncs-untraced') ? UNTRACED : null;
+  return warnings.some(({ code }) => code === 'syncs-untraced')
+    ? { text: UNTRACED, cause: 'untraced' }
+    : null;
 }

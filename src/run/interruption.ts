@@ -1,6 +1,6 @@
 // What an interrupted run can show, and the error with which it ends.
 
-import type { CheckResult } from '../../checkers/checker.ts';
+import type { CheckResult, UndecidedCause } from '../../checkers/checker.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { count } from '../base/text.ts';
 import { violationsOf } from './signature.ts';
@@ -59,9 +59,13 @@ export function endedEarly(results: Pick<RunResults, 'doubts' | 'faults' | 'phas
 }
 
 /** Turns a violation that the rest of the run might have resolved into `unknown`. */
-export function unconfirmed(result: CheckResult, why = 'the run ended early'): CheckResult {
+export function unconfirmed(
+  result: CheckResult,
+  why = 'the run ended early',
+  cause?: UndecidedCause,
+): CheckResult {
   if (result.verdict !== 'invalid') return result;
   const { anomalies, ...rest } = result;
   const reason = `${why}, so this is not confirmed: ${anomalies[0]?.summary}`;
-  return { ...rest, verdict: 'unknown', reason };
+  return { ...rest, verdict: 'unknown', reason, ...(cause && { cause }) };
 }

@@ -27,11 +27,12 @@ export function judgeRun(
   doubts: readonly Doubt[],
 ): Judged {
   const all = Object.entries(results);
-  const undecided = all.flatMap(([name, result]): Doubt[] =>
-    result.verdict === 'unknown'
-      ? [{ code: 'checker-undecided', text: `checker ${name}: ${result.reason}` }]
-      : [],
-  );
+  const undecided = all.flatMap(([check, result]): Doubt[] => {
+    if (result.verdict !== 'unknown') return [];
+    const { reason, cause } = result;
+    const text = `checker ${check}: ${reason}`;
+    return [{ code: 'checker-undecided', text, check, ...(cause && { causes: [cause] }) }];
+  });
   const every = [...doubts, ...undecided];
   if (all.some(([, result]) => result.verdict === 'invalid')) {
     return { verdict: 'invalid', doubts: every };

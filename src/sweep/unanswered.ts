@@ -1,6 +1,5 @@
 // Explains an inconclusive run, in particular one whose checks could no longer be observed.
 
-import { OBSERVATION_FAILED } from '../../checkers/rules/rule-checker.ts';
 import type { Doubt, RunResults } from '../run/types.ts';
 import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
 
@@ -15,13 +14,12 @@ export interface Unanswered {
 /** The checks whose final observation failed. Empty if the run has a more basic problem. */
 export function unansweredIn(results: RunResults): readonly Unanswered[] {
   const found = Object.entries(results.checkers).flatMap(([check, result]) =>
-    result.verdict === 'unknown' && result.reason.startsWith(OBSERVATION_FAILED)
-      ? { check, response: result.reason.slice(OBSERVATION_FAILED.length) }
+    result.verdict === 'unknown' && result.cause === 'observation-failed'
+      ? { check, response: result.response ?? result.reason }
       : [],
   );
-  const follows = ({ code, text }: Doubt): boolean =>
-    code === 'checker-undecided' ||
-    found.some(({ check }) => text.includes(`the observation of ${check} failed`));
+  const follows = ({ code, check }: Doubt): boolean =>
+    code === 'checker-undecided' || found.some((each) => each.check === check);
   return results.doubts.every(follows) && !wasOverloaded(results) ? found : [];
 }
 

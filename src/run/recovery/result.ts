@@ -7,6 +7,7 @@ import { objectIn } from '../../base/json.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import type { Crash, Doubt, FaultRecord } from '../types.ts';
 import { wasStoppedWithOthers } from './crashes.ts';
+import { excuseOf } from './excuse.ts';
 import type { FailedRecovery } from './watch.ts';
 
 export const OVERLOADED = 'the host was overloaded';
@@ -66,15 +67,23 @@ function failureFinding(
   { faults, obstacle, waitedMs, starvation, stall }: FailedRecovery,
   { isGuaranteed, exemption }: RecoveryFacts,
 ): Anomaly | Doubt {
-  const { kind, text, isCertain, ops, exit, node, explainedBy } = obstacle;
+  const { kind, text, isCertain, ops, exit, node, explainedBy, unobserved } = obstacle;
   const waited = `${Math.round(waitedMs / 100) / 10} s`;
   const summary =
     faults.length === 0
       ? `${node ?? 'the system'} did not serve for ${waited}, although no fault had been injected: ${text}`
       : `${node ?? 'the system'} did not recover from ${faultNames(faults)} within ${waited}: ${text}`;
-  const excuse = starvation === null ? (stall ?? exemption) : `${OVERLOADED}: ${starvation}`;
+  const excuse = excuseOf(starvation, stall ?? exemption);
   if (!isGuaranteed || !isCertain || faults.length === 0 || excuse !== null) {
-    return { code: 'no-recovery', text: excuse === null ? summary : `${summary} (${excuse})` };
+    const causes = [...(excuse?.causes ?? [])];
+    if (obstacle.isRefusal) causes.push('all-refused');
+    if (unobserved !== undefined) causes.push('observation-failed');
+    return {
+      code: 'no-recovery',
+      text: excuse === null ? summary : `${summary} (${excuse.text})`,
+      ...(causes.length > 0 && { causes }),
+      ...(unobserved !== undefined && { check: unobserved }),
+    };
   }
   const details = {
     faults: faults.map(({ id }) => id),

@@ -80,6 +80,10 @@ export interface Obstacle {
   readonly node?: NodeId;
   /** See `Stall.explainedBy`. */
   readonly explainedBy?: string;
+  /** See `Stall.unobserved`. */
+  readonly unobserved?: string;
+  /** Whether the system refused every request, without an error. */
+  readonly isRefusal?: boolean;
 }
 
 interface Subject {
@@ -232,10 +236,11 @@ export class Service {
         errors.length >= Math.min(ERRORS_MIN, late.length) && (need?.isOutage(completion) ?? true);
       const { remedyFor } = this.#needs;
       const remedy = kind === 'refused' && remedyFor ? `; ${remedyFor(name)}` : '';
-      return obstacle(isCertain, `${what}: ${errorOf(completion)}${remedy}`, [
-        invocation,
-        completion,
-      ]);
+      const text = `${what}: ${errorOf(completion)}${remedy}`;
+      return {
+        ...obstacle(isCertain, text, [invocation, completion]),
+        isRefusal: kind !== 'error',
+      };
     }
     const open = this.#oldestOpen(subject);
     if (open !== null && open.time < since)

@@ -15,7 +15,7 @@ import { awaitAgreement } from '../nodes/catch-up.ts';
 import { NodeBaseline } from '../nodes/node-baseline.ts';
 import { isReferral } from '../nodes/refusals.ts';
 import { fromMostBehind, type Replica, ReplicaReads } from '../nodes/replica-reads.ts';
-import { OVERLOADED } from '../recovery/result.ts';
+import { type Excuse, excuseOf } from '../recovery/excuse.ts';
 import { errorOf } from '../recovery/service.ts';
 import { stallExcuse } from '../tunnel-stalls.ts';
 import type { NodeFinalReads } from '../types.ts';
@@ -136,7 +136,7 @@ async function readReplicas(
   }
   if (signals.work.aborted) return;
   const stall = stallExcuse(cluster.remote?.stalls() ?? [], { from, to: cluster.clock.now() });
-  const excuse = starvation === null ? (stall ?? run.exemption) : `${OVERLOADED}: ${starvation}`;
+  const excuse = excuseOf(starvation, stall ?? run.exemption);
   const behind = reportBehind(run, copies, excuse);
   const results: NodeRead[] = [];
   run.finalReads = {};
@@ -157,14 +157,15 @@ async function readReplicas(
 function reportBehind(
   run: PreparedRun,
   { disputed }: ReplicaReads,
-  excuse: string | null,
+  excuse: Excuse | null,
 ): readonly NodeId[] {
   const nodes = disputed.map((read) => fromMostBehind(read)[0] as NodeId);
   for (const node of new Set(nodes)) {
     const reads = count(nodes.filter((each) => each === node).length, 'final read');
-    const text = `${node} did not catch up within ${run.recoverWithinMs / 1000} s: ${reads} still differed from another node's${excuse === null ? '' : ` (${excuse})`}`;
+    const text = `${node} did not catch up within ${run.recoverWithinMs / 1000} s: ${reads} still differed from another node's${excuse === null ? '' : ` (${excuse.text})`}`;
     // The results of a custom workload may differ by design.
-    if (isBuiltIn(run.dependencies.workload)) run.doubts.push({ code: 'node-behind', text });
+    if (isBuiltIn(run.dependencies.workload))
+      run.doubts.push({ code: 'node-behind', text, ...(excuse && { causes: excuse.causes }) });
     else run.warnings.push({ code: 'node-behind', text });
   }
   return nodes;

@@ -31,7 +31,9 @@ describe('the verdict', () => {
   it('is unknown when a checker found no answer, and names it', () => {
     const { verdict, doubts } = judgeRun({ a: valid, b: unknown }, []);
     expect(verdict).toBe('unknown');
-    expect(doubts).toEqual([{ code: 'checker-undecided', text: 'checker b: out of time' }]);
+    expect(doubts).toEqual([
+      { code: 'checker-undecided', text: 'checker b: out of time', check: 'b' },
+    ]);
   });
 
   it('is unknown when anything is in doubt', () => {

@@ -233,7 +233,9 @@ describe('a check whose observation fails', () => {
     { ...op, index: 1, type: 'fail', error: { text: 'status 500: no author' } },
   ]);
   const judged = (checkers, doubts = []) => ({ checkers, ...judgeRun(checkers, doubts) });
-  const broken = judged({ list }, unknown('the observation of list failed: status 500').doubts);
+  const broken = judged({ list }, [
+    { code: 'no-recovery', text: 'stalled', check: 'list', causes: ['observation-failed'] },
+  ]);
   const outcome = (ids) => ids.some((id) => id.startsWith('c')) && broken;
 
   it('is unknown, with the fault, the last response and a remedy', async () => {
