@@ -86,6 +86,10 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
     tolerance: DiskTolerance,
     stubs?: readonly NodeId[],
   ): Fields;
+  /** If faults take turns, this generates every second fault of the nemesis, instead of `draw`. */
+  drawAlternate?(random: Random): Fields;
+  /** The last faults of an application's generated plan. A later restart could hide their damage. */
+  readonly closing?: readonly { readonly durationMs: number; readonly fields: Fields }[];
   /** A fault that deposes the leader while clients can still reach it; see plan/opening.ts. */
   readonly failover?: Fields;
   /** A fault that stops the leader. A rehearsal uses it if no nemesis has a `failover`. */

@@ -4,6 +4,7 @@ import type { JsonObject } from '../../base/json.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { FileOperationName } from '../../runtime/abilities/points.ts';
 import type { ExtraAbility } from '../../runtime/types.ts';
+import { type CallEffect, callEffects } from './call-faults.ts';
 
 export type PointKind = 'calls' | 'files';
 export const pointKinds: readonly PointKind[] = ['calls', 'files'];
@@ -62,47 +63,11 @@ export interface FilePoint {
 export type Point = CallPoint | FilePoint;
 
 /** `kill` comes after a call's effect, and before a file operation. */
-export type PointEffect =
-  | 'lost-request'
-  | 'lost-reply'
-  | 'error'
-  | 'hold'
-  | 'clean-close'
-  | 'late-reply'
-  | 'early-retry'
-  | 'error-500'
-  | 'error-504'
-  | 'partial-reply'
-  | 'idle-drop'
-  | 'repeated-loss'
-  | 'repeated-error'
-  | 'outage'
-  | 'read-only'
-  | 'kill'
-  | 'power-lost'
-  | 'power-torn'
-  | 'sync-error';
+export type PointEffect = CallEffect | 'power-lost' | 'power-torn' | 'sync-error';
 
 /** Cheapest first. */
 export const effectsByKind: Readonly<Record<PointKind, readonly PointEffect[]>> = {
-  calls: [
-    'lost-request',
-    'lost-reply',
-    'error',
-    'clean-close',
-    'error-500',
-    'error-504',
-    'partial-reply',
-    'hold',
-    'early-retry',
-    'idle-drop',
-    'repeated-loss',
-    'repeated-error',
-    'late-reply',
-    'read-only',
-    'outage',
-    'kill',
-  ],
+  calls: callEffects,
   files: ['kill', 'power-lost', 'power-torn', 'sync-error'],
 };
 

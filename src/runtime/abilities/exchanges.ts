@@ -1,6 +1,6 @@
 // Faults of exchanges on TCP connections. An exchange is data from the caller, which opened the
 // connection, and the first data that the callee sends after it. This needs no knowledge of the
-// protocol, except for HTTP errors.
+// protocol, except for HTTP errors and `DECODED_EFFECTS`.
 
 import type { Link } from '../faults.ts';
 
@@ -12,7 +12,20 @@ export type ExchangeEffect =
   /** Both ends are reset in place of the reply. */
   | { readonly type: 'reset' }
   /** One end is reset. The other stays open and receives nothing, also after healing. */
-  | { readonly type: 'half-open'; readonly gone: 'caller' | 'callee' };
+  | { readonly type: 'half-open'; readonly gone: 'caller' | 'callee' }
+  /** Both ends get the end of the stream in place of the reply. */
+  | { readonly type: 'clean-close' }
+  /** The connection is closed between two replies of a pipeline. */
+  | { readonly type: 'partial-reply' }
+  /** A connection that awaits no reply is reset. */
+  | { readonly type: 'idle-drop' }
+  /** From one write on, the connection refuses writes as a replica does. Healing resets it. */
+  | { readonly type: 'read-only' }
+  /** All open connections are reset, and new ones fail. */
+  | { readonly type: 'outage' };
+
+/** These need `decode-calls`, because a decoder must follow a connection from its first byte. */
+export const DECODED_EFFECTS: readonly ExchangeEffect['type'][] = ['partial-reply', 'read-only'];
 
 export interface HttpError {
   readonly status: 429 | 500 | 503 | 504;
