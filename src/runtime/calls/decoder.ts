@@ -12,9 +12,14 @@ export interface Rejection {
   readonly closes?: boolean;
 }
 
+/** `read-only` needs `canTurnReadOnly`. */
+export type InjectedError = 'transient' | 'read-only';
+
 export interface DecodedCall extends CallRequest {
+  /** Set when the rejection of an earlier request extends to this one. Deliver it instead. */
+  readonly substitute?: Buffer;
   /** Needs `canFail`. Call it instead of delivering the request; it updates the decoder's state. */
-  reject(error?: 'transient' | 'read-only'): Rejection;
+  reject(error?: InjectedError): Rejection;
 }
 
 /**

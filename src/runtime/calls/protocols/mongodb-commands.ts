@@ -44,6 +44,11 @@ export function describeCommand(command: BsonDocument): Label | null {
   };
 }
 
+export function needsPrimary({ name, role }: Label): boolean {
+  const [verb = ''] = name.split(' ');
+  return role === 'write' && (ON_COLLECTION.test(verb) || verb === 'bulkWrite');
+}
+
 export function statusOf(reply: BsonDocument): ReplyStatus {
   if (numberOf(reply.get('ok')) === 0 || reply.has('writeErrors') || reply.has('writeConcernError'))
     return 'error';

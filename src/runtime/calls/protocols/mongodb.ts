@@ -1,6 +1,6 @@
 // Parses MongoDB's wire protocol: OP_MSG, and the OP_QUERY of a handshake.
 
-import type { Rejection } from '../decoder.ts';
+import type { InjectedError, Rejection } from '../decoder.ts';
 import {
   BSON,
   type BsonDocument,
@@ -10,7 +10,7 @@ import {
   readDocument,
   writeDocument,
 } from './bson.ts';
-import { describeCommand, statusOf } from './mongodb-commands.ts';
+import { describeCommand, needsPrimary, statusOf } from './mongodb-commands.ts';
 import {
   type Call,
   createCall,
@@ -34,6 +34,7 @@ const ERROR_CODES = {
   WriteConflict: 112,
   NoSuchTransaction: 251,
   ExceededTimeLimit: 262,
+  NotWritablePrimary: 10107,
   Interrupted: 11601,
 } as const;
 
@@ -49,7 +50,8 @@ interface Message {
 interface Exchange {
   readonly call: Call;
   readonly isInTransaction: boolean;
-  isRejected: boolean;
+  readonly isRetryable: boolean;
+  injected?: InjectedError;
 }
 
 export function startsMongo(data: Buffer): boolean | null {
@@ -70,8 +72,8 @@ export class MongoParser implements Parser {
     if (message.hasMoreToCome)
       return request(length, createCall('mongodb', name, { hasReply: false }));
     const isInTransaction = document.has('autocommit');
-    const reject = (): Rejection => {
-      exchange.isRejected = true;
+    const reject = (kind: InjectedError = 'transient'): Rejection => {
+      exchange.injected = kind;
       const [lsid, txnNumber, autocommit] = ['lsid', 'txnNumber', 'autocommit'].map((field) =>
         document.get(field),
       );
@@ -83,8 +85,12 @@ export class MongoParser implements Parser {
     const canFail =
       opcode === OP_MSG && /read|write|commit/.test(name.role) && !document.has('getMore');
     const named = isInTransaction ? inImplicitTransaction(name) : name;
-    const call = createCall('mongodb', named, { reject: canFail ? reject : null });
-    const exchange: Exchange = { call, isInTransaction, isRejected: false };
+    const call = createCall('mongodb', named, {
+      reject: canFail ? reject : null,
+      isInTransaction,
+      canTurnReadOnly: needsPrimary(name),
+    });
+    const exchange: Exchange = { call, isInTransaction, isRetryable: document.has('txnNumber') };
     this.#pending.set(id, exchange);
     return request(length, call);
   }
@@ -97,7 +103,7 @@ export class MongoParser implements Parser {
     // A reply with moreToCome may be followed by others without end, so the first one counts.
     if (exchange === undefined) return other(length);
     this.#pending.delete(responseTo);
-    if (!exchange.isRejected) return reply(length, exchange.call, statusOf(document));
+    if (exchange.injected === undefined) return reply(length, exchange.call, statusOf(document));
     return {
       ...reply(length, exchange.call, 'error'),
       replacement: writeMessage(id, responseTo, errorFor(exchange, document)),
@@ -105,7 +111,10 @@ export class MongoParser implements Parser {
   }
 }
 
-function errorFor({ call, isInTransaction }: Exchange, substituteReply: BsonDocument): Buffer {
+function errorFor(
+  { call, isInTransaction, isRetryable, injected }: Exchange,
+  substituteReply: BsonDocument,
+): Buffer {
   const error = (codeName: keyof typeof ERROR_CODES, errorLabels?: readonly string[]): Buffer =>
     writeDocument({
       ok: 0,
@@ -114,15 +123,19 @@ function errorFor({ call, isInTransaction }: Exchange, substituteReply: BsonDocu
       codeName,
       errorLabels,
     });
+  const [transient, retryable] = [['TransientTransactionError'], ['RetryableWriteError']];
+  if (injected === 'read-only') {
+    if (isInTransaction) return error('NotWritablePrimary', transient);
+    return error('NotWritablePrimary', isRetryable ? retryable : undefined);
+  }
   if (!isInTransaction) return error('Interrupted');
-  const transient = ['TransientTransactionError'];
   if (call.role !== 'commit')
     return error(call.role === 'write' ? 'WriteConflict' : 'LockTimeout', transient);
   // The abort fails if this commit repeats one that succeeded. The error must then leave that open.
   const code = numberOf(substituteReply.get('code'));
   return code === null || code === ERROR_CODES.NoSuchTransaction
     ? error('NoSuchTransaction', transient)
-    : error('ExceededTimeLimit', ['RetryableWriteError']);
+    : error('ExceededTimeLimit', retryable);
 }
 
 function readMessage(data: Buffer): Message | null {

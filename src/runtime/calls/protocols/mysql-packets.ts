@@ -16,11 +16,17 @@ const VALUE_BYTES: Readonly<Record<number, number>> = {
 };
 const EXECUTE_HEADER_BYTES = 10;
 
-export const LOCK_WAIT_TIMEOUT: Buffer = errorPacket(1205, 'HY000', 'Lock wait timeout exceeded');
-export const DEADLOCK: Buffer = errorPacket(
-  1213,
-  '40001',
-  'Deadlock found when trying to get lock',
+export const LOCK_WAIT_TIMEOUT: Buffer = errorPacket(
+  1205,
+  'HY000',
+  'Lock wait timeout exceeded; try restarting transaction',
+);
+/** The result of KILL QUERY. A COMMIT that is interrupted in this way rolls back. */
+export const INTERRUPTED: Buffer = errorPacket(1317, '70100', 'Query execution was interrupted');
+export const READ_ONLY: Buffer = errorPacket(
+  1290,
+  'HY000',
+  'The MySQL server is running with the --read-only option so it cannot execute this statement',
 );
 
 export function packet(sequence: number, ...parts: readonly Buffer[]): Buffer {
@@ -87,6 +93,6 @@ function errorPacket(code: number, state: string, text: string): Buffer {
   return packet(
     1,
     Buffer.of(0xff, code & 0xff, code >> 8),
-    Buffer.from(`#${state}${text}; try restarting transaction (${INJECTED})`),
+    Buffer.from(`#${state}${text} (${INJECTED})`),
   );
 }

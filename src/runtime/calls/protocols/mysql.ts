@@ -1,11 +1,12 @@
 // Parses the client/server protocol of MySQL and MariaDB.
 
-import type { Rejection } from '../decoder.ts';
+import type { InjectedError, Rejection } from '../decoder.ts';
 import {
-  DEADLOCK,
   findBinding,
+  INTERRUPTED,
   LOCK_WAIT_TIMEOUT,
   packet,
+  READ_ONLY,
   skipAttributes,
 } from './mysql-packets.ts';
 import {
@@ -19,6 +20,7 @@ import {
 } from './mysql-replies.ts';
 import {
   type Call,
+  type CallOptions,
   CONNECT,
   createCall,
   giveUp,
@@ -35,7 +37,15 @@ import {
   type Side,
   type Span,
 } from './parser.ts';
-import { combine, describeSql, isFallible, UNKNOWN_STATEMENT } from './sql.ts';
+import {
+  combine,
+  describePrepared,
+  describeSql,
+  isFallible,
+  type Statement,
+  UNKNOWN_STATEMENT,
+} from './sql.ts';
+import type { SqlDialect } from './sql-tokens.ts';
 
 const COMMAND = {
   quit: 0x01,
@@ -76,9 +86,12 @@ const PACKET_BYTES_MAX = 4 + 0xffffff;
 const LAST_STATEMENT = 0xffffffff;
 /** MariaDB reports progress as an error with code 0xffff. */
 const PROGRESS: Buffer = Buffer.of(0xff, 0xff, 0xff);
+const DEADLOCK_CODE = 1213;
+/** These commit an open transaction even if they fail. */
+const COMMITS_FIRST = /^(CREATE|ALTER|DROP|RENAME|TRUNCATE|LOCK)/;
 
 interface Prepared {
-  readonly label: Label;
+  readonly statement: Statement;
   parameters: number;
   /** The parameter types of a rejected execution. Many clients send them only once. */
   unsentBinding: Buffer | null;
@@ -139,7 +152,12 @@ export class MysqlParser implements Parser {
     const status = error === undefined ? reader.next(body).value : 'error';
     if (!status) return reply(length, call);
     this.#pending.shift();
-    if (error === DEADLOCK) this.#session.flags &= ~IN_TRANSACTION;
+    // An error has no status flags.
+    if (status === 'error') {
+      const isDeadlock = error === undefined && body.readUInt16LE(1) === DEADLOCK_CODE;
+      if (isDeadlock || call.role === 'commit' || COMMITS_FIRST.test(call.name))
+        this.#session.flags &= ~IN_TRANSACTION;
+    }
     return { ...reply(length, call, status), replacement: error };
   }
 
@@ -163,8 +181,8 @@ export class MysqlParser implements Parser {
     const command = body.readUInt8(0);
     switch (command) {
       case COMMAND.query: {
-        const statements = this.#describe(body, this.#hasAttributes ? skipAttributes(body) : 1);
-        return this.#run(length, statements, () => Buffer.of(COMMAND.ping));
+        const text = body.toString('latin1', this.#hasAttributes ? skipAttributes(body) : 1);
+        return this.#run(length, describeSql(text, this.#dialect), () => Buffer.of(COMMAND.ping));
       }
       case COMMAND.prepare:
         return this.#prepare(length, body);
@@ -188,14 +206,13 @@ export class MysqlParser implements Parser {
     }
   }
 
-  #describe(body: Buffer, start: number): Label[] {
-    const hasBackslashEscapes = !(this.#session.flags & NO_BACKSLASH_ESCAPES);
-    return describeSql(body.toString('latin1', start), { isMysql: true, hasBackslashEscapes });
+  get #dialect(): SqlDialect {
+    return { isMysql: true, hasBackslashEscapes: !(this.#session.flags & NO_BACKSLASH_ESCAPES) };
   }
 
   #prepare(length: number, body: Buffer): Span {
     const prepared: Prepared = {
-      label: combine(this.#describe(body, 1)),
+      statement: describePrepared(body.toString('latin1', 1), this.#dialect),
       parameters: 0,
       unsentBinding: null,
     };
@@ -212,12 +229,12 @@ export class MysqlParser implements Parser {
     // Like a failed execution, a reset discards the parameters that were sent as long data.
     const reset = Buffer.of(COMMAND.reset, ...body.subarray(1, 5));
     if (prepared === undefined || prepared.parameters === 0 || body[0] === COMMAND.bulkExecute)
-      return this.#run(length, [prepared?.label ?? UNKNOWN_STATEMENT], () => reset);
+      return this.#run(length, [prepared?.statement ?? UNKNOWN_STATEMENT], () => reset);
     const [start, end] = findBinding(body, prepared.parameters, this.#hasAttributes);
     const hasTypes = body[start] === 1;
     const binding = hasTypes ? body.subarray(start, end) : prepared.unsentBinding;
     prepared.unsentBinding = null;
-    const span = this.#run(length, [prepared.label], () => {
+    const span = this.#run(length, [prepared.statement], () => {
       prepared.unsentBinding = binding;
       return reset;
     });
@@ -229,32 +246,40 @@ export class MysqlParser implements Parser {
   }
 
   /** `substitute` returns a command that has no effect, and a reply of one packet. */
-  #run(length: number, statements: readonly Label[], substitute: () => Buffer): Span {
+  #run(length: number, statements: readonly Statement[], substitute: () => Buffer): Span {
     const [name, first] = [combine(statements), statements[0]];
     const isCommit = first?.role === 'commit';
-    const mayCommit = (this.#session.flags & IN_TRANSACTION) !== 0 || this.#pending.length > 0;
-    const canFail = first !== undefined && isFallible(first) && (!isCommit || mayCommit);
-    const reject = (exchange: Exchange): Rejection => {
-      exchange.error = isCommit ? DEADLOCK : LOCK_WAIT_TIMEOUT;
+    const isOpen = (this.#session.flags & IN_TRANSACTION) !== 0;
+    const canFail =
+      first !== undefined &&
+      isFallible(first) &&
+      (isOpen ? !COMMITS_FIRST.test(first.name) : !isCommit || this.#pending.length > 0);
+    const isInTransaction =
+      (isOpen || !(this.#session.flags & AUTOCOMMIT)) &&
+      statements.every(({ isTransactional }) => isTransactional) &&
+      this.#pending.every(({ call }) => call.isInTransaction || call.name === 'prepare');
+    const reject = (kind?: InjectedError): Rejection => {
+      const transient = first?.takesLocks ? LOCK_WAIT_TIMEOUT : INTERRUPTED;
+      exchange.error = kind === 'read-only' ? READ_ONLY : transient;
       if (!isCommit) return { toCallee: packet(0, substitute()) };
       const header = Buffer.of(COMMAND.query, ...(this.#hasAttributes ? [0, 1] : []));
       return { toCallee: packet(0, header, Buffer.from('ROLLBACK')) };
     };
     const reader = readResults(this.#session, /^(INSERT|UPDATE|DELETE)/.test(name.name));
     const named = this.#session.flags & AUTOCOMMIT ? name : inImplicitTransaction(name);
-    return this.#expect(length, named, reader, canFail ? reject : null);
+    const span = this.#expect(length, named, reader, {
+      reject: canFail ? reject : null,
+      isInTransaction,
+      canTurnReadOnly: first?.needsPrimary,
+    });
+    const exchange = this.#pending.at(-1)!;
+    return span;
   }
 
-  #expect(
-    length: number,
-    name: Label,
-    reader: ReplyReader,
-    reject: ((exchange: Exchange) => Rejection) | null = null,
-  ): Span {
-    const call = createCall('mysql', name, { reject: reject && (() => reject(exchange)) });
-    const exchange: Exchange = { call, reader };
+  #expect(length: number, name: Label, reader: ReplyReader, options?: CallOptions): Span {
+    const call = createCall('mysql', name, options);
     reader.next();
-    this.#pending.push(exchange);
+    this.#pending.push({ call, reader });
     return request(length, call);
   }
 }

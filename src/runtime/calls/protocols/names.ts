@@ -53,6 +53,11 @@ export function identifierPattern(identifier: string): string {
     .replace(/\{id\}([_-]\{id\})+/g, ID);
 }
 
+/** Matches any of the patterns, which are separated by white space. */
+export function anyOf(patterns: string): RegExp {
+  return new RegExp(`^(${patterns.split(/\s+/).join('|')})$`);
+}
+
 function isPlain(segment: string, previous = ''): boolean {
   if (segment === '') return true;
   if (segment.length > 40 || BEFORE_SECRET.test(previous)) return false;

@@ -2,7 +2,7 @@
 // owns the bytes, so a parser cannot lose any.
 
 import type { CallRequest, Protocol, ReplyStatus } from '../../abilities/points.ts';
-import type { DecodedCall, Rejection } from '../decoder.ts';
+import type { DecodedCall } from '../decoder.ts';
 
 export type Side = 'caller' | 'callee';
 
@@ -19,6 +19,14 @@ export type Label = Pick<CallRequest, 'name' | 'shape' | 'role'>;
 
 export interface Call extends DecodedCall {
   canFail: boolean;
+  canTurnReadOnly: boolean;
+  isInTransaction: boolean | undefined;
+  substitute?: Buffer;
+}
+
+export interface CallOptions extends Pick<CallRequest, 'canTurnReadOnly' | 'isInTransaction'> {
+  readonly hasReply?: boolean;
+  readonly reject?: Call['reject'] | null;
 }
 
 /** The next `length` bytes, which need not all have arrived. */
@@ -45,15 +53,18 @@ export function giveUp(reason: string): never {
 export function createCall(
   protocol: Protocol,
   { name, shape, role }: Label,
-  options: { readonly hasReply?: boolean; readonly reject?: (() => Rejection) | null } = {},
+  options: CallOptions = {},
 ): Call {
+  const canFail = typeof options.reject === 'function';
   return {
     protocol,
     name: name.slice(0, NAME_LENGTH_MAX),
     shape,
     role,
     hasReply: options.hasReply ?? role !== 'delivery',
-    canFail: typeof options.reject === 'function',
+    canFail,
+    canTurnReadOnly: canFail && options.canTurnReadOnly === true,
+    isInTransaction: options.isInTransaction && (role === 'read' || role === 'write'),
     reject: options.reject ?? (() => ({ closes: true })),
   };
 }

@@ -1,6 +1,6 @@
 // Reads PostgreSQL's messages, and writes those that make a request fail.
 
-import { giveUp, INJECTED, type Label, NO_BYTES } from './parser.ts';
+import { giveUp, INJECTED, NO_BYTES } from './parser.ts';
 import type { Statement } from './sql.ts';
 
 export interface Message {
@@ -42,16 +42,32 @@ export function failingRequest(
   ]);
 }
 
-/** The error that the client sees in place of that refusal. */
-export function errorResponse({ role }: Label): Buffer {
-  const [code, text] = ERRORS[role] ?? ['57014', 'canceling statement due to statement timeout'];
-  return encode('E', `SERROR\0VERROR\0C${code}\0M${text}\0D${INJECTED}\0\0`);
+/** Possible in every state. The server then closes the connection. */
+export const TERMINATED: Buffer = errorResponse(
+  '57P01',
+  'terminating connection due to administrator command',
+  'FATAL',
+);
+
+export function transientError({ role, takesLocks }: Statement): Buffer {
+  if (role === 'commit')
+    return errorResponse(
+      '40001',
+      'could not serialize access due to read/write dependencies among transactions',
+    );
+  return takesLocks
+    ? errorResponse('40P01', 'deadlock detected')
+    : errorResponse('57014', 'canceling statement due to statement timeout');
 }
 
-const ERRORS: Readonly<Partial<Record<Label['role'], readonly [code: string, text: string]>>> = {
-  write: ['40P01', 'deadlock detected'],
-  commit: ['40001', 'could not serialize access due to read/write dependencies among transactions'],
-};
+export function readOnlyError({ name }: Statement): Buffer {
+  const command = name.split(' ').filter((word) => /^(?!INTO|FROM)[A-Z]+$/.test(word));
+  return errorResponse('25006', `cannot execute ${command.join(' ')} in a read-only transaction`);
+}
+
+function errorResponse(code: string, text: string, severity = 'ERROR'): Buffer {
+  return encode('E', `S${severity}\0V${severity}\0C${code}\0M${text}\0D${INJECTED}\0\0`);
+}
 
 function encode(type: string, body: string): Buffer {
   const bytes = Buffer.from(`${type}\0\0\0\0${body}`, 'latin1');

@@ -2,7 +2,7 @@
 // because the server need not answer any sooner.
 
 import type { ReplyStatus } from '../../abilities/points.ts';
-import type { Rejection } from '../decoder.ts';
+import type { InjectedError, Rejection } from '../decoder.ts';
 import { keyPattern } from './names.ts';
 import {
   type Call,
@@ -23,8 +23,23 @@ import {
   type Span,
   WINDOW_BYTES,
 } from './parser.ts';
-import { errorResponse, failingRequest, type Message, readMessage } from './postgresql-messages.ts';
-import { combine, describeSql, isFallible, type Statement, UNKNOWN_STATEMENT } from './sql.ts';
+import {
+  failingRequest,
+  type Message,
+  readMessage,
+  readOnlyError,
+  TERMINATED,
+  transientError,
+} from './postgresql-messages.ts';
+import { PostgresTransaction } from './postgresql-transaction.ts';
+import {
+  combine,
+  describePrepared,
+  describeSql,
+  isFallible,
+  type Statement,
+  UNKNOWN_STATEMENT,
+} from './sql.ts';
 
 const CANCEL_REQUEST = 80877102;
 const ENCRYPTION_REQUESTS: readonly number[] = [80877103, 80877104];
@@ -32,6 +47,7 @@ const ENCRYPTION_REQUESTS: readonly number[] = [80877103, 80877104];
 const AUTHENTICATED: readonly number[] = [0, 12];
 /** The server truncates the names of statements and portals. */
 const NAME_BYTES_MAX = 63;
+const SERIALIZABLE = /default_transaction_isolation\Wserializable/i;
 
 /** The names of calls that run no statement, by their first message. */
 const BARE_NAMES: Readonly<Record<string, string>> = {
@@ -50,8 +66,8 @@ interface Exchange {
   /** The extended-query messages that the server has not answered. */
   outstanding: number;
   status: ReplyStatus | null;
-  /** The statement that was made to fail. */
-  rejected: Label | null;
+  /** Set if a statement was made to fail. The client gets `error` for the substitute's refusal. */
+  rejected: { readonly role: Label['role']; readonly error: Buffer } | null;
   /** The substitute for a COMMIT has failed, and the ROLLBACK after it is running. */
   isRollingBack: boolean;
 }
@@ -69,11 +85,11 @@ export function startsPostgres(data: Buffer): boolean | null {
 
 export class PostgresParser implements Parser {
   readonly #pending: Exchange[] = [];
-  readonly #statements = new Map<string, Label>();
-  readonly #portals = new Map<string, Label>();
+  readonly #statements = new Map<string, Statement>();
+  readonly #portals = new Map<string, Statement>();
   readonly #dialect = { isMysql: false, hasBackslashEscapes: false };
+  readonly #transaction = new PostgresTransaction();
   #hasStarted = false;
-  #isInTransaction = false;
   /** After an error in an extended query, the server ignores messages until the next Sync. */
   #isSkipping = false;
   #copy: { readonly exchange: Exchange; readonly label: Label; hasBegun: boolean } | null = null;
@@ -117,7 +133,12 @@ export class PostgresParser implements Parser {
       );
     if (type === 'S' && readCString(body, 0)[0] === 'standard_conforming_strings')
       this.#dialect.hasBackslashEscapes = body.includes('\0off');
-    if (type === 'Z') [this.#isInTransaction, this.#isSkipping] = [body.includes('T'), false];
+    if (type === 'S' && readCString(body, 0)[0] === 'crdb_version')
+      this.#transaction.isSerializableByDefault = true;
+    if (type === 'Z') {
+      this.#isSkipping = false;
+      if (this.#pending.length <= 1) this.#transaction.confirm(body.toString('latin1'));
+    }
     return exchange === undefined ? other(end) : this.#readReply(exchange, message);
   }
 
@@ -130,6 +151,9 @@ export class PostgresParser implements Parser {
         length,
         createCall('postgresql', label('session', 'cancel'), { hasReply: false }),
       );
+    this.#transaction.isSerializableByDefault = SERIALIZABLE.test(
+      data.toString('latin1', 0, length),
+    );
     this.#hasStarted = !ENCRYPTION_REQUESTS.includes(code);
     return this.#startHandshake(length, this.#hasStarted ? 'p' : 'encryption');
   }
@@ -161,6 +185,8 @@ export class PostgresParser implements Parser {
       this.#execute(message).map((statement) => ({ ...statement, message })),
     );
     const previous = this.#pending.at(-1);
+    const { state, hasWritten, canConflictAtCommit } = this.#transaction;
+    const isInTransaction = this.#transaction.run(executed) && ending !== null;
     if (previous?.ending === null) {
       previous.ending = ending;
       previous.outstanding += outstanding;
@@ -175,17 +201,29 @@ export class PostgresParser implements Parser {
         ? combine(executed)
         : (bound ?? label('session', BARE_NAMES[messages[0]!.type] ?? 'query'));
     const target = executed.find(({ role }) => role !== 'session' && role !== 'begin');
-    const mayCommit = type !== 'H' && (this.#isInTransaction || previous !== undefined);
+    const write = executed.find(({ needsPrimary }) => needsPrimary);
     const canFail =
       target !== undefined &&
       ending !== null &&
+      state !== 'aborted' &&
+      !isIgnored &&
       isFallible(target) &&
-      (target.role !== 'commit' || mayCommit);
-    const reject = (): Rejection => {
-      exchange.rejected = target!;
-      return { toCallee: failingRequest(data.subarray(0, end), target!.message, target!) };
+      (target.role !== 'commit' || (type !== 'H' && (state === 'open' || previous !== undefined)));
+    const reject = (kind?: InjectedError): Rejection => {
+      const failed = kind === 'read-only' ? write! : target!;
+      // A pipelined COMMIT may find its transaction aborted, and then reports no conflict.
+      if (failed.role === 'commit' && (!canConflictAtCommit || previous !== undefined))
+        return { toCaller: TERMINATED, closes: true };
+      const error = kind === 'read-only' ? readOnlyError(failed) : transientError(failed);
+      exchange.rejected = { role: failed.role, error };
+      return { toCallee: failingRequest(data.subarray(0, end), failed.message, failed) };
     };
-    const call = createCall('postgresql', name, { reject: canFail ? reject : null });
+    const call = createCall('postgresql', name, {
+      reject: canFail ? reject : null,
+      isInTransaction,
+      // A transaction keeps the access mode with which it began.
+      canTurnReadOnly: write !== undefined && !hasWritten,
+    });
     const exchange = this.#expect(call, ending, outstanding);
     const copy = executed.find((statement) => statement.name.startsWith('COPY'));
     if (copy !== undefined) this.#copy = { exchange, label: copy, hasBegun: false };
@@ -199,11 +237,7 @@ export class PostgresParser implements Parser {
     if (type === 'Q') return describeSql(text, this.#dialect);
     if (type === 'E') return [{ ...(this.#portals.get(name) ?? UNKNOWN_STATEMENT), start: 0 }];
     if (type === 'P')
-      remember(
-        this.#statements,
-        name,
-        combine(describeSql(readCString(body, next)[0], this.#dialect)),
-      );
+      remember(this.#statements, name, describePrepared(readCString(body, next)[0], this.#dialect));
     if (type === 'B')
       remember(this.#portals, name, this.#statements.get(nameAt(body, next)) ?? UNKNOWN_STATEMENT);
     return [];
@@ -235,10 +269,7 @@ export class PostgresParser implements Parser {
     }
     if (type === 'E') {
       exchange.status = 'error';
-      // A pipelined COMMIT may find its transaction aborted, where only its substitute is refused.
-      const isRefusedCommit = rejected?.role === 'commit' && body.includes('C25P02\0');
-      const isInjected = rejected !== null && (body.includes(INJECTED) || isRefusedCommit);
-      const replacement = isInjected ? errorResponse(rejected) : undefined;
+      const replacement = body.includes(INJECTED) ? rejected?.error : undefined;
       if (ending !== 'H' && !body.includes('FATAL\0')) return { ...part, replacement };
       const spans = this.#finish(end, replacement);
       while (this.#pending[0]?.ending === 'H') {

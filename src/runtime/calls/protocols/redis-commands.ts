@@ -1,9 +1,9 @@
-// Names Redis commands.
+// Names Redis commands, and finds those that a replica refuses.
 
 import { createHash } from 'node:crypto';
 import { shortHash } from '../../../base/short-hash.ts';
-import { keyPattern } from './names.ts';
-import { type Label, label } from './parser.ts';
+import { anyOf, keyPattern } from './names.ts';
+import { type Label, label, remember } from './parser.ts';
 
 const SESSION =
   /^(PING|ECHO|SELECT|CLIENT|INFO|COMMAND|CONFIG|CLUSTER|SENTINEL|ROLE|READONLY|READWRITE|ASKING|QUIT|RESET|SCRIPT|UNWATCH|TIME|[PS]?(UN)?SUBSCRIBE)$/;
@@ -16,6 +16,9 @@ const KEYED_WRITES = anyOf(`[HL]?M?SET(NX)? P?SETEX SETRANGE SETBIT GET(SET|DEL|
   [LR]PUSHX? B?[LRS]POP B?RPOPLPUSH B?[LS]MOVE [LSZ]REM [LX]TRIM LINSERT (S|Z|X|PF|GEO)ADD XACK
   B?ZPOP(MIN|MAX) ZREMRANGEBY[A-Z]+ [SZ][A-Z]+STORE X(AUTO)?CLAIM S?PUBLISH JSON.[A-Z]+`);
 const OTHER_READS = /^(KEYS|SCAN|DBSIZE|RANDOMKEY|XREAD|XINFO|PUBSUB|\w+_RO)$/;
+const OTHER_WRITES = /^(XREADGROUP|XGROUP|B?[LZ]MPOP|FLUSH(ALL|DB)|BITOP|PFMERGE)$/;
+/** These are named like writes, but a replica may accept them. */
+const REPLICA_SAFE = /^(S?PUBLISH|SORT|JSON.(M?GET|TYPE|RESP|OBJKEYS|ARRINDEX|\w+LEN))$/;
 const KEY_POSITIONS: Readonly<Record<string, number>> = {
   XGROUP: 2,
   XINFO: 2,
@@ -41,9 +44,7 @@ export function describeCommand(words: readonly string[]): Label {
   const role = TRANSACTION_ROLES[command] ?? (isRead ? 'read' : 'write');
   if (command.startsWith('EVAL')) {
     // Clients send a script's text once on each connection, and then its hash. Both are one call.
-    const hash = command.includes('SHA')
-      ? argument.toLowerCase()
-      : createHash('sha1').update(argument, 'latin1').digest('hex');
+    const hash = command.includes('SHA') ? argument.toLowerCase() : sha1(argument);
     return { name: 'EVALSHA', shape: shortHash(hash), role };
   }
   return label(role, command, keyPattern(words[keyPosition(command, words)] ?? ''));
@@ -57,6 +58,31 @@ function keyPosition(command: string, words: readonly string[]): number {
   return KEY_POSITIONS[command] ?? -1;
 }
 
-function anyOf(patterns: string): RegExp {
-  return new RegExp(`^(${patterns.split(/\s+/).join('|')})$`);
+/** Learns from a connection's commands which scripts write. */
+export class WriteDetector {
+  readonly #scripts = new Map<string, boolean>();
+
+  /** False for a script whose text was not sent on this connection. */
+  needsPrimary([verb = '', first = '', second = '']: readonly string[]): boolean {
+    const command = verb.toUpperCase();
+    if (command === 'EVAL') return this.#learn(first);
+    if (command === 'EVALSHA') return this.#scripts.get(first.toLowerCase()) === true;
+    if (command === 'SCRIPT' && /^load$/i.test(first)) this.#learn(second);
+    return isWrite(command);
+  }
+
+  #learn(script: string): boolean {
+    const calls = [...script.matchAll(/call\s*\(\s*["']([a-z.]+)["']/gi)];
+    const writes = calls.some(([, command]) => isWrite(command!.toUpperCase()));
+    remember(this.#scripts, sha1(script), writes);
+    return writes;
+  }
+}
+
+function isWrite(command: string): boolean {
+  return (KEYED_WRITES.test(command) || OTHER_WRITES.test(command)) && !REPLICA_SAFE.test(command);
+}
+
+function sha1(script: string): string {
+  return createHash('sha1').update(script, 'latin1').digest('hex');
 }

@@ -1,7 +1,7 @@
 // Parses Redis's protocols RESP2 and RESP3.
 
 import type { ReplyStatus } from '../../abilities/points.ts';
-import type { Rejection } from '../decoder.ts';
+import type { InjectedError, Rejection } from '../decoder.ts';
 import { keyPattern } from './names.ts';
 import {
   type Call,
@@ -16,11 +16,13 @@ import {
   type Span,
   WINDOW_BYTES,
 } from './parser.ts';
-import { describeCommand } from './redis-commands.ts';
+import { describeCommand, WriteDetector } from './redis-commands.ts';
 
 const WORDS_MAX = 16;
 /** Redis can refuse every data command in this way, whereas only some can get OOM or READONLY. */
 const BUSY = `BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE. (${INJECTED})`;
+/** Some clients compare the whole text, so it does not mention Ordeal. */
+const READ_ONLY = "READONLY You can't write against a read only replica.";
 /** After these, replies no longer correspond to requests. */
 const STREAMING = /^(MONITOR|P?SYNC|CLIENT REPLY)\b/i;
 
@@ -52,6 +54,8 @@ export class RedisParser implements Parser {
   readonly #pending: Exchange[] = [];
   /** The numbers of subscriptions, by the command's prefix: channels, patterns and shards. */
   #subscriptions = { '': 0, p: 0, s: 0 };
+  readonly #writes = new WriteDetector();
+  #isInMulti = false;
   #hasPushes = false;
   #requestRemaining = 0;
   #longReply: { remaining: number; readonly call?: Call; readonly status?: ReplyStatus } = {
@@ -70,17 +74,23 @@ export class RedisParser implements Parser {
     if (isRest || count === 0) return other(length);
     if (STREAMING.test(`${words[0]} ${words[1]}`)) giveUp('streaming command');
     const name = describeCommand(words);
-    const reject = (): Rejection => {
-      const isExec = name.role === 'commit';
-      exchange.error = Buffer.from(
-        `-${isExec ? 'EXECABORT Transaction discarded because of: ' : ''}${BUSY}\r\n`,
-      );
-      // Like BUSY, a command without its argument makes the server abort an open transaction.
-      return { toCallee: Buffer.from(isExec ? '*1\r\n$7\r\nDISCARD\r\n' : '*1\r\n$3\r\nGET\r\n') };
+    const reject = (kind?: InjectedError): Rejection => {
+      if (kind === 'read-only') return { toCallee: refuse(exchange, READ_ONLY) };
+      // A busy server refuses the rest of the pipeline too. An EXEC in it then fails by itself.
+      for (const later of this.#pending.slice(this.#pending.indexOf(exchange) + 1)) {
+        if (later.call.canFail && later.call.role !== 'commit')
+          later.call.substitute = refuse(later, BUSY);
+      }
+      return { toCallee: refuse(exchange, BUSY) };
     };
-    const canFail =
-      remaining === 0 && /read|write|commit/.test(name.role) && !name.name.startsWith('WATCH');
-    const call = createCall('redis', name, { reject: canFail ? reject : null });
+    const isData = /read|write/.test(name.role) && !name.name.startsWith('WATCH');
+    const canFail = remaining === 0 && (isData || (name.role === 'commit' && this.#isInMulti));
+    const call = createCall('redis', name, {
+      reject: canFail ? reject : null,
+      isInTransaction: this.#isInMulti,
+      canTurnReadOnly: this.#writes.needsPrimary(words),
+    });
+    if (/^(MULTI|EXEC|DISCARD|RESET)$/.test(name.name)) this.#isInMulti = name.role === 'begin';
     const exchange: Exchange = { call, arguments: count + remaining - 1 };
     this.#pending.push(exchange);
     return request(length, call);
@@ -130,6 +140,15 @@ export class RedisParser implements Parser {
     if (isLast) this.#pending.shift();
     return reply(length, exchange.call, isLast ? 'ok' : undefined);
   }
+}
+
+/** Returns the command that the server gets instead. */
+function refuse(exchange: Exchange, error: string): Buffer {
+  const isExec = exchange.call.role === 'commit';
+  const prefix = isExec ? 'EXECABORT Transaction discarded because of: ' : '';
+  exchange.error = Buffer.from(`-${prefix}${error}\r\n`);
+  // Like a refused command, one without its argument makes the server abort an open transaction.
+  return Buffer.from(isExec ? '*1\r\n$7\r\nDISCARD\r\n' : '*1\r\n$3\r\nGET\r\n');
 }
 
 function statusOf(start: string, { name }: Call, { count }: Scan): ReplyStatus {

@@ -79,6 +79,10 @@ export function collapseLists(tokens: readonly string[]): string {
   return list.items.join(',');
 }
 
+export function isIdentifier(token: string): boolean {
+  return /^["a-z_\x80-\xff]/.test(token);
+}
+
 /** Spaces and comments are the empty token. */
 function readToken(text: string, at: number, dialect: SqlDialect): [token: string, end: number] {
   const { isMysql, hasBackslashEscapes } = dialect;

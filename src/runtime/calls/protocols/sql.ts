@@ -3,9 +3,10 @@
 import { shortHash } from '../../../base/short-hash.ts';
 import { identifierPattern } from './names.ts';
 import { type Label, label } from './parser.ts';
-import { collapseLists, type SqlDialect, splitStatements } from './sql-tokens.ts';
+import { callsUnknownFunction, effectsOf, type SqlEffects } from './sql-effects.ts';
+import { collapseLists, isIdentifier, type SqlDialect, splitStatements } from './sql-tokens.ts';
 
-export interface Statement extends Label {
+export interface Statement extends Label, SqlEffects {
   /** Its offset in the query. */
   readonly start: number;
 }
@@ -13,8 +14,9 @@ export interface Statement extends Label {
 /** A prepared statement whose text is not known. */
 export const UNKNOWN_STATEMENT: Statement = { ...label('write', 'EXECUTE'), start: 0 };
 
-const SESSION_VERBS =
-  /^(set|reset|show|use|discard|deallocate|prepare|close|listen|unlisten|describe|desc)$/;
+const SESSION_VERBS = /^(set|reset|show|use|discard|deallocate|prepare|close|listen|unlisten)$/;
+const SCHEMA_READS =
+  /^(desc(ribe)?|show (full )?(columns|fields|tables?|index(es)?|keys|create))( |$)/;
 const OTHER_VERBS =
   /^(do|execute|notify|grant|revoke|comment|vacuum|analyze|optimize|reindex|cluster|checkpoint|flush|kill|load|explain|unlock)$/;
 const WRITE_VERBS: ReadonlyMap<string, string> = new Map([
@@ -31,18 +33,25 @@ const OBJECT_KINDS =
   /^(table|index|view|schema|database|sequence|type|function|procedure|trigger|extension|user|role)$/;
 const MODIFIERS =
   /^(into|from|only|ignore|low_priority|high_priority|delayed|quick|tables?|if|not|exists|concurrently|on|lateral)$/;
-/** Functions that change no data, and keywords that a parenthesis may follow. */
-const HARMLESS =
+/** The functions and keywords in queries that set up or test a connection. */
+const SESSION_WORDS =
   /^(select|exists|in|and|or|not|as|cast|coalesce|count|version|now|database|schema|user|current_\w+|set_config|connection_id|convert_tz|pg_backend_pid|pg_advisory_unlock_all|pg_is_in_recovery|unnest|generate_series)$/;
 /** These wait for nothing, so a real server has no transient error for them. */
 const INFALLIBLE =
   /^(SAVEPOINT|RELEASE|ROLLBACK|UNLOCK|XA|PREPARE|COMMIT PREPARED|SELECT (pg_advisory_unlock|release_(all_)?lock|last_insert_id|row_count|found_rows))/;
 
 export function describeSql(text: string, dialect: SqlDialect): Statement[] {
-  return splitStatements(text, dialect).map(({ start, tokens }) => ({
-    ...(describeControl(tokens) ?? { ...describeWork(tokens), shape: shapeOf(tokens) }),
-    start,
-  }));
+  return splitStatements(text, dialect).map(({ start, tokens }, index, all) => {
+    const name = describeControl(tokens) ?? { ...describeWork(tokens), shape: shapeOf(tokens) };
+    const source = text.slice(start, all[index + 1]?.start);
+    return { ...name, ...effectsOf(name, tokens, source, dialect), start };
+  });
+}
+
+/** A prepared statement is a single one, or empty. */
+export function describePrepared(text: string, dialect: SqlDialect): Statement {
+  const statements = describeSql(text, dialect);
+  return statements.length === 1 ? statements[0]! : { ...combine(statements), start: 0 };
 }
 
 /** The label of statements that are sent, and answered, together. */
@@ -85,6 +94,7 @@ function describeControl(tokens: readonly string[]): Label | null {
   if (verb === 'savepoint') return label('write', one);
   if (verb === 'release') return label('write', 'RELEASE SAVEPOINT');
   if (verb === 'fetch' || verb === 'move') return label('read', one);
+  if (SCHEMA_READS.test(tokens.slice(0, 3).join(' '))) return label('read', one);
   return SESSION_VERBS.test(verb) ? label('session', one) : null;
 }
 
@@ -126,24 +136,22 @@ function mainVerbIndex(tokens: readonly string[]): number {
 
 function describeSelect(tokens: readonly string[], at: number): Label {
   const source = findSource(tokens, at);
+  const role = tokens.includes('into') || callsUnknownFunction(tokens) ? 'write' : 'read';
   if (source === null) {
     const called = tokens.findIndex(
-      (token, index) => tokens[index + 1] === '(' && isIdentifier(token) && !HARMLESS.test(token),
+      (token, index) =>
+        tokens[index + 1] === '(' && isIdentifier(token) && !SESSION_WORDS.test(token),
     );
-    if (called >= 0) return label('write', 'SELECT', `${objectAt(tokens, called).name}()`);
-    return label(tokens.includes('from') ? 'read' : 'session', 'SELECT');
+    if (called >= 0) return label(role, 'SELECT', `${objectAt(tokens, called).name}()`);
+    return label(tokens.includes('from') ? role : 'session', 'SELECT');
   }
   // Drivers look up types once for each connection.
   if (source.name === 'pg_type' || tokens.includes('typeinfo_tree'))
     return label('session', 'SELECT FROM pg_type');
-  if (source.isCall)
-    return label(HARMLESS.test(source.name) ? 'read' : 'write', 'SELECT FROM', `${source.name}()`);
+  if (source.isCall) return label(role, 'SELECT FROM', `${source.name}()`);
   const lock = / for (?:no )?(?:key )?(update|share)\b/.exec(tokens.join(' '))?.[1];
-  const hasEffect = tokens.some((token) =>
-    /^(into|nextval|setval|pg_notify|get_lock|pg_\w*advisory\w+)$/.test(token),
-  );
   return label(
-    hasEffect ? 'write' : 'read',
+    role,
     'SELECT FROM',
     source.name,
     lock === undefined ? '' : `FOR ${lock.toUpperCase()}`,
@@ -190,10 +198,6 @@ function shapeOf(tokens: readonly string[]): string {
     return isIdentifier(token) ? withoutIds(token) : token;
   });
   return shortHash(collapseLists(normalised));
-}
-
-function isIdentifier(token: string): boolean {
-  return /^["a-z_\x80-\xff]/.test(token);
 }
 
 function withoutIds(token: string): string {

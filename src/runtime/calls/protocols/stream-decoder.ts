@@ -118,6 +118,9 @@ export class StreamDecoder implements Decoder {
     const { call } = span;
     if (span.type === 'request') {
       call.canFail &&= isWhole;
+      call.canTurnReadOnly &&= isWhole;
+      // The part beyond the window may contain a commit.
+      call.isInTransaction &&= span.length <= WINDOW_BYTES;
       this.#track(call);
       return { type: 'request', bytes, call };
     }
@@ -131,9 +134,9 @@ export class StreamDecoder implements Decoder {
     if (!call.hasReply) return;
     this.#unanswered.add(call);
     const { reject } = call;
-    call.reject = () => {
+    call.reject = (error) => {
       // Later bytes may have made the parser give up. It would then not rewrite the reply.
-      const rejection = this.#parser instanceof OpaqueParser ? { closes: true } : reject();
+      const rejection = this.#parser instanceof OpaqueParser ? { closes: true } : reject(error);
       if (rejection.toCallee === undefined) this.#unanswered.delete(call);
       else this.#substituted.add(call);
       return rejection;

@@ -36,7 +36,7 @@ export function play(
     statuses.set(call, []);
     const isChosen = bytes.includes('FAILME') || (failsCommit && call.role === 'commit');
     failsCommit ||= bytes.includes('FAILCOMMIT');
-    if (!rejects || !call.canFail || !isChosen) return bytes;
+    if (!rejects || !call.canFail || !isChosen) return call.substitute ?? bytes;
     failsCommit = false;
     const { toCallee, toCaller } = call.reject();
     passed.callee += toCaller?.toString('latin1') ?? '';

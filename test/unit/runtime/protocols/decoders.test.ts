@@ -1,6 +1,7 @@
 // The fixtures are connections of real drivers to PostgreSQL 15, MariaDB 10.11, Redis 7, MongoDB 8
 // and RabbitMQ 3.10, recorded by a proxy that rejected requests as `play` does. Each driver checked
-// its errors, and that the rejected requests and transactions had no effect.
+// its errors, and that the rejected requests and transactions had no effect. Two things were edited
+// afterwards: PostgreSQL's sessions are serializable, and MariaDB's COMMIT gets error 1317.
 
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -259,8 +260,8 @@ describe('a rejection', () => {
   });
 
   it("never passes a substitute's success on", () => {
-    const turns = dialogue('PING\r\nEXEC FAILME\r\n', '+PONG\r\n', TLS, '+OK\r\n');
-    expect(play(turns, { rejects: true }).passed.callee).toBe('+PONG\r\n');
+    const turns = dialogue('PING\r\nMULTI\r\nEXEC FAILME\r\n', '+PONG\r\n+OK\r\n', TLS, '+OK\r\n');
+    expect(play(turns, { rejects: true }).passed.callee).toBe('+PONG\r\n+OK\r\n');
   });
 });
 
