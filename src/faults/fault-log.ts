@@ -17,6 +17,7 @@ export class FaultLog {
   readonly #options: FaultLogOptions;
   readonly records: FaultRecord[] = [];
   readonly doubts: Doubt[] = [];
+  readonly #doubtsByFault = new Map<string, readonly Doubt[]>();
 
   constructor(options: FaultLogOptions) {
     this.#options = options;
@@ -50,11 +51,13 @@ export class FaultLog {
   }
 
   doubtsOf(id: string): readonly Doubt[] {
-    return this.doubts.filter(({ text }) => text.startsWith(`fault ${id} (`));
+    return this.#doubtsByFault.get(id) ?? [];
   }
 
   /** `text` follows the name of the fault: `could not be healed: …`. */
   doubt({ id, kind }: PlannedFault, text: string): void {
-    this.doubts.push({ code: 'fault-not-carried-out', text: `fault ${id} (${kind}) ${text}` });
+    const doubt: Doubt = { code: 'fault-not-carried-out', text: `fault ${id} (${kind}) ${text}` };
+    this.doubts.push(doubt);
+    this.#doubtsByFault.set(id, [...this.doubtsOf(id), doubt]);
   }
 }
