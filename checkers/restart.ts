@@ -2,14 +2,12 @@
 // not a history, but the attempts of the run to start them once all faults were healed.
 
 import type { Anomaly, CheckResult } from './checker.ts';
+import { isCrashLoop } from './crash-loop.ts';
 
 export const RESTART = 'restart';
 
 export const restartPromise =
   'After a power loss, a crash during a sync or a healed I/O error, a node starts on its own data.';
-
-/** Fewer exits than this may be bad luck. */
-const EXITS_MIN = 3;
 
 /** A node that keeps data, at the end of the attempts. */
 export interface RestartedNode {
@@ -27,7 +25,7 @@ export function checkRestarts(nodes: readonly RestartedNode[], time: number): Ch
   const failed = nodes.filter(({ mustStart, state }) => mustStart && state !== 'up');
   if (failed.length === 0) return { verdict: 'valid' };
   const looping = failed.filter(
-    ({ state, exits }) => state === 'down' && exits.length >= EXITS_MIN,
+    ({ state, exits }) => state === 'down' && isCrashLoop(exits.length),
   );
   if (looping.length === 0) {
     return {

@@ -2,15 +2,12 @@
 
 import { pointOf } from '../../../nemeses/index.ts';
 import type { Clock, ClockTimer } from '../../base/clock.ts';
-import { count } from '../../base/text.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { System } from '../../system/system.ts';
 import { runDefaults } from '../defaults.ts';
+import { crashObstacle } from '../recovery/crash-obstacle.ts';
 import type { Obstacle } from '../recovery/service.ts';
 import type { RunSpec } from '../types.ts';
-
-/** Fewer exits than this may be bad luck. */
-const LOOP_EXITS_MIN = 3;
 
 /** One start gets faults for this long, which keeps it within the runtime's own limits. */
 const FAULTS_NS = 45e9;
@@ -71,22 +68,16 @@ export class StartWatch {
     this.#timer?.cancel();
   }
 
-  /** The latest exit of a service that keeps exiting. */
-  get looping(): NodeExit | undefined {
-    return this.#exits.findLast((each) => this.#exitsOf(each) >= LOOP_EXITS_MIN);
+  /** Set if a service keeps exiting. */
+  get looping(): Obstacle | undefined {
+    return this.#exits
+      .map((exit) => crashObstacle(exit, this.#exitsOf(exit), true))
+      .findLast(({ isCertain }) => isCertain);
   }
 
   /** Why the cluster did not come up. */
   get obstacle(): Obstacle {
-    const exit = this.looping;
-    if (exit === undefined)
-      return {
-        kind: 'not-recovered',
-        text: 'it did not become ready',
-        isCertain: this.mustServe,
-        ops: [],
-      };
-    const text = `${exit.node} crashed ${count(this.#exitsOf(exit), 'time')} in a row: ${exit.reason}`;
-    return { kind: 'crash-loop', text, isCertain: true, ops: [], exit };
+    const text = 'it did not become ready';
+    return this.looping ?? { kind: 'not-recovered', text, isCertain: this.mustServe, ops: [] };
   }
 }

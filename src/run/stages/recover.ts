@@ -2,7 +2,6 @@
 
 import type { Probes } from '../../../workloads/probes.ts';
 import { OVER, sleep } from '../../base/clock.ts';
-import { count } from '../../base/text.ts';
 import type { Pacing } from '../../faults/control/pacing.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { Generator } from '../../generator/generator.ts';
@@ -14,6 +13,7 @@ import { hasRuntimeFailed } from '../live/failures.ts';
 import type { LiveRun } from '../live-run.ts';
 import { NodeNeeds } from '../nodes/node-needs.ts';
 import { Baseline } from '../recovery/baseline.ts';
+import { crashObstacle } from '../recovery/crash-obstacle.ts';
 import { crashesOf } from '../recovery/crashes.ts';
 import { doubtHurriedPlan, faultNames, recoveryResult } from '../recovery/result.ts';
 import type { Obstacle } from '../recovery/service.ts';
@@ -24,8 +24,6 @@ import { statusError } from './readiness.ts';
 
 /** A restart may replay logs that the first start did not have. */
 const STARTS = 3;
-/** Fewer exits than this may be bad luck. */
-const LOOP_EXITS_MIN = 3;
 const LOOK_MS = 100;
 /** The watch ends the last wait long before this. */
 const LAST_WAIT_MS = 24 * 3_600_000;
@@ -123,9 +121,7 @@ function crashLoop({ supervisor }: LiveRun): Obstacle | null {
   const { unstable, firstFaultAt } = supervisor;
   if (unstable === null) return null;
   const { exit, exits, since } = unstable;
-  const text = `${exit.node} crashed ${count(exits, 'time')} in a row: ${exit.reason}`;
-  const isCertain = exit.code !== 0 && exits >= LOOP_EXITS_MIN && since >= firstFaultAt;
-  return { kind: 'crash-loop', text, isCertain, ops: [], exit };
+  return crashObstacle(exit, exits, since >= firstFaultAt);
 }
 
 /** A node with a damaged disk may refuse to start, so then only operations count. */
