@@ -2,6 +2,7 @@
 // because a probe would show only that the relay works.
 
 import { assert } from '../../src/base/errors.ts';
+import { objectIn } from '../../src/base/json.ts';
 import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type {
   EvidenceCollector,
@@ -12,7 +13,7 @@ import type { ExchangeCounts, ExchangeFault } from '../../src/runtime/abilities/
 import type { Evidence, Link } from '../../src/runtime/faults.ts';
 import { ALL_CLIENTS } from '../../src/system/node-names.ts';
 import { linkName } from '../parts/link-evidence.ts';
-import { callsText, effectText } from './words.ts';
+import { callsText, effectText, targetsOf } from './words.ts';
 
 type Counted = ExchangeCounts & { readonly link: Link };
 
@@ -58,13 +59,63 @@ export function measureExchanges(
         ...(isMissed ? { missed: true } : {}),
         summary:
           seen === 0
-            ? `no exchange took place on ${callsText(links)}`
-            : `${effectText(effect)} in ${hit} of ${seen} exchanges on ${callsText(links)}${gaveUp}`,
+            ? `${targetsOf(effect).none} on ${callsText(links)}`
+            : `${effectText(effect)} in ${hit} of ${seen} ${targetsOf(effect).plural} on ${callsText(links)}${gaveUp}`,
         mechanism: [...new Set(needs)].map((need) => mechanism(need)).join(', '),
         measurements: Object.fromEntries(counts.map(({ link, ...rest }) => [linkName(link), rest])),
       };
     },
   };
+}
+
+/** Effective if any of the faults hit. `target` names what they act on. */
+export function measureSeveral(
+  links: readonly Link[],
+  faults: readonly ExchangeFault[],
+  target: string,
+  context: EvidenceContext,
+): EvidenceCollector {
+  const parts = faults.map((fault) => ({
+    name: effectText(fault.effect),
+    collector: measureExchanges({ ...fault, links }, context),
+  }));
+  return {
+    async before() {
+      await Promise.all(parts.map(({ collector }) => collector.before()));
+    },
+    during: () => Promise.resolve(),
+    async conclude(...args): Promise<Evidence> {
+      const all = await Promise.all(
+        parts.map(async ({ name, collector }) => ({
+          name,
+          ...(await collector.conclude(...args)),
+        })),
+      );
+      const hits = all
+        .filter(({ effective }) => effective)
+        .map(({ name, measurements }) => `${hitsIn(measurements)} × ${name}`);
+      const used = links.filter((link) =>
+        all.some(
+          ({ measurements }) => objectIn(objectIn(measurements)[linkName(link)])['seen'] !== 0,
+        ),
+      );
+      const where =
+        used.length > 0
+          ? ` on ${callsText(used)}`
+          : `: none was sent on ${callsText(links) || 'any link between nodes'}`;
+      return {
+        effective: hits.length > 0,
+        ...(all.every(({ missed }) => missed) ? { missed: true } : {}),
+        summary: `${hits.join(', ') || `no ${target} was affected`}${where}`,
+        mechanism: all[0]?.mechanism || context.mechanism('break-exchanges'),
+        measurements: Object.fromEntries(all.map(({ name, measurements }) => [name, measurements])),
+      };
+    },
+  };
+}
+
+function hitsIn(byLink: Evidence['measurements']): number {
+  return (Object.values(byLink ?? {}) as { hit: number }[]).reduce((sum, { hit }) => sum + hit, 0);
 }
 
 export const connectionEvidenceRules: readonly EvidenceRule[] = [

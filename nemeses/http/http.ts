@@ -1,24 +1,24 @@
 // Answers plain HTTP requests with an error status, before or after the callee has handled them.
 
+import { generatedAs } from '../../src/faults/vocabulary/call-faults.ts';
 import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import { defineNemesis, type FieldProblem } from '../../src/faults/vocabulary/nemesis.ts';
 import type { ExchangeFault, HttpError } from '../../src/runtime/abilities/exchanges.ts';
 import type { Link } from '../../src/runtime/faults.ts';
 import { ALL_CLIENTS } from '../../src/system/node-names.ts';
+import { measureSeveral } from '../connection/evidence.ts';
 import { callsText, effectText } from '../connection/words.ts';
 import { aimAt, linkProblems, linksAmong, type PlannedLinks } from '../parts/call-links.ts';
 import { askOf, type ChosenLinks, linksFrom, sendersOf } from '../parts/links.ts';
+import { withoutOne, withParams } from '../parts/narrowing.ts';
 import { linksSchema, percentSchema } from '../parts/schemas.ts';
 import { drawWhole } from '../parts/weights.ts';
-import { httpEvidenceRules, measureErrors } from './evidence.ts';
 import { errorsSchema, httpSchema } from './schema.ts';
 
-/** A correct caller may take 429 and 503 as refusals, so only a written plan sends them late. */
-const GENERATED: readonly HttpError[] = [
-  { status: 500, when: 'after' },
-  { status: 503, when: 'before' },
-  { status: 429, when: 'before' },
-];
+const GENERATED = generatedAs('http').toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+const USUAL: readonly HttpError[] = GENERATED.flatMap(({ rank, error }) => (rank ? error : []));
+const FURTHER: readonly HttpError[] = GENERATED.flatMap(({ rank, error }) => (rank ? [] : error));
+const DURATION_MS = { minimum: 2_500, maximum: 6_000 };
 const PERCENT = { minimum: 10, maximum: 20 };
 
 interface Params<Links = PlannedLinks> {
@@ -34,14 +34,14 @@ interface HttpFault {
 
 export const http = defineNemesis<HttpFault, Params<readonly Link[]>>({
   name: 'http',
-  summary: 'answers HTTP requests with 500, 503 or 429, before or after the callee did the work',
+  summary: 'answers HTTP requests with 500, 503, 504 or 429, before or after the callee’s work',
   needsServers: true,
   needsHttpCalls: true,
   mustHitOnce: true,
-  durationMs: { minimum: 2_500, maximum: 6_000 },
-  draw: (random) => ({
-    params: { links: 'services', errors: GENERATED, percent: drawWhole(random, PERCENT) },
-  }),
+  durationMs: DURATION_MS,
+  draw: (random) => betweenServices(USUAL, drawWhole(random, PERCENT)),
+  drawAlternate: (random) => betweenServices([...USUAL, ...FURTHER], drawWhole(random, PERCENT)),
+  closing: [{ durationMs: DURATION_MS.minimum, fields: betweenServices(FURTHER, PERCENT.maximum) }],
   schema: httpSchema,
   problems: ({ params }, nodes, stubs) => [
     ...linkProblems(params.links, nodes, stubs),
@@ -58,8 +58,16 @@ export const http = defineNemesis<HttpFault, Params<readonly Link[]>>({
   lateStatuses: ({ errors }) =>
     errors.flatMap(({ status, when }) => (when === 'after' ? status : [])),
   asks: (fault) => ({ links: askOf(fault.links, { exchanges: exchangeFaults(fault) }) }),
-  evidence: (fault, context) => measureErrors(fault.links, exchangeFaults(fault), context),
-  evidenceRules: httpEvidenceRules,
+  evidence: (fault, context) =>
+    measureSeveral(fault.links, exchangeFaults(fault), 'plain HTTP request', context),
+  evidenceRules: [
+    {
+      fault: 'http',
+      measured: ['exchanges'],
+      threshold: 'at least one of the system’s own requests got an injected error',
+      otherwise: '`no plain HTTP request was affected on app → db`',
+    },
+  ],
   text(fault) {
     const errors = exchangeFaults(fault).map(({ effect }) => effectText(effect));
     const share = `${errors.length > 1 ? ', each' : ''} in ${fault.percent} % of requests`;
@@ -81,6 +89,10 @@ export const http = defineNemesis<HttpFault, Params<readonly Link[]>>({
     return links.length === 0 ? null : withParams(fault, { links });
   },
 });
+
+function betweenServices(errors: readonly HttpError[], percent: number): HttpFault {
+  return { params: { links: 'services', errors, percent } };
+}
 
 /** Before the first request, any link may turn out to carry HTTP. */
 function httpLinks({ nodes, stubs = [], httpCalls = [] }: ClusterView): ChosenLinks {
@@ -109,12 +121,4 @@ function clientProblems({ links, errors }: Params): readonly FieldProblem[] {
   const message =
     'must be before on the links of clients, which may record the status as a definite failure (use a connection fault to lose their replies)';
   return [{ field: `params/errors/${index}/when`, message }];
-}
-
-function withParams(fault: HttpFault, changes: Partial<Params>): HttpFault {
-  return { ...fault, params: { ...fault.params, ...changes } };
-}
-
-function withoutOne<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
-  return items.length < 2 ? [] : items.map((_, index) => items.toSpliced(index, 1));
 }

@@ -20,7 +20,11 @@ export const httpSchema: JsonObject = {
   params: {
     type: 'object',
     required: ['links', 'errors', 'percent'],
-    properties: { links: plannedLinksSchema, errors: errorsSchema, percent: percentSchema },
+    properties: {
+      links: plannedLinksSchema(['clients', 'services']),
+      errors: errorsSchema,
+      percent: percentSchema,
+    },
     additionalProperties: false,
   },
 };

@@ -11,14 +11,15 @@ import { inOrder } from './words.ts';
 
 /**
  * `clients`: from all clients to the nodes that they use. `services`: to one node or stub from all nodes
- * that call it.
+ * that call it. `datastores`: all links in use that carry no plain HTTP, or else as `services`.
  */
-export type PlannedLinks = 'clients' | 'services' | readonly Link[];
+export type PlannedLinks = 'clients' | 'services' | 'datastores' | readonly Link[];
 
 export function aimAt(planned: PlannedLinks, view: ClusterView, random: Random): ChosenLinks {
   if (typeof planned !== 'string') return { links: planned };
   if (planned === 'clients') return { links: clientLinks(view) };
-  const links = serviceLinks(view, random);
+  const stores = planned === 'datastores' ? datastoreLinks(view) : [];
+  const links = stores.length > 0 ? stores : serviceLinks(view, random);
   if (links.length > 0) return { links };
   const note = 'no connection between nodes was observed: the links of clients instead';
   return { links: clientLinks(view), note };
@@ -31,14 +32,20 @@ function clientLinks({ clients = [], nodes, running }: ClusterView): readonly Li
   return callees.map((to) => ({ from: ALL_CLIENTS, to }));
 }
 
+function datastoreLinks({ nodes, traffic = [], httpCalls = [] }: ClusterView): readonly Link[] {
+  return linksFrom(nodes, nodes).filter((link) => isIn(traffic, link) && !isIn(httpCalls, link));
+}
+
+function isIn(links: readonly Link[], { from, to }: Link): boolean {
+  return links.some((link) => link.from === from && link.to === to);
+}
+
 function serviceLinks(
   { traffic, nodes, running, stubs = [] }: ClusterView,
   random: Random,
 ): readonly Link[] {
   if (traffic === undefined) return linksFrom(nodes, nodes);
-  const used = linksFrom(nodes, [...nodes, ...stubs]).filter(({ from, to }) =>
-    traffic.some((seen) => seen.from === from && seen.to === to),
-  );
+  const used = linksFrom(nodes, [...nodes, ...stubs]).filter((link) => isIn(traffic, link));
   if (used.length === 0) return [];
   const live = used.filter(
     ({ from, to }) => running.includes(from) && [...running, ...stubs].includes(to),

@@ -64,6 +64,7 @@ const NO_FILES: Capability = {
 /** Why a runtime lacks a capability that it does not mention. */
 const UNDECLARED: Partial<Record<Need, Capability>> = {
   'break-exchanges': NO_TCP,
+  'decode-calls': NO_TCP,
   'change-address': {
     available: false,
     reason: 'only servers in containers or in the simulator find each other by host name',

@@ -21,6 +21,9 @@ const PACKET_EFFECTS = [
 const EXCHANGE_EFFECTS = [
   { type: 'late-reply', delayMs: 100 },
   { type: 'reset' },
+  { type: 'clean-close' },
+  { type: 'idle-drop' },
+  { type: 'outage' },
   { type: 'lost-reply' },
   { type: 'half-open', gone: 'caller' },
 ];

@@ -19,7 +19,8 @@ export type UnderLoad =
   | { readonly as: 'combined'; readonly effect: ExchangeEffect }
   /** A `connection` fault at the end of an application's run. */
   | { readonly as: 'closing'; readonly effect: ExchangeEffect; readonly durationMs: number }
-  | { readonly as: 'http'; readonly error: HttpError }
+  /** The errors with a `rank` share the usual `http` fault. The others have turns of their own. */
+  | { readonly as: 'http'; readonly error: HttpError; readonly rank?: number }
   /** Other faults of this nemesis already cause it. */
   | { readonly as: 'implied'; readonly nemesis: string };
 
@@ -32,11 +33,11 @@ export const callFaults = {
   ],
   // A correct caller may take these as refusals, so only a written plan sends them after the work.
   error: [
-    { as: 'http', error: { status: 503, when: 'before' } },
-    { as: 'http', error: { status: 429, when: 'before' } },
+    { as: 'http', error: { status: 503, when: 'before' }, rank: 2 },
+    { as: 'http', error: { status: 429, when: 'before' }, rank: 3 },
   ],
   'clean-close': [{ as: 'combined', effect: { type: 'clean-close' } }],
-  'error-500': [{ as: 'http', error: { status: 500, when: 'after' } }],
+  'error-500': [{ as: 'http', error: { status: 500, when: 'after' }, rank: 1 }],
   'error-504': [{ as: 'http', error: { status: 504, when: 'after' } }],
   'partial-reply': [{ as: 'combined', effect: { type: 'partial-reply' } }],
   // A late reply holds one request while others run, and while its client times out and retries.

@@ -44,6 +44,7 @@ const SUPPORT: Readonly<Record<AnyAbility, Support>> = {
   'hold-messages': SIMULATED,
   'watch-sends': SIMULATED,
   'break-exchanges': SERVERS,
+  'decode-calls': SERVERS,
   'change-address': { ...SERVERS, process: [] },
   'skew-clock-offset': CLOCKS,
   'skew-clock-rate': CLOCKS,

@@ -61,11 +61,11 @@ export function serverCapabilities(
   clock: Capability,
   usual: Omit<Capabilities, ClockAbility>,
 ): Capabilities {
-  // Both need the relay and nothing else.
+  // These need the relay and nothing else.
   const relay = usual['reset-connections'];
   return {
     ...usual,
-    ...(relay === undefined ? {} : { 'break-exchanges': relay }),
+    ...(relay === undefined ? {} : { 'break-exchanges': relay, 'decode-calls': relay }),
     'cut-links': wholeCuts(usual['cut-links']),
     'disturb-clients': { available: true, mechanism: 'forwarder of each client' },
     'skew-clock-offset': clock,

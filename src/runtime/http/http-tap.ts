@@ -58,7 +58,7 @@ export class HttpTap {
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length);
     for (const frame of stream.framer.push(bytes)) this.#take(stream, frame, output);
     // Another protocol might wait for a reply to the held bytes.
-    const mayHold = this.#requests.framer.isHttp && this.#parts.exchanges.hasHttpFault;
+    const mayHold = this.#requests.framer.isHttp && this.#parts.exchanges.has('http-error');
     if (!mayHold && stream.held.length > 0) {
       output.push(release(stream));
       stream.isCommitted = true;

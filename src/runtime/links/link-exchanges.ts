@@ -9,9 +9,13 @@ import type {
   HttpError,
 } from '../abilities/exchanges.ts';
 
+type EffectType = ExchangeEffect['type'];
+/** The effects that break or stall one connection. */
+type BreakingType = Exclude<EffectType, 'read-only' | 'outage'>;
+
 /** One exchange that a fault has hit. */
-export interface ExchangeHit {
-  readonly effect: ExchangeEffect;
+export interface ExchangeHit<Type extends EffectType = BreakingType> {
+  readonly effect: Extract<ExchangeEffect, { type: Type }>;
   /** Counts that the caller gave up. */
   abandon(): void;
   /** Calls back when the fault is healed. Returns a function that cancels this. */
@@ -20,6 +24,17 @@ export interface ExchangeHit {
 
 /** Chance alone would often spare a link with little traffic. */
 const FIRST_HIT_WITHIN = 10;
+
+/** These wait for the start of a reply, which shows that the request was delivered. */
+const AT_REPLY: readonly BreakingType[] = [
+  'lost-reply',
+  'late-reply',
+  'reset',
+  'clean-close',
+  'half-open',
+];
+/** So that one-way streams are hit too. */
+const AT_ANY_DATA: readonly BreakingType[] = ['half-open'];
 
 interface Tally {
   /** Exchanges until a hit is certain; infinite once the fault has hit since its injection. */
@@ -30,11 +45,16 @@ interface Tally {
 
 export class LinkExchanges {
   readonly calls: CallCounts = { connections: 0, requests: 0, notImplemented: 0 };
+  /** Whether connections are decoded, as `DECODED_EFFECTS` require. */
+  readonly decodes: boolean;
+  /** Called when a fault is injected: one callback for each open connection. */
+  readonly watchers = new Set<() => void>();
   readonly #random: Random;
   readonly #tallies = new Map<string, Tally>();
   #faults: readonly ExchangeFault[] = [];
 
-  constructor(random: Random) {
+  constructor(random: Random, decodes = false) {
+    this.decodes = decodes;
     this.#random = random;
   }
 
@@ -52,22 +72,29 @@ export class LinkExchanges {
       onHeal.clear();
       for (const callback of callbacks) callback();
     }
+    if ([...active].every((key) => before.has(key))) return;
+    for (const watcher of [...this.watchers]) watcher();
   }
 
   counts(fault: ExchangeFault): ExchangeCounts {
     return { ...this.#tallyOf(fault).counts };
   }
 
-  /**
-   * Decides on data that is about to pass; null lets it pass. A connection can become half-open at
-   * any data, so that one-way streams are hit too. The other effects wait for the start of a reply,
-   * which shows that the request was delivered.
-   */
+  /** Decides on data that is about to pass; null lets it pass. */
   choose(startsReply: boolean): ExchangeHit | null {
+    return this.chooseAmong(startsReply ? AT_REPLY : AT_ANY_DATA);
+  }
+
+  /** Whether an outage fails a connection, which then counts as hit. */
+  refusesConnection(): boolean {
+    return this.chooseAmong(['outage']) !== null;
+  }
+
+  /** Offers one target to the faults of these types. */
+  chooseAmong<Type extends EffectType>(types: readonly Type[]): ExchangeHit<Type> | null {
     for (const fault of this.#faults) {
       const { effect } = fault;
-      if (effect.type === 'http-error' || (!startsReply && effect.type !== 'half-open')) continue;
-      if (!this.#hits(fault)) continue;
+      if (!isAmong(effect, types) || !this.#hits(fault)) continue;
       const { counts, onHeal } = this.#tallyOf(fault);
       return {
         effect,
@@ -81,8 +108,8 @@ export class LinkExchanges {
     return null;
   }
 
-  get hasHttpFault(): boolean {
-    return this.#faults.some(({ effect }) => effect.type === 'http-error');
+  has(type: ExchangeFault['effect']['type']): boolean {
+    return this.#faults.some(({ effect }) => effect.type === type);
   }
 
   /** Decides on an HTTP request (`before`) or response (`after`); null lets it pass. */
@@ -114,6 +141,13 @@ export class LinkExchanges {
     this.#tallies.set(key, tally);
     return tally;
   }
+}
+
+function isAmong<Type extends EffectType>(
+  effect: ExchangeFault['effect'],
+  types: readonly Type[],
+): effect is Extract<ExchangeEffect, { type: Type }> {
+  return types.some((type) => type === effect.type);
 }
 
 function keyOf({ effect, percent }: ExchangeFault): string {

@@ -60,6 +60,7 @@ export type AgentRequest =
       readonly fault: ExchangeFault;
     }
   | { readonly id: number; readonly op: 'count-calls' }
+  | { readonly id: number; readonly op: 'decode-calls' }
   /** From now on, the relay reports each call in a `CallsNotice`, and awaits `CallCommands`. */
   | { readonly id: number; readonly op: 'tap-calls' }
   /** From the first of these on, every change is reported as a `PortsNotice`. */
@@ -212,6 +213,9 @@ async function perform(request: AgentRequest): Promise<string> {
       return JSON.stringify(relay.counts(request.host, request.fault));
     case 'count-calls':
       return JSON.stringify(relay.calls());
+    case 'decode-calls':
+      relay.decodesCalls = true;
+      return '';
     case 'tap-calls':
       relay.tapCalls(callReporter);
       return '';

@@ -45,6 +45,8 @@ export interface Agent {
   countExchanges(host: string, fault: ExchangeFault): Promise<ExchangeCounts>;
   /** Makes the relay stop at each call; to be called once. */
   tapCalls(onCall: (call: RelayedCall) => void): Promise<void>;
+  /** Makes the relay decode all later connections; see `LinkExchanges.decodes`. */
+  decodeCalls(): Promise<void>;
   /** The relay's totals, by the callee's address. */
   countCalls(): Promise<Readonly<Record<string, CallCounts>>>;
   /**
@@ -141,6 +143,10 @@ class DistantAgent extends Channel<PortsNotice | AssertionNotice | CallsNotice> 
       this.notify({ commands } satisfies CallCommands),
     );
     await this.#ask({ op: 'tap-calls' }, 'tapping calls');
+  }
+
+  async decodeCalls(): Promise<void> {
+    await this.#ask({ op: 'decode-calls' }, 'decoding calls');
   }
 
   async countCalls(): Promise<Readonly<Record<string, CallCounts>>> {

@@ -41,6 +41,8 @@ export class ClientForwards {
   readonly gate: LinkGate;
   /** See `Servers.lastSent`. */
   readonly lastSent = new Map<string, number>();
+  /** See `LinkExchanges.decodes`. Set it before the first connection. */
+  decodesCalls = false;
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #mayMove: boolean;
@@ -157,7 +159,8 @@ export class ClientForwards {
 
   #exchangesWith(node: NodeId): LinkExchanges {
     const exchanges =
-      this.#exchanges.get(node) ?? new LinkExchanges(this.#random.fork(`exchanges ${node}`));
+      this.#exchanges.get(node) ??
+      new LinkExchanges(this.#random.fork(`exchanges ${node}`), this.decodesCalls);
     this.#exchanges.set(node, exchanges);
     return exchanges;
   }

@@ -50,7 +50,11 @@ export function joinSockets(
       caller: { ...toCaller, reset: () => reset(caller), setPaused: toCallee.pauseSource },
       callee: { ...toCallee, reset: () => reset(callee), setPaused: toCaller.pauseSource },
     });
-  const tap = new ExchangeTap({ clock, exchanges, sockets, sever, abort, toCaller, calls });
+  const hangUp = (): void => {
+    toCaller.end();
+    toCallee.end();
+  };
+  const tap = new ExchangeTap({ clock, exchanges, sockets, sever, abort, hangUp, toCaller, calls });
   for (const way of ways) {
     const end = way.source === caller ? 'caller' : 'callee';
     gate.onReset(way.link, abort);
@@ -61,6 +65,8 @@ export function joinSockets(
       if (caller.destroyed && callee.destroyed) abort();
     });
   }
+  if (exchanges.refusesConnection()) abort();
+  else tap.open();
   return abort;
 }
 

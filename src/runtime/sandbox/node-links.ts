@@ -70,6 +70,10 @@ export class NodeLinks {
   async prepare(id: NodeId, needs: readonly (Ability | ExtraAbility)[]): Promise<void> {
     const { peers, endOf } = this.#parts;
     await endOf(id).packets.prepare(this.peer(id), peers, needs);
+    if (needs.includes('decode-calls')) {
+      await endOf(id).agent.decodeCalls();
+      if (this.#forwards !== null) this.#forwards.decodesCalls = true;
+    }
     await this.#tapCalls(id);
     await this.#mirror.add(this.peer(id), endOf(id));
   }

@@ -55,11 +55,14 @@ const SOURCE_PORT_TRIES = 20;
 const clock = createRealClock();
 
 export class Relay {
+  /** See `LinkExchanges.decodes`. Set it before the first connection. */
+  decodesCalls = false;
   // TCP connects again in its own time; the pause that messages need would only lose the first
   // bytes.
   readonly #gate = new LinkGate(clock, createRandom(randomSeed()), 0);
   readonly #listeners = new Map<number, SwitchedListener>();
   readonly #exchanges = new Map<string, LinkExchanges>();
+  readonly #probes = new LinkExchanges(createRandom(0));
   #routes: readonly RelayRoute[] = [];
   #states: readonly RelayState[] = [];
   #nextSourcePort = RELAY_SOURCE_PORTS.minimum;
@@ -109,7 +112,8 @@ export class Relay {
   #accept(near: Socket, port: number): void {
     near.on('error', () => undefined);
     const route = this.#routes.find((one) => one.port === port);
-    if (route === undefined) reset(near);
+    // MySQL blocks a host after many broken handshakes, so an outage must not reach the callee.
+    if (route === undefined || this.#exchangesOn(route).refusesConnection()) reset(near);
     else this.#dial(near, route, SOURCE_PORT_TRIES);
   }
 
@@ -137,12 +141,13 @@ export class Relay {
     far.once('connect', () => {
       timer.cancel();
       far.off('error', failed);
-      if (route.toPort !== PROBE_PORT) this.#exchangesWith(route.host).calls.connections++;
+      this.#exchangesOn(route).calls.connections++;
       this.#join(near, far, route);
     });
   }
 
-  #join(near: Socket, far: Socket, { host, toPort }: RelayRoute): void {
+  #join(near: Socket, far: Socket, route: RelayRoute): void {
+    const { host, toPort } = route;
     const abort = joinSockets(
       this.#gate,
       [
@@ -154,14 +159,20 @@ export class Relay {
           speed: () => this.#effectOn(host)?.down,
         },
       ],
-      { clock, exchanges: this.#exchangesWith(host) },
+      { clock, exchanges: this.#exchangesOn(route) },
       toPort === PROBE_PORT ? undefined : this.#reporter?.linkTo(host),
     );
     if (near.destroyed) abort();
   }
 
+  /** Ordeal's own probes are neither hit nor counted. */
+  #exchangesOn({ host, toPort }: RelayRoute): LinkExchanges {
+    return toPort === PROBE_PORT ? this.#probes : this.#exchangesWith(host);
+  }
+
   #exchangesWith(host: string): LinkExchanges {
-    const exchanges = this.#exchanges.get(host) ?? new LinkExchanges(createRandom(randomSeed()));
+    const exchanges =
+      this.#exchanges.get(host) ?? new LinkExchanges(createRandom(randomSeed()), this.decodesCalls);
     this.#exchanges.set(host, exchanges);
     return exchanges;
   }

@@ -65,6 +65,13 @@ describe('the links of a connection fault', () => {
     expect(drawn(['app'])).toBe(400);
   });
 
+  it('are those to all datastores, or else those to a service', () => {
+    expect(aimsOf('datastores', { httpCalls: [link('app-1', 'mailer')] })).toEqual([
+      'app-1 → db, app-2 → db',
+    ]);
+    expect(aimsOf('datastores', { httpCalls: view.traffic })).toEqual(aimsOf('services'));
+  });
+
   it('must join known nodes', () => {
     const links = [link('c*', 'db'), link('c1', 'db'), link('db', 'c*'), link('db', 'db')];
     const problems = planProblems([fault(links)], { nodes, timeLimitMs: 1_000 });
@@ -83,6 +90,47 @@ describe('the links of a connection fault', () => {
       fault([link('c*', 'n1')]),
     );
     expect(connection.among(fault(links), new Map([['n2', 'n1']]))).toBeNull();
+  });
+});
+
+describe('the closing faults', () => {
+  const [combined, outage] = connection.closing.map(({ fields }) => ({ ...fault([]), ...fields }));
+
+  it('need decoders only for the effects that depend on a protocol', () => {
+    expect(connection.needs(combined)).toContain('decode-calls');
+    expect(connection.needs(outage)).not.toContain('decode-calls');
+  });
+
+  it('shrink by one effect at a time', () => {
+    expect(connection.narrower(combined).map(({ params }) => params.effect.length)).toEqual([
+      3, 3, 3, 3,
+    ]);
+  });
+
+  it('take effect on a stack without a database, a pipeline or an idle connection', async () => {
+    let hit = 0;
+    const exchanges = async (_, { effect }) =>
+      effect.type === 'clean-close'
+        ? { seen: hit, hit, abandoned: 0 }
+        : { seen: 0, hit: 0, abandoned: 0 };
+    const collector = connection.evidence(
+      { ...combined.params, links: [link('app', 'api')] },
+      { cluster: { links: { exchanges } }, mechanism: () => 'relay' },
+    );
+    await collector.before();
+    expect(await collector.conclude()).toMatchObject({ effective: false, missed: true });
+    hit = 2;
+    expect(await collector.conclude()).toMatchObject({
+      effective: true,
+      summary: '2 × closed before the reply on app → api',
+    });
+  });
+
+  it('include an outage, which cannot be partial', () => {
+    expect(connection.problems(outage, nodes)).toEqual([]);
+    expect(connection.problems({ params: { ...outage.params, percent: 50 } }, nodes)).toEqual([
+      { field: 'params/percent', message: 'must be 100 for an outage, got 50' },
+    ]);
   });
 });
 

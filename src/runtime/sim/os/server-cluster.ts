@@ -92,7 +92,8 @@ export class SimServerCluster implements Cluster {
     this.#logs = options.keepLogs === true ? new SimLogs(spec.directory, spec.secrets) : null;
 
     const world = createWorld(scheduler, spec, options, this.#logs);
-    const network = new TcpNetwork(world, random.fork('network'), spec.gate?.call);
+    const decodesCalls = spec.needs?.includes('decode-calls');
+    const network = new TcpNetwork(world, random.fork('network'), spec.gate?.call, decodesCalls);
     const ids = deployment.members;
     const addresses = addHosts(network, deployment);
     const host = (id: NodeId): string => addresses.get(id) ?? id;

@@ -1,6 +1,5 @@
 // A TCP connection: two sockets, the links between them, and the faults that affect both ends.
 
-import type { CallCounts } from '../../abilities/exchanges.ts';
 import { type CallLink, CallTap } from '../../calls/call-tap.ts';
 import { type End, ExchangeTap } from '../../links/exchange-tap.ts';
 import type { LinkExchanges } from '../../links/link-exchanges.ts';
@@ -13,7 +12,7 @@ export class TcpConnection implements SocketPair {
   readonly callee: SimSocket;
   readonly tap: ExchangeTap;
   isSevered = false;
-  readonly calls: CallCounts;
+  readonly exchanges: LinkExchanges;
   readonly #callTap: CallTap | undefined;
   readonly #sides: Readonly<Record<End, Side>>;
 
@@ -24,7 +23,7 @@ export class TcpConnection implements SocketPair {
     link?: CallLink,
   ) {
     this.#sides = sides;
-    this.calls = exchanges.calls;
+    this.exchanges = exchanges;
     this.caller = new SimSocket(world, this, 'caller', sides.caller);
     this.callee = new SimSocket(world, this, 'callee', sides.callee);
     const clock = createVirtualClock(world.scheduler);
@@ -35,6 +34,9 @@ export class TcpConnection implements SocketPair {
       exchanges,
       toCaller: { write: (bytes) => this.callee.send(bytes), end: () => this.callee.shutdown() },
       abort: () => this.abort(),
+      hangUp: () => {
+        for (const end of Object.values(this.callee.tappedEnds())) end.end();
+      },
       sever: (gone) => {
         this.isSevered = true;
         this[gone].fail('ECONNRESET');
@@ -54,7 +56,8 @@ export class TcpConnection implements SocketPair {
       if (isOpen) link.connections.add(this);
       else link.connections.delete(this);
     }
-    if (!isOpen) this.tap.close();
-    else if (this.callee.isOver) this.#callTap?.close();
+    if (isOpen) this.tap.open();
+    else this.tap.close();
+    if (isOpen && this.callee.isOver) this.#callTap?.close();
   }
 }

@@ -28,12 +28,14 @@ const PERFECT: NetworkProfile = {
 export class LinkTable implements Links {
   readonly #world: World;
   readonly #random: Random;
+  readonly #decodesCalls: boolean;
   readonly #links = new Map<string, PacketLink>();
   readonly #exchanges = new Map<string, LinkExchanges>();
   /** The connections that services have tried to open. */
   readonly #attempts = new Map<PacketLink, number>();
 
-  constructor(world: World, random: Random) {
+  constructor(world: World, random: Random, decodesCalls = false) {
+    this.#decodesCalls = decodesCalls;
     this.#world = world;
     this.#random = random;
   }
@@ -51,7 +53,8 @@ export class LinkTable implements Links {
   exchangesOf({ from, to }: Link): LinkExchanges {
     const key = keyOf({ from: ClientLinks.isClient(from) ? ALL_CLIENTS : from, to });
     const found =
-      this.#exchanges.get(key) ?? new LinkExchanges(this.#random.fork(`exchanges ${key}`));
+      this.#exchanges.get(key) ??
+      new LinkExchanges(this.#random.fork(`exchanges ${key}`), this.#decodesCalls);
     this.#exchanges.set(key, found);
     return found;
   }

@@ -47,10 +47,15 @@ export class TcpNetwork {
   #endpointsIssued = 0;
   #moves = 0;
 
-  constructor(world: World, random: Random, onCall?: (call: HeldCall) => void) {
+  constructor(
+    world: World,
+    random: Random,
+    onCall?: (call: HeldCall) => void,
+    decodesCalls = false,
+  ) {
     this.#openCallLink = onCall && createCallLinks(world.scheduler, onCall);
     this.#world = world;
-    this.#table = new LinkTable(world, random);
+    this.#table = new LinkTable(world, random, decodesCalls);
     this.#names = new NameTable(random.fork('names'));
     this.links = this.#table;
   }

@@ -1,9 +1,9 @@
 // One end of a TCP connection: the handshake, reassembly, acknowledgements, FIN and RST.
 
 import { unreachable } from '../../../base/errors.ts';
-import type { CallCounts } from '../../abilities/exchanges.ts';
 import type { TappedEnd } from '../../calls/call-tap.ts';
 import type { End, ExchangeTap } from '../../links/exchange-tap.ts';
+import type { LinkExchanges } from '../../links/link-exchanges.ts';
 import type { World } from '../world.ts';
 import type { Host, HostSocket, Listener } from './host.ts';
 import { Inbox } from './inbox.ts';
@@ -29,7 +29,7 @@ export interface SocketPair extends Readonly<Record<End, SimSocket>> {
   readonly tap: ExchangeTap;
   /** A fault made the connection half-open: segments are acknowledged, and then discarded. */
   readonly isSevered: boolean;
-  readonly calls: CallCounts;
+  readonly exchanges: LinkExchanges;
   stateChanged(): void;
 }
 
@@ -331,6 +331,7 @@ export class SimSocket implements HostSocket {
   #admits({ kind }: Content): boolean {
     if (kind === 'syn') this.#listener = this.#host.listenerAt(this.local);
     if (this.#end === 'callee' && this.#state === 'opening') {
+      if (this.#pair.exchanges.refusesConnection()) return false;
       return this.#listener !== undefined && this.#host.listeners.has(this.#listener);
     }
     return kind !== 'data' || !this.#isDetached;
@@ -400,7 +401,7 @@ export class SimSocket implements HostSocket {
   #accept(): void {
     if (this.#state !== 'opening' || this.#listener === undefined) return;
     this.#host.sockets.set(this, this.#listener.owner);
-    this.#pair.calls.connections++;
+    this.#pair.exchanges.calls.connections++;
     this.#host.noteCaller(this.#peer.#host, this.local.port);
     this.#enter('open');
     this.#sender.open();

@@ -153,6 +153,98 @@ it.each([
   expect(ends[left].readyState).toBe('open');
 });
 
+it('a clean close ends both streams in place of the reply', async () => {
+  const { caller, callee, counts } = await hit({ type: 'clean-close' });
+  await Promise.all([caller, callee].map((end) => end.closed || closed(end)));
+  expect([caller.events, callee.events]).toEqual([['end'], ['commit', 'end']]);
+  expect(counts()).toEqual({ seen: 1, hit: 1, abandoned: 0 });
+});
+
+it('an idle drop spares a connection that awaits a reply', async () => {
+  const [idle, busy] = [await connect(), await connect()];
+  for (const { caller, callee } of [idle, busy]) {
+    await send(caller, callee, 'begin');
+    await send(callee, caller, 'ok');
+  }
+  const counts = inject({ type: 'idle-drop' });
+  await send(busy.caller, busy.callee, 'commit');
+  for (const { fire } of [...timers]) fire();
+  await closed(idle.caller);
+  await send(busy.callee, busy.caller, 'done');
+  expect(idle.caller.events).toEqual(['ok', 'ECONNRESET']);
+  expect(counts()).toEqual({ seen: 1, hit: 1, abandoned: 0 });
+});
+
+describe('an outage', () => {
+  it('breaks open connections and new ones until it is healed', async () => {
+    const { caller, callee } = await connect();
+    await send(caller, callee, 'blocking read');
+    const counts = inject({ type: 'outage' });
+    await closed(caller);
+    const next = watched(
+      createConnection(await forwards.endpoint('c0', 'n1', 'main', () => target)),
+    );
+    await closed(next);
+    expect([caller.events, next.events]).toEqual([['ECONNRESET'], ['ECONNRESET']]);
+    expect(counts()).toEqual({ seen: 2, hit: 2, abandoned: 0 });
+    forwards.setLinks([]);
+    await expectNewConnectionToWork();
+  });
+
+  it('does not rescue the caller of a half-open connection', async () => {
+    const { caller, callee } = await connect();
+    inject({ type: 'half-open', gone: 'callee' });
+    caller.write('begin');
+    await closed(callee);
+    inject({ type: 'outage' });
+    forwards.setLinks([]);
+    await expectNewConnectionToWork();
+    expect(caller.events).toEqual([]);
+  });
+});
+
+describe('a decoded connection', () => {
+  const INCR = '*2\r\n$4\r\nINCR\r\n$1\r\na\r\n';
+  const GET = '*2\r\n$3\r\nGET\r\n$1\r\na\r\n';
+
+  beforeEach(() => {
+    forwards.decodesCalls = true;
+  });
+
+  it('gets only the first reply of a pipeline', async () => {
+    const { caller, callee } = await connect();
+    const counts = inject({ type: 'partial-reply' });
+    await send(caller, callee, INCR);
+    await send(callee, caller, ':1\r\n');
+    await send(caller, callee, INCR + INCR);
+    callee.write(':2\r\n:3\r\n');
+    await closed(caller);
+    expect(caller.events).toEqual([':1\r\n', ':2\r\n', 'end']);
+    expect(counts()).toEqual({ seen: 1, hit: 1, abandoned: 0 });
+  });
+
+  it('refuses writes but not reads while it is read-only, and healing resets it', async () => {
+    const { caller, callee } = await connect();
+    inject({ type: 'read-only' });
+    await send(caller, callee, INCR + GET + INCR);
+    await send(callee, caller, '-ERR arguments\r\n$1\r\n7\r\n-ERR arguments\r\n');
+    forwards.setLinks([]);
+    await closed(caller);
+    expect(callee.events[0]).toContain(GET);
+    expect(callee.events[0]).not.toContain('INCR');
+    expect(caller.events.join('')).toMatch(
+      /^-READONLY.*\r\n\$1\r\n7\r\n-READONLY.*\r\nECONNRESET$/,
+    );
+  });
+
+  it.each([INCR, 'an unknown protocol'])('passes the parts of %j at once', async (text) => {
+    const { caller, callee } = await connect();
+    inject({ type: 'read-only' });
+    for (const part of text) await send(caller, callee, part);
+    expect(callee.events).toEqual([...text]);
+  });
+});
+
 it('a fault hits its share of exchanges, at any step of a protocol', () => {
   const fault = { effect: { type: 'reset' }, percent: 10 };
   const exchanges = new LinkExchanges(createRandom(1));
