@@ -3,6 +3,7 @@
 import { InterruptedError, messageOf } from '../base/errors.ts';
 import { packageVersion } from '../base/package-root.ts';
 import type { NodeId } from '../node/types.ts';
+import type { Snapshot } from '../run/first-start.ts';
 import { serveMetrics } from '../run/metrics/endpoint.ts';
 import type { MetricLine } from '../run/metrics/metric-log.ts';
 import { runTest } from '../run/run.ts';
@@ -23,11 +24,13 @@ export interface Execution {
   readonly signal: AbortSignal;
   /** Called for every message, if the runtime carries the messages. */
   readonly onMessage?: RecordMessage | undefined;
+  /** The cluster starts from these volumes, so the run has no first start. */
+  readonly snapshot?: Snapshot | undefined;
 }
 
 /** Rejects like `runTest`. */
 export async function executeRun(
-  { chosen, planned, runtime, directory, signal, onMessage }: Execution,
+  { chosen, planned, runtime, directory, signal, onMessage, snapshot }: Execution,
   observer: RunObserver = {},
 ): Promise<RunOutcome> {
   const { request, registry, system, workload } = chosen;
@@ -51,18 +54,30 @@ export async function executeRun(
     return await runTest(spec, {
       ...common,
       keepData: request.keepData ?? false,
-      runtime,
+      runtime: snapshot === undefined ? runtime : startingFrom(snapshot, runtime),
       system,
       workload,
       nemeses,
       version: packageVersion(),
     });
   } catch (error) {
-    cleanUpFailedStart(directory);
-    // An error caused by the teardown after an interruption is not a failure of its own.
-    if (!signal.aborted || error instanceof InterruptedError) throw error;
-    throw new InterruptedError({ message: `interrupted: ${messageOf(error)}`, cause: error });
+    throw failedExecution(error, { directory, signal });
   } finally {
     closeEndpoint?.();
   }
+}
+
+function startingFrom(snapshot: Snapshot, runtime: Runtime): Runtime {
+  return { ...runtime, start: (spec, signal) => runtime.start({ ...spec, snapshot }, signal) };
+}
+
+/** Removes the directory of a refused run, and returns the error to throw. */
+export function failedExecution(
+  error: unknown,
+  { directory, signal }: Pick<Execution, 'directory' | 'signal'>,
+): unknown {
+  cleanUpFailedStart(directory);
+  // An error caused by the teardown after an interruption is not a failure of its own.
+  if (!signal.aborted || error instanceof InterruptedError) return error;
+  return new InterruptedError({ message: `interrupted: ${messageOf(error)}`, cause: error });
 }

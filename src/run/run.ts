@@ -19,7 +19,30 @@ import { type PreparedRun, prepareRun } from './stages/prepare.ts';
 import type { RunOutcome, RunSpec } from './types.ts';
 
 /** Runs one test. Throws an `OrdealError` where no verdict can be given at all. */
-export async function runTest(spec: RunSpec, dependencies: RunDependencies): Promise<RunOutcome> {
+export function runTest(spec: RunSpec, dependencies: RunDependencies): Promise<RunOutcome> {
+  return withRedaction(spec, dependencies, async (redacting, scrubber) => {
+    const { directory } = redacting;
+    const data =
+      dependencies.keepData && directory !== null ? new KeptData(directory, redacting) : null;
+    try {
+      const run = await prepareRun(spec, { ...redacting, saveData: data?.save });
+      const outcome = await runStages(run, scrubber);
+      if (outcome.results.verdict === 'valid') data?.discard();
+      else data?.keep();
+      return outcome;
+    } catch (error) {
+      data?.discard();
+      throw error;
+    }
+  });
+}
+
+/** Keeps the run's secrets out of the files, events and errors of `work`. */
+export async function withRedaction<T>(
+  spec: RunSpec,
+  dependencies: RunDependencies,
+  work: (redacting: RunDependencies, scrubber: Scrubber | null) => Promise<T>,
+): Promise<T> {
   requireVariables(dependencies.system.variables?.());
   const secrets = secretsOf(spec, dependencies);
   const redacting = withSecrets(placed(spec, dependencies), secrets);
@@ -28,17 +51,10 @@ export async function runTest(spec: RunSpec, dependencies: RunDependencies): Pro
     directory === null
       ? null
       : new Scrubber(secrets, directory, (text) => observer.warning?.(text));
-  const data =
-    dependencies.keepData && directory !== null ? new KeptData(directory, redacting) : null;
   activeSecrets.add(secrets);
   try {
-    const run = await prepareRun(spec, { ...redacting, saveData: data?.save });
-    const outcome = await runStages(run, scrubber);
-    if (outcome.results.verdict === 'valid') data?.discard();
-    else data?.keep();
-    return outcome;
+    return await work(redacting, scrubber);
   } catch (error) {
-    data?.discard();
     redactError(secrets, error);
     throw error;
   } finally {

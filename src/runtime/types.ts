@@ -20,6 +20,7 @@ import type { Processes } from './abilities/processes.ts';
 import type { Refusals } from './abilities/refusals.ts';
 import type { Remote } from './abilities/remote.ts';
 import type { Servers } from './abilities/servers.ts';
+import type { Snapshots, VolumeSnapshot } from './abilities/snapshots.ts';
 import type { ServiceTraffic } from './abilities/traffic.ts';
 import type { CrashModel } from './faults.ts';
 import type { Implementation, NodeKind } from './implementation.ts';
@@ -127,6 +128,10 @@ export interface ClusterSpec {
   readonly saveData?: SaveData | undefined;
   /** Stops the servers at each call or file operation, from their first start on. */
   readonly gate?: PointGate<NodeExit> | undefined;
+  /** Replaces the runtime's limits on the start of a node. */
+  readonly startWithinMs?: number | undefined;
+  /** The initial contents of the volumes, from a cluster of the same servers and runtime. */
+  readonly snapshot?: VolumeSnapshot | undefined;
   /** Replaced in the nodes' logs. */
   readonly secrets?: Secrets | undefined;
   /**
@@ -229,6 +234,7 @@ export interface ClusterAbilities {
   readonly traffic: ServiceTraffic;
   readonly refusals: Refusals;
   readonly remote: Remote;
+  readonly snapshots: Snapshots;
 }
 
 export interface Runtime {

@@ -1,15 +1,11 @@
 // Runs a shell script in a throwaway container, as a step of building an image. Unlike
 // `docker build`, this needs no builder in the engine.
 
-import { finished } from 'node:stream/promises';
 import type Docker from 'dockerode';
-import { attach } from './attach.ts';
-import { createDemultiplexer } from './demultiplex.ts';
-import { call, type Engine } from './engine.ts';
+import type { Engine } from './engine.ts';
 import { IMAGE_DEADLINE_MS } from './engine-progress.ts';
+import { runToExit } from './run-to-exit.ts';
 import { withThrowaway } from './throwaway.ts';
-
-const STDERR_LENGTH_MAX = 16 * 1024;
 
 export interface BuildScript {
   /** Names the step in errors of the engine. */
@@ -29,21 +25,8 @@ export function afterBuildScript<T>(
 ): Promise<T> {
   const options = { Image: image, User: '0', Cmd: ['sh', '-c', script, 'sh', ...args] };
   return withThrowaway(engine, what, options, async (container) => {
-    const output = await call(what, attach(container, { stdin: false }));
-    let stderr = '';
-    const read = createDemultiplexer((kind, content) => {
-      if (kind === 'stderr') stderr = `${stderr}${content}`.slice(-STDERR_LENGTH_MAX);
-    });
-    // The exit code decides, even if some output is lost.
-    const drained = finished(output.on('data', read), { writable: false }).catch(() => undefined);
-    try {
-      await call(what, container.start());
-      const { StatusCode: exitCode } = await call(what, container.wait(), IMAGE_DEADLINE_MS);
-      if (exitCode === 0) return await use(container);
-      await call(what, drained);
-      throw failure(stderr.trim() || `exit code ${exitCode}`);
-    } finally {
-      output.destroy();
-    }
+    const { code, stderr } = await runToExit(container, what, IMAGE_DEADLINE_MS);
+    if (code !== 0) throw failure(stderr.trim() || `exit code ${code}`);
+    return await use(container);
   });
 }

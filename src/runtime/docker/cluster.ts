@@ -7,6 +7,7 @@ import { sanitize } from '../../base/text.ts';
 import type { HostConfig } from '../../node/host.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Remote } from '../abilities/remote.ts';
+import type { Snapshots } from '../abilities/snapshots.ts';
 import { checkAddressChanges } from '../deployment/address-changes.ts';
 import { checkSettings } from '../deployment/check-settings.ts';
 import { type Deployment, deploymentOf } from '../deployment/deployment.ts';
@@ -43,7 +44,9 @@ import { createProgramNode } from './program-node.ts';
 import { Resources } from './resources.ts';
 import type { ServerImages } from './server-image.ts';
 import { createServerNode, ServerNode, type ServerNodeParts } from './server-node.ts';
+import { takeSnapshot } from './take-snapshot.ts';
 import { TunnelContainer } from './tunnel-container.ts';
+import { type CopyParts, restoreVolumes } from './volume-copies.ts';
 
 /** How long an unresponsive sandbox may delay the end of a run. */
 const LAST_ASSERTIONS_MS = 10_000;
@@ -55,6 +58,7 @@ type NewPlace = Omit<NodePlace, 'volumeName' | 'ports'>;
 /** Its abilities beyond processes and links depend on the kind of its nodes: see `./abilities/`. */
 export class DockerCluster extends SandboxedCluster<ClusterNode> implements Cluster {
   remote?: Remote;
+  snapshots?: Snapshots;
   readonly #engine: Engine;
   readonly #image: NodeImage;
   readonly #servers: ServerImages;
@@ -71,6 +75,8 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
   #diskContainer: DiskContainer | null = null;
   #tunnelContainer: TunnelContainer | null = null;
   #volumes: ContainerVolumes | null = null;
+  /** Set for a snapshot. A service may then exit because another one has stopped. */
+  #isShuttingDown = false;
   #facts: JsonObject = {};
   #prepared: RunPreparation | null = null;
   /** What the nodes run, as text; null where it comes with Ordeal. */
@@ -120,7 +126,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
    * Starts everything. Rejects with what went wrong; what was made until then is left to `stop()`.
    */
   async start(): Promise<void> {
-    const { implementation } = this.#spec;
+    const { implementation, snapshot } = this.#spec;
     if (implementation.kind === 'program') {
       this.#program = (await implementation.packed?.()) ?? null;
     }
@@ -129,15 +135,11 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       checkSettings(deployment);
       checkAddressChanges(this.#spec, deployment);
     }
-    this.#prepared = await prepareRun({
-      deployment,
-      engine: this.#engine,
-      resources: this.#resources,
-      images: this.#servers,
-      imageId: this.#image.id,
-      run: this.#run(),
-      spec: this.#spec,
-    });
+    const parts = this.#copyParts();
+    [this.#prepared] = await Promise.all([
+      prepareRun({ ...parts, deployment, images: this.#servers, spec: this.#spec }),
+      snapshot && restoreVolumes(parts, snapshot),
+    ]);
     if (needsFileSystem(this.#spec)) await this.#startStorage(this.#prepared);
     const { network, addresses } = this.#prepared;
     if (!network.isHere) await this.#startTunnel(network);
@@ -161,6 +163,15 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     if (deployment !== null) await this.#startServers(deployment, network);
     else await Promise.all(this.nodes.map((id) => this.#startProgram(id, network)));
     this.#facts = this.#gatherFacts(network);
+  }
+
+  #copyParts(): CopyParts {
+    return {
+      engine: this.#engine,
+      resources: this.#resources,
+      imageId: this.#image.id,
+      run: this.#run(),
+    };
   }
 
   async #startStorage({ copy }: RunPreparation): Promise<void> {
@@ -213,9 +224,23 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       implementation: deployment.services,
       clock: this.clock,
       pollMs: STARTUP_POLL_MS,
+      completedJobs: this.#spec.snapshot?.completedJobs,
       start: (id) => this.control.start(id),
       isAbandoned: () => this.isStopping || this.hasFailed,
     });
+    this.snapshots = {
+      take: () => {
+        this.#isShuttingDown = true;
+        const traffic = this.#observer.ability;
+        return takeSnapshot({
+          ...this.#copyParts(),
+          services: deployment.services,
+          servers,
+          traffic,
+          addresses: members.map((_, index) => nodeAddress(network.subnet, index)),
+        });
+      },
+    };
     this.control.attach();
     await this.startup.run(servers.filter(({ id }) => !this.#spec.spares?.includes(id)));
   }
@@ -247,7 +272,9 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
 
   #createNode(place: NewPlace, log: NodeLog): Promise<ClusterNode> {
     const { id, containerName } = place;
-    const onExit = (reason: string, code?: number): void => this.exited(id, reason, code);
+    const onExit = (reason: string, code?: number): void => {
+      if (!this.#isShuttingDown) this.exited(id, reason, code);
+    };
     const onLost = (reason: string): void => void this.#containerLost(id, reason);
     if (this.#deployment !== null) {
       return this.#createServer(place, { deployment: this.#deployment, log, onExit, onLost });
@@ -353,6 +380,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       faketime: facilities.found.faketime.works,
       network: network.subnet.cidr,
       tunnel: !network.isHere,
+      ...(this.#spec.snapshot && { fromSnapshot: true }),
       node: process.version,
       nodes: Object.fromEntries(
         this.#peers.map((peer) => [

@@ -35,6 +35,7 @@ const TOOL_NAMES = [
   'tc',
   'mount',
   'umount',
+  'cp',
 ];
 
 /** Looks for node and the tools on this machine. Quick: nothing is run. */

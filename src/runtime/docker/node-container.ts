@@ -59,6 +59,7 @@ export class NodeContainer {
   readonly #log: NodeLog;
   readonly #options: NodeContainerOptions;
   #life: Life | null = null;
+  #exitCode: number | null = null;
   #isRemoved = false;
   #outputEnded: Promise<unknown> = Promise.resolve();
   #canMarkOutput: boolean | undefined;
@@ -77,6 +78,11 @@ export class NodeContainer {
 
   get isUp(): boolean {
     return this.#life !== null;
+  }
+
+  /** Null unless it has exited. */
+  get exitCode(): number | null {
+    return this.isUp ? null : this.#exitCode;
   }
 
   get controlGroup(): ControlGroup {
@@ -108,6 +114,7 @@ export class NodeContainer {
     this.#life = life;
     void this.#outputEnded.then(() => this.#checkOutputEnd(life));
     void life.ended.then((end) => {
+      this.#exitCode = end?.code ?? null;
       // Without an answer from the engine, it may still be running.
       if (this.#life === life && (end !== null || this.#isRemoved)) this.#life = null;
       // A crash in the very moment of a kill is still a crash.

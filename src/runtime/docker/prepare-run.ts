@@ -19,6 +19,9 @@ import { createNetwork, type Network, type RunName } from './network.ts';
 import { fitsPlatform } from './platform.ts';
 import { copyProject, type ProjectCopy, type ProjectCopyParts } from './project-copy.ts';
 
+/** No node's name has a dot in this place. */
+const COPY_SUFFIX = '.copy';
+
 export interface RunPreparation {
   readonly network: Network;
   readonly addresses: AddressPlan;
@@ -27,7 +30,7 @@ export interface RunPreparation {
 
 export interface PreparationParts extends Omit<ProjectCopyParts, 'name' | 'labels'> {
   readonly run: RunName;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs'>;
+  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs' | 'snapshot'>;
   /** Null if the nodes are not servers. */
   readonly deployment: Deployment | null;
 }
@@ -54,9 +57,14 @@ export async function prepareRun(parts: PreparationParts): Promise<RunPreparatio
       names: [...new Set([id, hostnameOf(id), ...(node.aliases ?? [])])],
     })),
   );
+  const isRestored = spec.snapshot?.volumes.includes(COPY_SUFFIX);
   const copy = await copyProject(
-    // No node's name has a dot in this place.
-    { ...parts, name: `${run.name}.copy`, labels: runLabels(run.id, run.cell) },
+    {
+      ...parts,
+      name: `${run.name}${COPY_SUFFIX}`,
+      isRestored,
+      labels: runLabels(run.id, run.cell),
+    },
     [...members.flatMap(({ node }) => node.processes), ...later],
   );
   return { network, addresses, copy };

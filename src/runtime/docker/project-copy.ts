@@ -37,6 +37,8 @@ export interface ProjectCopyParts {
   readonly labels: Labels;
   /** An image with Node.js. */
   readonly imageId: string;
+  /** Whether a snapshot fills the volume instead. */
+  readonly isRestored?: boolean | undefined;
 }
 
 const STAGING_PATH = '/copy';
@@ -56,7 +58,9 @@ export async function copyProject(
     return { volume: parts.name, directories: new Map(), mountOf: () => null };
   const roots = copyRoots(sources);
   const files = listCopiedFiles(roots, sources);
-  const entries = withOwners(files, await sharingOf(parts, roots, processes, sourceOf));
+  const entries = parts.isRestored
+    ? []
+    : withOwners(files, await sharingOf(parts, roots, processes, sourceOf));
 
   const { engine, resources, name } = parts;
   const what = 'copying the bind mounts';
@@ -67,7 +71,8 @@ export async function copyProject(
     resources.make('container', name, () => createContainer(engine, stagingSpec(parts))),
   );
   const options = { path: STAGING_PATH, copyUIDGID: false };
-  await call(what, staging.putArchive(packTar(entries), options), COPY_DEADLINE_MS);
+  if (entries.length > 0)
+    await call(what, staging.putArchive(packTar(entries), options), COPY_DEADLINE_MS);
   const { Mountpoint: folder } = await call(what, engine.docker.getVolume(name).inspect());
   const hasSubpaths = Number(engine.apiVersion.split('.')[1]) >= SUBPATH_API_MINOR;
   const directories = new Map<string, DataDirectory>();

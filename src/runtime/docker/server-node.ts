@@ -59,7 +59,7 @@ export interface ServerNodeParts {
   readonly addresses: AddressPlan;
   /** Null without storage faults. */
   readonly volumes: ContainerVolumes | null;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs' | 'onWarning'>;
+  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs' | 'onWarning' | 'snapshot'>;
   readonly launches: LaunchTable;
   /** The address under which nodes reach a node. */
   readonly hostOf: (node: NodeId) => string;
@@ -81,6 +81,7 @@ export class ServerNode implements ClusterNode, StartingService {
   /** By process, the volumes of all its images so far. A later image may not declare them. */
   readonly #imageVolumes = new Map<string, readonly string[]>();
   readonly #owners = new VolumeOwners();
+  readonly #volumes = new Set<string>();
   #lives = 0;
   #ports: ServerDescription['ports'];
   #processes: ServerDescription['processes'] = [];
@@ -111,6 +112,16 @@ export class ServerNode implements ClusterNode, StartingService {
     return this.#containers[0]?.isUp === true;
   }
 
+  /** That of its first process; null unless that has exited. */
+  get exitCode(): number | null {
+    return this.#containers[0]?.exitCode ?? null;
+  }
+
+  /** The engine's names of the volumes that it can write to. */
+  get volumes(): readonly string[] {
+    return [...this.#volumes];
+  }
+
   async start(): Promise<void> {
     const disks = this.#parts.volumes?.disks;
     await disks?.beforeStart(this.id);
@@ -120,7 +131,8 @@ export class ServerNode implements ClusterNode, StartingService {
     this.log.beginIncarnation();
     this.#lives += 1;
     const launch = this.#parts.launches.next(this.id);
-    const described = this.#describe(launch, this.#lives);
+    const earlierStarts = this.#parts.spec.snapshot === undefined ? 0 : 1;
+    const described = this.#describe(launch, earlierStarts + this.#lives);
     this.#ports = described.ports;
     this.#processes = described.processes;
     const text = JSON.stringify([described.processes, described.directories]);
@@ -195,9 +207,10 @@ export class ServerNode implements ClusterNode, StartingService {
       const kept = [...(this.#imageVolumes.get(process.name) ?? []), ...image.volumes];
       this.#imageVolumes.set(process.name, [...new Set(kept)]);
       const folders = [...new Set([...directories, ...kept])].filter((one) => !taken.has(one));
-      for (const { volume } of mountsOf(this.id, process, folders)) {
+      for (const { volume, isReadOnly } of mountsOf(this.id, process, folders)) {
         const volumeName = engineVolume(place, volume);
         if (volumeName !== null) resources.note('volume', volumeName);
+        if (!isReadOnly) this.#volumes.add(volumeName ?? copy.volume);
       }
       containers.push(await this.#makeContainer({ name, process, image, folders, copy }));
     }
@@ -213,7 +226,7 @@ export class ServerNode implements ClusterNode, StartingService {
   }
 
   async #createContainer(made: ServerContainer): Promise<Docker.Container> {
-    const { engine, resources, place } = this.#parts;
+    const { engine, resources, place, spec } = this.#parts;
     const what = `creating ${this.id}`;
     const container = await call(
       what,
@@ -222,7 +235,9 @@ export class ServerNode implements ClusterNode, StartingService {
       ),
     );
     const owned = await call(what, this.#owners.entriesFor(made, container));
-    const entries = [...owned, ...writtenFiles(made)];
+    // Restored volumes already have their owners, and the modes that the server chose.
+    const isRestored = spec.snapshot !== undefined && this.#lives === 1;
+    const entries = [...(isRestored ? [] : owned), ...writtenFiles(made)];
     if (entries.length > 0) {
       await call(what, container.putArchive(packTar(entries), { path: '/' }));
     }
@@ -248,9 +263,11 @@ export class ServerNode implements ClusterNode, StartingService {
     if (this.isUp && container !== undefined) await this.#begin(container);
   }
 
-  async terminate(): Promise<void> {
+  async terminate(graceMs?: number): Promise<void> {
     await Promise.all(
-      this.#processes.map(({ stop }, index) => this.#containers[index]?.terminate(stop.graceMs)),
+      this.#processes.map(({ stop }, index) =>
+        this.#containers[index]?.terminate(graceMs ?? stop.graceMs),
+      ),
     );
   }
 

@@ -24,6 +24,8 @@ export interface StartupParts {
   readonly implementation: Pick<ServerImplementation, 'helpers' | 'jobs' | 'restartPolicies'>;
   readonly clock: Clock;
   readonly pollMs: number;
+  /** These are not started again, but their dependents still wait for their dependencies. */
+  readonly completedJobs?: readonly NodeId[] | undefined;
   start(id: NodeId): Promise<void>;
   /** True once the cluster is stopping or has failed, which its owner reports. */
   isAbandoned(): boolean;
@@ -141,6 +143,10 @@ export class Startup {
       if (other !== undefined) await this.#waitFor(other, until);
     }
     if (this.#isOver || this.#parts.isAbandoned()) return;
+    if (this.#parts.completedJobs?.includes(service.id)) {
+      progress.isCompleted = true;
+      return;
+    }
     await this.#parts.start(service.id);
     progress.startedAt = this.#parts.clock.now();
     const goal = this.#goalOf(service);
