@@ -60,6 +60,7 @@ export type ExtraAbility =
   | 'clog-links'
   | 'reset-connections'
   | 'break-exchanges'
+  | 'decode-calls'
   | 'disturb-clients'
   | 'stop'
   | 'change-address'
