@@ -68,7 +68,15 @@ export function draftCells(
   path: FilePath,
   context: DraftContext,
 ): readonly CellDraft[] {
-  const { use, label, hunt: _hunt, sweep: _sweep, points: _points, ...inline } = matrix;
+  const {
+    use,
+    label,
+    hunt: _hunt,
+    sweep: _sweep,
+    points: _points,
+    levels: _levels,
+    ...inline
+  } = matrix;
   const settings = { ...context.settings.use(use, [...path, 'use']), ...ownSettings(inline) };
   const bugs = listOf(settings.bugs);
   const sweep = sweepOf(matrix, path, context.file);
@@ -108,7 +116,7 @@ export function draftCells(
 
 /** The fields of a matrix that are settings of its runs. */
 function ownSettings(
-  matrix: Omit<FileMatrix, 'use' | 'label' | 'hunt' | 'sweep' | 'points'>,
+  matrix: Omit<FileMatrix, 'use' | 'label' | 'hunt' | 'sweep' | 'points' | 'levels'>,
 ): FileSettings {
   const {
     systems: _systems,
@@ -146,10 +154,11 @@ function huntMsOf({ hunt, runtimes }: FileMatrix, path: FilePath, file: LocatedF
 }
 
 function sweepOf(matrix: FileMatrix, path: FilePath, file: LocatedFile): CellDraft['sweep'] {
-  const { sweep, points } = matrix;
+  const { sweep, points, levels } = matrix;
   if (sweep === undefined) {
-    if (points === undefined) return undefined;
-    throw file.problem([...path, 'points'], 'points requires sweep', 'example: sweep: 10m');
+    if ((points ?? levels) === undefined) return undefined;
+    const field = points === undefined ? 'levels' : 'points';
+    throw file.problem([...path, field], `${field} requires sweep`, 'example: sweep: 10m');
   }
   for (const field of ['hunt', 'nemeses'] as const) {
     if (matrix[field] === undefined) continue;
@@ -157,7 +166,11 @@ function sweepOf(matrix: FileMatrix, path: FilePath, file: LocatedFile): CellDra
     throw file.problem([...path, field], `${field} cannot be combined with sweep`, hint);
   }
   const timeMs = positiveMs(sweep, [...path, 'sweep'], file);
-  return { timeMs, ...(points && { points: listOf(points) }) };
+  return {
+    timeMs,
+    ...(points && { points: listOf(points) }),
+    ...(levels && { levels: listOf(levels) }),
+  };
 }
 
 function positiveMs(text: string, path: FilePath, file: LocatedFile): number {

@@ -4,6 +4,7 @@
 
 import type { JsonObject } from '../base/json.ts';
 import { pointKinds } from '../faults/vocabulary/point.ts';
+import { sweepLevels } from '../run/points/types.ts';
 
 const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 const duration = (description: string): JsonObject => ({
@@ -102,6 +103,14 @@ const matrix: JsonObject = {
     },
     hunt: duration('sim only: replaces each run with a hunt of this duration'),
     sweep: duration('replaces each run with a sweep that has this time limit'),
+    levels: {
+      description:
+        'with sweep: the levels to complete, besides core; default: those that fit the time limit',
+      oneOf: [
+        { enum: sweepLevels },
+        { type: 'array', items: { enum: sweepLevels }, minItems: 1, uniqueItems: true },
+      ],
+    },
     points: {
       description: 'with sweep: the kinds of points; default: those that apply',
       oneOf: [

@@ -2,6 +2,7 @@
 // field means).
 
 import type { PointKind } from '../faults/vocabulary/point.ts';
+import type { SweepLevel } from '../sweep/types.ts';
 
 export type OneOrMore<T> = T | readonly T[];
 
@@ -33,6 +34,7 @@ export interface FileMatrix extends FileSettings {
   readonly hunt?: string;
   readonly sweep?: string;
   readonly points?: OneOrMore<PointKind>;
+  readonly levels?: OneOrMore<SweepLevel>;
   readonly use?: OneOrMore<string>;
 }
 

@@ -9,6 +9,7 @@ import { sightingsOf } from '../coverage/sightings.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
 import { nondeterminismOf } from '../search/confirm.ts';
+import { coverageLimits } from '../sweep/coverage-limits.ts';
 import { isResumable } from '../sweep/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
 import { type RunEnd, SweepDoubt } from './types.ts';
@@ -63,6 +64,12 @@ export function endOfSweep(results: SweepResults): RunEnd {
     summary: clip(text, TEXT_MAX),
   }));
   const doubts = reasons.length === 0 ? [] : [SweepDoubt.inconclusive];
+  const limits = coverageLimits(results);
+  // Reporters show one text for each code.
+  const warnings = [...new Set(limits.map(({ code }) => code))].map((code) => ({
+    code,
+    text: limits.flatMap((each) => (each.code === code ? each.text : [])).join('; '),
+  }));
   return {
     kind: 'judged',
     verdict,
@@ -70,6 +77,7 @@ export function endOfSweep(results: SweepResults): RunEnd {
     ...(others.length === 0 ? {} : { others }),
     text: first?.summary ?? clip(reasons[0] ?? '', TEXT_MAX),
     doubts: isResumable(results) ? [SweepDoubt.unfinished] : doubts,
+    ...(warnings.length === 0 ? {} : { warnings }),
     operations: 0,
     latencyMs: null,
   };

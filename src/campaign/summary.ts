@@ -2,11 +2,18 @@
 
 import { Coverage } from '../coverage/coverage.ts';
 import { overviewsOf, type SystemOverview } from '../coverage/overview.ts';
-import type { RunSpec, RunWarning } from '../run/types.ts';
+import type { RunSpec } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
 import { DRAWN, SWEEP } from './drafts.ts';
 import { type CellStatus, cellStatuses, gateCell, gateOf, type Judged } from './gate.ts';
-import type { Attempt, CampaignPlan, CellResult, PlannedCell, RunEnd } from './types.ts';
+import type {
+  Attempt,
+  CampaignPlan,
+  CellResult,
+  CellWarning,
+  PlannedCell,
+  RunEnd,
+} from './types.ts';
 
 export interface SummaryCell {
   readonly id: string;
@@ -25,7 +32,7 @@ export interface SummaryCell {
   /** Reasons for `unknown` besides `text`. Absent if there are none. */
   readonly otherReasons?: readonly string[];
   /** The distinct warnings of all attempts. Absent if there are none. */
-  readonly warnings?: readonly RunWarning[];
+  readonly warnings?: readonly CellWarning[];
   /** Attempts that did not come to what was expected, of all. */
   readonly failed: number;
   readonly attempts: number;
@@ -215,7 +222,8 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     ...told(gated),
     signature: gated.signature,
     ...(end?.kind === 'judged' && end.otherReasons && { otherReasons: end.otherReasons }),
-    ...warningsOf(attempts),
+    // A resumed sweep may have completed the levels that an earlier attempt left.
+    ...warningsOf(cell.sweep === undefined ? attempts : attempts.slice(-1)),
     failed: gated.failed,
     attempts: gated.attempts,
     durationMs: attempts.reduce((sum, { durationMs }) => sum + durationMs, 0),

@@ -19,12 +19,12 @@ export interface SweepContext {
 
 /** An interrupted sweep also has a result, so that its violations reach the gate. */
 export async function sweepCell(
-  { timeMs, points, request }: Sweep,
+  { timeMs, points, levels, request }: Sweep,
   { registry, runtime, directory, signal }: SweepContext,
 ): Promise<RunEnd> {
   const resume = isSweep(directory) ? directory : undefined;
   // The campaign decides how many clusters run at once.
-  const settings = { timeLimitMs: timeMs, points, resume, jobs: 1 };
+  const settings = { timeLimitMs: timeMs, points, levels, resume, jobs: 1 };
   try {
     signal.throwIfAborted();
     const chosen = chooseParts(request, registry);

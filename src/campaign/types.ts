@@ -10,6 +10,8 @@ import type { RunSpec, RunWarning } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
 import type { DrawnSetting } from '../search/load.ts';
 import type { TestRequest } from '../spec/request.ts';
+import type { CoverageLimit } from '../sweep/coverage-limits.ts';
+import type { SweepLevel } from '../sweep/types.ts';
 
 /** Raised when the meaning of a stored campaign file (journal, blob) changes. */
 export const CAMPAIGN_FORMAT = 1;
@@ -50,9 +52,12 @@ export interface Sweep {
   readonly timeMs: number;
   /** Default: those that apply. */
   readonly points?: readonly PointKind[];
+  readonly levels?: readonly SweepLevel[];
   /** Only what the campaign file sets, because a sweep has its own defaults. */
   readonly request: TestRequest;
 }
+
+export type CellWarning = RunWarning | CoverageLimit;
 
 /** The reason codes of a sweep cell. */
 export const SweepDoubt = {
@@ -127,7 +132,7 @@ export type RunEnd =
       /** Reasons for `unknown` besides `text`, one for each code. Absent if there are none. */
       readonly otherReasons?: readonly string[];
       /** Absent if there are none. */
-      readonly warnings?: readonly RunWarning[];
+      readonly warnings?: readonly CellWarning[];
       /** Operations invoked. */
       readonly operations: number;
       /** Of the successful operations, milliseconds; null where nothing was measured. */

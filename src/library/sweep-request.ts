@@ -27,6 +27,10 @@ export interface SweepRequest
   > {
   /** The kinds of points. Default: those that apply. */
   readonly points?: readonly ('calls' | 'files')[] | undefined;
+  /** Exactly these levels and `core`, all of which must be complete. Default: those that fit the time limit. */
+  readonly levels?:
+    | readonly ('core' | 'equivalent' | 'second-faults' | 'startup' | 'files')[]
+    | undefined;
   /** Limits the whole sweep. Runs in progress are completed. Default: 10 minutes. */
   readonly timeLimitMs?: number | undefined;
   /** Stops after the first violation. */
@@ -48,6 +52,8 @@ export interface SweepReport {
   readonly violations: readonly string[];
   /** Why the sweep is not `valid`, apart from violations. */
   readonly reasons: readonly string[];
+  /** One sentence for each level that was not run or is incomplete, and for each opaque link. */
+  readonly limits: readonly string[];
   /** The content of the sweep's `sweep.json`. */
   readonly results: JsonObject;
   readonly seed: number;

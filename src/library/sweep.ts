@@ -5,9 +5,11 @@ import type { JsonObject } from '../base/json.ts';
 import { pointKinds } from '../faults/vocabulary/point.ts';
 import { openResumed } from '../launch/resumed-sweep.ts';
 import { nodeKindOf } from '../registry/node-kind.ts';
+import { sweepLevels } from '../run/points/types.ts';
 import { chooseRuntime } from '../runtime/choose-runtime.ts';
 import { problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkedSettings } from '../spec/settings.ts';
+import { coverageLimits } from '../sweep/coverage-limits.ts';
 import { runSweep } from '../sweep/sweep.ts';
 import { resolveRequest, warn } from './run.ts';
 import type { SweepReport, SweepRequest } from './sweep-request.ts';
@@ -23,6 +25,7 @@ const requestSchema: JsonObject = {
   additionalProperties: false,
   properties: {
     points: { type: 'array', minItems: 1, uniqueItems: true, items: { enum: pointKinds } },
+    levels: { type: 'array', minItems: 1, uniqueItems: true, items: { enum: sweepLevels } },
     only: { type: 'array', minItems: 1, items: text },
     shard: {
       type: 'object',
@@ -58,16 +61,25 @@ export async function sweepRequest(
   signal: AbortSignal,
 ): Promise<SweepReport> {
   checkRequest(request);
-  const { system, points, only, shard, resume } = request;
+  const { system, points, levels, only, shard, resume } = request;
   const { timeLimitMs, bail, jobs, ...runSettings } = checkedSettings(request);
-  const resumed = openResumed({ ...runSettings, points, only, shard, resume });
+  const resumed = openResumed({ ...runSettings, points, levels, only, shard, resume });
   const name = resumed?.results.runtime ?? runSettings.runtime ?? 'auto';
   const chosen = await resolveRequest({ ...runSettings, system, runtime: name });
   const { runtime } = await chooseRuntime(name, [nodeKindOf(chosen.system, chosen)], {
     progress: () => undefined,
     warn,
   });
-  const settings = { points, only, shard, timeLimitMs, bail, jobs, resume: resumed?.directory };
+  const settings = {
+    points,
+    levels,
+    only,
+    shard,
+    timeLimitMs,
+    bail,
+    jobs,
+    resume: resumed?.directory,
+  };
   const { results, directory } = await runSweep(
     { chosen, runtime, settings, signal },
     { warning: warn },
@@ -76,6 +88,7 @@ export async function sweepRequest(
     verdict: results.verdict,
     violations: results.violations.map((violation) => violation.text),
     reasons: results.reasons,
+    limits: coverageLimits(results).map((limit) => limit.text),
     results: results as unknown as JsonObject,
     seed: results.seed,
     directory,

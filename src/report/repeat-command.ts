@@ -64,7 +64,7 @@ export function huntCommand(
 /** The command that starts the same sweep as a campaign's cell. */
 export function sweepCommand(
   spec: RunSpec,
-  { timeMs, points, request }: Sweep,
+  { timeMs, points, levels = [], request }: Sweep,
   config: string | null = null,
 ): string {
   const words = settingArguments({
@@ -73,7 +73,8 @@ export function sweepCommand(
     config: config ?? request.config,
   });
   const kinds = points === undefined ? [] : ['--points', points.join(',')];
-  return needsPrefix(spec) + commandLine(['sweep', spec.system, ...words, ...kinds]);
+  const levelFlags = levels.flatMap((level) => ['--level', level]);
+  return needsPrefix(spec) + commandLine(['sweep', spec.system, ...words, ...kinds, ...levelFlags]);
 }
 
 /**

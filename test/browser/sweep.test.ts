@@ -3,13 +3,16 @@
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { writeSweepReport } from '../../src/report/stored/sweep-report.ts';
-import { sampleSweep } from '../support/sweep-results.ts';
+import { sampleSweep, withLevels } from '../support/sweep-results.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { axeFindings, keepPicture, openAddress } from './support/browser.ts';
 
 it('is accessible, shows markup as text, and filters its points', async () => {
   const name = 'GET /"><img src=x></svg>';
-  const outcome = { results: sampleSweep(12, name), directory: temporaryFolder('sweep') };
+  const outcome = {
+    results: withLevels(sampleSweep(12, name)),
+    directory: temporaryFolder('sweep'),
+  };
   const { page } = await openAddress(pathToFileURL(writeSweepReport(outcome, 'sweep')).href);
   await keepPicture(page, 'sweep');
   expect(await axeFindings(page)).toEqual([]);
@@ -21,11 +24,15 @@ it('is accessible, shows markup as text, and filters its points', async () => {
   expect(await rows.count()).toBe(3);
   await page.getByLabel('Search').fill('');
   await page.getByLabel('Status').selectOption('violated');
-  expect(await rows.locator('td').allTextContents()).toEqual([
-    '–',
-    'violation 1',
-    '–',
+  expect(await rows.locator('dt, dd').allTextContents()).toEqual([
+    'violated',
+    'lost-reply (violation 1), kill (violation 1)',
     'not reached again',
-    'violation 1',
+    'hold',
   ]);
+  await page.getByLabel('Status').selectOption('equivalent');
+  expect(await rows.locator('.equivalent + dd').allTextContents()).toEqual(['error']);
+  expect(await page.textContent('.story')).toContain(
+    '--resume sweep --level equivalent --level startup --level files',
+  );
 });

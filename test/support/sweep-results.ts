@@ -68,3 +68,34 @@ export function sampleSweep(others = 5, name = 'COMMIT'): SweepResults {
     durationMs: 12_000,
   };
 }
+
+/** Adds what sweeps have stored since they have levels. */
+export function withLevels(results: SweepResults): SweepResults {
+  const optional = { isRequired: false, result: 'not-run', tried: 0 } as const;
+  return {
+    ...results,
+    levels: [
+      { level: 'core', result: 'invalid', isRequired: true, faults: 4, tried: 4, estimatedMs: 0 },
+      {
+        ...optional,
+        level: 'equivalent',
+        result: 'incomplete',
+        faults: 9,
+        tried: 8,
+        estimatedMs: 3_200,
+      },
+      { ...optional, level: 'startup', faults: 5_463, estimatedMs: 11e6 },
+      { ...optional, level: 'files', faults: null, estimatedMs: 0 },
+    ],
+    opaqueLinks: ['app → mail'],
+    suspects: ['`shipped` failed after `XACK` was lost'],
+    points: [
+      {
+        point: { ...callPoint('b1', 'XACK', 'order'), phase: 'background' },
+        trials: { error: 'skipped', outage: 'passed', kill: 'skipped' },
+        levels: { error: 'equivalent', outage: 'equivalent', kill: 'core' },
+      },
+      ...results.points,
+    ],
+  };
+}

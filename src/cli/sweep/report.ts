@@ -3,6 +3,7 @@
 import { commandLine } from '../../report/repeat-command.ts';
 import { repeatCommands, writeSweepReport } from '../../report/stored/sweep-report.ts';
 import { terminalSweep } from '../../report/sweep/terminal.ts';
+import { missingLevelFlags } from '../../report/sweep/words.ts';
 import type { TestRequest } from '../../spec/request.ts';
 import { settingArguments } from '../../spec/settings.ts';
 import { isResumable } from '../../sweep/resumable.ts';
@@ -30,14 +31,17 @@ export function printSweep(
   const repeats = repeatCommands(outcome, directory);
   // A resumed sweep also tries the inconclusive faults again.
   const hasWork = isResumable(results) || results.counts.inconclusive > 0;
-  const resume = hasWork ? resumeCommand(request, directory, jobs) : null;
+  const command = resumeCommand(request, directory, jobs);
+  const resume = hasWork ? command : null;
+  const levelFlags = missingLevelFlags(results);
+  const extend = levelFlags.length === 0 ? null : [command, ...levelFlags].join(' ');
   const exitCode = worstExitCode([
     exitCodeOfVerdict(verdict),
     ending === 'interrupted' ? exitCodes.interrupted : exitCodes.valid,
   ]);
   const page = path === null ? null : shownPath(path);
-  if (json) output.json({ verdict, exitCode, directory, repeats, resume, results });
-  else output.result(terminalSweep({ results, directory, page, repeats, resume }, verbose));
+  if (json) output.json({ verdict, exitCode, directory, repeats, resume, extend, results });
+  else output.result(terminalSweep({ results, directory, page, repeats, resume, extend }, verbose));
   return exitCode;
 }
 

@@ -1,8 +1,9 @@
-// The progress of a sweep, and its violations as they are found.
+// The progress of a sweep, and its levels, suspects and violations as they are found.
 
 import { type Clock, createRealClock } from '../../base/clock.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { span } from '../../report/line.ts';
+import { levelSize } from '../../sweep/coverage-limits.ts';
 import type { SweepObserver, SweepProgress } from '../../sweep/types.ts';
 import { type Standing, showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
@@ -34,10 +35,20 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
         : { below: [[span('dim', `       ${activity}`)]] }),
     };
   };
+  const printedLevels = new Set<string>();
   const observer: SweepObserver = {
     progress: (progress) => {
       latest = progress;
     },
+    levels: (levels) => {
+      for (const each of levels) {
+        const isDecided = each.result === 'valid' || each.result === 'invalid';
+        const text = ` ${each.level}: ${isDecided ? `${each.result}, ` : ''}${levelSize(each)}`;
+        if (!printedLevels.has(text)) output.progress([span('dim', 'level '), text]);
+        printedLevels.add(text);
+      }
+    },
+    suspect: (text) => output.progress([span('unknown', 'suspect'), ` ${text}`]),
     violation: ({ text }) => output.progress([span('invalid', 'found '), ` ${text}`]),
     warning: (text) => output.progress([span('unknown', 'note  '), ` ${text}`]),
   };

@@ -2,6 +2,7 @@
 
 import { formatElapsed } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
+import { coverageLimits } from '../../sweep/coverage-limits.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
@@ -13,12 +14,15 @@ import { documentText, type PageAssets } from '../html/page.ts';
 import { standingSigns } from '../html/titles.ts';
 import { commandLine, shellQuote } from '../repeat-command.ts';
 import { pointsSection } from './points-section.ts';
+import { actionsSection, levelsSection } from './summary-sections.ts';
+import { coverageText } from './tallies.ts';
 import {
   confirmationText,
-  coverageText,
   factTexts,
+  missingLevelFlags,
   type ReportedSweep,
   restrictionText,
+  SUSPECTS_TITLE,
   verdictText,
 } from './words.ts';
 
@@ -38,6 +42,10 @@ export function sweepPage(sweep: LinkedSweep, assets: PageAssets): string {
 <main>
 ${summarySection(sweep)}
 ${violations.map((violation, index) => violationSection(violation, index, sweep, labels))}
+${listSection(SUSPECTS_TITLE, results.suspects ?? [])}
+${actionsSection(results)}
+${levelsSection(results)}
+${listSection('Notes', results.notes)}
 ${pointsSection(results, labels)}
 ${runsSection(sweep)}
 </main>
@@ -46,7 +54,7 @@ ${runsSection(sweep)}
 }
 
 function summarySection({ results, directory }: LinkedSweep): Markup {
-  const { checkers, reasons, notes, violations } = results;
+  const { checkers, reasons, violations } = results;
   const verdicts = Object.entries(checkers).map(
     ([name, verdict], index) =>
       markup`${index > 0 && ', '}${name} <span class="pill ${verdict}">${verdict}</span>`,
@@ -55,16 +63,25 @@ function summarySection({ results, directory }: LinkedSweep): Markup {
     ({ text }, index) =>
       markup`<a href="#violation-${index + 1}">${index + 1}. ${codeSpans(text)}</a>`,
   );
-  const resume = markup`Add <code>--resume ${shellQuote(directory)}</code> to the command that started this sweep.`;
+  const limits = coverageLimits(results).map(({ text }) => codeSpans(text));
+  const levelFlags = missingLevelFlags(results);
+  const resume = (flags: readonly string[]): Markup =>
+    markup`Add <code>${['--resume', shellQuote(directory), ...flags].join(' ')}</code> to the command that started this sweep.`;
   return markup`<section class="story" aria-label="Summary">
 <p class="lead">${coverageText(results)}.</p>
 <dl class="account">${[
     verdicts.length > 0 && entry('Checkers', [verdicts]),
     contents.length > 1 && entry('Violations', contents),
     entry('Incomplete', reasons.map(codeSpans)),
-    entry('Notes', notes.map(codeSpans)),
-    isResumable(results) && entry('Resume', [resume]),
+    entry('Limits', limits),
+    isResumable(results) && entry('Resume', [resume([])]),
+    levelFlags.length > 0 && entry('Extend', [resume(levelFlags)]),
   ]}</dl></section>`;
+}
+
+function listSection(title: string, texts: readonly string[]): Content {
+  const items = texts.map((text) => markup`<li>${codeSpans(text)}</li>`);
+  return items.length > 0 && markup`<section><h2>${title}</h2><ul>${items}</ul></section>`;
 }
 
 function entry(term: string, lines: readonly Content[]): Content {

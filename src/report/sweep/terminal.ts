@@ -1,20 +1,31 @@
 // The result of a sweep for a terminal.
 
-import { formatNumber } from '../../base/text.ts';
+import { displayWidth } from '../../base/display-width.ts';
+import { count, formatNumber } from '../../base/text.ts';
+import { coverageLimits, levelSize } from '../../sweep/coverage-limits.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
-import type { SweepResults, SweepViolation, TrialStatus } from '../../sweep/types.ts';
+import type { SweepResults, SweepViolation } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
 import { indent, type Line, span } from '../line.ts';
 import { checkersLine } from '../terminal.ts';
 import {
-  confirmationText,
+  actionSummaries,
   coverageText,
   effectsWith,
-  factTexts,
-  type ReportedSweep,
-  restrictionText,
+  type ShownStatus,
   statuses,
   statusTexts,
+  talliesOf,
+  tallyText,
+} from './tallies.ts';
+import {
+  confirmationText,
+  factTexts,
+  levelResultText,
+  type ReportedSweep,
+  restrictionText,
+  SUSPECTS_TITLE,
+  styleOf,
   verdictText,
 } from './words.ts';
 
@@ -23,34 +34,47 @@ export interface PrintedSweep extends ReportedSweep {
   readonly page: string | null;
   /** The command that continues the sweep, if work is left. */
   readonly resume: string | null;
+  /** The command that adds the optional levels, if any is unfinished. */
+  readonly extend: string | null;
 }
 
 const LISTED_MAX = 3;
-const gaps: readonly TrialStatus[] = ['inconclusive', 'pending', 'not-reached'];
+const gaps: readonly ShownStatus[] = ['inconclusive', 'pending', 'not-reached'];
 
 /** `isVerbose` lists every point and every similar fault. */
 export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
-  const { results, directory, page, repeats, resume } = sweep;
+  const { results, directory, page, repeats, resume, extend } = sweep;
   const labels = new PointLabels(results.points);
   const blocks: Line[][] = [
     headLines(results, isVerbose),
     ...results.violations.map((violation, index) =>
       violationLines(violation, index + 1, repeats[index] ?? null, labels, isVerbose),
     ),
+    titled(
+      SUSPECTS_TITLE,
+      abridge(
+        (results.suspects ?? []).map((text) => [text]),
+        isVerbose,
+      ),
+    ),
+    titled('Actions', actionLines(results)),
+    titled('Levels', levelLines(results)),
     ...(isVerbose ? statuses : gaps).map((status) =>
       pointLines(results, status, labels, isVerbose),
     ),
+    results.notes.map((text) => [span('dim', 'note: '), text]),
   ];
   return [
     ...blocks.flatMap((lines) => (lines.length === 0 ? [] : [...lines, []])),
     [span('heading', 'Files'), `   ${directory}`],
     ...(page === null ? [] : [[span('heading', 'Report'), `  ${page}`]]),
     ...(resume === null ? [] : [[span('heading', 'Resume'), '  ', span('command', resume)]]),
+    ...(extend === null ? [] : [[span('heading', 'Extend'), '  ', span('command', extend)]]),
   ];
 }
 
 function headLines(results: SweepResults, isVerbose: boolean): Line[] {
-  const { verdict, checkers, reasons, notes } = results;
+  const { verdict, checkers, reasons } = results;
   const details: Line[] = [
     [coverageText(results)],
     checkersLine(Object.entries(checkers)),
@@ -58,7 +82,7 @@ function headLines(results: SweepResults, isVerbose: boolean): Line[] {
       reasons.map((text) => [span('unknown', 'incomplete: '), text]),
       isVerbose,
     ),
-    ...notes.map((text) => [span('dim', 'note: '), text]),
+    ...coverageLimits(results).map(({ text }) => [span('unknown', 'limit: '), text]),
   ];
   return [
     [
@@ -96,9 +120,34 @@ function violationLines(
   ];
 }
 
+function actionLines(results: SweepResults): Line[] {
+  const actions = actionSummaries(results);
+  const names = actions.map(({ name }) => name);
+  return actions.map(({ name, points, violations }) => [
+    padded(name, names),
+    count(points.length, 'point'),
+    ...talliesOf(points).flatMap((tally, index) => [
+      index === 0 ? ': ' : ', ',
+      span(styleOf(tally.status), tallyText(tally)),
+    ]),
+    violations.length === 0
+      ? ''
+      : ` (violation${violations.length === 1 ? '' : 's'} ${violations.join(', ')})`,
+  ]);
+}
+
+function levelLines({ levels = [] }: SweepResults): Line[] {
+  const names = levels.map(({ level }) => level);
+  return levels.map((each) => [
+    padded(each.level, names),
+    span(styleOf(each.result), padded(levelResultText(each), levels.map(levelResultText))),
+    levelSize(each),
+  ]);
+}
+
 function pointLines(
   { points }: SweepResults,
-  status: TrialStatus,
+  status: ShownStatus,
   labels: PointLabels,
   isVerbose: boolean,
 ): Line[] {
@@ -107,9 +156,21 @@ function pointLines(
     if (effects.length === 0) return [];
     return [[span('dim', swept.point.id), `  ${labels.point(swept.point)}: ${effects.join(', ')}`]];
   });
-  if (lines.length === 0) return [];
   const heading = statusTexts[status].replace(/^./, (letter) => letter.toUpperCase());
-  return [[span('heading', heading)], ...abridge(lines, isVerbose).map((line) => indent(line, 2))];
+  return titled(heading, abridge(lines, isVerbose));
+}
+
+function titled(heading: string, lines: readonly Line[]): Line[] {
+  if (lines.length === 0) return [];
+  return [[span('heading', heading)], ...lines.map((line) => indent(line, 2))];
+}
+
+/** Pads a cell to the width of its column, and adds the gap to the next one. */
+function padded(text: string, column: readonly string[]): string {
+  return (
+    text +
+    ' '.repeat(Math.max(...column.map((cell) => displayWidth(cell))) - displayWidth(text) + 2)
+  );
 }
 
 function abridge(lines: readonly Line[], isVerbose: boolean): readonly Line[] {

@@ -1,10 +1,11 @@
 // The wording that the terminal and HTML reports of a sweep share.
 
 import { formatElapsed } from '../../base/duration.ts';
-import { count, formatNumber } from '../../base/text.ts';
-import { effectsByKind, type PointEffect } from '../../faults/vocabulary/point.ts';
-import type { SweepResults, SweepViolation, SweptPoint, TrialStatus } from '../../sweep/types.ts';
+import { count } from '../../base/text.ts';
+import { unfinishedLevels } from '../../sweep/coverage-limits.ts';
+import type { LevelResult, SweepLevel, SweepResults, SweepViolation } from '../../sweep/types.ts';
 import { shellQuote } from '../repeat-command.ts';
+import type { ShownStatus } from './tallies.ts';
 
 export interface ReportedSweep {
   readonly results: SweepResults;
@@ -14,17 +15,15 @@ export interface ReportedSweep {
   readonly repeats: readonly (string | null)[];
 }
 
-/** Worst first. */
-export const statusTexts: Readonly<Record<TrialStatus, string>> = {
-  violated: 'violated',
-  inconclusive: 'inconclusive',
-  pending: 'left to try',
-  'not-reached': 'not reached again',
-  passed: 'passed',
-  skipped: 'skipped',
+export const levelContents: Readonly<Record<SweepLevel, string>> = {
+  core: 'actions and their background work, or the files of a database',
+  equivalent: 'faults that should have the same outcome as one in core',
+  'second-faults': 'steps that occur only after another fault',
+  startup: 'steps of starting services',
+  files: 'the file operations of an application',
 };
 
-export const statuses = Object.keys(statusTexts) as readonly TrialStatus[];
+export const SUSPECTS_TITLE = 'Suspects, neither confirmed nor cleared';
 
 export function verdictText({ verdict, system, violations }: SweepResults): string {
   if (verdict === 'valid') return `no violation found in ${system}`;
@@ -58,16 +57,6 @@ export function factTexts({
   ];
 }
 
-/** "47 faults at 12 points: 2 violated, 45 passed". */
-export function coverageText({ counts, points }: SweepResults): string {
-  const total = statuses.reduce((sum, status) => sum + counts[status], 0);
-  const parts = statuses
-    .filter((status) => counts[status] > 0)
-    .map((status) => `${formatNumber(counts[status])} ${statusTexts[status]}`);
-  const size = `${count(total, 'fault')} at ${count(points.length, 'point')}`;
-  return total === 0 ? size : `${size}: ${parts.join(', ')}`;
-}
-
 export function confirmationText({ isConfirmed, faults }: SweepViolation): string {
   if (faults.length === 0) return 'observed without a fault';
   const alone = faults.length === 1 ? 'this fault alone' : `these ${faults.length} faults alone`;
@@ -76,9 +65,21 @@ export function confirmationText({ isConfirmed, faults }: SweepViolation): strin
     : 'observed, but not confirmed with a single fault';
 }
 
-export function effectsWith(
-  { point, trials }: SweptPoint,
-  status: TrialStatus,
-): readonly PointEffect[] {
-  return effectsByKind[point.kind].filter((effect) => trials[effect] === status);
+export function levelResultText({ result }: LevelResult): string {
+  return result === 'not-run' ? 'not run' : result;
+}
+
+/** The flags that add the unfinished optional levels to a resumed sweep. */
+export function missingLevelFlags(results: SweepResults): readonly string[] {
+  return unfinishedLevels(results).flatMap(({ level, isRequired }) =>
+    isRequired ? [] : ['--level', level],
+  );
+}
+
+export function styleOf(
+  status: ShownStatus | LevelResult['result'],
+): 'valid' | 'invalid' | 'unknown' | 'dim' {
+  if (status === 'passed' || status === 'valid') return 'valid';
+  if (status === 'violated' || status === 'invalid') return 'invalid';
+  return ['equivalent', 'skipped', 'not-run'].includes(status) ? 'dim' : 'unknown';
 }

@@ -6,7 +6,7 @@ import { endOfSweep } from '../../../src/campaign/run-end.ts';
 import type { Attempt } from '../../../src/campaign/types.ts';
 import { sweepCommand } from '../../../src/report/repeat-command.ts';
 import type { SweepResults } from '../../../src/sweep/types.ts';
-import { sampleSweep } from '../../support/sweep-results.ts';
+import { sampleSweep, withLevels } from '../../support/sweep-results.ts';
 import { planOf } from './support/campaigns.ts';
 
 const campaign = (fields: string): string =>
@@ -14,15 +14,19 @@ const campaign = (fields: string): string =>
 
 describe('a sweep in a campaign file', () => {
   it('is one cell, whose command has its settings', () => {
-    const [cell] = planOf(campaign('sweep: 2m, points: files, nodes: 3, opTimeout: 2s')).plan.cells;
+    const [cell] = planOf(
+      campaign('sweep: 2m, points: files, levels: startup, nodes: 3, opTimeout: 2s'),
+    ).plan.cells;
     expect(cell?.id).toBe('raft-kv/register/sweep/sim/1');
     expect(cell?.sweep && sweepCommand(cell.spec, cell.sweep)).toBe(
-      'npx --no ordeal sweep raft-kv --runtime sim --nodes 3 --workload register --time-limit 2m --op-timeout 2s --seed 1 --points files',
+      'npx --no ordeal sweep raft-kv --runtime sim --nodes 3 --workload register --time-limit 2m --op-timeout 2s --seed 1 --points files --level startup',
     );
   });
 
   it.each([
     ['sweep: 0s', /2:\d+: expected a positive duration/],
+    ['levels: core', /levels requires sweep/],
+    ['sweep: 1m, levels: cor', /levels.*core/],
     ['points: calls', /points requires sweep/],
     ['sweep: 1m, points: call', /points.*calls/],
     ['sweep: 1m, hunt: 1m', /hunt cannot be combined with sweep/],
@@ -30,6 +34,14 @@ describe('a sweep in a campaign file', () => {
     ['sweep: 1m, timeLimit: 5s, rate: 9', /does not support timeLimit, rate/],
   ])('refuses %s', (fields, problem) => {
     expect(() => planOf(campaign(fields))).toThrow(problem);
+  });
+});
+
+it('warns of the levels that a valid sweep did not run', () => {
+  const end = endOfSweep({ ...withLevels(sampleSweep(0)), verdict: 'valid', violations: [] });
+  expect(end.warnings).toContainEqual({
+    code: 'level-not-covered',
+    text: expect.stringMatching(/startup was not run/),
   });
 });
 

@@ -648,6 +648,7 @@ export const layers: readonly Layer[] = [
       'src/faults/vocabulary/point.ts',
       'src/report/*',
       'src/report/html/',
+      'src/sweep/coverage-limits.ts',
       'src/sweep/point-labels.ts',
       'src/sweep/resumable.ts',
     ],

@@ -7,11 +7,13 @@ import { plainText } from '../../../src/report/line.ts';
 import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
 import { isSelected } from '../../../src/run/points/selection.ts';
 import type { SweepResults } from '../../../src/sweep/types.ts';
-import { sampleSweep } from '../../support/sweep-results.ts';
+import { sampleSweep, withLevels } from '../../support/sweep-results.ts';
 
 function printed(results: SweepResults, isVerbose = false): string {
   const sweep = { results, directory: 'D', page: null, repeats: ['REPEAT'], resume: 'RESUME' };
-  return terminalSweep(sweep, isVerbose).map(plainText).join('\n');
+  return terminalSweep({ ...sweep, extend: results.levels ? 'EXTEND' : null }, isVerbose)
+    .map(plainText)
+    .join('\n');
 }
 
 it('names the violations and the gaps in coverage', () => {
@@ -20,13 +22,25 @@ it('names the violations and the gaps in coverage', () => {
       4,003 faults at 2,001 points: 2 violated, 2,000 left to try, 1 not reached again, 2,000 passed
       checkers: charged-once invalid, stats valid
       incomplete: the time limit was reached
-      note: app → mail is encrypted
 
     1. \`charged-once\` fails if the reply to \`COMMIT\` after \`INSERT INTO charges\` is lost (app → db, in order)
        order 7 has 2 rows
        confirmed with this fault alone on a fresh cluster (run-2)
        also if app is killed on completing \`COMMIT\` after \`INSERT INTO charges\` (app → db, in order)
        Repeat  REPEAT
+
+    Actions
+      order     1 point: 2 violated, 1 not reached again (violation 1)
+      refund-0  200 points: 200 left to try, 200 passed
+      refund-1  200 points: 200 left to try, 200 passed
+      refund-2  200 points: 200 left to try, 200 passed
+      refund-3  200 points: 200 left to try, 200 passed
+      refund-4  200 points: 200 left to try, 200 passed
+      refund-5  200 points: 200 left to try, 200 passed
+      refund-6  200 points: 200 left to try, 200 passed
+      refund-7  200 points: 200 left to try, 200 passed
+      refund-8  200 points: 200 left to try, 200 passed
+      refund-9  200 points: 200 left to try, 200 passed
 
     Left to try
       p0  \`UPDATE t0\` after \`INSERT INTO charges\` (app → db, in refund-0): kill
@@ -37,8 +51,51 @@ it('names the violations and the gaps in coverage', () => {
     Not reached again
       c0ffee  \`COMMIT\` after \`INSERT INTO charges\` (app → db, in order): hold
 
+    note: app → mail is encrypted
+
     Files   D
     Resume  RESUME"
+  `);
+});
+
+it('names unfinished levels, opaque links, suspects and equivalent faults', () => {
+  expect(printed(withLevels(sampleSweep(0)))).toMatchInlineSnapshot(`
+    "invalid  1 violation found in shop (sweep of calls on sim, 2 runs, 12.0s, seed 1)
+      6 faults at 2 points: 2 violated, 1 not reached again, 1 passed, 1 equivalent, 1 skipped
+      checkers: charged-once invalid, stats valid
+      incomplete: the time limit was reached
+      limit: level equivalent is incomplete (8 of 9 faults tried, about 4 s left): add \`--level equivalent\`
+      limit: level startup was not run (5,463 faults, about 3 h): add \`--level startup\`
+      limit: level files was not run (faults not counted): add \`--level files\`
+      limit: app → mail is opaque (encrypted, or an unknown protocol), so its calls are named only by position
+
+    1. \`charged-once\` fails if the reply to \`COMMIT\` after \`INSERT INTO charges\` is lost (app → db, in order)
+       order 7 has 2 rows
+       confirmed with this fault alone on a fresh cluster (run-2)
+       also if app is killed on completing \`COMMIT\` after \`INSERT INTO charges\` (app → db, in order)
+       Repeat  REPEAT
+
+    Suspects, neither confirmed nor cleared
+      \`shipped\` failed after \`XACK\` was lost
+
+    Actions
+      order              1 point: 2 violated, 1 not reached again (violation 1)
+      (background work)  1 point: 1 passed, 1 equivalent, 1 skipped
+
+    Levels
+      core        invalid     4 faults
+      equivalent  incomplete  8 of 9 faults tried, about 4 s left
+      startup     not run     5,463 faults, about 3 h
+      files       not run     faults not counted
+
+    Not reached again
+      c0ffee  \`COMMIT\` after \`INSERT INTO charges\` (app → db, in order): hold
+
+    note: app → mail is encrypted
+
+    Files   D
+    Resume  RESUME
+    Extend  EXTEND"
   `);
 });
 

@@ -12,7 +12,7 @@ function filterPoints(text: string, status: string): number {
     const title = group.querySelector('b')?.textContent;
     const rows = [...group.querySelectorAll<HTMLTableRowElement>('tbody tr')];
     for (const row of rows) {
-      const hasText = `${title} ${row.cells[0]?.textContent}`.toLowerCase().includes(text);
+      const hasText = `${title} ${row.textContent}`.toLowerCase().includes(text);
       row.hidden = !hasText || (status !== '' && row.querySelector(`.${status}`) === null);
     }
     const matches = rows.filter(({ hidden }) => !hidden).length;

@@ -3,7 +3,8 @@
 
 import { clipToWidth, displayWidth } from '../../../base/display-width.ts';
 import { count, sanitize } from '../../../base/text.ts';
-import type { PointEffect, TracedCall } from '../../../faults/vocabulary/point.ts';
+import type { CallEffect } from '../../../faults/vocabulary/call-faults.ts';
+import type { TracedCall } from '../../../faults/vocabulary/point.ts';
 import { CLIENT } from '../../../runtime/abilities/points.ts';
 import { type Content, type Markup, markup, nothing } from '../markup.ts';
 
@@ -18,6 +19,39 @@ const CONTEXT_CALLS = 12;
 
 /** A call, or the number of calls that are left out. */
 type Row = TracedCall | number;
+
+interface Drawing {
+  readonly remark: string;
+  readonly shape:
+    | 'plain'
+    | 'lost-request'
+    | 'lost-reply'
+    | 'rejected'
+    | 'replaced-reply'
+    | 'held-request'
+    | 'held-reply'
+    | 'cut-after-reply'
+    | 'killed';
+}
+
+const DRAWINGS: Readonly<Record<CallEffect, Drawing>> = {
+  'lost-request': { remark: 'request lost', shape: 'lost-request' },
+  'lost-reply': { remark: 'reply lost', shape: 'lost-reply' },
+  error: { remark: 'error injected', shape: 'rejected' },
+  'clean-close': { remark: 'closed before the reply', shape: 'lost-reply' },
+  'error-500': { remark: 'reply replaced by 500', shape: 'replaced-reply' },
+  'error-504': { remark: 'reply replaced by 504', shape: 'replaced-reply' },
+  'partial-reply': { remark: 'later replies lost', shape: 'cut-after-reply' },
+  hold: { remark: 'held', shape: 'held-request' },
+  'early-retry': { remark: 'held during a retry', shape: 'held-request' },
+  'idle-drop': { remark: 'idle connections dropped', shape: 'plain' },
+  'repeated-loss': { remark: 'lost many times', shape: 'lost-request' },
+  'repeated-error': { remark: 'error injected many times', shape: 'rejected' },
+  'late-reply': { remark: 'reply delayed', shape: 'held-reply' },
+  'read-only': { remark: 'connections turn read-only', shape: 'rejected' },
+  outage: { remark: 'outage begins', shape: 'lost-request' },
+  kill: { remark: 'killed', shape: 'killed' },
+};
 
 export function sequenceDiagram(calls: readonly TracedCall[], caption: Content): Markup {
   if (calls.length === 0) return nothing;
@@ -70,20 +104,20 @@ function styleOf(row: Row): string {
   return row.isConcurrent ? 'concurrent' : '';
 }
 
+function drawingOf({ fault }: TracedCall): Drawing | undefined {
+  return fault && DRAWINGS[fault as CallEffect];
+}
+
 function labelOf(row: Row): string {
   if (typeof row === 'number') return `… ${count(row, 'more call')}`;
   const { name, from, fault, reply, isConcurrent } = row;
-  const effects: Partial<Record<PointEffect, string>> = {
-    'lost-request': 'request lost',
-    'lost-reply': 'reply lost',
-    error: 'error injected',
-    hold: 'held',
-    kill: `${nodeText(from)} killed`,
-  };
+  const drawing = drawingOf(row);
+  const subject = fault === 'kill' ? `${nodeText(from)} ` : '';
+  const isInjected = drawing?.shape === 'rejected' || drawing?.shape === 'replaced-reply';
   const remarks = [
-    ...(fault === undefined ? [] : [effects[fault] ?? fault]),
-    ...(isConcurrent ? ['other action'] : []),
-    ...(fault !== 'error' && (reply === 'error' || reply === 'empty') ? [`${reply} reply`] : []),
+    ...(drawing === undefined ? [] : [subject + drawing.remark]),
+    ...(isConcurrent ? ['concurrent request'] : []),
+    ...(!isInjected && (reply === 'error' || reply === 'empty') ? [`${reply} reply`] : []),
   ];
   const text = clipToWidth(sanitize(name), NAME_COLUMNS_MAX);
   return remarks.length === 0 ? text : `${text} (${remarks.join(', ')})`;
@@ -95,7 +129,9 @@ function lifeline(node: string, x: number, height: number): Markup {
 <g><title>${name}</title><path class="rule" d="M${x} 26V${height}"/><rect class="frame" x="${x - LANE_WIDTH / 2 + 4}" y="1" width="${LANE_WIDTH - 8}" height="25" rx="5"/><text class="label" x="${x}" y="18" text-anchor="middle">${clipToWidth(sanitize(name), NODE_COLUMNS_MAX)}</text></g>`;
 }
 
-function arrows({ fault, reply, isDelivery }: TracedCall, caller: number, callee: number): Content {
+function arrows(call: TracedCall, caller: number, callee: number): Content {
+  const { reply, isDelivery } = call;
+  const shape = drawingOf(call)?.shape;
   const peer = callee === caller ? caller + 24 : callee;
   const [from, to] = isDelivery ? [peer, caller] : [caller, peer];
   // Off the centre, which may be the lifeline of another node.
@@ -105,14 +141,17 @@ function arrows({ fault, reply, isDelivery }: TracedCall, caller: number, callee
     markup`<path class="arrow reply" d="M${start} 20H${end}"/>`;
   const sent = [request(to), arrowhead(to, 10, from)];
   const received = arrowhead(from, 20, to);
-  if (fault === 'lost-request') return [request(between), cross(between, 10)];
-  if (fault === 'lost-reply') return [sent, response(to, between), cross(between, 20)];
-  if (fault === 'error')
+  if (shape === 'lost-request') return [request(between), cross(between, 10)];
+  if (shape === 'lost-reply') return [sent, response(to, between), cross(between, 20)];
+  if (shape === 'rejected')
     return [request(between), cross(between, 15), response(between, from), received];
-  if (fault === 'kill') return [sent, cross(caller, 20)];
+  if (shape === 'replaced-reply') return [sent, response(to, from), cross(between, 20), received];
+  if (shape === 'held-reply') return [sent, response(to, from), pause(between, 20), received];
+  if (shape === 'killed') return [sent, cross(caller, 20)];
   return [
     sent,
-    fault === 'hold' && markup`<path class="arrow" d="M${between - 2} 4v12m5 0v-12"/>`,
+    shape === 'held-request' && pause(between, 10),
+    shape === 'cut-after-reply' && cross(between, 27),
     reply !== 'none' && !isDelivery && [response(to, from), received],
   ];
 }
@@ -120,6 +159,10 @@ function arrows({ fault, reply, isDelivery }: TracedCall, caller: number, callee
 function arrowhead(x: number, y: number, origin: number): Markup {
   const back = x + Math.sign(origin - x) * 7;
   return markup`<path class="arrow" d="M${back} ${y - 4}L${x} ${y}L${back} ${y + 4}"/>`;
+}
+
+function pause(x: number, y: number): Markup {
+  return markup`<path class="arrow" d="M${x - 2} ${y - 6}v12m5 0v-12"/>`;
 }
 
 function cross(x: number, y: number): Markup {

@@ -1,0 +1,54 @@
+// The tables of a sweep's report that summarise each action and each level.
+
+import { formatNumber } from '../../base/text.ts';
+import { levelSize } from '../../sweep/coverage-limits.ts';
+import type { SweepResults, SweptPoint } from '../../sweep/types.ts';
+import { type Content, type Markup, markup, nothing } from '../html/markup.ts';
+import { actionSummaries, talliesOf, tallyText } from './tallies.ts';
+import { levelContents, levelResultText, styleOf } from './words.ts';
+
+export function actionsSection(results: SweepResults): Markup {
+  const rows = actionSummaries(results).map(({ name, points, violations }) => [
+    name,
+    formatNumber(points.length),
+    tallyPills(points),
+    violations.map((number, index) => [index > 0 && ', ', violationLink(number)]),
+  ]);
+  return tableSection('Actions', ['Action', 'Points', 'Faults', 'Findings'], rows);
+}
+
+export function levelsSection({ levels = [] }: SweepResults): Markup {
+  const rows = levels.map((each) => [
+    markup`${each.level}${each.isRequired && markup` <span class="hint">required</span>`}`,
+    markup`<span class="pill ${styleOf(each.result)}">${levelResultText(each)}</span>`,
+    levelSize(each),
+    levelContents[each.level],
+  ]);
+  return tableSection('Levels', ['Level', 'Result', 'Size', 'Covers'], rows);
+}
+
+export function tallyPills(points: readonly SweptPoint[]): Content {
+  return talliesOf(points).map(
+    (tally) => markup` <span class="pill ${styleOf(tally.status)}">${tallyText(tally)}</span>`,
+  );
+}
+
+export function violationLink(number: number): Markup {
+  return markup`<a href="#violation-${number}">violation ${number}</a>`;
+}
+
+function tableSection(
+  title: string,
+  columns: readonly string[],
+  rows: readonly (readonly Content[])[],
+): Markup {
+  if (rows.length === 0) return nothing;
+  const body = rows.map(
+    ([head, ...cells]) => markup`
+<tr><th scope="row">${head}</th>${cells.map((cell) => markup`<td>${cell}</td>`)}</tr>`,
+  );
+  return markup`<section id="${title.toLowerCase()}"><h2>${title}</h2>
+<div class="scroll" tabindex="0" role="group" aria-label="${title}"><table>
+<thead><tr>${columns.map((column) => markup`<th scope="col">${column}</th>`)}</tr></thead>
+<tbody>${body}</tbody></table></div></section>`;
+}

@@ -1,0 +1,47 @@
+// The limits that qualify a sweep's verdict, worded for reports, campaigns and the library.
+
+import { count, formatNumber } from '../base/text.ts';
+import type { LevelResult, SweepResults } from './types.ts';
+
+export interface CoverageLimit {
+  readonly code: 'level-not-covered' | 'opaque-link';
+  readonly text: string;
+}
+
+export function coverageLimits(results: SweepResults): readonly CoverageLimit[] {
+  const levels = unfinishedLevels(results).map((each): CoverageLimit => {
+    const state = each.result === 'not-run' ? 'was not run' : 'is incomplete';
+    const remedy = each.isRequired ? '' : `: add \`--level ${each.level}\``;
+    const text = `level ${each.level} ${state} (${levelSize(each)})${remedy}`;
+    return { code: 'level-not-covered', text };
+  });
+  const links = (results.opaqueLinks ?? []).map(
+    (link): CoverageLimit => ({
+      code: 'opaque-link',
+      text: `${link} is opaque (encrypted, or an unknown protocol), so its calls are named only by position`,
+    }),
+  );
+  return [...levels, ...links];
+}
+
+export function unfinishedLevels({ levels = [] }: SweepResults): readonly LevelResult[] {
+  return levels.filter(({ result }) => result === 'not-run' || result === 'incomplete');
+}
+
+/** "12 of 40 faults tried, about 2 min left". */
+export function levelSize({ result, faults, tried, estimatedMs }: LevelResult): string {
+  const hasEstimate = result !== 'valid' && estimatedMs > 0;
+  const time = roundedTime(estimatedMs);
+  if (faults === null) return `faults not counted${hasEstimate ? `, about ${time}` : ''}`;
+  const total = count(faults, 'fault');
+  if (tried >= faults) return total;
+  if (tried === 0) return hasEstimate ? `${total}, about ${time}` : total;
+  return `${formatNumber(tried)} of ${total} tried${hasEstimate ? `, about ${time} left` : ''}`;
+}
+
+function roundedTime(milliseconds: number): string {
+  const seconds = Math.ceil(milliseconds / 1_000);
+  if (seconds < 90) return `${seconds} s`;
+  const minutes = Math.round(seconds / 60);
+  return minutes < 120 ? `${minutes} min` : `${formatNumber(Math.round(minutes / 60))} h`;
+}
