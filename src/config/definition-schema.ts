@@ -3,6 +3,7 @@
 // that need more than a shape are in check-config.ts.
 
 import type { JsonObject } from '../base/json.ts';
+import { loadSchema } from './default-load.ts';
 import { disksSchema } from './disks.ts';
 import { recoverySchemas } from './recovery.ts';
 import { stubsSchema } from './stubs/stubs-schema.ts';
@@ -189,6 +190,7 @@ export const systemSchema = object(
     alerts: listOf(object({ name, rule: name })),
     faultSchedule: { enum: ['overlapping', 'sequential'] },
     application: { type: 'boolean' },
+    load: loadSchema,
     ...recoverySchemas,
     disks: disksSchema,
     stubs: stubsSchema,

@@ -136,6 +136,17 @@ export interface ClusterDefinition {
    * stops. Default: `sequential` for an application, otherwise `overlapping`.
    */
   readonly faultSchedule?: 'overlapping' | 'sequential';
+  /** Defaults for the load of a run. Flags override them. */
+  readonly load?: {
+    /** Total operations per second. */
+    readonly rate?: number;
+    /** The number of concurrent clients. */
+    readonly concurrency?: number;
+    /** The timeout of an operation, such as `'10s'`. */
+    readonly opTimeout?: string;
+    /** The duration of the main phase, such as `'2m'`. A sweep keeps its own limit. */
+    readonly timeLimit?: string;
+  };
   /** An application is `invalid` if it does not recover from a fault, or crashes under one. */
   readonly application?: boolean;
   /**

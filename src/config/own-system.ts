@@ -17,6 +17,7 @@ import type { FailedStart, NodeStatus, System } from '../system/system.ts';
 import type { UsedVariable } from '../system/variables.ts';
 import { membershipOf } from './changes/membership.ts';
 import { versionsOf } from './changes/versions.ts';
+import { defaultLoadOf } from './default-load.ts';
 import type { HookLinks, NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
 import { toleranceOf } from './disks.ts';
 import { explainStart } from './explain-start.ts';
@@ -54,6 +55,7 @@ export function systemOf(own: OwnSystem): System {
     ...(faultSchedule === undefined ? {} : { faultSchedule }),
     ...(usualNemeses === undefined ? {} : { usualNemeses }),
     stubs: Object.keys(own.definition.stubs ?? {}),
+    load: defaultLoadOf(own),
     recovery: recoveryOf(own),
     disks: toleranceOf(own.definition.disks ?? {}, own.implementation.kind === 'server'),
     ...(membership && { membership: membershipOf(own, membership) }),

@@ -24,6 +24,8 @@ export const runDefaults = {
   keys: 5,
   operationsPerKeyMax: 200,
   operationTimeoutMs: 2_000,
+  /** Also the longest timeout that is derived from a rehearsal. */
+  rehearsalTimeoutMs: 15_000,
   recoverWithinMs: 30_000,
   failoverWithinMs: 60_000,
   /** Only with `likeMaelstrom`. */

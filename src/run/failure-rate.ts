@@ -22,6 +22,8 @@ const SHOWN_LENGTH = 200;
 /** Error texts may contain unique ids, so only this many groups are kept. */
 const GROUPS_MAX = 10_000;
 const UNANSWERED: ReadonlySet<string> = new Set(['timeout', 'no-reply', 'not-sent', 'unreachable']);
+const OVERLOAD_REMEDY =
+  'The system may be overloaded: lower --rate or --concurrency, or raise --op-timeout. A config can store these as load: { rate, concurrency, opTimeout }';
 
 export interface FailureRateContext {
   readonly operations: Workload['operations'];
@@ -63,7 +65,8 @@ function doubtMajority(history: RecordedHistory, context: FailureRateContext): r
   }
   if (errors.count < ERRORS_MIN || errors.count * 2 <= counted) return [];
   const share = `${formatNumber(errors.count)} of ${formatNumber(counted)} operations`;
-  const text = `${share} failed while no fault was active; ${errors.describeCommonest()}`;
+  const remedy = errors.timeouts * 2 > errors.count ? `. ${OVERLOAD_REMEDY}` : '';
+  const text = `${share} failed while no fault was active; ${errors.describeCommonest()}${remedy}`;
   return [{ code: 'operations-failed', text }];
 }
 
@@ -149,10 +152,12 @@ function* undisturbedCompletions(
 /** Errors that differ only in their numbers (ports, slots, keys) are the same error. */
 class ErrorGroups {
   count = 0;
+  timeouts = 0;
   readonly #groups = new Map<string, { readonly text: string; times: number }>();
 
   add({ error, type }: Op): void {
     this.count++;
+    if (error?.code === 'timeout') this.timeouts++;
     const text = error?.text || error?.code || type;
     const pattern = text.replace(/\d+/g, '0');
     const group = this.#groups.get(pattern);

@@ -16,6 +16,7 @@ import type { Roughness } from '../search/swarm.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { neededVariables } from '../system/variables.ts';
 import type { Chosen } from './choose-parts.ts';
+import { lengthOf, paceOf, suppliedLoad } from './load-settings.ts';
 import type { RunSettings } from './request.ts';
 
 /** The inputs of a spec that do not come from the request. */
@@ -54,7 +55,7 @@ export function makeSpec(
   const recoveryMs =
     request.recoveryMs ?? (likeMaelstrom ? runDefaults.maelstromRecoveryMs : undefined);
   const variables = neededVariables(system.variables?.());
-  const concurrency = request.concurrency ?? inherited.concurrency ?? runDefaults.concurrency;
+  const concurrency = suppliedLoad(chosen).concurrency ?? runDefaults.concurrency;
   const spec: RunSpec = {
     system: system.name,
     workload: chosen.workload.name,
@@ -65,12 +66,8 @@ export function makeSpec(
     ...(chosen.program === undefined ? {} : { program: chosen.program }),
     ...(chosen.zones === undefined ? {} : { zones: chosen.zones }),
     concurrency: Math.max(concurrency, clientsNeeded(chosen)),
-    rate: request.rate === undefined ? (inherited.rate ?? runDefaults.rate) : request.rate,
-    timeLimitMs: request.timeLimitMs ?? inherited.timeLimitMs ?? defaultTimeLimitMs(chosen),
-    ...(roughness === 'calm' &&
-      mayScale(chosen) && { baseTimeLimitMs: defaultTimeLimitMs(chosen) }),
-    operationTimeoutMs:
-      request.operationTimeoutMs ?? inherited.operationTimeoutMs ?? runDefaults.operationTimeoutMs,
+    ...paceOf(chosen, roughness === 'calm'),
+    ...lengthOf(chosen, roughness === 'calm'),
     seed: request.seed ?? seed,
     bugs: chosen.bugs.map(({ name }) => name),
     ...(finding === null ? {} : { finding: finding.name }),
@@ -119,26 +116,13 @@ export function settingNotes(system: Chosen['system'], spec: RunSpec): readonly 
 
 /** A user's cluster needs a client on each node. A custom workload may rely on its number of clients. */
 function clientsNeeded({ system, workload, request, nodes, options }: Chosen): number {
-  const isExact = !isBuiltIn(workload) && request.concurrency !== undefined;
+  const isExact =
+    !isBuiltIn(workload) && (request.concurrency ?? system.load?.concurrency) !== undefined;
   if (isExact || request.likeMaelstrom || workload.needsNoClient) return 1;
   if (system.recovery?.isApplication && system.roles.length === 0) return 1;
   return (
     system.clientNodes?.(system.nodes.names?.(nodes) ?? nodeNames({ nodes }), options).length ?? 1
   );
-}
-
-/** Whether a run may take as long as its cluster's failover requires. */
-function mayScale({ system, request, inherited, finding, nodes, nemeses }: Chosen): boolean {
-  const fixed =
-    request.timeLimitMs ?? inherited.timeLimitMs ?? request.plan ?? request.nemesisIntervalMs;
-  if (fixed !== undefined || finding !== null || request.likeMaelstrom) return false;
-  return system.reportsRoles === true && nodes > 1 && nemeses?.length !== 0;
-}
-
-function defaultTimeLimitMs({ system, request }: Chosen): number {
-  const hasDefaultFaults = request.nemesis === undefined && request.plan === undefined;
-  const isLonger = hasDefaultFaults && system.recovery?.isApplication === true;
-  return isLonger ? runDefaults.applicationTimeLimitMs : runDefaults.timeLimitMs;
 }
 
 /** Throws a `UsageError` on Docker, where messages do not pass through the harness. */
@@ -189,14 +173,15 @@ function openSettings(chosen: Chosen): readonly DrawnSetting[] {
   const isSettled = system.promises !== undefined && Object.keys(chosen.options).length > 0;
   // All seeds of a search share one regular plan, and a plan names nodes.
   const sharesPlan = has('seeds') && has('nemesisIntervalMs');
+  const load = suppliedLoad(chosen);
   const isFixed: { readonly [Setting in DrawnSetting]: boolean } = {
     workload: has('workload') || chosen.settings !== undefined || request.stopOnViolation === true,
     nemesis: has('nemesis', 'plan'),
     nodes: has('nodes', 'nodeNames', 'plan', 'zones') || isSettled || sharesPlan,
-    concurrency: has('concurrency'),
-    rate: has('rate'),
+    concurrency: load.concurrency !== undefined,
+    rate: load.rate !== undefined,
     keys: has('keys'),
-    operationTimeoutMs: has('operationTimeoutMs'),
+    operationTimeoutMs: load.operationTimeoutMs !== undefined,
     shape: has('txnLengthMax'),
     options: false,
   };

@@ -26,6 +26,9 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     keys,
     operationsPerKeyMax,
     operationTimeoutMs,
+    toDerive = [],
+    // The derived timeout is long enough for the same rehearsal.
+    rehearsalTimeoutMs: _rehearsalTimeoutMs,
     settings = {},
     shape,
     availability,
@@ -61,11 +64,11 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     nemesis,
     // An explicit limit would turn the scaling off.
     timeLimitMs: baseTimeLimitMs !== undefined && plan === null ? undefined : timeLimitMs,
-    rate,
+    rate: toDerive.includes('rate') ? undefined : rate,
     concurrency,
     keys,
     operationsPerKeyMax,
-    operationTimeoutMs,
+    operationTimeoutMs: toDerive.includes('operationTimeoutMs') ? undefined : operationTimeoutMs,
     ...workloadSettings,
     maxStalenessMs: maxStaleness,
     txnLengthMax: shape?.txnLengthMax,

@@ -322,6 +322,14 @@ export interface RecoverySettings {
   readonly failoverWithinMs?: number | undefined;
 }
 
+/** A system's defaults for the settings of the same names. */
+export interface DefaultLoad {
+  readonly rate?: number | undefined;
+  readonly concurrency?: number | undefined;
+  readonly operationTimeoutMs?: number | undefined;
+  readonly timeLimitMs?: number | undefined;
+}
+
 export interface System {
   readonly name: string;
   /** One line. */
@@ -383,6 +391,8 @@ export interface System {
    * a system that any single fault stops. Default: `overlapping`.
    */
   readonly faultSchedule?: 'overlapping' | 'sequential';
+  /** The defaults that the user's config sets. */
+  readonly load?: DefaultLoad;
   /** Absent for bundled systems, whose generated plans do not wait for recovery. */
   readonly recovery?: RecoverySettings;
   /** Nemeses of its own; absent where it has none. */

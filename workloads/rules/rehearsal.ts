@@ -16,6 +16,7 @@ import type { ActionLoad } from './actions.ts';
 import { awaitedAction, progressIn } from './background.ts';
 import { burst, RIVALS } from './burst.ts';
 import { recorded } from './final-observations.ts';
+import { SLOW_BURST_MS, widestBurst } from './latency.ts';
 import { likelyCause, mayPass } from './likely-cause.ts';
 import { consumersOf, turnsOf } from './renewals.ts';
 import { isSum } from './symptoms.ts';
@@ -133,10 +134,32 @@ function performAll(parts: RehearsalParts, limitMs: number, rivals: number): Gen
     burst(
       requestsOf(turns[turn % turns.length] as string, parts, rivals),
       ({ type, time }) =>
-        isOver(turn, time) ? nothing : turnAt(turn + 1, type === 'ok' ? 0 : time + PAUSE_NS),
+        isOver(turn, time)
+          ? repeatSlowActions(parts, rivals)
+          : turnAt(turn + 1, type === 'ok' ? 0 : time + PAUSE_NS),
       from,
     );
   return turnAt(0, 0);
+}
+
+/**
+ * The default load is derived from the latest bursts. First requests also pay for logins and cold
+ * caches, so an action that seemed slow is measured again.
+ */
+function repeatSlowActions({ actions, log, request }: RehearsalParts, rivals: number): Generator {
+  if (rivals === 1 || unacknowledged(actions, log).length > 0) return nothing;
+  const slow = actions
+    .map(({ name }) => name)
+    .filter((name) => (widestBurst(log.actions(name))?.durationMs ?? 0) > SLOW_BURST_MS);
+  const repeat = ([f, ...rest]: readonly string[]): Generator => {
+    if (f === undefined) return nothing;
+    const length = consumersOf(actions, f).length > 0 ? 1 : rivals;
+    return burst(
+      Array.from({ length }, () => request(f)),
+      () => repeat(rest),
+    );
+  };
+  return repeat([...new Set(turnsOf(actions, slow))]);
 }
 
 /**

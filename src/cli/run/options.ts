@@ -140,7 +140,7 @@ export const runOptions = {
     summary: 'total operations per second',
     parse: rate,
     initial: undefined,
-    shown: String(runDefaults.rate),
+    shown: `${runDefaults.rate}; lower for a slow application`,
   }),
   concurrency: valueRow<number | null>({
     group: LOAD,
@@ -180,7 +180,7 @@ export const runOptions = {
     summary: 'timeout after which an operation is indeterminate',
     parse: duration,
     initial: null,
-    shown: formatDuration(runDefaults.operationTimeoutMs),
+    shown: `${formatDuration(runDefaults.operationTimeoutMs)}; longer for a slow application`,
   }),
   consistency: valueRow<readonly string[] | null>({
     group: LOAD,

@@ -3,6 +3,7 @@
 
 import type { JsonObject } from '../../base/json.ts';
 import { processClientSchema } from '../../clients/process/process-client.ts';
+import { loadSchema } from '../default-load.ts';
 import { disksSchema } from '../disks.ts';
 import { httpClientSchema } from '../mapping/http-schema.ts';
 import { recoverySchemas } from '../recovery.ts';
@@ -276,6 +277,7 @@ const system: JsonObject = {
       enum: ['overlapping', 'sequential'],
       description: 'whether generated faults may overlap; default: sequential for an application',
     },
+    load: loadSchema,
     ...recoverySchemas,
     progress: {
       enum: ['majority', 'all'],

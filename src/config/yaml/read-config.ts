@@ -232,6 +232,7 @@ interface YamlSystem {
   readonly options?: readonly (Omit<SystemOption, 'summary'> & { readonly summary?: string })[];
   readonly nemesis?: readonly string[];
   readonly faultSchedule?: 'overlapping' | 'sequential';
+  readonly load?: SystemDefinition['load'];
   readonly recoverWithin?: string;
   readonly restartPolicy?: 'always' | 'on-failure';
   readonly leaderRole?: string;
@@ -279,6 +280,7 @@ function definitionOf(
     ...(automaticFailover === undefined ? {} : { automaticFailover }),
     ...(failoverWithin === undefined ? {} : { failoverWithin }),
     ...(disks === undefined ? {} : { disks }),
+    ...(system.load === undefined ? {} : { load: system.load }),
     ...(system.panics === undefined ? {} : { panics: system.panics }),
     ...(system.stubs === undefined ? {} : { stubs: system.stubs }),
     ...(nemesis === undefined ? {} : { usualNemeses: nemesis }),

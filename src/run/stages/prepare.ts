@@ -32,7 +32,7 @@ import { type PlanWithoutHttp, planWithoutHttp } from './plan-without-http.ts';
 
 /** The state that all later stages share. */
 export interface PreparedRun {
-  /** After the main phase, it has the time limit that a default one was scaled to. */
+  /** The rehearsal fills in a derived rate and timeout, and the main phase a derived time limit. */
   spec: RunSpec;
   /** The contents of `test.json`, once that is written. */
   stored?: StoredTest;

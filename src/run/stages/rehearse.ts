@@ -1,10 +1,13 @@
 // Tries a workload's actions and observations before the first fault, and reports those that the rest
 // of the run did not test.
 
+import { formatDuration } from '../../base/duration.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
+import { derivedLoad } from '../derived-load.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
+import { storeResolvedPlan } from './store.ts';
 
 /** Returns whether the run can continue. */
 export async function rehearse(run: PreparedRun, live: LiveRun): Promise<boolean> {
@@ -16,13 +19,48 @@ export async function rehearse(run: PreparedRun, live: LiveRun): Promise<boolean
   // A run with points attributes each call to the only action in progress.
   const concurrency = run.points === null ? spec.concurrency : 1;
   const rehearsal = work.probes.rehearse(Math.max(withinMs, defaultLimitMs(live)), concurrency);
-  await live.clients.interpret(rehearsal.generator, rehearsal.limitMs);
+  const { clients } = live;
+  clients.timeoutMs = spec.rehearsalTimeoutMs ?? spec.operationTimeoutMs;
+  // Each action may need a first request and a repetition.
+  const requestsMs = 2 * work.required.length * clients.timeoutMs;
+  await clients.interpret(rehearsal.generator, rehearsal.limitMs + requestsMs);
   if (live.signals.run.aborted) return false;
   const problems = rehearsal.problems();
   if (problems.length > 0 && live.refusals.some(({ isOptional }) => !isOptional))
     throw startError(dependencies.system.name, live.refusals);
   for (const text of problems) run.doubts.push({ code: 'rehearsal-failed', text });
-  return problems.length === 0;
+  if (problems.length > 0) return false;
+  deriveSettings(run, live, concurrency);
+  clients.timeoutMs = run.spec.operationTimeoutMs;
+  return true;
+}
+
+/** Replays and shrinking then treat the derived values like user-supplied ones. */
+function deriveSettings(run: PreparedRun, live: LiveRun, concurrency: number): void {
+  const { toDerive, ...spec } = run.spec;
+  if (toDerive === undefined) return;
+  const { workload, observer } = run.dependencies;
+  const isSequential = run.points !== null;
+  const derived = derivedLoad({
+    history: live.recording.recorder.history,
+    actions: run.work.required,
+    operations: workload.operations,
+    concurrency,
+    sharesProcessors: isSequential && spec.runtime !== 'sim',
+  });
+  const { rate } = toDerive.includes('rate') && !isSequential ? derived : spec;
+  const { operationTimeoutMs } = toDerive.includes('operationTimeoutMs') ? derived : spec;
+  run.spec = { ...spec, rate, operationTimeoutMs };
+  storeResolvedPlan(run);
+  if (rate === spec.rate && operationTimeoutMs === spec.operationTimeoutMs) return;
+  const timeout = `--op-timeout ${formatDuration(operationTimeoutMs)}`;
+  // A sweep would repeat a warning for each of its clusters.
+  if (isSequential) run.phases.enter('start', `using ${timeout}`);
+  else {
+    observer.warning?.(
+      `${spec.system} responded slowly in the rehearsal, so this run uses --rate ${rate ?? 'unlimited'} ${timeout}; to choose other defaults, set load in the config`,
+    );
+  }
 }
 
 /** `from` is the index of the first event after the rehearsal. */
