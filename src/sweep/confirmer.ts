@@ -38,13 +38,19 @@ export class Confirmer {
     this.#state = state;
   }
 
-  /** Starts the runs that `investigate` will probably need. */
+  /** Announces new suspects, and starts the runs that `investigate` will probably need. */
   anticipate(suspicions: readonly Suspicion[]): void {
     for (const [first] of this.#bySignature(suspicions)) {
       const [key] = first?.faults ?? [];
       if (key === undefined || this.#isKnown(first?.signature ?? '', key)) continue;
-      this.#tryAlone(key).catch((error) => this.#state.fail(error));
+      this.#state.announceSuspect(first?.signature ?? '', key);
+      if (this.#state.jobs > 1) this.#tryAlone(key).catch((error) => this.#state.fail(error));
     }
+  }
+
+  /** Whether a confirmed violation accounts for it. */
+  isConfirmed({ signature, faults: [key] }: Suspicion): boolean {
+    return key !== undefined && this.#isKnown(signature, key);
   }
 
   /** With `isDirect`, a suspect that resembles a confirmed violation needs no run of its own. */
@@ -122,6 +128,7 @@ export class Confirmer {
       // After the time limit, a new violation still gets its most likely fault.
       const isUrgent = index === 0 && !state.violations.signatures.includes(signature);
       if (!isTried && (!mayRun || (state.isLate && !isUrgent))) continue;
+      if (isDirect && !isTried && index === 0) state.announceSuspect(signature, key);
       const signatures = (await this.#tryAlone(key)) ?? [];
       const isDown = signatures.some((each) => each.startsWith('recovery/'));
       if (signatures.includes(signature) || (signatures.length > 0 && (isDown || !isDirect)))
@@ -150,10 +157,14 @@ export class Confirmer {
     const state = this.#state;
     const faults = state.ledger.chainOf(key);
     const isQuiet = state.ledger.needsPatience(key);
-    const run = await state.runs.run('confirm', () => {
-      state.report(`confirming: ${state.ledger.labels.faults(...faults)}`);
-      return this.#specOf(faults, isQuiet);
-    });
+    const run = await state.runs.run(
+      'confirm',
+      () => {
+        state.report(`confirming: ${state.ledger.labels.faults(...faults)}`);
+        return this.#specOf(faults, isQuiet);
+      },
+      { isRestored: state.mayRestore([key]) },
+    );
     if (run === null || run.results.faults.length < faults.length) return null;
     const { verdict } = run.results;
     if (verdict === 'valid') {

@@ -1,13 +1,11 @@
 // Tries the faults of one group, run after run. If a run fails and no single fault explains it, the
 // following runs get half as many faults.
 
-import { OBSERVATION_FAILED } from '../../checkers/rules/rule-checker.ts';
+import { createRealClock, sleep } from '../base/clock.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
-import { UNTRACED } from '../run/distortions.ts';
-import type { Explored, FaultGroup } from '../run/points/types.ts';
-import { ALL_REFUSED } from '../run/recovery/service.ts';
+import type { Explored, FaultGroup, Suspicion } from '../run/points/types.ts';
 import { violationsOf } from '../run/signature.ts';
-import type { RunObserver, RunResults, RunSpec } from '../run/types.ts';
+import type { Doubt, RunObserver, RunResults, RunSpec } from '../run/types.ts';
 import type { Confirmer } from './confirmer.ts';
 import type { SweepState } from './state.ts';
 import { directSuspicions, guessedSuspicions } from './suspicions.ts';
@@ -19,9 +17,13 @@ const FAULTS_MAX = 400;
 const RUN_MS = { minimum: 90_000, starts: 8 };
 /** The group is given up after this many runs in a row that settle nothing. */
 const FRUITLESS_MAX = 12;
+/** If a run has not been assessed this long after its last fault, the next one starts beside it. */
+const OVERLAP_MS = 3_000;
 const SUSPECT_MISSED = 'a check did not pass after it, but a fresh cluster did not reach its point';
 
 export class GroupSweep {
+  /** Whether one of its runs may still inject faults. */
+  isDriving = false;
   readonly #state: SweepState;
   readonly #confirmer: Confirmer;
   readonly #group: FaultGroup;
@@ -36,37 +38,71 @@ export class GroupSweep {
     this.#group = group;
   }
 
-  get hasWork(): boolean {
-    const state = this.#state;
-    const isPossible = !state.isLate && !state.signal.aborted && this.#fruitless < FRUITLESS_MAX;
-    return isPossible && state.ledger.pending(this.#group).length > 0;
+  get #mayRun(): boolean {
+    return !this.#state.isLate && !this.#state.signal.aborted && this.#fruitless < FRUITLESS_MAX;
   }
 
-  async run(): Promise<void> {
+  get hasWork(): boolean {
+    return this.#mayRun && this.#state.ledger.pending(this.#group).length > 0;
+  }
+
+  /** Starts a run. The promises resolve when the next one may start, and when it has been assessed. */
+  start(): readonly Promise<unknown>[] {
+    const { claimed } = this.#state.ledger;
+    const assessed = new AbortController();
+    let own: readonly string[] = [];
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => {
+      release = resolve;
+    }).then(() => {
+      this.isDriving = false;
+    });
+    const onEnd = ({ tried }: Explored): void => {
+      if (this.#state.jobs === 1 || own.length > 0) return;
+      own = Object.values(tried);
+      for (const key of own) claimed.add(key);
+      if (own.length > 0) void sleep(createRealClock(), OVERLAP_MS, assessed.signal).then(release);
+    };
+    this.isDriving = true;
+    const running = this.#run(onEnd).finally(() => {
+      for (const key of own) claimed.delete(key);
+      assessed.abort();
+      release();
+    });
+    return [released, running];
+  }
+
+  async #run(onEnd: (explored: Explored) => void): Promise<void> {
     const state = this.#state;
-    while (this.hasWork) {
-      const before = state.ledger.pending(this.#group);
-      const positions = new Map<string, number>();
-      const run = await state.runs.run('explore', () => this.#spec(), this.#observer(positions));
-      const explored = run?.results.explored;
-      if (run === null || explored === undefined) return;
-      await this.#assess(run, explored, positions);
-      const hasSettled = before.some((key) => state.ledger.statusOf(key) !== undefined);
-      this.#fruitless = hasSettled ? 0 : this.#fruitless + 1;
-      state.save();
-    }
+    const positions = new Map<string, number>();
+    const observer = this.#observer(positions, onEnd);
+    const run = await state.runs.run('explore', () => this.#spec(), { observer });
+    const explored = run?.results.explored;
+    this.#fruitless++;
+    if (run === null || explored === undefined) return;
+    await this.#assess(run, explored, positions);
+    const keys = [...Object.values(explored.tried), ...explored.missed];
+    if (keys.some((key) => state.ledger.statusOf(key) !== undefined)) this.#fruitless = 0;
+    state.save();
   }
 
   #spec(): Partial<RunSpec> | null {
     if (!this.hasWork) return null;
     const state = this.#state;
+    const group = this.#group;
     const runMs = Math.max(RUN_MS.minimum, RUN_MS.starts * (state.learned?.startMs ?? 0));
-    return state.exploringSpec(this.#group, this.#faultsMax, runMs * this.#stretch);
+    const kinds = [group === 'files' || group === 'first-files' ? 'files' : 'calls'] as const;
+    const isRestored = state.mayRestore(state.ledger.pending(group));
+    return state.exploringSpec(
+      { group, kinds, isRestored, faultsMax: this.#faultsMax },
+      runMs * this.#stretch,
+    );
   }
 
-  #observer(positions: Map<string, number>): RunObserver {
+  #observer(positions: Map<string, number>, onEnd: (explored: Explored) => void): RunObserver {
     const state = this.#state;
     let events = 0;
+    let remaining: readonly Suspicion[] = [];
     return {
       op: ({ index }) => {
         events = index;
@@ -77,8 +113,13 @@ export class GroupSweep {
       },
       explored: (explored) => {
         state.ledger.add(explored);
-        if (state.jobs > 1) this.#confirmer.anticipate(explored.suspicions);
+        this.#confirmer.anticipate(explored.suspicions);
+        if (!explored.hasEnded) return;
+        remaining = explored.suspicions;
+        onEnd(explored);
       },
+      isHurried: () =>
+        remaining.length > 0 && remaining.every((each) => this.#confirmer.isConfirmed(each)),
     };
   }
 
@@ -92,9 +133,14 @@ export class GroupSweep {
     if (tried.length === 0) return this.#assessEmpty(run, explored);
     const direct = await this.#confirmer.investigate(directSuspicions(results, explored), true);
     const likeliest = direct.open.flatMap(({ faults }) => faults.slice(0, 1));
-    for (const key of await this.#uncleared(likeliest)) this.#state.ledger.suspects.add(key);
+    for (const key of await this.#uncleared(likeliest)) this.#state.ledger.suspect(key);
     const signatures = violationsOf(results).map(({ signature }) => signature);
     const isExplained = signatures.every((signature) => direct.explained.has(signature));
+    const isCutShort = results.doubts.some(wasCutShort);
+    if (isCutShort && (direct.open.length > 0 || direct.explained.size === 0)) {
+      if (isExplained && wasFullyChecked(results)) this.#passBefore(direct.open, explored);
+      return;
+    }
     if (isExplained && wasFullyChecked(results)) {
       const retried = await this.#uncleared(direct.open.flatMap(({ faults }) => faults));
       if (tried.length === 1) this.#giveUpSuspect(run, retried);
@@ -115,6 +161,14 @@ export class GroupSweep {
     this.#passCleared(explored);
   }
 
+  /** The run did not wait for some effects, so only the faults before all suspects have passed. */
+  #passBefore(open: readonly Suspicion[], { tried, hidden }: Explored): void {
+    const keys = Object.values(tried);
+    const first = keys.findIndex((key) => open.some(({ faults }) => faults.includes(key)));
+    for (const key of keys.slice(0, Math.max(0, first)))
+      if (!hidden.includes(key)) this.#state.ledger.settle(key, 'passed');
+  }
+
   /** Only if a later fault explains the run's failure. */
   #passCleared({ tried, cleared = [] }: Explored): void {
     const { ledger } = this.#state;
@@ -124,7 +178,7 @@ export class GroupSweep {
 
   /** A smaller run is not possible. A sweep that has ended leaves the fault to its resumption. */
   #giveUpSuspect({ name }: FinishedRun, [key]: readonly string[]): void {
-    if (key === undefined || !this.hasWork || this.#state.ledger.statusOf(key)) return;
+    if (key === undefined || !this.#mayRun || this.#state.ledger.statusOf(key)) return;
     this.#state.noteInconclusive(key, `${SUSPECT_MISSED} (${name})`);
   }
 
@@ -136,6 +190,7 @@ export class GroupSweep {
   /** Other faults may use up what a point needs, so only a run without any gives it up. */
   #assessEmpty({ name, results }: FinishedRun, { missed, isComplete }: Explored): void {
     const state = this.#state;
+    if (results.doubts.some(wasCutShort)) return;
     if (results.phasesNs.main === undefined) {
       state.reasons.add(`${results.doubts[0]?.text} (${name})`);
       this.#fruitless = FRUITLESS_MAX;
@@ -163,12 +218,12 @@ export class GroupSweep {
 
   /** Smaller runs cure a lack of stock or of processor time, but they do not explain an outage. */
   #noteUnexplained({ name, results }: FinishedRun): void {
-    for (const { code, text } of results.verdict === 'unknown' ? results.doubts : []) {
+    for (const { code, text, causes = [] } of results.verdict === 'unknown' ? results.doubts : []) {
       const isOfSize =
-        (code === 'checker-undecided' && !text.includes(OBSERVATION_FAILED)) ||
-        text.includes(ALL_REFUSED) ||
+        (code === 'checker-undecided' && !causes.includes('observation-failed')) ||
+        causes.includes('all-refused') ||
         wasOverloaded(results);
-      if (isOfSize && !text.includes(UNTRACED))
+      if (isOfSize && !causes.includes('untraced'))
         this.#state.notes.add(`${name} was inconclusive, so it does not count: ${text}`);
       else {
         this.#state.reasons.add(`${text} (${name})`);
@@ -183,11 +238,16 @@ export class GroupSweep {
 }
 
 function wasSoldOut({ verdict, doubts }: RunResults): boolean {
-  return verdict === 'unknown' && doubts.every(({ text }) => text.includes(ALL_REFUSED));
+  return verdict === 'unknown' && doubts.every(({ causes }) => causes?.includes('all-refused'));
+}
+
+function wasCutShort({ causes }: Doubt): boolean {
+  return causes?.includes('cut-short') === true;
 }
 
 function wasFullyChecked({ doubts, faults }: RunResults): boolean {
   return (
-    doubts.length === 0 && faults.every(({ recovery }) => recovery?.outcome !== 'not-recovered')
+    doubts.every(wasCutShort) &&
+    faults.every(({ recovery }) => recovery?.outcome !== 'not-recovered')
   );
 }

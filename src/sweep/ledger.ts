@@ -1,39 +1,88 @@
 // Every point that a sweep has seen, and the status of each fault at it.
 
 import type { PointEffect, PointFault } from '../faults/vocabulary/point.ts';
-import { combined, groupOf, isSelected, keyOf } from '../run/points/selection.ts';
-import type { Explored, FaultGroup, PointSelection, SeenPoint } from '../run/points/types.ts';
+import { classOf, groupOf, levelOf, levelOfPoint } from '../run/points/levels.ts';
+import { combined, isSelected, keyOf } from '../run/points/selection.ts';
+import type {
+  Explored,
+  FaultGroup,
+  PointSelection,
+  Scope,
+  SeenPoint,
+  SweepLevel,
+} from '../run/points/types.ts';
 import { PointLabels } from './point-labels.ts';
 import type { SweptPoint, TrialStatus } from './types.ts';
 
+/** One fault at one point. */
+export interface Trial {
+  readonly key: string;
+  readonly seen: SeenPoint;
+  readonly effect: PointEffect;
+  readonly level: SweepLevel;
+  readonly group: FaultGroup;
+  readonly status: TrialStatus;
+  /** Whether it is tried if its level is. */
+  readonly isEligible: boolean;
+}
+
+type Fault = Pick<Trial, 'key' | 'seen' | 'effect'>;
+type Settings = Omit<Scope, 'covered' | 'retried'>;
+
 export class Ledger {
   /** Faults after which a check failed or was undecided, and which cannot count as not reached. */
-  readonly suspects: Set<string>;
+  readonly #suspects: Set<string>;
+  /** An injected fault keeps standing for its class, so that no other one replaces a suspect. */
+  readonly #injected: Set<string>;
+  /** The faults of the runs that have yet to be assessed. */
+  readonly claimed = new Set<string>();
   /** The suspects before a resume. They are slow, and could use up each time limit. */
   readonly #postponed: ReadonlySet<string>;
   readonly #selection: PointSelection;
   readonly #points = new Map<string, SeenPoint>();
   readonly #statuses = new Map<string, TrialStatus>();
+  #settings: Settings = { levels: ['core'], isApplication: false, hasSlowJobs: false };
   #labels: PointLabels | null = null;
+  #trials: readonly Trial[] | null = null;
 
   constructor(
     selection: PointSelection,
     stored: readonly SweptPoint[] = [],
     suspects: readonly string[] = [],
   ) {
-    this.suspects = new Set(suspects);
+    this.#suspects = new Set(suspects);
     this.#selection = selection;
-    for (const { trials, ...seen } of stored) {
+    for (const { trials, levels, ...seen } of stored) {
       const entries = Object.entries(trials) as [PointEffect, TrialStatus][];
       this.#points.set(seen.point.id, { ...seen, effects: entries.map(([effect]) => effect) });
-      // A resumed sweep tries the inconclusive faults again.
+      // A resumed sweep tries the inconclusive faults again, and those that it did not reach.
       for (const [effect, status] of entries) {
         const key = keyOf({ point: seen.point, effect });
-        if (status === 'inconclusive') this.suspects.add(key);
-        if (['passed', 'violated', 'not-reached'].includes(status)) this.settle(key, status);
+        if (status === 'inconclusive') this.#suspects.add(key);
+        if (['passed', 'violated'].includes(status)) this.settle(key, status);
       }
     }
-    this.#postponed = new Set([...this.suspects].filter((key) => !this.#statuses.has(key)));
+    this.#postponed = new Set([...this.#suspects].filter((key) => !this.#statuses.has(key)));
+    this.#injected = new Set([...this.#suspects, ...this.#statuses.keys()]);
+  }
+
+  get settings(): Settings {
+    return this.#settings;
+  }
+
+  configure(changes: Partial<Settings>): void {
+    this.#settings = { ...this.#settings, ...changes };
+    this.#trials = null;
+  }
+
+  get suspects(): ReadonlySet<string> {
+    return this.#suspects;
+  }
+
+  /** A suspect stays pending until it is settled, whatever its level. */
+  suspect(key: string): void {
+    this.#suspects.add(key);
+    this.#trials = null;
   }
 
   get points(): readonly SeenPoint[] {
@@ -45,7 +94,9 @@ export class Ledger {
     return this.#labels;
   }
 
-  add({ points }: Pick<Explored, 'points'>): void {
+  add({ points, tried }: Pick<Explored, 'points' | 'tried'>): void {
+    for (const key of Object.values(tried ?? {})) this.#injected.add(key);
+    this.#trials = null;
     this.#labels = null;
     for (const seen of points)
       this.#points.set(seen.point.id, combined(this.#points.get(seen.point.id), seen));
@@ -56,6 +107,7 @@ export class Ledger {
     const known = this.#statuses.get(key);
     const isWorse = status === 'violated' || (status === 'inconclusive' && known === 'passed');
     if (known === undefined || isWorse) this.#statuses.set(key, status);
+    this.#trials = null;
   }
 
   statusOf(key: string): TrialStatus | undefined {
@@ -77,18 +129,72 @@ export class Ledger {
     return this.#points.get(key.split(':')[0] ?? '')?.needsPatience === true;
   }
 
-  #statusAt(seen: SeenPoint, effect: PointEffect): TrialStatus {
-    const known = this.#statuses.get(keyOf({ point: seen.point, effect }));
-    if (known !== undefined) return known;
-    const ofCause = seen.cause && this.#statuses.get(keyOf(seen.cause));
-    if (ofCause === 'violated' || ofCause === 'inconclusive') return 'skipped';
-    return isSelected(seen, effect, this.#selection) ? 'pending' : 'skipped';
+  get #faults(): readonly Fault[] {
+    return this.points.flatMap((seen) =>
+      seen.effects.map((effect) => ({ key: keyOf({ point: seen.point, effect }), seen, effect })),
+    );
   }
 
-  #keys(matches: (seen: SeenPoint, effect: PointEffect) => boolean): readonly string[] {
-    return this.points.flatMap((seen) =>
-      seen.effects.flatMap((effect) => (matches(seen, effect) ? keyOf({ ...seen, effect }) : [])),
-    );
+  #hasFailedCause({ cause }: SeenPoint): boolean {
+    const status = cause && this.#statuses.get(keyOf(cause));
+    return status === 'violated' || status === 'inconclusive';
+  }
+
+  /** By class, the fault that stands for it in `core`. */
+  get #representatives(): ReadonlyMap<string, string> {
+    const rankOf = (key: string): number =>
+      this.statusOf(key) === 'not-reached'
+        ? 0
+        : !this.#injected.has(key)
+          ? 1
+          : this.statusOf(key)
+            ? 3
+            : 2;
+    const found = new Map<string, string>();
+    for (const { key, seen, effect } of this.#faults) {
+      const name = levelOfPoint(seen, this.#settings) === 'core' ? classOf(seen, effect) : null;
+      if (name === null || !isSelected(seen, effect, this.#selection)) continue;
+      const known = found.get(name);
+      if (known === undefined || rankOf(key) > rankOf(known)) found.set(name, key);
+    }
+    return found;
+  }
+
+  get trials(): readonly Trial[] {
+    if (this.#trials !== null) return this.#trials;
+    const settings = this.#settings;
+    const representatives = new Set(this.#representatives.values());
+    this.#trials = this.#faults.flatMap(({ key, seen, effect }) => {
+      const level =
+        levelOf(seen, effect, settings, representatives.has(key)) ??
+        (this.#injected.has(key) ? 'core' : null);
+      if (level === null) return [];
+      const isEligible = !this.#hasFailedCause(seen) && isSelected(seen, effect, this.#selection);
+      const isWanted = isEligible && (settings.levels.includes(level) || this.#suspects.has(key));
+      const status = this.statusOf(key) ?? (isWanted ? 'pending' : 'skipped');
+      return {
+        key,
+        seen,
+        effect,
+        level,
+        group: groupOf(seen, effect, settings),
+        status,
+        isEligible,
+      };
+    });
+    return this.#trials;
+  }
+
+  get scope(): Scope {
+    const isTried = (key: string): boolean =>
+      this.#injected.has(key) && this.statusOf(key) !== 'not-reached';
+    return {
+      ...this.#settings,
+      covered: [...this.#representatives].flatMap(([name, key]) => (isTried(key) ? name : [])),
+      retried: this.trials.flatMap(({ key, status }) =>
+        status === 'pending' && isTried(key) ? key : [],
+      ),
+    };
   }
 
   /** The parts of the selection that match no point, as flags. */
@@ -106,13 +212,16 @@ export class Ledger {
   get #unmatchedTexts(): readonly string[] {
     const { only = [] } = this.#selection;
     const lacks = (text: string): boolean =>
-      this.#keys((seen, effect) => isSelected(seen, effect, { only: [text] })).length === 0;
+      !this.#faults.some(({ seen, effect }) => isSelected(seen, effect, { only: [text] }));
     return only.filter(lacks).map((text) => `--only ${JSON.stringify(text)}`);
   }
 
   /** The faults that the next run of a group must not try. */
   withheld(group: FaultGroup | null): readonly string[] {
-    const settled = this.#keys((seen, effect) => this.#statusAt(seen, effect) !== 'pending');
+    const unwanted = this.#faults.flatMap(({ key, seen }) =>
+      this.#hasFailedCause(seen) ? key : [],
+    );
+    const settled = [...this.#statuses.keys(), ...unwanted, ...this.claimed];
     const pending = group === null ? [] : this.pending(group);
     const postponed = pending.filter((key) =>
       this.chainOf(key).some((fault) => this.#postponed.has(keyOf(fault))),
@@ -120,19 +229,26 @@ export class Ledger {
     return postponed.length < pending.length ? [...settled, ...postponed] : settled;
   }
 
-  pending(group: FaultGroup): readonly string[] {
-    return this.#keys(
-      (seen, effect) =>
-        groupOf(seen, effect) === group && this.#statusAt(seen, effect) === 'pending',
+  /** The faults that wait for a run. */
+  pending(wanted: FaultGroup): readonly string[] {
+    return this.trials.flatMap(({ key, group, status }) =>
+      group === wanted && status === 'pending' && !this.claimed.has(key) ? key : [],
     );
   }
 
   get swept(): readonly SweptPoint[] {
-    return this.points.map((seen) => {
+    const points = new Map<string, SweptPoint>();
+    for (const { seen, effect, status, level } of this.trials) {
       const { effects, cause, ...rest } = seen;
-      const trials = effects.map((effect) => [effect, this.#statusAt(seen, effect)]);
-      return { ...rest, ...(cause && { cause }), trials: Object.fromEntries(trials) };
-    });
+      const { trials, levels } = points.get(seen.point.id) ?? {};
+      points.set(seen.point.id, {
+        ...rest,
+        ...(cause && { cause }),
+        trials: { ...trials, [effect]: status },
+        levels: { ...levels, [effect]: level },
+      });
+    }
+    return [...points.values()];
   }
 
   get counts(): Readonly<Record<TrialStatus, number>> {
@@ -144,8 +260,7 @@ export class Ledger {
       skipped: 0,
       pending: 0,
     };
-    for (const seen of this.#points.values())
-      for (const effect of seen.effects) counts[this.#statusAt(seen, effect)]++;
+    for (const { status } of this.trials) counts[status]++;
     return counts;
   }
 }

@@ -10,6 +10,7 @@ import { shortHash } from '../base/short-hash.ts';
 import { missingFor } from '../faults/capabilities.ts';
 import { needsByKind, type PointKind, pointKinds } from '../faults/vocabulary/point.ts';
 import { executeRun } from '../launch/execute.ts';
+import { canSnapshot, prepareSnapshot } from '../launch/snapshot.ts';
 import { hasServers, isStockServer, lacksVolumes, nodeKindOf } from '../registry/node-kind.ts';
 import { runDefaults } from '../run/defaults.ts';
 import type { PointSelection } from '../run/points/types.ts';
@@ -19,6 +20,7 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { requireVariables } from '../system/variables.ts';
+import { requiredLevels } from './level-plan.ts';
 import { readSweep } from './stored-sweep.ts';
 import type { SweepResults, SweepSettings } from './types.ts';
 
@@ -33,6 +35,9 @@ export interface SweepRequest {
 
 export interface PlannedSweep extends Pick<SweepRequest, 'chosen' | 'runtime' | 'signal'> {
   readonly execute: typeof executeRun;
+  /** Absent if this system cannot start from a snapshot. */
+  readonly prepare?: typeof prepareSnapshot | undefined;
+  readonly isApplication: boolean;
   /** What all of its runs have in common. */
   readonly planned: PlannedRun;
   readonly directory: string;
@@ -51,7 +56,7 @@ const NO_FILES =
   'files were not swept, because no service but a stock database has a volume; add --points calls,files to sweep them';
 const TIME_LIMIT_MS = 600_000;
 /** Runs mostly wait, so memory limits their number before the processors do. */
-const JOBS = { maximum: 4, bytesEach: 2 ** 31 };
+const JOBS = { maximum: 6, bytesEach: 2 ** 31 };
 
 export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
   const { chosen, runtime, settings, signal } = request;
@@ -65,6 +70,12 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
   requireVariables(system.variables?.());
   const stored = settings.resume === undefined ? null : readSweep(settings.resume);
   const { points, only, shard } = stored?.selection ?? settings;
+  // A resumed sweep can add levels, but not drop one that it requires.
+  const kept = stored === null ? [] : requiredLevels(stored.selection);
+  const levels = settings.levels
+    ? [...new Set([...kept, ...settings.levels])]
+    : stored?.selection.levels;
+  const isApplication = system.recovery?.isApplication === true;
   const capabilities = await runtime.capabilities(nodeKindOf(system, chosen));
   const seed = stored?.seed ?? chosen.request.seed ?? randomSeed();
   const planned = baseRun(chosen, runtime, seed);
@@ -78,9 +89,10 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
   // The file system for storage faults would only slow such a stack down.
   const skipsFiles =
     points === undefined &&
-    system.recovery?.isApplication === true &&
+    isApplication &&
     nodeNames(planned.spec).every((id) => isStockServer(system, id) || lacksVolumes(system, id));
-  const { kinds, notes } = chooseKinds(skipsFiles ? ['calls'] : points, capabilities);
+  const requested = points ?? (levels?.includes('files') ? pointKinds : undefined);
+  const { kinds, notes } = chooseKinds(skipsFiles ? ['calls'] : requested, capabilities);
   const { out = runDefaults.out } = chosen.request;
   const directory =
     settings.resume ??
@@ -89,10 +101,11 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
   const affordable = Math.max(1, Math.min(JOBS.maximum, Math.floor(freemem() / JOBS.bytesEach)));
   return {
     chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
-    ...{ runtime, signal, planned, kinds, fingerprint, stored },
+    ...{ runtime, signal, planned, kinds, fingerprint, stored, isApplication },
+    prepare: canSnapshot({ chosen, planned, runtime }) ? prepareSnapshot : undefined,
     execute: executeRun,
     directory: resolve(directory),
-    selection: { points, only, shard },
+    selection: { points, only, shard, levels },
     notes: [...planned.notes, ...notes, ...(skipsFiles ? [NO_FILES] : [])],
     timeLimitMs: settings.timeLimitMs ?? TIME_LIMIT_MS,
     jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? affordable),

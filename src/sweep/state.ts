@@ -3,23 +3,29 @@
 import { hostMonotonicMs } from '../base/clock.ts';
 import { count } from '../base/text.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
+import { levelOfPoint } from '../run/points/levels.ts';
 import { keyOf } from '../run/points/selection.ts';
-import type { Explored, FaultGroup, Learned } from '../run/points/types.ts';
+import type { Exploration, Explored, Learned } from '../run/points/types.ts';
 import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec, RunWarning } from '../run/types.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
+import { Costs } from './costs.ts';
 import { Ledger } from './ledger.ts';
+import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
 import { SweepRuns } from './sweep-runs.ts';
 import type { SweepObserver, SweepResults, SweepViolation } from './types.ts';
-import { Violations } from './violations.ts';
+import { checkOf, Violations } from './violations.ts';
 
 /** The time limit applies only between simulated runs, so they are kept short. */
 const SIMULATED_FAULTS_MAX = 100;
+/** Waiting this long for a job would hold up the faults of the actions. */
+const SLOW_JOB_MS = 1_000;
 
 export class SweepState {
   readonly ledger: Ledger;
+  readonly levels: LevelPlan;
   readonly checkers: CheckerVerdicts;
   readonly runs: SweepRuns;
   readonly violations: Violations;
@@ -34,15 +40,18 @@ export class SweepState {
   /** Why that search did not succeed. */
   obstacles: readonly string[] = [];
   failure: { readonly error: unknown } | null = null;
-  readonly #sweep: PlannedSweep;
+  readonly sweep: PlannedSweep;
   readonly #observer: SweepObserver;
   readonly #end = new AbortController();
   readonly #startedMs = hostMonotonicMs();
   readonly #inconclusive = new Map<string, string>();
+  /** The suspects that have been announced, with their sentences. */
+  readonly #suspects = new Map<string, string>();
   readonly #injected = new Set<string>();
   /** The warnings of a run that also limit the sweep's verdict. */
   readonly #unnoted = new Set<RunWarning['code']>([
     'files-outside-volumes',
+    'late-effect',
     'output-unverified',
     'sync-assumed',
     'syncs-untraced',
@@ -51,7 +60,7 @@ export class SweepState {
   constructor(sweep: PlannedSweep, observer: SweepObserver) {
     const { stored, selection, notes, jobs } = sweep;
     const warnings = new Set<string>();
-    this.#sweep = sweep;
+    this.sweep = sweep;
     this.#observer = observer;
     this.jobs = jobs;
     this.signal = AbortSignal.any([sweep.signal, this.#end.signal]);
@@ -59,12 +68,23 @@ export class SweepState {
     this.reasons = new Set(stored?.resume?.reasons);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
     this.ledger = new Ledger(selection, stored?.points, stored?.resume?.suspects);
+    this.ledger.configure({ isApplication: sweep.isApplication });
+    const costs = new Costs(jobs, sweep.runtime.name === 'sim');
+    this.levels = new LevelPlan(this.ledger, selection, (trials) =>
+      costs.estimateMs(trials, this.learned?.startMs ?? 0),
+    );
+    this.levels.unsearched = (stored?.levels ?? []).flatMap(({ level, faults }) =>
+      faults === null ? level : [],
+    );
     this.checkers = new CheckerVerdicts(this.ledger, stored);
     this.violations = new Violations(stored?.violations ?? [], this.ledger, () => this.#elapsedMs);
     this.runs = new SweepRuns(
       {
         ...sweep,
+        costs,
         signal: this.signal,
+        interruption: sweep.signal,
+        leftMs: () => this.#leftMs,
         startMs: () => this.learned?.startMs ?? 0,
         onWarning: (text) => {
           if (!warnings.has(text)) observer.warning?.(text);
@@ -83,11 +103,11 @@ export class SweepState {
   }
 
   get #elapsedMs(): number {
-    return Math.round(hostMonotonicMs() - this.#startedMs) + (this.#sweep.stored?.durationMs ?? 0);
+    return Math.round(hostMonotonicMs() - this.#startedMs) + (this.sweep.stored?.durationMs ?? 0);
   }
 
   get #leftMs(): number {
-    return this.#startedMs + this.#sweep.timeLimitMs - hostMonotonicMs();
+    return this.#startedMs + this.sweep.timeLimitMs - hostMonotonicMs();
   }
 
   get isLate(): boolean {
@@ -104,25 +124,30 @@ export class SweepState {
     for (const note of explored.notes) this.notes.add(note);
     const known = this.learned;
     if (known === undefined) return;
-    const union = (name: 'background' | 'heads' | 'merged'): readonly string[] => [
-      ...new Set([...known[name], ...explored.learned[name]]),
+    const union = (name: 'background' | 'heads' | 'merged' | 'opaque'): readonly string[] => [
+      ...new Set([...(known[name] ?? []), ...(explored.learned[name] ?? [])]),
     ];
     this.learned = {
       ...known,
       background: union('background'),
       heads: union('heads'),
       merged: union('merged'),
+      opaque: union('opaque'),
     };
   }
 
   /** A simulated run must not depend on the host's speed, so the time left does not shorten it. */
-  exploringSpec(group: FaultGroup | null, faultsMax: number, runMs: number): Partial<RunSpec> {
-    const { kinds: all, selection, runtime } = this.#sweep;
+  exploringSpec(
+    {
+      group,
+      kinds,
+      faultsMax,
+      isRestored,
+    }: Pick<Exploration, 'group' | 'kinds' | 'faultsMax' | 'isRestored'>,
+    runMs: number,
+  ): Partial<RunSpec> {
+    const { selection, runtime } = this.sweep;
     const { ledger, learned, violations } = this;
-    const kinds = all.filter(
-      (kind) =>
-        group === null || (kind === 'files') === (group === 'files' || group === 'first-files'),
-    );
     const leftMs =
       runtime.name === 'sim'
         ? runMs
@@ -132,11 +157,50 @@ export class SweepState {
       timeLimitMs: Math.max(1, Math.ceil(Math.min(runMs, leftMs) / 1_000)) * 1_000,
       exploration: {
         ...{ kinds, group, selection, points, learned },
+        ...(isRestored && { isRestored }),
+        scope: ledger.scope,
         faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,
         settled: ledger.withheld(group),
         reported: violations.signatures,
       },
     };
+  }
+
+  /** Whether a cluster from the snapshot can reach all of these faults. */
+  mayRestore(keys: readonly string[]): boolean {
+    const { trials, settings } = this.ledger;
+    const wanted = new Set(keys);
+    const needsFirstStart = trials.some(
+      ({ key, seen }) =>
+        wanted.has(key) &&
+        (seen.point.kind === 'files' || levelOfPoint(seen, settings) === 'startup'),
+    );
+    return this.runs.hasSnapshot && !needsFirstStart;
+  }
+
+  beginFaults(): void {
+    const { periodMs = 0, lagsMs = {} } = this.learned ?? {};
+    const isSlow = Math.max(periodMs, ...Object.values(lagsMs)) >= SLOW_JOB_MS;
+    this.ledger.configure({ hasSlowJobs: isSlow && this.jobs > 1 });
+    this.announceLevels();
+  }
+
+  extendLevels(): void {
+    if (!this.signal.aborted && this.levels.extend(this.#leftMs)) this.announceLevels();
+  }
+
+  announceLevels(): void {
+    this.#observer.levels?.(this.levels.results);
+  }
+
+  announceSuspect(signature: string, key: string): void {
+    if (this.#suspects.has(key)) return;
+    const { ledger } = this;
+    const text = `\`${checkOf(signature)}\` may fail if ${ledger.labels.faults(...ledger.chainOf(key))}`;
+    this.#suspects.set(key, text);
+    ledger.suspect(key);
+    this.save();
+    this.#observer.suspect?.(text);
   }
 
   noteInjected(fault: PointFault): void {
@@ -167,8 +231,8 @@ export class SweepState {
 
   announce(violations: readonly SweepViolation[]): void {
     this.save();
-    for (const each of violations) this.#observer.violation?.(each, this.#sweep.directory);
-    if (this.#sweep.bail && violations.length > 0) this.#end.abort();
+    for (const each of violations) this.#observer.violation?.(each, this.sweep.directory);
+    if (this.sweep.bail && violations.length > 0) this.#end.abort();
   }
 
   /** Ends all runs. The first error is kept. */
@@ -179,21 +243,23 @@ export class SweepState {
 
   /** Until `isFinal`, the file describes the sweep as it would be if its process were killed. */
   save(isFinal = false): SweepResults {
+    if (isFinal && !this.signal.aborted) this.levels.dropOptional();
     const results = this.#results(isFinal ? this.#ending : 'interrupted');
-    writeRunFile(this.#sweep.directory, SWEEP_FILE, results);
+    writeRunFile(this.sweep.directory, SWEEP_FILE, results);
     return results;
   }
 
   get #ending(): SweepResults['ending'] {
-    if (this.#sweep.signal.aborted) return 'interrupted';
+    if (this.sweep.signal.aborted) return 'interrupted';
     if (this.failure !== null || this.obstacles.length > 0) return 'abandoned';
     if (this.#end.signal.aborted) return 'bail';
-    if (this.learned !== undefined && this.ledger.counts.pending === 0) return 'complete';
+    const hasPoints = this.learned !== undefined && !this.levels.lacksRequiredPoints;
+    if (hasPoints && this.ledger.counts.pending === 0) return 'complete';
     return this.isLate ? 'time-limit' : 'abandoned';
   }
 
   #results(ending: SweepResults['ending']): SweepResults {
-    const { planned, selection, fingerprint } = this.#sweep;
+    const { planned, selection, fingerprint } = this.sweep;
     const { system, runtime, seed } = planned.spec;
     const { ledger, runs, learned } = this;
     const violations = this.violations.all;
@@ -205,6 +271,9 @@ export class SweepState {
       verdict: violations.length > 0 ? 'invalid' : reasons.length > 0 ? 'unknown' : 'valid',
       ...{ system, runtime, seed, selection, ending, reasons, violations },
       notes: [...new Set([...this.notes, ...unmatched])],
+      levels: this.levels.results,
+      opaqueLinks: learned?.opaque ?? [],
+      suspects: [...this.#suspects].flatMap(([key, text]) => (ledger.statusOf(key) ? [] : text)),
       checkers: this.checkers.all,
       counts: ledger.counts,
       runs: [...runs.finished],
@@ -213,6 +282,7 @@ export class SweepState {
       resume: {
         fingerprint,
         learned,
+        usesSnapshot: runs.hasSnapshot,
         reasons: [...this.reasons],
         undecided: this.checkers.undecided,
         suspects: [...ledger.suspects],
@@ -224,13 +294,17 @@ export class SweepState {
     const { passed, violated, inconclusive, pending, skipped } = this.ledger.counts;
     if (this.obstacles.length > 0) return this.obstacles;
     if (ending !== 'complete') {
-      const left = this.learned
-        ? `with ${count(pending, 'fault')} left to try`
-        : 'before it had found all points';
+      const left =
+        this.learned && !this.levels.lacksRequiredPoints
+          ? `with ${count(pending, 'fault')} left to try`
+          : 'before it had found all points';
       return [`the sweep ${ENDINGS[ending]} ${left}`];
     }
     if (passed + violated + inconclusive > 0)
-      return this.ledger.unmatched.map((flag) => `no point matches ${flag}`);
+      return [
+        ...this.ledger.unmatched.map((flag) => `no point matches ${flag}`),
+        ...this.levels.gaps,
+      ];
     if (this.ledger.points.length === 0) return ['no point was seen, so nothing was tested'];
     const why = skipped > 0 ? 'no selected point was reached' : 'no point was reached again';
     return [`${why}, so nothing was tested`];

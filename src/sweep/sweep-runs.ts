@@ -7,25 +7,29 @@ import { InterruptedError } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import type { Point } from '../faults/vocabulary/point.ts';
 import type { executeRun } from '../launch/execute.ts';
+import type { prepareSnapshot, Snapshot } from '../launch/snapshot.ts';
 import { invalidOutcomeOf } from '../run/interruption.ts';
 import type { CallSite } from '../run/origin.ts';
-import { OVERLOADED } from '../run/recovery/result.ts';
 import type { RunObserver, RunPhase, RunResults, RunSpec } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { siteOfPoint } from '../search/call-sites/point-site.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
+import type { Costs } from './costs.ts';
+import { type Ending, RunLimit } from './run-limit.ts';
 import { StartQueue } from './start-queue.ts';
 import type { SweepResults, SweepRun } from './types.ts';
 
-export interface SweepRunsParts {
+export interface SweepRunsParts extends Ending {
+  /** Absent if this system cannot start from a snapshot. */
+  readonly prepare?: typeof prepareSnapshot | undefined;
+  readonly costs: Costs;
   readonly execute: typeof executeRun;
   readonly chosen: Chosen;
   readonly planned: PlannedRun;
   readonly runtime: Runtime;
   readonly directory: string;
   readonly jobs: number;
-  readonly signal: AbortSignal;
   /** How long a start usually takes. */
   readonly startMs: () => number;
   readonly onWarning: (text: string) => void;
@@ -38,6 +42,14 @@ export interface FinishedRun {
   readonly results: RunResults;
 }
 
+export interface RunOptions {
+  readonly observer?: RunObserver;
+  /** Starts a run with a written plan from the snapshot. */
+  readonly isRestored?: boolean;
+  /** The run counts only if it is valid. */
+  readonly isTentative?: boolean;
+}
+
 export class SweepRuns {
   readonly finished: SweepRun[];
   readonly #parts: SweepRunsParts;
@@ -45,6 +57,7 @@ export class SweepRuns {
   readonly #running = new Set<Promise<unknown>>();
   readonly #starts = new StartQueue();
   #number = 0;
+  #snapshot: Snapshot | undefined;
 
   constructor(parts: SweepRunsParts, stored: SweepResults | null) {
     this.#parts = parts;
@@ -52,11 +65,33 @@ export class SweepRuns {
     this.finished = [...(stored?.runs ?? [])];
   }
 
+  get hasSnapshot(): boolean {
+    return this.#snapshot !== undefined;
+  }
+
+  async prepareSnapshot(): Promise<void> {
+    const { prepare } = this.#parts;
+    const limit = new RunLimit(this.#parts);
+    try {
+      if (!limit.signal.aborted)
+        this.#snapshot = (await prepare?.({ ...this.#parts, signal: limit.signal })) ?? undefined;
+    } catch (error) {
+      if (!limit.signal.aborted) throw error;
+    } finally {
+      limit.close();
+    }
+  }
+
+  async removeSnapshot(): Promise<void> {
+    await this.#snapshot?.remove();
+    this.#snapshot = undefined;
+  }
+
   /** `changes` is called when the run has its turn. Null if that is null, or the sweep has ended. */
   run(
     purpose: SweepRun['purpose'],
     changes: () => Partial<RunSpec> | null,
-    observer: RunObserver = {},
+    options: RunOptions = {},
   ): Promise<FinishedRun | null> {
     const started = new AbortController();
     const phase = (name: RunPhase): void => {
@@ -65,7 +100,10 @@ export class SweepRuns {
     const running = this.#limit(async () => {
       await this.#starts.turn(started.signal, this.#parts.startMs());
       const spec = this.#parts.signal.aborted ? null : changes();
-      return spec && this.#execute(purpose, spec, { ...observer, phase });
+      return (
+        spec &&
+        this.#execute(purpose, spec, { ...options, observer: { ...options.observer, phase } })
+      );
     }).finally(() => {
       started.abort();
       this.#running.delete(running);
@@ -84,39 +122,52 @@ export class SweepRuns {
     return replay.finally(() => this.#running.delete(replay));
   }
 
-  async idle(): Promise<void> {
+  /** Waits for all runs, and removes the snapshot's volumes. */
+  async close(): Promise<void> {
     while (this.#running.size > 0) await Promise.allSettled(this.#running);
+    await this.#snapshot?.remove();
   }
 
   async #execute(
     purpose: SweepRun['purpose'],
     changes: Partial<RunSpec>,
-    observer: RunObserver,
+    {
+      observer = {},
+      isTentative,
+      isRestored = changes.exploration?.isRestored === true,
+    }: RunOptions,
   ): Promise<FinishedRun | null> {
-    const { execute, chosen, planned, runtime, signal, onWarning, onFinished } = this.#parts;
+    const { execute, chosen, planned, runtime, costs, onWarning, onFinished } = this.#parts;
     do this.#number++;
     while (existsSync(join(this.#parts.directory, `run-${this.#number}`)));
     const directory = createNewFolder(this.#parts.directory, `run-${this.#number}`);
     const spec = { ...planned.spec, seed: (planned.spec.seed + this.#number) >>> 0, ...changes };
+    const group = spec.exploration?.group;
+    const snapshot = isRestored ? this.#snapshot : undefined;
+    const limit = new RunLimit(this.#parts);
+    const { signal } = limit;
+    const watching = group ? limit.watch(observer) : observer;
     try {
       const { results } = await execute(
-        { chosen, planned: { ...planned, spec }, runtime, directory, signal },
-        { ...observer, warning: onWarning },
+        { chosen, planned: { ...planned, spec }, runtime, directory, signal, snapshot },
+        { ...costs.measure(group, watching), warning: onWarning },
       ).catch(invalidOutcomeOf);
       const name = basename(directory);
       const { verdict, faults } = results;
       this.finished.push({ directory: name, purpose, verdict, faults: faults.length });
       if (wasOverloaded(results)) this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
-      onFinished({ name, results }, purpose);
+      if (!isTentative || verdict === 'valid') onFinished({ name, results }, purpose);
       return { name, results };
     } catch (error) {
       if (error instanceof InterruptedError && signal.aborted) return null;
       throw error;
+    } finally {
+      limit.close();
     }
   }
 }
 
 /** The sweep's other clusters may be the reason. */
 export function wasOverloaded({ doubts }: RunResults): boolean {
-  return doubts.some(({ text }) => text.includes(OVERLOADED));
+  return doubts.some(({ causes }) => causes?.includes('overloaded'));
 }

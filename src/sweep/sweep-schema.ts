@@ -3,6 +3,7 @@
 import { effectSchema, pointSchema } from '../../nemeses/parts/point-schema.ts';
 import type { JsonObject } from '../base/json.ts';
 import { pointKinds } from '../faults/vocabulary/point.ts';
+import { sweepLevels } from '../run/points/types.ts';
 import type { TrialStatus } from './types.ts';
 
 function object(required: JsonObject, optional: JsonObject = {}): JsonObject {
@@ -25,6 +26,7 @@ const whole = { type: 'integer', minimum: 0 };
 const positive = { type: 'integer', minimum: 1 };
 const time = { type: 'number', minimum: 0 };
 const verdict = { enum: ['valid', 'invalid', 'unknown'] };
+const level = { enum: sweepLevels };
 const point = { $ref: '#/definitions/point' };
 const fault = { $ref: '#/definitions/fault' };
 /** Reports are written into these directories, so they must not lead out of the sweep's. */
@@ -75,7 +77,7 @@ const learned = object(
     periodMs: time,
     startMs: time,
   },
-  { interleaved: list(text), scarce: list(text) },
+  { interleaved: list(text), scarce: list(text), opaque: list(text) },
 );
 
 export const sweepSchema: JsonObject = {
@@ -93,6 +95,7 @@ export const sweepSchema: JsonObject = {
         {
           points: list({ enum: pointKinds }),
           only: list(text),
+          levels: list(level),
           shard: object({ index: positive, count: positive }),
         },
       ),
@@ -102,7 +105,10 @@ export const sweepSchema: JsonObject = {
       checkers: record(verdict),
       violations: list(violation),
       points: list(
-        object({ point, trials: record({ enum: Object.keys(counts) }) }, { cause: fault }),
+        object(
+          { point, trials: record({ enum: Object.keys(counts) }) },
+          { cause: fault, levels: record(level), classes: record(text) },
+        ),
       ),
       counts: object(counts),
       runs: list(
@@ -116,11 +122,23 @@ export const sweepSchema: JsonObject = {
       durationMs: time,
     },
     {
+      levels: list(
+        object({
+          level,
+          result: { enum: ['valid', 'invalid', 'incomplete', 'not-run'] },
+          isRequired: flag,
+          faults: { ...whole, type: ['integer', 'null'] },
+          tried: whole,
+          estimatedMs: time,
+        }),
+      ),
+      opaqueLinks: list(text),
+      suspects: list(text),
       resume: {
         description: 'Internal state for --resume, which may change in any version.',
         ...object(
           { fingerprint: text, reasons: list(text) },
-          { learned, undecided: record(list(text)), suspects: list(text) },
+          { learned, usesSnapshot: flag, undecided: record(list(text)), suspects: list(text) },
         ),
       },
     },

@@ -20,7 +20,7 @@ export interface SweepSettings {
   readonly points?: readonly PointKind[] | undefined;
   /** Exactly these levels and `core`, all of which must be complete. Default: those that fit the time limit. */
   readonly levels?: readonly SweepLevel[] | undefined;
-  /** Limits the whole sweep. Runs in progress are completed and checked. Default: 10 minutes. */
+  /** Limits the whole sweep. Runs in progress get 35 s more for their checks. Default: 10 minutes. */
   readonly timeLimitMs?: number | undefined;
   /** Stops after the first confirmed violation. */
   readonly bail?: boolean | undefined;
@@ -30,7 +30,7 @@ export interface SweepSettings {
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
   /** The directory of a sweep to continue, with its seed, `points`, `only` and `shard`. */
   readonly resume?: string | undefined;
-  /** How many clusters may run at once. Default: 4 if memory allows. A simulation uses 1. */
+  /** How many clusters may run at once. Default: 6 if memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }
 
@@ -136,6 +136,7 @@ export interface SweepResults {
   readonly resume?: {
     readonly fingerprint: string;
     readonly learned?: object | undefined;
+    readonly usesSnapshot?: boolean;
     readonly reasons: readonly string[];
     readonly undecided?: Readonly<Record<string, readonly string[]>>;
     readonly suspects?: readonly string[];

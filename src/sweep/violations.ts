@@ -103,7 +103,7 @@ export class Violations {
     const { calls = [] } = objectIn(results.faults.at(-1)?.evidence.measurements);
     return violationsOf(results).map(({ signature, summary }) => ({
       signature,
-      text: `\`${signature.slice(0, signature.lastIndexOf('/'))}\` fails ${condition}`,
+      text: `\`${checkOf(signature)}\` fails ${condition}`,
       summary,
       faults,
       isConfirmed: false,
@@ -113,6 +113,10 @@ export class Violations {
       foundAfterMs: this.#elapsedMs(),
     }));
   }
+}
+
+export function checkOf(signature: string): string {
+  return signature.slice(0, signature.lastIndexOf('/'));
 }
 
 export function faultsOf({ results }: FinishedRun): readonly PointFault[] {

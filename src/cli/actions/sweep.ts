@@ -22,7 +22,7 @@ import { startSweepView } from '../sweep/view.ts';
 export async function run(
   { output }: CommandContext,
   [named]: readonly string[],
-  { points, timeLimit, bail, only, shard, resume, jobs, ...options }: SweepOptions,
+  { level, points, timeLimit, bail, only, shard, resume, jobs, ...options }: SweepOptions,
 ): Promise<ExitCode> {
   const selection = {
     points,
@@ -37,6 +37,7 @@ export async function run(
   });
   const settings: SweepSettings = {
     ...selection,
+    levels: level,
     timeLimitMs: timeLimit ?? undefined,
     bail,
     jobs,
@@ -59,7 +60,7 @@ export async function run(
   const outcome = await interruptible(
     output,
     (signal) => runSweep({ chosen, runtime: choice.runtime, settings, signal }, view.observer),
-    { doing: 'stopping nodes and saving the partial sweep' },
+    { doing: 'checking the faults so far, stopping nodes and saving the sweep' },
   ).finally(view.close);
   return printSweep(output, outcome, chosen.request, { ...options, jobs });
 }

@@ -2,6 +2,7 @@
 
 import { hintFor } from '../../base/suggest.ts';
 import { type PointKind, pointKinds } from '../../faults/vocabulary/point.ts';
+import { type SweepLevel, sweepLevels } from '../../run/points/types.ts';
 import { campaignOptions } from '../campaign/options.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, names, wholeNumber } from '../option-values.ts';
@@ -9,14 +10,19 @@ import { runOptions } from '../run/options.ts';
 
 const group = 'Sweep';
 
-function kinds(text: string): Parsed<readonly PointKind[]> {
-  const parsed = names(text);
-  if (!parsed.ok) return parsed;
-  const unknown = parsed.value.find((name) => !pointKinds.some((kind) => kind === name));
-  if (unknown !== undefined) {
-    return { ok: false, problem: 'is not a valid value', hint: hintFor(unknown, pointKinds) };
-  }
-  return { ok: true, value: pointKinds.filter((kind) => parsed.value.includes(kind)) };
+/** Parses a list of some of these values, or `all`. */
+function someOf<Name extends string>(
+  known: readonly Name[],
+): (text: string) => Parsed<readonly Name[]> {
+  return (text) => {
+    const parsed = names(text === 'all' ? known.join() : text);
+    if (!parsed.ok) return parsed;
+    const unknown = parsed.value.find((name) => !known.some((each) => each === name));
+    if (unknown !== undefined) {
+      return { ok: false, problem: 'is not a valid value', hint: hintFor(unknown, known) };
+    }
+    return { ok: true, value: known.filter((each) => parsed.value.includes(each)) };
+  };
 }
 
 /** Not split at commas, because the description of a point may contain them. */
@@ -30,11 +36,21 @@ const { workload, keys, opTimeout, consistency, bufferedWrites, negativeBalances
   runOptions;
 
 export const sweepOptions = {
+  level: valueRow<readonly SweepLevel[] | undefined>({
+    group,
+    placeholder: 'names',
+    summary: `levels to complete: ${sweepLevels.join(', ')}, or all; core always runs`,
+    parse: someOf(sweepLevels),
+    combine: (before = [], next = []) => [...new Set([...before, ...next])],
+    initial: undefined,
+    shown: 'core, then those that fit the time limit',
+    choices: () => [...sweepLevels, 'all'],
+  }),
   points: valueRow<readonly PointKind[] | undefined>({
     group,
     placeholder: 'calls,files',
     summary: 'kinds of points: calls between services, file operations, or both',
-    parse: kinds,
+    parse: someOf(pointKinds),
     initial: undefined,
     shown: 'those that apply',
     choices: () => pointKinds,
@@ -42,7 +58,7 @@ export const sweepOptions = {
   timeLimit: {
     ...runOptions.timeLimit,
     group,
-    summary: 'time limit of the whole sweep; runs in progress are completed',
+    summary: 'time limit of the whole sweep; runs in progress are then checked',
     shown: '10m',
   },
   bail: flagRow('stop after the first violation', group),
@@ -68,7 +84,7 @@ export const sweepOptions = {
     summary: 'parallel clusters',
     parse: wholeNumber(1, 64),
     initial: undefined,
-    shown: 'up to 4, as memory allows; always 1 in a simulation',
+    shown: 'up to 6, as memory allows; always 1 in a simulation',
   }),
   seed: { ...runOptions.seed, group },
   runtime,

@@ -13,6 +13,8 @@ import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import type { Target, Targets } from './targets.ts';
 import type { SeenPoint } from './types.ts';
 
+const HTTP_CALL = /^[A-Z]+ \/\S*$/;
+
 export class PlannedPoints implements Targets {
   readonly #left: (PointParams & { readonly fault: PlannedFault })[];
   readonly #mainMs: () => number;
@@ -76,6 +78,7 @@ function matches(planned: Point, seen: Point): boolean {
     return fields.every((name) => planned[name] === undefined || planned[name] === seen[name]);
   }
   if (planned.kind === 'files' || seen.kind === 'files') return false;
+  if ((planned.iteration ?? seen.iteration) !== seen.iteration) return false;
   const { phase, action = seen.action, call, path } = planned;
   // A request that an action does not await may arrive before or after the action's response.
   const isUnawaited =
@@ -95,7 +98,8 @@ function isSameCall({ from, to, name, shape }: CallName, seen: CallName): boolea
   return (
     from === seen.from &&
     to === seen.to &&
-    name === seen.name &&
+    // A plan may name `POST /graphql` without the operation that follows.
+    (name === seen.name || (HTTP_CALL.test(name) && seen.name.startsWith(`${name} `))) &&
     (shape ?? seen.shape) === seen.shape
   );
 }

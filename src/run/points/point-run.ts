@@ -62,6 +62,8 @@ export class PointRun {
   #startMs = 0;
   #announcedPoints = 0;
   #isComplete = false;
+  #hasEnded = false;
+  #stepper: Stepper | null = null;
 
   constructor(session: PointSession, kinds: readonly PointKind[]) {
     this.session = session;
@@ -80,6 +82,8 @@ export class PointRun {
 
   op(op: Op): void {
     for (const explorer of this.#explorers) explorer.op?.(op);
+    if (this.#stepper && this.session.dependencies.observer.isHurried?.())
+      this.#stepper.isEnded = true;
     const points = this.session.table?.size ?? 0;
     if (this.session.spec.exploration?.group !== null || points === this.#announcedPoints) return;
     this.#announcedPoints = points;
@@ -107,6 +111,7 @@ export class PointRun {
       symptoms: new SymptomWatch(session, stepper, () => this.#announce()),
     };
     this.#symptoms = driving.symptoms;
+    this.#stepper = stepper;
     session.beginMain(faults);
     await this.#explore(driving);
     this.#isComplete = !stepper.isCutShort;
@@ -114,10 +119,11 @@ export class PointRun {
     if (stepper.isFrozen) return live.recovery?.cancel();
     await stepper.next();
     await driving.symptoms.endTrial();
+    this.#hasEnded = true;
     this.#announce();
     if (session.injections.length > 0) await stepper.awaitRecovery();
     else live.recovery?.cancel();
-    if (session.spec.exploration?.group !== null) return;
+    if (session.spec.exploration?.group !== null || session.spec.exploration.learned) return;
     this.#scarce = work.probes?.usedUp() ?? [];
     await this.#compete(stepper);
   }
@@ -175,6 +181,7 @@ export class PointRun {
       hidden: [...repaired, ...(symptoms?.masked ?? [])].map(keyOf),
       suspicions: symptoms?.suspicions(isFinal) ?? unstarted,
       isComplete: this.#isComplete,
+      hasEnded: this.#hasEnded,
       learned: Object.assign(
         { ...NOTHING_LEARNED, startMs: this.#startMs, lagsMs: symptoms?.lagsMs ?? {} },
         this.#scarce.length > 0 && { scarce: this.#scarce },

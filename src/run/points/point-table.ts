@@ -4,9 +4,18 @@ import { POINT } from '../../../nemeses/index.ts';
 import type { Point, PointEffect, PointFault, PointKind } from '../../faults/vocabulary/point.ts';
 import { CLIENT } from '../../runtime/abilities/points.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
-import { combined, groupOf, isSelected, keyOf } from './selection.ts';
+import { BASIC_EFFECTS, classOf, groupOf, levelOf, levelOfPoint } from './levels.ts';
+import { combined, isSelected, keyOf } from './selection.ts';
 import type { Target, Targets } from './targets.ts';
-import type { Exploration, SeenPoint } from './types.ts';
+import { type Exploration, type Scope, type SeenPoint, sweepLevels } from './types.ts';
+
+const ALL_LEVELS: Scope = {
+  levels: sweepLevels,
+  isApplication: false,
+  hasSlowJobs: false,
+  covered: [],
+  retried: [],
+};
 
 export class PointTable implements Targets {
   /** By fault id. */
@@ -18,6 +27,11 @@ export class PointTable implements Targets {
   readonly harmful = new Set<string>();
   /** The points that `forget` has removed, and that must be found again under their new names. */
   readonly forgotten: Point[] = [];
+  /** Set while the first requests fill caches and pools. */
+  isWarmingUp = false;
+  readonly #scope: Scope;
+  readonly #covered: Set<string>;
+  readonly #retried: ReadonlySet<string>;
   readonly #exploration: Exploration;
   readonly #timeLimitMs: number;
   readonly #points: Map<string, SeenPoint>;
@@ -27,6 +41,9 @@ export class PointTable implements Targets {
 
   constructor(exploration: Exploration, timeLimitMs: number) {
     this.#exploration = exploration;
+    this.#scope = exploration.scope ?? ALL_LEVELS;
+    this.#covered = new Set(this.#scope.covered);
+    this.#retried = new Set(this.#scope.retried);
     this.#timeLimitMs = timeLimitMs;
     this.#points = new Map(exploration.points.map((seen) => [seen.point.id, seen]));
     this.#settled = new Set(exploration.settled);
@@ -44,7 +61,8 @@ export class PointTable implements Targets {
     return this.#points.get(id);
   }
 
-  see(seen: SeenPoint): readonly PointEffect[] {
+  see(sighting: SeenPoint): readonly PointEffect[] {
+    const seen = this.#withOccasion(sighting);
     const { point, cause, effects } = seen;
     const { group, selection } = this.#exploration;
     const isUnsharded = group !== null && selection.shard && !this.#points.has(point.id);
@@ -73,11 +91,30 @@ export class PointTable implements Targets {
     return wanted.filter((effect) => rankOf({ ...known, effect }) <= rankOf(aim));
   }
 
+  /** Only the search for points adds to `core`, so that level cannot grow without end. */
+  #withOccasion(seen: SeenPoint): SeenPoint {
+    const { group, learned, isRestored } = this.#exploration;
+    const { kind, phase } = seen.point;
+    // Such a point only helps to attribute the calls of a restart.
+    if (isRestored && (seen.isEarly || phase === 'start')) return { ...seen, effects: [] };
+    if (group !== null || (learned && kind === 'calls')) return { ...seen, occasion: 'later' };
+    const isWarmUp = this.isWarmingUp && (phase === 'action' || phase === 'session');
+    return isWarmUp ? { ...seen, occasion: 'warm-up' } : seen;
+  }
+
+  #isInScope(seen: SeenPoint, effect: PointEffect): boolean {
+    if (this.#retried.has(keyOf({ point: seen.point, effect }))) return true;
+    const name = classOf(seen, effect);
+    const level = levelOf(seen, effect, this.#scope, name !== null && !this.#covered.has(name));
+    return level !== null && this.#scope.levels.includes(level);
+  }
+
   #wants(seen: SeenPoint, effect: PointEffect): boolean {
     const { group, selection, faultsMax } = this.#exploration;
     return (
       this.tried.size < faultsMax &&
-      groupOf(seen, effect) === group &&
+      groupOf(seen, effect, this.#scope) === group &&
+      this.#isInScope(seen, effect) &&
       !this.#settled.has(keyOf({ point: seen.point, effect })) &&
       isSelected(seen, effect, selection)
     );
@@ -86,7 +123,12 @@ export class PointTable implements Targets {
   take({ point, effect, cause, isEarly }: Target): PlannedFault {
     const id = `f${this.plan.length + 1}`;
     const key = keyOf({ point, effect });
-    if (this.#wants(this.#points.get(point.id) as SeenPoint, effect)) this.tried.set(id, key);
+    const seen = this.#points.get(point.id) as SeenPoint;
+    if (this.#wants(seen, effect)) {
+      this.tried.set(id, key);
+      if (levelOfPoint(seen, this.#scope) === 'core')
+        this.#covered.add(classOf(seen, effect) ?? '');
+    }
     this.#settled.add(key);
     this.missed.delete(key);
     const params = { point, effect, ...(cause && { follows: true }) };
@@ -113,10 +155,17 @@ export class PointTable implements Targets {
 
   giveUp({ point, effect: aimed }: Target): void {
     const seen = this.#points.get(point.id);
-    // The faults that are possible at a file operation differ between its occurrences.
-    for (const effect of point.kind === 'files' ? [aimed] : (seen?.effects ?? [])) {
+    // Whether the other faults are possible differs between the occurrences of a point.
+    const isBasic = point.kind === 'calls' && BASIC_EFFECTS.includes(aimed);
+    for (const effect of isBasic ? (seen?.effects ?? []) : [aimed]) {
       if (this.#wants(seen as SeenPoint, effect)) this.missed.add(keyOf({ point, effect }));
     }
+  }
+
+  /** Makes the search for points repeat the request of this one. */
+  seekAgain(point: Point): void {
+    if (this.forgotten.every((other) => requestOf(other) !== requestOf(point)))
+      this.forgotten.push(point);
   }
 
   /** Removes misnamed points that this run has seen at most so often, unless they had a fault. */
@@ -125,8 +174,7 @@ export class PointTable implements Targets {
       if ((this.#sightings.get(point.id) ?? 0) > sightingsMax || !isMisnamed(point)) continue;
       if (effects.some((effect) => this.#settled.has(keyOf({ point, effect })))) continue;
       if (this.#exploration.points.some((known) => known.point.id === point.id)) continue;
-      if (this.forgotten.every((other) => requestOf(other) !== requestOf(point)))
-        this.forgotten.push(point);
+      this.seekAgain(point);
       this.#points.delete(point.id);
       this.#sightings.delete(point.id);
     }
@@ -147,6 +195,8 @@ function rankOf({ point, effect, cause, isMinor, needsPatience }: Target): numbe
   if (cause !== undefined) return isMinor ? 4 : 2;
   if (point.kind === 'files')
     return FILE_ORDER.indexOf(effect) / FILE_ORDER.length + (point.isLoaded ? 1 : 0);
+  // These send many requests, and may leave a pool empty.
+  if (['idle-drop', 'repeated-loss', 'repeated-error'].includes(effect)) return 3.5;
   const isWaitedFor = point.phase === 'background' || point.phase === 'session';
   if (isMinor || point.call.from === CLIENT) return isWaitedFor || effect === 'kill' ? 3 : 1.5;
   if (effect === 'hold') return isWaitedFor ? 3 : 1;

@@ -3,7 +3,8 @@
 import { pointText } from '../../../nemeses/parts/point-words.ts';
 import { shortHash } from '../../base/short-hash.ts';
 import type { PointEffect, PointFault } from '../../faults/vocabulary/point.ts';
-import type { FaultGroup, PointSelection, SeenPoint } from './types.ts';
+import { BASIC_EFFECTS } from './levels.ts';
+import type { PointSelection, SeenPoint } from './types.ts';
 
 /** What `PointLabels` appends. It depends on the other points, so it cannot select one. */
 const DIFFERENCE = /(?<=\)) \[.*\]$/;
@@ -14,13 +15,6 @@ export function pointId(...parts: readonly unknown[]): string {
 
 export function keyOf({ point, effect }: PointFault): string {
   return `${point.id}:${effect}`;
-}
-
-export function groupOf({ point, cause }: SeenPoint, effect: PointEffect): FaultGroup {
-  if (point.kind === 'files') return point.phase === 'start' ? 'first-files' : 'files';
-  if (point.phase === 'start' || cause?.point.phase === 'start') return 'first-start';
-  const restarts = point.phase === 'restart' || [effect, cause?.effect].includes('kill');
-  return restarts ? 'restarts' : 'calls';
 }
 
 export function isSelected(
@@ -41,10 +35,17 @@ export function combined(known: SeenPoint | undefined, seen: SeenPoint): SeenPoi
   if (known === undefined) return seen;
   const difficulty = ({ cause, isEarly }: SeenPoint): number => (isEarly ? 2 : 0) + (cause ? 1 : 0);
   // The sighting of a poll that found work has the action that creates such work.
-  const addsFaults = seen.effects.some((effect) => !known.effects.includes(effect));
+  const addsFaults = seen.effects.some(
+    (effect) => BASIC_EFFECTS.includes(effect) && !known.effects.includes(effect),
+  );
   const isBetter = difficulty(seen) < difficulty(known) + Number(addsFaults);
+  const [better, other] = isBetter ? [seen, known] : [known, seen];
+  const { occasion, ...rest } = better;
+  const isUsual = [known, seen].some((each) => difficulty(each) === 0 && !each.occasion);
   return {
-    ...(isBetter ? seen : known),
+    ...rest,
+    ...(occasion && !isUsual && { occasion }),
+    ...(better.classes && { classes: { ...other.classes, ...better.classes } }),
     effects: [...new Set([...known.effects, ...seen.effects])],
     ...(known.isUnsharded && { isUnsharded: true }),
     ...((known.needsPatience || seen.needsPatience) && { needsPatience: true }),

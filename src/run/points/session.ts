@@ -115,7 +115,7 @@ export class PointSession {
   }
 
   /** Records that the system is at a point. Returns the faults that may be injected there now. */
-  see(seen: Pick<SeenPoint, 'point' | 'effects' | 'isMinor' | 'cause'>): readonly PointEffect[] {
+  see(seen: SeenPoint): readonly PointEffect[] {
     const wanted = this.targets.see({ ...this.#circumstances, ...seen });
     if (this.table && this.stage === 'start' && !this.start.allowsFault(this.clock)) return [];
     return this.isArmed && this.stage !== 'end' ? wanted : [];

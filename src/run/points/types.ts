@@ -2,8 +2,20 @@
 
 import type { Point, PointEffect, PointFault, PointKind } from '../../faults/vocabulary/point.ts';
 
-/** Restarts can repair the damage of other faults, so each group has its own runs. */
-export type FaultGroup = 'calls' | 'restarts' | 'first-start' | 'files' | 'first-files';
+/**
+ * Each group has its own runs, cheapest first. Restarts can repair the damage of other faults, and
+ * the faults of `jobs` and `waits` would keep the others waiting.
+ */
+export const faultGroups = [
+  'calls',
+  'restarts',
+  'jobs',
+  'waits',
+  'first-start',
+  'files',
+  'first-files',
+] as const;
+export type FaultGroup = (typeof faultGroups)[number];
 
 /** In the order in which a sweep adds them. */
 export const sweepLevels = ['core', 'equivalent', 'second-faults', 'startup', 'files'] as const;
@@ -14,6 +26,12 @@ export interface SeenPoint {
   readonly point: Point;
   /** The faults that apply to it. */
   readonly effects: readonly PointEffect[];
+  /** The class of each fault that the level `core` may need. Without this field, it needs all. */
+  readonly classes?: Readonly<Partial<Record<PointEffect, string>>>;
+  /** The same for points whose paths differ only in their reads. */
+  readonly step?: string;
+  /** Set if it has only been seen in the first requests, or after the search for points. */
+  readonly occasion?: 'warm-up' | 'later' | undefined;
   /** Set if it has only been seen after this fault. */
   readonly cause?: PointFault | undefined;
   /** It has only been seen before the main phase. */
@@ -35,6 +53,8 @@ export interface Learned {
   readonly merged: readonly string[];
   /** The services whose paths ignore reads. */
   readonly interleaved?: readonly string[];
+  /** The links whose protocol is encrypted or unknown. */
+  readonly opaque?: readonly string[];
   /** The actions that used up their resource in the run without faults. */
   readonly scarce?: readonly string[];
   /** By check, how long it takes to hold again after an action. */
@@ -52,12 +72,28 @@ export interface PointSelection {
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
 }
 
+/** The faults that a sweep currently wants. */
+export interface Scope {
+  readonly levels: readonly SweepLevel[];
+  readonly isApplication: boolean;
+  /** Whether background jobs run so rarely that their faults get their own runs. */
+  readonly hasSlowJobs: boolean;
+  /** The classes of which a fault has been injected. */
+  readonly covered: readonly string[];
+  /** The faults that have been injected, and must be tried again. */
+  readonly retried: readonly string[];
+}
+
 /** The part of a sweep that one run performs. */
 export interface Exploration {
   readonly kinds: readonly PointKind[];
-  /** Null for the first run, which finds the points without any fault. */
+  /** Null for a run that finds points without any fault. Only the first one lacks `learned`. */
   readonly group: FaultGroup | null;
   readonly selection: PointSelection;
+  /** Absent in the runs of versions without levels. */
+  readonly scope?: Scope;
+  /** The cluster starts from a snapshot, so its start is not a first start. */
+  readonly isRestored?: boolean;
   readonly faultsMax: number;
   readonly points: readonly SeenPoint[];
   /** The faults that need not be tried, as `POINT-ID:EFFECT`. */
@@ -89,6 +125,8 @@ export interface Explored {
   readonly suspicions: readonly Suspicion[];
   /** False if the time limit ended the search for points. */
   readonly isComplete: boolean;
+  /** Set once the run injects no further faults. */
+  readonly hasEnded?: boolean;
   readonly learned: Learned;
   readonly notes: readonly string[];
 }

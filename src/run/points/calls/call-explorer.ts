@@ -20,8 +20,8 @@ const SLOW_SEARCH = { actions: 20, ns: 20e9 };
 const QUIET = { ns: 8e6, limitMs: 100 };
 /** How often a point is aimed at before it counts as not reached. */
 const ATTEMPTS = { alone: 8, afterFault: 2, ofJob: 3, renewed: 3 };
-/** A branch may depend on an id or a counter, so this many actions must miss it too. */
-const MISSES_MIN = 200;
+/** A branch may depend on an id or a counter, so actions must miss it this often or this long. */
+const MISSES_MIN = { actions: 200, ns: 15e9 };
 const RESTART_MS = 5_000;
 const JOB_MARGIN_MS = 1_000;
 const LAG_SAMPLES = 2;
@@ -29,6 +29,7 @@ const LAG_SAMPLES = 2;
 interface Attempts {
   count: number;
   readonly actions: number;
+  readonly ns: number;
 }
 
 export class CallExplorer implements Explorer {
@@ -36,8 +37,8 @@ export class CallExplorer implements Explorer {
   readonly #session: PointSession;
   readonly #calls: CallGate;
   readonly #attempts = new Map<string, Attempts>();
-  /** The actions that reached no wanted point. */
-  #misses = 0;
+  /** The actions that reached no wanted point, and their time. */
+  readonly #misses = { actions: 0, ns: 0 };
 
   constructor(session: PointSession) {
     this.#session = session;
@@ -51,7 +52,12 @@ export class CallExplorer implements Explorer {
 
   learned(): Partial<Learned> {
     const { tracker, names, interleaved } = this.#calls;
-    return { ...tracker.background.learned, merged: [...names.merged], interleaved };
+    return {
+      ...tracker.background.learned,
+      merged: [...names.merged],
+      interleaved,
+      opaque: [...tracker.opaque.links],
+    };
   }
 
   async discover({ stepper, symptoms }: Driving): Promise<void> {
@@ -60,7 +66,11 @@ export class CallExplorer implements Explorer {
     const actAll = async (): Promise<void> => {
       for (const action of required) await stepper.next({ action });
     };
+    if (table !== null) table.isWarmingUp = true;
     await actAll();
+    if (table !== null) table.isWarmingUp = false;
+    // A second search only adds the points of the first start.
+    if (this.#session.spec.exploration?.learned !== undefined) return;
     await stepper.sleep(IDLE_MS);
     let barren = 0;
     let foundAt = stepper.now;
@@ -128,13 +138,14 @@ export class CallExplorer implements Explorer {
     return targets.wanted('calls').toSorted((a, b) => countOf(a) - countOf(b))[0];
   }
 
-  #isOutOfReach({ point, cause, isEarly }: Target): boolean {
+  #isOutOfReach({ point, cause, isEarly, occasion }: Target): boolean {
     const first = (cause?.point ?? point).phase;
     if (first === 'start' || point.phase === 'start') return true;
     const attempts = this.#attempts.get(point.id);
     if (attempts === undefined || attempts.count < ATTEMPTS.alone) return false;
-    if (isEarly || cause !== undefined || first !== 'action') return true;
-    return this.#misses - attempts.actions >= MISSES_MIN;
+    if (isEarly || occasion === 'warm-up' || cause !== undefined || first !== 'action') return true;
+    const { actions, ns } = this.#misses;
+    return actions - attempts.actions >= MISSES_MIN.actions || ns - attempts.ns >= MISSES_MIN.ns;
   }
 
   /** How long a background job may take to pick up its work. */
@@ -150,8 +161,9 @@ export class CallExplorer implements Explorer {
     const { action, values, phase } = (cause?.point ?? point) as CallPoint;
     const attempts = this.#attempts.get(point.id) ?? {
       count: 0,
-      actions: this.#misses,
+      ...this.#misses,
     };
+    const from = stepper.now;
     this.#attempts.set(point.id, attempts);
     // The recorded values may be used up, like a coupon. Then each one is varied in turn.
     const fields = Object.entries(values ?? {});
@@ -170,7 +182,8 @@ export class CallExplorer implements Explorer {
       if (cause !== undefined) attempts.count += ATTEMPTS.alone / ATTEMPTS.afterFault;
       return;
     }
-    this.#misses++;
+    this.#misses.actions++;
+    if (!awaitsJob) this.#misses.ns += stepper.now - from;
     attempts.count += awaitsJob ? ATTEMPTS.alone / ATTEMPTS.ofJob : 1;
   }
 

@@ -3,11 +3,16 @@
 import type { CallPoint, Point, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
+import { BASIC_EFFECTS } from '../levels.ts';
 import { keyOf, pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
+import type { SeenPoint } from '../types.ts';
 import { callKey } from './call-names.ts';
 import { isSession, type TrackedCall } from './call-tracker.ts';
+import { classify } from './fault-classes.ts';
 import { Interleaving } from './interleaving.ts';
+import { Loops } from './loops.ts';
+import { ON_REPLY } from './possible-effects.ts';
 import type { Strand } from './strand.ts';
 
 /** How many paths to one call are separate points. */
@@ -16,7 +21,7 @@ const PATHS_MAX = { action: 64, background: 16 };
 /** Such a statement is the same step wherever it occurs. */
 const SCHEMA_CHANGE = /^(CREATE|ALTER|DROP) /;
 
-export interface LocatedCall {
+export interface LocatedCall extends Pick<SeenPoint, 'classes' | 'step'> {
   readonly point: CallPoint;
   readonly effects: readonly PointEffect[];
   readonly isMinor: boolean;
@@ -24,12 +29,14 @@ export interface LocatedCall {
 
 export class CallPoints {
   readonly interleaving: Interleaving;
+  readonly #loops: Loops;
   readonly #session: PointSession;
   /** For each call that is made without a fault, the ids of its points. */
   readonly #usual = new Map<string, Set<string>>();
 
   constructor(session: PointSession) {
     this.#session = session;
+    this.#loops = new Loops(session);
     this.interleaving = new Interleaving(session.spec.exploration?.learned?.interleaved);
     for (const { point, cause } of session.spec.exploration?.points ?? [])
       if (point.kind === 'calls' && cause === undefined) this.#pathsOf(point).add(point.id);
@@ -40,7 +47,29 @@ export class CallPoints {
     return this.#usual.has(contextOf({ phase, ...origin, call }));
   }
 
-  locate(
+  /** `possible` are the faults that can be injected at this occurrence. */
+  locate(held: HeldCall, tracked: TrackedCall, possible: readonly PointEffect[]): LocatedCall {
+    const { strand, boundary } = tracked;
+    const located = this.#onAnyIteration(held, tracked, possible);
+    const point =
+      strand.fault === null ? this.#loops.pointOf(located.point, strand, boundary) : located.point;
+    if (this.#session.table === null) return { ...located, point };
+    const known = this.#session.table.get(point.id);
+    const { classes, step } =
+      known?.classes !== undefined && known.step !== undefined
+        ? { classes: known.classes, step: known.step }
+        : classify({
+            ...{ point, boundary, canFail: held.canFail, protocol: held.protocol },
+            writes: this.interleaving.writesIn(point.path),
+            transactional: point.path.filter((each) => strand.transactional.has(callKey(each))),
+          });
+    const effects = located.effects.filter(
+      (each) => BASIC_EFFECTS.includes(each) || each in classes,
+    );
+    return { ...located, point, effects, classes, step };
+  }
+
+  #onAnyIteration(
     held: HeldCall,
     { name: call, path, strand }: TrackedCall,
     effects: readonly PointEffect[],
@@ -67,13 +96,15 @@ export class CallPoints {
     const isKnown = [context, contextOf({ phase: 'start', call })].some((each) =>
       this.#usual.has(each),
     );
+    const effect =
+      ON_REPLY.includes(fault.effect) && fault.effect !== 'kill' ? 'lost-reply' : fault.effect;
     if (!isKnown && held.role !== 'rollback') {
-      const id = pointId(context, keyOf(fault));
+      const id = pointId(context, keyOf({ ...fault, effect }));
       return { point: { ...base, id, path: path.slice(-1) }, effects, isMinor };
     }
     // A retry repeats known calls. What matters is whether the first attempt took effect.
     const isSame = fault.point.kind === 'calls' && callKey(fault.point.call) === callKey(call);
-    const id = pointId(context, 'retry', isSame && fault.effect === 'lost-reply');
+    const id = pointId(context, 'retry', isSame && effect === 'lost-reply');
     return { point: { ...base, id, path: [] }, effects: cheap, isMinor: true };
   }
 

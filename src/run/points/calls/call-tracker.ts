@@ -10,20 +10,21 @@ import { type CallReply, CLIENT, type HeldCall } from '../../../runtime/abilitie
 import type { Injection, PointSession } from '../session.ts';
 import type { SeenPoint } from '../types.ts';
 import { Background } from './background.ts';
+import { Boundaries, type Boundary } from './boundaries.ts';
 import { callKey } from './call-names.ts';
+import { OpaqueCalls } from './opaque-calls.ts';
 import { type Origin, Strand, type Traced } from './strand.ts';
 
 const OBSERVATIONS: readonly string[] = [OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS];
 /** Once the cluster is ready, a service has finished its start after a pause this long. */
 const STARTED_NS = 1e9;
-/** The position that stands for all later ones in unknown traffic. */
-const POSITION_MAX = 40;
 
 export interface TrackedCall {
   readonly name: CallName;
   readonly path: readonly CallName[];
   readonly strand: Strand;
   readonly traced: Traced;
+  readonly boundary: Boundary;
   /** It may find no work to do. */
   readonly isPoll: boolean;
   /** Returns whether it has found no work. */
@@ -40,6 +41,7 @@ interface OpenAction {
 
 export class CallTracker {
   readonly background: Background;
+  readonly opaque: OpaqueCalls;
   action: OpenAction | null = null;
   /** Whether any action has been invoked. Before that, the setup runs. */
   hasActed = false;
@@ -62,11 +64,13 @@ export class CallTracker {
   readonly #transactions = new Map<string, Strand | null>();
   readonly #lastUsers = new Map<string, Strand | null>();
   readonly #origins = new Map<string, Origin>();
+  readonly #boundaries = new Boundaries();
   #lastOrigin: Origin = {};
 
   constructor(session: PointSession) {
     this.#session = session;
     this.background = new Background(session.spec.exploration?.learned);
+    this.opaque = new OpaqueCalls(session);
     this.#startCalls = startOnlyCalls(session.spec.exploration?.points ?? []);
     session.onDown.push((service) => {
       const isFirst = session.stage === 'start' || this.#starts.get(service)?.phase === 'start';
@@ -110,6 +114,7 @@ export class CallTracker {
     const requests = this.#known(call.requestIds);
     const request = requests.length === 1 ? requests[0] : undefined;
     const connection = `${call.from} ${call.connection}`;
+    const boundary = this.#boundaries.place(call, connection);
     const owner = this.#ownerOf(call, decoded, request, connection);
     const isHead =
       owner === 'background' &&
@@ -130,7 +135,8 @@ export class CallTracker {
       if (call.role !== 'commit' && call.protocol !== 'opaque' && strand.fault === null)
         strand.rewind(decoded);
     }
-    return this.#append(call, positioned(call, decoded, strand), strand, isHead);
+    const name = call.protocol === 'opaque' ? this.opaque.nameOf(decoded, strand) : decoded;
+    return { ...this.#append(call, name, strand, isHead), boundary };
   }
 
   #ownerOf(
@@ -243,7 +249,12 @@ export class CallTracker {
     this.background.learn(name, isHead);
   }
 
-  #append(call: HeldCall, name: CallName, strand: Strand, isHead: boolean): TrackedCall {
+  #append(
+    call: HeldCall,
+    name: CallName,
+    strand: Strand,
+    isHead: boolean,
+  ): Omit<TrackedCall, 'boundary'> {
     // A login must not give every later request of the action a second path.
     if (call.from === CLIENT && call.protocol === 'http') strand.rewind();
     const path = strand.pathTo(call);
@@ -303,13 +314,4 @@ function startOnlyCalls(points: readonly SeenPoint[]): ReadonlySet<string> {
 /** Such calls depend on the state of a connection pool, so they are not part of any path. */
 export function isSession({ role }: HeldCall): boolean {
   return role === 'session' || role === 'begin';
-}
-
-/** Background traffic has no beginning to count from. */
-function positioned({ protocol }: HeldCall, call: CallName, strand: Strand): CallName {
-  if (protocol !== 'opaque' || strand.phase === 'background') return call;
-  const at = (position: number): CallName => ({ ...call, name: `${call.name} ${position}` });
-  let position = 1;
-  while (position < POSITION_MAX && strand.has(at(position))) position++;
-  return at(position);
 }

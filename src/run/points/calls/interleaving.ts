@@ -28,6 +28,11 @@ export class Interleaving {
     );
   }
 
+  /** The calls of services in a path that may have had an effect. */
+  writesIn(path: CallPoint['path']): CallPoint['path'] {
+    return path.filter((each) => each.from !== CLIENT && this.#writes.has(callKey(each)));
+  }
+
   /** Returns true if the point's service gets coarse paths from now on. */
   note({ id, phase, call: { from } }: CallPoint): boolean {
     if (this.services.has(from)) return false;

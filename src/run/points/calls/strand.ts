@@ -34,6 +34,9 @@ export class Strand {
   activeAt: number | null = null;
   /** Each call once, with the connection on which it is in progress. */
   readonly #path = new Map<string, { readonly call: CallName; open: number | null }>();
+  /** By `callKey`, how often the path has each call. */
+  readonly #counts = new Map<string, number>();
+  readonly #visited = new Set<string>();
 
   constructor(phase: Strand['phase'], origin: Origin = {}) {
     this.phase = phase;
@@ -42,6 +45,15 @@ export class Strand {
 
   has(call: CallName): boolean {
     return this.#path.has(callKey(call));
+  }
+
+  countOf(call: CallName): number {
+    return this.#counts.get(callKey(call)) ?? 0;
+  }
+
+  /** Records a point's id, and returns whether this strand has been there before. */
+  revisits(id: string): boolean {
+    return this.#visited.size === this.#visited.add(id).size;
   }
 
   /** Calls that the same service makes in parallel may come in any order, so they are left out. */
@@ -54,6 +66,7 @@ export class Strand {
   /** Returns a function that marks the call as completed. */
   extend(call: CallName, connection: number): () => void {
     const key = callKey(call);
+    this.#counts.set(key, this.#path.has(key) ? this.countOf(call) + 1 : 1);
     const step = { call, open: this.#path.delete(key) ? null : connection };
     this.#path.set(key, step);
     if (this.#path.size > PATH_MAX) this.#path.delete(this.#path.keys().next().value as string);

@@ -1,0 +1,25 @@
+// Places each call relative to the commits of its connection.
+
+import type { HeldCall } from '../../../runtime/abilities/points.ts';
+
+/** `commit` is any call with a lasting effect, such as a write outside a transaction. */
+export type Boundary = 'session' | 'begin' | 'read' | 'first-write' | 'later-write' | 'commit';
+
+export class Boundaries {
+  /** By connection, whether its latest write was in a transaction. */
+  readonly #written = new Map<string, boolean>();
+
+  /** Takes every call, in order. */
+  place({ role, isInTransaction = false }: HeldCall, connection: string): Boundary {
+    if (role === 'session' || role === 'read') return role;
+    if (role === 'delivery') return 'commit';
+    const written = this.#written.get(connection);
+    if (role === 'write') {
+      this.#written.set(connection, isInTransaction);
+      return !isInTransaction ? 'commit' : written ? 'later-write' : 'first-write';
+    }
+    this.#written.delete(connection);
+    if (role === 'begin') return role;
+    return role === 'commit' && written !== undefined ? 'commit' : 'read';
+  }
+}

@@ -1,0 +1,109 @@
+// The runs without faults, which find a sweep's points. An application's first start and its files
+// are slow to watch, so they get a search of their own, after the level `core`.
+
+import { messageOf } from '../base/errors.ts';
+import { count, formatNumber } from '../base/text.ts';
+import type { PointKind } from '../faults/vocabulary/point.ts';
+import type { RunObserver } from '../run/types.ts';
+import type { SweepState } from './state.ts';
+import type { FinishedRun } from './sweep-runs.ts';
+
+const DISCOVERY_MS = 3_600_000;
+
+/** This run is also the control: if it fails, no later failure can be blamed on a fault. */
+export async function discover(state: SweepState): Promise<void> {
+  const { sweep, levels, runs } = state;
+  const defers =
+    sweep.isApplication && sweep.kinds.includes('calls') && !levels.required.includes('startup');
+  if (defers && (state.learned === undefined || sweep.stored?.resume?.usesSnapshot)) {
+    state.report('preparing the volumes: starting the cluster');
+    await runs.prepareSnapshot();
+  }
+  if (state.learned !== undefined) return;
+  const kinds: readonly PointKind[] = defers ? ['calls'] : sweep.kinds;
+  state.report('finding the points: starting the cluster');
+  const run = (await searchSnapshot(state, kinds)) ?? (await search(state, kinds, false));
+  if (run === null) return;
+  if (kinds.length < sweep.kinds.length) levels.unsearched = ['startup', 'files'];
+  else if (runs.hasSnapshot) levels.unsearched = ['startup'];
+  const { verdict, doubts, explored } = run.results;
+  if (verdict === 'invalid')
+    state.obstacles = ['the checks fail without faults, so none was tried'];
+  else if (verdict === 'unknown') state.obstacles = doubts.map(({ text }) => text);
+  else if (explored?.isComplete) state.learned = explored.learned;
+  state.save();
+}
+
+/** Null if the system does not work after a start on existing volumes. */
+async function searchSnapshot(
+  state: SweepState,
+  kinds: readonly PointKind[],
+): Promise<FinishedRun | null> {
+  if (!state.runs.hasSnapshot) return null;
+  const run = await search(state, kinds, true).catch(messageOf);
+  if (run === null || (typeof run !== 'string' && run.results.verdict === 'valid')) return run;
+  await state.runs.removeSnapshot();
+  if (typeof run !== 'string' && run.results.verdict === 'invalid') {
+    state.reasons.add(
+      `the checks failed without faults after a start on existing volumes (${run.name}); --level startup uses empty volumes only`,
+    );
+  } else
+    state.notes.add(
+      `each cluster starts on empty volumes, because a run on a snapshot did not pass: ${problemOf(run)}`,
+    );
+  return null;
+}
+
+function search(
+  state: SweepState,
+  kinds: readonly PointKind[],
+  isRestored: boolean,
+): Promise<FinishedRun | null> {
+  return state.runs.run(
+    'control',
+    () => state.exploringSpec({ group: null, kinds, faultsMax: 0, isRestored }, DISCOVERY_MS),
+    { observer: progressOf(state), isTentative: isRestored },
+  );
+}
+
+/** Finds the points that `discover` has left out. */
+export async function discoverRest(state: SweepState): Promise<void> {
+  const { sweep, levels } = state;
+  const exploration = { group: null, kinds: sweep.kinds, faultsMax: 0, isRestored: false };
+  const run = await state.runs
+    .run('explore', () => {
+      state.report(`finding the points of ${levels.unsearched.join(' and ')}`);
+      return state.isLate ? null : state.exploringSpec(exploration, DISCOVERY_MS);
+    })
+    .catch(messageOf);
+  if (run === null) return;
+  if (typeof run === 'string' || run.results.verdict !== 'valid')
+    state.notes.add(
+      `the search for the points of ${levels.unsearched.join(' and ')} failed: ${problemOf(run)}`,
+    );
+  else if (run.results.explored?.isComplete) levels.unsearched = [];
+  state.announceLevels();
+}
+
+function problemOf(run: FinishedRun | string): string {
+  if (typeof run === 'string') return run;
+  return `${run.results.doubts[0]?.text ?? 'a check failed'} (${run.name})`;
+}
+
+/** The run may still rename its points, so the ledger gets them only at its end. */
+function progressOf(state: SweepState): RunObserver {
+  let found = 0;
+  let operations = 0;
+  return {
+    explored: ({ points }) => {
+      found = points.length;
+    },
+    op: ({ type, process }) => {
+      if (type === 'invoke' || process === 'nemesis') return;
+      operations++;
+      state.report(
+        `finding the points: ${formatNumber(found)} after ${count(operations, 'operation')}`,
+      );
+    },
+  };
+}

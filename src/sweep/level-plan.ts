@@ -1,0 +1,142 @@
+// Decides which levels a sweep runs, and gives each its result.
+
+import { count } from '../base/text.ts';
+import { BASIC_EFFECTS } from '../run/points/levels.ts';
+import { type PointSelection, type SweepLevel, sweepLevels } from '../run/points/types.ts';
+import type { Ledger, Trial } from './ledger.ts';
+import type { LevelResult } from './types.ts';
+
+/** Estimates are rough, and an optional level that does not finish costs only time. */
+const OPTIMISM = 1.5;
+
+/** The levels that `valid` needs. */
+export function requiredLevels({ levels, points, only }: PointSelection): readonly SweepLevel[] {
+  if (levels === undefined) return points || only ? sweepLevels : ['core'];
+  const named = ['core', ...levels, ...(points ?? [])];
+  return sweepLevels.filter((level) => named.includes(level));
+}
+
+export class LevelPlan {
+  readonly required: readonly SweepLevel[];
+  /** The levels whose points need a search of their own, which has not been completed. */
+  unsearched: readonly SweepLevel[] = [];
+  readonly #ledger: Ledger;
+  readonly #named: readonly SweepLevel[] | undefined;
+  readonly #estimateMs: (trials: readonly Trial[]) => number;
+
+  constructor(
+    ledger: Ledger,
+    selection: PointSelection,
+    estimateMs: (trials: readonly Trial[]) => number,
+  ) {
+    this.#ledger = ledger;
+    this.#named = selection.levels;
+    this.#estimateMs = estimateMs;
+    this.required = requiredLevels(selection);
+    this.dropOptional();
+  }
+
+  get lacksRequiredPoints(): boolean {
+    return this.unsearched.some((level) => this.required.includes(level));
+  }
+
+  get wantsSearch(): boolean {
+    return this.#named === undefined ? this.unsearched.length > 0 : this.lacksRequiredPoints;
+  }
+
+  /** Adds each optional level that fits into the time left. Returns whether there was one. */
+  extend(leftMs: number): boolean {
+    const before = this.#ledger.settings.levels;
+    let levels = before;
+    for (const level of this.#named === undefined ? sweepLevels : []) {
+      if (levels.includes(level) || this.unsearched.includes(level)) continue;
+      const fits = this.#estimateMs(this.#left([...levels, level])) < OPTIMISM * leftMs;
+      if (fits && this.#left([level]).length > 0) levels = [...levels, level];
+    }
+    this.#ledger.configure({ levels });
+    return levels !== before;
+  }
+
+  dropOptional(): void {
+    this.#ledger.configure({ levels: this.required });
+  }
+
+  #left(levels: readonly SweepLevel[]): readonly Trial[] {
+    return this.#ledger.trials.filter(
+      ({ key, level, isEligible }) =>
+        isEligible && levels.includes(level) && !this.#ledger.statusOf(key),
+    );
+  }
+
+  /** The faults that were not reached, and that the same step has not had on another path. */
+  get #untested(): readonly Trial[] {
+    const { trials } = this.#ledger;
+    const tested = new Set(
+      trials.filter(wasInjected).flatMap((trial) => [stepOf(trial), faultOf(trial)]),
+    );
+    return trials.filter(
+      // Only the state of a pool decides whether a handshake or a ping occurs.
+      (trial) =>
+        trial.status === 'not-reached' &&
+        trial.seen.point.phase !== 'session' &&
+        !tested.has(faultOf(trial)),
+    );
+  }
+
+  /** The reason for `unknown` if a step is untested in `core`, or in a level that was named. */
+  get gaps(): readonly string[] {
+    const strict = [
+      'core',
+      ...(this.#named ?? []),
+      ...this.required.filter((each) => each === 'files'),
+    ];
+    const untested = this.#untested.filter(({ level }) => strict.includes(level));
+    const [first] = untested;
+    if (first === undefined) return [];
+    return [
+      `${count(untested.length, 'fault')} could not be injected, because a step did not occur again, such as ${this.#ledger.labels.point(first.seen.point)}; add an action or values that reach it, or select the other points with --only`,
+    ];
+  }
+
+  get results(): readonly LevelResult[] {
+    const untested = this.#untested;
+    return sweepLevels.flatMap((level): LevelResult | [] => {
+      const trials = this.#ledger.trials.filter(
+        (each) => each.level === level && (each.isEligible || wasInjected(each)),
+      );
+      const isSearched = !this.unsearched.includes(level);
+      if (isSearched && trials.length === 0) return [];
+      const left = this.#left([level]);
+      const tried = trials.filter(wasInjected).length;
+      const has = (wanted: Trial['status']): boolean =>
+        trials.some(({ status }) => status === wanted);
+      const hasGap = has('inconclusive') || untested.some((each) => each.level === level);
+      const unfinished = left.length === trials.length ? 'not-run' : 'incomplete';
+      const isComplete = isSearched && left.length === 0 && !hasGap;
+      return {
+        level,
+        result: has('violated') ? 'invalid' : isComplete ? 'valid' : unfinished,
+        isRequired: this.required.includes(level),
+        faults: isSearched ? trials.length : null,
+        tried,
+        estimatedMs: this.#estimateMs(left),
+      };
+    });
+  }
+}
+
+function wasInjected({ status }: Trial): boolean {
+  return ['passed', 'violated', 'inconclusive'].includes(status);
+}
+
+function stepOf({ seen: { point, step } }: Trial): string {
+  return point.kind === 'files'
+    ? `${point.node} ${point.operation} ${point.file}`
+    : (step ?? point.id);
+}
+
+/** Only the basic faults of calls are possible at every occurrence of their point. */
+function faultOf(trial: Trial): string {
+  const isBasic = trial.seen.point.kind === 'calls' && BASIC_EFFECTS.includes(trial.effect);
+  return isBasic ? `${stepOf(trial)}:${trial.effect}` : stepOf(trial);
+}

@@ -1,0 +1,72 @@
+// Ends one run of a sweep after Ctrl-C or the time limit. A run that has injected faults first gets
+// time for its final checks, without which those faults would have to be tried again.
+
+import { createRealClock, sleep } from '../base/clock.ts';
+import type { RunObserver } from '../run/types.ts';
+import type { Runtime } from '../runtime/types.ts';
+
+/** How long after the time limit a run still waits for missing effects. */
+const PATIENCE_MS = 15_000;
+/** How long the final checks may then take. */
+const WIND_DOWN_MS = 20_000;
+/** The longest delay of a timer. */
+const DELAY_MS_MAX = 2 ** 31 - 1;
+
+export interface Ending {
+  readonly runtime: Runtime;
+  /** Aborted when the sweep ends early, for any reason. */
+  readonly signal: AbortSignal;
+  /** Aborted by the user. */
+  readonly interruption: AbortSignal;
+  /** Negative after the time limit. */
+  readonly leftMs: () => number;
+}
+
+export class RunLimit {
+  readonly #ending: Ending;
+  readonly #abort = new AbortController();
+  readonly #closed = new AbortController();
+  #hasProgress = false;
+
+  constructor(ending: Ending) {
+    const { signal, interruption, leftMs } = ending;
+    this.#ending = ending;
+    const end = (): void => {
+      if (interruption.aborted && this.#hasProgress) this.#abortAfter(WIND_DOWN_MS);
+      else this.#abort.abort();
+    };
+    if (signal.aborted) end();
+    signal.addEventListener('abort', end, { signal: this.#closed.signal });
+    this.#abortAfter(leftMs() + PATIENCE_MS + WIND_DOWN_MS);
+  }
+
+  get signal(): AbortSignal {
+    return this.#abort.signal;
+  }
+
+  /** For a run that tries many faults. A simulation is never hurried, so that it can be replayed. */
+  watch(observer: RunObserver): RunObserver {
+    const { runtime, interruption, leftMs } = this.#ending;
+    return {
+      ...observer,
+      faultInjected: (fault, resolved) => {
+        this.#hasProgress = true;
+        observer.faultInjected?.(fault, resolved);
+      },
+      isHurried: () =>
+        runtime.name !== 'sim' &&
+        (interruption.aborted || leftMs() < -PATIENCE_MS || observer.isHurried?.() === true),
+    };
+  }
+
+  #abortAfter(delayMs: number): void {
+    const { signal } = this.#closed;
+    void sleep(createRealClock(), Math.min(Math.max(0, delayMs), DELAY_MS_MAX), signal).then(() => {
+      if (!signal.aborted) this.#abort.abort();
+    });
+  }
+
+  close(): void {
+    this.#closed.abort();
+  }
+}
