@@ -95,7 +95,7 @@ export class Ledger {
   }
 
   add({ points, tried }: Pick<Explored, 'points' | 'tried'>): void {
-    for (const key of Object.values(tried ?? {})) this.#injected.add(key);
+    for (const key of Object.values(tried)) this.#injected.add(key);
     this.#trials = null;
     this.#labels = null;
     for (const seen of points)

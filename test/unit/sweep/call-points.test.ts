@@ -3,9 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import { sleep } from '../../../src/base/clock.ts';
 import { CallExplorer } from '../../../src/run/points/calls/call-explorer.ts';
+import { BASIC_EFFECTS } from '../../../src/run/points/levels.ts';
 import { PlannedPoints } from '../../../src/run/points/planned-points.ts';
 import { PointSession } from '../../../src/run/points/session.ts';
 import { CLIENT } from '../../../src/runtime/abilities/points.ts';
+import { Ledger } from '../../../src/sweep/ledger.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 
 function application() {
@@ -65,10 +67,15 @@ describe('the points of an action', () => {
     expect(paths()).toEqual(['A', 'A, B', 'A, B, COMMIT', 'A', 'A, B']);
   });
 
-  it('cover two iterations of a loop', () => {
-    const { act, call, paths } = application();
-    act(() => call('A', 'A', 'A', 'A', 'B'));
-    expect(paths()).toEqual(['A', 'A, A', 'A, B']);
+  it.each([
+    ['write', [1, 2, 3, 4, 5, 6, 9]],
+    ['read', [1, 2, 9]],
+  ])('cover the first iterations of a loop of %ss, and the last', (role, iterations) => {
+    const { session, act, begin } = application();
+    for (const length of [8, 8, 8, 9, 9, 9, 10])
+      act(() => Array.from({ length }, () => begin('A', { role })()));
+    const points = session.table.seen.slice(1).map(({ point }) => point);
+    expect(points.map(({ iteration, path }) => iteration ?? path.length)).toEqual(iterations);
   });
 
   it('ignore the order of parallel calls', () => {
@@ -109,6 +116,56 @@ describe('the points of an action', () => {
     };
     await explorer.discover({ stepper, symptoms: { settle: idle, lagsMs: {} } });
     expect(paths().sort()).toEqual(['GET /*', 'GET /*, RARE', 'GET /*, USUAL']);
+  });
+});
+
+describe('the level core', () => {
+  /** Each action is a list of calls. Those that begin with R are reads. */
+  function coreOf(...actions) {
+    const { session, act, begin } = application();
+    let isInTransaction = false;
+    const make = (name) => {
+      const role =
+        { BEGIN: 'begin', COMMIT: 'commit' }[name] ?? (name[0] === 'R' ? 'read' : 'write');
+      isInTransaction = role === 'begin' || (isInTransaction && role !== 'commit');
+      begin(name, { role, isInTransaction })();
+    };
+    for (const [index, calls] of actions.entries())
+      act(() => calls.split(' ').forEach(make), {}, `f${index}`);
+    const ledger = new Ledger({});
+    ledger.add({ points: session.table.seen, tried: {} });
+    return ledger.swept
+      .filter(({ point }) => point.call.from === 'app')
+      .map(({ point, levels }) =>
+        [point.call.name, ...BASIC_EFFECTS.filter((each) => levels[each] === 'core')].join(' '),
+      );
+  }
+  const ALL = BASIC_EFFECTS.join(' ');
+
+  it('fails each read, the first write and the commit, and kills once for each durable state', () => {
+    expect(coreOf('R1 R2 BEGIN W1 R3 W2 COMMIT R4')).toEqual([
+      'R1 error kill',
+      'R2 error',
+      'BEGIN lost-request',
+      'W1 error hold',
+      'R3 error',
+      'W2',
+      `COMMIT ${ALL}`,
+      'R4 error',
+    ]);
+  });
+
+  it('tries a shared prefix once, up to its first write', () => {
+    expect(coreOf('R1 R2 W R3', 'R1 R2 W R3').slice(4)).toEqual([
+      'R1',
+      'R2',
+      `W ${ALL}`,
+      'R3 error',
+    ]);
+  });
+
+  it('does not merge like writes', () => {
+    expect(coreOf('W W W')).toEqual([`W ${ALL}`, `W ${ALL}`, `W ${ALL}`]);
   });
 });
 

@@ -4,83 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { ruleChecker } from '../../../checkers/rules/rule-checker.ts';
 import { InterruptedError } from '../../../src/base/errors.ts';
 import { unlessDistorted } from '../../../src/run/distortions.ts';
-import { PointTable } from '../../../src/run/points/point-table.ts';
-import { keyOf } from '../../../src/run/points/selection.ts';
-import { OVERLOADED } from '../../../src/run/recovery/result.ts';
 import { judgeRun } from '../../../src/run/verdict.ts';
-import { SweepState } from '../../../src/sweep/state.ts';
-import { readSweep } from '../../../src/sweep/stored-sweep.ts';
-import { performRuns } from '../../../src/sweep/sweep.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
-
-const learned = { background: [], heads: [], merged: [], lagsMs: {}, periodMs: 0, startMs: 0 };
-const INVALID = {
-  verdict: 'invalid',
-  checkers: { rule: { verdict: 'invalid', anomalies: [{ kind: 'bad', summary: '', ops: [] }] } },
-};
-const unknown = (text) => ({ verdict: 'unknown', doubts: [{ code: 'no-recovery', text }] });
-const suspecting = (...ids) => [{ signature: 'rule/bad', faults: ids.map((id) => `${id}:error`) }];
-
-/** Ids with the same first letter make the same call. */
-function explore(exploration, ids) {
-  const table = new PointTable(exploration, 1);
-  for (const id of ids) {
-    const call = { from: 'app', to: 'db', name: `CALL ${id[0]}` };
-    const point = { kind: 'calls', id, phase: 'action', call, path: [] };
-    for (const effect of table.see({ point, effects: ['error'] })) table.take({ point, effect });
-  }
-  const explored = {
-    ...{ learned, hidden: [], notes: [], isComplete: true, points: table.seen },
-    tried: Object.fromEntries(table.tried),
-    missed: table.wanted('calls').map(keyOf),
-  };
-  return { plan: table.plan, explored };
-}
-
-/** `reached` lists the points of a run, and `outcome` gets those that had a fault. */
-async function sweep({ reached = () => ['a', 'b', 'c'], outcome = () => ({}), ...settings } = {}) {
-  let number = 0;
-  const execute = async ({ planned: { spec } }, observer) => {
-    number++;
-    const { plan, explored } = spec.exploration ? explore(spec.exploration, reached(number)) : spec;
-    const ids = plan.map(({ params }) => params.point.id);
-    const {
-      suspicions = [],
-      early = [],
-      ...changes
-    } = (await outcome(ids, { number, isAlone: !explored })) || {};
-    observer.explored?.({ ...explored, suspicions: early });
-    observer.op?.({ type: 'ok', process: 0, index: 0 });
-    const faults = plan.map(({ id, params }) => ({ id, resolved: params, evidence: {} }));
-    const checkers = { list: { verdict: 'valid' }, recovery: { verdict: 'valid' } };
-    const results = { verdict: 'valid', checkers, doubts: [], phasesNs: { main: 0 }, faults };
-    return {
-      results: { ...results, explored: explored && { ...explored, suspicions }, ...changes },
-    };
-  };
-  const directory = temporaryFolder('sweep');
-  const planned = {
-    ...{ execute, directory, kinds: ['calls'], selection: {}, notes: [], stored: null },
-    ...{ jobs: 1, timeLimitMs: 1e9, fingerprint: '', runtime: { name: 'sim' } },
-    planned: { spec: { system: 'app', runtime: 'sim', seed: 1 } },
-    signal: new AbortController().signal,
-  };
-  const warnings = [];
-  const activities = [];
-  const state = new SweepState(
-    { chosen: {}, ...planned, ...settings },
-    {
-      warning: (text) => warnings.push(text),
-      progress: ({ activity }) => activities.push(activity),
-    },
-  );
-  await performRuns(state);
-  expect(state.failure).toBeNull();
-  state.save(true);
-  const results = readSweep(directory);
-  const statuses = results.points.map(({ point, trials }) => [point.id, trials.error]);
-  return { ...results, warnings, activities, ...Object.fromEntries(statuses) };
-}
+import { INVALID, suspecting, sweep, unknown } from './scripted-sweep.ts';
 
 describe('a sweep', () => {
   it('is valid if all faults pass', async () => {
@@ -136,15 +61,24 @@ describe('a sweep', () => {
 });
 
 describe('a point', () => {
-  it('is given up if a run without faults misses it', async () => {
-    const results = await sweep({ reached: (number) => (number === 1 ? ['a', 'b'] : ['a']) });
+  const once = (number) => (number === 1 ? ['a', 'b'] : ['a']);
+
+  it('that does not occur again makes the sweep unknown, until a resume reaches it', async () => {
+    const stored = await sweep({ reached: once });
+    const reasons = [expect.stringContaining('did not occur again, such as `CALL b`')];
+    expect(stored).toMatchObject({ verdict: 'unknown', b: 'not-reached', reasons });
+    expect(await sweep({ stored })).toMatchObject({ verdict: 'valid', b: 'passed' });
+  });
+
+  it('need not occur again if its step had the fault on another path', async () => {
+    const results = await sweep({ reached: once, traits: { a: { step: 's' }, b: { step: 's' } } });
     expect(results).toMatchObject({ verdict: 'valid', b: 'not-reached' });
   });
 
   it('is not given up by a run that does not count', async () => {
     const results = await sweep({
       reached: (number) => ([2, 3].includes(number) ? ['a'] : ['a', 'b']),
-      outcome: (_, { number }) => number === 3 && unknown(OVERLOADED),
+      outcome: (_, { number }) => number === 3 && unknown('the host was starved', 'overloaded'),
     });
     expect(results.b).toBe('passed');
   });

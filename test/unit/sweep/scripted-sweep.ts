@@ -1,0 +1,92 @@
+// A sweep whose runs have scripted results.
+
+import { expect } from 'vitest';
+import { PointTable } from '../../../src/run/points/point-table.ts';
+import { keyOf } from '../../../src/run/points/selection.ts';
+import { SweepState } from '../../../src/sweep/state.ts';
+import { readSweep } from '../../../src/sweep/stored-sweep.ts';
+import { performRuns } from '../../../src/sweep/sweep.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const learned = { background: [], heads: [], merged: [], lagsMs: {}, periodMs: 0, startMs: 0 };
+export const INVALID = {
+  verdict: 'invalid',
+  checkers: { rule: { verdict: 'invalid', anomalies: [{ kind: 'bad', summary: '', ops: [] }] } },
+};
+export const unknown = (text, ...causes) => ({
+  verdict: 'unknown',
+  doubts: [{ code: 'no-recovery', text, causes }],
+});
+export const suspecting = (...ids) => [
+  { signature: 'rule/bad', faults: ids.map((id) => `${id}:error`) },
+];
+
+/** Ids with the same first letter make the same call. */
+function explore(exploration, ids, traits) {
+  const table = new PointTable(exploration, 1);
+  for (const id of ids) {
+    const call = { from: 'app', to: 'db', name: `CALL ${id[0]}` };
+    const point = { kind: 'calls', id, phase: 'action', call, path: [] };
+    for (const effect of table.see({ point, effects: ['error'], ...traits[id] }))
+      table.take({ point, effect });
+  }
+  const explored = {
+    ...{ learned, hidden: [], notes: [], isComplete: true, points: table.seen },
+    tried: Object.fromEntries(table.tried),
+    missed: table.wanted('calls').map(keyOf),
+  };
+  return { plan: table.plan, explored };
+}
+
+/** `reached` lists the points of a run, and `outcome` gets those that had a fault. `traits` is by id. */
+export async function sweep({
+  reached = () => ['a', 'b', 'c'],
+  outcome = () => ({}),
+  traits = {},
+  ...settings
+} = {}) {
+  let number = 0;
+  const execute = async ({ planned: { spec }, snapshot }, observer) => {
+    number++;
+    const { plan, explored } = spec.exploration
+      ? explore(spec.exploration, reached(number), traits)
+      : spec;
+    const ids = plan.map(({ params }) => params.point.id);
+    const {
+      suspicions = [],
+      early = [],
+      ...changes
+    } = (await outcome(ids, { number, isAlone: !explored, snapshot })) || {};
+    if (explored) observer.explored?.({ ...explored, suspicions: early });
+    observer.op?.({ type: 'ok', process: 0, index: 0 });
+    const faults = plan.map(({ id, params }) => ({ id, resolved: params, evidence: {} }));
+    const checkers = { list: { verdict: 'valid' }, recovery: { verdict: 'valid' } };
+    const results = { verdict: 'valid', checkers, doubts: [], phasesNs: { main: 0 }, faults };
+    return {
+      results: { ...results, explored: explored && { ...explored, suspicions }, ...changes },
+    };
+  };
+  const directory = temporaryFolder('sweep');
+  const planned = {
+    ...{ execute, directory, kinds: ['calls'], selection: {}, notes: [], stored: null },
+    ...{ jobs: 1, timeLimitMs: 1e9, fingerprint: '', runtime: { name: 'sim' } },
+    planned: { spec: { system: 'app', runtime: 'sim', seed: 1 } },
+    signal: new AbortController().signal,
+  };
+  const warnings = [];
+  const activities = [];
+  const state = new SweepState(
+    { chosen: {}, ...planned, ...settings },
+    {
+      warning: (text) => warnings.push(text),
+      suspect: (text) => activities.push(text),
+      progress: ({ activity }) => activities.push(activity),
+    },
+  );
+  await performRuns(state);
+  expect(state.failure).toBeNull();
+  state.save(true);
+  const results = readSweep(directory);
+  const statuses = results.points.map(({ point, trials }) => [point.id, trials.error]);
+  return { ...results, warnings, activities, ...Object.fromEntries(statuses) };
+}
