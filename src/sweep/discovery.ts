@@ -81,7 +81,12 @@ export async function discoverRest(state: SweepState): Promise<void> {
     state.notes.add(
       `the search for the points of ${levels.unsearched.join(' and ')} failed: ${problemOf(run)}`,
     );
-  else if (run.results.explored?.isComplete) levels.unsearched = [];
+  else if (run.results.explored?.isComplete && state.learned !== undefined) {
+    // A first start takes longer than one from the snapshot.
+    const startMs = Math.ceil((run.results.phasesNs.main ?? 0) / 1e6);
+    state.learned = { ...state.learned, startMs: Math.max(startMs, state.learned.startMs) };
+    levels.unsearched = [];
+  }
   state.announceLevels();
 }
 

@@ -1,9 +1,9 @@
 // Executes the ordinary runs of a sweep, a few at a time.
 
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pLimit, { type LimitFunction } from 'p-limit';
-import { InterruptedError } from '../base/errors.ts';
+import { HarnessError, InterruptedError, messageOf } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import type { Point } from '../faults/vocabulary/point.ts';
 import type { executeRun } from '../launch/execute.ts';
@@ -70,20 +70,27 @@ export class SweepRuns {
   }
 
   async prepareSnapshot(): Promise<void> {
-    const { prepare } = this.#parts;
+    const { prepare, signal, onWarning } = this.#parts;
+    if (prepare === undefined || signal.aborted) return;
+    const directory = createNewFolder(this.#parts.directory, 'first-start');
     const limit = new RunLimit(this.#parts);
     try {
-      if (!limit.signal.aborted)
-        this.#snapshot = (await prepare?.({ ...this.#parts, signal: limit.signal })) ?? undefined;
+      this.#snapshot =
+        (await prepare({ ...this.#parts, directory, signal: limit.signal })) ?? undefined;
+      rmSync(directory, { recursive: true, force: true });
     } catch (error) {
-      if (!limit.signal.aborted) throw error;
+      if (limit.signal.aborted) return;
+      if (!(error instanceof HarnessError)) throw error;
+      onWarning(
+        `each cluster starts on empty volumes, because the snapshot failed: ${error.message}`,
+      );
     } finally {
       limit.close();
     }
   }
 
   async removeSnapshot(): Promise<void> {
-    await this.#snapshot?.remove();
+    await this.#removeVolumes();
     this.#snapshot = undefined;
   }
 
@@ -125,7 +132,11 @@ export class SweepRuns {
   /** Waits for all runs, and removes the snapshot's volumes. */
   async close(): Promise<void> {
     while (this.#running.size > 0) await Promise.allSettled(this.#running);
-    await this.#snapshot?.remove();
+    await this.#removeVolumes();
+  }
+
+  async #removeVolumes(): Promise<void> {
+    await this.#snapshot?.remove().catch((error) => this.#parts.onWarning(messageOf(error)));
   }
 
   async #execute(

@@ -128,7 +128,7 @@ describe('the level core', () => {
       const role =
         { BEGIN: 'begin', COMMIT: 'commit' }[name] ?? (name[0] === 'R' ? 'read' : 'write');
       isInTransaction = role === 'begin' || (isInTransaction && role !== 'commit');
-      begin(name, { role, isInTransaction })();
+      begin(name, { role, isInTransaction, protocol: 'postgresql' })();
     };
     for (const [index, calls] of actions.entries())
       act(() => calls.split(' ').forEach(make), {}, `f${index}`);

@@ -256,7 +256,7 @@ export class CallTracker {
     isHead: boolean,
   ): Omit<TrackedCall, 'boundary'> {
     // A login must not give every later request of the action a second path.
-    if (call.from === CLIENT && call.protocol === 'http') strand.rewind();
+    if (call.from === CLIENT && call.protocol.startsWith('http')) strand.rewind();
     const path = strand.pathTo(call);
     const complete = isSession(call) ? null : strand.extend(name, call.connection);
     const traced: Traced = {

@@ -70,7 +70,9 @@ function ofService(placed: PlacedCall, { path, state, kind, link }: Extents): Cl
     'read-only': link,
     outage: link,
   };
-  if (boundary === 'later-write') return common;
+  // MySQL keeps the transaction after an error, so a caller can ignore it and commit the rest.
+  if (boundary === 'later-write') return protocol === 'mysql' ? { ...common, error: path } : common;
+  const isHttp = protocol.startsWith('http');
   // Until something commits, a kill loses only the request or the job.
   const job = point.phase === 'background' && keysOf([point.path[0] ?? point.call]);
   const ofRead: Classes = {
@@ -79,7 +81,8 @@ function ofService(placed: PlacedCall, { path, state, kind, link }: Extents): Cl
     ...(writes.length === 0 && { kill: pointId(serviceName(point.call.from), job) }),
     'late-reply': kind,
   };
-  if (boundary === 'read') return ofRead;
+  // Nothing keeps a GET from having an effect.
+  if (boundary === 'read') return isHttp ? { ...ofRead, 'lost-reply': path } : ofRead;
   const ofWrite: Classes = { ...ofRead, hold: path, 'early-retry': path, 'repeated-loss': kind };
   if (boundary === 'first-write') return ofWrite;
   return {
@@ -90,7 +93,7 @@ function ofService(placed: PlacedCall, { path, state, kind, link }: Extents): Cl
     'error-500': path,
     'error-504': path,
     // Each HTTP call may have its own timeout and retries. A database driver has one setting.
-    'late-reply': protocol === 'http' ? state : kind,
+    'late-reply': isHttp ? state : kind,
     kill: state,
   };
 }
