@@ -78,6 +78,8 @@ export interface OperationShape {
   readonly idempotent?: boolean;
   /** Describes when `fail` is an expected result. */
   readonly refused?: string;
+  /** The client repeats it with the same id if its connection breaks. */
+  readonly retried?: boolean;
   /** Clients may omit it. It then fails with the code `not-offered` and is skipped. */
   readonly optional?: boolean;
   /** The time limit of this operation, if it is longer than the run's. */

@@ -8,7 +8,15 @@ import type { PowerFate } from '../faults.ts';
 /** The caller's name in the calls of Ordeal's clients. No service can have it. */
 export const CLIENT = '(client)';
 
-export type Protocol = 'http' | 'postgresql' | 'mysql' | 'redis' | 'mongodb' | 'amqp' | 'opaque';
+export type Protocol =
+  | 'http'
+  | 'http2'
+  | 'postgresql'
+  | 'mysql'
+  | 'redis'
+  | 'mongodb'
+  | 'amqp'
+  | 'opaque';
 
 /**
  * - `session`: sets up or tests a connection: a handshake, `SET`, `PING`, a bare prepare.
@@ -38,6 +46,9 @@ export interface CallRequest {
 /** `empty`: no rows, nil or no message, as for a poll that found no work. */
 export type ReplyStatus = 'ok' | 'empty' | 'error';
 
+export type CallError = 'transient' | 'read-only';
+export type ReplacedStatus = 500 | 504;
+
 export interface CallReply {
   readonly status: ReplyStatus;
   readonly requestIds: readonly string[];
@@ -52,17 +63,24 @@ export interface HeldCall extends CallRequest {
   readonly connection: number;
   /** Up to 20 results of `requestIdsIn`. They link a call to an action, and are never stored. */
   readonly requestIds: readonly string[];
+  /** Whether the caller sent it before an earlier request on its connection was answered. */
+  readonly isPipelined: boolean;
+  /** False once either end has closed the connection. */
+  isOpen(): boolean;
   /**
    * Delivers the request. Calls back once: when the callee has finished its reply, or with null if
    * the connection ended first. Without `hasReply`, it calls back with `ok` after the delivery.
-   * With `holdsReply`, the caller receives none of the reply until `release`.
+   * With `holdsReply`, the caller receives none of the reply until `release`. A held reply that has
+   * begun and does not end, such as a stream, is reported as `ok`.
    */
   send(holdsReply: boolean, onReply: (reply: CallReply | null) => void): void;
   release(): void;
   /** Discards the held request or reply, and resets both ends. */
   reset(): void;
-  /** Instead of `send`: the request has no effect, and the caller gets a transient error. */
-  fail(): void;
+  /** Like `reset`, but with FIN. With `status`, the caller first receives that HTTP/1 error. */
+  close(status?: ReplacedStatus): void;
+  /** Instead of `send`: the request has no effect, and the caller gets an error (default: transient). */
+  fail(error?: CallError): void;
 }
 
 export type FileOperationName =

@@ -2,7 +2,14 @@
 
 import type { Clock, ClockTimer } from '../../base/clock.ts';
 import { requestIdsIn } from '../../base/request-ids.ts';
-import type { CallReply, HeldCall, ReplyStatus } from '../abilities/points.ts';
+import type {
+  CallError,
+  CallReply,
+  HeldCall,
+  ReplacedStatus,
+  ReplyStatus,
+} from '../abilities/points.ts';
+import { errorReply } from '../http/error-reply.ts';
 import type { DecodedCall, Decoder, Piece } from './decoder.ts';
 import { PieceQueue } from './piece-queue.ts';
 import { createDecoder } from './protocols/detect.ts';
@@ -13,6 +20,8 @@ type OnReply = (reply: CallReply | null) => void;
 /** Identifies a connection, and receives its calls. */
 export interface CallLink extends Pick<HeldCall, 'from' | 'to' | 'connection'> {
   call(call: HeldCall): void;
+  /** One end has closed its side. */
+  ending?(): void;
   /** No more calls or replies will be reported. */
   closed?(): void;
 }
@@ -37,6 +46,7 @@ interface Call {
   readonly decoded: DecodedCall;
   /** The end that sent it: the callee for a delivery. */
   readonly from: End;
+  readonly isPipelined: boolean;
   state: 'queued' | 'held' | 'decided';
   /** What is delivered. */
   bytes: Buffer;
@@ -52,6 +62,8 @@ interface Call {
 export const FLUSH_MS = 500;
 /** How long an end may take to read its last data and close, before it is reset. */
 export const LINGER_MS = 5_000;
+/** A held reply that has not ended this long after its first byte counts as a stream. */
+export const STREAM_MS = 250;
 const PREFIX_BYTES = 16 * 1024;
 const REQUEST_IDS_MAX = 20;
 /** Bounds a connection whose requests are never answered. */
@@ -69,12 +81,14 @@ export class CallTap {
   readonly #awaited = new Set<Call>();
   /** Calls of the gate. They run in order, and only while the tap's state is consistent. */
   readonly #reports: (() => void)[] = [];
-  readonly #timers = new Map<End | 'linger', ClockTimer>();
+  readonly #timers = new Map<End | 'linger' | Call, ClockTimer>();
   /** The ends that were sent a message without a reply, which a reset could destroy unread. */
   readonly #unconfirmed = new Set<End>();
   /** `lingering`: the tap has ended the connection, and discards what still arrives. */
   #state: 'open' | 'lingering' | 'closed' = 'open';
   readonly #ended = new Set<End>();
+  /** The caller's latest request that expects a reply. */
+  #latest: Call | null = null;
   #isAdvancing = false;
 
   constructor(parts: CallTapParts, decoder: Decoder = createDecoder()) {
@@ -111,6 +125,7 @@ export class CallTap {
     const pass = isTooSoon && from === 'caller' ? () => this.#hangUp(['callee']) : forward;
     this.#queues[from].add({ size: 0, pass });
     this.#ended.add(from);
+    this.#reports.push(() => this.#parts.link.ending?.());
     if (from === 'callee') this.#abandonReplies();
     this.#advance();
   }
@@ -143,7 +158,17 @@ export class CallTap {
       if (piece.type !== 'reply' || call === undefined) continue;
       call.replyPrefix += piece.bytes.toString('latin1', 0, PREFIX_BYTES - call.replyPrefix.length);
       if (piece.status !== undefined) this.#finishReply(call, piece.status);
+      else if (piece.bytes.length > 0) this.#watchStream(call);
     }
+  }
+
+  #watchStream(call: Call): void {
+    if (!call.holdsReply || call.onReply === null || this.#timers.has(call)) return;
+    const timer = this.#parts.clock.setTimer(STREAM_MS, () => {
+      this.#report(call, 'ok');
+      this.#advance();
+    });
+    this.#timers.set(call, timer);
   }
 
   #queueBytes(from: End, bytes: Buffer, replyTo?: Call): void {
@@ -159,6 +184,7 @@ export class CallTap {
       decoded,
       from,
       bytes,
+      isPipelined: this.#latest?.status === null,
       state: 'queued',
       holdsReply: false,
       onReply: null,
@@ -167,6 +193,7 @@ export class CallTap {
       afterReply: [],
     };
     this.#calls.set(decoded, call);
+    if (from === 'caller' && decoded.hasReply) this.#latest = call;
     this.#queues[from].add({
       size: bytes.length,
       isHeld: () => {
@@ -197,13 +224,16 @@ export class CallTap {
       canTurnReadOnly: call.decoded.canTurnReadOnly,
       isInTransaction: call.decoded.isInTransaction,
       requestIds: idsIn(call.bytes.toString('latin1', 0, PREFIX_BYTES)),
+      isPipelined: call.isPipelined,
+      isOpen: () => !this.#isOver && this.#ended.size === 0,
       send: (holdsReply, onReply) => act(() => this.#send(call, holdsReply, onReply)),
       release: () => {
         call.holdsReply = false;
         this.#advance();
       },
       reset: () => act(() => this.#reset()),
-      fail: () => act(() => this.#fail(call)),
+      close: (status) => act(() => this.#closeAt(call, status)),
+      fail: (error) => act(() => this.#fail(call, error)),
     };
     call.state = 'held';
     this.#reports.push(() => {
@@ -217,6 +247,7 @@ export class CallTap {
       return;
     }
     call.state = 'decided';
+    call.bytes = call.decoded.substitute ?? call.bytes;
     call.onReply = onReply;
     call.holdsReply = holdsReply;
     if (this.#ended.has('callee') && call.from === 'caller') this.#report(call, null);
@@ -249,6 +280,8 @@ export class CallTap {
     const { onReply } = call;
     if (onReply === null) return;
     call.onReply = null;
+    this.#timers.get(call)?.cancel();
+    this.#timers.delete(call);
     // Without a reply to release, the end of the stream must not wait behind a part of one.
     if (status === null) call.holdsReply = false;
     const reply = status === null ? null : { status, requestIds: idsIn(call.replyPrefix) };
@@ -260,16 +293,17 @@ export class CallTap {
     this.#awaited.clear();
   }
 
-  #fail(call: Call): void {
+  #fail(call: Call, error: CallError | undefined): void {
     if (this.#isOver || call.state !== 'held') return;
-    if (!call.decoded.canFail) {
+    if (!(error === 'read-only' ? call.decoded.canTurnReadOnly : call.decoded.canFail)) {
       this.#reset();
       return;
     }
-    const { toCallee, toCaller = NOTHING, closes = false } = call.decoded.reject();
+    const { toCallee, toCaller = NOTHING, closes = false } = call.decoded.reject(error);
     call.state = 'decided';
     call.bytes = toCallee ?? NOTHING;
     if (toCallee !== undefined && toCaller.length === 0) this.#await(call);
+    else call.status = 'error';
     if (closes) {
       this.#write('caller', call.bytes);
       this.#queues.caller.clear();
@@ -282,6 +316,13 @@ export class CallTap {
     const previous = [...this.#awaited].at(-1);
     if (previous === undefined) queueError();
     else previous.afterReply.push(queueError);
+  }
+
+  #closeAt({ decoded }: Call, status: ReplacedStatus | undefined): void {
+    if (this.#isOver) return;
+    const options = { isHead: decoded.name.startsWith('HEAD '), closes: true };
+    if (status !== undefined) this.#write('callee', errorReply({ status, when: 'after' }, options));
+    this.#hangUp(ENDS);
   }
 
   #reset(): void {

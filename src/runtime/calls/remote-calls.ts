@@ -1,27 +1,30 @@
 // Connects the taps in a sandbox to the gate in the harness. Only the calls' metadata travels.
 
-import type { CallReply, HeldCall } from '../abilities/points.ts';
+import type { CallError, CallReply, HeldCall, ReplacedStatus } from '../abilities/points.ts';
 import type { CallLink } from './call-tap.ts';
 
 /** `to` is the callee's address. The harness knows the names of both ends. */
 export type RelayedCall = Omit<HeldCall, 'from'>;
 
 export type CallEvent =
-  | { readonly id: number; readonly call: Omit<RelayedCall, CallCommand['method']> }
-  | { readonly id: number; readonly reply: CallReply | null };
+  | { readonly id: number; readonly call: Omit<RelayedCall, Decision['method'] | 'isOpen'> }
+  | { readonly id: number; readonly reply: CallReply | null }
+  | { readonly opened: number }
+  | { readonly ended: number };
 
-export interface CallCommand {
-  readonly connection: number;
-  readonly id: number;
-  readonly method: 'send' | 'release' | 'reset' | 'fail';
-  readonly holdsReply: boolean;
-}
+type Decision =
+  | { readonly method: 'send'; readonly holdsReply: boolean }
+  | { readonly method: 'release' | 'reset' }
+  | { readonly method: 'close'; readonly status: ReplacedStatus | undefined }
+  | { readonly method: 'fail'; readonly error: CallError | undefined };
+
+export type CallCommand = Decision & { readonly connection: number; readonly id: number };
 
 interface OpenConnection {
   /** The calls whose request or reply is held. */
   readonly held: Map<number, HeldCall>;
-  /** A reset is the same for all calls of a connection, so finished calls need not be kept. */
-  reset?: () => void;
+  /** Any call can end its connection, so other finished calls need not be kept. */
+  latest?: HeldCall;
 }
 
 /** The sandbox's side. */
@@ -40,6 +43,9 @@ export class CallReporter {
     const connection = ++this.#connections;
     const open: OpenConnection = { held: new Map() };
     this.#open.set(connection, open);
+    const ending = (): void => {
+      if (open.latest !== undefined) this.#report({ ended: connection });
+    };
     return {
       from: 'here',
       to: host,
@@ -47,19 +53,28 @@ export class CallReporter {
       call: (call) => {
         const id = ++this.#calls;
         open.held.set(id, call);
-        open.reset = call.reset;
+        if (open.latest === undefined && call.isOpen()) this.#report({ opened: connection });
+        open.latest = call;
         this.#report({ id, call });
       },
-      closed: () => void this.#open.delete(connection),
+      ending,
+      closed: () => {
+        ending();
+        this.#open.delete(connection);
+      },
     };
   }
 
-  perform({ connection, id, method, holdsReply }: CallCommand): void {
+  perform(command: CallCommand): void {
+    const { connection, id, method } = command;
+    const holdsReply = method === 'send' && command.holdsReply;
     const open = this.#open.get(connection);
     const call = open?.held.get(id);
     if (!(holdsReply && call?.hasReply)) open?.held.delete(id);
-    if (method === 'reset') open?.reset?.();
-    else if (method !== 'send') call?.[method]();
+    if (method === 'reset') open?.latest?.reset();
+    else if (method === 'close') (call ?? open?.latest)?.close(command.status);
+    else if (method === 'fail') call?.fail(command.error);
+    else if (method === 'release') call?.release();
     else if (call === undefined) this.#report({ id, reply: null });
     else call.send(holdsReply, (reply) => this.#report({ id, reply }));
   }
@@ -70,6 +85,7 @@ export class RemoteCalls {
   readonly #onCall: (call: RelayedCall) => void;
   readonly #command: (command: CallCommand) => void;
   readonly #awaited = new Map<number, (reply: CallReply | null) => void>();
+  readonly #open = new Set<number>();
   #isClosed = false;
 
   constructor(
@@ -81,6 +97,8 @@ export class RemoteCalls {
   }
 
   receive(event: CallEvent): void {
+    if ('opened' in event) return void this.#open.add(event.opened);
+    if ('ended' in event) return void this.#open.delete(event.ended);
     const { id } = event;
     if ('reply' in event) {
       const onReply = this.#awaited.get(id);
@@ -88,23 +106,25 @@ export class RemoteCalls {
       onReply?.(event.reply);
       return;
     }
-    const command = (method: CallCommand['method'], holdsReply = false): void =>
-      this.#command({ connection: event.call.connection, id, method, holdsReply });
+    const { connection } = event.call;
+    const command = (decision: Decision): void => this.#command({ connection, id, ...decision });
     let isSent = false;
     this.#onCall({
       ...event.call,
+      isOpen: () => this.#open.has(connection),
       send: (holdsReply, onReply) => {
         if (this.#isClosed || isSent) return onReply(null);
         isSent = true;
         this.#awaited.set(id, onReply);
-        command('send', holdsReply);
+        command({ method: 'send', holdsReply });
       },
       release: () => {
-        if (isSent) command('release');
+        if (isSent) command({ method: 'release' });
       },
-      reset: () => command('reset'),
-      fail: () => {
-        if (!isSent) command('fail');
+      reset: () => command({ method: 'reset' }),
+      close: (status) => command({ method: 'close', status }),
+      fail: (error) => {
+        if (!isSent) command({ method: 'fail', error });
       },
     });
   }
@@ -112,6 +132,7 @@ export class RemoteCalls {
   /** The sandbox is gone, and its connections with it. */
   close(): void {
     this.#isClosed = true;
+    this.#open.clear();
     for (const id of this.#awaited.keys()) this.receive({ id, reply: null });
   }
 }

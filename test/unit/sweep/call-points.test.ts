@@ -13,7 +13,11 @@ import { createVirtualClock } from '../../support/virtual-clock.ts';
 function application() {
   const clock = createVirtualClock();
   const exploration = { group: null, selection: {}, faultsMax: 0, points: [], settled: [] };
-  const session = new PointSession({ exploration, script: null }, { system: {} }, []);
+  const session = new PointSession(
+    { exploration, script: null },
+    { system: {}, workload: { operations: {} } },
+    [],
+  );
   const explorer = new CallExplorer(session);
   session.attach({ clock, kill: async () => undefined, restart: async () => undefined });
   session.beginMain({ retry: () => undefined });
@@ -23,6 +27,7 @@ function application() {
     explorer.gate.call({
       ...{ from: 'app', to: 'db', connection: 1, protocol: 'http', name, shape: '', role: 'write' },
       ...{ hasReply: true, canFail: true, requestIds: [], release: () => undefined, ...fields },
+      isOpen: () => true,
       send(_, onReply) {
         reply = onReply;
       },

@@ -2,8 +2,7 @@
 
 import { pointOf } from '../../../../nemeses/index.ts';
 import { sleep } from '../../../base/clock.ts';
-import { hook } from '../../../base/hook.ts';
-import type { Json } from '../../../base/json.ts';
+import { type Json, type JsonObject, objectIn } from '../../../base/json.ts';
 import type { CallPoint, PointEffect, PointFault } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
@@ -14,28 +13,33 @@ import type { Stepper } from '../stepper.ts';
 import { CallNames, callKey } from './call-names.ts';
 import { CallPoints, type LocatedCall } from './call-points.ts';
 import { CallTracker, type TrackedCall } from './call-tracker.ts';
-import { effectsOf, ON_REPLY } from './possible-effects.ts';
-import { Race } from './race.ts';
+import { Connections } from './connections.ts';
+import { FaultLoad } from './fault-load.ts';
+import type { FaultSite, Interceptor } from './faults/call-fault.ts';
+import { callFault } from './faults/index.ts';
+import { EXTENDED, effectsOf, ON_REPLY } from './possible-effects.ts';
 import { StartChain } from './start-chain.ts';
-import type { Origin, Strand } from './strand.ts';
+import type { Strand } from './strand.ts';
 
 const LOOK_MS = 5;
-/** The hold of a run whose operations come from a script. */
-const SCRIPTED_HOLD_MS = 1_000;
 /** Time for the callee to process a request that has no reply. */
 const DELIVERY_MS = 20;
 
 export class CallGate {
   readonly tracker: CallTracker;
   readonly names: CallNames;
-  /** Runs other actions, and resolves when a held call may continue. Set for the main phase. */
-  race: ((origin: Origin) => Promise<void>) | null = null;
   readonly #session: PointSession;
   readonly #points: CallPoints;
   /** The calls of services that are being killed. */
   readonly #doomed = new Map<NodeId, HeldCall[]>();
   readonly #chain = new StartChain();
-  readonly #race = new Race();
+  readonly #connections = new Connections();
+  readonly #load: FaultLoad;
+  readonly #timeouts = new Map<string, boolean>();
+  /** The ids of the requests during extended faults. */
+  readonly #disturbed = new Set<string>();
+  /** Set during an extended fault. */
+  #interceptor: Interceptor | null = null;
 
   constructor(session: PointSession) {
     this.#session = session;
@@ -49,8 +53,7 @@ export class CallGate {
           [point.call, ...point.path].some((call) => members.has(callKey(call))),
       );
     });
-    if (session.spec.script !== null)
-      hook(this as CallGate, 'race', () => sleep(session.clock, SCRIPTED_HOLD_MS));
+    this.#load = new FaultLoad(session);
     session.onDown.push((service) => this.#chain.noteExit(service));
   }
 
@@ -61,26 +64,29 @@ export class CallGate {
 
   op(op: Op): void {
     this.tracker.op(op);
-    if (this.#session.trial.length === 0) this.#race.op(op);
+    this.#load.op(op);
+    if (this.#interceptor !== null) this.#disturbed.add(String(objectIn(op.value)['id']));
   }
 
   /** Enables the faults that send further requests. */
   drive(stepper: Stepper): void {
-    hook(this as CallGate, 'race', (origin) => this.#race.run(stepper, origin));
+    this.#load.stepper = stepper;
   }
 
   /** Resolves when those requests have ended. */
   idle(): Promise<void> {
-    return this.#race.idle();
+    return this.#load.idle();
   }
 
-  take(call: HeldCall): void {
-    const doomed = this.#doomed.get(call.from);
-    if (doomed !== undefined) return void doomed.push(call);
-    const tracked = this.tracker.track(call, this.names.nameOf(call));
+  take(held: HeldCall): void {
+    const doomed = this.#doomed.get(held.from);
+    if (doomed !== undefined) return void doomed.push(held);
+    const tracked = this.tracker.track(held, this.names.nameOf(held));
+    const call = this.#connections.watch(held, tracked?.strand);
+    if (this.#interceptor?.(call, tracked)) return;
     if (tracked === null || this.#isIgnored(tracked))
       return void call.send(false, (reply) => tracked?.finish(reply));
-    const located = this.#points.locate(call, tracked, effectsOf(call, tracked.strand.phase));
+    const located = this.#points.locate(call, tracked, effectsOf(this.#siteOf(call, tracked)));
     // Only the reply shows whether a poll has found work.
     const effects = located.effects.filter((each) => !(tracked.isPoll && ON_REPLY.includes(each)));
     const [effect] = this.#wanted({ ...located, effects }, tracked);
@@ -93,11 +99,35 @@ export class CallGate {
     });
   }
 
+  #siteOf(call: HeldCall, tracked: TrackedCall): FaultSite {
+    return {
+      call,
+      tracked,
+      session: this.#session,
+      tracker: this.tracker,
+      connections: this.#connections,
+      load: this.#load,
+      timeouts: this.#timeouts,
+    };
+  }
+
+  /** A job may deal with the requests of an extended fault long after its trial. */
+  #followsExtended({ phase, requests }: Strand): boolean {
+    if (this.#session.trial.some(({ effect }) => EXTENDED.includes(effect))) return true;
+    return (
+      phase === 'background' &&
+      requests.size > 0 &&
+      [...requests].every((id) => this.#disturbed.has(id))
+    );
+  }
+
   /** A sweep goes two faults deep. */
   #isIgnored(tracked: TrackedCall): boolean {
     const { strand } = tracked;
     const { trial, stage, table } = this.#session;
+    if (this.#interceptor !== null) return true;
     if (strand.phase === 'start' || table === null) return false;
+    if (this.#followsExtended(strand)) return true;
     // A held request may overlap with its own retry, which would mix their paths.
     if (trial[0]?.effect === 'hold' && this.#points.isUsual(tracked)) return true;
     return (
@@ -111,7 +141,11 @@ export class CallGate {
     if (this.#doomed.has(call.from)) return void this.#doomed.get(call.from)?.push(call);
     const found = { ...located.point, ...tracked.strand.origin };
     const point = isEmpty ? { ...found, id: pointId(found.id, 'empty'), isEmpty } : found;
-    const effects = located.effects.filter((each) => ON_REPLY.includes(each));
+    // The caller may have left in the meantime.
+    const possible = effectsOf(this.#siteOf(call, tracked));
+    const effects = located.effects.filter(
+      (each) => ON_REPLY.includes(each) && possible.includes(each),
+    );
     const [effect] = this.#isIgnored(tracked)
       ? []
       : this.#wanted({ ...located, point, effects, isMinor: located.isMinor || isEmpty }, tracked);
@@ -124,7 +158,8 @@ export class CallGate {
     const wanted = this.#session.see({ ...located, ...this.#causeOf(strand) });
     if (phase !== 'start') {
       if (!this.tracker.hasActed) return [];
-      return wanted.filter((effect) => effect !== 'hold' || this.race !== null);
+      if (this.#load.isReady) return wanted;
+      return wanted.filter((effect) => effect !== 'hold' && !EXTENDED.includes(effect));
     }
     return this.#session.table === null ? wanted : this.#chain.allowed(located, wanted);
   }
@@ -148,34 +183,54 @@ export class CallGate {
     else if (point.phase === 'start' || point.phase === 'restart') session.allowExit(call.from);
     if (point.phase === 'start')
       this.#chain.noteFault(point.call, effect, ['write', 'commit'].includes(call.role));
+    if (EXTENDED.includes(effect)) {
+      this.#interceptor = () => false;
+      for (const id of strand.requests) this.#disturbed.add(id);
+    }
     const perform = async (): Promise<Json> => {
-      await this.#apply(call, tracked, effect);
+      const measurements = await this.#apply(call, tracked, effect);
       // The evidence shows how the action went on.
       while (this.tracker.action?.strand === strand && session.stage !== 'end')
         await sleep(session.clock, LOOK_MS);
-      return { calls: strand.trace.map(({ shape, ...each }) => each) };
+      return { ...measurements, calls: strand.trace.map(({ shape, ...each }) => each) };
     };
     session.inject({ point, effect }, { mechanism: 'relay', requests: strand.requests, perform });
   }
 
-  async #apply(call: HeldCall, tracked: TrackedCall, effect: PointEffect): Promise<void> {
-    const session = this.#session;
-    if (ON_REPLY.includes(effect) && !call.hasReply) await sleep(session.clock, DELIVERY_MS);
-    if (effect === 'hold') {
-      await this.race?.(tracked.strand.origin);
-      call.send(false, tracked.finish);
-    } else if (effect === 'kill') {
-      await session.kill(call.from);
-      for (const each of this.#doomed.get(call.from) ?? []) each.reset();
-      this.#doomed.delete(call.from);
-      await session.restart(call.from);
-    } else if (effect === 'error') {
-      call.fail();
-      tracked.finish(null);
-    } else {
-      call.reset();
-      if (effect === 'lost-request') tracked.finish(null);
-    }
+  /** Resolves to the fault's measurements once it is healed. */
+  async #apply(call: HeldCall, tracked: TrackedCall, effect: PointEffect): Promise<JsonObject> {
+    const fault = callFault(effect);
+    const measurements: JsonObject = {};
+    if (fault.at === 'reply' && !call.hasReply) await sleep(this.#session.clock, DELIVERY_MS);
+    const site = this.#siteOf(call, tracked);
+    // A connection may have closed or become busy since the fault was chosen.
+    if (!fault.isPossible(site)) this.#withdraw(`${effect} came too late to have an effect`);
+    await fault.perform({
+      ...site,
+      intercept: (interceptor) => {
+        this.#interceptor = interceptor;
+      },
+      measure: (measured) => void Object.assign(measurements, measured),
+      crash: () => this.#crash(call.from),
+    });
+    if (!fault.isExtended) return measurements;
+    this.#interceptor = null;
+    if (this.#load.isHurried) this.#withdraw(`${effect} was cut short`);
+    return measurements;
+  }
+
+  /** Keeps the latest fault from passing: a sweep tries it again, and a plan's run is `unknown`. */
+  #withdraw(text: string): void {
+    const { table, doubts, injections } = this.#session;
+    if (table === null) doubts.push({ code: 'fault-without-evidence', text });
+    else table.tried.delete(injections.at(-1)?.id ?? '');
+  }
+
+  async #crash(service: NodeId): Promise<void> {
+    await this.#session.kill(service);
+    for (const each of this.#doomed.get(service) ?? []) each.reset();
+    this.#doomed.delete(service);
+    await this.#session.restart(service);
   }
 }
 

@@ -1,19 +1,26 @@
 // The faults that can be injected at a call.
 
-import type { CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
-import { CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
+import { effectsByKind, type PointEffect } from '../../../faults/vocabulary/point.ts';
+import type { FaultSite } from './faults/call-fault.ts';
+import { callFault } from './faults/index.ts';
 
 /** The faults that come after the callee's effect. */
-export const ON_REPLY: readonly PointEffect[] = ['lost-reply', 'kill'];
+export const ON_REPLY: readonly PointEffect[] = effectsByKind.calls.filter(
+  (effect) => callFault(effect).at === 'reply',
+);
 
-export function effectsOf(call: HeldCall, phase: CallPoint['phase']): readonly PointEffect[] {
-  const applies: readonly (readonly [PointEffect, boolean])[] = [
-    ['lost-request', true],
-    // Without a reply, the connection breaks just after the delivery.
-    ['lost-reply', true],
-    ['error', call.canFail],
-    ['hold', phase === 'action' || phase === 'background'],
-    ['kill', call.from !== CLIENT],
-  ];
-  return applies.flatMap(([effect, isPossible]) => (isPossible ? effect : []));
+/** See `CallFault.isExtended`. */
+export const EXTENDED: readonly PointEffect[] = effectsByKind.calls.filter(
+  (effect) => callFault(effect).isExtended,
+);
+
+export function effectsOf(site: FaultSite): readonly PointEffect[] {
+  const { call, session } = site;
+  const isAlone = session.trial.length === 0 || session.table === null;
+  // No request is sure to cause another handshake.
+  const allowsExtended = isAlone && session.stage === 'main' && call.role !== 'session';
+  return effectsByKind.calls.filter((effect) => {
+    const fault = callFault(effect);
+    return (allowsExtended || !fault.isExtended) && fault.isPossible(site);
+  });
 }

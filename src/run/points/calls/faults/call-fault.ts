@@ -1,0 +1,55 @@
+// The record that defines a fault at a call, and the parts of a run that it can use.
+
+import type { JsonObject } from '../../../../base/json.ts';
+import { CLIENT, type HeldCall } from '../../../../runtime/abilities/points.ts';
+import type { PointSession } from '../../session.ts';
+import type { CallTracker, TrackedCall } from '../call-tracker.ts';
+import type { Connections } from '../connections.ts';
+import type { FaultLoad } from '../fault-load.ts';
+
+/** A stopped call, and the state of its run. */
+export interface FaultSite {
+  readonly call: HeldCall;
+  readonly tracked: TrackedCall;
+  readonly session: PointSession;
+  readonly tracker: CallTracker;
+  readonly connections: Connections;
+  readonly load: FaultLoad;
+  /** By link and phase, whether the caller has ever given up on a late reply. */
+  readonly timeouts: Map<string, boolean>;
+}
+
+/** Returns true if it has failed the call. Otherwise the call passes. */
+export type Interceptor = (call: HeldCall, tracked: TrackedCall | null) => boolean;
+
+export interface ActiveFault extends FaultSite {
+  /** Receives all further calls until the fault is healed. Needs `isExtended`. */
+  intercept(interceptor: Interceptor): void;
+  /** Adds measurements to the evidence. */
+  measure(measurements: JsonObject): void;
+  /** Kills and restarts the caller. */
+  crash(): Promise<void>;
+}
+
+export interface CallFault {
+  /** `reply`: the callee first completes the request, and its reply is held. */
+  readonly at: 'request' | 'reply';
+  /**
+   * It spans several calls or requests. Those are not points, and it is never combined with another
+   * fault in a sweep.
+   */
+  readonly isExtended?: true;
+  /** Must be false if the fault would have no effect. */
+  isPossible(site: FaultSite): boolean;
+  /** Injects the fault, and heals it. */
+  perform(fault: ActiveFault): Promise<void> | void;
+}
+
+/** Whether a service that has started is waiting for the call. */
+export function isFromService({ call, tracked }: FaultSite): boolean {
+  return call.from !== CLIENT && isAfterStart(tracked) && call.isOpen();
+}
+
+export function isAfterStart({ strand }: TrackedCall): boolean {
+  return strand.phase === 'action' || strand.phase === 'background';
+}
