@@ -16,7 +16,7 @@ import { checkSessionIsolation } from '../../checkers/sessions/session-isolation
 import type { Json } from '../../src/base/json.ts';
 import { createRandom } from '../../src/base/random.ts';
 import type { History, Op } from '../../src/history/types.ts';
-import { type Figure, quantile, report } from '../support/measure.ts';
+import { type Figure, measureLoop, quantile, report } from '../support/measure.ts';
 import { simulate } from './simulate.ts';
 
 const { values: flags } = parseArgs({
@@ -81,15 +81,6 @@ function measure(name: string, model: (typeof models)[number], history: History)
     return (user + system) / 1e6;
   });
   return { name, unit: 's', values };
-}
-
-function measureLoop(): number {
-  const begin = process.cpuUsage();
-  let x = 0;
-  for (let i = 0; i < 3e8; i += 1) x = (x * 31 + i) | 0;
-  const { user } = process.cpuUsage(begin);
-  if (x === 0.5) throw new Error('a whole number has no half');
-  return user / 1e6;
 }
 
 /**

@@ -56,3 +56,14 @@ export function report(title: string, figures: readonly Figure[], path: string |
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, `${JSON.stringify({ title, machine: machine(), figures }, null, 2)}\n`);
 }
+
+/** The CPU seconds of a fixed loop, for comparing times between machines. */
+export function measureLoop(): number {
+  const begin = process.cpuUsage();
+  let x = 0;
+  for (let i = 0; i < 3e8; i += 1) x = (x * 31 + i) | 0;
+  const { user } = process.cpuUsage(begin);
+  // Uses the result, so that the compiler keeps the loop.
+  if (x === 0.5) throw new Error('expected an integer');
+  return user / 1e6;
+}
