@@ -2,6 +2,7 @@
 
 import type { Random } from '../../src/base/random.ts';
 import { generatedAs } from '../../src/faults/vocabulary/call-faults.ts';
+import type { ClosingTurn } from '../../src/faults/vocabulary/nemesis.ts';
 import type { ExchangeEffect } from '../../src/runtime/abilities/exchanges.ts';
 import type { PlannedLinks } from '../parts/call-links.ts';
 import { drawMagnitude, drawWhole, pickWeighted, type Weighted } from '../parts/weights.ts';
@@ -36,13 +37,31 @@ const SINGLE: readonly Weighted<ExchangeEffect['type']>[] = generatedAs('single'
   .map(({ weight, type }) => [weight, type]);
 const COMBINED: readonly ExchangeEffect[] = generatedAs('combined').map(({ effect }) => effect);
 
-export const closingFaults: readonly { durationMs: number; fields: ConnectionFault }[] = [
-  { durationMs: COMBINED_MS, effect: COMBINED, percent: PERCENT.combined.maximum },
-  ...generatedAs('closing').map((each) => ({ ...each, percent: 100 })),
-].map(({ durationMs, effect, percent }) => ({
-  durationMs,
-  fields: { params: { links: 'datastores', effect, percent } },
-}));
+/**
+ * Clients that wait for their replies send no new work, so workers catch up and enter their blocking
+ * reads. Under load, a fault rarely finds them there. This is shorter than the default timeout.
+ */
+const LULL_MS = 1_900;
+const LULL_OVERLAP_MS = 400;
+
+export const closingFaults: readonly ClosingTurn<ConnectionFault>[] = [
+  turn(COMBINED_MS, { links: 'datastores', effect: COMBINED, percent: PERCENT.combined.maximum }),
+  ...generatedAs('closing').flatMap(({ durationMs, effect }) => [
+    turn(LULL_MS, {
+      links: 'clients',
+      effect: { type: 'late-reply', delayMs: LULL_MS },
+      percent: 100,
+    }),
+    {
+      ...turn(durationMs, { links: 'datastores', effect, percent: 100 }),
+      overlapMs: LULL_OVERLAP_MS,
+    },
+  ]),
+];
+
+function turn(durationMs: number, params: ConnectionParams): ClosingTurn<ConnectionFault> {
+  return { durationMs, fields: { params } };
+}
 
 export function drawSingle(random: Random, services: number): ConnectionFault {
   const links = services < 2 || random.chance(1, 2) ? 'clients' : 'services';

@@ -21,6 +21,13 @@ export interface FaultWindow {
   readonly until: number;
 }
 
+export interface ClosingTurn<Fields> {
+  readonly durationMs: number;
+  /** It begins this long before the previous turn ends. Default: after a recovery from that. */
+  readonly overlapMs?: number;
+  readonly fields: Fields;
+}
+
 /** One thing that is wrong with a fault of a plan. */
 export interface FieldProblem {
   /** Below the fault: `params/widthMs`. */
@@ -89,7 +96,7 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   /** If faults take turns, this generates every second fault of the nemesis, instead of `draw`. */
   drawAlternate?(random: Random): Fields;
   /** The last faults of an application's generated plan. A later restart could hide their damage. */
-  readonly closing?: readonly { readonly durationMs: number; readonly fields: Fields }[];
+  readonly closing?: readonly ClosingTurn<Fields>[];
   /** A fault that deposes the leader while clients can still reach it; see plan/opening.ts. */
   readonly failover?: Fields;
   /** A fault that stops the leader. A rehearsal uses it if no nemesis has a `failover`. */

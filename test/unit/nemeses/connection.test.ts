@@ -94,7 +94,10 @@ describe('the links of a connection fault', () => {
 });
 
 describe('the closing faults', () => {
-  const [combined, outage] = connection.closing.map(({ fields }) => ({ ...fault([]), ...fields }));
+  const [combined, , outage] = connection.closing.map(({ fields }) => ({
+    ...fault([]),
+    ...fields,
+  }));
 
   it('need decoders only for the effects that depend on a protocol', () => {
     expect(connection.needs(combined)).toContain('decode-calls');
