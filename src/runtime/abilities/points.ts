@@ -77,6 +77,8 @@ export interface HeldCall extends CallRequest {
   release(): void;
   /** Discards the held request or reply, and resets both ends. */
   reset(): void;
+  /** While on, the callee does not learn that the caller has closed the connection. */
+  delayClose(isOn: boolean): void;
   /** Like `reset`, but with FIN. With `status`, the caller first receives that HTTP/1 error. */
   close(status?: ReplacedStatus): void;
   /** Instead of `send`: the request has no effect, and the caller gets an error (default: transient). */

@@ -89,6 +89,7 @@ export class CallTap {
   readonly #ended = new Set<End>();
   /** The caller's latest request that expects a reply. */
   #latest: Call | null = null;
+  #delaysClose = false;
   #isAdvancing = false;
 
   constructor(parts: CallTapParts, decoder: Decoder = createDecoder()) {
@@ -123,7 +124,7 @@ export class CallTap {
     // The tap has delayed the last data, so a reset right behind it could destroy it unread.
     const isTooSoon = isReset && (this.#ended.has(from) || !this.#queues[from].isEmpty);
     const pass = isTooSoon && from === 'caller' ? () => this.#hangUp(['callee']) : forward;
-    this.#queues[from].add({ size: 0, pass });
+    this.#queues[from].add({ size: 0, isHeld: () => from === 'caller' && this.#delaysClose, pass });
     this.#ended.add(from);
     this.#reports.push(() => this.#parts.link.ending?.());
     if (from === 'callee') this.#abandonReplies();
@@ -232,6 +233,10 @@ export class CallTap {
         this.#advance();
       },
       reset: () => act(() => this.#reset()),
+      delayClose: (isOn) => {
+        this.#delaysClose = isOn;
+        this.#advance();
+      },
       close: (status) => act(() => this.#closeAt(call, status)),
       fail: (error) => act(() => this.#fail(call, error)),
     };

@@ -15,6 +15,7 @@ export type CallEvent =
 type Decision =
   | { readonly method: 'send'; readonly holdsReply: boolean }
   | { readonly method: 'release' | 'reset' }
+  | { readonly method: 'delayClose'; readonly isOn: boolean }
   | { readonly method: 'close'; readonly status: ReplacedStatus | undefined }
   | { readonly method: 'fail'; readonly error: CallError | undefined };
 
@@ -69,6 +70,7 @@ export class CallReporter {
     const { connection, id, method } = command;
     const holdsReply = method === 'send' && command.holdsReply;
     const open = this.#open.get(connection);
+    if (method === 'delayClose') return void open?.latest?.delayClose(command.isOn);
     const call = open?.held.get(id);
     if (!(holdsReply && call?.hasReply)) open?.held.delete(id);
     if (method === 'reset') open?.latest?.reset();
@@ -122,6 +124,7 @@ export class RemoteCalls {
         if (isSent) command({ method: 'release' });
       },
       reset: () => command({ method: 'reset' }),
+      delayClose: (isOn) => command({ method: 'delayClose', isOn }),
       close: (status) => command({ method: 'close', status }),
       fail: (error) => {
         if (!isSent) command({ method: 'fail', error });

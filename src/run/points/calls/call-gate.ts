@@ -15,7 +15,7 @@ import { CallPoints, type LocatedCall } from './call-points.ts';
 import { CallTracker, type TrackedCall } from './call-tracker.ts';
 import { Connections } from './connections.ts';
 import { FaultLoad } from './fault-load.ts';
-import type { FaultSite, Interceptor } from './faults/call-fault.ts';
+import type { FaultSite, Interceptor, Reaction } from './faults/call-fault.ts';
 import { callFault } from './faults/index.ts';
 import { EXTENDED, effectsOf, ON_REPLY } from './possible-effects.ts';
 import { StartChain } from './start-chain.ts';
@@ -35,7 +35,7 @@ export class CallGate {
   readonly #chain = new StartChain();
   readonly #connections = new Connections();
   readonly #load: FaultLoad;
-  readonly #timeouts = new Map<string, boolean>();
+  readonly #reactions = new Map<string, Reaction>();
   /** The ids of the requests during extended faults. */
   readonly #disturbed = new Set<string>();
   /** Set during an extended fault. */
@@ -107,7 +107,7 @@ export class CallGate {
       tracker: this.tracker,
       connections: this.#connections,
       load: this.#load,
-      timeouts: this.#timeouts,
+      reactions: this.#reactions,
     };
   }
 

@@ -19,6 +19,8 @@ export class FaultLoad {
   readonly limitMs: number = SERIES_MS;
   /** How many operations have been invoked. */
   requests = 0;
+  /** How many times a service has exited. */
+  exits = 0;
   /** Set for the main phase, unless a script drives it. */
   stepper: Stepper | null = null;
   readonly #session: PointSession;
@@ -28,6 +30,7 @@ export class FaultLoad {
 
   constructor(session: PointSession) {
     this.#session = session;
+    session.onDown.push(() => this.exits++);
   }
 
   get isReady(): boolean {
@@ -97,6 +100,23 @@ export class FaultLoad {
   async race(origin: Origin): Promise<void> {
     if (this.stepper === null) await sleep(this.#session.clock, SCRIPTED_MS.hold);
     else await this.#race.run(this.stepper, origin, this.#session);
+  }
+
+  /** Repeats an action while a call is held. Resolves to how many of these requests have ended. */
+  async overtake(action: string | undefined, times: number): Promise<number> {
+    const limitMs = this.#session.spec.operationTimeoutMs / 2;
+    const elapsedMs = this.stopwatch();
+    const last = this.requests + times;
+    if (this.stepper === null) {
+      await this.until(() => this.requests >= last && this.#open.size <= 1, limitMs);
+      return times;
+    }
+    let ended = 0;
+    while (ended < times && elapsedMs() < limitMs && !this.isOver) {
+      if ((await this.#race.send(this.stepper, { action, skipsRenewal: true })) === null) break;
+      ended++;
+    }
+    return ended;
   }
 
   /** After this long, the action is probably waiting for a lock. */

@@ -58,7 +58,7 @@ export class Race {
     for (const action of new Set([held ?? (required[0] as string), ...others])) {
       let left = renewals[required.indexOf(action)] === undefined ? 1 : ITEMS_MAX;
       const request = { action, values, skipsRenewal: true };
-      while (left > 0 && (await this.#send(stepper, request))?.type === 'ok') left--;
+      while (left > 0 && (await this.send(stepper, request))?.type === 'ok') left--;
     }
   }
 
@@ -70,7 +70,7 @@ export class Race {
     let missing: readonly Access[] = all;
     let blocked = 0;
     for (let sent = 0; sent < WORKLOAD_MAX.operations && stepper.now < deadline; sent++) {
-      const op = await this.#send(stepper, {});
+      const op = await this.send(stepper, {});
       if (op === null) blocked++;
       for (const access of op?.type === 'ok' ? accessesOf(op) : [])
         missing = missing.filter((each) => each.kind !== access.kind || !overlaps(each, access));
@@ -81,7 +81,7 @@ export class Race {
   }
 
   /** Resolves to null if the operation is blocked, or there is none. */
-  async #send(stepper: Stepper, request: Request): Promise<Op | null> {
+  async send(stepper: Stepper, request: Request): Promise<Op | null> {
     const ended = new AbortController();
     const running = stepper.next(request).finally(() => ended.abort(OVER));
     this.#running.push(running);

@@ -7,6 +7,9 @@ import type { CallTracker, TrackedCall } from '../call-tracker.ts';
 import type { Connections } from '../connections.ts';
 import type { FaultLoad } from '../fault-load.ts';
 
+/** Why a caller gave up on a late reply. `cancelled`: its own caller had disconnected. */
+export type Reaction = 'timeout' | 'cancelled' | 'none';
+
 /** A stopped call, and the state of its run. */
 export interface FaultSite {
   readonly call: HeldCall;
@@ -15,8 +18,8 @@ export interface FaultSite {
   readonly tracker: CallTracker;
   readonly connections: Connections;
   readonly load: FaultLoad;
-  /** By link and phase, whether the caller has ever given up on a late reply. */
-  readonly timeouts: Map<string, boolean>;
+  /** By link and phase, the reaction to the first late reply. */
+  readonly reactions: Map<string, Reaction>;
 }
 
 /** Returns true if it has failed the call. Otherwise the call passes. */

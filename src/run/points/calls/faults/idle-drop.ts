@@ -19,10 +19,12 @@ export const idleDrop: CallFault = {
     for (const each of idle) each.call.reset();
     fault.measure({ connections: idle.length });
     await load.wait(NOTICE_MS);
+    const { action } = tracked.strand.origin;
+    // The pool may give a dropped connection to another request, while this one still refers to it.
+    let sent = call.from === CLIENT ? 0 : await load.overtake(action, REQUESTS);
     call.send(false, tracked.finish);
     const elapsedMs = load.stopwatch();
-    for (let sent = 0; sent < REQUESTS && elapsedMs() < load.limitMs; sent++)
-      await load.send(tracked.strand.origin);
+    for (; sent < REQUESTS && elapsedMs() < load.limitMs; sent++) await load.send({ action });
   },
 };
 

@@ -1,40 +1,57 @@
 // Holds a reply until its caller has given up, and then delivers it.
 
 import { formatDuration } from '../../../../base/duration.ts';
-import { type ActiveFault, type CallFault, isFromService } from './call-fault.ts';
+import { type ActiveFault, type CallFault, isFromService, type Reaction } from './call-fault.ts';
 
 /** Just over the common timeouts of 10 s and 60 s. */
 const LIMIT_MS = { real: 11_000, simulated: 65_000, withoutTimeout: 1_000 };
 const MARGIN_MS = 1_000;
 /** A caller that responds this soon was not waiting for the reply. */
 const UNAWAITED_MS = 50;
+const CANCEL_MS = 200;
 
 export const lateReply: CallFault = {
   at: 'reply',
   isExtended: true,
   isPossible: (site) => isFromService(site) && site.call.hasReply,
   async perform(fault) {
-    const { call, tracked, session, connections, load, timeouts } = fault;
+    const { call, tracked, session, load, reactions } = fault;
     const { strand } = tracked;
     const link = `${call.from} ${call.to} ${strand.phase}`;
-    const limitMs = timeouts.get(link) === false ? LIMIT_MS.withoutTimeout : limitOf(fault);
+    const known = reactions.get(link);
+    const limitMs = known === 'none' ? LIMIT_MS.withoutTimeout : limitOf(fault);
     const elapsedMs = load.stopwatch();
-    await load.wait(UNAWAITED_MS);
-    const inbound = connections.pendingIn(strand).filter((each) => each.call.to === call.from);
-    const hasGivenUp = (): boolean => !call.isOpen() || inbound.some((each) => each.isAnswered);
-    const timedOut = await load.until(hasGivenUp, limitMs - UNAWAITED_MS);
+    const reaction = await awaitReaction(fault, limitMs, known === 'cancelled');
     call.release();
-    fault.measure({ heldMs: elapsedMs(), timedOut });
-    if (timedOut) timeouts.set(link, true);
+    fault.measure({ heldMs: elapsedMs(), reaction });
     // A written plan gets each fault in full.
-    if (timeouts.has(link) || load.isOver || session.table === null) return;
-    timeouts.set(link, false);
+    if (known !== undefined || load.isOver || session.table === null) return;
+    reactions.set(link, reaction);
+    if (reaction !== 'none') return;
     const context = strand.phase === 'action' ? 'in actions' : 'in the background';
     session.notes.add(
       `${call.from} → ${call.to} showed no timeout within ${formatDuration(limitMs)} ${context}, so further late replies there are held for only ${formatDuration(LIMIT_MS.withoutTimeout)}`,
     );
   },
 };
+
+async function awaitReaction(
+  { call, tracked, connections, load }: ActiveFault,
+  limitMs: number,
+  expectsCancel: boolean,
+): Promise<Reaction> {
+  await load.wait(UNAWAITED_MS);
+  const inbound = connections
+    .pendingIn(tracked.strand)
+    .filter((each) => each.call.to === call.from);
+  const hasGivenUp = (): boolean => !call.isOpen() || inbound.some((each) => each.isAnswered);
+  // The client may time out first, and a server sends no response on a closed connection.
+  for (const each of inbound) each.call.delayClose(!expectsCancel);
+  const hasReacted = await load.until(hasGivenUp, limitMs - UNAWAITED_MS);
+  for (const each of inbound) each.call.delayClose(false);
+  if (hasReacted && !expectsCancel) return 'timeout';
+  return (await load.until(hasGivenUp, CANCEL_MS)) ? 'cancelled' : 'none';
+}
 
 function limitOf({ session: { spec } }: ActiveFault): number {
   const usualMs = spec.runtime === 'sim' ? LIMIT_MS.simulated : LIMIT_MS.real;

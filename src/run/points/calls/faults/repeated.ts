@@ -30,6 +30,9 @@ async function repeat(
 ): Promise<void> {
   const { tracked: first, load, session } = fault;
   const elapsedMs = load.stopwatch();
+  const { exits } = load;
+  // A restart gives the service a new pool, and further crashes would only delay its next start.
+  const isOver = (): boolean => load.isOver || load.exits > exits;
   const failed = new Set<string>();
   let last = { times: 0, ms: 0, requests: 0 };
   const inject = (call: HeldCall, { strand, finish }: TrackedCall): true => {
@@ -56,7 +59,7 @@ async function repeat(
   );
   const isSilent = (): boolean =>
     elapsedMs() - last.ms > SILENCE.ms && load.requests - last.requests >= SILENCE.requests;
-  while (last.times < TIMES && !isSilent() && elapsedMs() < load.limitMs && !load.isOver) {
+  while (last.times < TIMES && !isSilent() && elapsedMs() < load.limitMs && !isOver()) {
     const before = last;
     // The recorded values may be used up, like a coupon.
     const { action, values } = first.strand.origin;
@@ -64,7 +67,7 @@ async function repeat(
     await load.until(() => last !== before, PAUSE_MS);
   }
   fault.measure({ times: last.times });
-  if (last.times >= TIMES || load.isOver) return;
+  if (last.times >= TIMES || isOver()) return;
   session.notes.add(
     `some calls of ${first.name.from} → ${first.name.to} stopped coming or were too slow to be failed ${TIMES} times in a row`,
   );
