@@ -18,6 +18,8 @@ export type InjectedError = 'transient' | 'read-only';
 export interface DecodedCall extends CallRequest {
   /** Set when the rejection of an earlier request extends to this one. Deliver it instead. */
   readonly substitute?: Buffer;
+  /** Text of the request that its bytes do not show. It is only searched for request ids. */
+  readonly compressedText?: () => string;
   /** Needs `canFail`. Call it instead of delivering the request; it updates the decoder's state. */
   reject(error?: InjectedError): Rejection;
 }

@@ -1,13 +1,14 @@
 // Merges the names that a decoder could not free of their values, such as words used as ids.
 
 import type { CallName } from '../../../faults/vocabulary/point.ts';
-import type { HeldCall } from '../../../runtime/abilities/points.ts';
+import type { HeldCall, Protocol } from '../../../runtime/abilities/points.ts';
 
 /** Names are merged when more than so many differ in one word. A schema may have many tables. */
 const SIBLINGS_MAX = { keys: 20, tables: 300 };
 const SHAPES_MAX = 50;
 /** Beyond this many names that begin with one word, only that word counts. */
 const NAMES_MAX = { keys: 80, tables: 1_000 };
+const GRPC_CALL = /^POST \/([\w.]+\.)?[A-Z]\w*\/\w+$/;
 const SEPARATOR = /([\s/:])/;
 
 export function callKey({ from, to, name, shape }: CallName): string {
@@ -31,7 +32,7 @@ export class CallNames {
 
   nameOf({ from, to, name, shape, protocol }: HeldCall): CallName {
     const call = { from, to, name, ...(shape !== '' && { shape }) };
-    const patterns = patternsOf(name, ['http', 'redis', 'amqp'].includes(protocol));
+    const patterns = patternsOf(name, protocol);
     const known = patterns.find(([pattern]) => this.merged.has(`${to} ${pattern}`));
     if (known !== undefined) return { from, to, name: known[0] };
     for (const [pattern, membersMax] of patterns) {
@@ -48,15 +49,24 @@ export class CallNames {
 }
 
 /** The patterns that match a name, the narrowest first, each with its limit. */
-function patternsOf(name: string, hasKeys: boolean): readonly (readonly [string, number])[] {
-  const kind = hasKeys ? 'keys' : 'tables';
+function patternsOf(name: string, protocol: Protocol): readonly (readonly [string, number])[] {
+  const isHttp = protocol === 'http' || protocol === 'http2';
+  const isGrpc = protocol === 'http2' && GRPC_CALL.test(name);
+  const kind =
+    (isHttp && !isGrpc) || protocol === 'redis' || protocol === 'amqp' ? 'keys' : 'tables';
   const parts = name.split(SEPARATOR);
+  // Like tables, the operations after a path are named by programmers.
+  const operationAt = isHttp ? parts.indexOf(' ', 2) : -1;
+  const kindAt = (index: number): typeof kind =>
+    operationAt > 0 && index > operationAt ? 'tables' : kind;
   const siblings = parts.flatMap((part, index) =>
-    index > 0 && index % 2 === 0 && part !== '' ? parts.with(index, '*').join('') : [],
+    index > 0 && index % 2 === 0 && part !== ''
+      ? [[parts.with(index, '*').join(''), SIBLINGS_MAX[kindAt(index)]] as const]
+      : [],
   );
   return [
     [`${name} (*)`, SHAPES_MAX],
-    ...siblings.map((pattern) => [pattern, SIBLINGS_MAX[kind]] as const),
-    [`${parts[0]} **`, NAMES_MAX[kind]],
+    ...siblings,
+    [`${parts[0]} **`, NAMES_MAX[kindAt(parts.length)]],
   ];
 }

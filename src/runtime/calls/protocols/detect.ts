@@ -3,6 +3,7 @@
 import type { Decoder } from '../decoder.ts';
 import { AmqpParser, startsAmqp } from './amqp.ts';
 import { HttpParser, startsHttp } from './http.ts';
+import { Http2Parser, startsHttp2, startsHttp2Server } from './http2.ts';
 import { MongoParser, startsMongo } from './mongodb.ts';
 import { MysqlParser, startsMysql } from './mysql.ts';
 import { giveUp, type Parser, type Side } from './parser.ts';
@@ -20,6 +21,8 @@ interface Signature {
 const SIGNATURES: readonly Signature[] = [
   { firstSpeaker: 'caller', matches: startsPostgres, Parser: PostgresParser },
   { firstSpeaker: 'caller', matches: startsRedis, Parser: RedisParser },
+  { firstSpeaker: 'caller', matches: startsHttp2, Parser: Http2Parser },
+  { firstSpeaker: 'callee', matches: startsHttp2Server, Parser: Http2Parser },
   { firstSpeaker: 'caller', matches: startsHttp, Parser: HttpParser },
   { firstSpeaker: 'caller', matches: startsAmqp, Parser: AmqpParser },
   { firstSpeaker: 'caller', matches: startsMongo, Parser: MongoParser },

@@ -1,15 +1,14 @@
-// Names HTTP/1 requests, and matches responses to them.
+// Parses HTTP/1 requests, and matches responses to them.
 
-import type { ReplyStatus } from '../../abilities/points.ts';
 import { errorReply } from '../../http/error-reply.ts';
 import { closesAfter, HttpFramer, type HttpHead } from '../../http/framing.ts';
 import type { Rejection } from '../decoder.ts';
-import { pathPattern } from './names.ts';
+import { describeRequest, isStream, statusOf } from './http-calls.ts';
 import {
   type Call,
   createCall,
   giveUp,
-  label,
+  NO_BYTES,
   other,
   type Parser,
   reply,
@@ -17,8 +16,6 @@ import {
   type Span,
   WINDOW_BYTES,
 } from './parser.ts';
-
-const READS: readonly string[] = ['GET', 'HEAD', 'OPTIONS', 'PROPFIND', 'QUERY'];
 
 export function startsHttp(data: Buffer): boolean | null {
   const start = data.toString('latin1', 0, 32);
@@ -32,6 +29,8 @@ class MessageReader {
   /** Of the current message, once it is complete. */
   head: HttpHead | null = null;
   hasEnded = false;
+  /** Where the body starts, until the first `takeLength` of a message. */
+  headLength = 0;
   /** The bytes that the framer has seen, and that no span covers yet. */
   #length = 0;
 
@@ -48,7 +47,7 @@ class MessageReader {
         return;
       }
       this.#length += frame.bytes.length;
-      if (frame.type === 'head') this.head = frame.head;
+      if (frame.type === 'head') [this.head, this.headLength] = [frame.head, this.#length];
     }
   }
 
@@ -74,7 +73,9 @@ export class HttpParser implements Parser {
     const { head, hasEnded } = this.#requests;
     if (head === null) return null;
     if (head === this.#reportedRequest) return other(this.#requests.takeLength());
-    if (!hasEnded && !head.headers.has('expect') && data.length < WINDOW_BYTES) return null;
+    const { headers } = head;
+    if (!hasEnded && !headers.has('expect') && !isStream(headers) && data.length < WINDOW_BYTES)
+      return null;
     const [method = '', target = ''] = head.start;
     if (method === 'CONNECT') giveUp('tunnel');
     const closes = closesAfter(head);
@@ -83,11 +84,14 @@ export class HttpParser implements Parser {
       const options = { isHead: method === 'HEAD', closes };
       return { toCaller: errorReply({ status: 503, when: 'before' }, options), closes };
     };
-    const name = label(READS.includes(method) ? 'read' : 'write', method, pathPattern(target));
+    const length = this.#requests.takeLength();
+    const sent = hasEnded ? data.subarray(this.#requests.headLength, length) : NO_BYTES;
+    const body = headers.has('transfer-encoding') ? joinChunks(sent) : sent;
+    const name = describeRequest({ method, target, headers, body });
     const call = createCall('http', name, { reject: hasEnded ? reject : null });
     this.#pending.push(call);
     this.#reportedRequest = head;
-    return request(this.#requests.takeLength(), call);
+    return request(length, call);
   }
 
   callee(data: Buffer): Span | null {
@@ -100,19 +104,23 @@ export class HttpParser implements Parser {
     const call = this.#pending[0] ?? giveUp('response without a request');
     if (!hasEnded && !isOpenEnded(head)) return reply(length, call);
     this.#reportedResponse = head;
-    return reply(length, this.#pending.shift(), statusOf(code, call));
+    return reply(length, this.#pending.shift(), statusOf(code, call.role));
   }
 }
 
 /** Such a body lasts as long as the connection, so the head counts as the reply. */
 function isOpenEnded({ headers }: HttpHead): boolean {
-  if (headers.has('content-length')) return false;
-  return (
-    !headers.has('transfer-encoding') || /event-stream/i.test(headers.get('content-type') ?? '')
-  );
+  return isStream(headers) || !(headers.has('content-length') || headers.has('transfer-encoding'));
 }
 
-function statusOf(code: number, { role }: Call): ReplyStatus {
-  if (code >= 400) return 'error';
-  return role === 'read' && (code === 204 || code === 304) ? 'empty' : 'ok';
+function joinChunks(body: Buffer): Buffer {
+  const chunks: Buffer[] = [];
+  for (let at = 0; at < body.length; ) {
+    const start = body.indexOf('\n', at) + 1;
+    const size = Number.parseInt(body.toString('latin1', at, start), 16);
+    if (!(size > 0)) break;
+    chunks.push(body.subarray(start, start + size));
+    at = start + size + '\r\n'.length;
+  }
+  return Buffer.concat(chunks);
 }

@@ -53,6 +53,14 @@ export function identifierPattern(identifier: string): string {
     .replace(/\{id\}([_-]\{id\})+/g, ID);
 }
 
+/** For operations and methods, which programmers name: `order_1234` becomes `order_{id}`. */
+export function operationPattern(name: string): string {
+  if (!/^[\w$./:-]{1,100}$/.test(name)) return ID;
+  return name
+    .replace(UUID, '0')
+    .replace(/[a-z\d]+/gi, (part) => (/^[a-z]+(\d{1,2}[a-z]*)?$/i.test(part) ? part : ID));
+}
+
 /** Matches any of the patterns, which are separated by white space. */
 export function anyOf(patterns: string): RegExp {
   return new RegExp(`^(${patterns.split(/\s+/).join('|')})$`);

@@ -22,6 +22,7 @@ export interface Call extends DecodedCall {
   canTurnReadOnly: boolean;
   isInTransaction: boolean | undefined;
   substitute?: Buffer;
+  compressedText?: () => string;
 }
 
 export interface CallOptions extends Pick<CallRequest, 'canTurnReadOnly' | 'isInTransaction'> {
