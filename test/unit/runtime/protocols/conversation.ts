@@ -1,7 +1,7 @@
 // Plays a connection's data through a decoder.
 
 import type { ReplyStatus } from '../../../../src/runtime/abilities/points.ts';
-import type { DecodedCall } from '../../../../src/runtime/calls/decoder.ts';
+import type { DecodedCall, InjectedError } from '../../../../src/runtime/calls/decoder.ts';
 import { createDecoder } from '../../../../src/runtime/calls/protocols/detect.ts';
 import type { Side } from '../../../../src/runtime/calls/protocols/parser.ts';
 
@@ -14,6 +14,7 @@ interface Options {
   readonly flushes?: boolean;
   /** Rejects each request that contains FAILME, and the first commit after FAILCOMMIT. */
   readonly rejects?: boolean;
+  readonly error?: InjectedError;
 }
 
 interface Played {
@@ -26,7 +27,7 @@ interface Played {
 
 export function play(
   turns: readonly Turn[],
-  { sizes = [1 << 16], flushes, rejects }: Options = {},
+  { sizes = [1 << 16], flushes, rejects, error }: Options = {},
 ): Played {
   const decoder = createDecoder();
   const statuses = new Map<DecodedCall, ReplyStatus[]>();
@@ -38,7 +39,7 @@ export function play(
     failsCommit ||= bytes.includes('FAILCOMMIT');
     if (!rejects || !call.canFail || !isChosen) return call.substitute ?? bytes;
     failsCommit = false;
-    const { toCallee, toCaller } = call.reject();
+    const { toCallee, toCaller } = call.reject(error);
     passed.callee += toCaller?.toString('latin1') ?? '';
     return toCallee;
   };

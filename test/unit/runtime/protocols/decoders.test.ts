@@ -7,11 +7,22 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { confirmation } from '../../../../src/runtime/calls/protocols/amqp-frames.ts';
-import { int32, writeDocument } from '../../../../src/runtime/calls/protocols/bson.ts';
-import { packet } from '../../../../src/runtime/calls/protocols/mysql-packets.ts';
 import { WINDOW_BYTES } from '../../../../src/runtime/calls/protocols/parser.ts';
 import { scaled } from '../../../support/tiers.ts';
 import { dialogue, play, sentIn, type Turn } from './conversation.ts';
+import {
+  AMQP_START,
+  amqp,
+  bigEndian,
+  MYSQL_OK,
+  mongo,
+  mysql,
+  mysqlStart,
+  POSTGRES_START,
+  postgres,
+  publish,
+  textOf,
+} from './messages.ts';
 
 const DRIVERS = [
   'pg',
@@ -58,32 +69,6 @@ function recording(driver: string): Turn[] {
     .split('\n')
     .map((line) => JSON.parse(line));
 }
-
-const textOf = (bytes: Buffer): string => bytes.toString('latin1');
-const bigEndian = (value: number): string => textOf(int32(value).reverse());
-const mysql = (sequence: number, body: string): string =>
-  textOf(packet(sequence, Buffer.from(body, 'latin1')));
-const postgres = (type: string, body = ''): string => type + bigEndian(body.length + 4) + body;
-const amqp = (type: string, body: string): string =>
-  `${type}\0\x01${bigEndian(body.length)}${body}\xce`;
-const publish = (body: string): string =>
-  amqp('\x01', '\0\x3c\0\x28\0\0\0\x01q\0') +
-  amqp('\x02', `\0\x3c\0\0\0\0\0\0${bigEndian(body.length)}\0\0`) +
-  amqp('\x03', body);
-const mongo = (fields: Record<string, string | number>, responseTo = 0, opcode = 2013): string => {
-  const document = textOf(writeDocument(fields));
-  return `${[21 + document.length, 1, responseTo, opcode, 0].map(int32).map(textOf).join('')}\0${document}`;
-};
-const MYSQL_OK = mysql(1, '\0\x01\0\x02\0\0\0');
-const mysqlStart = (capabilities: number): Turn[] =>
-  dialogue(
-    '',
-    mysql(0, `\n8.4\0${'\xff'.repeat(31)}`),
-    mysql(1, textOf(int32(capabilities | 0x200))),
-    MYSQL_OK,
-  );
-const POSTGRES_START = dialogue(postgres('', '\0\x03\0\0user\0u\0\0'), postgres('Z', 'I'));
-const AMQP_START = dialogue('AMQP\0\0\x09\x01', '', amqp('\x01', '\0\x55\0\x0a\x01'));
 
 it('names the calls of each conversation', async () => {
   const sections = Object.entries(CONVERSATIONS).map(([name, turns]) => {
@@ -208,7 +193,7 @@ it.each([
   ['TLS in MySQL', mysqlStart(0x800)],
   ['compression in MySQL', mysqlStart(0x20)],
   ['OP_COMPRESSED', dialogue(mongo({ hello: 1 }) + mongo({}, 0, 2012), 'x')],
-  ['HTTP/2', dialogue('PRI * HTTP/2.0\r\n\r\n', 'x')],
+  ['a wrong HTTP/2 preface', dialogue('PRI * HTTP/2.0\r\n\r\n', 'x')],
   ['an upgrade', dialogue(GET, 'HTTP/1.1 101 Switching Protocols\r\n\r\n')],
   ['an unknown greeting', dialogue('', '220 mail\r\n')],
   ['an endless line', dialogue('PING\r\n', '+'.repeat(WINDOW_BYTES))],

@@ -27,6 +27,16 @@ it.each([
   ['begin; set local a = b', 'BEGIN', 'begin'],
   ['begin; delete from a; end', 'BEGIN; DELETE FROM a; COMMIT', 'write'],
   ['rollback to s1', 'ROLLBACK TO SAVEPOINT', 'write'],
+  ['select transfer(id) from accounts', 'SELECT FROM accounts', 'write'],
+  ['select transfer(n) from unnest($1) as t(n)', 'SELECT FROM unnest()', 'write'],
+  [
+    'select count(*), max(a)::numeric(9, 2) from t where (a in (1) or lower(b) = any($1))',
+    'SELECT FROM t',
+    'read',
+  ],
+  ['SELECT FOUND_ROWS()', 'SELECT found_rows()', 'read'],
+  ['SHOW FULL COLUMNS FROM posts', 'SHOW', 'read'],
+  ['show server_version', 'SHOW', 'session'],
   ['hunter', 'query', 'write'],
 ])('names %s', (sql, name, role) => {
   expect(labelOf(sql)).toMatchObject({ name, role });
