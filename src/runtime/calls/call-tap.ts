@@ -220,11 +220,12 @@ export class CallTap {
       action();
       this.#advance();
     };
+    const text = call.bytes.toString('latin1', 0, PREFIX_BYTES);
     const held: HeldCall = {
       ...{ from, to, connection, protocol, name, shape, role, hasReply, canFail },
       canTurnReadOnly: call.decoded.canTurnReadOnly,
       isInTransaction: call.decoded.isInTransaction,
-      requestIds: idsIn(call.bytes.toString('latin1', 0, PREFIX_BYTES)),
+      requestIds: idsIn(`${text}\n${call.decoded.compressedText?.() ?? ''}`),
       isPipelined: call.isPipelined,
       isOpen: () => !this.#isOver && this.#ended.size === 0,
       send: (holdsReply, onReply) => act(() => this.#send(call, holdsReply, onReply)),

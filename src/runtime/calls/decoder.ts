@@ -1,6 +1,6 @@
 // The interface of a protocol decoder, which divides one connection's bytes into calls.
 
-import type { CallRequest, ReplyStatus } from '../abilities/points.ts';
+import type { CallError, CallRequest, ReplyStatus } from '../abilities/points.ts';
 
 /** How a request is made to fail without desynchronising its connection. */
 export interface Rejection {
@@ -12,16 +12,13 @@ export interface Rejection {
   readonly closes?: boolean;
 }
 
-/** `read-only` needs `canTurnReadOnly`. */
-export type InjectedError = 'transient' | 'read-only';
-
 export interface DecodedCall extends CallRequest {
   /** Set when the rejection of an earlier request extends to this one. Deliver it instead. */
   readonly substitute?: Buffer;
   /** Text of the request that its bytes do not show. It is only searched for request ids. */
   readonly compressedText?: () => string;
   /** Needs `canFail`. Call it instead of delivering the request; it updates the decoder's state. */
-  reject(error?: InjectedError): Rejection;
+  reject(error?: CallError): Rejection;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Parses MongoDB's wire protocol: OP_MSG, and the OP_QUERY of a handshake.
 
-import type { InjectedError, Rejection } from '../decoder.ts';
+import type { CallError } from '../../abilities/points.ts';
+import type { Rejection } from '../decoder.ts';
 import {
   BSON,
   type BsonDocument,
@@ -51,7 +52,7 @@ interface Exchange {
   readonly call: Call;
   readonly isInTransaction: boolean;
   readonly isRetryable: boolean;
-  injected?: InjectedError;
+  injected?: CallError;
 }
 
 export function startsMongo(data: Buffer): boolean | null {
@@ -72,7 +73,7 @@ export class MongoParser implements Parser {
     if (message.hasMoreToCome)
       return request(length, createCall('mongodb', name, { hasReply: false }));
     const isInTransaction = document.has('autocommit');
-    const reject = (kind: InjectedError = 'transient'): Rejection => {
+    const reject = (kind: CallError = 'transient'): Rejection => {
       exchange.injected = kind;
       const [lsid, txnNumber, autocommit] = ['lsid', 'txnNumber', 'autocommit'].map((field) =>
         document.get(field),

@@ -1,6 +1,7 @@
 // Parses the client/server protocol of MySQL and MariaDB.
 
-import type { InjectedError, Rejection } from '../decoder.ts';
+import type { CallError } from '../../abilities/points.ts';
+import type { Rejection } from '../decoder.ts';
 import {
   findBinding,
   INTERRUPTED,
@@ -258,7 +259,7 @@ export class MysqlParser implements Parser {
       (isOpen || !(this.#session.flags & AUTOCOMMIT)) &&
       statements.every(({ isTransactional }) => isTransactional) &&
       this.#pending.every(({ call }) => call.isInTransaction || call.name === 'prepare');
-    const reject = (kind?: InjectedError): Rejection => {
+    const reject = (kind?: CallError): Rejection => {
       const transient = first?.takesLocks ? LOCK_WAIT_TIMEOUT : INTERRUPTED;
       exchange.error = kind === 'read-only' ? READ_ONLY : transient;
       if (!isCommit) return { toCallee: packet(0, substitute()) };

@@ -1,8 +1,8 @@
 // Parses PostgreSQL's protocol 3. A call is a simple query, or all messages up to a Sync or Flush,
 // because the server need not answer any sooner.
 
-import type { ReplyStatus } from '../../abilities/points.ts';
-import type { InjectedError, Rejection } from '../decoder.ts';
+import type { CallError, ReplyStatus } from '../../abilities/points.ts';
+import type { Rejection } from '../decoder.ts';
 import { keyPattern } from './names.ts';
 import {
   type Call,
@@ -209,7 +209,7 @@ export class PostgresParser implements Parser {
       !isIgnored &&
       isFallible(target) &&
       (target.role !== 'commit' || (type !== 'H' && (state === 'open' || previous !== undefined)));
-    const reject = (kind?: InjectedError): Rejection => {
+    const reject = (kind?: CallError): Rejection => {
       const failed = kind === 'read-only' ? write! : target!;
       // A pipelined COMMIT may find its transaction aborted, and then reports no conflict.
       if (failed.role === 'commit' && (!canConflictAtCommit || previous !== undefined))

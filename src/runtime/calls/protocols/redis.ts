@@ -1,7 +1,7 @@
 // Parses Redis's protocols RESP2 and RESP3.
 
-import type { ReplyStatus } from '../../abilities/points.ts';
-import type { InjectedError, Rejection } from '../decoder.ts';
+import type { CallError, ReplyStatus } from '../../abilities/points.ts';
+import type { Rejection } from '../decoder.ts';
 import { keyPattern } from './names.ts';
 import {
   type Call,
@@ -74,7 +74,7 @@ export class RedisParser implements Parser {
     if (isRest || count === 0) return other(length);
     if (STREAMING.test(`${words[0]} ${words[1]}`)) giveUp('streaming command');
     const name = describeCommand(words);
-    const reject = (kind?: InjectedError): Rejection => {
+    const reject = (kind?: CallError): Rejection => {
       if (kind === 'read-only') return { toCallee: refuse(exchange, READ_ONLY) };
       // A busy server refuses the rest of the pipeline too. An EXEC in it then fails by itself.
       for (const later of this.#pending.slice(this.#pending.indexOf(exchange) + 1)) {

@@ -1,7 +1,7 @@
 // Plays a connection's data through a decoder.
 
-import type { ReplyStatus } from '../../../../src/runtime/abilities/points.ts';
-import type { DecodedCall, InjectedError } from '../../../../src/runtime/calls/decoder.ts';
+import type { CallError, ReplyStatus } from '../../../../src/runtime/abilities/points.ts';
+import type { DecodedCall } from '../../../../src/runtime/calls/decoder.ts';
 import { createDecoder } from '../../../../src/runtime/calls/protocols/detect.ts';
 import type { Side } from '../../../../src/runtime/calls/protocols/parser.ts';
 
@@ -14,7 +14,7 @@ interface Options {
   readonly flushes?: boolean;
   /** Rejects each request that contains FAILME, and the first commit after FAILCOMMIT. */
   readonly rejects?: boolean;
-  readonly error?: InjectedError;
+  readonly error?: CallError;
 }
 
 interface Played {
