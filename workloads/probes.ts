@@ -43,6 +43,26 @@ export interface Probes {
   rehearse(limitMs: number, concurrency?: number): Rehearsal;
   /** Returns new watches of the work that the system does after it has acknowledged a request. */
   watchBackground(): readonly BackgroundWatch[];
+  /** The workload's final operations, for a run that may prolong or shorten them. */
+  observeFinally(patience: Patience): Generator;
+  /** Whether a check has failed in a way that no late effect can change. */
+  hasViolation(): boolean;
+}
+
+/** What a wait for missing effects needs from its run. Times are in nanoseconds. */
+export interface Patience {
+  /** The time of the latest injection or healing; null without any fault. */
+  readonly faultAt: number | null;
+  /** Takes the checks whose observations end before their time is up. */
+  readonly cutShort: Set<string>;
+  /** Ends every wait. */
+  isHurried(): boolean;
+  /** Ends the waits beyond `within`. It may read the whole history. */
+  isInvalid(): boolean;
+  /** A check is awaited beyond its `within`. */
+  noteWait(check: string, limitMs: number): void;
+  /** Its effect has then arrived. */
+  noteLate(check: string, time: number): void;
 }
 
 /** One sentence for each part of the config that the run did not test. */
@@ -64,6 +84,8 @@ export interface BackgroundWatch {
   readonly check: string;
   /** How long the check allows the work to take. */
   readonly withinMs: number;
+  /** See `Rule.lateMs`. */
+  readonly lateMs: number | undefined;
   /** Whether progress shows only in the effects of new requests. */
   readonly needsRequests: boolean;
   /** Takes each operation that began after the watch did. */
@@ -102,12 +124,16 @@ export interface Symptom {
 export interface SymptomReader {
   readonly check: string;
   readonly withinMs: number;
+  /** See `Rule.lateMs`. */
+  readonly lateMs: number | undefined;
   readonly mustAlwaysHold: boolean;
   /** The check describes a state, which a later request may overwrite. */
   readonly isOverwritable: boolean;
   readonly probe: OpTemplate;
-  /** Those of the latest observation. */
-  read(): readonly Symptom[];
+  /** Whether the requests since the latest observation may have left a wrong sum or a missing effect. */
+  mayLackEffect(): boolean;
+  /** Those of the latest observation, or of the first one after `quietMs` of final observations. */
+  read(quietMs?: number): readonly Symptom[];
   /** Makes the observation that was read last the reference for later changes. */
   accept(): void;
 }

@@ -36,7 +36,7 @@ export function ruleChecker(rule: Rule): Checker {
   };
 }
 
-function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFault[]): CheckResult {
+export function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFault[]): CheckResult {
   const { name, everyMs, watchMs = 0 } = rule;
   const { observations, final, damagedAt } = log.observed(name);
   if (damagedAt !== undefined) {

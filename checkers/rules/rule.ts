@@ -49,6 +49,8 @@ export interface Rule {
   readonly everyMs: number | null;
   /** How long after recovery the rule may take to hold. */
   readonly withinMs: number;
+  /** Set if `withinMs` is only the default: how long after a fault an effect is late, but not lost. */
+  readonly lateMs?: number;
   /** How long after recovery it is observed at least, even if it holds. */
   readonly watchMs?: number;
 }

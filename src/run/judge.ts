@@ -9,6 +9,7 @@ import { isProven } from '../../checkers/proven-anomalies.ts';
 import { RECOVERY, recoveryChecker } from '../../checkers/recovery.ts';
 import { RESTART } from '../../checkers/restart.ts';
 import { claimName } from '../../checkers/result-names.ts';
+import { cutShortResult } from '../../checkers/rules/lateness.ts';
 import { statsChecker } from '../../checkers/stats.ts';
 import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
 import { assert } from '../base/errors.ts';
@@ -184,12 +185,10 @@ async function checkHistory(
     name !== stopped?.checker &&
     work.checkers.some((checker) => checker.name === name && needsCompleteRun(checker, work));
   return [
-    ...Object.entries(results).map(
-      ([name, result]): NamedResult => [
-        name,
-        isPremature(name) ? provenPart(name, result, history, measured) : result,
-      ],
-    ),
+    ...Object.entries(results).map(([name, result]): NamedResult => {
+      const proven = isPremature(name) ? provenPart(name, result, history, measured) : result;
+      return [name, measured.cutShort?.includes(name) ? cutShortResult(proven) : proven];
+    }),
     ...ownResult(
       run,
       'liveness',

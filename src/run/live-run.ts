@@ -18,6 +18,7 @@ import type { RunDependencies } from './dependencies.ts';
 import { AttemptWatch } from './live/attempt-watch.ts';
 import { Failures, lossOf } from './live/failures.ts';
 import { handleFinishedHelper } from './live/finished-helpers.ts';
+import { LateEffects } from './live/late-effects.ts';
 import { doubtMessages, type MessageContext, warnOfMessages } from './live/message-doubts.ts';
 import { NodeExits } from './live/node-exits.ts';
 import { Recording } from './live/recording.ts';
@@ -52,6 +53,7 @@ export class LiveRun {
   readonly attempts: AttemptWatch | null;
   readonly recording: Recording;
   readonly clients: RunClients;
+  readonly lateEffects: LateEffects;
   /** Which of the system's moments have come, as far as the runtime sees them. */
   readonly moments: Readonly<Record<string, boolean>>;
   faults: RunResults['faults'] = [];
@@ -100,6 +102,7 @@ export class LiveRun {
     // The other operations of business rules are observations.
     const actions = work.probes === undefined ? undefined : work.required;
     this.attempts = this.services && new AttemptWatch(cluster, (f) => actions?.includes(f) ?? true);
+    this.lateEffects = new LateEffects(observer, spec.runtime !== 'sim');
     this.recording = new Recording({
       spec,
       dependencies,
@@ -114,6 +117,7 @@ export class LiveRun {
         this.reactions.op(op);
         this.attempts?.op(op);
         this.nodes?.op(op);
+        this.lateEffects.op(op);
         this.recovery?.op(op);
         observer.op?.(op);
         this.#violations?.push(op);

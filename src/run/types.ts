@@ -256,6 +256,8 @@ export interface RunWarning {
     | 'node-untested'
     | 'node-behind'
     | 'rule-untested'
+    | 'late-effect'
+    | 'request-unanswered'
     | RuntimeWarning['code'];
   /** One sentence. */
   readonly text: string;
@@ -317,6 +319,8 @@ export interface RunResults {
   readonly failoverMs?: number;
   /** Limits of this run that do not change its verdict. Absent if there are none. */
   readonly warnings?: readonly RunWarning[];
+  /** The checks whose observations ended before their time was up. Absent if there are none. */
+  readonly cutShort?: readonly string[];
   /** Set if the nodes of a user's cluster were checked one by one. */
   readonly checksEachNode?: true;
   /** When the final reads on each node began, in nanoseconds since the start of the run. */

@@ -66,14 +66,16 @@ export function mayLag(rule: Rule, log: RuleLog): boolean {
 abstract class RuleWatch {
   readonly check: string;
   readonly withinMs: number;
+  readonly lateMs: number | undefined;
   progressAt: number | null = null;
   /** The latest successful observation, and the latest error. */
   protected observed: readonly [Op, Op] | null = null;
   protected error = 'it was not made';
 
-  constructor({ name, withinMs }: Rule) {
+  constructor({ name, withinMs, lateMs }: Rule) {
     this.check = name;
     this.withinMs = withinMs;
+    this.lateMs = lateMs;
   }
 
   /** Records an observation, and returns whether it succeeded. */
@@ -87,7 +89,7 @@ abstract class RuleWatch {
   protected ifObserved(since: number, stall: Stall): Stall {
     if (this.observed === null || this.observed[0].time < since) {
       const text = `the observation of ${this.check} failed: ${this.error}`;
-      return { text, isCertain: false, ops: [] };
+      return { text, isCertain: false, ops: [], unobserved: this.check };
     }
     return { ...stall, ops: [...stall.ops, ...this.observed.map(({ index }) => index)] };
   }

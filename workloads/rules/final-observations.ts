@@ -1,16 +1,19 @@
 // Observes each rule after recovery until its result is settled. Queues and retries may still be at
 // work then, so a rule may take a while to hold, and a duplicate may arrive after it first held.
 
+import { mayResolve } from '../../checkers/rules/lateness.ts';
 import { OBSERVE_FINAL, type Rule } from '../../checkers/rules/rule.ts';
-import { checkObservation } from '../../checkers/rules/rule-checker.ts';
+import { checkObservation, checkRule } from '../../checkers/rules/rule-checker.ts';
 import type { RuleLog } from '../../checkers/rules/rule-log.ts';
 import type { Generator } from '../../src/generator/generator.ts';
 import { type Errand, finalErrands } from '../final-reads.ts';
+import type { Patience } from '../probes.ts';
 
 /** A rule must hold for this long before its observations end early. */
 const SETTLED_NS = 2e9;
 /** Each observation is stored with all its rows, so they are not made more often. */
 const PAUSE_NS = 1e9;
+const LATE_PAUSE_NS = 2e9;
 /** How long an observation that fails at the rule's deadline is still repeated. */
 export const FAILING_GRACE_MS = 3_000;
 /** The extra time for rows that a lagging rule shows at its deadline. It fits into the final phase. */
@@ -24,8 +27,12 @@ export function finalObservations(
   rules: readonly Rule[],
   log: RuleLog,
   lagging: readonly Rule[] = [],
+  patience?: Patience,
 ): Generator {
-  const errands = rules.map((rule) => untilSettled(rule, log, lagging.includes(rule)));
+  const errands = rules.map((rule) => {
+    const errand = untilSettled(rule, log, lagging.includes(rule));
+    return patience === undefined ? errand : withPatience(errand, rule, log, patience);
+  });
   return recorded(finalErrands(errands), log);
 }
 
@@ -58,6 +65,55 @@ function untilSettled(rule: Rule, log: RuleLog, mayLag: boolean): Errand {
     },
   };
   return errand;
+}
+
+/** Ends the `usual` observations early in a hurried run, or continues them for a late effect. */
+function withPatience(usual: Errand, rule: Rule, log: RuleLog, patience: Patience): Errand {
+  const { name, lateMs = 0, watchMs = 0 } = rule;
+  let isProlonged = false;
+  let arrivedAt: number | null = null;
+  const cutShort = (): null => {
+    if (rule.everyMs === null || !isViolated(rule, log)) patience.cutShort.add(name);
+    return null;
+  };
+  const awaitLateEffect = (time: number): Errand | null => {
+    const result = checkRule({ ...rule, watchMs: 0 }, log, []);
+    if (!isProlonged && result.verdict !== 'invalid') return null;
+    arrivedAt = result.verdict === 'valid' ? (arrivedAt ?? time) : null;
+    if (arrivedAt !== null) {
+      patience.noteLate(name, arrivedAt);
+      if (time - arrivedAt >= SETTLED_NS && log.watchedMs(name) >= watchMs) return null;
+      return patience.isHurried() ? cutShort() : errand;
+    }
+    if (patience.faultAt === null || time >= patience.faultAt + lateMs * 1e6) return null;
+    if (isViolated(rule, log) || patience.isHurried() || patience.isInvalid()) return cutShort();
+    patience.noteWait(name, lateMs);
+    isProlonged = true;
+    return errand;
+  };
+  const errand: Errand = {
+    ...usual,
+    get pauseNs() {
+      return isProlonged ? LATE_PAUSE_NS : PAUSE_NS;
+    },
+    after(event) {
+      if (isProlonged || usual.after(event) === null)
+        return lateMs > 0 ? awaitLateEffect(event.time) : null;
+      if (!patience.isHurried()) return errand;
+      if (checkRule(rule, log, []).verdict === 'valid') return null;
+      // The first observation comes right after the last request.
+      return log.watchedMs(name) === 0 ? errand : cutShort();
+    },
+  };
+  return errand;
+}
+
+/** Whether the rule has failed in a way that no late effect can change. */
+export function isViolated(rule: Rule, log: RuleLog): boolean {
+  const result = checkRule(rule, log, []);
+  if (result.verdict !== 'invalid') return false;
+  const isOverdue = rule.lateMs === undefined && log.watchedMs(rule.name) >= rule.withinMs;
+  return isOverdue || rule.everyMs !== null || !result.anomalies.every(mayResolve);
 }
 
 /** The same generator, whose events also go to `log`. */

@@ -7,6 +7,7 @@ import type { OpTemplate } from '../../src/generator/template.ts';
 import type { Probes } from '../probes.ts';
 import { type ActionLoad, allowed, valuesOf } from './actions.ts';
 import { backgroundWatches, mayLag } from './background.ts';
+import { finalObservations, isViolated } from './final-observations.ts';
 import { gapsOf } from './gaps.ts';
 import { rehearsal } from './rehearsal.ts';
 import { inRound, isUsedUp, remedyFor, turnsOf } from './renewals.ts';
@@ -74,6 +75,8 @@ export function ruleProbes(
         limitMs,
         concurrency,
       ),
+    observeFinally: (patience) => finalObservations(rules, log, lagging(), patience),
+    hasViolation: () => rules.some((rule) => isViolated(rule, log)),
     watchBackground() {
       watched = rules.filter(wasObserved);
       return backgroundWatches(watched, names, proven);

@@ -54,7 +54,9 @@ export function rulesWorkload(
   const sampled = actions.filter((action) => consumersOf(actions, action.name).length === 0);
   const checkerOf = (rule: Rule): Checker =>
     hasSetup && isSum(rule) ? warnOfLateSetup(ruleChecker(rule)) : ruleChecker(rule);
-  const withinMs = Math.max(...rules.map((rule) => Math.max(rule.withinMs, rule.watchMs ?? 0)));
+  const withinMs = Math.max(
+    ...rules.map((rule) => Math.max(rule.withinMs, rule.watchMs ?? 0, rule.lateMs ?? 0)),
+  );
   return {
     name,
     summary: `the actions and checks of a config: ${rules.map((rule) => rule.name).join(', ')}`,

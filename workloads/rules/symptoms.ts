@@ -9,6 +9,7 @@ import { amountsOf, isSubsetSum, total } from '../../checkers/rules/sum-change.t
 import { type Json, objectIn } from '../../src/base/json.ts';
 import { requestIdsIn } from '../../src/base/request-ids.ts';
 import type { Symptom, SymptomReader } from '../probes.ts';
+import { awaitedAction } from './background.ts';
 
 /** Whether the rule describes a state, which a later request may overwrite. */
 export function isOverwritable({ condition }: Rule): boolean {
@@ -20,16 +21,25 @@ export function isSum({ condition }: Rule): boolean {
 }
 
 export function symptomReader(rule: Rule, log: RuleLog): SymptomReader {
-  const { name, withinMs } = rule;
+  const { name, withinMs, lateMs } = rule;
   const drift = isSum(rule) ? new Drift(rule, log) : null;
   return {
     check: name,
     withinMs,
+    lateMs,
     mustAlwaysHold: rule.everyMs !== null,
     isOverwritable: isOverwritable(rule),
     probe: { f: OBSERVE, key: name },
-    read() {
-      const observation = log.observed(name).observations.at(-1);
+    mayLackEffect() {
+      const acknowledged = log.lastAcknowledged(awaitedAction(rule) ?? '')?.completion?.index ?? -1;
+      return (
+        drift !== null || acknowledged > (log.observed(name).observations.at(-1)?.invoked ?? 0)
+      );
+    },
+    read(quietMs = Number.POSITIVE_INFINITY) {
+      const { observations, finalSince = Number.POSITIVE_INFINITY } = log.observed(name);
+      const observation =
+        observations.find(({ time }) => time >= finalSince + quietMs * 1e6) ?? observations.at(-1);
       if (observation === undefined) return [];
       return drift?.read(observation) ?? symptomsIn(rule, log, observation);
     },

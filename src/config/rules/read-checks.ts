@@ -27,6 +27,8 @@ export interface ReadCheck {
 
 const EVERY_MS = 1_000;
 const WITHIN_MS = 15_000;
+/** BullMQ needs up to 90 s for a stalled job: its lock lasts 30 s, and two scans must miss it. */
+const LATE_MS = 100_000;
 const PAGED_MS = 10_000;
 /** The names of Ordeal's own results in a run. */
 const RESERVED = ['stats', 'inside', 'liveness', 'availability'];
@@ -38,7 +40,7 @@ export function readCheck(
   actions: readonly ReadAction[],
   context: SystemContext,
 ): ReadCheck {
-  const { noRows, every } = at.value as CheckDefinition;
+  const { noRows, every, within } = at.value as CheckDefinition;
   checkName(at, RESERVED);
   if (noRows === 'eventually' && every !== undefined) {
     throw at.problem(
@@ -58,6 +60,7 @@ export function readCheck(
     condition: readCondition(at, actions, last.isUserCode === true),
     everyMs: durationOf(at.field('every')) ?? (noRows === 'always' ? EVERY_MS : null),
     withinMs: durationOf(at.field('within')) ?? WITHIN_MS,
+    ...(within === undefined && every === undefined && noRows !== 'always' && { lateMs: LATE_MS }),
     watchMs: durationOf(at.field('watch')) ?? 0,
   };
   if (rule.condition.kind === 'passes') {

@@ -1,7 +1,7 @@
 // One test of whether the system works, from some moment on: operations succeed, and the work that
 // they start in the background gets done. A round also chooses the probes that it needs.
 
-import type { BackgroundWatch, Probes } from '../../../workloads/probes.ts';
+import type { BackgroundWatch, Patience, Probes } from '../../../workloads/probes.ts';
 import type { GeneratedOp } from '../../generator/generator.ts';
 import type { OpTemplate } from '../../generator/template.ts';
 import type { Op } from '../../history/types.ts';
@@ -16,6 +16,7 @@ const FULL_LOAD_NS = 5e9;
 export interface RoundParts {
   readonly needs: ServiceNeeds;
   readonly probes: Probes | undefined;
+  readonly patience: Patience;
   readonly limitMs: number;
   /** Nanoseconds since the start of the run, as all times here. */
   readonly from: number;
@@ -30,6 +31,8 @@ export class Round {
   readonly #probing = new Map<Op['process'], BackgroundWatch | null>();
   #from: number;
   #requests = 0;
+  /** Set at the usual deadline, if the awaited work may only be late. */
+  #late: { readonly until: number; readonly isAwaited: boolean } | null = null;
 
   constructor(parts: RoundParts) {
     const { needs, probes, from } = parts;
@@ -43,7 +46,10 @@ export class Round {
   op(op: Op): void {
     const invocation = this.#service.op(op);
     if (invocation === undefined) return;
+    const late = this.#late === null ? [] : this.#awaited;
     for (const watch of this.#background) watch.completed(invocation, op);
+    for (const { check, progressAt } of late)
+      if (progressAt !== null) this.#parts.patience.noteLate(check, progressAt);
     const probed = this.#probing.get(op.process);
     if (probed === undefined) return;
     this.#probing.delete(op.process);
@@ -80,7 +86,21 @@ export class Round {
     const awaited = this.isServing(now) ? this.#awaited : [];
     const from = Math.max(this.#from, awaited.length > 0 ? this.#service.servedAt : 0);
     const allowedMs = awaited.map(({ withinMs }) => withinMs + this.#fullLoadNs / 1e6);
-    return { from, until: from + Math.max(limitMs, ...allowedMs) * 1e6 };
+    const lateUntil = awaited.length > 0 && this.#late?.isAwaited ? this.#late.until : 0;
+    return { from, until: Math.max(lateUntil, from + Math.max(limitMs, ...allowedMs) * 1e6) };
+  }
+
+  /** Extends the period at its end, if only checks with the default `within` lack progress. */
+  allowLateWork(now: number): void {
+    const { patience } = this.#parts;
+    if (this.#late !== null || patience.faultAt === null || now < this.#period(now).until) return;
+    if (!this.isServing(now) || this.hasPassed(now)) return;
+    const limitMs = Math.min(...this.#awaited.map(({ lateMs = 0 }) => lateMs));
+    const until = patience.faultAt + limitMs * 1e6;
+    if (until <= now) return;
+    this.#late = { until, isAwaited: !patience.isInvalid() };
+    if (this.#late.isAwaited)
+      for (const { check } of this.#awaited) patience.noteWait(check, limitMs);
   }
 
   get #fullLoadNs(): number {
@@ -99,7 +119,8 @@ export class Round {
     const stalls = this.#awaited.map((watch) => watch.stall(since));
     const stall = stalls.find(({ isCertain }) => isCertain) ?? stalls[0];
     if (unserved !== null || stall === undefined) return unserved;
-    return { ...stall, kind: 'stalled', isCertain: stall.isCertain && this.isServing(now) };
+    const isCertain = stall.isCertain && this.isServing(now) && this.#late?.isAwaited !== false;
+    return { ...stall, kind: 'stalled', isCertain };
   }
 
   holdsLoad(now: number): boolean {

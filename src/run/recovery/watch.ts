@@ -10,7 +10,7 @@
 // resolved plan reproduces a simulation exactly.
 
 import { nemesisOf } from '../../../nemeses/index.ts';
-import type { Probes } from '../../../workloads/probes.ts';
+import type { Patience, Probes } from '../../../workloads/probes.ts';
 import { type Clock, OVER, sleep } from '../../base/clock.ts';
 import type { Op } from '../../history/types.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
@@ -32,6 +32,7 @@ export interface RecoveryWatchParts {
   readonly clock: Clock;
   readonly baseline: Baseline;
   readonly probes: Probes | undefined;
+  readonly patience: Patience;
   /** See `ServiceNeeds.scarce`. */
   readonly scarce?: readonly string[] | undefined;
   /** Absent unless the system is a cluster. */
@@ -86,6 +87,10 @@ export class RecoveryWatch {
   /** Whether a write has ever succeeded. */
   get hasServed(): boolean {
     return this.#parts.baseline.hasServed;
+  }
+
+  get limitMs(): number {
+    return this.#parts.limitMs;
   }
 
   get isWaiting(): boolean {
@@ -222,7 +227,8 @@ export class RecoveryWatch {
       nodes: perNode,
       scarce: this.#parts.scarce,
     };
-    const round = new Round({ needs, probes, limitMs, from });
+    const { patience } = this.#parts;
+    const round = new Round({ needs, probes, patience, limitMs, from });
     const starvation = isRealTime ? new Starvation(limitMs, this.#parts.remoteShare) : null;
     this.round = round;
     for (let before = from; ; ) {
@@ -235,6 +241,10 @@ export class RecoveryWatch {
       before = now;
       if (this.#procedures.size > 0) round.postpone(now);
       const nodes = this.#procedures.size > 0 ? null : nodesObstacle(upSince);
+      // The final observations will show whether these requests had their effects.
+      const isHurried = patience.isHurried() && nodes === null && round.isServing(now);
+      if (isHurried && !round.hasPassed(now)) return null;
+      round.allowLateWork(now);
       const isOverdue = round.isOverdue(now);
       // A script may end shortly before the deadline, with the failure that it was written from.
       const isUndecided = !round.hasPassed(now) && (this.hasLoad || round.obstacle(now)?.isCertain);

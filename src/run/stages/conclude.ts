@@ -144,7 +144,9 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
   const services = live === null ? undefined : servicesOf(run, live);
   const failovers = live?.reactions.failovers ?? null;
   const failoverMs = failoverMsOf(faults);
-  const { warnings, finalReads, nodeReadsNs } = run;
+  const { finalReads, nodeReadsNs } = run;
+  const warnings = [...run.warnings, ...(live?.lateEffects.warnings ?? [])];
+  const cutShort = [...(live?.lateEffects.cutShort ?? [])];
   const refusals = live?.refusals.map(({ text }) => text) ?? [];
   return {
     doubts,
@@ -157,6 +159,7 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
     ...(failovers === null ? {} : { failovers }),
     ...(failoverMs === null ? {} : { failoverMs }),
     ...(warnings.length === 0 ? {} : { warnings }),
+    ...(cutShort.length === 0 ? {} : { cutShort }),
     ...(live?.nodes && { checksEachNode: true }),
     ...(finalReads && { finalReads }),
     ...(nodeReadsNs === undefined ? {} : { nodeReadsNs }),

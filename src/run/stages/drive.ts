@@ -1,5 +1,6 @@
 // The phases between a started and a stopped cluster: rehearsal, main, liveness, heal and final.
 
+import { hook } from '../../base/hook.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import { nemesisNameOf } from '../../faults/plan/opening.ts';
 import type { Generator } from '../../generator/generator.ts';
@@ -17,6 +18,7 @@ import { createController } from './create-controller.ts';
 import { checkEachNode, watchNodes } from './each-node.ts';
 import { awaitLeader, reportMissingFailover } from './failover.ts';
 import { finalPhase } from './final-phase.ts';
+import { isKnownInvalid } from './known-violation.ts';
 import { mainPhase } from './main-phase.ts';
 import { readFromEachNode } from './node-reads.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -57,6 +59,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   live.reactions.startFrom(live.monitor.last);
   const firstLeaders = live.reactions.leadership.leaders.length;
   live.nodes = watchNodes(run, live);
+  hook(live.lateEffects, 'findViolation', () => isKnownInvalid(run, live));
   live.recovery = watchRecovery(run, live, faults);
   try {
     if (run.points !== null && run.spec.script === null)

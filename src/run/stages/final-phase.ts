@@ -22,7 +22,7 @@ const SUCCESSES_MIN = 10;
 
 export async function finalPhase(
   { spec, work, phases, doubts, dependencies }: PreparedRun,
-  { cluster, clients, signals, recording }: LiveRun,
+  { cluster, clients, signals, recording, lateEffects }: LiveRun,
 ): Promise<void> {
   if (work.final === null) return;
   const { clock } = cluster;
@@ -30,7 +30,10 @@ export async function finalPhase(
     phases.enter('heal', `waiting ${formatDuration(spec.recoveryMs)} for recovery`);
     await sleep(clock, spec.recoveryMs, signals.work);
   }
-  const generator = spec.script === null ? work.final() : script(spec.script.final);
+  const generator =
+    spec.script === null
+      ? (work.probes?.observeFinally(lateEffects) ?? work.final())
+      : script(spec.script.final);
   phases.enter('final', 'final reads', clock);
   const start = recording.recorder.history.length;
   const { finalTimeoutMs = FINAL_TIMEOUT_MS } = work;

@@ -65,6 +65,7 @@ export function watchRecovery(
     stalls: live.cluster.remote?.stalls,
     remoteShare: live.cluster.remote?.processorShare,
     probes: work.probes && (run.points === null ? work.probes : withoutBacklogs(work.probes)),
+    patience: live.lateEffects,
     scarce: spec.exploration?.learned?.scarce,
     signal: live.signals.work,
     nodesObstacle: (since) => crashLoop(live) ?? unready(live, faults, since),
