@@ -1,6 +1,7 @@
 // A cluster that is up, and everything that is open because of it. This class connects the parts,
 // and closes them in the right order.
 
+import type { Anomaly } from '../../checkers/checker.ts';
 import { InputError } from '../base/errors.ts';
 import { hook } from '../base/hook.ts';
 import { noteMoments } from '../coverage/reached.ts';
@@ -13,6 +14,7 @@ import type { RefusedCall } from '../runtime/abilities/refusals.ts';
 import type { Cluster } from '../runtime/types.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { claimsToLead } from '../system/roles.ts';
+import { OverdueRequests } from './clients/overdue-requests.ts';
 import { RunClients } from './clients/run-clients.ts';
 import type { RunDependencies } from './dependencies.ts';
 import { AttemptWatch } from './live/attempt-watch.ts';
@@ -54,6 +56,10 @@ export class LiveRun {
   readonly recording: Recording;
   readonly clients: RunClients;
   readonly lateEffects: LateEffects;
+  /** Only for applications with faults at points, because other faults may swallow a reply. */
+  readonly overdue: OverdueRequests | null;
+  /** Set after the final phase, if one of those requests was never answered. */
+  unanswered: Anomaly | null = null;
   /** Which of the system's moments have come, as far as the runtime sees them. */
   readonly moments: Readonly<Record<string, boolean>>;
   faults: RunResults['faults'] = [];
@@ -103,6 +109,11 @@ export class LiveRun {
     const actions = work.probes === undefined ? undefined : work.required;
     this.attempts = this.services && new AttemptWatch(cluster, (f) => actions?.includes(f) ?? true);
     this.lateEffects = new LateEffects(observer, spec.runtime !== 'sim');
+    const { points } = run;
+    this.overdue =
+      points !== null && system.recovery?.isApplication
+        ? new OverdueRequests(() => points.session.injections.length)
+        : null;
     this.recording = new Recording({
       spec,
       dependencies,
@@ -118,6 +129,7 @@ export class LiveRun {
         this.attempts?.op(op);
         this.nodes?.op(op);
         this.lateEffects.op(op);
+        this.overdue?.op(op);
         this.recovery?.op(op);
         observer.op?.(op);
         this.#violations?.push(op);
@@ -132,6 +144,7 @@ export class LiveRun {
       roster: this.roster,
       recorder: this.recording.recorder,
       encounters: this.encounters,
+      overdue: this.overdue,
       random: random.fork('clients'),
       signal: this.signals.work,
       mayAbandon: () => this.stopped !== null,

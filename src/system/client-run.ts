@@ -9,4 +9,9 @@ export interface ClientRun {
    * a request that was never sent. The run records it and can no longer be `valid`.
    */
   misspoke(text: string): void;
+  /**
+   * Present if the run watches requests after their timeouts. A client that keeps a request's connection
+   * open calls it at the timeout, and again with the same `serial` when it is answered or closed.
+   */
+  readonly reportOverdue?: ((serial: number, process: number, isOpen: boolean) => void) | undefined;
 }

@@ -1,7 +1,7 @@
 // Sends every HTTP request that a config describes. Unlike `fetch`, it sends a `Host` header as
 // written, limits the size of a response, and leaves redirects to the caller.
 
-import { Agent, type IncomingMessage, request as requestHttp } from 'node:http';
+import { Agent, type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
 import { messageOf } from '../../base/errors.ts';
 
 export const REDIRECTS = [301, 302, 303, 307, 308];
@@ -18,6 +18,8 @@ export interface FilledRequest {
   /** With names in lower case. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Buffer | undefined;
+  /** Takes over a request that was sent but has no response when the signal aborts. */
+  readonly onOverdue?: ((request: ClientRequest) => void) | undefined;
 }
 
 export type HeaderReader = Pick<Headers, 'get' | 'has' | 'getSetCookie'> &
@@ -43,7 +45,7 @@ export interface HttpResponse {
 
 /** Rejects if there is no status. */
 export async function send(
-  { url, method = 'GET', headers, body }: FilledRequest,
+  { url, method = 'GET', headers, body, onOverdue }: FilledRequest,
   signal: AbortSignal,
   bytesMax = BODY_BYTES_MAX,
 ): Promise<HttpResponse> {
@@ -65,14 +67,23 @@ export async function send(
       ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }),
     },
   });
-  const abort = (): void => void request.destroy(new Error(messageOf(signal.reason)));
+  let abandon: ((error: Error) => void) | null = null;
+  const abort = (): void => {
+    const error = new Error(messageOf(signal.reason));
+    if (onOverdue === undefined || abandon === null || !request.writableFinished)
+      return void request.destroy(error);
+    onOverdue(request);
+    abandon(error);
+  };
   signal.addEventListener('abort', abort);
   try {
     const [response, received] = await new Promise<[IncomingMessage, Promise<Buffer | null>]>(
       (resolve, reject) => {
         const onClose = (): void => reject(new Error('the connection closed without a response'));
+        abandon = reject;
         request.on('error', reject).on('close', onClose);
         request.on('response', (head) => {
+          abandon = null;
           request.off('close', onClose);
           resolve([head, receive(head, bytesMax)]);
         });

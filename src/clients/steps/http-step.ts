@@ -3,6 +3,7 @@
 import type { StepDefinition } from '../../config/steps/definition.ts';
 import { attempt, isOutcome } from '../../system/outcome.ts';
 import type { Classify } from '../http/classify.ts';
+import { overdueHandler } from '../http/overdue.ts';
 import { fillRequest } from '../http/request.ts';
 import { type FilledRequest, type HttpResponse, send } from '../http/send.ts';
 import { urlOf } from './instances.ts';
@@ -27,7 +28,8 @@ export function httpStep(
     const headers = { ...identity?.headers, ...request.headers };
     const cookie = identity?.cookies.header(url);
     if (cookie) headers['cookie'] = [headers['cookie'], cookie].filter(Boolean).join('; ');
-    const sent = await attempt(() => transport({ ...request, url, headers }, signal));
+    const onOverdue = overdueHandler(links);
+    const sent = await attempt(() => transport({ ...request, url, headers, onOverdue }, signal));
     if (isOutcome(sent) && sent.type !== 'ok') return { kind: 'unsent', ...sent.error };
     const response = sent as HttpResponse;
     if (identity !== undefined && response.headers.has('set-cookie')) {

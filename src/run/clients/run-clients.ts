@@ -28,6 +28,7 @@ import { doubtReplies } from '../untested.ts';
 import { ClientConduct } from './conduct.ts';
 import { healthClient } from './health-client.ts';
 import { Homes } from './homes.ts';
+import type { OverdueRequests } from './overdue-requests.ts';
 import { ClientRenewal } from './renewal.ts';
 import { RetiredClients } from './retired-clients.ts';
 
@@ -43,6 +44,7 @@ export interface RunClientsParts {
   readonly recorder: Recorder;
   readonly encounters: Encounters;
   readonly random: Random;
+  readonly overdue: OverdueRequests | null;
   /** Aborted when the clients must stop. */
   readonly signal: AbortSignal;
   /** Whether outstanding operations may be left indeterminate once the signal has aborted. */
@@ -66,13 +68,15 @@ export class RunClients {
   /** By thread: the node of the latest message. */
   readonly #messaged: NodeId[] = [];
   readonly #end = new AbortController();
-  readonly #clientRun: ClientRun = {
-    signal: this.#end.signal,
-    misspoke: (text) => this.#conduct.misspoke(text),
-  };
+  readonly #clientRun: ClientRun;
 
   constructor(parts: RunClientsParts) {
     this.#parts = parts;
+    this.#clientRun = {
+      signal: this.#end.signal,
+      misspoke: (text) => this.#conduct.misspoke(text),
+      reportOverdue: parts.overdue?.report.bind(parts.overdue),
+    };
     const { system, workload } = parts.dependencies;
     this.homes = new Homes(system, parts.spec);
     this.renewal = new ClientRenewal(parts.roster, workload.operations, this.homes);
@@ -83,6 +87,10 @@ export class RunClients {
       (clients, idleSince) => this.#forget(clients, idleSince),
       parts.spec.runtime === 'sim' ? SIMULATED_BATCH_MIN : 1,
     );
+  }
+
+  get overdue(): OverdueRequests | null {
+    return this.#parts.overdue;
   }
 
   /** Takes each event of the history. */

@@ -40,7 +40,8 @@ export class LateEffects implements Patience {
     );
   }
 
-  noteLate(check: string, time: number, faultAt = this.faultAt ?? 0): void {
+  noteLate(check: string, time: number): void {
+    const faultAt = this.faultAt ?? 0;
     this.#delaysMs.set(check, Math.max(this.#delaysMs.get(check) ?? 0, (time - faultAt) / 1e6));
   }
 

@@ -1,8 +1,12 @@
 // Observes the business rules after each trial, and relates whatever stays wrong to its fault.
 
+import { mayResolve } from '../../../checkers/rules/lateness.ts';
 import type { Symptom, SymptomReader } from '../../../workloads/probes.ts';
 import { objectIn } from '../../base/json.ts';
 import type { Op } from '../../history/types.ts';
+import { CLIENT } from '../../runtime/abilities/points.ts';
+import { runDefaults } from '../defaults.ts';
+import { AnswerWatch } from './answer-watch.ts';
 import { keyOf } from './selection.ts';
 import type { Injection, PointSession } from './session.ts';
 import type { Stepper } from './stepper.ts';
@@ -12,7 +16,12 @@ import type { Suspicion } from './types.ts';
 const PROMPT_MS = 700;
 const MARGIN_MS = 200;
 const PAUSE_MS = { minimum: 15, maximum: 500 };
-const SUSPECTED_MS = 2_000;
+/** The extra time for a worker to reconnect before the next request. It saves a second trial. */
+const RECONNECT_MS = 1_000;
+/** After this long without a request or a fault, only time can have repaired a symptom. */
+const QUIET_MS = 5_000;
+/** How long a trial waits for a worker that ignores new requests. */
+const STALL_MS = 6_000;
 const CANDIDATES_MAX = 3;
 /** How long a restarted service may take to answer an observation before the next request. */
 const INSPECTION_MS = 5_000;
@@ -22,6 +31,8 @@ interface Lasting extends Symptom {
   /** How many faults and restarts there had been when it appeared. */
   readonly faults: number;
   readonly restarts: number;
+  /** It outlasted the check's usual lag before any further request. */
+  readonly isEarly: boolean;
 }
 
 interface Check {
@@ -37,20 +48,24 @@ interface Check {
 export class SymptomWatch {
   /** Faults whose damage disappeared after later faults or requests, which may have repaired it. */
   readonly repaired = new Set<Injection>();
+  /** Faults whose effects arrived very late, among other faults. A shorter run shows if time suffices. */
+  readonly #deferred = new Set<Injection>();
   /** Damage that had its full time to disappear by itself, and only did so afterwards. */
   readonly #overwritten: Suspicion[] = [];
   readonly #session: PointSession;
   readonly #stepper: Stepper;
   readonly #checks: readonly Check[];
   readonly #onSuspicion: (() => void) | undefined;
-  readonly #suspected = new Set<string>();
+  readonly #answers: AnswerWatch;
+  #announced = '';
   #restarts = 0;
 
-  /** `onSuspicion` is called when a check has first stayed broken for a while. */
+  /** `onSuspicion` is called whenever a suspect appears or is withdrawn. */
   constructor(session: PointSession, stepper: Stepper, onSuspicion?: () => void) {
     this.#onSuspicion = onSuspicion;
     this.#session = session;
     this.#stepper = stepper;
+    this.#answers = new AnswerWatch(session, stepper);
     const lags = session.spec.exploration?.learned?.lagsMs ?? {};
     this.#checks = (stepper.work.probes?.readSymptoms() ?? []).map((reader) => ({
       reader,
@@ -75,33 +90,58 @@ export class SymptomWatch {
     });
   }
 
-  /** Observes the damage of a fault before another request can overwrite it. */
+  /** Observes the damage of a fault before another request can overwrite or repair it. */
   async inspect(): Promise<void> {
     const stepper = this.#stepper;
     const isQuiet = this.#session.trial.at(-1)?.isQuiet === true;
     const from = stepper.now;
     for (const check of this.#checks) {
-      const { reader, lasting, lagMs } = check;
-      while ((reader.isOverwritable || reader.mustAlwaysHold) && !stepper.isStopped) {
+      const { reader, lasting } = check;
+      const awaitsEffects = isQuiet || this.#awaitsEffects(check);
+      const isWanted =
+        reader.isOverwritable || reader.mustAlwaysHold || (awaitsEffects && reader.mayLackEffect());
+      const isNew = ({ key, request }: Symptom): boolean =>
+        !lasting.has(key) && (awaitsEffects || reader.mustAlwaysHold || request === undefined);
+      const limitMs = isQuiet ? this.#quietMs : this.#inspectionMs(check);
+      while (isWanted && !stepper.isStopped) {
         const elapsedMs = (stepper.now - from) / 1e6;
-        const limitMs = isQuiet ? this.#session.start.limitMs : this.#inspectionMs(check);
+        const isOver = elapsedMs >= limitMs || this.#isHurried;
         if ((await stepper.perform(reader.probe))?.type === 'ok') {
-          const isPrompt = this.#isPatient || lagMs <= PROMPT_MS || reader.mustAlwaysHold;
-          check.early = reader
-            .read()
-            .filter(({ key, request }) => !lasting.has(key) && (isPrompt || request === undefined));
-          if (reader.mustAlwaysHold || check.early.length === 0) break;
-          stepper.isFrozen = isQuiet && elapsedMs >= limitMs;
-          if (elapsedMs >= limitMs) break;
-        } else if (elapsedMs >= Math.max(limitMs, INSPECTION_MS)) break;
+          check.early = reader.read().filter(isNew);
+          if (reader.mustAlwaysHold || !check.early.some(mayResolve)) break;
+          stepper.isFrozen = isQuiet && isOver;
+          if (isOver) break;
+        } else if (isOver && elapsedMs >= INSPECTION_MS) break;
         await stepper.sleep(pauseMs(elapsedMs));
       }
     }
   }
 
-  #inspectionMs({ reader, lagMs }: Check): number {
+  /** A slow periodic job finds its work without another request, so no trial waits for it. */
+  #awaitsEffects({ lagMs }: Check): boolean {
+    const { table, trial, spec } = this.#session;
+    if (table === null) return false;
+    if (this.#isPatient || lagMs <= PROMPT_MS) return true;
+    const mayLoseWakeUp = trial.some(
+      ({ point, effect }) =>
+        point.kind === 'calls' && point.call.from !== CLIENT && effect !== 'hold',
+    );
+    return mayLoseWakeUp && spec.exploration?.learned?.periodMs === 0;
+  }
+
+  get #quietMs(): number {
+    return Math.max(runDefaults.recoverWithinMs, this.#stepper.live.recovery?.limitMs ?? 0);
+  }
+
+  #inspectionMs({ reader, lagMs, lasting }: Check): number {
     if (this.#session.table === null) return 0;
-    return this.#isPatient ? reader.withinMs : Math.min(reader.withinMs, patienceMs(lagMs));
+    if (this.#isPatient) return reader.withinMs;
+    const extraMs = reader.isOverwritable || lasting.size > 0 ? 0 : RECONNECT_MS;
+    return Math.min(reader.withinMs, patienceMs(lagMs) + extraMs);
+  }
+
+  get #isHurried(): boolean {
+    return this.#session.dependencies.observer.isHurried?.() === true;
   }
 
   get #isPatient(): boolean {
@@ -118,17 +158,27 @@ export class SymptomWatch {
     const isPatient = this.#isPatient;
     const request = String(objectIn(served?.value)['id']);
     let stalledMs = 0;
-    await this.#observe(({ reader, lagMs }, symptom, elapsedMs) => {
-      if (elapsedMs >= reader.withinMs || table === null) return false;
-      if (isPatient) return true;
+    await this.#observe(({ reader, lagMs, early }, symptom, elapsedMs) => {
+      if (elapsedMs >= reader.withinMs || table === null || this.#isHurried) return false;
+      if (isPatient && early.every(({ key }) => key !== symptom.key)) return true;
       if (symptom.request !== undefined && lagMs > PROMPT_MS) return false;
       // While a worker is not back, it cannot repair anything either.
-      if (symptom.request === request) stalledMs = elapsedMs;
+      if (symptom.request === request) stalledMs = Math.min(elapsedMs, STALL_MS);
       return elapsedMs < stalledMs + patienceMs(lagMs);
     });
+    // Every further trial would fail too. The recovery test waits for the worker.
+    if (stalledMs >= STALL_MS && this.#hasSymptom(request)) this.#stepper.isEnded = true;
+    await this.#answers.awaitNew(isPatient);
     await this.#session.idle();
     this.#session.endTrial();
     this.#review();
+  }
+
+  #hasSymptom(request: string): boolean {
+    return this.#checks.some(
+      ({ lasting, lagMs }) =>
+        lagMs <= PROMPT_MS && [...lasting.values()].some((each) => each.request === request),
+    );
   }
 
   /** Repeats each observation while `waits` holds for a new symptom. */
@@ -150,7 +200,10 @@ export class SymptomWatch {
         const symptoms = reader.read();
         const awaited = symptoms.filter(
           (each) =>
-            !reader.mustAlwaysHold && !lasting.has(each.key) && waits(check, each, elapsedMs),
+            !reader.mustAlwaysHold &&
+            mayResolve(each) &&
+            !lasting.has(each.key) &&
+            waits(check, each, elapsedMs),
         );
         if (awaited.length > 0 && isObserved) continue;
         this.#update(check, symptoms);
@@ -160,7 +213,7 @@ export class SymptomWatch {
     }
   }
 
-  #update(check: Check, symptoms: readonly Symptom[]): void {
+  #update(check: Check, symptoms: readonly Symptom[], wasQuiet = false): void {
     const { reader, lasting } = check;
     const present = new Set(symptoms.map(({ key }) => key));
     const now = {
@@ -170,38 +223,49 @@ export class SymptomWatch {
     };
     reader.accept();
     for (const symptom of [...check.early, ...symptoms])
-      if (!lasting.has(symptom.key)) lasting.set(symptom.key, { ...symptom, ...now });
+      if (!lasting.has(symptom.key))
+        lasting.set(symptom.key, { ...symptom, ...now, isEarly: check.early.includes(symptom) });
     check.early = [];
     for (const symptom of lasting.values()) {
       if (present.has(symptom.key) || reader.mustAlwaysHold) continue;
       lasting.delete(symptom.key);
-      const [fault] = this.#candidates(symptom);
-      if (fault === undefined || !this.#mayBeRepaired(check, symptom, fault)) continue;
-      const masked = symptom.hidesOthers ? this.#session.injections.slice(symptom.faults) : [];
-      for (const each of masked) this.repaired.add(each);
-      if (!this.#needsPatience(fault)) this.repaired.add(fault);
-      else
-        this.#overwritten.push({ signature: signatureOf(check, symptom), faults: [keyOf(fault)] });
+      // With an explicit `within`, an effect that arrives by itself may still be too late.
+      if (!wasQuiet || reader.lateMs === undefined) this.#noteRepair(check, symptom);
     }
   }
 
+  #noteRepair(check: Check, symptom: Lasting): void {
+    const { injections } = this.#session;
+    const { lateMs, withinMs, isOverwritable } = check.reader;
+    const [fault] = this.#candidates(symptom);
+    if (fault === undefined || !this.#mayBeRepaired(check, symptom, fault)) return;
+    const masked = symptom.hidesOthers ? injections.slice(symptom.faults) : [];
+    for (const each of masked) this.repaired.add(each);
+    const isLate = lateMs !== undefined && this.#stepper.now - symptom.since > withinMs * 1e6;
+    if (isLate && !isOverwritable) {
+      if (fault !== injections.at(-1)) this.#deferred.add(fault);
+    } else if (!this.#needsPatience(fault)) this.repaired.add(fault);
+    else this.#overwritten.push({ signature: signatureOf(check, symptom), faults: [keyOf(fault)] });
+  }
+
   #mayBeRepaired(check: Check, symptom: Lasting, fault: Injection): boolean {
-    if (this.#session.injections.at(-1) === fault && !check.reader.isOverwritable) return false;
-    if (symptom.request === undefined || check.lagMs <= PROMPT_MS) return true;
+    const isLast = this.#session.injections.at(-1) === fault;
+    if (isLast && !check.reader.isOverwritable && !symptom.isEarly) return false;
+    if (wasAwaited(check, symptom)) return true;
     // A kill has had its own restart, and further ones delay a periodic job.
-    if (fault.effect === 'kill' || !fault.requests.has(symptom.request)) return false;
+    if (fault.effect === 'kill' || !fault.requests.has(symptom.request ?? '')) return false;
     return this.#restarts > symptom.restarts || this.#isUnusual(check, symptom);
   }
 
-  #isUnusual({ lagMs }: Check, { since, request }: Lasting): boolean {
-    const wasAwaited = request === undefined || lagMs <= PROMPT_MS;
-    return wasAwaited || this.#stepper.now - since > patienceMs(lagMs) * 1e6;
+  #isUnusual(check: Check, symptom: Lasting): boolean {
+    const ageMs = (this.#stepper.now - symptom.since) / 1e6;
+    return wasAwaited(check, symptom) || !mayResolve(symptom) || ageMs > patienceMs(check.lagMs);
   }
 
   #review(): void {
     const { table } = this.#session;
     if (table === null) return;
-    const suspected = this.#suspected.size;
+    for (const fault of this.#answers.update()) this.repaired.add(fault);
     table.harmful.clear();
     for (const check of this.#checks) {
       for (const symptom of check.lasting.values()) {
@@ -211,10 +275,14 @@ export class SymptomWatch {
           this.#stepper.isEnded = true;
         if (fault === undefined || !this.#isUnusual(check, symptom)) continue;
         table.harmful.add(keyOf(fault));
-        if (ageMs > SUSPECTED_MS) this.#suspected.add(signatureOf(check, symptom));
       }
     }
-    if (this.#suspected.size > suspected) this.#onSuspicion?.();
+    const suspects = this.suspicions(false).map(
+      ({ signature, faults }) => `${signature} ${faults[0]}`,
+    );
+    const announced = this.#announced;
+    this.#announced = [...new Set(suspects)].join();
+    if (this.#announced !== announced) this.#onSuspicion?.();
   }
 
   /** Whether it spoils further trials, or its confirmation has to wait for this run. */
@@ -239,7 +307,11 @@ export class SymptomWatch {
 
   /** Takes in the final observations. */
   conclude(): void {
-    for (const check of this.#checks) this.#update(check, check.reader.read());
+    for (const check of this.#checks) {
+      this.#update(check, check.reader.read(QUIET_MS + patienceMs(check.lagMs)));
+      this.#update(check, check.reader.read(), true);
+    }
+    for (const fault of this.#answers.update()) this.repaired.add(fault);
   }
 
   /** Oldest first. Before the final observations, a symptom within the usual lag is left out. */
@@ -252,16 +324,20 @@ export class SymptomWatch {
         signature: signatureOf(check, symptom),
         faults: this.#candidates(symptom).map(keyOf),
       }));
-    return [...lasting, ...this.#overwritten];
+    return [...lasting, ...this.#overwritten, ...this.#answers.suspicions];
   }
 
-  /** The faults after a symptom that would look the same if they had broken its check too. */
+  /** The deferred faults, and those after a symptom that would look the same if they had caused it too. */
   get masked(): readonly Injection[] {
     const masks = this.#checks.flatMap(({ lasting }) =>
       [...lasting.values()].flatMap(({ hidesOthers, faults }) => (hidesOthers ? faults : [])),
     );
-    return this.#session.injections.slice(Math.min(...masks));
+    return [...this.#deferred, ...this.#session.injections.slice(Math.min(...masks))];
   }
+}
+
+function wasAwaited({ lagMs }: Check, { request, isEarly }: Lasting): boolean {
+  return isEarly || request === undefined || lagMs <= PROMPT_MS;
 }
 
 function pauseMs(elapsedMs: number): number {

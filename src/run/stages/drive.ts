@@ -14,6 +14,7 @@ import type { LiveRun } from '../live-run.ts';
 import { leaveCoreAlone } from '../liveness-phase.ts';
 import { coreOf } from '../parts.ts';
 import type { PointRun } from '../points/point-run.ts';
+import { awaitAnswers } from './await-answers.ts';
 import { createController } from './create-controller.ts';
 import { checkEachNode, watchNodes } from './each-node.ts';
 import { awaitLeader, reportMissingFailover } from './failover.ts';
@@ -80,6 +81,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   }
   if (goesOn && (await awaitRecovery(run, live))) {
     await finalPhase(run, live);
+    if (live.overdue !== null) live.unanswered = await awaitAnswers(run, live);
     if (live.nodes !== null) await checkEachNode(run, live, faults, live.nodes);
     if (run.spec.nodeReads) run.nodeReads = await readFromEachNode(run, live, faults.undamaged());
     if (asksForLiveness(run.spec) && !run.isUnready)

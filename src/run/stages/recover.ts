@@ -238,7 +238,15 @@ export function recordRecovery(run: PreparedRun, live: LiveRun): void {
     isOnlyCheck: dependencies.workload.needsNoClient === true,
     exemption: hasRuntimeFailed(run.doubts) ? 'the runtime failed' : run.exemption,
   });
-  run.recovery = result;
+  const earlier = result?.verdict === 'invalid' ? result.anomalies : [];
+  run.recovery =
+    live.unanswered === null || hasRuntimeFailed(run.doubts)
+      ? result
+      : {
+          verdict: 'invalid',
+          anomalies: [...earlier, live.unanswered],
+          statistics: result?.statistics ?? {},
+        };
   run.doubts.push(...doubts);
   const isWritten = spec.plan !== null && spec.script === null && spec.profile === null;
   if (isWritten && watch?.hasLoad && run.points === null)

@@ -25,6 +25,7 @@ export interface SentContext
   /** Identifies the client. A process of the history may open several, one after another. */
   readonly client: number;
   readonly seed: number;
+  readonly watchesOverdue: boolean;
   readonly access: SentAccess;
 }
 
@@ -47,6 +48,7 @@ export interface HarnessProcedures {
   asks(client: number, node: NodeId): void;
   answeredLate(client: number, f: string): void;
   misspoke(client: number, text: string): void;
+  overdue(client: number, serial: number, process: number, isOpen: boolean): void;
   giveUp(client: number, error: SentError): void;
   hookEndpoint(home: NodeId, node: NodeId, port: string): Promise<Address>;
   isListening(home: NodeId, port: string, timeoutMs: number): Promise<boolean>;

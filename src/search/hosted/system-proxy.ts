@@ -26,6 +26,7 @@ export class SystemProxy {
       asks: (client, node) => context(client).asks(node),
       answeredLate: (client, f) => context(client).answeredLate(f),
       misspoke: (client, text) => context(client).run.misspoke(text),
+      overdue: (client, ...report) => context(client).run.reportOverdue?.(...report),
       giveUp: (client, error) => context(client).giveUp(decodeError(error) as OrdealError),
       hookEndpoint: (home, node, port) => access(home).endpoint(port, node),
       isListening: (home, port, timeoutMs) => access(home).isListening(port, timeoutMs),
@@ -87,6 +88,7 @@ export class SystemProxy {
     const sent = {
       client,
       seed,
+      watchesOverdue: context.run.reportOverdue !== undefined,
       access,
       process,
       thread,

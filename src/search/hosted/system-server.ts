@@ -44,11 +44,20 @@ export class SystemServer implements ClientProcedures {
     await this.#loading;
   }
 
-  async open({ client, seed, access, ...fields }: SentContext, signal: AbortSignal): Promise<void> {
+  async open(
+    { client, seed, access, watchesOverdue, ...fields }: SentContext,
+    signal: AbortSignal,
+  ): Promise<void> {
     const { channel } = this;
     this.#takeSecrets(access);
     const system = await this.#system();
-    this.#run ??= { signal, misspoke: (text) => channel.notify('misspoke', client, text) };
+    this.#run ??= {
+      signal,
+      misspoke: (text) => channel.notify('misspoke', client, text),
+      reportOverdue: watchesOverdue
+        ? (...report) => channel.notify('overdue', client, ...report)
+        : undefined,
+    };
     const opened = await system.openClient({
       ...fields,
       run: this.#run,
