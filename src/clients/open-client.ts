@@ -58,7 +58,7 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
     const { folder } = own;
     const { run } = context;
     const inspect = (signal: AbortSignal): Promise<HookLinks> =>
-      hookLinksOf(own, context.access(), timeoutMs, signal);
+      hookLinksOf(own, context.access(), context.timeoutMs, signal);
     made = await definition.client({ ...links, process, workload, folder, run, inspect, routedTo });
   } catch (error) {
     links.close();
@@ -74,7 +74,14 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
   if (missing !== undefined) context.giveUp(lackOf(own, workload, missing));
   return new OwnClient({
     ...{ workload, functions, asked, route, blame },
-    context: { ...context, giveUp: (error) => context.giveUp(withPlace(own, error)) },
+    context: {
+      ...context,
+      // It changes after the rehearsal.
+      get timeoutMs() {
+        return context.timeoutMs;
+      },
+      giveUp: (error) => context.giveUp(withPlace(own, error)),
+    },
     close() {
       try {
         if (typeof close === 'function') void Promise.resolve(close.call(made)).catch(blameClose);

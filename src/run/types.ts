@@ -20,6 +20,8 @@ import type { Zones } from '../system/zones.ts';
 import type { MetricLine } from './metrics/metric-log.ts';
 import type { Exploration, Explored } from './points/types.ts';
 
+export type DerivedSetting = 'rate' | 'operationTimeoutMs';
+
 /** Everything that decides a run. Two simulated runs of one spec are identical, byte for byte. */
 export interface RunSpec {
   readonly system: string;
@@ -44,8 +46,14 @@ export interface RunSpec {
    * cluster's failover. The stored spec has the resulting `timeLimitMs`.
    */
   readonly baseTimeLimitMs?: number;
+  /** With `baseTimeLimitMs`: the main phase lasts until each default fault has had a turn. */
+  readonly coversFaults?: true;
   /** An operation not decided after this long is indeterminate. */
   readonly operationTimeoutMs: number;
+  /** The settings that the rehearsal will choose. Afterwards, the spec has their values and no list. */
+  readonly toDerive?: readonly DerivedSetting[];
+  /** The timeout of the rehearsal's operations. Default: `operationTimeoutMs`. */
+  readonly rehearsalTimeoutMs?: number;
   readonly seed: number;
   readonly bugs: readonly string[];
   /** The finding that supplied the defaults; absent if there was none. */
@@ -258,6 +266,7 @@ export interface RunWarning {
     | 'rule-untested'
     | 'late-effect'
     | 'request-unanswered'
+    | 'faults-omitted'
     | RuntimeWarning['code'];
   /** One sentence. */
   readonly text: string;

@@ -14,6 +14,8 @@ export interface ActionLoad {
   readonly timeoutMs: number;
   /** Its request in words: `POST /orders`. */
   readonly request: string;
+  /** Whether one of its steps has `retries`. */
+  readonly retried?: boolean;
   readonly id: 'uuid' | 'integer';
   readonly values: Readonly<Record<string, ValueChoice>>;
   /** Its share among the actions. */

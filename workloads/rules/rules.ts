@@ -82,13 +82,14 @@ export function rulesWorkload(
   };
 }
 
-function shapeOf({ request, timeoutMs }: ActionLoad): OperationShape {
+function shapeOf({ request, timeoutMs, retried }: ActionLoad): OperationShape {
   return {
     summary: `sends ${request}`,
     key: false,
     takes: 'its id and its values, by name',
     gives: null,
     timeoutMs,
+    ...(retried && { retried }),
     refused: 'the status is one of those in `fail`',
   };
 }

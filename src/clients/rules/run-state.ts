@@ -28,7 +28,9 @@ export class RunState {
   readonly #idle = new Map<NodeId, User[]>();
   readonly #turns = new Map<string, number>();
   readonly #rounds = new Map<string, Map<unknown, Scope>>();
-  #limits: Session['limits'];
+  /** Shared by all sessions. */
+  #limits: { timeoutMs: number; readonly signal: AbortSignal };
+  #loginMs = 0;
   #users = 0;
   #isFinal = false;
 
@@ -40,13 +42,17 @@ export class RunState {
     this.observer = this.#newUser();
   }
 
-  /** Called when the setup is over. `signal` aborts at the end of the run. */
+  /** Called for each operation after the setup. `signal` aborts at the end of the run. */
   start(operationMs: number, signal: AbortSignal): void {
     const { session } = this.observer;
-    if (session === null || signal === this.#limits.signal) return;
-    const loginMs = Math.min(LOGIN_MS_MAX, LOGIN_SLOWDOWN * session.loginMs);
-    this.#limits = { timeoutMs: Math.max(operationMs, loginMs), signal };
-    session.limits = this.#limits;
+    if (session === null) return;
+    if (signal !== this.#limits.signal) {
+      this.#loginMs = Math.min(LOGIN_MS_MAX, LOGIN_SLOWDOWN * session.loginMs);
+      this.#limits = { timeoutMs: Number.POSITIVE_INFINITY, signal };
+      session.limits = this.#limits;
+    }
+    // Logins must not keep the longer timeout of the rehearsal.
+    this.#limits.timeoutMs = Math.min(this.#limits.timeoutMs, Math.max(operationMs, this.#loginMs));
   }
 
   enterFinalPhase(): void {

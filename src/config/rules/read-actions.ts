@@ -77,5 +77,7 @@ function readAction(at: LocatedValue, context: SystemContext): ReadAction {
   }
   const request = steps.map(({ label }) => label).join(', then ');
   const timeoutMs = neededMs(steps);
-  return { load: { name: at.key, place: at.place, request, id, values, weight, timeoutMs }, steps };
+  const load = { name: at.key, place: at.place, request, id, values, weight, timeoutMs };
+  const retried = steps.some(({ retries }) => retries > 0);
+  return { load: { ...load, ...(retried && { retried }) }, steps };
 }

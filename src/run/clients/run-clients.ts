@@ -58,6 +58,8 @@ export class RunClients {
   readonly requested = new Set<NodeId>();
   readonly homes: Homes;
   readonly renewal: ClientRenewal;
+  /** The timeout of an operation. The rehearsal changes it, also for clients that are open. */
+  timeoutMs: number;
   readonly #parts: RunClientsParts;
   readonly #threads: Threads;
   readonly #conduct: ClientConduct;
@@ -77,6 +79,7 @@ export class RunClients {
       misspoke: (text) => this.#conduct.misspoke(text),
       reportOverdue: parts.overdue?.report.bind(parts.overdue),
     };
+    this.timeoutMs = parts.spec.operationTimeoutMs;
     const { system, workload } = parts.dependencies;
     this.homes = new Homes(system, parts.spec);
     this.renewal = new ClientRenewal(parts.roster, workload.operations, this.homes);
@@ -157,7 +160,7 @@ export class RunClients {
       nodeOf: this.#nodeOf,
       renewal: this.renewal,
       operationTimeoutMs: Math.max(
-        spec.operationTimeoutMs,
+        this.timeoutMs,
         ...Object.values(this.#parts.dependencies.workload.operations).map(
           ({ timeoutMs = 0 }) => timeoutMs,
         ),
@@ -188,6 +191,7 @@ export class RunClients {
       });
     }
     const thread = process % spec.concurrency;
+    const currentTimeoutMs = (): number => this.timeoutMs;
     let hasAsked = false;
     return system.openClient({
       thread,
@@ -198,7 +202,9 @@ export class RunClients {
       home,
       clock,
       random: random.fork(`c${process}`),
-      timeoutMs: spec.operationTimeoutMs,
+      get timeoutMs() {
+        return currentTimeoutMs();
+      },
       connect: (node) => this.#connect(process, node),
       endpoint: (node, port) => endpointOf(cluster, `c${process}`, node, port),
       asks: (node) => {
