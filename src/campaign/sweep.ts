@@ -1,10 +1,14 @@
 // A sweep as a cell of a campaign.
 
+import { mkdirSync, readdirSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { hostTimestamp } from '../base/clock.ts';
 import { InterruptedError } from '../base/errors.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { chooseParts } from '../spec/choose-parts.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
+import { SoftwareChangedError } from '../sweep/software/check.ts';
 import { runSweep } from '../sweep/sweep.ts';
 import { endOfError, endOfSweep } from './run-end.ts';
 import type { RunEnd, Sweep } from './types.ts';
@@ -12,7 +16,7 @@ import type { RunEnd, Sweep } from './types.ts';
 export interface SweepContext {
   readonly registry: Registry;
   readonly runtime: Runtime;
-  /** If it already holds a sweep, that sweep is resumed. */
+  /** If it already holds a sweep, that sweep is resumed, unless the software has changed. */
   readonly directory: string;
   readonly signal: AbortSignal;
 }
@@ -28,10 +32,23 @@ export async function sweepCell(
   try {
     signal.throwIfAborted();
     const chosen = chooseParts(request, registry);
-    const { results } = await runSweep({ chosen, runtime, settings, signal, directory });
+    const sweep = { chosen, runtime, settings, signal, directory };
+    const { results } = await runSweep(sweep).catch((error: unknown) => {
+      if (!(error instanceof SoftwareChangedError)) throw error;
+      setAside(directory);
+      return runSweep({ ...sweep, settings: { ...settings, resume: undefined } });
+    });
     return endOfSweep(results);
   } catch (error) {
     if (signal.aborted) throw new InterruptedError({ message: 'interrupted', cause: error });
     return endOfError(error);
   }
+}
+
+/** Moves a sweep into a subdirectory, so that its findings can still be read. */
+function setAside(directory: string): void {
+  const names = readdirSync(directory).filter((name) => !name.startsWith('outdated-'));
+  const target = join(directory, `outdated-${hostTimestamp()}`);
+  mkdirSync(target);
+  for (const name of names) renameSync(join(directory, name), join(target, name));
 }

@@ -187,6 +187,7 @@ export const layers: readonly Layer[] = [
       'src/faults/vocabulary/point.ts',
       'src/launch/',
       'src/library/',
+      'src/run/points/types.ts',
       'src/runtime/choose-runtime.ts',
       'src/spec/',
       'src/sweep/',
@@ -262,6 +263,22 @@ export const layers: readonly Layer[] = [
     types: ['src/node/types.ts', ...runtimeParts],
     packages: [],
     builtins: ['node:fs', 'node:path'],
+  },
+  {
+    // Identifies what a sweep tests, in every runtime.
+    files: 'src/sweep/software/',
+    values: [
+      ...base,
+      'src/registry/node-kind.ts',
+      'src/run/defaults.ts',
+      'src/runtime/host/host-tools.ts',
+      'src/runtime/process/commands.ts',
+      'src/runtime/sim/',
+      'src/search/file-hash.ts',
+    ],
+    types: ['src/spec/choose-parts.ts', ...runtimeTypes],
+    packages: [],
+    builtins: ['node:crypto', 'node:fs', 'node:path'],
   },
   {
     // A series of runs that fails every step once.
@@ -476,6 +493,7 @@ export const layers: readonly Layer[] = [
       ...registries,
       'checkers/accepts-events.ts',
       'checkers/availability.ts',
+      'checkers/crash-loop.ts',
       'checkers/liveness.ts',
       'checkers/node-reads.ts',
       'checkers/proven-anomalies.ts',
@@ -666,7 +684,7 @@ export const layers: readonly Layer[] = [
     ],
     types: [
       'checkers/checker.ts',
-      'src/faults/vocabulary/point.ts',
+      'src/faults/vocabulary/',
       'src/history/',
       'src/run/',
       ...runtimeTypes,

@@ -19,13 +19,19 @@ export interface ProgramInputs {
 export function programInputs(kind: NodeKind, options: JsonObject): readonly ProgramInputs[] {
   if (kind.kind === 'program') return [];
   if (kind.kind === 'server')
-    return new Deployment(kind, 'sim').all().flatMap(({ processes }) => processes.map(inputsOf));
+    return new Deployment(kind, 'sim')
+      .all()
+      .flatMap(({ processes }) => processes.map(simulatedInputs));
   const command = speakerCommand(kind, options);
   return [{ settings: identifyProgram(command), paths: [packageRootOf(command.file)] }];
 }
 
-function inputsOf(process: ServerProcess): ProgramInputs {
-  const mounted = (process.container?.mounts ?? []).flatMap((one) => one.copyOf ?? one.path ?? []);
+export function mountedPaths(process: ServerProcess): readonly string[] {
+  return (process.container?.mounts ?? []).flatMap((one) => one.copyOf ?? one.path ?? []);
+}
+
+export function simulatedInputs(process: ServerProcess): ProgramInputs {
+  const mounted = mountedPaths(process);
   const image = decisions().images.get(imageKey(process));
   if (image !== undefined && 'id' in image)
     return { settings: [process, image.id], paths: mounted };

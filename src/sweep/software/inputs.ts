@@ -1,0 +1,58 @@
+// Lists the settings, files and images that decide what a service runs in each runtime.
+
+import { dirname, isAbsolute } from 'node:path';
+import { assert } from '../../base/errors.ts';
+import { isFile, packageRootOf } from '../../base/node-package.ts';
+import type { ServerProcess, ServerSource } from '../../runtime/implementation.ts';
+import { findProgram, nodeProgramOf } from '../../runtime/process/commands.ts';
+import { identifyProgram } from '../../runtime/sim/nodejs/program-hash.ts';
+import { readDockerfile } from '../../runtime/sim/nodejs/recognize/dockerfile.ts';
+import {
+  mountedPaths,
+  type ProgramInputs,
+  simulatedInputs,
+} from '../../runtime/sim/os/program-inputs.ts';
+import type { Runtime } from '../../runtime/types.ts';
+
+export function inputsOf(process: ServerProcess, { name }: Runtime): ProgramInputs {
+  if (name === 'sim') return simulatedInputs(process);
+  const { settings, paths } = name === 'process' ? localInputs(process) : imageInputs(process);
+  return { settings, paths: [...paths, ...mountedPaths(process)] };
+}
+
+/** A build counts by its bases and files, because a log in its context would change its own id. */
+export async function imagesOf(
+  process: ServerProcess,
+  { images }: Runtime,
+): Promise<readonly (string | null)[]> {
+  assert(images !== undefined, 'the runtime has images');
+  const id = await images.prepare(process);
+  const source = imageSource(process);
+  if (source?.kind !== 'build') return [id];
+  return Promise.all(readDockerfile(source).bases.map((base) => images.find(base)));
+}
+
+function localInputs(process: ServerProcess): ProgramInputs {
+  const file = nodeProgramOf(process);
+  if (file !== null) return moduleInputs(file);
+  const scripts = process.args.filter(
+    (word) => isAbsolute(word) && !/^\/dev\/|\.log$/.test(word) && isFile(word),
+  );
+  return { settings: null, paths: [findProgram(process), ...scripts] };
+}
+
+function imageInputs(process: ServerProcess): ProgramInputs {
+  const source = imageSource(process);
+  if (source?.kind === 'node') return moduleInputs(source.file);
+  if (source?.kind !== 'build') return { settings: null, paths: [] };
+  const { dockerfile, context = dirname(dockerfile) } = source;
+  return { settings: null, paths: [dockerfile, context] };
+}
+
+function moduleInputs(file: string): ProgramInputs {
+  return { settings: identifyProgram({ file }), paths: [packageRootOf(file)] };
+}
+
+function imageSource({ sources }: ServerProcess): ServerSource | undefined {
+  return sources.find(({ kind }) => kind !== 'command');
+}
