@@ -13,7 +13,7 @@ interface Distortion {
   readonly cause?: UndecidedCause;
 }
 
-export const UNTRACED = 'a power loss discarded data while sync calls were not traced';
+const UNTRACED = 'a power loss discarded data while sync calls were not traced';
 
 /** Turns each violation of a distorted run into `unknown`, with its summary in the reason. */
 export function unlessDistorted(checkers: Checkers, run: Findings): Checkers {

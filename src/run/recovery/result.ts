@@ -10,8 +10,6 @@ import { wasStoppedWithOthers } from './crashes.ts';
 import { excuseOf } from './excuse.ts';
 import type { FailedRecovery } from './watch.ts';
 
-export const OVERLOADED = 'the host was overloaded';
-
 const NAMED_MAX = 4;
 /** Faults that follow each other more closely are meant to act together. */
 const GAP_MS_MIN = 500;

@@ -23,8 +23,6 @@ const ERRORS_MIN = 5;
 const NODE_REFUSALS_MIN = 5;
 const FAILURES_KEPT = 40;
 
-export const ALL_REFUSED = 'was refused, so it was no longer tested';
-
 /** What must work. */
 export interface ServiceNeeds {
   readonly operations: Workload['operations'];
@@ -231,7 +229,9 @@ export class Service {
       const { kind, invocation, completion } = shown;
       if (kind === 'refused' && this.#acceptsRefusals(subject)) return null;
       const what =
-        kind === 'error' ? `no ${name} succeeded; the last error` : `every ${name} ${ALL_REFUSED}`;
+        kind === 'error'
+          ? `no ${name} succeeded; the last error`
+          : `every ${name} was refused, so it was no longer tested`;
       const isCertain =
         errors.length >= Math.min(ERRORS_MIN, late.length) && (need?.isOutage(completion) ?? true);
       const { remedyFor } = this.#needs;

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { accessSync, constants, existsSync, fstatSync, realpathSync, type Stats } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { hostWallMs } from '../../base/clock.ts';
+import { hostMonotonicMs, hostWallMs } from '../../base/clock.ts';
 import { formatNumber } from '../../base/text.ts';
 import { addFiles, ENTRIES_MAX } from '../../search/file-hash.ts';
 
@@ -18,7 +18,7 @@ export class SoftwareFiles {
   readonly #project: string;
   readonly #outputs: Set<string>;
   readonly #streams = [1, 2].map((descriptor) => fstatSync(descriptor));
-  readonly #launchedMs = hostWallMs() - process.uptime() * 1_000;
+  readonly #launchedMs = hostWallMs() - hostMonotonicMs();
   readonly #hashes = new Map<string, string | null>();
 
   /** `outputs` are absolute, or relative to `project`. */
