@@ -291,6 +291,7 @@ export const layers: readonly Layer[] = [
       'nemeses/parts/',
       'src/faults/',
       'src/launch/execute.ts',
+      'src/launch/snapshot.ts',
       'src/registry/node-kind.ts',
       'src/run/',
       'src/search/call-sites/point-site.ts',
