@@ -14,6 +14,7 @@ export interface Connection {
   /** Its first call, which can end it at any time. */
   readonly call: HeldCall;
   readonly pending: Set<PendingCall>;
+  isInTransaction: boolean;
 }
 
 export class Connections {
@@ -21,7 +22,10 @@ export class Connections {
 
   /** Returns the same call, which now records its progress. */
   watch(call: HeldCall, strand: Strand | undefined): HeldCall {
-    const { pending } = this.of(call);
+    const connection = this.of(call);
+    const { pending } = connection;
+    const ends = call.role === 'commit' || call.role === 'rollback';
+    connection.isInTransaction = call.role === 'begin' || (call.isInTransaction === true && !ends);
     const entry: PendingCall = { call, strand, isAnswered: false };
     pending.add(entry);
     return {
@@ -44,7 +48,7 @@ export class Connections {
     const known = this.#known.get(key);
     if (known?.call.isOpen()) return known;
     for (const [other, each] of this.#known) if (!each.call.isOpen()) this.#known.delete(other);
-    const connection: Connection = { call, pending: new Set() };
+    const connection: Connection = { call, pending: new Set(), isInTransaction: false };
     this.#known.set(key, connection);
     return connection;
   }

@@ -37,6 +37,11 @@ export class FaultLoad {
     return this.stepper !== null || this.#session.spec.script !== null;
   }
 
+  /** How long a client waits for an operation. */
+  get timeoutMs(): number {
+    return this.stepper?.live.clients.timeoutMs ?? this.#session.spec.operationTimeoutMs;
+  }
+
   get isHurried(): boolean {
     return this.#session.dependencies.observer.isHurried?.() === true;
   }
@@ -102,21 +107,13 @@ export class FaultLoad {
     else await this.#race.run(this.stepper, origin, this.#session);
   }
 
-  /** Repeats an action while a call is held. Resolves to how many of these requests have ended. */
-  async overtake(action: string | undefined, times: number): Promise<number> {
-    const limitMs = this.#session.spec.operationTimeoutMs / 2;
-    const elapsedMs = this.stopwatch();
-    const last = this.requests + times;
-    if (this.stepper === null) {
-      await this.until(() => this.requests >= last && this.#open.size <= 1, limitMs);
-      return times;
-    }
-    let ended = 0;
-    while (ended < times && elapsedMs() < limitMs && !this.isOver) {
-      if ((await this.#race.send(this.stepper, { action, skipsRenewal: true })) === null) break;
-      ended++;
-    }
-    return ended;
+  /** Sends up to `size` requests at once, one for each free client, while a call is held. */
+  async burst(action: string | undefined, size: number): Promise<void> {
+    const { stepper } = this;
+    if (stepper === null) return await this.wait(SCRIPTED_MS.hold);
+    const send = (): Promise<Op | null> =>
+      this.#race.send(stepper, { action, skipsRenewal: true }, Math.ceil(this.timeoutMs / 2));
+    await Promise.all(Array.from({ length: size }, send));
   }
 
   /** After this long, the action is probably waiting for a lock. */

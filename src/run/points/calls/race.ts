@@ -63,10 +63,10 @@ export class Race {
   }
 
   /** Checkers rely on the workload's own order, so operations on other keys are performed too. */
-  async #runWorkload(stepper: Stepper, { spec, notes }: PointSession): Promise<void> {
+  async #runWorkload(stepper: Stepper, { notes }: PointSession): Promise<void> {
     const all = this.#latest.flatMap(({ key }) => [...this.#kinds].map((kind) => ({ kind, key })));
     // A held operation that times out is indeterminate, which would explain most races.
-    const deadline = stepper.now + (spec.operationTimeoutMs / 2) * 1e6;
+    const deadline = stepper.now + (stepper.live.clients.timeoutMs / 2) * 1e6;
     let missing: readonly Access[] = all;
     let blocked = 0;
     for (let sent = 0; sent < WORKLOAD_MAX.operations && stepper.now < deadline; sent++) {
@@ -81,11 +81,15 @@ export class Race {
   }
 
   /** Resolves to null if the operation is blocked, or there is none. */
-  async send(stepper: Stepper, request: Request): Promise<Op | null> {
+  async send(
+    stepper: Stepper,
+    request: Request,
+    limitMs: number = this.blockedMs(request.action),
+  ): Promise<Op | null> {
     const ended = new AbortController();
     const running = stepper.next(request).finally(() => ended.abort(OVER));
     this.#running.push(running);
-    await sleep(stepper.live.cluster.clock, this.blockedMs(request.action), ended.signal);
+    await sleep(stepper.live.cluster.clock, limitMs, ended.signal);
     return ended.signal.aborted ? await running : null;
   }
 

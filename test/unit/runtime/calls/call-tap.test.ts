@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { sleep } from '../../../../src/base/clock.ts';
 import type { CallReply, HeldCall } from '../../../../src/runtime/abilities/points.ts';
-import { CallTap, FLUSH_MS, LINGER_MS } from '../../../../src/runtime/calls/call-tap.ts';
+import { CallTap, FLUSH_MS, LINGER_MS, STREAM_MS } from '../../../../src/runtime/calls/call-tap.ts';
 import type { Decoder } from '../../../../src/runtime/calls/decoder.ts';
 import { QUEUED_BYTES_MAX } from '../../../../src/runtime/calls/piece-queue.ts';
 import { CallReporter, RemoteCalls } from '../../../../src/runtime/calls/remote-calls.ts';
@@ -94,8 +94,12 @@ describe.each(['local', 'remote'])('a %s tap', (place) => {
         calls[index].send(holdsReply, (reply) => replies.push(reply));
         return wait();
       },
-      act(index: number, method: 'release' | 'reset' | 'fail') {
-        calls[index][method]();
+      act(
+        index: number,
+        method: 'release' | 'reset' | 'fail' | 'close' | 'delayClose',
+        argument?: unknown,
+      ) {
+        calls[index][method](argument);
         return wait();
       },
     };
@@ -184,6 +188,54 @@ describe.each(['local', 'remote'])('a %s tap', (place) => {
     await write('caller', `a?${request}c?`);
     await write('callee', replies);
     expect(received()).toEqual(expected);
+  });
+
+  it('closes cleanly after the earlier replies of a pipeline', async () => {
+    const { write, send, act, calls, received } = open();
+    await write('caller', 'a?b?c?');
+    for (const index of [0, 1, 2]) await send(index, index === 1);
+    await write('callee', 'x.y.z.');
+    await write('caller', 'd?');
+    expect(calls.map(({ isPipelined }) => isPipelined)).toEqual([false, true, true, false]);
+    await act(1, 'close');
+    expect([calls[0].isOpen(), ...received()]).toEqual([false, 'x.<fin>', 'a?b?c?<fin>']);
+  });
+
+  it('replaces a held reply with an HTTP error', async () => {
+    const { write, send, act, caller } = open();
+    await write('caller', 'a?');
+    await send(0, true);
+    await write('callee', 'x.');
+    await act(0, 'close', 504);
+    expect(caller.got).toMatch(/^HTTP\/1.1 504 .*Connection: close.*}<fin>$/s);
+  });
+
+  it('reports that the caller has closed, and can keep that from the callee', async () => {
+    const { write, send, act, wait, tap, calls, callee } = open();
+    await write('caller', 'a?');
+    await send(0);
+    await act(0, 'delayClose', true);
+    expect(calls[0].isOpen()).toBe(true);
+    tap.ended('caller', callee.end);
+    await wait();
+    expect([calls[0].isOpen(), callee.got]).toEqual([false, 'a?']);
+    await act(0, 'delayClose', false);
+    expect(callee.got).toBe('a?<fin>');
+  });
+
+  it('reports a held reply that keeps streaming', async () => {
+    const { write, send, act, wait, caller, replies } = open();
+    await write('caller', 'a?');
+    await send(0, true);
+    await wait(2 * STREAM_MS);
+    for (const part of ['x,', 'y,']) {
+      expect(replies).toEqual([]);
+      await write('callee', part);
+      await wait(STREAM_MS - 1);
+    }
+    await act(0, 'release');
+    await write('callee', 'z,');
+    expect([replies.length, caller.got]).toEqual([1, 'x,y,z,']);
   });
 
   it('flushes an incomplete message once its sender is silent', async () => {

@@ -19,7 +19,7 @@ export const earlyRetry: CallFault = {
       return false;
     });
     for (const each of clientCalls(fault)) each.call.reset();
-    await load.until(() => retried || hasEnded(), session.spec.operationTimeoutMs);
+    await load.until(() => retried || hasEnded(), load.timeoutMs);
     const blockedMs = load.blockedMs(action);
     const blocked = !(await load.until(hasEnded, blockedMs));
     call.send(false, tracked.finish);

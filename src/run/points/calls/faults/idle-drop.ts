@@ -20,11 +20,12 @@ export const idleDrop: CallFault = {
     fault.measure({ connections: idle.length });
     await load.wait(NOTICE_MS);
     const { action } = tracked.strand.origin;
-    // The pool may give a dropped connection to another request, while this one still refers to it.
-    let sent = call.from === CLIENT ? 0 : await load.overtake(action, REQUESTS);
+    // A busy pool may reopen a dropped connection, while this request still refers to it.
+    if (idle.some(({ isInTransaction }) => isInTransaction)) await load.burst(action, REQUESTS);
     call.send(false, tracked.finish);
     const elapsedMs = load.stopwatch();
-    for (; sent < REQUESTS && elapsedMs() < load.limitMs; sent++) await load.send({ action });
+    for (let sent = 0; sent < REQUESTS && elapsedMs() < load.limitMs; sent++)
+      await load.send({ action });
   },
 };
 

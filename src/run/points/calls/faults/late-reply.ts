@@ -53,7 +53,7 @@ async function awaitReaction(
   return (await load.until(hasGivenUp, CANCEL_MS)) ? 'cancelled' : 'none';
 }
 
-function limitOf({ session: { spec } }: ActiveFault): number {
+function limitOf({ session: { spec }, load }: ActiveFault): number {
   const usualMs = spec.runtime === 'sim' ? LIMIT_MS.simulated : LIMIT_MS.real;
-  return Math.max(usualMs, spec.operationTimeoutMs + MARGIN_MS);
+  return Math.max(usualMs, load.timeoutMs + MARGIN_MS);
 }
