@@ -36,7 +36,7 @@ export type HookPath = readonly (string | number)[];
 export interface ClientProcedures {
   load(origin: SystemOrigin, workload: string): Promise<void>;
   open(context: SentContext, runSignal: AbortSignal): Promise<void>;
-  invoke(client: number, invocation: Invocation): Promise<Completion>;
+  invoke(client: number, invocation: Invocation, timeoutMs: number): Promise<Completion>;
   close(client: number): void;
   hook(path: HookPath, access: SentAccess, ...args: unknown[]): Promise<unknown>;
   explainStart(failure: Omit<FailedStart, 'access'>, access: SentAccess): Promise<SentError>;

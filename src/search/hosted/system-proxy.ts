@@ -100,7 +100,7 @@ export class SystemProxy {
     };
     await this.channel.call('open', sent, context.run.signal);
     return {
-      invoke: (invocation) => this.channel.call('invoke', client, invocation),
+      invoke: (invocation) => this.channel.call('invoke', client, invocation, context.timeoutMs),
       close: () => this.channel.notify('close', client),
     };
   }

@@ -31,6 +31,8 @@ export class SystemServer implements ClientProcedures {
   readonly #hookEndpoints = new Map<string, Promise<Address>>();
   #loading: Promise<System> | null = null;
   #preparations = 0;
+  /** The timeout of an operation, which changes after the rehearsal. */
+  #timeoutMs = 0;
   #secrets: Secrets | undefined;
   #run: ClientRun | null = null;
 
@@ -58,8 +60,13 @@ export class SystemServer implements ClientProcedures {
         ? (...report) => channel.notify('overdue', client, ...report)
         : undefined,
     };
+    this.#timeoutMs = fields.timeoutMs;
+    const currentTimeoutMs = (): number => this.#timeoutMs;
     const opened = await system.openClient({
       ...fields,
+      get timeoutMs() {
+        return currentTimeoutMs();
+      },
       run: this.#run,
       clock: this.#clock,
       random: createRandom(seed),
@@ -73,9 +80,10 @@ export class SystemServer implements ClientProcedures {
     this.#clients.set(client, opened);
   }
 
-  invoke(client: number, invocation: Invocation): Promise<Completion> {
+  invoke(client: number, invocation: Invocation, timeoutMs: number): Promise<Completion> {
     const opened = this.#clients.get(client);
     assert(opened !== undefined, 'only an open client is invoked');
+    this.#timeoutMs = timeoutMs;
     return opened.invoke(invocation);
   }
 
