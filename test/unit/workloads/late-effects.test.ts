@@ -1,0 +1,67 @@
+// How long a run waits for missing effects, in virtual time.
+
+import { expect, it } from 'vitest';
+import { cutShortResult } from '../../../checkers/rules/lateness.ts';
+import { createRandom } from '../../../src/base/random.ts';
+import { limit } from '../../../src/generator/limit.ts';
+import { phases } from '../../../src/generator/phases.ts';
+import { simulate } from '../../../src/generator/simulate.ts';
+import { LateEffects } from '../../../src/run/live/late-effects.ts';
+import { rulesWorkload } from '../../../workloads/rules/rules.ts';
+
+const order = { name: 'order', request: 'POST /orders', id: 'uuid', values: {}, weight: 1 };
+const condition = { kind: 'exactlyOnce', action: 'order', request: order.request };
+
+function observe(rowsOf, { faultAt = 0, hurriedAt = 1_000, isInvalid = false, ...fields }) {
+  const rule = {
+    name: 'once',
+    condition,
+    everyMs: null,
+    withinMs: 15_000,
+    lateMs: 100_000,
+    ...fields,
+  };
+  const work = rulesWorkload('shop', [order], [rule]).create({ random: createRandom(1) });
+  const ids = [];
+  let seconds = 0;
+  const late = new LateEffects({ isHurried: () => seconds >= hurriedAt }, false);
+  Object.assign(late, { faultAt, findViolation: () => isInvalid });
+  const history = simulate(phases(limit(5, work.generator), work.probes.observeFinally(late)), {
+    concurrency: 1,
+    answer({ f, value, time }) {
+      seconds = Math.round(time / 1e9);
+      if (f === 'order') ids.push(value.id);
+      return { type: 'ok', value: rowsOf([...ids], seconds), latencyNs: 1e6 };
+    },
+  });
+  const checked = work.checkers[0].check(history);
+  const { verdict, cause } = late.cutShort.has('once') ? cutShortResult(checked) : checked;
+  return { result: cause ?? verdict, seconds, warnings: late.warnings };
+}
+
+const prompt = (ids) => ids;
+const lost = (ids) => ids.slice(1);
+const late = (ids, seconds) => (seconds < 60 ? lost(ids) : ids);
+const doubled = (ids) => [...ids, ids[0]];
+
+it.each([
+  ['a lost effect', lost, {}, 'invalid', 101],
+  ['a lost effect long after its fault', lost, { faultAt: -70e9 }, 'invalid', 31],
+  ['a lost effect without a fault', lost, { faultAt: null }, 'invalid', 15],
+  ['a late effect with an explicit within', late, { lateMs: undefined }, 'invalid', 15],
+  ['a late effect in an invalid run', late, { isInvalid: true }, 'cut-short', 15],
+  ['a duplicate', doubled, {}, 'invalid', 15],
+  ['a duplicate in a hurry', doubled, { hurriedAt: 0 }, 'invalid', 1],
+  ['a prompt effect in a hurry', prompt, { hurriedAt: 0 }, 'valid', 0],
+  ['a watch in a hurry', prompt, { hurriedAt: 3, watchMs: 60_000 }, 'cut-short', 3],
+  ['a hurry before within', lost, { hurriedAt: 5, lateMs: undefined }, 'cut-short', 5],
+  ['a hurry after within', lost, { hurriedAt: 21 }, 'cut-short', 21],
+])('%s', (_, rowsOf, settings, result, seconds) => {
+  expect(observe(rowsOf, settings)).toEqual({ result, seconds, warnings: [] });
+});
+
+it('reports when a late effect arrived', () => {
+  const text = expect.stringContaining('arrived 61 s after the fault; set within: 130s');
+  const warnings = [{ code: 'late-effect', text }];
+  expect(observe(late, {})).toEqual({ result: 'valid', seconds: 63, warnings });
+});
