@@ -19,8 +19,6 @@ import { checkChange } from './sum-change.ts';
 import { traceOf } from './trace.ts';
 import { checkUnclaimed } from './unclaimed-rows.ts';
 
-export const OBSERVATION_FAILED = 'the final observation failed: ';
-
 export function ruleChecker(rule: Rule): Checker {
   return {
     name: rule.name,
@@ -66,7 +64,7 @@ export function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFau
   if (final?.type !== 'ok' || last === undefined) {
     if (final === null) return { verdict: 'unknown', reason: 'the final observation was not made' };
     const response = final.error?.text ?? final.type;
-    const reason = OBSERVATION_FAILED + response;
+    const reason = `the final observation failed: ${response}`;
     return { verdict: 'unknown', reason, cause: 'observation-failed', response };
   }
   const result = withEvidence(checkObservation(rule, log, last, faults), rule, log, last);

@@ -25,6 +25,8 @@ it.each([
   ['hang', STORED, ['recovery/unanswered'], []],
   ...nightlyRows(
     ['slow', STORED, [], []],
+    ['paused', STORED, [], ['late-effect']],
+    ['stalled', STORED, ['recovery/stalled', 'stored/lost-effect'], []],
     ['lost', STORED, ['stored/lost-effect'], []],
     ['late', { ...STORED, within: '15s' }, ['stored/lost-effect'], []],
   ),

@@ -1,7 +1,7 @@
 // The installed package on the Docker and `mount` of Debian unstable, as an ordinary user: on the
 // engine's machine, and from a network that reaches only the engine's API.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { startOrdeal } from '../cli/support/ordeal.ts';
@@ -130,6 +130,9 @@ describeWithBox('on the current Docker', () => {
     async () => {
       const cwd = await folder('shop');
       await copyShop(machine.engine, cwd);
+      const config = join(cwd, 'ordeal.yaml');
+      const text = readFileSync(config, 'utf8');
+      writeFileSync(config, text.replace('atLeastOnce: order', '$&\n        within: 15s'));
       await machine.box.run(['chown', '-R', 'tester', cwd]);
       const run = (SHOP_BUG) =>
         machine.ordeal(['run', '--seed', '1'], {

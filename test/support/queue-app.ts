@@ -6,14 +6,22 @@ const APP = `const store = (id) => fetch('http://store:3000/orders', { method: '
   .then(({ ok }) => ok, () => false);
 const pending = [];
 const retry = (id) => setTimeout(async () => (await store(id)) || retry(id), 60_000);
+let pause = null;
+const pauseFor = (ms) => (id) => {
+  pause = new Promise((resolve) => setTimeout(resolve, ms));
+  pause.then(() => store(id));
+};
 const onFailure = {
   late: retry,
+  paused: pauseFor(50_000),
+  stalled: pauseFor(1e9),
   lost: () => {},
   'next-request': (id) => pending.push(id),
   hang: () => new Promise(() => {}),
   slow: () => new Promise((_, reject) => setTimeout(reject, 20_000)),
 }[process.env.MODE];
 async function order({ id }) {
+  if (pause) return void pause.then(() => store(id));
   for (const each of [...pending.splice(0), id]) if (!(await store(each))) await onFailure(each);
 }
 require('http').createServer((request, response) => require('stream/consumers').json(request)

@@ -48,20 +48,23 @@ function watching({ needsPatience = false, isQuiet = false, everyMs = null } = {
   const { reader, observe } = ruleWith({ kind: 'noRows' }, everyMs);
   const table = { tried: new Set(), harmful: new Set(), get: () => ({ needsPatience }) };
   const session = {
-    ...{ spec: {}, onDown: [], injections: [], trial: [], start: { limitMs: 30_000 } },
+    ...{ spec: {}, onDown: [], injections: [], trial: [], dependencies: { observer: {} } },
     ...{ table: isQuiet ? null : table, idle: async () => undefined },
     endTrial: () => session.trial.pop(),
   };
   let rows = intact;
   const stepper = {
     now: 0,
+    live: { clients: { overdue: null }, recovery: null },
+    until: async (holds) => holds(),
     work: { probes: { readSymptoms: () => [reader] } },
     perform: async () => observe(rows(stepper.now / 1e6)) && { type: 'ok' },
     async sleep(ms) {
       stepper.now += ms * 1e6;
     },
   };
-  const watch = new SymptomWatch(session, stepper);
+  const announced = [];
+  const watch = new SymptomWatch(session, stepper, () => announced.push(findings().suspected));
   /** `before` and `after` return the rows around the request that follows the fault. */
   const trial = async (id, before, after) => {
     const fault = { id, point: { id }, effect: 'error', requests: new Set(), isQuiet };
@@ -76,7 +79,7 @@ function watching({ needsPatience = false, isQuiet = false, everyMs = null } = {
     retried: [...watch.repaired].map(({ id }) => id).sort(),
     suspected: watch.suspicions(true).map(({ faults }) => faults[0]),
   });
-  return { trial, findings, stepper, watch };
+  return { trial, findings, stepper, watch, announced };
 }
 
 const broken = () => ['row'];
@@ -109,6 +112,15 @@ describe('the damage of a fault', () => {
     await trial('a', broken, broken);
     await trial('b', intact, intact);
     expect(findings().suspected).toEqual(['a:error']);
+  });
+
+  it('is announced at the end of its trial, and withdrawn when it is gone', async () => {
+    const { trial, announced } = watching();
+    await trial('a', broken, broken);
+    expect(announced).toEqual([['a:error']]);
+    await trial('b', broken, broken);
+    await trial('c', intact, intact);
+    expect(announced).toEqual([['a:error'], []]);
   });
 
   it('may hide behind that of another, until both are gone', async () => {
