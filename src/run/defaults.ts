@@ -17,7 +17,7 @@ import type { RunSpec } from './types.ts';
 export const runDefaults = {
   nemesis: ['partition', 'kill', 'pause'],
   timeLimitMs: 15_000,
-  /** An application's default faults take turns, and each kind should have one. */
+  /** The minimum for an application's default faults, which take turns. */
   applicationTimeLimitMs: 30_000,
   rate: 100,
   concurrency: 10,
@@ -66,6 +66,25 @@ export function defaultNemeses(
   if (capabilities !== null) return availableDefaults(all, capabilities, { system, nodes });
   const kept = all.filter(({ isOptionalDefault }) => !isOptionalDefault);
   return { nemeses: kept.length > 0 ? kept : all, notes: [] };
+}
+
+/** Whether these are the defaults of `ordeal run`, or those of a campaign, which ignores the runtime. */
+export function areDefaultNemeses(
+  nemeses: readonly Nemesis[],
+  capabilities: Capabilities | null,
+  run: Parameters<typeof defaultNemeses>[1],
+): boolean {
+  const namesOf = (list: readonly Nemesis[]): string =>
+    String(list.flatMap(({ name, isOptionalDefault }) => (isOptionalDefault ? [] : name)).sort());
+  try {
+    return [capabilities, null].some(
+      (each) => namesOf(defaultNemeses(each, run).nemeses) === namesOf(nemeses),
+    );
+  } catch (error) {
+    // The system has no default for this number of nodes.
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
 }
 
 /**

@@ -1,8 +1,9 @@
 // Chooses the rate, the timeout and the length of a run, and which of them the run adapts to its system.
 
 import { OBSERVE_PROGRESS } from '../../checkers/rules/rule.ts';
-import { runDefaults } from '../run/defaults.ts';
+import { areDefaultNemeses, runDefaults } from '../run/defaults.ts';
 import type { DerivedSetting, RunSpec } from '../run/types.ts';
+import type { Capabilities } from '../runtime/types.ts';
 import type { Chosen } from './choose-parts.ts';
 import type { SpecSettings } from './request.ts';
 
@@ -43,16 +44,24 @@ export function paceOf(
 export function lengthOf(
   chosen: Chosen,
   mayAdapt: boolean,
-): Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs'> {
+  capabilities: Capabilities | null,
+): Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs' | 'coversFaults'> {
   const { system, request, finding, nodes, nemeses } = chosen;
-  const supplied = suppliedLoad(chosen).timeLimitMs;
-  if (supplied !== undefined) return { timeLimitMs: supplied };
+  const supplied = suppliedLoad(chosen);
+  if (supplied.timeLimitMs !== undefined) return { timeLimitMs: supplied.timeLimitMs };
   const isApplication = system.recovery?.isApplication === true;
   const isLonger = isApplication && request.nemesis === undefined && request.plan === undefined;
-  const timeLimitMs = isLonger ? runDefaults.applicationTimeLimitMs : runDefaults.timeLimitMs;
+  const { applicationTimeLimitMs: longerMs } = runDefaults;
+  const timeLimitMs = isLonger ? longerMs : runDefaults.timeLimitMs;
   const hasFixedPlan = (request.plan ?? request.nemesisIntervalMs ?? finding) !== null;
   if (!mayAdapt || hasFixedPlan || request.likeMaelstrom || nemeses?.length === 0)
     return { timeLimitMs };
+  // The command that reproduces a default run names its nemeses.
+  const coversFaults =
+    isApplication &&
+    supplied.rate !== 0 &&
+    (nemeses === null || areDefaultNemeses(nemeses, capabilities, chosen));
+  if (coversFaults) return { timeLimitMs: longerMs, baseTimeLimitMs: longerMs, coversFaults };
   const mayFailOver = system.reportsRoles === true && nodes > 1;
   return { timeLimitMs, ...(mayFailOver && { baseTimeLimitMs: timeLimitMs }) };
 }

@@ -67,7 +67,7 @@ export function makeSpec(
     ...(chosen.zones === undefined ? {} : { zones: chosen.zones }),
     concurrency: Math.max(concurrency, clientsNeeded(chosen)),
     ...paceOf(chosen, roughness === 'calm'),
-    ...lengthOf(chosen, roughness === 'calm'),
+    ...lengthOf(chosen, roughness === 'calm', capabilities),
     seed: request.seed ?? seed,
     bugs: chosen.bugs.map(({ name }) => name),
     ...(finding === null ? {} : { finding: finding.name }),

@@ -21,6 +21,8 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     nemesis,
     timeLimitMs,
     baseTimeLimitMs,
+    // It follows from the nemeses, if there is no time limit.
+    coversFaults: _coversFaults,
     rate,
     concurrency,
     keys,

@@ -132,7 +132,7 @@ export const runOptions = {
     summary: 'duration of the main phase',
     parse: duration,
     initial: null,
-    shown: `${formatDuration(runDefaults.timeLimitMs)}; ${formatDuration(runDefaults.applicationTimeLimitMs)} for an application's default faults; scaled to the failover of your cluster`,
+    shown: `${formatDuration(runDefaults.timeLimitMs)}; ${formatDuration(runDefaults.applicationTimeLimitMs)} or more for an application's default faults; scaled to the failover of your cluster`,
   }),
   rate: valueRow<number | null | undefined>({
     group: LOAD,

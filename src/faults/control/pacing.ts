@@ -3,8 +3,9 @@
 
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
+import { closingMs, isClosing } from '../plan/closing.ts';
 import { delayed, groupsOf } from '../plan/groups.ts';
-import type { Opening } from '../plan/opening.ts';
+import { CALM_MS, type Opening } from '../plan/opening.ts';
 
 export interface Pacing {
   /** A written plan keeps its times. */
@@ -38,15 +39,22 @@ export async function executePaced(
   // A slow first request must not use up the time for faults.
   if (isGenerated && plan.length > 0) await pacing.awaitService(timeLimitMs / 2);
   if (pacing.hasFailed()) return;
-  const rest =
+  const closing = isGenerated ? plan.filter(isClosing) : [];
+  const opened =
     opening === null ? plan : opening.rest(await execute.faults(fromNow([opening.fault])));
+  const rest = isGenerated ? opened.filter((fault) => !isClosing(fault)) : opened;
   if (!isGenerated) return executeTogether(rest, execute);
   const isApart = (fault: PlannedFault): boolean => !pacing.isSequential && isProcedure(fault);
   const grouped = rest.filter((fault) => !isApart(fault));
   await allEnded([
     executeTogether(fromNow(rest.filter(isApart)), execute),
-    executeGroups(grouped, opening, pacing, execute),
+    executeGroups(grouped, closing, opening, pacing, execute),
   ]);
+  for (const group of groupsOf(closing)) {
+    if (!(await pacing.awaitService(timeLimitMs - execute.nowMs()))) return;
+    const delayMs = Math.floor(execute.nowMs()) + 1 - (group[0]?.at ?? 0);
+    await executeTogether(delayed(group, delayMs, timeLimitMs - CALM_MS), execute);
+  }
 }
 
 function executeTogether(plan: FaultPlan, execute: PlanExecutor): Promise<void> {
@@ -64,19 +72,26 @@ async function allEnded(work: readonly (Promise<unknown> | null)[]): Promise<voi
   await Promise.all(work);
 }
 
+/** Leaves time for the closing faults, and for a recovery before each of them. */
 async function executeGroups(
   plan: FaultPlan,
+  closing: FaultPlan,
   opening: Opening | null,
   pacing: Pacing,
   execute: PlanExecutor,
 ): Promise<void> {
   const { timeLimitMs } = pacing;
   let delayMs = 0;
+  let recoveryMs = 0;
   for (const [index, group] of groupsOf(plan, opening?.scale).entries()) {
     const mustWait = opening !== null || index > 0;
-    if (mustWait && !(await pacing.awaitService(timeLimitMs - execute.nowMs()))) return;
+    const healedMs = execute.nowMs();
+    if (mustWait && !(await pacing.awaitService(timeLimitMs - healedMs))) return;
+    recoveryMs = Math.max(recoveryMs, Math.ceil(execute.nowMs() - healedMs));
+    const lastMs = timeLimitMs - closingMs(closing) - groupsOf(closing).length * recoveryMs;
+    if (execute.nowMs() >= lastMs) return;
     delayMs = Math.max(delayMs, lateByMs(group, execute));
-    await executeTogether(delayed(group, delayMs, timeLimitMs), execute);
+    await executeTogether(delayed(group, delayMs, lastMs), execute);
   }
 }
 

@@ -80,8 +80,12 @@ function drawFamily(
     turns ?? drawWindows(random.fork('windows'), options.timeLimitMs, nemesis, options.intensity);
   // A stream for each fault: a fault that draws more than before changes no other.
   return windows.map((window, index) => {
+    const draws = random.fork(`action ${index}`);
+    const hasLinks = options.nodes.length + (options.stubs?.length ?? 0) > 1;
+    const alternates = options.isSequential === true && hasLinks && index % 2 === 1;
+    const alternate = alternates ? nemesis.drawAlternate?.(draws) : undefined;
     const fields = {
-      ...nemesis.draw(random.fork(`action ${index}`), options.nodes, tolerance, options.stubs),
+      ...(alternate ?? nemesis.draw(draws, options.nodes, tolerance, options.stubs)),
       ...markMayMiss(nemesis, tolerance),
     };
     return {

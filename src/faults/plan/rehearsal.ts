@@ -34,7 +34,11 @@ export interface RehearsalSettings {
 
 /** Null if no nemesis deposes a leader, or if the user's time limit is too short. */
 export function rehearsalFor(
-  { timeLimitMs, baseTimeLimitMs }: Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs'>,
+  {
+    timeLimitMs,
+    baseTimeLimitMs,
+    coversFaults,
+  }: Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs' | 'coversFaults'>,
   plan: FaultPlan,
   nemeses: readonly Nemesis[],
   { withinMs, measure, restartsAll }: RehearsalSettings,
@@ -60,7 +64,8 @@ export function rehearsalFor(
       // Each nemesis still gets a turn.
       scale = Math.max(1, Math.min(failoverMs / USUAL_FAILOVER_MS, leftMs / firstRoundMs(plan)));
       const stretched = plan.map((fault) => scaled(fault, scale));
-      return [...restart, ...fitAfter(stretched, endMs, endMs + leftMs)];
+      const lastMs = coversFaults ? Number.POSITIVE_INFINITY : endMs + leftMs;
+      return [...restart, ...fitAfter(stretched, endMs, lastMs)];
     },
   };
 }

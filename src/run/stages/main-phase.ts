@@ -1,10 +1,14 @@
 // The main phase: the clients work while the fault controller executes the plan.
 
 import { sleep } from '../../base/clock.ts';
+import { formatDuration } from '../../base/duration.ts';
 import { count } from '../../base/text.ts';
 import type { FaultController } from '../../faults/controller.ts';
+import { AFTERMATH_MS, isClosing } from '../../faults/plan/closing.ts';
+import { COVERING_MS_MAX } from '../../faults/plan/cover-faults.ts';
 import { CALM_MS, nemesisNameOf } from '../../faults/plan/opening.ts';
 import type { Generator } from '../../generator/generator.ts';
+import type { FaultPlan } from '../../runtime/faults.ts';
 import type { LiveRun } from '../live-run.ts';
 import { mainGenerator } from '../main-generator.ts';
 import { planOpening } from './failover.ts';
@@ -25,7 +29,9 @@ export async function mainPhase(
   const { clock } = cluster;
   const { spec, plan, work, random, phases } = run;
   const opening = planOpening(run, live, faults);
-  let limitMs = opening?.extendsRun ? OPEN_ENDED_MS : spec.timeLimitMs;
+  const coversFaults = spec.coversFaults === true && spec.plan === null;
+  const usualLimitMs = coversFaults ? COVERING_MS_MAX : spec.timeLimitMs;
+  let limitMs = opening?.extendsRun ? OPEN_ENDED_MS : usualLimitMs;
   const pacing = recovery === null ? null : pacingOf(run, recovery, limitMs);
   const isPaced = pacing?.isGenerated === true && plan.length > 0;
   const prefix = opening !== null ? 'a failover and up to ' : isPaced ? 'up to ' : '';
@@ -36,11 +42,13 @@ export async function mainPhase(
   const generator = work.probes && spec.script === null ? work.probes.inRounds(load) : load;
   let injecting = faults.run(signals.work, opening, pacing);
   const start = clock.now();
-  if (opening?.extendsRun) {
+  if (opening?.extendsRun || coversFaults) {
     injecting = injecting.finally(() => {
       const ends = faults.resolvedPlan.map(({ until }) => until);
       const lastMs = Math.max((clock.now() - start) / 1e6, ...ends);
-      limitMs = Math.max(spec.timeLimitMs, Math.ceil((lastMs + CALM_MS) / 1_000) * 1_000);
+      const calmMs = plan.some(isClosing) ? AFTERMATH_MS : CALM_MS;
+      const neededMs = Math.ceil((lastMs + calmMs) / 1_000) * 1_000;
+      limitMs = Math.min(limitMs, Math.max(spec.baseTimeLimitMs ?? 0, neededMs));
       run.spec = { ...spec, timeLimitMs: limitMs };
     });
   }
@@ -62,8 +70,24 @@ export async function mainPhase(
     const planned = new Set([...run.plan.map(nemesisNameOf), ...run.inapplicableNemeses]);
     run.omittedNemeses = spec.nemesis.filter((name) => !planned.has(name));
   }
+  if (coversFaults && !signals.work.aborted && !recovery?.failure) warnOfOmitted(run, plan);
   // A script may end early, but the later phases keep their times.
   const leftNs = start + limitMs * 1e6 - clock.now();
   if (spec.script !== null) await sleep(clock, leftNs / 1e6, signals.work);
   return worked.value.rest;
+}
+
+/** `generated` is the plan before the waits for recovery delayed it. */
+function warnOfOmitted({ plan, warnings }: PreparedRun, generated: FaultPlan): void {
+  const omitted = generated.filter(({ id }) => plan.every((fault) => fault.id !== id));
+  if (omitted.length === 0) return;
+  const names = omitted.map((fault) =>
+    [nemesisNameOf(fault), ...(fault.targets?.select === 'nodes' ? fault.targets.nodes : [])].join(
+      ' ',
+    ),
+  );
+  warnings.push({
+    code: 'faults-omitted',
+    text: `a default run lasts at most ${formatDuration(COVERING_MS_MAX)}, which left no time for: ${names.join(', ')}; set a longer --time-limit`,
+  });
 }

@@ -9,6 +9,7 @@ import { hostTimestamp } from '../../base/clock.ts';
 import { createRandom, type Random, randomSeed } from '../../base/random.ts';
 import { checkCapabilities } from '../../faults/capabilities.ts';
 import { sparesFor, versionsFor } from '../../faults/plan/changes.ts';
+import { endOf } from '../../faults/plan/closing.ts';
 import { makePlan } from '../../faults/plan/make-plan.ts';
 import type { NodeId } from '../../node/types.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
@@ -102,8 +103,10 @@ export async function prepareRun(
   checkCapabilities(possible, capabilities, runtime.name);
   const work = createWork(workload, spec, random);
   warnAboutCheckers(spec, work, dependencies);
+  // The stored plan must fit the stored limit, also if the run ends before its main phase.
+  const plannedMs = Math.max(spec.timeLimitMs, Math.ceil(endOf(possible) / 1_000) * 1_000);
   return {
-    spec,
+    spec: spec.coversFaults && spec.plan === null ? { ...spec, timeLimitMs: plannedMs } : spec,
     dependencies,
     runId,
     random,

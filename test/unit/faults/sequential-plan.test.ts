@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { findNemesis } from '../../../nemeses/index.ts';
 import { makePlan } from '../../../src/faults/plan/make-plan.ts';
+import { APPLICATION_NEMESES } from '../../../src/system/application-nemeses.ts';
 
 const KINDS = ['partition', 'kill', 'pause', 'connection'];
 const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
@@ -43,4 +44,22 @@ it('has every kind, within the run, and never twice at once', () => {
 
 it('has a fault in a short run', () => {
   expect(planOf(1, 'sequential', 1_000)).toHaveLength(1);
+});
+
+it("kills and restarts each service within a minute in an application's default plan", () => {
+  const nodes = ['app', 'db', 'worker'];
+  const system = { faultSchedule: 'sequential', roles: [], recovery: { isApplication: true } };
+  const nemeses = APPLICATION_NEMESES.map((name) => findNemesis(name));
+  const restarts = nodes.flatMap((node) => [`kill ${node}`, `restart ${node}`]);
+  for (const seed of SEEDS.slice(0, 30)) {
+    const spec = { plan: null, seed, timeLimitMs: 30_000, coversFaults: true };
+    const plan = makePlan(spec, { nodes, nemeses, system, intensity: null });
+    expect(new Set(plan.map(({ kind }) => kind))).toEqual(new Set(APPLICATION_NEMESES));
+    const aimed = plan.map(({ kind, targets }) => `${kind} ${targets?.nodes}`);
+    expect(aimed).toEqual(expect.arrayContaining(restarts));
+    expect(new Set(plan.map(({ id }) => id)).size).toBe(plan.length);
+    const outage = plan.findIndex(({ at, until }) => until - at >= 10_000);
+    expect(outage).toBeGreaterThan(plan.findLastIndex(({ targets }) => targets !== undefined));
+    expect(plan.at(-1).until).toBeLessThan(60_000);
+  }
 });
