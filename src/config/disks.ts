@@ -24,6 +24,10 @@ export const disksSchema: JsonObject = {
       enum: ['ext4', 'posix'],
       description: 'which unsynced changes a power loss may undo; default: ext4',
     },
+    syncFirstStart: {
+      type: 'boolean',
+      description: 'treats everything that servers write before the main phase as synced',
+    },
     files: {
       ...names,
       minItems: 1,
@@ -38,6 +42,12 @@ export function toleranceOf(disks: DisksDefinition, isServer: boolean): DiskTole
     damaged,
     forgotten,
     ...(onlyCopies && { onlyCopies: (nodes) => nodes.filter((node) => onlyCopies.includes(node)) }),
-    ...(isServer && { fileSystem: { model, ...(files && { files }) } }),
+    ...(isServer && {
+      fileSystem: {
+        model,
+        ...(files && { files }),
+        ...(disks.syncFirstStart && { syncFirstStart: true }),
+      },
+    }),
   };
 }

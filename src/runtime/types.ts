@@ -162,6 +162,8 @@ export interface DiskTolerance {
 /** How storage faults treat the files of a server. */
 export interface FileSystemSettings {
   readonly model: CrashModel;
+  /** Whether the servers' own changes before the main phase count as synced. */
+  readonly syncFirstStart?: boolean;
   /** Glob patterns of the files to damage. Default: the files that the node writes during the run. */
   readonly files?: readonly string[];
 }

@@ -107,6 +107,8 @@ const etcd = defineSystem({
   invariants: [equalHashes],
   membership,
   maintenance,
+  // With fsync=off, a member would otherwise lose its identity, and could not serve at all.
+  disks: { syncFirstStart: true },
   findings,
   workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch', 'set'],
   client(links) {

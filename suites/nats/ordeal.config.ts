@@ -215,7 +215,8 @@ const nats = defineSystem({
     },
   ],
   // Messages have checksums, and JetStream is documented to heal itself.
-  disks: { damaged: 'minority', files: ['*.blk'] },
+  // The findings concern the messages of a stream that has long been on disk.
+  disks: { damaged: 'minority', files: ['*.blk'], syncFirstStart: true },
   nemeses: [transferLeader],
   maintenance: [purge],
   findings,

@@ -69,6 +69,16 @@ describeWithEngine('storage faults on a server', () => {
     expect(results.faults.map(({ evidence }) => evidence.effective)).toEqual([true, true, true]);
   });
 
+  nightlyTest.each(['docker', 'process'])('undo a server’s first start (%s)', async (runtime) => {
+    expect((await run(runtime, 'marker', POWER)).checkers['set-full'].verdict).toBe('invalid');
+  });
+
+  nightlyTest('keep the files of an installer in the first start, and name them', async () => {
+    const { verdict, warnings } = await run('docker', 'installed', POWER);
+    expect(verdict).toBe('valid');
+    expect(JSON.stringify(warnings)).toContain('did not sync /var/lib/ordeal/store/formatted,');
+  });
+
   nightlyTest('make the run invalid if the server cannot start on its data', async () => {
     const { verdict, checkers } = await run('docker', 'fragile', POWER);
     expect(verdict).toBe('invalid');

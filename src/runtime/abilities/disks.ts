@@ -33,8 +33,8 @@ export interface Disks {
    */
   cutPower?(node: NodeId, unsynced: PowerFate, isSilent?: boolean): Promise<void>;
   /**
-   * Makes all writes so far durable, and starts counting. Called once, before the first fault:
-   * installation and setup happened long before a real power loss.
+   * Makes the writes of installers durable, but not those of running servers, and starts counting.
+   * Called once, before the first fault.
    */
   checkpoint?(): Promise<void>;
   /** The servers that have a data directory or a writable volume. */

@@ -27,8 +27,11 @@ export interface DiskApi {
   abortHung(): Promise<void>;
   /** Changes during setup are free of faults, and durable. */
   setSetup(paths: Paths, isOn: boolean): Promise<void>;
-  /** See `Disks.checkpoint`. `savesOlder` enables the damage `restore`. */
-  checkpoint(savesOlder: boolean): Promise<void>;
+  /**
+   * See `Disks.checkpoint`. `savesOlder` enables the damage `restore`. The servers beside these
+   * agents keep their unsynced changes.
+   */
+  checkpoint(savesOlder: boolean, agentPids?: readonly number[]): Promise<void>;
   setState(paths: Paths, state: DiskState): Promise<void>;
   /** Delays syncs until their callers are killed. `cutPower` must follow. */
   holdSyncs(paths: Paths): Promise<void>;
@@ -78,7 +81,7 @@ export interface OperationNotice {
 export type DiskNotice = SyncNotice | OperationNotice;
 
 export interface VolumeLoss extends Omit<DataLoss, 'time' | 'files'> {
-  /** The assumptions about sync calls that may have persisted too much. */
+  /** The assumptions that may have persisted too much. */
   readonly assumed?: readonly string[];
   readonly files: readonly (Omit<LostFile, 'syncedAt'> & { readonly syncedAgoMs: number | null })[];
 }

@@ -14,6 +14,7 @@ import type { DiskClient } from './client.ts';
 import { damageLimit } from './damage-limit.ts';
 import { OutsideFiles } from './outside-files.ts';
 import { toDataLoss, toStatistics } from './statistics.ts';
+import { testedServers } from './tested-servers.ts';
 import { lossWarnings } from './warnings.ts';
 
 export type DataDirectory = Omit<VolumePlace, 'seed'>;
@@ -69,7 +70,8 @@ export class ServerDisks {
     this.ability = {
       spareDisks: this.#random.shuffle(replicas).slice(0, minority),
       checkpoint: async () => {
-        await client.call('checkpoint', spec.needs?.includes('restore-files') === true);
+        const agentPids = testedServers(spec).map((id) => this.#member(id).agentPid);
+        await client.call('checkpoint', spec.needs?.includes('restore-files') === true, agentPids);
         this.#isInMainPhase = true;
       },
       withVolumes: () => spec.nodes.filter((id) => this.#member(id).volumes.size > 0),

@@ -30,6 +30,7 @@ import {
   sumCounts,
   sumLosses,
 } from '../model/volume-group.ts';
+import { Authors } from './authors.ts';
 import { dataHandlers } from './data-handlers.ts';
 import { abortHungDaemons } from './hung-daemons.ts';
 import { findModifiedFiles } from './modified-files.ts';
@@ -49,6 +50,7 @@ export class DiskService implements DiskApi {
   readonly #notify: (notice: DiskNotice) => void;
   readonly #volumes = new Map<string, Volume>();
   readonly #mounting: Promise<unknown>[] = [];
+  readonly #authors = new Authors();
   readonly #traced = new TracedSyncs();
   readonly #gate = new OperationGate((notice) => this.#notify(notice));
   #checkpointEpochMs = hostWallMs();
@@ -71,11 +73,11 @@ export class DiskService implements DiskApi {
       if (this.#isClosing) throw new Error('the file system is shutting down');
       const mounting = mount(this.#source, volume.place.path);
       this.#mounting.push(mounting);
-      const handlers = {
+      const handlers = this.#authors.observe(volume, {
         ...nameHandlers(volume),
         ...dataHandlers(volume),
         ...xattrHandlers(volume),
-      };
+      });
       const device = await mounting;
       serve(device, this.#gate.guard(volume, this.#traced.observe(volume, handlers)), (cause) => {
         if (!this.#isClosing) throw new Error(`${volume.place.path} was unmounted`, { cause });
@@ -98,10 +100,11 @@ export class DiskService implements DiskApi {
     for (const volume of this.#select(paths)) volume.setSetup(isOn);
   }
 
-  async checkpoint(savesOlder: boolean): Promise<void> {
+  async checkpoint(savesOlder: boolean, agentPids: readonly number[] = []): Promise<void> {
+    const isServer = this.#authors.finish(agentPids);
     this.#traced.catchUp();
     for (const volume of this.#volumes.values()) {
-      volume.checkpoint(savesOlder);
+      volume.checkpoint(savesOlder, isServer);
       volume.assumed.clear();
     }
     this.#checkpointEpochMs = hostWallMs();
@@ -148,9 +151,10 @@ export class DiskService implements DiskApi {
       this.#select(paths).map(async (volume) => ({ volume, ...(await volume.cutPower(fate)) })),
     );
     const { problem } = this.#traced;
-    const assumed = losses.flatMap(({ volume }) => [...volume.assumed]);
+    const loss = sumLosses(losses, nowMs);
+    const assumed = losses.flatMap(({ volume }) => [...volume.assumed]).concat(loss.assumed ?? []);
     return {
-      ...sumLosses(losses, nowMs),
+      ...loss,
       ...(assumed.length > 0 && { assumed }),
       ...(problem !== null && { untraced: problem }),
     };

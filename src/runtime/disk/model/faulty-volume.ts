@@ -6,6 +6,7 @@ import type { Random } from '../../../base/random.ts';
 import type { DiskState } from '../../abilities/disks.ts';
 import type { PowerFate } from '../../faults.ts';
 import { type IoCounts, noIo } from '../api.ts';
+import { FirstStart, type IsServer } from './first-start.ts';
 import { File, type Inode } from './inodes.ts';
 import { losePower, type TreeLoss } from './power-loss.ts';
 import type { SyncScope, Tree } from './tree.ts';
@@ -25,6 +26,7 @@ export class FaultyVolume {
   /** See `VolumePlace.label`. */
   readonly label: string;
   readonly tree: Tree;
+  readonly firstStart: FirstStart;
   counts: IoCounts = noIo();
   /** The number of failed syncs by path, for the files that failed most recently. */
   readonly failedSyncs = new Map<string, number>();
@@ -40,6 +42,7 @@ export class FaultyVolume {
   constructor(label: string, tree: Tree, random: Random) {
     this.label = label;
     this.tree = tree;
+    this.firstStart = new FirstStart(tree);
     this.#errors = random.fork('errors');
     this.#losses = random.fork('losses');
   }
@@ -79,8 +82,8 @@ export class FaultyVolume {
     this.#setUp = isOn ? new Set() : null;
   }
 
-  checkpoint(savesOlder: boolean): void {
-    this.tree.syncAll();
+  checkpoint(savesOlder: boolean, isServer: IsServer = () => false): void {
+    this.firstStart.end(isServer);
     for (const file of this.tree.files()) file.isActive = false;
     this.tree.savesOlder = savesOlder;
     this.counts = noIo();
@@ -131,6 +134,7 @@ export class FaultyVolume {
       return 0;
     }
     this.tree.sync(inode, scope);
+    this.firstStart.noteSync(inode);
     const isComplete = inode instanceof File && inode.content.dirty.all.length === 0;
     if (isComplete) inode.syncedAtMs = this.tree.medium.monotonicMs();
     return 0;
@@ -146,6 +150,7 @@ export class FaultyVolume {
   /** A `sync` or `syncfs` that has already returned, so that no fault applies to it. */
   syncAll(): void {
     this.tree.syncAll();
+    this.firstStart.noteSync();
     const nowMs = this.tree.medium.monotonicMs();
     for (const file of this.tree.files()) file.syncedAtMs = nowMs;
   }

@@ -16,6 +16,9 @@ export interface Place {
   readonly name: string;
 }
 
+/** Identifies the process that made a change; undefined if it is unknown. */
+export type Author = string | object | undefined;
+
 /** Extended attributes, by name. */
 export type Xattrs = ReadonlyMap<string, Buffer>;
 
@@ -93,6 +96,8 @@ export class File extends Inode {
   readonly started = new Ranges();
   /** The end of its last append within a written block, which ext4 records without a writeback. */
   appendedSize = 0;
+  /** The authors of its dirty data. */
+  readonly authors = new Set<Author>();
   /** The number of open handles. */
   handles = 0;
   /** Whether the kernel must drop its cached pages at the next open. */

@@ -1,6 +1,6 @@
 // The metadata operations that are not durable yet, oldest first. Each persists atomically.
 
-import { Directory, type File, type Inode } from './inodes.ts';
+import { type Author, Directory, type File, type Inode } from './inodes.ts';
 
 /** Sets or (with null) removes one name. */
 export interface NameChange {
@@ -16,6 +16,7 @@ export interface OperationLabel {
 }
 
 export interface Operation {
+  readonly author?: Author;
   readonly label?: OperationLabel;
   /** Set if it changes this inode's extended attributes. */
   readonly xattrsOf?: Inode;
@@ -29,6 +30,8 @@ export interface Operation {
 const OPERATIONS_MAX = 16_384;
 
 export class Journal {
+  /** The author of the changes that follow. */
+  author: Author;
   #pending: (Operation & { readonly position: number })[] = [];
   #position = 0;
   #transaction = 1;
@@ -48,7 +51,7 @@ export class Journal {
   }
 
   add(operation: Operation): void {
-    this.#pending.push({ ...operation, position: ++this.#position });
+    this.#pending.push({ ...operation, author: this.author, position: ++this.#position });
     if (this.#pending.length > OPERATIONS_MAX) this.commit(this.#position - OPERATIONS_MAX / 2);
   }
 

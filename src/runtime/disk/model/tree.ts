@@ -141,6 +141,8 @@ export class Tree {
 
   write(file: File, data: Buffer, offset: number): void {
     const { size } = file.content;
+    if (file.content.dirty.all.length === 0) file.authors.clear();
+    file.authors.add(this.journal.author);
     file.content.write(data, offset);
     file.started.remove(offset, offset + data.length);
     const inPlace = file.extents.written([Math.max(offset, size), offset + data.length]).at(-1);

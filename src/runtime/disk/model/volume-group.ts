@@ -1,6 +1,7 @@
 // Treats the volumes of one node as one disk.
 
 import type { Random } from '../../../base/random.ts';
+import { sanitize } from '../../../base/text.ts';
 import type { DiskDamage, FailedSyncs } from '../../abilities/disks.ts';
 import { type IoCounts, noIo, type VolumeLoss } from '../api.ts';
 import { damageFile } from './damage.ts';
@@ -9,6 +10,7 @@ import type { File } from './inodes.ts';
 import type { TreeLoss } from './power-loss.ts';
 
 export const LISTED_FILES_MAX = 10;
+const NAMED_FILES_MAX = 5;
 
 /** `nowMs` is the medium's monotonic time of the power loss. */
 export function sumLosses(
@@ -25,7 +27,11 @@ export function sumLosses(
   const operations = losses.flatMap(({ volume, operations: lost }) =>
     lost.map((label) => `${label.type} of ${volume.shown(label)}`),
   );
+  const installed = losses.flatMap(({ volume }) =>
+    volume.firstStart.assumed.map((inode) => volume.shown(inode)),
+  );
   return {
+    ...(installed.length > 0 && { assumed: [describeInstalled(installed)] }),
     unsyncedBytes: losses.reduce((sum, loss) => sum + loss.unsyncedBytes, 0),
     lostOperations: operations.length,
     operations: operations.slice(0, LISTED_FILES_MAX),
@@ -33,6 +39,12 @@ export function sumLosses(
     fileCount: files.length,
     files: files.sort((a, b) => b.bytes - a.bytes).slice(0, LISTED_FILES_MAX),
   };
+}
+
+function describeInstalled(paths: readonly string[]): string {
+  const listed = sanitize(paths.slice(0, NAMED_FILES_MAX).join(', '));
+  const more = paths.length > NAMED_FILES_MAX ? ' and other files' : '';
+  return `the first start did not sync ${listed}${more}, which Ordeal treated as synced`;
 }
 
 /** Returns null if no file was suitable. */

@@ -6,6 +6,7 @@ import type { NodeId } from '../../../node/types.ts';
 import type { DiskDamage, Disks } from '../../abilities/disks.ts';
 import { needsFileSystem } from '../../disk/capabilities.ts';
 import { damageLimit } from '../../disk/damage-limit.ts';
+import { testedServers } from '../../disk/tested-servers.ts';
 import type { ClusterSpec } from '../../types.ts';
 import type { World } from '../world.ts';
 import { FileFailure } from './calls.ts';
@@ -38,7 +39,10 @@ export class SimServerDisks {
     this.ability = {
       spareDisks: random.fork('spares').shuffle(replicas).slice(0, minority),
       checkpoint: async () => {
-        this.#stores.checkpoint();
+        const servers = testedServers(spec).flatMap((id) => [
+          ...(this.#disks.get(id)?.processes ?? []),
+        ]);
+        this.#stores.checkpoint((author) => servers.some((server) => server === author));
         for (const { processes } of this.#disks.values())
           for (const process of processes) process.checkpoint();
       },

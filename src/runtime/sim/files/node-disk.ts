@@ -18,6 +18,7 @@ import {
 } from '../../disk/model/volume-group.ts';
 import { OutsideFiles } from '../../disk/outside-files.ts';
 import { toDataLoss, toStatistics } from '../../disk/statistics.ts';
+import { lossWarnings } from '../../disk/warnings.ts';
 import type { PowerFate, UnsyncedFate } from '../../faults.ts';
 import type { ClusterSpec } from '../../types.ts';
 import { drawLatencyNs } from '../latency.ts';
@@ -186,7 +187,9 @@ export class NodeDisk {
       volume,
       ...volume.losePower(fate),
     }));
-    this.#losses.push(toDataLoss(sumLosses(losses, this.stores.medium.monotonicMs()), now, now));
+    const loss = sumLosses(losses, this.stores.medium.monotonicMs());
+    this.#losses.push(toDataLoss(loss, now, now));
+    for (const warning of lossWarnings(loss)) this.#options.onWarning?.(warning);
   }
 
   damage(damage: DiskDamage): string | null {

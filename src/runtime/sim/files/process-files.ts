@@ -73,7 +73,9 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     this.#after(CALL_NS, () => {
       this.#disk.stores.wallMs = wallMs();
       this.#names.permissions.setUser(user);
+      this.#setAuthor(this);
       const result = perform(this.#calls, call);
+      this.#setAuthor(undefined);
       if (this.#isFrozen) return;
       // This frees removed temporary files.
       for (const { tree } of this.#scratch)
@@ -125,6 +127,10 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
   close(): void {
     this.#disk.processes.delete(this);
     for (const fd of this.#calls.descriptors.keys()) this.#calls.close(fd);
+  }
+
+  #setAuthor(author: this | undefined): void {
+    for (const { store } of this.#mounts) store.volume.tree.journal.author = author;
   }
 
   #syncOf([name, fd, argument]: FileCall): [OpenFile, SyncScope] | undefined {

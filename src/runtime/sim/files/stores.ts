@@ -3,6 +3,7 @@
 import type { Random } from '../../../base/random.ts';
 import type { Medium } from '../../disk/model/backing-file.ts';
 import { FaultyVolume } from '../../disk/model/faulty-volume.ts';
+import type { IsServer } from '../../disk/model/first-start.ts';
 import { Tree } from '../../disk/model/tree.ts';
 import type { CrashModel } from '../../faults.ts';
 import type { ClusterSpec } from '../../types.ts';
@@ -61,10 +62,10 @@ export class Stores {
     return opened;
   }
 
-  checkpoint(): void {
+  checkpoint(isServer: IsServer): void {
     this.#savesOlder = this.#spec.needs?.includes('restore-files') === true;
     for (const { kind, volume } of this.shared.values())
-      if (kind === 'volume') volume.checkpoint(this.#savesOlder);
+      if (kind === 'volume') volume.checkpoint(this.#savesOlder, isServer);
   }
 }
 

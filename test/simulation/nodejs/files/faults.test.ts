@@ -25,11 +25,14 @@ const LOG = '/data/db/log';
 const SEEDS = Array.from({ length: 20 }, (_, seed) => seed);
 
 /** One node, whose events the test runs itself. */
-function machine(model: CrashModel = 'ext4', seed = 1) {
+function machine(model: CrashModel = 'ext4', seed = 1, more: object = {}) {
+  const warnings: string[] = [];
   const spec = {
     nodes: ['n1', 'n2'],
     implementation: { kind: 'server' },
     fileSystem: { model },
+    onWarning: ({ text }) => warnings.push(text),
+    ...more,
   } as unknown as ClusterSpec;
   const scheduler = new Scheduler((error) => expect.fail(error.message));
   const events: string[] = [];
@@ -63,7 +66,7 @@ function machine(model: CrashModel = 'ext4', seed = 1) {
     files = disks.open('n1', { ...LAYOUT, files: {} });
   };
   return {
-    ...{ ...disks.ability, disks, scheduler, events, begin, finish, call, restart },
+    ...{ ...disks.ability, disks, scheduler, events, warnings, begin, finish, call, restart },
     append(path: string, text: string, flags = 0): number {
       call('open', path, O_RDWR | O_CREAT | O_APPEND | flags, 0o644, ++lastFd);
       call('write', lastFd, Buffer.from(text), -1);
@@ -103,6 +106,7 @@ test.each([
 ] as const)('%s: a rename, then a sync of %s, leaves the %s file', async (model, synced, text) => {
   const node = machine(model);
   node.append(LOG, 'old');
+  node.restart();
   await node.checkpoint();
   const fd = node.append(`${LOG}.new`, 'new', O_DSYNC);
   node.call('rename', `${LOG}.new`, LOG);
@@ -110,6 +114,37 @@ test.each([
   if (synced !== 'nothing') node.call('sync', synced === 'file' ? fd : 99);
   await node.powerCycle();
   expect(node.read(LOG)).toBe(text);
+});
+
+test.each([
+  ['ext4', 'directory', ''],
+  ['ext4', 'file', 'a'],
+  ['posix', 'file', 'ENOENT'],
+  ['posix', 'file and directory', 'a'],
+] as const)('%s: a first start that syncs the %s leaves "%s"', async (model, synced, text) => {
+  const node = machine(model);
+  const fd = node.append(LOG, 'a');
+  node.call('open', '/data/db', 0, 0, 99);
+  if (synced.includes('file')) node.call('sync', fd);
+  if (synced.includes('directory')) node.call('sync', 99);
+  await node.checkpoint();
+  await node.powerCycle();
+  expect([node.read(LOG), node.warnings]).toEqual([text, []]);
+});
+
+test.each([
+  ['an installer', undefined],
+  ['a stock image', { implementation: { kind: 'server', stockServers: ['n1'] } }],
+  ['a server with syncFirstStart', { fileSystem: { model: 'ext4', syncFirstStart: true } }],
+])('the files of %s survive, and a warning names those never synced', async (_, settings) => {
+  const node = machine('ext4', 1, settings);
+  for (const path of [LOG, '/data/db/key']) node.append(path, 'a');
+  if (settings === undefined) node.restart();
+  await node.checkpoint();
+  node.call('sync', node.append(LOG, 'b'));
+  await node.powerCycle();
+  expect(node.read('/data/db/key')).toBe('a');
+  expect(node.warnings).toEqual([expect.stringContaining('did not sync /data/db/key, which')]);
 });
 
 test('a sync covers all earlier writes, and only sometimes those during it', async () => {
