@@ -3,6 +3,8 @@
 
 import { InputError, NodeError, type OrdealError } from '../base/errors.ts';
 import { plugAndPlayHint } from '../base/node-package.ts';
+import { START_WITHIN_HINT } from '../base/start-limit.ts';
+import { sanitize } from '../base/text.ts';
 import type { NodeId } from '../node/types.ts';
 import type { FailedStart } from '../system/system.ts';
 import type { OwnSystem } from './own.ts';
@@ -13,7 +15,7 @@ const PROGRAM_ERROR = /(Error|Exception)( \[\w+\])?: (?!Cannot find module '\/)/
 
 export async function explainStart(
   { definition, folder, shapeOf, placeOfField }: OwnSystem,
-  { waitedMs, statuses, statusErrors, exits, access }: FailedStart,
+  { waitedMs, statuses, statusErrors, lastLines, exits, access }: FailedStart,
 ): Promise<OrdealError> {
   const nodes = [...statuses.keys()];
   const placeOf = (node: NodeId, field: string): string =>
@@ -39,6 +41,13 @@ export async function explainStart(
   }
   const waited = `${definition.name} did not become ready within ${waitedMs / 1_000} s`;
   const [silent] = [...statuses].find(([, status]) => status === null) ?? [];
+  const logged = silent ?? nodes[0] ?? '';
+  const lastLine = sanitize(lastLines?.get(logged) ?? '');
+  const overdue = (message: string, hint: string): NodeError =>
+    new NodeError({
+      message: lastLine === '' ? message : `${message}; last log line of ${logged}: ${lastLine}`,
+      hint: `${START_WITHIN_HINT}; ${hint}`,
+    });
   const way = silent === undefined ? null : access(silent);
   const [port] = way === null ? [] : shapeOf(way.node, way.nodes).ports;
   if (way !== null && port !== undefined) {
@@ -47,8 +56,8 @@ export async function explainStart(
       // A forwarded or tunnelled port has a number that the user does not know.
       const number = address.host === '127.0.0.1' ? '' : ` (${address.port})`;
       const message = `${placeOf(silent ?? '', 'ports')}: ${waited}: nothing is listening on port ${port}${number} of ${silent}`;
-      const hint = `make the node listen on 0.0.0.0, or correct the port; full log: nodes/${silent}.log`;
-      return new NodeError({ message, hint });
+      const hint = `otherwise make the node listen on 0.0.0.0, or correct the port; full log: nodes/${silent}.log`;
+      return overdue(message, hint);
     }
   }
   if (silent !== undefined) {
@@ -56,11 +65,11 @@ export async function explainStart(
     const outcome = error === undefined ? 'returned null' : `failed: ${error}`;
     const message = `${placeOf(silent, 'status')}: ${waited}: status() of ${silent} ${outcome}`;
     const hint = error?.includes('took longer than')
-      ? 'raise its time limit with statusTimeoutMs'
-      : `check the status request; full log: nodes/${silent}.log`;
-    return new NodeError({ message, hint });
+      ? 'if the request is slow, raise its time limit with statusTimeoutMs'
+      : `otherwise check the status request; full log: nodes/${silent}.log`;
+    return overdue(message, hint);
   }
   const roles = [...statuses].map(([node, status]) => `${node} ${status?.role}`).join(', ');
   const message = `${placeOfField('ready')}: ${waited}: ready() never returned true`;
-  return new NodeError({ message, hint: `last reported roles: ${roles}` });
+  return overdue(message, `last reported roles: ${roles}`);
 }

@@ -15,6 +15,10 @@ export const recoverySchemas: JsonObject = {
     description:
       'a duration such as 45s: how long the system may take to serve again after a fault',
   },
+  startWithin: {
+    type: 'string',
+    description: 'a duration such as 10m: how long each service may take to start; default: 4m',
+  },
   restartPolicy: {
     enum: ['always', 'on-failure'],
     description: 'the restart policy of nodes that have none in a Compose file',
@@ -57,6 +61,7 @@ export function recoveryOf(own: OwnSystem): RecoverySettings {
     ...{ isApplication: application, restartPolicy, leaderRole, automaticFailover },
     panics: { patterns: patternsOf(own, 'patterns'), allow: patternsOf(own, 'allow') },
     withinMs: durationOf(own, 'recoverWithin'),
+    startWithinMs: durationOf(own, 'startWithin'),
     failoverWithinMs: durationOf(own, 'failoverWithin'),
   };
 }
@@ -90,7 +95,7 @@ function patternsOf(
 
 function durationOf(
   { definition, placeOfField }: OwnSystem,
-  field: 'recoverWithin' | 'failoverWithin',
+  field: 'recoverWithin' | 'failoverWithin' | 'startWithin',
 ): number | undefined {
   const text = definition[field];
   if (text === undefined) return undefined;

@@ -11,7 +11,7 @@ export type StackRequest = ComposeStackRequest | SystemStackRequest;
 export interface ComposeStackRequest
   extends StackSettings,
     Pick<ComposeDefinition, 'services' | 'without'>,
-    Pick<ClusterDefinition, 'clock' | 'disks' | 'recoverWithin'> {
+    Pick<ClusterDefinition, 'clock' | 'disks' | 'recoverWithin' | 'startWithin'> {
   /** A path relative to the working directory, a file URL, or a list of files to merge. */
   readonly compose:
     | string

@@ -18,7 +18,15 @@ import type { RunRequest } from './run-request.ts';
 import type { ComposeStackRequest, StackRequest } from './stack-request.ts';
 
 const COMMON_FIELDS = ['prepare', 'runtime', 'seed'];
-const COMPOSE_FIELDS = ['compose', 'services', 'without', 'clock', 'disks', 'recoverWithin'];
+const COMPOSE_FIELDS = [
+  'compose',
+  'services',
+  'without',
+  'clock',
+  'disks',
+  'recoverWithin',
+  'startWithin',
+];
 const SYSTEM_FIELDS = ['system', 'config', 'nodes', 'options', 'image', 'binary', 'zones'];
 
 export async function startRequest(request: StackRequest, signal: AbortSignal): Promise<Stack> {

@@ -87,7 +87,12 @@ export class LiveRun {
     this.supervisor = new Supervisor(cluster, system, this.signals.watch, (error) =>
       this.failures.give(lossOf(error as Error)),
     );
-    this.exits = new NodeExits(this.failures, observer, this.supervisor);
+    this.exits = new NodeExits(
+      this.failures,
+      observer,
+      this.supervisor,
+      system.recovery?.startWithinMs,
+    );
     this.monitor = new Monitor(cluster, system, spec.options, this.roster, dependencies.secrets);
     this.#violations = spec.stopOnViolation
       ? new ViolationWatch(work.checkers, clock, () => this.signals.endWork())

@@ -8,7 +8,7 @@ import type { Failures } from './failures.ts';
 import type { Supervisor } from './supervisor.ts';
 
 /** A service that keeps exiting for this long during the start will not come up. */
-const START_LOOP_NS = 30e9;
+const START_LOOP_MS = 30_000;
 
 export class NodeExits {
   /** Nodes that stopped by themselves. */
@@ -26,12 +26,19 @@ export class NodeExits {
   readonly #failures: Failures;
   readonly #observer: RunObserver;
   readonly #supervisor: Supervisor;
+  readonly #startLoopNs: number;
   readonly #exited = new AbortController();
   readonly #noted = new Set<string>();
   readonly #firstAt = new Map<string, number>();
   #notesRepeats = true;
 
-  constructor(failures: Failures, observer: RunObserver, supervisor: Supervisor) {
+  constructor(
+    failures: Failures,
+    observer: RunObserver,
+    supervisor: Supervisor,
+    startWithinMs: number = START_LOOP_MS,
+  ) {
+    this.#startLoopNs = startWithinMs * 1e6;
     this.#supervisor = supervisor;
     this.#failures = failures;
     this.#observer = observer;
@@ -80,7 +87,7 @@ export class NodeExits {
       this.#noted.add(node);
     }
     this.onExit?.(exit);
-    if (restart !== 'none' && time - (this.firstAt(node) ?? time) < START_LOOP_NS) return;
+    if (restart !== 'none' && time - (this.firstAt(node) ?? time) < this.#startLoopNs) return;
     this.fatal ??= exit;
     this.#exited.abort();
   }

@@ -54,6 +54,11 @@ export class PanicWatch {
     return checkPanics(redactRecord(secrets, [...this.#panics.values()]));
   }
 
+  /** The last log line of a running node; empty if there is none. */
+  lastLine(node: NodeId): string {
+    return this.#logs.get(node)?.lines.at(-1)?.text ?? '';
+  }
+
   #addLine(node: NodeId, time: number, raw: string): void {
     const whole = stripVTControlCharacters(raw).trimEnd();
     if (whole === '') return;

@@ -125,6 +125,7 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     onlyCopies: system.disks?.onlyCopies?.(nodes) ?? [],
     fileSystem: system.disks?.fileSystem,
     ...invariants.listener,
+    startWithinMs: system.recovery?.startWithinMs,
     gate: run.points?.gate,
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,

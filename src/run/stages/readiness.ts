@@ -2,14 +2,13 @@
 
 import { HarnessError } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
+import { START_WITHIN_MS } from '../../base/start-limit.ts';
 import { lastEvent } from '../../history/recorded-history.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
 
-/** How long a cluster may take to serve after its nodes have started; some take a minute. */
-const START_TIMEOUT_MS = 120_000;
 const LAST_POLLS_MS = 1_000;
 
 /** Waits until the cluster serves for the first time; throws where the user is to mend that. */
@@ -20,15 +19,15 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
   const isFinal = system.explainStart !== undefined;
   const overdue = run.points === null ? [] : [run.points.session.start.signal];
   const signal = isFinal ? AbortSignal.any([signals.run, exits.signal, ...overdue]) : signals.run;
-  const setUp = (): Promise<boolean> => monitor.setUp(START_TIMEOUT_MS, signal);
+  const limitMs = system.recovery?.startWithinMs ?? START_WITHIN_MS;
+  const setUp = (): Promise<boolean> => monitor.setUp(limitMs, signal);
   const session = run.points?.session;
   if (session) hook(monitor, 'beginPreparation', (services) => session.beginPreparation(services));
   const isUp = (statuses: Statuses): boolean =>
     monitor.isReady(statuses) && live.supervisor.unstable === null && !session?.isBusy;
   try {
     const isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
-    // A cluster that came up only during this second wait still needs its setup.
-    if ((await monitor.until(isUp, START_TIMEOUT_MS, signal)) && (isSetUp || (await setUp()))) {
+    if (isSetUp && (await monitor.until(isUp, limitMs, signal))) {
       live.failures.noteServed();
       run.points?.noteReady();
       return true;
@@ -40,9 +39,11 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
   if (signals.run.aborted) return false;
   if (live.refusals.some(({ isOptional }) => !isOptional))
     throw startError(system.name, live.refusals);
+  const waitedMs = Math.floor(live.cluster.clock.now() / 1e9) * 1_000;
   if (system.explainStart !== undefined) {
     const cause = await system.explainStart({
-      waitedMs: START_TIMEOUT_MS,
+      waitedMs,
+      lastLines: new Map(live.cluster.nodes.map((id) => [id, run.panics?.lastLine(id) ?? ''])),
       statuses: monitor.last,
       statusErrors: monitor.errors,
       exits: exits.fatal === null ? [] : [exits.fatal],
@@ -52,7 +53,7 @@ export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boole
   }
   run.doubts.push({
     code: 'no-recovery',
-    text: `the cluster was not ready within ${START_TIMEOUT_MS / 1000} s of starting${statusError(live)}`,
+    text: `the cluster was not ready within ${waitedMs / 1000} s of starting${statusError(live)}`,
   });
   return false;
 }

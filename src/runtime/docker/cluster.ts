@@ -224,6 +224,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       implementation: deployment.services,
       clock: this.clock,
       pollMs: STARTUP_POLL_MS,
+      startWithinMs: this.#spec.startWithinMs,
       completedJobs: this.#spec.snapshot?.completedJobs,
       start: (id) => this.control.start(id),
       isAbandoned: () => this.isStopping || this.hasFailed,
@@ -290,6 +291,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       launches: this.launchTable,
       program: this.#program,
       clock: this.clock,
+      startWithinMs: this.#spec.startWithinMs,
       messageIds: this.#messageIds,
     });
   }

@@ -6,6 +6,7 @@ import type { Clock } from '../../base/clock.ts';
 import { hostMonotonicMs, sleep } from '../../base/clock.ts';
 import { messageOf, NodeError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
+import { START_WITHIN_HINT } from '../../base/start-limit.ts';
 import { clip, sanitize } from '../../base/text.ts';
 import type { HostConfig } from '../../node/host.ts';
 import type { Body, MetricValues } from '../../node/types.ts';
@@ -42,6 +43,7 @@ export interface ProgramNodeParts {
   readonly log: NodeLog;
   readonly clock: Clock;
   readonly messageIds: MessageIds;
+  readonly startWithinMs: number | undefined;
   readonly onExit: (reason: string) => void;
   readonly onLost: (reason: string) => void;
 }
@@ -199,7 +201,8 @@ export class ProgramNode implements ClusterNode {
   }
 
   async #answers(): Promise<void> {
-    const deadline = hostMonotonicMs() + READY_TIMEOUT_MS;
+    const { startWithinMs = READY_TIMEOUT_MS } = this.#parts;
+    const deadline = hostMonotonicMs() + startWithinMs;
     for (;;) {
       try {
         this.#control = await this.connect(CONTROL_CLIENT);
@@ -210,9 +213,10 @@ export class ProgramNode implements ClusterNode {
           continue;
         }
         const words = clip(sanitize(this.log.lastLine()), 300) || 'none';
+        const waited = `; waited ${startWithinMs / 1_000} s; ${START_WITHIN_HINT}`;
         throw new NodeError({
           message: `${this.id} did not start: ${messageOf(error)}`,
-          hint: `last log line: ${words}`,
+          hint: `last log line: ${words}${this.#container.isUp ? waited : ''}`,
           cause: error,
         });
       }

@@ -82,6 +82,7 @@ export class ServerNode implements ClusterNode, StartingService {
   readonly #imageVolumes = new Map<string, readonly string[]>();
   readonly #owners = new VolumeOwners();
   readonly #volumes = new Set<string>();
+  #checking: Promise<string | null> | null = null;
   #lives = 0;
   #ports: ServerDescription['ports'];
   #processes: ServerDescription['processes'] = [];
@@ -318,7 +319,15 @@ export class ServerNode implements ClusterNode, StartingService {
     return (this.#processes[0]?.healthcheck ?? []).length > 0;
   }
 
-  async illness(): Promise<string | null> {
+  /** All services that wait for it share one execution of its health check. */
+  illness(): Promise<string | null> {
+    this.#checking ??= this.#runCheck().finally(() => {
+      this.#checking = null;
+    });
+    return this.#checking;
+  }
+
+  async #runCheck(): Promise<string | null> {
     const check = await this.#check();
     if (check.length === 0) {
       throw new InputError({

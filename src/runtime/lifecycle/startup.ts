@@ -4,6 +4,7 @@
 import { type Clock, sleep } from '../../base/clock.ts';
 import { InputError } from '../../base/errors.ts';
 import { plugAndPlayHint } from '../../base/node-package.ts';
+import { START_WITHIN_HINT, START_WITHIN_MS } from '../../base/start-limit.ts';
 import { clip, count, sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Dependency, ServerImplementation } from '../implementation.ts';
@@ -24,6 +25,7 @@ export interface StartupParts {
   readonly implementation: Pick<ServerImplementation, 'helpers' | 'jobs' | 'restartPolicies'>;
   readonly clock: Clock;
   readonly pollMs: number;
+  readonly startWithinMs: number | undefined;
   /** These are not started again, but their dependents still wait for their dependencies. */
   readonly completedJobs?: readonly NodeId[] | undefined;
   start(id: NodeId): Promise<void>;
@@ -31,13 +33,13 @@ export interface StartupParts {
   isAbandoned(): boolean;
 }
 
-/** Enough for a database that creates its files on a slow machine. */
-const WAIT_MS = 180_000;
+/** For conditions that cost nothing to check, unlike a health check. */
+const QUICK_POLL_MS = 25;
 /** An awaited service that still exits this long after its first start is in a crash loop. */
 const CRASH_LOOP = { ms: 60_000, restartsMin: 3 };
 const QUOTED = { lines: 5, length: 200 };
 const JOB_HINT =
-  'if it is a long-running service, add `x-ordeal: { job: false }` to it; if it needs more time, `x-ordeal: { job: true, timeout: 10m }`';
+  'if it is a long-running service, add `x-ordeal: { job: false }` to it; if it needs more time, raise startWithin or set `x-ordeal: { job: true, timeout: 10m }`';
 
 interface Progress {
   readonly service: StartingService;
@@ -123,7 +125,9 @@ export class Startup {
       this.#fatalExit ??= this.#exitError(progress, exit);
       return false;
     }
-    if (progress.restarts >= CRASH_LOOP.restartsMin && this.#elapsedMs(progress) > CRASH_LOOP.ms)
+    // A service may keep exiting until a slow one has started.
+    const loopMs = this.#parts.startWithinMs ?? CRASH_LOOP.ms;
+    if (progress.restarts >= CRASH_LOOP.restartsMin && this.#elapsedMs(progress) > loopMs)
       progress.crashLoop = this.#exitError(progress, exit);
     progress.restarting = this.#restart(progress).catch((error: unknown) => {
       this.#failure ??= { error };
@@ -162,7 +166,7 @@ export class Startup {
     const { clock, pollMs, isAbandoned, implementation } = this.#parts;
     const { service } = progress;
     const timeoutMs = implementation.jobs?.[service.id]?.timeoutMs;
-    const limitMs = timeoutMs ?? WAIT_MS;
+    const limitMs = timeoutMs ?? this.#parts.startWithinMs ?? START_WITHIN_MS;
     while (!this.#isOver && !isAbandoned()) {
       const obstacle = await obstacleTo(until, progress);
       if (obstacle === null) return;
@@ -170,12 +174,17 @@ export class Startup {
       if (this.#fatalExit !== null) throw this.#fatalExit;
       if (progress.crashLoop !== null && timeoutMs === undefined) throw progress.crashLoop;
       if (this.#elapsedMs(progress) > limitMs) {
-        const within = `within ${limitMs / 1_000} s`;
+        const within = `within ${Math.floor(this.#elapsedMs(progress) / 1_000)} s`;
         throw until === 'completed'
           ? failed(service, `the job ${service.id} did not finish ${within}`, JOB_HINT)
-          : failed(service, `${service.id} did not become healthy ${within}: ${obstacle}`);
+          : failed(
+              service,
+              `${service.id} did not become healthy ${within}: ${obstacle}`,
+              START_WITHIN_HINT,
+            );
       }
-      await sleep(clock, pollMs);
+      const ranCheck = until === 'healthy' && progress.startedAt !== null;
+      await sleep(clock, ranCheck ? pollMs : Math.min(pollMs, QUICK_POLL_MS));
     }
   }
 

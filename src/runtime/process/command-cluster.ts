@@ -129,7 +129,9 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
       }),
     );
     this.control.attach();
-    await Promise.all(stubs.map((id) => startStub(id, this.member(id), this.clock)));
+    await Promise.all(
+      stubs.map((id) => startStub(id, this.member(id), this.clock, this.#parts.spec.startWithinMs)),
+    );
     await Promise.all([
       ...initialNodes(this.#parts.spec).map((id) => this.control.start(id)),
       ...this.#parts.programs.map(async (path) => {

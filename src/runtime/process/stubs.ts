@@ -4,6 +4,7 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Clock, sleep } from '../../base/clock.ts';
 import { HarnessError } from '../../base/errors.ts';
+import { START_WITHIN_HINT } from '../../base/start-limit.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Address } from '../abilities/servers.ts';
 import type { ServerImplementation } from '../implementation.ts';
@@ -22,15 +23,23 @@ interface LocalStub {
 }
 
 /** Resolves when the stub accepts connections. */
-export async function startStub(id: NodeId, stub: LocalStub, clock: Clock): Promise<void> {
+export async function startStub(
+  id: NodeId,
+  stub: LocalStub,
+  clock: Clock,
+  withinMs: number = START_MS,
+): Promise<void> {
   const address = stub.address('http');
   if (address.port < 1024) await stub.local.agent.run(['sh', '-c', ALLOW_LOW_PORTS]);
   await stub.start();
-  const deadline = clock.now() + START_MS * 1e6;
+  const deadline = clock.now() + withinMs * 1e6;
   while (!(await acceptsConnection(address, 1_000))) {
     if (clock.now() > deadline) {
-      const hint = `see nodes/${id}.log in the run's directory`;
-      throw new HarnessError({ message: `the stub ${id} did not start`, hint });
+      const hint = `${START_WITHIN_HINT}; see nodes/${id}.log in the run's directory`;
+      throw new HarnessError({
+        message: `the stub ${id} did not start within ${withinMs / 1_000} s`,
+        hint,
+      });
     }
     await sleep(clock, POLL_MS);
   }

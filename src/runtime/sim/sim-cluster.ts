@@ -6,6 +6,7 @@ import type { Clock } from '../../base/clock.ts';
 import { assert, messageOf, NodeError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { createRandom } from '../../base/random.ts';
+import { START_WITHIN_HINT } from '../../base/start-limit.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Clocks } from '../abilities/clocks.ts';
 import type { Holds } from '../abilities/holds.ts';
@@ -134,10 +135,16 @@ export class SimCluster implements Cluster {
     this.#releaseGuard = holdHostGuard();
     const { scheduler } = this.world;
     scheduler.run();
+    const { startWithinMs = START_TIMEOUT_MS } = this.#spec;
     let cancelTimeout = (): void => undefined;
     const timeout = new Promise<never>((_, reject) => {
-      const timer = scheduleForHarness(scheduler, START_TIMEOUT_MS * 1e6, () =>
-        reject(new NodeError({ message: `nodes did not start within ${START_TIMEOUT_MS} ms` })),
+      const timer = scheduleForHarness(scheduler, startWithinMs * 1e6, () =>
+        reject(
+          new NodeError({
+            message: `nodes did not start within ${startWithinMs} ms`,
+            hint: START_WITHIN_HINT,
+          }),
+        ),
       );
       cancelTimeout = () => timer.cancel();
     });

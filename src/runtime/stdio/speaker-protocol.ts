@@ -61,7 +61,7 @@ export class SpeakerProtocol {
   async greet(node: NodeId, ask: (body: Body, timeoutMs: number) => Promise<Reply>): Promise<void> {
     const { nodes, options, workload = '' } = this.#spec;
     for (const body of this.#implementation.greetings({ id: node, nodes, options, workload })) {
-      const reply = await ask(body, GREETING_MS);
+      const reply = await ask(body, this.#spec.startWithinMs ?? GREETING_MS);
       if (reply.kind === 'reply' && reply.body.type !== 'error') continue;
       const why = reply.kind === 'reply' ? JSON.stringify(reply.body) : reply.reason;
       throw new NodeError({

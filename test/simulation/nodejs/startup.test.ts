@@ -52,7 +52,7 @@ slowTest.each([
   [
     'never ends',
     { program: `console.log('locked'); ${IDLE}` },
-    /within 180 s; its log ends with: locked/,
+    /within 240 s; its log ends with: locked/,
   ],
   [
     'is in a crash loop',

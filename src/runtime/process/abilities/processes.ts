@@ -2,6 +2,7 @@
 
 import type { Clock } from '../../../base/clock.ts';
 import { NodeError } from '../../../base/errors.ts';
+import { START_WITHIN_HINT } from '../../../base/start-limit.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { Processes } from '../../abilities/processes.ts';
 import { initialNodes, type LaunchTable } from '../../deployment/launch-table.ts';
@@ -86,11 +87,13 @@ async function start(node: PipedNode, parts: PipedProcessesParts): Promise<void>
   const admitClients = switchboard.attach(id, node.child);
   node.control = switchboard.open(HARNESS, node);
   const init = { type: 'init', node_id: id, node_ids: initialNodes(spec) };
-  const reply = await node.control.request(init, START_TIMEOUT_MS);
+  const { startWithinMs = START_TIMEOUT_MS } = spec;
+  const reply = await node.control.request(init, startWithinMs);
   if (reply.kind !== 'reply') {
+    const waited = `; waited ${startWithinMs / 1_000} s; ${START_WITHIN_HINT}`;
     throw new NodeError({
       message: `${id} did not start: ${reply.reason}`,
-      hint: `last log line: ${node.log.lastLine() || 'none'}`,
+      hint: `last log line: ${node.log.lastLine() || 'none'}${node.child.ended ? '' : waited}`,
     });
   }
   admitClients();

@@ -1,0 +1,6 @@
+// The limit on the start of a server, which the runtimes and the run share.
+
+/** The default of `startWithin`: enough for a database that creates its files on a slow machine. */
+export const START_WITHIN_MS = 240_000;
+
+export const START_WITHIN_HINT = 'if it needs more time, raise startWithin in the config';
