@@ -77,6 +77,8 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
   #volumes: ContainerVolumes | null = null;
   /** Set for a snapshot. A service may then exit because another one has stopped. */
   #isShuttingDown = false;
+  /** A snapshot is restored while the network and the sandboxes start. */
+  #restored: Promise<void> = Promise.resolve();
   #facts: JsonObject = {};
   #prepared: RunPreparation | null = null;
   /** What the nodes run, as text; null where it comes with Ordeal. */
@@ -136,10 +138,15 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       checkAddressChanges(this.#spec, deployment);
     }
     const parts = this.#copyParts();
-    [this.#prepared] = await Promise.all([
-      prepareRun({ ...parts, deployment, images: this.#servers, spec: this.#spec }),
-      snapshot && restoreVolumes(parts, snapshot),
-    ]);
+    if (snapshot !== undefined) this.#restored = restoreVolumes(parts, snapshot);
+    // Its failure is reported where the volumes are first needed.
+    this.#restored.catch(() => undefined);
+    this.#prepared = await prepareRun({
+      ...parts,
+      deployment,
+      images: this.#servers,
+      spec: this.#spec,
+    });
     if (needsFileSystem(this.#spec)) await this.#startStorage(this.#prepared);
     const { network, addresses } = this.#prepared;
     if (!network.isHere) await this.#startTunnel(network);
@@ -181,6 +188,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const disks = new ServerDisks(client, this.#spec, this.clock, (error) => this.fail(error));
     this.disks = disks.ability;
     this.#volumes = new ContainerVolumes(disks);
+    await this.#restored;
     await this.#volumes.mountCopies(copy);
   }
 
@@ -219,6 +227,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
         this.#addMember(id, network, nodeAddress(network.subnet, index)),
       ),
     );
+    await this.#restored;
     const servers = members.filter((member) => member instanceof ServerNode);
     this.startup = new Startup({
       implementation: deployment.services,

@@ -90,7 +90,7 @@ export async function saveVolumes(
   }
 }
 
-/** Creates the run's volumes. To be called before a container that uses them is created. */
+/** Creates the run's volumes. It must finish before the container of a service is created. */
 export async function restoreVolumes(parts: CopyParts, snapshot: VolumeSnapshot): Promise<void> {
   const sources = snapshot.volumes.map((_, index) => `${SNAPSHOT}/${index}`);
   const what = 'restoring the volumes';
