@@ -154,6 +154,8 @@ export interface ClusterDefinition {
    * slower recovery is a violation. Default: 30 s, or three times the first start if that is longer.
    */
   readonly recoverWithin?: string;
+  /** How long each service may take to start, such as `'10m'`. Default for servers: 4 minutes. */
+  readonly startWithin?: string;
   /** Restarts a node that exits by itself, unless its Compose service has a policy other than `no`. */
   readonly restartPolicy?: 'always' | 'on-failure';
   /** Adjusts which log lines and exits are panics. Each entry is a regular expression. */
@@ -261,6 +263,8 @@ export interface DisksDefinition {
   readonly onlyCopies?: readonly NodeId[];
   /** Servers only: which unsynced changes a power loss may undo. Default: `ext4`. */
   readonly model?: 'ext4' | 'posix';
+  /** Servers only: treats everything that they write before the main phase as synced. */
+  readonly syncFirstStart?: boolean;
   /** Servers only: glob patterns of the files to damage. Default: those written during the run. */
   readonly files?: readonly string[];
 }

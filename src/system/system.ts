@@ -84,6 +84,8 @@ export interface FailedStart {
   readonly statuses: ReadonlyMap<NodeId, NodeStatus | null>;
   /** Why the last status request failed, for each node whose request threw or timed out. */
   readonly statusErrors: ReadonlyMap<NodeId, string>;
+  /** The last log line of each node; empty if there is none. */
+  readonly lastLines?: ReadonlyMap<NodeId, string>;
   /** Nodes that stopped by themselves: then nothing was waited for. */
   readonly exits: readonly NodeExit[];
   access(node: NodeId): NodeAccess;
@@ -310,6 +312,8 @@ export interface RecoverySettings {
   readonly isApplication: boolean;
   /** The time limit that the system guarantees. */
   readonly withinMs?: number | undefined;
+  /** How long its services may take to start. */
+  readonly startWithinMs?: number | undefined;
   /** The restart policy of the nodes that have none of their own. */
   readonly restartPolicy?: 'always' | 'on-failure' | undefined;
   /** The log lines that are panics, and the panics that are not violations. */

@@ -234,6 +234,7 @@ interface YamlSystem {
   readonly faultSchedule?: 'overlapping' | 'sequential';
   readonly load?: SystemDefinition['load'];
   readonly recoverWithin?: string;
+  readonly startWithin?: string;
   readonly restartPolicy?: 'always' | 'on-failure';
   readonly leaderRole?: string;
   readonly automaticFailover?: boolean;
@@ -257,7 +258,7 @@ function definitionOf(
   const isApplication =
     system.application ?? (clientServices !== undefined && readyClientName(system.client) === null);
   const { nemesis = isApplication && client !== null ? APPLICATION_NEMESES : undefined } = system;
-  const { faultSchedule, recoverWithin, restartPolicy } = system;
+  const { faultSchedule, recoverWithin, startWithin, restartPolicy } = system;
   const { leaderRole, automaticFailover, failoverWithin } = system;
   const ask = status ?? ready;
   const { roles } = system;
@@ -275,6 +276,7 @@ function definitionOf(
     ...(faultSchedule === undefined ? {} : { faultSchedule }),
     ...(isApplication && { application: true }),
     ...(recoverWithin === undefined ? {} : { recoverWithin }),
+    ...(startWithin === undefined ? {} : { startWithin }),
     ...(restartPolicy === undefined ? {} : { restartPolicy }),
     ...(leaderRole === undefined ? {} : { leaderRole }),
     ...(automaticFailover === undefined ? {} : { automaticFailover }),
