@@ -23,7 +23,7 @@ import type { Servers } from './abilities/servers.ts';
 import type { Snapshots, VolumeSnapshot } from './abilities/snapshots.ts';
 import type { ServiceTraffic } from './abilities/traffic.ts';
 import type { CrashModel } from './faults.ts';
-import type { Implementation, NodeKind } from './implementation.ts';
+import type { Implementation, NodeKind, ServerProcess } from './implementation.ts';
 import type { RecordAssertion } from './observation/assertion-output.ts';
 import type { SaveData } from './observation/data-files.ts';
 import type { RecordMessage } from './observation/message-trace.ts';
@@ -249,6 +249,13 @@ export interface Runtime {
    * Rejects with a `CapabilityError` if that fails.
    */
   tryMount?(): Promise<void>;
+  /** Present if nodes run images. Both functions resolve to an image's id. */
+  readonly images?: {
+    /** Finds, pulls or builds the image that `start` will use. */
+    prepare(process: ServerProcess): Promise<string>;
+    /** Null if the engine has no image of that name. */
+    find(name: string): Promise<string | null>;
+  };
   /**
    * Starts the nodes and resolves when each answers. Cleans up after itself when it rejects, or
    * when `signal` aborts.

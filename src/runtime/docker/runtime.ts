@@ -27,6 +27,7 @@ import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '..
 import { DockerCluster } from './cluster.ts';
 import { tryEngineMount } from './disk-container.ts';
 import { call, type Engine, engineLost, findEngine, pingEngine } from './engine.ts';
+import { findImage } from './find-image.ts';
 import { ensureNodeImage, type NodeImage } from './node-image.ts';
 import { findPayload, type Payload } from './package-files.ts';
 import { ServerImages } from './server-image.ts';
@@ -52,6 +53,10 @@ export function createDockerRuntime(options: DockerRuntimeOptions = {}): Runtime
     capabilities: async (kind) =>
       offered('docker', kind.kind, await findCapabilities(await ready(), kind)),
     tryMount: () => ready().then(({ engine, image }) => tryEngineMount(engine, image.id)),
+    images: {
+      prepare: async (process) => (await (await ready()).servers.of(process)).id,
+      find: async (name) => (await findImage((await ready()).engine, name))?.Id ?? null,
+    },
     start: async (spec, signal) => startCluster(await ready(), spec, signal),
   };
 }
