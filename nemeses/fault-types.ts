@@ -235,6 +235,8 @@ export type Fault = {
         readonly follows?: true;
         readonly quiet?: true;
         readonly startWithinMs?: number;
+        /** The links on which the run declines database TLS. */
+        readonly plaintext?: readonly { readonly from: string; readonly to: string }[];
       };
     }
 );

@@ -49,6 +49,7 @@ export const paramsSchema: JsonObject = objectOf(
   {
     follows: { const: true },
     quiet: { const: true },
+    plaintext: { type: 'array', items: objectOf({ from: nameSchema, to: nameSchema }, {}) },
     startWithinMs: { type: 'integer', minimum: 1 },
   },
 );

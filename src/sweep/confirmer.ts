@@ -200,6 +200,7 @@ export class Confirmer {
         ...fault,
         ...(index > 0 && { follows: true }),
         ...(isQuiet && index === faults.length - 1 && { quiet: true }),
+        ...(learned?.plaintext && { plaintext: learned.plaintext }),
         ...(at === 0 && { startWithinMs: startLimitMs(startMs) }),
       },
     }));

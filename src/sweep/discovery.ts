@@ -4,6 +4,8 @@
 import { messageOf } from '../base/errors.ts';
 import { count, formatNumber } from '../base/text.ts';
 import type { PointKind } from '../faults/vocabulary/point.ts';
+import type { NodeId } from '../node/types.ts';
+import type { Explored } from '../run/points/types.ts';
 import type { RunObserver } from '../run/types.ts';
 import type { SweepState } from './state.ts';
 import type { FinishedRun } from './sweep-runs.ts';
@@ -54,16 +56,35 @@ async function searchSnapshot(
   return null;
 }
 
-function search(
+/** Starts again whenever a database, or one of its clients, turns out to require TLS. */
+async function search(
   state: SweepState,
   kinds: readonly PointKind[],
   isRestored: boolean,
+  tlsServers: readonly NodeId[] = [],
 ): Promise<FinishedRun | null> {
-  return state.runs.run(
+  const progress = progressOf(state);
+  let server: NodeId | undefined;
+  const discard = new AbortController();
+  const explored = (results: Explored): void => {
+    progress.explored?.(results);
+    server ??= results.tlsServer;
+    if (server !== undefined) discard.abort();
+  };
+  const run = await state.runs.run(
     'control',
-    () => state.exploringSpec({ group: null, kinds, faultsMax: 0, isRestored }, DISCOVERY_MS),
-    { observer: progressOf(state), isTentative: isRestored },
+    () =>
+      state.exploringSpec(
+        { group: null, kinds, faultsMax: 0, isRestored, tlsServers },
+        DISCOVERY_MS,
+      ),
+    { observer: { ...progress, explored }, isTentative: isRestored, discard: discard.signal },
   );
+  if (server === undefined) return run;
+  state.notes.add(
+    `a connection to ${server} failed without TLS, so its TLS was left on; make TLS optional to sweep each statement`,
+  );
+  return search(state, kinds, isRestored, [...tlsServers, server]);
 }
 
 /** Finds the points that `discover` has left out. */

@@ -143,7 +143,8 @@ export class SweepState {
       kinds,
       faultsMax,
       isRestored,
-    }: Pick<Exploration, 'group' | 'kinds' | 'faultsMax' | 'isRestored'>,
+      tlsServers,
+    }: Pick<Exploration, 'group' | 'kinds' | 'faultsMax' | 'isRestored' | 'tlsServers'>,
     runMs: number,
   ): Partial<RunSpec> {
     const { selection, runtime } = this.sweep;
@@ -158,6 +159,7 @@ export class SweepState {
       exploration: {
         ...{ kinds, group, selection, points, learned },
         ...(isRestored && { isRestored }),
+        ...(tlsServers && { tlsServers }),
         scope: ledger.scope,
         faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,
         settled: ledger.withheld(group),

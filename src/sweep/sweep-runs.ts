@@ -48,6 +48,8 @@ export interface RunOptions {
   readonly isRestored?: boolean;
   /** The run counts only if it is valid. */
   readonly isTentative?: boolean;
+  /** Ends the run, and discards its results. */
+  readonly discard?: AbortSignal;
 }
 
 export class SweepRuns {
@@ -145,6 +147,7 @@ export class SweepRuns {
     {
       observer = {},
       isTentative,
+      discard,
       isRestored = changes.exploration?.isRestored === true,
     }: RunOptions,
   ): Promise<FinishedRun | null> {
@@ -156,13 +159,14 @@ export class SweepRuns {
     const group = spec.exploration?.group;
     const snapshot = isRestored ? this.#snapshot : undefined;
     const limit = new RunLimit(this.#parts);
-    const { signal } = limit;
+    const signal = discard ? AbortSignal.any([limit.signal, discard]) : limit.signal;
     const watching = group ? limit.watch(observer) : observer;
     try {
       const { results } = await execute(
         { chosen, planned: { ...planned, spec }, runtime, directory, signal, snapshot },
         { ...costs.measure(group, watching), warning: onWarning },
       ).catch(invalidOutcomeOf);
+      if (discard?.aborted) return null;
       const name = basename(directory);
       const { verdict, faults } = results;
       this.finished.push({ directory: name, purpose, verdict, faults: faults.length });
@@ -170,7 +174,7 @@ export class SweepRuns {
       if (!isTentative || verdict === 'valid') onFinished({ name, results }, purpose);
       return { name, results };
     } catch (error) {
-      if (error instanceof InterruptedError && signal.aborted) return null;
+      if (discard?.aborted || (error instanceof InterruptedError && signal.aborted)) return null;
       throw error;
     } finally {
       limit.close();

@@ -77,7 +77,12 @@ const learned = object(
     periodMs: time,
     startMs: time,
   },
-  { interleaved: list(text), scarce: list(text), opaque: list(text) },
+  {
+    interleaved: list(text),
+    scarce: list(text),
+    opaque: list(text),
+    plaintext: list(object({ from: text, to: text })),
+  },
 );
 
 export const sweepSchema: JsonObject = {

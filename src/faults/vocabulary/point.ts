@@ -96,6 +96,8 @@ export interface PointParams extends PointFault {
   readonly quiet?: true;
   /** How long the cluster may take to come up after a fault in its first start. */
   readonly startWithinMs?: number;
+  /** The links on which the run declines database TLS. */
+  readonly plaintext?: readonly { readonly from: string; readonly to: string }[];
 }
 
 export const needsByKind: Readonly<Record<PointKind, readonly ExtraAbility[]>> = {

@@ -7,12 +7,14 @@ import type { Need } from '../../faults/vocabulary/nemesis.ts';
 import { needsByKind, type PointKind } from '../../faults/vocabulary/point.ts';
 import { limit } from '../../generator/limit.ts';
 import type { Op } from '../../history/types.ts';
+import type { NodeId } from '../../node/types.ts';
 import type { PointGate } from '../../runtime/abilities/points.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { RunDependencies } from '../dependencies.ts';
 import type { RunSpec } from '../types.ts';
 import { CallExplorer } from './calls/call-explorer.ts';
+import { TlsGate } from './calls/tls-gate.ts';
 import type { Driving, Explorer } from './explorer.ts';
 import { FileExplorer } from './files/file-explorer.ts';
 import { keyOf } from './selection.ts';
@@ -55,6 +57,7 @@ export class PointRun {
   readonly gate: PointGate<NodeExit>;
   readonly needs: readonly Need[];
   readonly #explorers: readonly Explorer[];
+  readonly #tls: TlsGate;
   #symptoms: SymptomWatch | null = null;
   /** The results before the concurrent load, whose calls cannot be attributed. */
   #discovered: Explored | undefined;
@@ -77,7 +80,10 @@ export class PointRun {
         return isAbsorbed;
       },
     };
-    this.gate = Object.assign(common, ...this.#explorers.map(({ gate }) => gate));
+    const gate: typeof common = Object.assign(common, ...this.#explorers.map((each) => each.gate));
+    const { call } = gate;
+    this.#tls = new TlsGate(session.spec, (server) => this.#announceRefusal(server));
+    this.gate = { ...gate, call: call && ((held) => this.#tls.take(held) || call(held)) };
   }
 
   op(op: Op): void {
@@ -156,6 +162,12 @@ export class PointRun {
     if (explored !== undefined) observer.explored?.(explored);
   }
 
+  #announceRefusal(tlsServer: NodeId): void {
+    const { stage, dependencies } = this.session;
+    const explored = stage === 'end' ? undefined : this.#explored(false);
+    if (explored !== undefined) dependencies.observer.explored?.({ ...explored, tlsServer });
+  }
+
   /** Undefined if the run has a written plan. */
   conclude(): Explored | undefined {
     this.#symptoms?.conclude();
@@ -185,6 +197,7 @@ export class PointRun {
       learned: Object.assign(
         { ...NOTHING_LEARNED, startMs: this.#startMs, lagsMs: symptoms?.lagsMs ?? {} },
         this.#scarce.length > 0 && { scarce: this.#scarce },
+        this.#tls.plaintext.length > 0 && { plaintext: this.#tls.plaintext },
         spec.exploration?.learned,
         ...this.#explorers.map((explorer) => explorer.learned?.()),
       ),

@@ -1,6 +1,8 @@
 // The input and the results of a run that explores points for a sweep.
 
 import type { Point, PointEffect, PointFault, PointKind } from '../../faults/vocabulary/point.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Link } from '../../runtime/faults.ts';
 
 /**
  * Each group has its own runs, cheapest first. Restarts can repair the damage of other faults, and
@@ -55,6 +57,8 @@ export interface Learned {
   readonly interleaved?: readonly string[];
   /** The links whose protocol is encrypted or unknown. */
   readonly opaque?: readonly string[];
+  /** The links on which database TLS is optional, and is declined. */
+  readonly plaintext?: readonly Link[];
   /** The actions that used up their resource in the run without faults. */
   readonly scarce?: readonly string[];
   /** By check, how long it takes to hold again after an action. */
@@ -94,6 +98,8 @@ export interface Exploration {
   readonly scope?: Scope;
   /** The cluster starts from a snapshot, so its start is not a first start. */
   readonly isRestored?: boolean;
+  /** Set for a sweep's first run, which tries to decline TLS to all databases except these. */
+  readonly tlsServers?: readonly NodeId[];
   readonly faultsMax: number;
   readonly points: readonly SeenPoint[];
   /** The faults that need not be tried, as `POINT-ID:EFFECT`. */
@@ -127,6 +133,8 @@ export interface Explored {
   readonly isComplete: boolean;
   /** Set once the run injects no further faults. */
   readonly hasEnded?: boolean;
+  /** A connection to this database failed without TLS, so the run does not count. */
+  readonly tlsServer?: NodeId;
   readonly learned: Learned;
   readonly notes: readonly string[];
 }

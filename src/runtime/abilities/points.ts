@@ -41,6 +41,8 @@ export interface CallRequest {
   readonly canTurnReadOnly?: boolean | undefined;
   /** Whether it has no lasting effect before a later `commit`. Absent if the decoder cannot know. */
   readonly isInTransaction?: boolean | undefined;
+  /** Set if this message proposes TLS: PostgreSQL's request for it, or MySQL's greeting. */
+  readonly tlsOfferBy?: 'caller' | 'callee' | undefined;
 }
 
 /** `empty`: no rows, nil or no message, as for a poll that found no work. */
@@ -83,6 +85,11 @@ export interface HeldCall extends CallRequest {
   close(status?: ReplacedStatus): void;
   /** Instead of `send`: the request has no effect, and the caller gets an error (default: transient). */
   fail(error?: CallError): void;
+  /**
+   * Instead of `send`, with `tlsOfferBy`: the caller sees a server without TLS. Calls back with `ok`
+   * once both ends have accepted that.
+   */
+  declineTls(onLogin: (login: CallReply | null) => void): void;
 }
 
 export type FileOperationName =

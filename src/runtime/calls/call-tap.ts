@@ -225,6 +225,7 @@ export class CallTap {
       ...{ from, to, connection, protocol, name, shape, role, hasReply, canFail },
       canTurnReadOnly: call.decoded.canTurnReadOnly,
       isInTransaction: call.decoded.isInTransaction,
+      tlsOfferBy: call.decoded.tlsOfferBy,
       requestIds: idsIn(`${text}\n${call.decoded.compressedText?.() ?? ''}`),
       isPipelined: call.isPipelined,
       isOpen: () => !this.#isOver && this.#ended.size === 0,
@@ -239,6 +240,7 @@ export class CallTap {
         this.#advance();
       },
       close: (status) => act(() => this.#closeAt(call, status)),
+      declineTls: (onLogin) => act(() => this.#declineTls(call, onLogin)),
       fail: (error) => act(() => this.#fail(call, error)),
     };
     call.state = 'held';
@@ -266,6 +268,15 @@ export class CallTap {
       this.#queueBytes('callee', NOTHING, call);
       this.#report(call, call.status);
     }
+  }
+
+  #declineTls(call: Call, onLogin: OnReply): void {
+    if (!this.#isOver && call.state === 'held' && call.decoded.declineTls !== undefined) {
+      this.#write('callee', call.decoded.declineTls());
+      call.bytes = NOTHING;
+      this.#latest = null;
+    }
+    this.#send(call, false, onLogin);
   }
 
   #await(call: Call): void {

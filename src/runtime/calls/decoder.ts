@@ -17,6 +17,8 @@ export interface DecodedCall extends CallRequest {
   readonly substitute?: Buffer;
   /** Text of the request that its bytes do not show. It is only searched for request ids. */
   readonly compressedText?: () => string;
+  /** With `tlsOfferBy`. Returns bytes for the caller. The call's status is then that of the login. */
+  readonly declineTls?: () => Buffer;
   /** Needs `canFail`. Call it instead of delivering the request; it updates the decoder's state. */
   reject(error?: CallError): Rejection;
 }

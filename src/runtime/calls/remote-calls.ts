@@ -14,7 +14,7 @@ export type CallEvent =
 
 type Decision =
   | { readonly method: 'send'; readonly holdsReply: boolean }
-  | { readonly method: 'release' | 'reset' }
+  | { readonly method: 'release' | 'reset' | 'declineTls' }
   | { readonly method: 'delayClose'; readonly isOn: boolean }
   | { readonly method: 'close'; readonly status: ReplacedStatus | undefined }
   | { readonly method: 'fail'; readonly error: CallError | undefined };
@@ -78,6 +78,7 @@ export class CallReporter {
     else if (method === 'fail') call?.fail(command.error);
     else if (method === 'release') call?.release();
     else if (call === undefined) this.#report({ id, reply: null });
+    else if (method === 'declineTls') call.declineTls((reply) => this.#report({ id, reply }));
     else call.send(holdsReply, (reply) => this.#report({ id, reply }));
   }
 }
@@ -111,15 +112,17 @@ export class RemoteCalls {
     const { connection } = event.call;
     const command = (decision: Decision): void => this.#command({ connection, id, ...decision });
     let isSent = false;
+    const deliver = (decision: Decision, onReply: (reply: CallReply | null) => void): void => {
+      if (this.#isClosed || isSent) return void onReply(null);
+      isSent = true;
+      this.#awaited.set(id, onReply);
+      command(decision);
+    };
     this.#onCall({
       ...event.call,
       isOpen: () => this.#open.has(connection),
-      send: (holdsReply, onReply) => {
-        if (this.#isClosed || isSent) return onReply(null);
-        isSent = true;
-        this.#awaited.set(id, onReply);
-        command({ method: 'send', holdsReply });
-      },
+      send: (holdsReply, onReply) => deliver({ method: 'send', holdsReply }, onReply),
+      declineTls: (onLogin) => deliver({ method: 'declineTls' }, onLogin),
       release: () => {
         if (isSent) command({ method: 'release' });
       },

@@ -21,6 +21,13 @@ describe('a sweep', () => {
     });
   });
 
+  it('discards and repeats its first run if a database requires TLS', async () => {
+    const outcome = (_, { spec }) =>
+      spec.exploration.tlsServers?.length === 0 && { ...INVALID, tlsServer: 'db' };
+    const notes = [expect.stringContaining('to db failed without TLS')];
+    expect(await sweep({ outcome })).toMatchObject({ verdict: 'valid', violations: [], notes });
+  });
+
   it('reports its progress while it finds the points', async () => {
     expect((await sweep()).activities).toContain('finding the points: 3 after 1 operation');
   });

@@ -55,9 +55,10 @@ export async function sweep({
     const {
       suspicions = [],
       early = [],
+      tlsServer,
       ...changes
-    } = (await outcome(ids, { number, isAlone: !explored, snapshot })) || {};
-    if (explored) observer.explored?.({ ...explored, suspicions: early });
+    } = (await outcome(ids, { number, isAlone: !explored, spec, snapshot })) || {};
+    if (explored) observer.explored?.({ ...explored, suspicions: early, tlsServer });
     observer.op?.({ type: 'ok', process: 0, index: 0 });
     const faults = plan.map(({ id, params }) => ({ id, resolved: params, evidence: {} }));
     const checkers = { list: { verdict: 'valid' }, recovery: { verdict: 'valid' } };

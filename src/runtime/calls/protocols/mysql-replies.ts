@@ -17,6 +17,8 @@ export interface MysqlSession {
 }
 
 const [OK, MORE_DATA, FILE_REQUEST, EOF, ERROR] = [0x00, 0x01, 0xfb, 0xfe, 0xff];
+/** The errors that a missing TLS can cause: access denied, and secure transport required. */
+const REFUSED_LOGINS: readonly number[] = [1045, 1698, 3159];
 const FAST_AUTHENTICATION = 3;
 const [MORE_RESULTS, CURSOR_EXISTS] = [0x08, 0x40];
 
@@ -29,6 +31,13 @@ export function* readAuthentication(session: MysqlSession): ReplyReader {
   if (body.length === 2 && body[0] === MORE_DATA && body[1] === FAST_AUTHENTICATION) body = yield;
   if (body[0] === OK) session.flags = flagsOfOk(body);
   return body[0] === ERROR ? 'error' : 'ok';
+}
+
+/** Null if the packet does not end the authentication. */
+export function loginStatus(body: Buffer): ReplyStatus | null {
+  if (body[0] === OK) return 'ok';
+  if (body[0] !== ERROR) return null;
+  return REFUSED_LOGINS.includes(body.readUInt16LE(1)) ? 'error' : 'ok';
 }
 
 export function* readPrepared(

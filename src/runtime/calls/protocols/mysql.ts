@@ -11,6 +11,7 @@ import {
   skipAttributes,
 } from './mysql-packets.ts';
 import {
+  loginStatus,
   type MysqlSession,
   type ReplyReader,
   readAuthentication,
@@ -29,6 +30,7 @@ import {
   inImplicitTransaction,
   type Label,
   label,
+  offerTls,
   other,
   type Parser,
   readCString,
@@ -116,6 +118,8 @@ export class MysqlParser implements Parser {
   readonly #session: MysqlSession = { omitsEof: false, flags: AUTOCOMMIT, isUploading: false };
   readonly #isContinued: Record<Side, boolean> = { caller: false, callee: false };
   #offered: number | null = null;
+  /** A greeting that offers TLS, until the login ends. */
+  #greeting: Call | undefined;
   #hasNegotiated = false;
   #hasAttributes = false;
 
@@ -135,14 +139,20 @@ export class MysqlParser implements Parser {
     return this.#readCommand(length, body);
   }
 
-  callee(data: Buffer): Span | null {
+  callee(data: Buffer): Span | Span[] | null {
     const length = lengthOf(data);
     if (length === null) return null;
-    const [body, exchange] = [data.subarray(4, length), this.#pending[0]];
-    if (this.#offered === null) {
-      const at = readCString(body, 1)[1] + 13;
-      this.#offered = body.readUInt16LE(at) | (body.readUInt16LE(at + 5) << 16);
-    }
+    const body = data.subarray(4, length);
+    if (this.#offered === null) return this.#readGreeting(data.subarray(0, length));
+    const [span, greeting] = [this.#readReply(length, body), this.#greeting];
+    const login = greeting && loginStatus(body);
+    if (!login) return span;
+    this.#greeting = undefined;
+    return [span, reply(0, greeting, login)];
+  }
+
+  #readReply(length: number, body: Buffer): Span {
+    const [exchange] = this.#pending;
     if (
       this.#continues('callee', length) ||
       exchange === undefined ||
@@ -160,6 +170,16 @@ export class MysqlParser implements Parser {
         this.#session.flags &= ~IN_TRANSACTION;
     }
     return { ...reply(length, call, status), replacement: error };
+  }
+
+  #readGreeting(bytes: Buffer): Span {
+    const at = readCString(bytes, 5)[1] + 13;
+    this.#offered = bytes.readUInt16LE(at) | (bytes.readUInt16LE(at + 5) << 16);
+    if (!(this.#offered & CAPABILITY.tls)) return other(bytes.length);
+    const plain = Buffer.from(bytes);
+    plain.writeUInt16LE(bytes.readUInt16LE(at) & ~CAPABILITY.tls, at);
+    this.#greeting = offerTls('mysql', 'callee', () => plain);
+    return request(bytes.length, this.#greeting);
   }
 
   #continues(from: Side, length: number): boolean {

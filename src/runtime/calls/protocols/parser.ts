@@ -21,6 +21,7 @@ export interface Call extends DecodedCall {
   canFail: boolean;
   canTurnReadOnly: boolean;
   isInTransaction: boolean | undefined;
+  tlsOfferBy?: Side | undefined;
   substitute?: Buffer;
   compressedText?: () => string;
 }
@@ -82,6 +83,10 @@ export function inImplicitTransaction(name: Label): Label {
 }
 
 export const CONNECT: Label = label('session', 'connect');
+
+export function offerTls(protocol: Protocol, tlsOfferBy: Side, declineTls: () => Buffer): Call {
+  return { ...createCall(protocol, CONNECT), tlsOfferBy, declineTls };
+}
 
 export function request(length: number, call: Call): Span {
   return { type: 'request', length, call };

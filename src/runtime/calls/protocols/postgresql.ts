@@ -14,6 +14,7 @@ import {
   type Label,
   label,
   NO_BYTES,
+  offerTls,
   other,
   type Parser,
   readCString,
@@ -47,6 +48,8 @@ const ENCRYPTION_REQUESTS: readonly number[] = [80877103, 80877104];
 const AUTHENTICATED: readonly number[] = [0, 12];
 /** The server truncates the names of statements and portals. */
 const NAME_BYTES_MAX = 63;
+/** The errors with which PostgreSQL and PgBouncer refuse a connection without TLS. */
+const REFUSED_LOGIN = /\0C(28000|08P01)\0/;
 const SERIALIZABLE = /default_transaction_isolation\Wserializable/i;
 
 /** The names of calls that run no statement, by their first message. */
@@ -89,19 +92,21 @@ export class PostgresParser implements Parser {
   readonly #portals = new Map<string, Statement>();
   readonly #dialect = { isMysql: false, hasBackslashEscapes: false };
   readonly #transaction = new PostgresTransaction();
+  /** The declined requests for encryption, until the server answers the startup message. */
+  readonly #declined: Call[] = [];
   #hasStarted = false;
   /** After an error in an extended query, the server ignores messages until the next Sync. */
   #isSkipping = false;
   #copy: { readonly exchange: Exchange; readonly label: Label; hasBegun: boolean } | null = null;
 
-  caller(data: Buffer): Span | null {
+  caller(data: Buffer): Span | Span[] | null {
     if (!this.#hasStarted) return this.#readStartup(data);
     const first = readMessage(data, 0);
     if (first === null) return null;
     if (!'QPBDECSHFpdcfX'.includes(first.type)) giveUp('unknown message');
     if ('dX'.includes(first.type)) return other(first.end);
     if (!hasArrived(data, first.end)) return null;
-    if (first.type === 'p') return this.#startHandshake(first.end, 'p');
+    if (first.type === 'p') return this.#startHandshake(first.end);
     if ('cf'.includes(first.type) || (first.type === 'S' && this.#copy?.hasBegun))
       return this.#endCopy(first);
     const messages = [first];
@@ -126,6 +131,8 @@ export class PostgresParser implements Parser {
     const { type, body, end } = message;
     if (!'RKSZTDCEINAtns123GHdcVv'.includes(type)) giveUp('unknown message, or replication');
     if (!'Dd'.includes(type) && !hasArrived(data, end)) return null;
+    if (this.#declined.length > 0)
+      return this.#settleDeclined(REFUSED_LOGIN.test(body.toString('latin1')) ? 'error' : 'ok');
     if (type === 'A')
       return request(
         end,
@@ -142,25 +149,39 @@ export class PostgresParser implements Parser {
     return exchange === undefined ? other(end) : this.#readReply(exchange, message);
   }
 
-  #readStartup(data: Buffer): Span | null {
+  #readStartup(data: Buffer): Span | Span[] | null {
     if (startsPostgres(data) === false) giveUp('not a startup message');
     if (data.length < 8 || !hasArrived(data, data.readUInt32BE(0))) return null;
     const [length, code] = [data.readUInt32BE(0), data.readUInt32BE(4)];
-    if (code === CANCEL_REQUEST)
-      return request(
-        length,
-        createCall('postgresql', label('session', 'cancel'), { hasReply: false }),
-      );
+    if (ENCRYPTION_REQUESTS.includes(code)) return this.#offerEncryption(length);
+    if (code === CANCEL_REQUEST) {
+      const call = createCall('postgresql', label('session', 'cancel'), { hasReply: false });
+      return [...this.#settleDeclined('ok'), request(length, call)];
+    }
     this.#transaction.isSerializableByDefault = SERIALIZABLE.test(
       data.toString('latin1', 0, length),
     );
-    this.#hasStarted = !ENCRYPTION_REQUESTS.includes(code);
-    return this.#startHandshake(length, this.#hasStarted ? 'p' : 'encryption');
+    this.#hasStarted = true;
+    return this.#startHandshake(length);
   }
 
-  #startHandshake(length: number, ending: string): Span {
+  #offerEncryption(length: number): Span {
+    const call = offerTls('postgresql', 'caller', () => {
+      this.#pending.shift();
+      this.#declined.push(call);
+      return Buffer.from('N');
+    });
+    this.#expect(call, 'encryption', 0);
+    return request(length, call);
+  }
+
+  #settleDeclined(status: ReplyStatus): Span[] {
+    return this.#declined.splice(0).map((call) => reply(0, call, status));
+  }
+
+  #startHandshake(length: number): Span {
     const call = createCall('postgresql', CONNECT);
-    this.#expect(call, ending, 0);
+    this.#expect(call, 'p', 0);
     return request(length, call);
   }
 

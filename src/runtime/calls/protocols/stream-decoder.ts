@@ -119,6 +119,7 @@ export class StreamDecoder implements Decoder {
     if (span.type === 'request') {
       call.canFail &&= isWhole;
       call.canTurnReadOnly &&= isWhole;
+      if (!isWhole) call.tlsOfferBy = undefined;
       // The part beyond the window may contain a commit.
       call.isInTransaction &&= span.length <= WINDOW_BYTES;
       this.#track(call);

@@ -19,7 +19,9 @@ export function createCallLinks(
   const call = (held: HeldCall): void => {
     const send: HeldCall['send'] = (holdsReply, onReply) =>
       held.send(holdsReply, (reply) => soon(() => onReply(reply)));
-    soon(() => onCall({ ...held, send }));
+    const declineTls: HeldCall['declineTls'] = (onLogin) =>
+      held.declineTls((login) => soon(() => onLogin(login)));
+    soon(() => onCall({ ...held, send, declineTls }));
   };
   let connections = 0;
   return (link) => {

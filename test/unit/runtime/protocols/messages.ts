@@ -28,7 +28,7 @@ export const MYSQL_OK = mysql(1, '\0\x01\0\x02\0\0\0');
 export const mysqlStart = (capabilities: number): Turn[] =>
   dialogue(
     '',
-    mysql(0, `\n8.4\0${'\xff'.repeat(31)}`),
+    mysql(0, `\n8.4\0${(capabilities & 0x800 ? '\xff' : '\xf7').repeat(15)}${'\xff'.repeat(16)}`),
     mysql(1, textOf(int32(capabilities | 0x200))),
     MYSQL_OK,
   );
