@@ -12,6 +12,7 @@ import { isSession, type TrackedCall } from './call-tracker.ts';
 import { classify } from './fault-classes.ts';
 import { Interleaving } from './interleaving.ts';
 import { Loops } from './loops.ts';
+import { OpaqueBranches } from './opaque-branches.ts';
 import { ON_REPLY } from './possible-effects.ts';
 import type { Strand } from './strand.ts';
 
@@ -30,12 +31,14 @@ export interface LocatedCall extends Pick<SeenPoint, 'classes' | 'step'> {
 export class CallPoints {
   readonly interleaving: Interleaving;
   readonly #loops: Loops;
+  readonly #branches: OpaqueBranches;
   readonly #session: PointSession;
   /** For each call that is made without a fault, the ids of its points. */
   readonly #usual = new Map<string, Set<string>>();
 
   constructor(session: PointSession) {
     this.#session = session;
+    this.#branches = new OpaqueBranches(session);
     this.#loops = new Loops(session);
     this.interleaving = new Interleaving(session.spec.exploration?.learned?.interleaved);
     for (const { point, cause } of session.spec.exploration?.points ?? [])
@@ -51,15 +54,17 @@ export class CallPoints {
   locate(held: HeldCall, tracked: TrackedCall, possible: readonly PointEffect[]): LocatedCall {
     const { strand, boundary } = tracked;
     const located = this.#onAnyIteration(held, tracked, possible);
-    const point =
+    const common =
       strand.fault === null ? this.#loops.pointOf(located.point, strand, boundary) : located.point;
+    const branch = held.protocol === 'opaque' ? this.#branches.idOf(common, strand) : undefined;
+    const point = branch === undefined ? common : { ...common, id: branch };
     if (this.#session.table === null) return { ...located, point };
     const known = this.#session.table.get(point.id);
     const { classes, step } =
       known?.classes !== undefined && known.step !== undefined
         ? { classes: known.classes, step: known.step }
         : classify({
-            ...{ point, boundary, canFail: held.canFail, protocol: held.protocol },
+            ...{ point, boundary, branch, canFail: held.canFail, protocol: held.protocol },
             writes: this.interleaving.writesIn(point.path),
             transactional: point.path.filter((each) => strand.transactional.has(callKey(each))),
           });

@@ -12,6 +12,8 @@ import { callKey } from './call-names.ts';
 export interface PlacedCall extends Pick<HeldCall, 'canFail' | 'protocol'> {
   readonly point: CallPoint;
   readonly boundary: Boundary;
+  /** Distinguishes opaque calls that have the same path. */
+  readonly branch?: string | undefined;
   /** The calls of its path that may have had an effect. */
   readonly writes: readonly CallName[];
   /** The calls of its path that were made in a transaction. */
@@ -38,13 +40,13 @@ export function classify(placed: PlacedCall): Required<Pick<SeenPoint, 'classes'
   return { classes, step: boundary === 'read' ? pointId(keysOf([point.call])) : extents.state };
 }
 
-function extentsOf({ point, boundary, writes, transactional }: PlacedCall): Extents {
+function extentsOf({ point, boundary, branch, writes, transactional }: PlacedCall): Extents {
   const { phase, call, iteration } = point;
   // Actions share the reads with which they all begin, such as those of a session.
   const isPrefix = boundary === 'read' && writes.length === 0;
   const path = point.path.filter(({ from }) => !(isPrefix && from === CLIENT));
   const action = phase === 'action' && !isPrefix ? point.action : '';
-  const step = [phase, action, keysOf([call]), boundary, iteration];
+  const step = [phase, action, keysOf([call]), boundary, branch ?? iteration];
   const link = [serviceName(call.from), serviceName(call.to)];
   return {
     path: pointId(step, keysOf(path), keysOf(transactional)),
