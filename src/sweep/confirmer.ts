@@ -33,6 +33,7 @@ export class Confirmer {
   readonly #hurried = new Set<string>();
   /** The checks that a fault alone has left without an answer. */
   readonly #unanswered: { readonly check: string; readonly point: Point }[] = [];
+  #running = 0;
 
   constructor(state: SweepState) {
     this.#state = state;
@@ -40,11 +41,22 @@ export class Confirmer {
 
   /** Announces new suspects, and starts the runs that `investigate` will probably need. */
   anticipate(suspicions: readonly Suspicion[]): void {
-    for (const [first] of this.#bySignature(suspicions)) {
-      const [key] = first?.faults ?? [];
-      if (key === undefined || this.#isKnown(first?.signature ?? '', key)) continue;
-      this.#state.announceSuspect(first?.signature ?? '', key);
-      if (this.#state.jobs > 1) this.#tryAlone(key).catch((error) => this.#state.fail(error));
+    const state = this.#state;
+    for (const series of this.#bySignature(suspicions)) {
+      const leaders: Point[] = [];
+      for (const {
+        signature,
+        faults: [key],
+      } of series) {
+        if (key === undefined || this.#isKnown(signature, key)) continue;
+        const { point } = this.#faultOf(key);
+        if (leaders.some((each) => areRelated(signature, each, point))) continue;
+        if (leaders.push(point) > REFUTED_MAX) break;
+        state.announceSuspect(signature, key);
+        // A confirmation may wait long for an effect, and the other points need clusters too.
+        const hasRoom = leaders.length === 1 ? state.jobs > 1 : this.#running < state.jobs / 2 - 1;
+        if (hasRoom) this.#tryAlone(key).catch((error) => state.fail(error));
+      }
     }
   }
 
@@ -143,7 +155,10 @@ export class Confirmer {
   }
 
   #tryAlone(key: string): Promise<readonly string[] | null> {
-    const result = this.#results.get(key) ?? this.#run(key);
+    const known = this.#results.get(key);
+    if (known !== undefined) return known;
+    this.#running++;
+    const result = this.#run(key).finally(() => this.#running--);
     this.#results.set(key, result);
     return result;
   }

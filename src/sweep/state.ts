@@ -52,6 +52,7 @@ export class SweepState {
   readonly #unnoted = new Set<RunWarning['code']>([
     'files-outside-volumes',
     'late-effect',
+    'request-unanswered',
     'output-unverified',
     'sync-assumed',
     'syncs-untraced',
