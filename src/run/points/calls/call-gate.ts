@@ -211,6 +211,7 @@ export class CallGate {
         this.#interceptor = interceptor;
       },
       measure: (measured) => void Object.assign(measurements, measured),
+      withdraw: (reason) => this.#withdraw(reason),
       crash: () => this.#crash(call.from),
     });
     if (!fault.isExtended) return measurements;

@@ -30,6 +30,8 @@ export interface ActiveFault extends FaultSite {
   intercept(interceptor: Interceptor): void;
   /** Adds measurements to the evidence. */
   measure(measurements: JsonObject): void;
+  /** Records that the fault had no effect, so that it does not pass. */
+  withdraw(reason: string): void;
   /** Kills and restarts the caller. */
   crash(): Promise<void>;
 }
