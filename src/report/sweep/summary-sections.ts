@@ -44,7 +44,7 @@ function tableSection(
 ): Markup {
   if (rows.length === 0) return nothing;
   const body = rows.map(
-    ([head, ...cells]) => markup`
+    ([head = '', ...cells]) => markup`
 <tr><th scope="row">${head}</th>${cells.map((cell) => markup`<td>${cell}</td>`)}</tr>`,
   );
   return markup`<section id="${title.toLowerCase()}"><h2>${title}</h2>

@@ -2,9 +2,10 @@
 
 import { createHash } from 'node:crypto';
 import { accessSync, constants, existsSync, fstatSync, realpathSync, type Stats } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { hostMonotonicMs, hostWallMs } from '../../base/clock.ts';
 import { formatNumber } from '../../base/text.ts';
+import { SWEEP_FILE } from '../../run/stored-run.ts';
 import { addFiles, ENTRIES_MAX } from '../../search/file-hash.ts';
 
 /** Large enough for most binaries, whose modification time changes with each checkout. */
@@ -45,7 +46,7 @@ export class SoftwareFiles {
     const seen = new Set<string>();
     const isExcluded = (real: string, stats: Stats): boolean => {
       if (stats.isFile() && this.#isRedirected(real, stats)) this.#outputs.add(real);
-      return this.#outputs.has(real) || !isReadable(real);
+      return this.#outputs.has(real) || isStoredSweep(real) || !isReadable(real);
     };
     addFiles({ hash, seen, isExcluded, contentBytesMax: CONTENT_BYTES_MAX }, path);
     return seen.size <= ENTRIES_MAX ? hash.digest('hex') : null;
@@ -57,6 +58,11 @@ export class SoftwareFiles {
     const isNew = Math.abs(this.#launchedMs - mtimeMs) < LAUNCH_MS;
     return isNew && size === 0 && /\.(json|out|txt)$/.test(path);
   }
+}
+
+/** Such as another cell of a campaign. A user's directory may also have a `sweep.json`. */
+function isStoredSweep(path: string): boolean {
+  return /\dT\d{6}/.test(basename(path)) && existsSync(join(path, SWEEP_FILE));
 }
 
 /** A database's bind-mounted directory often belongs to the user of its container. */

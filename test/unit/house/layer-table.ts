@@ -271,6 +271,7 @@ export const layers: readonly Layer[] = [
       ...base,
       'src/registry/node-kind.ts',
       'src/run/defaults.ts',
+      'src/run/stored-run.ts',
       'src/runtime/host/host-tools.ts',
       'src/runtime/process/commands.ts',
       'src/runtime/sim/',

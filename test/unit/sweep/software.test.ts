@@ -73,6 +73,7 @@ it.each([
   expect(JSON.stringify(first)).not.toContain('first-secret-value');
   write('test/output/shop/sweep-1/sweep.json');
   write('test/sweep.log');
+  write('test/cells/shop/2026-01-01T120000.000Z-1/sweep.json');
   expect((await check(first)).notes).toEqual([]);
   write(path, 'SHOP_TOKEN=second-secret-value');
   await expect(check(first)).rejects.toThrow(part);
