@@ -10,10 +10,13 @@ export interface PublicBug {
   readonly database: 'postgres' | 'redis';
   /** Its program in `apps`. The default is the bug's name. */
   readonly app?: string;
+  /** The default is `always`, under which a crash is not a violation. */
+  readonly restart?: 'no';
   readonly symptom: Symptom;
 }
 
 const BROKEN_CONNECTION = ['lost-request', 'lost-reply', 'clean-close'] as const;
+const STOPPED_WORKER = /^(stored\/lost-effect|recovery\/stalled)/;
 
 export const BUGS: Readonly<Record<string, PublicBug>> = {
   // A connection in use has no `error` listener, so the process exits when it breaks.
@@ -22,7 +25,8 @@ export const BUGS: Readonly<Record<string, PublicBug>> = {
     buggy: '0.2.24',
     fixed: '0.2.45',
     database: 'postgres',
-    symptom: { signature: /crash|exit/, effects: ['idle-drop', ...BROKEN_CONNECTION] },
+    restart: 'no',
+    symptom: { signature: /^recovery\/crashed/, effects: ['idle-drop', ...BROKEN_CONNECTION] },
   },
   // A failed BEGIN leaks its connection. Only prereleases have the fix; 0.45.4 does not.
   'drizzle-orm-6023': {
@@ -75,7 +79,7 @@ export const BUGS: Readonly<Record<string, PublicBug>> = {
     fixed: '6.3.3',
     database: 'redis',
     app: 'bullmq',
-    symptom: { signature: /^stored\//, effects: ['outage'] },
+    symptom: { signature: STOPPED_WORKER, effects: ['outage'] },
   },
   // An error reply, as in a failover, ends the worker's loop. Version 1.40.0 has the fix, but the
   // loop of its QueueScheduler still ends in the same way.
@@ -85,6 +89,6 @@ export const BUGS: Readonly<Record<string, PublicBug>> = {
     fixed: '6.3.3',
     database: 'redis',
     app: 'bullmq',
-    symptom: { signature: /^stored\//, effects: ['read-only', 'error'] },
+    symptom: { signature: STOPPED_WORKER, effects: ['read-only', 'error'] },
   },
 };

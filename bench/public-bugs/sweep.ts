@@ -44,7 +44,7 @@ for (const name of names) {
   for (const release of releases) {
     console.log(`${name}, ${release} release ${bug[release]}`);
     const project = await install(folder, name, release);
-    writeFileSync(join(project, '.env'), images);
+    writeFileSync(join(project, '.env'), `${images}RESTART=${bug.restart ?? 'always'}\n`);
     const sweep = await sweepCore(project, ['--runtime', values.runtime, '--seed', '1', ...flags]);
     outcomes.push(sweep === null ? 'inconclusive' : reportOutcome(bug, release, sweep.results));
   }

@@ -15,11 +15,6 @@ export interface Symptom {
   readonly call?: RegExp;
 }
 
-export interface TimedSweep extends SweepOutcome {
-  /** Of the whole command, including its clean-up and report. */
-  readonly seconds: number;
-}
-
 /** Splits this process's arguments at `--`. The second part is for `ordeal sweep`. */
 export function splitArguments(): { readonly args: string[]; readonly flags: string[] } {
   const words = process.argv.slice(2);
@@ -35,7 +30,10 @@ export function select<T extends string>(chosen: readonly string[], all: readonl
 }
 
 /** Prints the verdict and counts. If the sweep ends without a result, prints why and returns null. */
-export async function sweepCore(cwd: string, flags: readonly string[]): Promise<TimedSweep | null> {
+export async function sweepCore(
+  cwd: string,
+  flags: readonly string[],
+): Promise<SweepOutcome | null> {
   const log = join(cwd, 'sweep.log');
   const { stdout, durationMs } = await execa(
     process.execPath,
@@ -53,7 +51,7 @@ export async function sweepCore(cwd: string, flags: readonly string[]): Promise<
   console.log(`  ${verdict} (${ending}) in ${seconds.toFixed(0)} s on ${runtime}, seed ${seed}`);
   console.log(`  ${runs.length} runs; faults: ${faults.join(', ') || 'none'}`);
   for (const reason of reasons) console.log(`  reason: ${reason}`);
-  return { results, directory: resolve(cwd, directory), seconds };
+  return { results, directory: resolve(cwd, directory) };
 }
 
 /** The confirmed violation that has this symptom, with its own fault or one that is listed with it. */

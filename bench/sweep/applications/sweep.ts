@@ -9,7 +9,7 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { RunResults } from '../../../src/run/types.ts';
+import type { SweepOutcome } from '../../../src/sweep/types.ts';
 import {
   findBug,
   findingText,
@@ -17,7 +17,6 @@ import {
   select,
   splitArguments,
   sweepCore,
-  type TimedSweep,
 } from '../../support/core-sweep.ts';
 import { buildStandIns, type StandIn } from '../../support/images.ts';
 import { measureLoop } from '../../support/measure.ts';
@@ -67,7 +66,7 @@ for (const name of names) {
   if (sweep?.results.ending !== 'complete' || sweep.results.verdict === 'unknown')
     process.exitCode = 1;
   if (sweep === null) continue;
-  console.log(`  ${(sweep.seconds - firstStartSeconds(sweep)).toFixed(0)} s after the first start`);
+  console.log(`  ${secondsSinceFirstRun(sweep).toFixed(0)} s after the first start`);
   for (const violation of sweep.results.violations) console.log(`  ${findingText(violation)}`);
   for (const [bug, symptom] of Object.entries(bugs)) {
     const isFound = findBug(sweep.results, symptom) !== undefined;
@@ -76,10 +75,11 @@ for (const name of names) {
   }
 }
 
-function firstStartSeconds({ directory, results }: TimedSweep): number {
+/** The first run follows the first start and its snapshot. Without a snapshot, it includes them. */
+function secondsSinceFirstRun({ directory, results }: SweepOutcome): number {
   const [first] = results.runs;
   if (first === undefined) return 0;
-  const path = join(directory, first.directory, 'results.json');
-  const { durationsMs }: RunResults = JSON.parse(readFileSync(path, 'utf8'));
-  return (durationsMs.start ?? 0) / 1000;
+  const path = join(directory, first.directory, 'test.json');
+  const { startedAt }: { startedAt: string } = JSON.parse(readFileSync(path, 'utf8'));
+  return (Date.now() - Date.parse(startedAt)) / 1000;
 }
