@@ -33,6 +33,7 @@ export class StartWatch {
     this.mustServe = isGuaranteed && limits.length > 0;
     this.limitMs = Math.max(
       recovery?.withinMs ?? 0,
+      recovery?.startWithinMs ?? 0,
       startLimitMs(exploration?.learned?.startMs ?? 0),
       ...limits,
     );
