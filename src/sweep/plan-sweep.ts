@@ -21,6 +21,7 @@ import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { requireVariables } from '../system/variables.ts';
 import { requiredLevels } from './level-plan.ts';
+import { checkSoftware, type Software } from './software/check.ts';
 import { readSweep } from './stored-sweep.ts';
 import type { SweepResults, SweepSettings } from './types.ts';
 
@@ -48,6 +49,7 @@ export interface PlannedSweep extends Pick<SweepRequest, 'chosen' | 'runtime' | 
   readonly jobs: number;
   readonly bail: boolean;
   readonly fingerprint: string;
+  readonly software: Software;
   /** Set if the sweep is resumed. */
   readonly stored: SweepResults | null;
 }
@@ -93,6 +95,11 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     nodeNames(planned.spec).every((id) => isStockServer(system, id) || lacksVolumes(system, id));
   const requested = points ?? (levels?.includes('files') ? pointKinds : undefined);
   const { kinds, notes } = chooseKinds(skipsFiles ? ['calls'] : requested, capabilities);
+  const resumed =
+    settings.resume === undefined
+      ? null
+      : { directory: settings.resume, software: stored?.resume?.software };
+  const checked = await checkSoftware({ chosen, runtime, signal, fingerprint, resumed });
   const { out = runDefaults.out } = chosen.request;
   const directory =
     settings.resume ??
@@ -104,9 +111,10 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     ...{ runtime, signal, planned, kinds, fingerprint, stored, isApplication },
     prepare: canSnapshot({ chosen, planned, runtime }) ? prepareSnapshot : undefined,
     execute: executeRun,
+    software: checked.software,
     directory: resolve(directory),
     selection: { points, only, shard, levels },
-    notes: [...planned.notes, ...notes, ...(skipsFiles ? [NO_FILES] : [])],
+    notes: [...planned.notes, ...notes, ...checked.notes, ...(skipsFiles ? [NO_FILES] : [])],
     timeLimitMs: settings.timeLimitMs ?? TIME_LIMIT_MS,
     jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? affordable),
     bail: settings.bail === true,

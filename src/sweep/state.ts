@@ -284,6 +284,7 @@ export class SweepState {
       points: ledger.swept,
       resume: {
         fingerprint,
+        software: this.sweep.software,
         learned,
         usesSnapshot: runs.hasSnapshot,
         reasons: [...this.reasons],

@@ -143,7 +143,13 @@ export const sweepSchema: JsonObject = {
         description: 'Internal state for --resume, which may change in any version.',
         ...object(
           { fingerprint: text, reasons: list(text) },
-          { learned, usesSnapshot: flag, undecided: record(list(text)), suspects: list(text) },
+          {
+            software: object({ parts: record(text), outputs: list(text) }),
+            learned,
+            usesSnapshot: flag,
+            undecided: record(list(text)),
+            suspects: list(text),
+          },
         ),
       },
     },

@@ -11,6 +11,7 @@ import type {
 import type { CallSite } from '../run/origin.ts';
 import type { SweepLevel } from '../run/points/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
+import type { Software } from './software/check.ts';
 
 export type { SweepLevel };
 
@@ -135,6 +136,7 @@ export interface SweepResults {
   /** Internal state for `resume`. */
   readonly resume?: {
     readonly fingerprint: string;
+    readonly software?: Software;
     readonly learned?: object | undefined;
     readonly usesSnapshot?: boolean;
     readonly reasons: readonly string[];

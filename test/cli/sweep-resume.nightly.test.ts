@@ -1,0 +1,62 @@
+// Resuming a sweep after its software has changed.
+
+import { appendFileSync, cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, it } from 'vitest';
+import { root } from '../support/imports.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const SWEEP_MS = 600_000;
+
+function project() {
+  const cwd = temporaryFolder('resume');
+  cpSync(join(root, 'test/fixtures/retried-charge'), cwd, { recursive: true });
+  const env = { NODE: process.execPath, ORDEAL: join(root, 'bin/ordeal.mjs') };
+  return {
+    cwd,
+    ordeal: (line) => execa('sh', ['-c', `"$NODE" "$ORDEAL" ${line}`], { cwd, env, reject: false }),
+    edit: () => appendFileSync(join(cwd, 'app.mjs'), '// changed\n'),
+  };
+}
+
+it(
+  'refuses changed code, but not its own redirected output',
+  async () => {
+    const { ordeal, edit } = project();
+    await ordeal('sweep fixed --runtime sim --seed 1 --time-limit 1ms > first.txt 2>&1');
+    const resumed = await ordeal('sweep --resume latest --time-limit 1ms > second.txt');
+    expect(resumed.exitCode, resumed.stderr).toBe(2);
+    edit();
+    const refused = await ordeal('sweep --resume latest');
+    expect(refused.stderr).toContain('the files of n1 changed since');
+    expect(refused.exitCode).toBe(254);
+  },
+  SWEEP_MS,
+);
+
+it(
+  "starts a campaign's cell anew only after a change",
+  async () => {
+    const { cwd, ordeal, edit } = project();
+    writeFileSync(
+      join(cwd, 'campaign.yaml'),
+      'name: x\nmatrix: { systems: fixed, runtimes: sim, seeds: 1, sweep: 1ms }\n',
+    );
+    const outdatedAfter = async (flags) => {
+      const [cell] = JSON.parse(
+        (await ordeal(`campaign campaign.yaml --json ${flags}`)).stdout,
+      ).cells;
+      expect(cell.signature).toBe('unknown: sweep-unfinished');
+      const directory = join(cwd, 'runs', cell.directory);
+      return readdirSync(directory).filter((name) =>
+        existsSync(join(directory, name, 'sweep.json')),
+      );
+    };
+    await outdatedAfter('');
+    expect(await outdatedAfter('--resume')).toEqual([]);
+    edit();
+    expect(await outdatedAfter('--resume')).toEqual([expect.stringMatching(/^outdated-/)]);
+  },
+  SWEEP_MS,
+);
