@@ -113,8 +113,12 @@ describe('the length of a run', () => {
     faults.filter(({ resolved }) => String(resolved.nodes) === 'store').map(({ kind }) => kind);
   const longestMs = (faults): number =>
     Math.round(Math.max(...faults.map(({ planned }) => planned.until - planned.at)) / 1e6);
-  // The worker has no timeout, so a half-open connection would stall it.
-  const system = { nodes: ['app', 'store'], checks: { added: { ...FINISHED, get: '/added' } } };
+  // This avoids two other flaws: the worker has no timeout, and the API ignores HTTP errors.
+  const system = {
+    nodes: ['app', 'store'],
+    nemesis: ['kill', 'restart', 'connection'],
+    checks: { added: { ...FINISHED, get: '/added' } },
+  };
 
   nightlyTest('lets a slowly recovering application have every fault', async () => {
     const { verdict, faults, omittedNemeses, warnings } = await run(
