@@ -20,7 +20,7 @@ type OnReply = (reply: CallReply | null) => void;
 /** Identifies a connection, and receives its calls. */
 export interface CallLink extends Pick<HeldCall, 'from' | 'to' | 'connection'> {
   call(call: HeldCall): void;
-  /** One end has closed its side. */
+  /** The caller has closed its side, or has been sent the callee's close. */
   ending?(): void;
   /** No more calls or replies will be reported. */
   closed?(): void;
@@ -90,6 +90,7 @@ export class CallTap {
   /** The caller's latest request that expects a reply. */
   #latest: Call | null = null;
   #delaysClose = false;
+  #isEnding = false;
   #isAdvancing = false;
 
   constructor(parts: CallTapParts, decoder: Decoder = createDecoder()) {
@@ -126,8 +127,16 @@ export class CallTap {
     const pass = isTooSoon && from === 'caller' ? () => this.#hangUp(['callee']) : forward;
     this.#queues[from].add({ size: 0, isHeld: () => from === 'caller' && this.#delaysClose, pass });
     this.#ended.add(from);
-    this.#reports.push(() => this.#parts.link.ending?.());
-    if (from === 'callee') this.#abandonReplies();
+    const noteEnding = (): void => {
+      this.#isEnding = true;
+      this.#reports.push(() => this.#parts.link.ending?.());
+    };
+    if (from === 'caller') noteEnding();
+    else {
+      // The caller still waits for a held reply, even if the callee has closed behind it.
+      this.#queues.callee.add({ size: 0, pass: noteEnding });
+      this.#abandonReplies();
+    }
     this.#advance();
   }
 
@@ -228,7 +237,7 @@ export class CallTap {
       tlsOfferBy: call.decoded.tlsOfferBy,
       requestIds: idsIn(`${text}\n${call.decoded.compressedText?.() ?? ''}`),
       isPipelined: call.isPipelined,
-      isOpen: () => !this.#isOver && this.#ended.size === 0,
+      isOpen: () => !this.#isOver && !this.#isEnding,
       send: (holdsReply, onReply) => act(() => this.#send(call, holdsReply, onReply)),
       release: () => {
         call.holdsReply = false;

@@ -210,6 +210,18 @@ describe.each(['local', 'remote'])('a %s tap', (place) => {
     expect(caller.got).toMatch(/^HTTP\/1.1 504 .*Connection: close.*}<fin>$/s);
   });
 
+  it("stays open while the callee's close waits behind a held reply", async () => {
+    const { write, send, act, wait, tap, calls, caller } = open();
+    await write('caller', 'a?');
+    await send(0, true);
+    await write('callee', 'x.');
+    tap.ended('callee', caller.end);
+    await wait();
+    expect(calls[0].isOpen()).toBe(true);
+    await act(0, 'release');
+    expect([calls[0].isOpen(), caller.got]).toEqual([false, 'x.<fin>']);
+  });
+
   it('reports that the caller has closed, and can keep that from the callee', async () => {
     const { write, send, act, wait, tap, calls, callee } = open();
     await write('caller', 'a?');
