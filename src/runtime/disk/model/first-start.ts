@@ -21,9 +21,10 @@ export class FirstStart {
     this.#tree = tree;
   }
 
-  /** The files and directories whose loss is not tested, except logs and the like. */
-  get assumed(): readonly Inode[] {
+  /** Returns, only once, the files and directories whose loss is not tested, except logs. */
+  takeAssumed(): readonly Inode[] {
     const all = new Set([...this.#files, ...this.#names.flatMap(({ inode }) => inode ?? [])]);
+    this.noteSync();
     return [...all].filter(({ links, path }) => links > 0 && !NOT_DATA.test(path));
   }
 

@@ -28,7 +28,7 @@ export function sumLosses(
     lost.map((label) => `${label.type} of ${volume.shown(label)}`),
   );
   const installed = losses.flatMap(({ volume }) =>
-    volume.firstStart.assumed.map((inode) => volume.shown(inode)),
+    volume.firstStart.takeAssumed().map((inode) => volume.shown(inode)),
   );
   return {
     ...(installed.length > 0 && { assumed: [describeInstalled(installed)] }),
