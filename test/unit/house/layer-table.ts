@@ -503,6 +503,7 @@ export const layers: readonly Layer[] = [
       'checkers/recovery.ts',
       'checkers/restart.ts',
       'checkers/result-names.ts',
+      'checkers/rules/lateness.ts',
       'checkers/rules/rule.ts',
       'checkers/time-left.ts',
       'src/runtime/abilities/points.ts',
