@@ -26,7 +26,10 @@ export const BUGS: Readonly<Record<string, PublicBug>> = {
     fixed: '0.2.45',
     database: 'postgres',
     restart: 'no',
-    symptom: { signature: /^recovery\/crashed/, effects: ['idle-drop', ...BROKEN_CONNECTION] },
+    symptom: {
+      signature: /^recovery\/crashed/,
+      effects: ['idle-drop', 'outage', ...BROKEN_CONNECTION],
+    },
   },
   // A failed BEGIN leaks its connection. Only prereleases have the fix; 0.45.4 does not.
   'drizzle-orm-6023': {
