@@ -113,9 +113,33 @@ export type Fault = {
         readonly links:
           | readonly { readonly from: string; readonly to: string }[]
           | 'clients'
-          | 'services';
+          | 'services'
+          | 'datastores';
         readonly effect:
-          | { readonly type: 'lost-reply' | 'reset' }
+          | readonly (
+              | {
+                  readonly type:
+                    | 'lost-reply'
+                    | 'reset'
+                    | 'clean-close'
+                    | 'partial-reply'
+                    | 'idle-drop'
+                    | 'read-only'
+                    | 'outage';
+                }
+              | { readonly type: 'late-reply'; readonly delayMs: number }
+              | { readonly type: 'half-open'; readonly gone: 'caller' | 'callee' }
+            )[]
+          | {
+              readonly type:
+                | 'lost-reply'
+                | 'reset'
+                | 'clean-close'
+                | 'partial-reply'
+                | 'idle-drop'
+                | 'read-only'
+                | 'outage';
+            }
           | { readonly type: 'late-reply'; readonly delayMs: number }
           | { readonly type: 'half-open'; readonly gone: 'caller' | 'callee' };
         readonly percent: number;
@@ -213,6 +237,7 @@ export type Fault = {
           }[];
           readonly action?: string;
           readonly values?: object;
+          readonly iteration?: number;
           readonly node?: string;
           readonly operation?: string;
           readonly file?: string;
@@ -227,16 +252,26 @@ export type Fault = {
           | 'lost-request'
           | 'lost-reply'
           | 'error'
+          | 'clean-close'
+          | 'error-500'
+          | 'error-504'
+          | 'partial-reply'
           | 'hold'
+          | 'early-retry'
+          | 'idle-drop'
+          | 'repeated-loss'
+          | 'repeated-error'
+          | 'late-reply'
+          | 'read-only'
+          | 'outage'
           | 'kill'
           | 'power-lost'
           | 'power-torn'
           | 'sync-error';
         readonly follows?: true;
         readonly quiet?: true;
-        readonly startWithinMs?: number;
-        /** The links on which the run declines database TLS. */
         readonly plaintext?: readonly { readonly from: string; readonly to: string }[];
+        readonly startWithinMs?: number;
       };
     }
 );
