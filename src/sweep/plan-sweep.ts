@@ -81,7 +81,9 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
   const capabilities = await runtime.capabilities(nodeKindOf(system, chosen));
   const seed = stored?.seed ?? chosen.request.seed ?? randomSeed();
   const planned = baseRun(chosen, runtime, seed);
-  const fingerprint = shortHash(canonicalJson([planned.spec, system.source?.sha256 ?? ''] as Json));
+  // Sweeps of earlier versions lack these fields, and can still be resumed.
+  const { toDerive, rehearsalTimeoutMs, ...compared } = planned.spec;
+  const fingerprint = shortHash(canonicalJson([compared, system.source?.sha256 ?? ''] as Json));
   if (stored !== null && stored.resume?.fingerprint !== fingerprint) {
     throw new UsageError({
       message: `--resume: the sweep in ${settings.resume} had another config or other settings`,

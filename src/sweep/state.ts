@@ -14,7 +14,7 @@ import { Ledger } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
-import { SweepRuns } from './sweep-runs.ts';
+import { type FinishedRun, SweepRuns } from './sweep-runs.ts';
 import type { SweepObserver, SweepResults, SweepViolation } from './types.ts';
 import { checkOf, Violations } from './violations.ts';
 
@@ -47,6 +47,7 @@ export class SweepState {
   readonly #inconclusive = new Map<string, string>();
   /** The suspects that have been announced, with their sentences. */
   readonly #suspects = new Map<string, string>();
+  readonly #crashed = new Set<string>();
   readonly #injected = new Set<string>();
   /** The warnings of a run that also limit the sweep's verdict. */
   readonly #unnoted = new Set<RunWarning['code']>([
@@ -95,6 +96,7 @@ export class SweepState {
           this.checkers.observe(run, purpose);
           this.violations.observe(run);
           for (const warning of run.results.warnings ?? []) this.#noteWarning(warning);
+          this.#noteCrashes(run);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
           this.save();
         },
@@ -118,6 +120,18 @@ export class SweepState {
   /** Once for each code, because the text can name a temporary file. */
   #noteWarning({ code, text }: RunWarning): void {
     if (this.#unnoted.delete(code)) this.notes.add(text);
+  }
+
+  /** A crash is not a violation if a restart policy makes up for it, but the user should know. */
+  #noteCrashes({ name, results: { crashes = [], faults, verdict } }: FinishedRun): void {
+    for (const { node, time } of verdict === 'valid' ? crashes : []) {
+      const fault = faults.findLast(({ injectedAt }) => injectedAt <= time);
+      if (fault === undefined || this.#crashed.has(node)) continue;
+      this.#crashed.add(node);
+      this.notes.add(
+        `${node} crashes and is restarted, for example if ${fault.evidence.summary} (${name})`,
+      );
+    }
   }
 
   #learn(explored: Explored): void {

@@ -27,8 +27,8 @@ export class PointTable implements Targets {
   readonly harmful = new Set<string>();
   /** The points that `forget` has removed, and that must be found again under their new names. */
   readonly forgotten: Point[] = [];
-  /** Set while the first requests fill caches and pools. */
-  isWarmingUp = false;
+  /** Set before and after the search for calls, whose points are the level `core`. */
+  occasion: SeenPoint['occasion'];
   readonly #scope: Scope;
   readonly #covered: Set<string>;
   readonly #retried: ReadonlySet<string>;
@@ -59,6 +59,14 @@ export class PointTable implements Targets {
 
   get(id: string): SeenPoint | undefined {
     return this.#points.get(id);
+  }
+
+  sightingsOf({ id }: Point): number {
+    return this.#sightings.get(id) ?? 0;
+  }
+
+  markSporadic({ id }: Point): void {
+    this.#points.set(id, { ...(this.#points.get(id) as SeenPoint), occasion: 'later' });
   }
 
   see(sighting: SeenPoint): readonly PointEffect[] {
@@ -97,8 +105,9 @@ export class PointTable implements Targets {
     const { kind, phase } = seen.point;
     // Such a point only helps to attribute the calls of a restart.
     if (isRestored && (seen.isEarly || phase === 'start')) return { ...seen, effects: [] };
-    if (group !== null || (learned && kind === 'calls')) return { ...seen, occasion: 'later' };
-    const isWarmUp = this.isWarmingUp && (phase === 'action' || phase === 'session');
+    if (group !== null || (kind === 'calls' && (learned || this.occasion === 'later')))
+      return { ...seen, occasion: 'later' };
+    const isWarmUp = this.occasion === 'warm-up' && (phase === 'action' || phase === 'session');
     return isWarmUp ? { ...seen, occasion: 'warm-up' } : seen;
   }
 

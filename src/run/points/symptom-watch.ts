@@ -118,7 +118,7 @@ export class SymptomWatch {
   }
 
   /** A slow periodic job finds its work without another request, so no trial waits for it. */
-  #awaitsEffects({ lagMs }: Check): boolean {
+  #awaitsEffects({ lagMs, reader }: Check): boolean {
     const { table, trial, spec } = this.#session;
     if (table === null) return false;
     if (this.#isPatient || lagMs <= PROMPT_MS) return true;
@@ -126,7 +126,11 @@ export class SymptomWatch {
       ({ point, effect }) =>
         point.kind === 'calls' && point.call.from !== CLIENT && effect !== 'hold',
     );
-    return mayLoseWakeUp && spec.exploration?.learned?.periodMs === 0;
+    if (!mayLoseWakeUp || spec.exploration?.learned?.periodMs === 0) return mayLoseWakeUp;
+    this.#session.notes.add(
+      `\`${reader.check}\` waits for a periodic job, so a missing effect that only the next request repairs can go unseen; run that job more often than every ${PROMPT_MS} ms to test this`,
+    );
+    return false;
   }
 
   get #quietMs(): number {

@@ -32,7 +32,7 @@ export interface SeenPoint {
   readonly classes?: Readonly<Partial<Record<PointEffect, string>>>;
   /** The same for points whose paths differ only in their reads. */
   readonly step?: string;
-  /** Set if it has only been seen in the first requests, or after the search for points. */
+  /** Set if it has only been seen in the first requests, or else sporadically or after the search. */
   readonly occasion?: 'warm-up' | 'later' | undefined;
   /** Set if it has only been seen after this fault. */
   readonly cause?: PointFault | undefined;

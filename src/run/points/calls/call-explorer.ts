@@ -4,18 +4,16 @@ import { type CallPoint, serviceOf } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { Driving, Explorer } from '../explorer.ts';
 import { readBack } from '../files/read-back.ts';
+import type { PointTable } from '../point-table.ts';
 import type { PointSession } from '../session.ts';
 import type { Request, Stepper } from '../stepper.ts';
 import type { Target } from '../targets.ts';
 import type { Learned } from '../types.ts';
 import { CallGate } from './call-gate.ts';
+import { PointSearch } from './point-search.ts';
 
 /** Long enough to see a job that runs every five seconds. */
 const IDLE_MS = 6_000;
-/** The search for points ends after this many actions without a new one. */
-const BARREN_ACTIONS = 100;
-/** Slow actions would use up the time limit, so fewer suffice after this long. */
-const SLOW_SEARCH = { actions: 20, ns: 20e9 };
 /** Work that follows an action has ended after a pause this long. */
 const QUIET = { ns: 8e6, limitMs: 100 };
 /** How often a point is aimed at before it counts as not reached. */
@@ -25,6 +23,8 @@ const MISSES_MIN = { actions: 200, ns: 15e9 };
 const RESTART_MS = 5_000;
 const JOB_MARGIN_MS = 1_000;
 const LAG_SAMPLES = 2;
+const MULTIPLYING =
+  'new points still appeared when the search for them ended; use fewer values, or a longer --time-limit';
 
 interface Attempts {
   count: number;
@@ -61,41 +61,32 @@ export class CallExplorer implements Explorer {
   }
 
   async discover({ stepper, symptoms }: Driving): Promise<void> {
-    const { table } = this.#session;
-    const { probes, required } = stepper.work;
+    const table = this.#session.table as PointTable;
+    const { required } = stepper.work;
     const actAll = async (): Promise<void> => {
       for (const action of required) await stepper.next({ action });
     };
-    if (table !== null) table.isWarmingUp = true;
+    table.occasion = 'warm-up';
     await actAll();
-    if (table !== null) table.isWarmingUp = false;
+    table.occasion = undefined;
     // A second search only adds the points of the first start.
     if (this.#session.spec.exploration?.learned !== undefined) return;
     await stepper.sleep(IDLE_MS);
-    let barren = 0;
-    let foundAt = stepper.now;
-    const act = async (request?: Request): Promise<void> => {
-      const before = table?.size;
-      await this.#act(stepper, request);
-      barren = table?.size === before ? barren + 1 : 0;
-      if (barren === 0) foundAt = stepper.now;
-    };
-    const isSlow = (): boolean =>
-      barren >= SLOW_SEARCH.actions && stepper.now - foundAt > SLOW_SEARCH.ns;
-    const forgotten = table?.forgotten ?? [];
+    const search = new PointSearch(table, stepper, (request) => this.#act(stepper, request));
     // A service that gets coarse paths loses its points, so the search is repeated.
-    for (let coarse = -1; coarse < this.#calls.interleaved.length; ) {
+    for (let coarse = -1; coarse < this.#calls.interleaved.length && !stepper.isCutShort; ) {
       coarse = this.#calls.interleaved.length;
-      for (const variant of probes?.variants() ?? []) if (!stepper.isOver) await act(variant);
-      while (((barren < BARREN_ACTIONS && !isSlow()) || forgotten.length > 0) && !stepper.isOver)
-        await act(forgotten.pop() as Request | undefined);
+      await search.run();
+      await this.#measureLags({ stepper, symptoms }, actAll);
+      await search.markSporadic();
     }
+    table.occasion = 'later';
+    const note = stepper.isCutShort ? MULTIPLYING : search.note;
+    if (note !== undefined) this.#session.notes.add(note);
+  }
+
+  async #measureLags({ stepper, symptoms }: Driving, actAll: () => Promise<void>): Promise<void> {
     if (stepper.isCutShort) return;
-    if (barren < BARREN_ACTIONS && isSlow()) {
-      this.#session.notes.add(
-        `actions are slow, so the search ended after ${barren} of them without a new point, instead of ${BARREN_ACTIONS}`,
-      );
-    }
     await symptoms.settle();
     // Right after a periodic job, an action has the longest wait.
     for (let sample = 0; sample < LAG_SAMPLES; sample++) {

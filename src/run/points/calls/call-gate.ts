@@ -21,6 +21,7 @@ import { EXTENDED, effectsOf, ON_REPLY } from './possible-effects.ts';
 import { StartChain } from './start-chain.ts';
 import type { Strand } from './strand.ts';
 
+const PASS_ALL: Interceptor = () => false;
 const LOOK_MS = 5;
 /** Time for the callee to process a request that has no reply. */
 const DELIVERY_MS = 20;
@@ -184,7 +185,7 @@ export class CallGate {
     if (point.phase === 'start')
       this.#chain.noteFault(point.call, effect, ['write', 'commit'].includes(call.role));
     if (EXTENDED.includes(effect)) {
-      this.#interceptor = () => false;
+      this.#interceptor = PASS_ALL;
       for (const id of strand.requests) this.#disturbed.add(id);
     }
     const perform = async (): Promise<Json> => {

@@ -76,13 +76,13 @@ export class CallPoints {
 
   #onAnyIteration(
     held: HeldCall,
-    { name: call, path, strand }: TrackedCall,
+    { name: call, path, strand, boundary }: TrackedCall,
     effects: readonly PointEffect[],
   ): LocatedCall {
     const { phase, origin, fault } = strand;
     const base = { kind: 'calls', phase, ...origin, call } as const;
     const context = contextOf(base);
-    const isMinor = held.role !== 'commit' && held.role !== 'write';
+    const isMinor = boundary === 'read' || isSession(held);
     const cheap = effects.filter((effect) => effect !== 'hold' && effect !== 'kill');
     const isStart = phase === 'start' || phase === 'restart';
     if (isSession(held)) {

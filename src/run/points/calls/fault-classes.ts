@@ -76,7 +76,7 @@ function ofService(placed: PlacedCall, { path, state, kind, link }: Extents): Cl
   if (boundary === 'later-write') return protocol === 'mysql' ? { ...common, error: path } : common;
   const isHttp = protocol.startsWith('http');
   // Until something commits, a kill loses only the request or the job.
-  const job = point.phase === 'background' && keysOf([point.path[0] ?? point.call]);
+  const job = point.phase === 'background' && point.action;
   const ofRead: Classes = {
     ...common,
     ...(canFail ? { error: path, 'repeated-error': kind } : { 'lost-request': path }),
