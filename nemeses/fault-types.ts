@@ -270,6 +270,10 @@ export type Fault = {
           | 'sync-error';
         readonly follows?: true;
         readonly quiet?: true;
+        readonly jobs?: {
+          readonly background: readonly string[];
+          readonly heads: readonly string[];
+        };
         readonly plaintext?: readonly { readonly from: string; readonly to: string }[];
         readonly startWithinMs?: number;
       };

@@ -44,11 +44,14 @@ export const pointSchema: JsonObject = objectOf(
 
 export const effectSchema: JsonObject = { enum: [...new Set(Object.values(effectsByKind).flat())] };
 
+const hashes = { type: 'array', items: nameSchema };
+
 export const paramsSchema: JsonObject = objectOf(
   { point: pointSchema, effect: effectSchema },
   {
     follows: { const: true },
     quiet: { const: true },
+    jobs: objectOf({ background: hashes, heads: hashes }, {}),
     plaintext: { type: 'array', items: objectOf({ from: nameSchema, to: nameSchema }, {}) },
     startWithinMs: { type: 'integer', minimum: 1 },
   },

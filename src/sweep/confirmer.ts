@@ -202,7 +202,7 @@ export class Confirmer {
 
   #specOf(faults: readonly PointFault[], isQuiet: boolean): Partial<RunSpec> {
     const { ledger, learned } = this.#state;
-    const { startMs = 0, periodMs = 0, lagsMs = {} } = learned ?? {};
+    const { startMs = 0, periodMs = 0, lagsMs = {}, background = [], heads = [] } = learned ?? {};
     const slowestMs = Math.max(startMs, periodMs, ...Object.values(lagsMs));
     const timeLimitMs = Math.max(REACH_MS, Math.ceil(slowestMs / 1_000) * 6_000);
     const at = ledger.isEarly(faults[0] as PointFault) ? 0 : 1;
@@ -215,6 +215,7 @@ export class Confirmer {
         ...fault,
         ...(index > 0 && { follows: true }),
         ...(isQuiet && index === faults.length - 1 && { quiet: true }),
+        ...(index === 0 && background.length > 0 && { jobs: { background, heads } }),
         ...(learned?.plaintext && { plaintext: learned.plaintext }),
         ...(at === 0 && { startWithinMs: startLimitMs(startMs) }),
       },

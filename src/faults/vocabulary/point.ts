@@ -98,6 +98,8 @@ export interface PointParams extends PointFault {
   readonly startWithinMs?: number;
   /** The links on which the run declines database TLS. */
   readonly plaintext?: readonly { readonly from: string; readonly to: string }[];
+  /** Hashes of the calls that a sweep saw in the background, and of those that begin a job. */
+  readonly jobs?: { readonly background: readonly string[]; readonly heads: readonly string[] };
 }
 
 export const needsByKind: Readonly<Record<PointKind, readonly ExtraAbility[]>> = {

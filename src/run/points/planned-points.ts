@@ -57,7 +57,7 @@ export class PlannedPoints implements Targets {
   }
 }
 
-/** This run has not learned the background calls, so a path may contain more than the planned one. */
+/** A run may mistake background calls for an action's, so a path may contain more than the planned one. */
 function matches(planned: Point, seen: Point): boolean {
   if (planned.id === seen.id) return true;
   if (planned.isEmpty !== seen.isEmpty) return false;
@@ -85,7 +85,9 @@ function matches(planned: Point, seen: Point): boolean {
     [phase, seen.phase].sort().join() === 'action,background' &&
     action === seen.action &&
     [...path, ...seen.path].every(({ from }) => from === CLIENT);
-  if (isUnawaited) return isSameCall(call, seen.call);
+  const isAnywhere =
+    phase === 'session' && (seen.phase === 'action' || seen.phase === 'background');
+  if (isUnawaited || isAnywhere) return isSameCall(call, seen.call);
   return (
     phase === seen.phase &&
     (phase !== 'action' || action === seen.action) &&

@@ -15,7 +15,7 @@ type BreakingType = Exclude<EffectType, 'read-only' | 'outage'>;
 
 /** One exchange that a fault has hit. */
 export interface ExchangeHit<Type extends EffectType = BreakingType> {
-  readonly effect: Extract<ExchangeEffect, { type: Type }>;
+  readonly effect: ExchangeEffect & { readonly type: Type };
   /** Counts that the caller gave up. */
   abandon(): void;
   /** Calls back when the fault is healed. Returns a function that cancels this. */

@@ -2,6 +2,7 @@
 // time, so this needs no tracing headers.
 
 import { OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS } from '../../../../checkers/rules/rule.ts';
+import { pointOf } from '../../../../nemeses/index.ts';
 import { objectIn } from '../../../base/json.ts';
 import type { CallName, Point } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
@@ -69,7 +70,8 @@ export class CallTracker {
 
   constructor(session: PointSession) {
     this.#session = session;
-    this.background = new Background(session.spec.exploration?.learned);
+    const [planned] = (session.spec.plan ?? []).flatMap((fault) => pointOf(fault)?.jobs ?? []);
+    this.background = new Background(session.spec.exploration?.learned ?? planned);
     this.opaque = new OpaqueCalls(session);
     this.#startCalls = startOnlyCalls(session.spec.exploration?.points ?? []);
     session.onDown.push((service) => {
