@@ -14,7 +14,7 @@ import { whyInconclusive } from './unanswered.ts';
 
 const FAULTS_MAX = 400;
 /** Runs end now and then, so that their faults are checked and the other groups get a turn. */
-const RUN_MS = { minimum: 90_000, starts: 8 };
+const RUN_MS = { minimum: 90_000, starts: 8, inParallel: 240_000 };
 /** The group is given up after this many runs in a row that settle nothing. */
 const FRUITLESS_MAX = 12;
 /** If a run has not been assessed this long after its last fault, the next one starts beside it. */
@@ -90,7 +90,12 @@ export class GroupSweep {
     if (!this.hasWork) return null;
     const state = this.#state;
     const group = this.#group;
-    const runMs = Math.max(RUN_MS.minimum, RUN_MS.starts * (state.learned?.startMs ?? 0));
+    // With enough clusters, no group or confirmation waits for the end of this run.
+    const isParallel = state.jobs > 3 && state.sweep.isApplication;
+    const runMs = Math.max(
+      isParallel ? RUN_MS.inParallel : RUN_MS.minimum,
+      RUN_MS.starts * (state.learned?.startMs ?? 0),
+    );
     const kinds = [group === 'files' || group === 'first-files' ? 'files' : 'calls'] as const;
     const isRestored = state.mayRestore(state.ledger.pending(group));
     return state.exploringSpec(

@@ -12,8 +12,15 @@ export const BASIC_EFFECTS: readonly PointEffect[] = [
   'kill',
 ];
 
-/** Each of these takes seconds, in which the cluster is mostly idle. */
-const LASTING_EFFECTS: readonly PointEffect[] = ['late-reply', 'read-only', 'outage'];
+/** Each of these takes seconds. */
+const LASTING_EFFECTS: readonly PointEffect[] = [
+  'idle-drop',
+  'repeated-loss',
+  'repeated-error',
+  'late-reply',
+  'read-only',
+  'outage',
+];
 
 /** The level of a point's faults, apart from the equivalent ones. */
 export function levelOfPoint(

@@ -182,7 +182,9 @@ export class Stepper {
     const from = this.now;
     const hasWrites = Object.values(this.#operations).some(({ idempotent }) => !idempotent);
     let refusals = 0;
-    while (this.now - from < QUICK_RECOVERY.ns && refusals < QUICK_RECOVERY.refusals) {
+    // A slow restart should not cost the full test, which keeps half of its limit.
+    const quickNs = Math.max(QUICK_RECOVERY.ns, ((this.live.recovery?.limitMs ?? 0) / 2) * 1e6);
+    while (this.now - from < quickNs && refusals < QUICK_RECOVERY.refusals) {
       if (this.isStopped) return null;
       const op = await this.next(refusals === 0 ? request : { action: request.action });
       if (op?.type === 'ok' && !(hasWrites && this.#operations[op.f]?.idempotent)) {

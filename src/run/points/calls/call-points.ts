@@ -157,7 +157,7 @@ export class CallPoints {
     if (paths.size < pathsMax || this.#session.table === null) paths.add(id);
     if (paths.has(id)) return { ...base, id, path };
     this.#session.notes.add(
-      `\`${call.name}\` from ${call.from} has more than ${pathsMax} paths; the others count as one point`,
+      `some calls of ${call.from} have more than ${pathsMax} paths; the others count as one point for each call`,
     );
     return { ...base, id: pointId(contextOf(base), 'others'), path };
   }
