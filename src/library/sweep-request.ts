@@ -31,7 +31,7 @@ export interface SweepRequest
   readonly levels?:
     | readonly ('core' | 'equivalent' | 'second-faults' | 'startup' | 'files')[]
     | undefined;
-  /** Limits the whole sweep. Runs in progress are completed. Default: 10 minutes. */
+  /** Limits the whole sweep. Runs in progress are then checked. Default: 10 minutes. */
   readonly timeLimitMs?: number | undefined;
   /** Stops after the first violation. */
   readonly bail?: boolean | undefined;

@@ -27,7 +27,7 @@ export async function discover(state: SweepState): Promise<void> {
   const run = (await searchSnapshot(state, kinds)) ?? (await search(state, kinds, false));
   if (run === null) return;
   if (kinds.length < sweep.kinds.length) levels.unsearched = ['startup', 'files'];
-  else if (runs.hasSnapshot) levels.unsearched = ['startup'];
+  else levels.unsearched = runs.hasSnapshot ? ['startup'] : [];
   const { verdict, doubts, explored } = run.results;
   if (verdict === 'invalid')
     state.obstacles = ['the checks fail without faults, so none was tried'];

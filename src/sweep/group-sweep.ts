@@ -3,6 +3,7 @@
 
 import { createRealClock, sleep } from '../base/clock.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
+import { keyOf } from '../run/points/selection.ts';
 import type { Explored, FaultGroup, Suspicion } from '../run/points/types.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { Doubt, RunObserver, RunResults, RunSpec } from '../run/types.ts';
@@ -11,6 +12,7 @@ import type { SweepState } from './state.ts';
 import { directSuspicions, guessedSuspicions } from './suspicions.ts';
 import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
 import { whyInconclusive } from './unanswered.ts';
+import { faultsOf } from './violations.ts';
 
 const FAULTS_MAX = 400;
 /** Runs end now and then, so that their faults are checked and the other groups get a turn. */
@@ -27,6 +29,8 @@ export class GroupSweep {
   readonly #state: SweepState;
   readonly #confirmer: Confirmer;
   readonly #group: FaultGroup;
+  /** The faults that had no effect in a run without any other. */
+  readonly #withdrawn = new Set<string>();
   #faultsMax = FAULTS_MAX;
   #fruitless = 0;
   /** Grows if a run was too short to reach or give up any point. */
@@ -144,6 +148,9 @@ export class GroupSweep {
     const isCutShort = results.doubts.some(wasCutShort);
     if (isCutShort && (direct.open.length > 0 || direct.explained.size === 0)) {
       if (isExplained && wasFullyChecked(results)) this.#passBefore(direct.open, explored);
+      // Otherwise an optional level would be dropped together with its failure.
+      if (results.doubts.some(isOutage) && !wasOverloaded(results))
+        this.#state.ledger.suspect(tried.at(-1) as string);
       return;
     }
     if (isExplained && wasFullyChecked(results)) {
@@ -203,12 +210,26 @@ export class GroupSweep {
     }
     this.#noteUnexplained({ name, results });
     if (wasOverloaded(results)) return;
-    for (const key of missed.filter((each) => !state.ledger.statusOf(each))) {
+    const unreached = [...missed, ...this.#withdrawnAgain({ name, results })];
+    for (const key of unreached.filter((each) => !state.ledger.statusOf(each))) {
       if (state.ledger.suspects.has(key))
         state.noteInconclusive(key, `${SUSPECT_MISSED} (${name})`);
       else state.ledger.settle(key, 'not-reached');
+      this.#fruitless = 0;
     }
     if (!isComplete) this.#stretch *= 2;
+  }
+
+  /** Takes a run that tried nothing. A fault that twice had no effect is impossible at its point. */
+  #withdrawnAgain(run: FinishedRun): readonly string[] {
+    if (!this.#mayRun || run.results.verdict !== 'valid') return [];
+    const pending = this.#state.ledger.pending(this.#group);
+    const keys = faultsOf(run)
+      .map(keyOf)
+      .filter((key) => pending.includes(key));
+    const repeated = keys.filter((key) => this.#withdrawn.has(key));
+    for (const key of keys) this.#withdrawn.add(key);
+    return repeated;
   }
 
   #narrow(run: FinishedRun, tried: readonly string[]): void {
@@ -248,6 +269,12 @@ function wasSoldOut({ verdict, doubts }: RunResults): boolean {
 
 function wasCutShort({ causes }: Doubt): boolean {
   return causes?.includes('cut-short') === true;
+}
+
+function isOutage(doubt: Doubt): boolean {
+  const { code, causes = [] } = doubt;
+  if (causes.includes('observation-failed')) return true;
+  return code === 'no-recovery' && !wasCutShort(doubt) && !causes.includes('all-refused');
 }
 
 function wasFullyChecked({ doubts, faults }: RunResults): boolean {

@@ -12,6 +12,7 @@ import type {
   SweepLevel,
 } from '../run/points/types.ts';
 import { PointLabels } from './point-labels.ts';
+import { requiredLevels } from './required-levels.ts';
 import type { SweptPoint, TrialStatus } from './types.ts';
 
 /** One fault at one point. */
@@ -140,6 +141,11 @@ export class Ledger {
     return status === 'violated' || status === 'inconclusive';
   }
 
+  /** No other fault can stand for one that the user has selected as `ID:FAULT`. */
+  #isNamed(key: string): boolean {
+    return this.#selection.only?.includes(key) === true;
+  }
+
   /** By class, the fault that stands for it in `core`. */
   get #representatives(): ReadonlyMap<string, string> {
     const rankOf = (key: string): number =>
@@ -167,7 +173,7 @@ export class Ledger {
     this.#trials = this.#faults.flatMap(({ key, seen, effect }) => {
       const level =
         levelOf(seen, effect, settings, representatives.has(key)) ??
-        (this.#injected.has(key) ? 'core' : null);
+        (this.#injected.has(key) || this.#isNamed(key) ? 'core' : null);
       if (level === null) return [];
       const isEligible = !this.#hasFailedCause(seen) && isSelected(seen, effect, this.#selection);
       const isWanted = isEligible && (settings.levels.includes(level) || this.#suspects.has(key));
@@ -192,7 +198,7 @@ export class Ledger {
       ...this.#settings,
       covered: [...this.#representatives].flatMap(([name, key]) => (isTried(key) ? name : [])),
       retried: this.trials.flatMap(({ key, status }) =>
-        status === 'pending' && isTried(key) ? key : [],
+        status === 'pending' && (isTried(key) || this.#isNamed(key)) ? key : [],
       ),
     };
   }
@@ -221,18 +227,27 @@ export class Ledger {
     const unwanted = this.#faults.flatMap(({ key, seen }) =>
       this.#hasFailedCause(seen) ? key : [],
     );
-    const settled = [...this.#statuses.keys(), ...unwanted, ...this.claimed];
-    const pending = group === null ? [] : this.pending(group);
-    const postponed = pending.filter((key) =>
-      this.chainOf(key).some((fault) => this.#postponed.has(keyOf(fault))),
-    );
-    return postponed.length < pending.length ? [...settled, ...postponed] : settled;
+    const next = new Set(group === null ? [] : this.pending(group));
+    const later = this.#waiting(group).flatMap(({ key }) => (next.has(key) ? [] : key));
+    return [...this.#statuses.keys(), ...unwanted, ...this.claimed, ...later];
   }
 
-  /** The faults that wait for a run. */
-  pending(wanted: FaultGroup): readonly string[] {
-    return this.trials.flatMap(({ key, group, status }) =>
-      group === wanted && status === 'pending' && !this.claimed.has(key) ? key : [],
+  /** The faults of a group's next run. Those that `valid` needs go before the optional ones. */
+  pending(group: FaultGroup): readonly string[] {
+    const required = requiredLevels(this.#selection);
+    const needed = preferred(
+      this.#waiting(group),
+      ({ key, level }) => required.includes(level) || this.#suspects.has(key),
+    );
+    return preferred(needed, ({ key }) =>
+      this.chainOf(key).every((fault) => !this.#postponed.has(keyOf(fault))),
+    ).map(({ key }) => key);
+  }
+
+  #waiting(wanted: FaultGroup | null): readonly Trial[] {
+    return this.trials.filter(
+      ({ key, group, status }) =>
+        group === wanted && status === 'pending' && !this.claimed.has(key),
     );
   }
 
@@ -263,4 +278,9 @@ export class Ledger {
     for (const { status } of this.trials) counts[status]++;
     return counts;
   }
+}
+
+/** The trials that match, or all if none does. */
+function preferred(trials: readonly Trial[], matches: (trial: Trial) => boolean): readonly Trial[] {
+  return trials.some(matches) ? trials.filter(matches) : trials;
 }

@@ -4,17 +4,11 @@ import { count } from '../base/text.ts';
 import { BASIC_EFFECTS } from '../run/points/levels.ts';
 import { type PointSelection, type SweepLevel, sweepLevels } from '../run/points/types.ts';
 import type { Ledger, Trial } from './ledger.ts';
+import { requiredLevels } from './required-levels.ts';
 import type { LevelResult } from './types.ts';
 
 /** Estimates are rough, and an optional level that does not finish costs only time. */
 const OPTIMISM = 1.5;
-
-/** The levels that `valid` needs. */
-export function requiredLevels({ levels, points, only }: PointSelection): readonly SweepLevel[] {
-  if (levels === undefined) return points || only ? sweepLevels : ['core'];
-  const named = ['core', ...levels, ...(points ?? [])];
-  return sweepLevels.filter((level) => named.includes(level));
-}
 
 export class LevelPlan {
   readonly required: readonly SweepLevel[];

@@ -13,14 +13,14 @@ import { executeRun } from '../launch/execute.ts';
 import { canSnapshot, prepareSnapshot } from '../launch/snapshot.ts';
 import { hasServers, isStockServer, lacksVolumes, nodeKindOf } from '../registry/node-kind.ts';
 import { runDefaults } from '../run/defaults.ts';
-import type { PointSelection } from '../run/points/types.ts';
+import { type PointSelection, type SweepLevel, sweepLevels } from '../run/points/types.ts';
 import { createRunDirectory } from '../run/stored-run.ts';
 import type { Capabilities, Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { requireVariables } from '../system/variables.ts';
-import { requiredLevels } from './level-plan.ts';
+import { requiredLevels } from './required-levels.ts';
 import { checkSoftware, type Software } from './software/check.ts';
 import { readSweep } from './stored-sweep.ts';
 import type { SweepResults, SweepSettings } from './types.ts';
@@ -95,6 +95,7 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     points === undefined &&
     isApplication &&
     nodeNames(planned.spec).every((id) => isStockServer(system, id) || lacksVolumes(system, id));
+  if (skipsFiles || points?.includes('files') === false) refuseFileLevel(settings.levels);
   const requested = points ?? (levels?.includes('files') ? pointKinds : undefined);
   const { kinds, notes } = chooseKinds(skipsFiles ? ['calls'] : requested, capabilities);
   const resumed =
@@ -121,6 +122,16 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? affordable),
     bail: settings.bail === true,
   };
+}
+
+/** The level would pass without any fault. `--level all` means those that apply. */
+function refuseFileLevel(levels: readonly SweepLevel[] = []): void {
+  const isAll = sweepLevels.every((level) => level === 'core' || levels.includes(level));
+  if (isAll || !levels.includes('files')) return;
+  throw new UsageError({
+    message: '--level files: this sweep covers only calls',
+    hint: 'start a sweep with --points calls,files; only files in volumes are swept',
+  });
 }
 
 function baseRun(chosen: Chosen, { name }: Runtime, seed: number): PlannedRun {

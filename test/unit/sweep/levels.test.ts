@@ -2,6 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { InterruptedError } from '../../../src/base/errors.ts';
+import { resolveRequest } from '../../../src/library/run.ts';
+import { Ledger } from '../../../src/sweep/ledger.ts';
+import { planSweep } from '../../../src/sweep/plan-sweep.ts';
 import { RunLimit } from '../../../src/sweep/run-limit.ts';
 import { INVALID, suspecting, sweep, unknown } from './scripted-sweep.ts';
 
@@ -71,12 +74,62 @@ describe('levels', () => {
     });
   });
 
+  it('are not valid if an optional fault left a check unanswered as the time ran out', async () => {
+    const end = new AbortController();
+    const doubts = ['cut-short', 'observation-failed'].flatMap(
+      (cause) => unknown('', cause).doubts,
+    );
+    const outcome = (ids) => {
+      if (!ids.includes('b')) return {};
+      end.abort();
+      return { verdict: 'unknown', doubts };
+    };
+    const stored = await sweep({ traits, outcome, signal: end.signal });
+    expect((await sweep({ traits, stored, timeLimitMs: 0 })).verdict).toBe('unknown');
+  });
+
+  it('let a fault of core that must be repeated go before the optional ones', async () => {
+    const ledger = new Ledger({}, (await sweep({ traits, timeLimitMs: 0 })).points);
+    ledger.configure({ levels: ['core', 'equivalent'] });
+    expect(ledger.withheld('calls')).toEqual(['b:error']);
+    ledger.claimed.add('a:error').add('c:error');
+    expect(ledger.pending('calls')).toEqual(['b:error']);
+  });
+
+  it('refuse files if only calls are swept', async () => {
+    const planning = planSweep({
+      chosen: await resolveRequest({ system: 'redis' }),
+      runtime: { name: 'docker', capabilities: async () => ({}) },
+      settings: { points: ['calls'], levels: ['files'] },
+    });
+    await expect(planning).rejects.toThrow('--level files');
+  });
+
   it('keep core finite if points multiply', async () => {
     const results = await sweep({
       reached: (number) => ['a', `n${number}`].slice(0, number),
       ...core,
     });
     expect(resultsOf(results)).toEqual(['core valid 1', 'second-faults not-run 1']);
+  });
+});
+
+describe('a fault that is tried once for each link', () => {
+  const ofLink = { effects: ['error', 'outage'], classes: { error: 'x', outage: 'link' } };
+  const link = { reached: () => ['a', 'b'], traits: { a: ofLink, b: ofLink } };
+  const outagesOf = ({ verdict, points }) => [
+    verdict,
+    ...points.map(({ trials }) => trials.outage),
+  ];
+
+  it('moves to another call if it never has an effect at the first', async () => {
+    const results = await sweep({ ...link, outcome: () => ({ withdrawn: ['a:outage'] }) });
+    expect(outagesOf(results)).toEqual(['valid', 'not-reached', 'passed']);
+  });
+
+  it('is tried at each call for which --only names it', async () => {
+    const results = await sweep({ ...link, selection: { only: ['a:outage', 'b:outage'] } });
+    expect(outagesOf(results)).toEqual(['valid', 'passed', 'passed']);
   });
 });
 

@@ -55,10 +55,13 @@ export async function sweep({
     const {
       suspicions = [],
       early = [],
+      withdrawn = [],
       tlsServer,
       ...changes
     } = (await outcome(ids, { number, isAlone: !explored, spec, snapshot })) || {};
     if (explored) observer.explored?.({ ...explored, suspicions: early, tlsServer });
+    for (const { id, params } of plan)
+      if (withdrawn.includes(keyOf(params))) delete explored.tried[id];
     observer.op?.({ type: 'ok', process: 0, index: 0 });
     const faults = plan.map(({ id, params }) => ({ id, resolved: params, evidence: {} }));
     const checkers = { list: { verdict: 'valid' }, recovery: { verdict: 'valid' } };
