@@ -20,7 +20,10 @@ export function coverFaults(
   nodes: readonly NodeId[],
 ): FaultPlan {
   const lastMs = Math.max(minimumMs, firstRoundMs(long));
-  const plan = long.filter(({ until }) => until <= lastMs);
+  // Overlapping faults do not end in the order of their ids, so the cut can leave gaps.
+  const plan: PlannedFault[] = long
+    .filter(({ until }) => until <= lastMs)
+    .map((fault, index) => ({ ...fault, id: `f${index + 1}` }));
   // A named node may have left the cluster by then.
   if (changesNodes(plan)) return plan;
   for (const { name, kind = name } of nemeses.filter(({ restartsAnyNode }) => restartsAnyNode)) {

@@ -63,3 +63,14 @@ it("kills and restarts each service within a minute in an application's default 
     expect(plan.at(-1).until).toBeLessThan(60_000);
   }
 });
+
+it("gives each fault its own id if an application's default faults overlap", () => {
+  const system = { faultSchedule: 'overlapping', roles: [], recovery: { isApplication: true } };
+  const nemeses = APPLICATION_NEMESES.map((name) => findNemesis(name));
+  for (const seed of SEEDS.slice(0, 10)) {
+    const spec = { plan: null, seed, timeLimitMs: 30_000, coversFaults: true };
+    const plan = makePlan(spec, { nodes: ['app', 'db'], nemeses, system, intensity: null });
+    const ids = plan.map(({ id }) => id);
+    expect(ids).toEqual([...new Set(ids)]);
+  }
+});
