@@ -88,10 +88,13 @@ function matches(planned: Point, seen: Point): boolean {
   const isAnywhere =
     phase === 'session' && (seen.phase === 'action' || seen.phase === 'background');
   if (isUnawaited || isAnywhere) return isSameCall(call, seen.call);
+  // Earlier versions did not number the opaque calls of a job.
+  const isSecond = call.name === 'exchange' && path.some((each) => isSameCall(each, call));
+  const names = isSecond ? [call.name, `${call.name} 2`] : [call.name];
   return (
     phase === seen.phase &&
     (phase !== 'action' || action === seen.action) &&
-    isSameCall(call, seen.call) &&
+    names.some((name) => isSameCall({ ...call, name }, seen.call)) &&
     path.every((earlier) => seen.path.some((each) => isSameCall(earlier, each)))
   );
 }

@@ -3,11 +3,16 @@
 import { pointOf } from '../../../../nemeses/index.ts';
 import { sleep } from '../../../base/clock.ts';
 import { type Json, type JsonObject, objectIn } from '../../../base/json.ts';
-import type { CallPoint, PointEffect, PointFault } from '../../../faults/vocabulary/point.ts';
+import type {
+  CallName,
+  CallPoint,
+  PointEffect,
+  PointFault,
+} from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
-import { pointId } from '../selection.ts';
+import { keyOf, pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import type { Stepper } from '../stepper.ts';
 import { CallNames, callKey } from './call-names.ts';
@@ -17,6 +22,7 @@ import { Connections } from './connections.ts';
 import { FaultLoad } from './fault-load.ts';
 import type { FaultSite, Interceptor, Reaction } from './faults/call-fault.ts';
 import { callFault } from './faults/index.ts';
+import { asNumbered, UNCERTAIN_NUMBER } from './numbered-http2.ts';
 import { EXTENDED, effectsOf, ON_REPLY } from './possible-effects.ts';
 import { StartChain } from './start-chain.ts';
 import type { Strand } from './strand.ts';
@@ -39,6 +45,12 @@ export class CallGate {
   readonly #reactions = new Map<string, Reaction>();
   /** The ids of the requests during extended faults. */
   readonly #disturbed = new Set<string>();
+  /** The calls that a written plan names. */
+  readonly #planned: readonly CallName[];
+  /** The HTTP/2 calls that are named by their position. */
+  readonly #numbered = new WeakSet<HeldCall>();
+  /** The faults that were possible at a request, but no longer at its reply. They are tried last. */
+  readonly #lapsed = new Set<string>();
   /** Set during an extended fault. */
   #interceptor: Interceptor | null = null;
 
@@ -46,7 +58,9 @@ export class CallGate {
     this.#session = session;
     this.tracker = new CallTracker(session);
     this.#points = new CallPoints(session);
-    this.names = new CallNames(mergedNames(session), ({ name, to }, members) => {
+    this.#planned = plannedCalls(session);
+    const merged = session.spec.exploration?.learned?.merged ?? mergedNames(this.#planned);
+    this.names = new CallNames(merged, ({ name, to }, members) => {
       session.notes.add(`too many names of calls to ${to} match \`${name}\`, so they were merged`);
       session.table?.forget(
         (point) =>
@@ -79,18 +93,23 @@ export class CallGate {
     return this.#load.idle();
   }
 
-  take(held: HeldCall): void {
+  take(decoded: HeldCall): void {
+    const held = asNumbered(decoded, this.#planned) ?? decoded;
     const doomed = this.#doomed.get(held.from);
     if (doomed !== undefined) return void doomed.push(held);
     const tracked = this.tracker.track(held, this.names.nameOf(held));
     const call = this.#connections.watch(held, tracked?.strand);
+    if (held !== decoded) this.#numbered.add(call);
     if (this.#interceptor?.(call, tracked)) return;
     if (tracked === null || this.#isIgnored(tracked))
       return void call.send(false, (reply) => tracked?.finish(reply));
     const located = this.#points.locate(call, tracked, effectsOf(this.#siteOf(call, tracked)));
     // Only the reply shows whether a poll has found work.
     const effects = located.effects.filter((each) => !(tracked.isPoll && ON_REPLY.includes(each)));
-    const [effect] = this.#wanted({ ...located, effects }, tracked);
+    const wanted = this.#wanted({ ...located, effects }, tracked);
+    const effect =
+      wanted.find((each) => !this.#lapsed.has(keyOf({ point: located.point, effect: each }))) ??
+      wanted[0];
     if (effect !== undefined && !ON_REPLY.includes(effect))
       return void this.#inject(call, tracked, located.point, effect);
     const holdsReply = effect !== undefined || tracked.isPoll;
@@ -144,9 +163,10 @@ export class CallGate {
     const point = isEmpty ? { ...found, id: pointId(found.id, 'empty'), isEmpty } : found;
     // The caller may have left in the meantime.
     const possible = effectsOf(this.#siteOf(call, tracked));
-    const effects = located.effects.filter(
-      (each) => ON_REPLY.includes(each) && possible.includes(each),
-    );
+    const onReply = located.effects.filter((each) => ON_REPLY.includes(each));
+    const effects = onReply.filter((each) => possible.includes(each));
+    for (const each of onReply)
+      if (!possible.includes(each)) this.#lapsed.add(keyOf({ point, effect: each }));
     const [effect] = this.#isIgnored(tracked)
       ? []
       : this.#wanted({ ...located, point, effects, isMinor: located.isMinor || isEmpty }, tracked);
@@ -206,6 +226,7 @@ export class CallGate {
     const site = this.#siteOf(call, tracked);
     // A connection may have closed or become busy since the fault was chosen.
     if (!fault.isPossible(site)) this.#withdraw(`${effect} came too late to have an effect`);
+    if (this.#numbered.has(call)) this.#withdraw(UNCERTAIN_NUMBER);
     await fault.perform({
       ...site,
       intercept: (interceptor) => {
@@ -236,11 +257,12 @@ export class CallGate {
   }
 }
 
-/** A written plan has the merged names in its points. */
-function mergedNames({ spec }: PointSession): readonly string[] {
-  const planned = (spec.plan ?? [])
+function plannedCalls({ spec }: PointSession): readonly CallName[] {
+  return (spec.plan ?? [])
     .flatMap((fault) => pointOf(fault)?.point ?? [])
-    .flatMap((point) => (point.kind === 'calls' ? [point.call, ...point.path] : []))
-    .flatMap(({ to, name }) => (name.includes('*') ? `${to} ${name}` : []));
-  return spec.exploration?.learned?.merged ?? planned;
+    .flatMap((point) => (point.kind === 'calls' ? [point.call, ...point.path] : []));
+}
+
+function mergedNames(calls: readonly CallName[]): readonly string[] {
+  return calls.flatMap(({ to, name }) => (name.includes('*') ? `${to} ${name}` : []));
 }

@@ -35,8 +35,8 @@ export function describeRequest(request: HttpRequest): Label {
   if (isGrpc(headers) && RPC_PATH.exec(target)?.index === 0) return label('write', method, target);
   const operations = operationsOf(request);
   const isSafe = READS.includes(method);
-  const isRead =
-    operations.length === 0 ? isSafe : operations.every((each) => each.isRead ?? isSafe);
+  const mayRead = isSafe || (method === 'POST' && operations.length > 0);
+  const isRead = mayRead && operations.every((each) => each.isRead ?? isSafe);
   const details = listOf(operations.flatMap(({ detail }) => detail ?? []));
   const names = listOf(operations.map(({ name }) => name));
   return {

@@ -53,6 +53,7 @@ const LOCK_FREE_WRITES = /^(NOTIFY|SELECT (pg_notify|pg_try_\w+|(pg_)?sleep|get_
 export function callsUnknownFunction(tokens: readonly string[]): boolean {
   return tokens.some((token, index) => {
     if (tokens[index + 1] !== '(' || !isIdentifier(token)) return false;
+    if (tokens[index - 1] === '.' && !/^"?pg_catalog$/.test(tokens[index - 2] ?? '')) return true;
     const isAliasOrType = /^(as|with|recursive|[:)])$/.test(tokens[index - 1] ?? '');
     return !isAliasOrType && !KEYWORDS.test(token) && !PURE_FUNCTIONS.test(token);
   });

@@ -27,6 +27,11 @@ it.each([
   expect(post(body)).toMatchObject({ name: `POST /api${suffix}`, role });
 });
 
+it('counts a PUT that stores a query as a write', () => {
+  const request = 'PUT /saved HTTP/1.1\r\nContent-Length: 15\r\n\r\n{"query":"{a}"}';
+  expect(callOf(request).role).toBe('write');
+});
+
 it('distinguishes persisted queries by their hash', () => {
   expect(post(persisted('1')).shape).not.toBe(post(persisted('2')).shape);
 });

@@ -18,7 +18,7 @@ export interface FaultSite {
   readonly tracker: CallTracker;
   readonly connections: Connections;
   readonly load: FaultLoad;
-  /** By link and phase, the reaction to the first late reply. */
+  /** By link or HTTP write, and by phase: the reaction to the first late reply. */
   readonly reactions: Map<string, Reaction>;
 }
 

@@ -17,8 +17,12 @@ export const lateReply: CallFault = {
   async perform(fault) {
     const { call, tracked, session, load, reactions } = fault;
     const { strand } = tracked;
-    const link = `${call.from} ${call.to} ${strand.phase}`;
-    const known = reactions.get(link);
+    const link = `${call.from} → ${call.to}`;
+    // Each HTTP write may have its own timeout and retries. A database driver has one setting.
+    const isSeparate = call.protocol.startsWith('http') && call.role === 'write';
+    const subject = isSeparate ? `\`${tracked.name.name}\` (${link})` : link;
+    const key = `${subject} ${strand.phase}`;
+    const known = reactions.get(key);
     const limitMs = known === 'none' ? LIMIT_MS.withoutTimeout : limitOf(fault);
     const elapsedMs = load.stopwatch();
     const reaction = await awaitReaction(fault, limitMs, known === 'cancelled');
@@ -26,11 +30,11 @@ export const lateReply: CallFault = {
     fault.measure({ heldMs: elapsedMs(), reaction });
     // A written plan gets each fault in full.
     if (known !== undefined || load.isOver || session.table === null) return;
-    reactions.set(link, reaction);
+    reactions.set(key, reaction);
     if (reaction !== 'none') return;
     const context = strand.phase === 'action' ? 'in actions' : 'in the background';
     session.notes.add(
-      `${call.from} → ${call.to} showed no timeout within ${formatDuration(limitMs)} ${context}, so further late replies there are held for only ${formatDuration(LIMIT_MS.withoutTimeout)}`,
+      `${subject} showed no timeout within ${formatDuration(limitMs)} ${context}, so further late replies there are held for only ${formatDuration(LIMIT_MS.withoutTimeout)}`,
     );
   },
 };
