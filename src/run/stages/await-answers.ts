@@ -10,13 +10,16 @@ import type { PreparedRun } from './prepare.ts';
 
 const LOOK_MS = 100;
 
-/** The limit counts from the last fault, so it overlaps the run's other waits. */
+/** The limit counts from the last fault, or from the request if that came later. */
 export async function awaitAnswers(run: PreparedRun, live: LiveRun): Promise<Anomaly | null> {
   const { overdue, lateEffects, signals } = live;
   const { clock } = live.cluster;
   if (!overdue?.overtaken.length || live.recovery?.failure) return null;
   const healedAt = lateEffects.faultAt ?? 0;
-  const isDue = (): boolean => clock.now() >= healedAt + run.recoverWithinMs * 1e6;
+  const isDue = (): boolean => {
+    const sentAt = overdue.overtaken[0]?.invocation.time ?? 0;
+    return clock.now() >= Math.max(healedAt, sentAt) + run.recoverWithinMs * 1e6;
+  };
   if (!isDue() && lateEffects.isInvalid()) return null;
   const isEnded = (): boolean => lateEffects.isHurried() || signals.work.aborted;
   while (overdue.overtaken.length > 0 && !isDue() && !isEnded())
