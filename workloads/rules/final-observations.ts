@@ -6,6 +6,7 @@ import { OBSERVE_FINAL, type Rule } from '../../checkers/rules/rule.ts';
 import { checkObservation, checkRule } from '../../checkers/rules/rule-checker.ts';
 import type { RuleLog } from '../../checkers/rules/rule-log.ts';
 import type { Generator } from '../../src/generator/generator.ts';
+import { sequence } from '../../src/generator/sequence.ts';
 import { type Errand, finalErrands } from '../final-reads.ts';
 import type { Patience } from '../probes.ts';
 
@@ -14,6 +15,8 @@ const SETTLED_NS = 2e9;
 /** Each observation is stored with all its rows, so they are not made more often. */
 const PAUSE_NS = 1e9;
 const LATE_PAUSE_NS = 2e9;
+/** An effect that is still missing after this long probably comes from a redelivered job. */
+const REDELIVERY_NS = 15e9;
 /** How long an observation that fails at the rule's deadline is still repeated. */
 export const FAILING_GRACE_MS = 3_000;
 /** The extra time for rows that a lagging rule shows at its deadline. It fits into the final phase. */
@@ -33,7 +36,57 @@ export function finalObservations(
     const errand = untilSettled(rule, log, lagging.includes(rule));
     return patience === undefined ? errand : withPatience(errand, rule, log, patience);
   });
-  return recorded(finalErrands(errands), log);
+  const repeated: Generator = {
+    next(context) {
+      const outdated = outdatedRules(rules, log);
+      return finalErrands(outdated.map((rule) => untilValid(rule, log, patience))).next(context);
+    },
+    update: () => repeated,
+  };
+  return recorded(sequence([finalErrands(errands), repeated]), log);
+}
+
+/** The job that delivered one rule's effect late may have broken the rules that held before. */
+function outdatedRules(rules: readonly Rule[], log: RuleLog): readonly Rule[] {
+  const late = rules.filter((rule) => {
+    const { observations, finalSince = Number.POSITIVE_INFINITY } = log.observed(rule.name);
+    const observation = observations.find(({ time }) => time >= finalSince + REDELIVERY_NS);
+    if (observation === undefined) return false;
+    return checkObservation(rule, log, observation).verdict === 'invalid' && holds(rule, log);
+  });
+  return rules.filter((rule) => late.some((other) => other !== rule) && holds(rule, log));
+}
+
+/** Late work may start further work, so the rule gets its `within` again. */
+function untilValid(rule: Rule, log: RuleLog, patience?: Patience): Errand {
+  let since: number | null = null;
+  const errand: Errand = {
+    ...observing(rule),
+    after({ time }) {
+      since ??= time;
+      if (holds(rule, log) || time - since >= rule.withinMs * 1e6) return null;
+      if (!patience?.isHurried()) return errand;
+      return cutShort(rule, log, patience);
+    },
+  };
+  return errand;
+}
+
+function observing({ name }: Rule): Omit<Errand, 'after'> {
+  return {
+    op: { f: OBSERVE_FINAL, key: name },
+    attemptsMax: Number.POSITIVE_INFINITY,
+    pauseNs: PAUSE_NS,
+  };
+}
+
+function holds(rule: Rule, log: RuleLog): boolean {
+  return checkRule(rule, log, []).verdict === 'valid';
+}
+
+function cutShort(rule: Rule, log: RuleLog, patience: Patience): null {
+  if (rule.everyMs === null || !isViolated(rule, log)) patience.cutShort.add(rule.name);
+  return null;
 }
 
 function untilSettled(rule: Rule, log: RuleLog, mayLag: boolean): Errand {
@@ -41,9 +94,7 @@ function untilSettled(rule: Rule, log: RuleLog, mayLag: boolean): Errand {
   let holdsSince: number | null = null;
   let wasSettled = false;
   const errand: Errand = {
-    op: { f: OBSERVE_FINAL, key: rule.name },
-    attemptsMax: Number.POSITIVE_INFINITY,
-    pauseNs: PAUSE_NS,
+    ...observing(rule),
     after({ type, time }) {
       const watchedMs = log.watchedMs(rule.name);
       const lateMs = watchedMs - Math.max(withinMs, watchMs);
@@ -72,10 +123,6 @@ function withPatience(usual: Errand, rule: Rule, log: RuleLog, patience: Patienc
   const { name, lateMs = 0, watchMs = 0 } = rule;
   let isProlonged = false;
   let arrivedAt: number | null = null;
-  const cutShort = (): null => {
-    if (rule.everyMs === null || !isViolated(rule, log)) patience.cutShort.add(name);
-    return null;
-  };
   const awaitLateEffect = (time: number): Errand | null => {
     const result = checkRule({ ...rule, watchMs: 0 }, log, []);
     if (!isProlonged && result.verdict !== 'invalid') return null;
@@ -83,10 +130,12 @@ function withPatience(usual: Errand, rule: Rule, log: RuleLog, patience: Patienc
     if (arrivedAt !== null) {
       patience.noteLate(name, arrivedAt);
       if (time - arrivedAt >= SETTLED_NS && log.watchedMs(name) >= watchMs) return null;
-      return patience.isHurried() ? cutShort() : errand;
+      return patience.isHurried() ? cutShort(rule, log, patience) : errand;
     }
-    if (patience.faultAt === null || time >= patience.faultAt + lateMs * 1e6) return null;
-    if (isViolated(rule, log) || patience.isHurried() || patience.isInvalid()) return cutShort();
+    const limitMs = lateMs + (result.verdict === 'unknown' ? FAILING_GRACE_MS : 0);
+    if (patience.faultAt === null || time >= patience.faultAt + limitMs * 1e6) return null;
+    if (isViolated(rule, log) || patience.isHurried() || patience.isInvalid())
+      return cutShort(rule, log, patience);
     patience.noteWait(name, lateMs);
     isProlonged = true;
     return errand;
@@ -99,10 +148,10 @@ function withPatience(usual: Errand, rule: Rule, log: RuleLog, patience: Patienc
     after(event) {
       if (isProlonged || usual.after(event) === null)
         return lateMs > 0 ? awaitLateEffect(event.time) : null;
-      if (!patience.isHurried()) return errand;
-      if (checkRule(rule, log, []).verdict === 'valid') return null;
+      // A rule that holds needs all its observations, because they may still show a violation.
+      if (!patience.isHurried() || holds(rule, log)) return errand;
       // The first observation comes right after the last request.
-      return log.watchedMs(name) === 0 ? errand : cutShort();
+      return log.watchedMs(name) === 0 ? errand : cutShort(rule, log, patience);
     },
   };
   return errand;

@@ -57,6 +57,8 @@ export function rulesWorkload(
   const withinMs = Math.max(
     ...rules.map((rule) => Math.max(rule.withinMs, rule.watchMs ?? 0, rule.lateMs ?? 0)),
   );
+  // After a late effect, the other rules are observed again.
+  const repeatMs = rules.length > 1 ? Math.max(...rules.map((rule) => rule.withinMs)) : 0;
   return {
     name,
     summary: `the actions and checks of a config: ${rules.map((rule) => rule.name).join(', ')}`,
@@ -73,7 +75,8 @@ export function rulesWorkload(
       return {
         generator: recorded(load(random, sampled, periodic), log),
         final: () => finalObservations(rules, log, probes.lagging()),
-        finalTimeoutMs: withinMs + FAILING_GRACE_MS + FINAL_MARGIN_MS + 2 * observationMs,
+        finalTimeoutMs:
+          withinMs + repeatMs + FAILING_GRACE_MS + FINAL_MARGIN_MS + 2 * observationMs,
         checkers: [...rules.map(checkerOf), statsChecker],
         probes,
         required: actions.map((action) => action.name),

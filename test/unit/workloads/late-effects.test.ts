@@ -12,7 +12,7 @@ import { rulesWorkload } from '../../../workloads/rules/rules.ts';
 const order = { name: 'order', request: 'POST /orders', id: 'uuid', values: {}, weight: 1 };
 const condition = { kind: 'exactlyOnce', action: 'order', request: order.request };
 
-function observe(rowsOf, { faultAt = 0, hurriedAt = 1_000, isInvalid = false, ...fields }) {
+function observe(rowsOf, { faultAt = 0, hurriedAt = 1_000, isInvalid = false, other, ...fields }) {
   const rule = {
     name: 'once',
     condition,
@@ -21,17 +21,19 @@ function observe(rowsOf, { faultAt = 0, hurriedAt = 1_000, isInvalid = false, ..
     lateMs: 100_000,
     ...fields,
   };
-  const work = rulesWorkload('shop', [order], [rule]).create({ random: createRandom(1) });
+  const rules = other ? [rule, { ...rule, name: 'other' }] : [rule];
+  const work = rulesWorkload('shop', [order], rules).create({ random: createRandom(1) });
   const ids = [];
   let seconds = 0;
   const late = new LateEffects({ isHurried: () => seconds >= hurriedAt }, false);
   Object.assign(late, { faultAt, findViolation: () => isInvalid });
   const history = simulate(phases(limit(5, work.generator), work.probes.observeFinally(late)), {
     concurrency: 1,
-    answer({ f, value, time }) {
+    answer({ f, key, value, time }) {
       seconds = Math.round(time / 1e9);
       if (f === 'order') ids.push(value.id);
-      return { type: 'ok', value: rowsOf([...ids], seconds), latencyNs: 1e6 };
+      const rows = (key === 'other' ? other : rowsOf)([...ids], seconds);
+      return { type: rows === null ? 'fail' : 'ok', value: rows, latencyNs: 1e6 };
     },
   });
   const checked = work.checkers[0].check(history);
@@ -43,6 +45,8 @@ const prompt = (ids) => ids;
 const lost = (ids) => ids.slice(1);
 const late = (ids, seconds) => (seconds < 60 ? lost(ids) : ids);
 const doubled = (ids) => [...ids, ids[0]];
+const doubledAt = (at) => (ids, seconds) => (seconds < at ? ids : doubled(ids));
+const unreadableAt = (at) => (ids, seconds) => (seconds === at ? null : lost(ids));
 
 it.each([
   ['a lost effect', lost, {}, 'invalid', 101],
@@ -52,7 +56,9 @@ it.each([
   ['a late effect in an invalid run', late, { isInvalid: true }, 'cut-short', 15],
   ['a duplicate', doubled, {}, 'invalid', 15],
   ['a duplicate in a hurry', doubled, { hurriedAt: 0 }, 'invalid', 1],
-  ['a prompt effect in a hurry', prompt, { hurriedAt: 0 }, 'valid', 0],
+  ['a prompt effect in a hurry', prompt, { hurriedAt: 0 }, 'valid', 2],
+  ['a duplicate just after a hurry', doubledAt(1), { hurriedAt: 0 }, 'invalid', 1],
+  ['one failed observation at the deadline', unreadableAt(101), {}, 'invalid', 103],
   ['a watch in a hurry', prompt, { hurriedAt: 3, watchMs: 60_000 }, 'cut-short', 3],
   ['a hurry before within', lost, { hurriedAt: 5, lateMs: undefined }, 'cut-short', 5],
   ['a hurry after within', lost, { hurriedAt: 21 }, 'cut-short', 21],
@@ -64,4 +70,14 @@ it('reports when a late effect arrived', () => {
   const text = expect.stringContaining('arrived 61 s after the fault; set within: 130s');
   const warnings = [{ code: 'late-effect', text }];
   expect(observe(late, {})).toEqual({ result: 'valid', seconds: 63, warnings });
+});
+
+it.each([
+  ['the default within', {}],
+  ['the suggested within', { withinMs: 130_000, lateMs: undefined }],
+])('observes the other checks again after a late effect, with %s', (_, fields) => {
+  const resultOf = (rowsOf) => observe(rowsOf, { ...fields, other: late }).result;
+  expect(resultOf(doubledAt(60))).toBe('invalid');
+  expect(resultOf(prompt)).toBe('valid');
+  expect(resultOf((ids, seconds) => (seconds > 60 && seconds < 70 ? null : ids))).toBe('valid');
 });
