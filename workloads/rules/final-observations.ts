@@ -5,6 +5,7 @@ import { mayResolve } from '../../checkers/rules/lateness.ts';
 import { OBSERVE_FINAL, type Rule } from '../../checkers/rules/rule.ts';
 import { checkObservation, checkRule } from '../../checkers/rules/rule-checker.ts';
 import type { RuleLog } from '../../checkers/rules/rule-log.ts';
+import { objectIn } from '../../src/base/json.ts';
 import type { Generator } from '../../src/generator/generator.ts';
 import { sequence } from '../../src/generator/sequence.ts';
 import { type Errand, finalErrands } from '../final-reads.ts';
@@ -15,6 +16,8 @@ const SETTLED_NS = 2e9;
 /** Each observation is stored with all its rows, so they are not made more often. */
 const PAUSE_NS = 1e9;
 const LATE_PAUSE_NS = 2e9;
+/** A backlog that shrank this recently is still draining. */
+const DRAINING_NS = 6e9;
 /** An effect that is still missing after this long probably comes from a redelivered job. */
 const REDELIVERY_NS = 15e9;
 /** How long an observation that fails at the rule's deadline is still repeated. */
@@ -123,6 +126,7 @@ function withPatience(usual: Errand, rule: Rule, log: RuleLog, patience: Patienc
   const { name, lateMs = 0, watchMs = 0 } = rule;
   let isProlonged = false;
   let arrivedAt: number | null = null;
+  const backlog = new Backlog(rule, log);
   const awaitLateEffect = (time: number): Errand | null => {
     const result = checkRule({ ...rule, watchMs: 0 }, log, []);
     if (!isProlonged && result.verdict !== 'invalid') return null;
@@ -133,7 +137,8 @@ function withPatience(usual: Errand, rule: Rule, log: RuleLog, patience: Patienc
       return patience.isHurried() ? cutShort(rule, log, patience) : errand;
     }
     const limitMs = lateMs + (result.verdict === 'unknown' ? FAILING_GRACE_MS : 0);
-    if (patience.faultAt === null || time >= patience.faultAt + limitMs * 1e6) return null;
+    if (patience.faultAt === null || time >= patience.faultAt + limitMs * 1e6)
+      return backlog.isDraining(time) ? cutShort(rule, log, patience) : null;
     if (isViolated(rule, log) || patience.isHurried() || patience.isInvalid())
       return cutShort(rule, log, patience);
     patience.noteWait(name, lateMs);
@@ -146,6 +151,7 @@ function withPatience(usual: Errand, rule: Rule, log: RuleLog, patience: Patienc
       return isProlonged ? LATE_PAUSE_NS : PAUSE_NS;
     },
     after(event) {
+      if (lateMs > 0) backlog.measure();
       if (isProlonged || usual.after(event) === null)
         return lateMs > 0 ? awaitLateEffect(event.time) : null;
       // A rule that holds needs all its observations, because they may still show a violation.
@@ -155,6 +161,36 @@ function withPatience(usual: Errand, rule: Rule, log: RuleLog, patience: Patienc
     },
   };
   return errand;
+}
+
+/** A worker that is slower than the load may still be catching up at the deadline. */
+class Backlog {
+  readonly #rule: Rule;
+  readonly #log: RuleLog;
+  #smallest: number | null = null;
+  #shrankAt = Number.NEGATIVE_INFINITY;
+
+  constructor(rule: Rule, log: RuleLog) {
+    this.#rule = rule;
+    this.#log = log;
+  }
+
+  measure(): void {
+    const observation = this.#log.observed(this.#rule.name).observations.at(-1);
+    if (observation === undefined) return;
+    const counts = objectIn(checkObservation(this.#rule, this.#log, observation).statistics);
+    const size =
+      this.#rule.condition.kind === 'noRows'
+        ? observation.size
+        : Number(counts['acknowledged']) - Number(counts['observedAcknowledged']);
+    if (Number.isNaN(size)) return;
+    if (size < (this.#smallest ?? size)) this.#shrankAt = observation.time;
+    this.#smallest = Math.min(size, this.#smallest ?? size);
+  }
+
+  isDraining(time: number): boolean {
+    return time - this.#shrankAt < DRAINING_NS;
+  }
 }
 
 /** Whether the rule has failed in a way that no late effect can change. */

@@ -44,6 +44,7 @@ function observe(rowsOf, { faultAt = 0, hurriedAt = 1_000, isInvalid = false, ot
 const prompt = (ids) => ids;
 const lost = (ids) => ids.slice(1);
 const late = (ids, seconds) => (seconds < 60 ? lost(ids) : ids);
+const draining = (ids, seconds) => ids.slice(0, 1 + seconds / 33);
 const doubled = (ids) => [...ids, ids[0]];
 const doubledAt = (at) => (ids, seconds) => (seconds < at ? ids : doubled(ids));
 const unreadableAt = (at) => (ids, seconds) => (seconds === at ? null : lost(ids));
@@ -54,6 +55,8 @@ it.each([
   ['a lost effect without a fault', lost, { faultAt: null }, 'invalid', 15],
   ['a late effect with an explicit within', late, { lateMs: undefined }, 'invalid', 15],
   ['a late effect in an invalid run', late, { isInvalid: true }, 'cut-short', 15],
+  ['a backlog that still shrinks', draining, {}, 'cut-short', 101],
+  ['a backlog that no longer shrinks', draining, { faultAt: -10e9 }, 'invalid', 91],
   ['a duplicate', doubled, {}, 'invalid', 15],
   ['a duplicate in a hurry', doubled, { hurriedAt: 0 }, 'invalid', 1],
   ['a prompt effect in a hurry', prompt, { hurriedAt: 0 }, 'valid', 2],
