@@ -43,6 +43,9 @@ export function combined(known: SeenPoint | undefined, seen: SeenPoint): SeenPoi
   const { occasion, ...rest } = better;
   const isUsual = [known, seen].some((each) => difficulty(each) === 0 && !each.occasion);
   return {
+    // Sweeps before version 0.4 stored neither steps nor classes.
+    ...(other.step !== undefined && { step: other.step }),
+    ...(other.classes && { classes: other.classes }),
     ...rest,
     ...(occasion && !isUsual && { occasion }),
     ...(better.classes && { classes: { ...other.classes, ...better.classes } }),

@@ -127,6 +127,11 @@ describe('a fault that is tried once for each link', () => {
     expect(outagesOf(results)).toEqual(['valid', 'not-reached', 'passed']);
   });
 
+  it('is also tried once if the resumed sweep stored no classes', async () => {
+    const stored = await sweep({ reached: link.reached, timeLimitMs: 0 });
+    expect(outagesOf(await sweep({ ...link, stored }))).toEqual(['valid', 'passed', undefined]);
+  });
+
   it('is tried at each call for which --only names it', async () => {
     const results = await sweep({ ...link, selection: { only: ['a:outage', 'b:outage'] } });
     expect(outagesOf(results)).toEqual(['valid', 'passed', 'passed']);
