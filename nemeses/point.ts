@@ -35,6 +35,8 @@ export const point = defineNemesis<{ readonly params: PointParams }, PointFault>
   resolvedSchema: { point: pointSchema, effect: effectSchema },
   actors: (fault) => [serviceOf(fault.point)],
   asks: scopeOf,
+  lateStatuses: ({ effect }) =>
+    effect === 'error-500' ? [500] : effect === 'error-504' ? [504] : [],
   evidence() {
     assert(false, 'the run records the evidence of a fault at a point');
   },

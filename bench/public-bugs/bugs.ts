@@ -73,7 +73,7 @@ export const BUGS: Readonly<Record<string, PublicBug>> = {
     buggy: '5.11.1',
     fixed: '6.2.0',
     database: 'redis',
-    symptom: { signature: /request-unanswered/, effects: BROKEN_CONNECTION, call: /^SADD/ },
+    symptom: { signature: /^recovery\/unanswered/, effects: BROKEN_CONNECTION, call: /^SADD/ },
   },
   // During a long outage, the worker's watchdog cancels the reconnection.
   'bullmq-4585': {

@@ -69,11 +69,8 @@ export class LevelPlan {
       trials.filter(wasInjected).flatMap((trial) => [stepOf(trial), faultOf(trial)]),
     );
     return trials.filter(
-      // Only the state of a pool decides whether a handshake or a ping occurs.
       (trial) =>
-        trial.status === 'not-reached' &&
-        trial.seen.point.phase !== 'session' &&
-        !tested.has(faultOf(trial)),
+        trial.status === 'not-reached' && !isAccidental(trial) && !tested.has(faultOf(trial)),
     );
   }
 
@@ -117,6 +114,13 @@ export class LevelPlan {
       };
     });
   }
+}
+
+/** Whether a pool, a cache or a buffer decides if the fault is possible, so that no action can reach it. */
+function isAccidental({ seen: { point, isMinor, occasion, cause }, effect }: Trial): boolean {
+  if (point.phase === 'session' || effect === 'idle-drop' || effect === 'partial-reply')
+    return true;
+  return isMinor === true && occasion === 'later' && cause === undefined;
 }
 
 function wasInjected({ status }: Trial): boolean {

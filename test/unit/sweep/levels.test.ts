@@ -105,6 +105,15 @@ describe('levels', () => {
     await expect(planning).rejects.toThrow('--level files');
   });
 
+  it.each([
+    ['idle-drop', 'valid'],
+    ['outage', 'unknown'],
+  ])('treat an unreached %s as %s', async (effect, verdict) => {
+    const reached = (number) => (number === 1 ? ['a', 'b'] : ['a']);
+    const results = await sweep({ reached, traits: { b: { effects: [effect] } }, ...core });
+    expect(results).toMatchObject({ verdict, counts: { 'not-reached': 1 } });
+  });
+
   it('keep core finite if points multiply', async () => {
     const results = await sweep({
       reached: (number) => ['a', `n${number}`].slice(0, number),
