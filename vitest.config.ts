@@ -12,6 +12,7 @@ const SLOW_FILES = [
   'test/simulation/{two-phase-commit,job-runner,lock-server,log-broker}.test.ts',
   'test/simulation/{quorum-register,raft-core}.test.ts',
   'test/simulation/{failing-disks,library-run,sim-faults,sim-liveness}.test.ts',
+  'test/simulation/nodejs/start-limit.test.ts',
   'test/simulation/{long-run-confirm,nothing-tested,verdict-agreement}.test.ts',
   'test/simulation/{long-run-report,metrics,shrink-liveness,sim-other-node}.test.ts',
   'test/unit/campaign/kubernetes.test.ts',

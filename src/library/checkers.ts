@@ -13,6 +13,7 @@ export {
   MALFORMED_OPERATION,
   type OnlineCheck,
   type OnlineViolation,
+  type UndecidedCause,
   type Verdict,
 } from '../../checkers/checker.ts';
 export { convergenceChecker } from '../../checkers/convergence.ts';

@@ -8,6 +8,7 @@ export type {
   CheckResult,
   OnlineCheck,
   OnlineViolation,
+  UndecidedCause,
 } from '../../checkers/checker.ts';
 export type {
   CheckOptions,

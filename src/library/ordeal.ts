@@ -7,6 +7,7 @@ export type {
   CheckResult,
   OnlineCheck,
   OnlineViolation,
+  UndecidedCause,
   Verdict,
 } from '../../checkers/checker.ts';
 export type { Fault } from '../../nemeses/fault-types.ts';

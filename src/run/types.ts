@@ -210,10 +210,6 @@ export type DoubtCause =
 
 /** A reason for `unknown` (docs/architecture.md). */
 export interface Doubt {
-  /** What led to it, where the code alone does not say. */
-  readonly causes?: readonly DoubtCause[];
-  /** The check that it concerns. */
-  readonly check?: string;
   readonly code:
     | 'required-operation-missing'
     | 'operations-failed'
@@ -252,6 +248,10 @@ export interface Doubt {
     | 'interrupted';
   /** One sentence; names the operation, fault, checker or node. */
   readonly text: string;
+  /** What led to it, where the code alone does not say. */
+  readonly causes?: readonly DoubtCause[];
+  /** The check that it concerns. */
+  readonly check?: string;
   /** Set if a failure of the runtime or a client came before the end of the final reads. */
   readonly endedRun?: true;
   /** Set if a mistake in the setup could look like a violation, so that nothing is checked. */
