@@ -4,7 +4,12 @@
 import { createRealClock, sleep } from '../base/clock.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
 import { keyOf } from '../run/points/selection.ts';
-import type { Explored, FaultGroup, Suspicion } from '../run/points/types.ts';
+import {
+  type Explored,
+  type FaultGroup,
+  faultGroups,
+  type Suspicion,
+} from '../run/points/types.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { Doubt, RunObserver, RunResults, RunSpec } from '../run/types.ts';
 import type { Confirmer } from './confirmer.ts';
@@ -95,7 +100,8 @@ export class GroupSweep {
     const state = this.#state;
     const group = this.#group;
     // With enough clusters, no group or confirmation waits for the end of this run.
-    const isParallel = state.jobs > 3 && state.sweep.isApplication;
+    const busy = faultGroups.filter((each) => state.ledger.pending(each).length > 0);
+    const isParallel = state.jobs > busy.length && state.sweep.isApplication;
     const runMs = Math.max(
       isParallel ? RUN_MS.inParallel : RUN_MS.minimum,
       RUN_MS.starts * (state.learned?.startMs ?? 0),

@@ -58,7 +58,7 @@ const NO_FILES =
   'files were not swept, because no service but a stock database has a volume; add --points calls,files to sweep them';
 const TIME_LIMIT_MS = 600_000;
 /** Runs mostly wait, so memory limits their number before the processors do. */
-const JOBS = { maximum: 6, bytesEach: 2 ** 31 };
+const JOBS = { maximum: 4, bytesEach: 2 ** 31 };
 
 export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
   const { chosen, runtime, settings, signal } = request;
