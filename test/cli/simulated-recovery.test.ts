@@ -117,7 +117,9 @@ describe('after the last fault', () => {
   ])('an application that only refuses (%s) is unknown', async (flaw, text) => {
     const { verdict, doubts } = await run(project(flaw), KILL_STORE);
     expect(verdict).toBe('unknown');
-    expect(doubts).toEqual([{ code: 'no-recovery', text: expect.stringMatching(text) }]);
+    expect(doubts).toEqual([
+      { code: 'no-recovery', causes: ['all-refused'], text: expect.stringMatching(text) },
+    ]);
   });
 
   it('a written plan that never lets the system serve is unknown', async () => {

@@ -36,7 +36,10 @@ describeWithEngine('the shop', { timeout: 700_000 }, () => {
     expect(await run(brokenSweep, 1)).toMatch(
       /`charged-once` fails if .*`COMMIT` after `INSERT INTO outbox`/,
     );
-    const words = ['sweep', '--only', ORDER_COMMIT, '--seed', '2'];
+    // These share one cluster. Kills and long faults would each start another.
+    const faults = ['lost-request', 'lost-reply', 'error', 'clean-close', 'hold', 'early-retry'];
+    const only = faults.flatMap((fault) => ['--only', `${ORDER_COMMIT}:${fault}`]);
+    const words = ['sweep', ...only, '--seed', '2'];
     expect(await run({ words, env: {} }, 0)).toMatch(/^valid /);
     expect(sweep().counts).toMatchObject({ pending: 0, violated: 0 });
     expect(sweep().counts.passed).toBeGreaterThan(0);
