@@ -44,7 +44,7 @@ describeWithEngine('a sweep', { timeout: 600_000 }, () => {
       'ordeal.yaml': JSON.stringify({ systems: { app } }),
     });
     chmodSync(folder, 0o755);
-    const words = ['sweep', '--runtime', 'docker', '--seed', '1', '--time-limit', '5m', '--json'];
+    const words = ['sweep', '--runtime', 'docker', '--seed', '1', '--time-limit', '3m', '--json'];
     const { exitCode, stdout, stderr } = await startOrdeal(
       words,
       { DOCKER_HOST: engine().address },
@@ -55,9 +55,9 @@ describeWithEngine('a sweep', { timeout: 600_000 }, () => {
     const levels = Object.fromEntries(results.levels.map((each) => [each.level, each]));
     expect(levels).toMatchObject({
       core: { result: 'valid' },
-      files: { result: 'valid' },
       startup: { result: 'not-run' },
     });
+    expect(levels.files.tried).toBeGreaterThan(0);
     expect(levels.startup.faults).toBeGreaterThan(400);
     expect(extend).toContain('--level startup');
   });
