@@ -53,7 +53,7 @@ export interface SweepReport {
   /** Why the sweep is not `valid`, apart from violations. */
   readonly reasons: readonly string[];
   /** One sentence for each level that was not run or is incomplete, and for each opaque link. */
-  readonly limits: readonly string[];
+  readonly limits?: readonly string[];
   /** The content of the sweep's `sweep.json`. */
   readonly results: JsonObject;
   readonly seed: number;
