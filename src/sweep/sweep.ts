@@ -50,6 +50,11 @@ async function tryFaults(state: SweepState): Promise<void> {
     const task = work.catch((error) => state.fail(error)).finally(() => tasks.delete(task));
     tasks.add(task);
   };
+  // With one cluster, long faults go last, because a simple fault names a bug's step more directly.
+  const isDeferred = (group: GroupSweep): boolean =>
+    state.jobs === 1 &&
+    group === groups[faultGroups.indexOf('waits')] &&
+    groups.some((other) => other !== group && (other.isDriving || other.hasWork));
   let isExtended = false;
   state.beginFaults();
   while (true) {
@@ -57,7 +62,8 @@ async function tryFaults(state: SweepState): Promise<void> {
       !isExtended && groups.every(({ hasWork, isDriving }) => !hasWork && !isDriving);
     if (isFirstPause) isExtended = true;
     if (isExtended) state.extendLevels();
-    for (const group of groups) if (group.hasWork && !group.isDriving) group.start().forEach(start);
+    for (const group of groups)
+      if (group.hasWork && !group.isDriving && !isDeferred(group)) group.start().forEach(start);
     if (isFirstPause && state.levels.wantsSearch) start(discoverRest(state));
     if (tasks.size === 0) return;
     await Promise.race(tasks);
