@@ -157,7 +157,7 @@ it('explains every violated check with its attempts, later faults and log lines'
     post: "console.log('charging', text); send(rows.push(text) === 5 ? 503 : 201, 'busy')",
     get: 'send(200, { rows, twice: rows.filter((id, i) => rows.indexOf(id) < i).map((id) => ({ id })) })',
     checks: {
-      kept: { atLeastOnce: 'pay', get: '/', value: '$.rows' },
+      kept: { atLeastOnce: 'pay', get: '/', value: '$.rows', within: '15s' },
       single: { noRows: 'always', get: '/', value: '$.twice' },
     },
     faults: ['--plan', JSON.stringify(KILL)],

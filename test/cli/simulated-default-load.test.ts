@@ -107,41 +107,39 @@ it('refuses a timeout without a unit', async () => {
   expect(stderr).toMatch(/ordeal.yaml:\d+.*load.opTimeout: expected a positive duration/);
 });
 
-describe('the length of a run', () => {
-  const LIGHT = [...RUN, '--rate', '5'];
-  const kindsOnStore = (faults): string[] =>
-    faults.filter(({ resolved }) => String(resolved.nodes) === 'store').map(({ kind }) => kind);
-  const longestMs = (faults): number =>
-    Math.round(Math.max(...faults.map(({ planned }) => planned.until - planned.at)) / 1e6);
-  // This avoids two other flaws: the worker has no timeout, and the API ignores HTTP errors.
-  const system = {
-    nodes: ['app', 'store'],
-    nemesis: ['kill', 'restart', 'connection'],
-    checks: { added: { ...FINISHED, get: '/added' } },
-  };
+const LIGHT = [...RUN, '--rate', '5'];
+const kindsOnStore = (faults): string[] =>
+  faults.filter(({ resolved }) => String(resolved.nodes) === 'store').map(({ kind }) => kind);
+const longestMs = (faults): number =>
+  Math.round(Math.max(...faults.map(({ planned }) => planned.until - planned.at)) / 1e6);
+// This avoids two other flaws: the worker has no timeout, and the API ignores HTTP errors.
+const system = {
+  nodes: ['app', 'store'],
+  nemesis: ['kill', 'restart', 'connection'],
+  checks: { added: { ...FINISHED, get: '/added' } },
+};
 
-  nightlyTest('lets a slowly recovering application have every fault', async () => {
-    const { verdict, faults, omittedNemeses, warnings } = await run(
-      project('slow-recovery', { system }),
-      LIGHT,
-    );
-    expect([verdict, omittedNemeses, warnings]).toEqual(['valid', undefined, undefined]);
-    expect(kindsOnStore(faults)).toEqual(expect.arrayContaining(['kill', 'restart']));
-    expect(longestMs(faults)).toBe(10_000);
-  });
+nightlyTest('a run lets a slowly recovering application have every fault', async () => {
+  const { verdict, faults, omittedNemeses, warnings } = await run(
+    project('slow-recovery', { system }),
+    LIGHT,
+  );
+  expect([verdict, omittedNemeses, warnings]).toEqual(['valid', undefined, undefined]);
+  expect(kindsOnStore(faults)).toEqual(expect.arrayContaining(['kill', 'restart']));
+  expect(longestMs(faults)).toBe(10_000);
+});
 
-  nightlyTest('shows a crash on both a kill and a restart of the database', async () => {
-    const { crashes, faults } = await run(project('crashes', { system, restart: 'always' }), LIGHT);
-    const causes = faults.filter(({ id }) => crashes.some((crash) => crash.faults.includes(id)));
-    expect(kindsOnStore(causes)).toEqual(expect.arrayContaining(['kill', 'restart']));
-  });
+nightlyTest('a run shows a crash on both a kill and a restart of the database', async () => {
+  const { crashes, faults } = await run(project('crashes', { system, restart: 'always' }), LIGHT);
+  const causes = faults.filter(({ id }) => crashes.some((crash) => crash.faults.includes(id)));
+  expect(kindsOnStore(causes)).toEqual(expect.arrayContaining(['kill', 'restart']));
+});
 
-  nightlyTest('leaves room for the outage within a time limit', async () => {
-    const { spec, faults } = await run(project('slow-recovery', { system }), [
-      ...LIGHT,
-      '--time-limit',
-      '90s',
-    ]);
-    expect([spec.timeLimitMs, longestMs(faults)]).toEqual([90_000, 10_000]);
-  });
+nightlyTest('a run leaves room for the outage within a time limit', async () => {
+  const { spec, faults } = await run(project('slow-recovery', { system }), [
+    ...LIGHT,
+    '--time-limit',
+    '90s',
+  ]);
+  expect([spec.timeLimitMs, longestMs(faults)]).toEqual([90_000, 10_000]);
 });
