@@ -183,6 +183,7 @@ export const ordealNames: Names = {
     'SystemStackRequest',
     'Target',
     'Timer',
+    'UndecidedCause',
     'UnservedDefinition',
     'UsedVariable',
     'ValueChoice',
