@@ -105,7 +105,8 @@ export type Fault = {
             readonly type: 'read-error' | 'write-error';
             readonly percent: number;
             readonly files?: readonly string[];
-          };
+          }
+        | { readonly type: 'wipe'; readonly lastCopy?: boolean };
     }
   | {
       readonly kind: 'connection';

@@ -160,6 +160,7 @@ function damageProblems(
 }
 
 function badDisks({ nodes, trouble }: ResolvedBadDisk): Asks {
+  if (trouble.type === 'wipe') return { nodes: nodes.map((node) => ({ node, status: 'down' })) };
   const ask = troubleAsk(trouble);
   const files = trouble.files === undefined ? {} : { files: trouble.files };
   return ask === null ? {} : { disks: nodes.map((node) => ({ node, ...ask, ...files })) };

@@ -157,6 +157,7 @@ function effectOf(
       return syncs('lied', 'kept nothing');
     case 'bit-flip':
     case 'restore':
+    case 'wipe':
     case 'truncate': {
       const damages = after.damages.slice(before.damages.length);
       const text = damages.length === 0 ? 'had nothing to damage' : `lost ${damages.join(', ')}`;

@@ -6,7 +6,7 @@ import type { DiskTrouble } from './trouble.ts';
 
 const OPTIONAL: readonly string[] = ['lastCopy', 'dropsPages'];
 
-/** The fields of each type, besides `type` and `files`. */
+/** The fields of each type, besides `type` and `files`. A wipe takes no `files`. */
 const FIELDS: Readonly<Record<DiskTrouble['type'], readonly string[]>> = {
   slow: ['syncDelayMs'],
   failing: ['percent', 'dropsPages', 'lastCopy'],
@@ -17,6 +17,7 @@ const FIELDS: Readonly<Record<DiskTrouble['type'], readonly string[]>> = {
   'read-error': ['percent'],
   'write-error': ['percent'],
   restore: ['lastCopy'],
+  wipe: ['lastCopy'],
 };
 
 /** The trouble of a resolved fault. */
@@ -42,7 +43,7 @@ export const troubleSchema: JsonObject = {
     // biome-ignore lint/suspicious/noThenProperty: `then` is a keyword of JSON Schema.
     then: {
       required: fields.filter((field) => !OPTIONAL.includes(field)),
-      propertyNames: { enum: ['type', ...fields, 'files'] },
+      propertyNames: { enum: ['type', ...fields, ...(type === 'wipe' ? [] : ['files'])] },
     },
   })),
 };

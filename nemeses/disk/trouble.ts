@@ -34,7 +34,9 @@ type Behaviour =
   /** One bit of synced data flips. */
   | ({ readonly type: 'bit-flip' } & Damaging)
   /** Some of the end of a synced file is gone. */
-  | ({ readonly type: 'truncate' } & Damaging);
+  | ({ readonly type: 'truncate' } & Damaging)
+  /** The node is killed, and restarts on a new disk. */
+  | ({ readonly type: 'wipe' } & Damaging);
 
 interface Damaging {
   /**
@@ -62,11 +64,12 @@ export function isBearable(
 }
 
 function forgets({ type, dropsPages }: Variant): boolean {
-  return type === 'lying' || type === 'truncate' || type === 'restore' || dropsPages === true;
+  return ['lying', 'truncate', 'restore', 'wipe'].includes(type) || dropsPages === true;
 }
 
 export function needsOfTrouble(trouble: DiskTrouble): readonly Need[] {
   if (trouble.type === 'restore') return ['disk-faults', 'file-faults', 'restore-files'];
+  if (trouble.type === 'wipe') return ['disk-faults', 'kill'];
   const needsFiles =
     trouble.files !== undefined ||
     trouble.type === 'read-error' ||
@@ -84,9 +87,15 @@ export function damages(
 
 /** What is done to the data once; null where the disk goes on misbehaving instead. */
 export function damageOf(trouble: DiskTrouble): DiskDamage | null {
-  return trouble.type === 'bit-flip' || trouble.type === 'truncate' || trouble.type === 'restore'
-    ? trouble
-    : null;
+  switch (trouble.type) {
+    case 'bit-flip':
+    case 'truncate':
+    case 'restore':
+    case 'wipe':
+      return trouble;
+    default:
+      return null;
+  }
 }
 
 /** What is asked of a disk while the fault is on; null where the damage is done once, and stays. */
@@ -115,6 +124,7 @@ export function troubleAsk(trouble: DiskTrouble): Omit<DiskAsk, 'node'> | null {
     case 'bit-flip':
     case 'truncate':
     case 'restore':
+    case 'wipe':
       return null;
     default:
       return unreachable(trouble);
@@ -137,6 +147,7 @@ export function troubleText(trouble: DiskTrouble): string {
     case 'bit-flip':
     case 'truncate':
     case 'restore':
+    case 'wipe':
       return trouble.type;
     default:
       return unreachable(trouble);

@@ -128,8 +128,11 @@ export interface LostFile {
 
 /** Damage to data that was synced; a node sees it when it reads its files in its next life. */
 export interface DiskDamage {
-  /** Flips one bit, cuts off the end of a file, or restores its older state (`restore-files`). */
-  readonly type: 'bit-flip' | 'truncate' | 'restore';
+  /**
+   * Flips one bit, cuts off the end of a file, or restores its older state (`restore-files`).
+   * `wipe` replaces the whole disk of a node that is down, and ignores `files`.
+   */
+  readonly type: 'bit-flip' | 'truncate' | 'restore' | 'wipe';
   /** Glob patterns of the candidates (`file-faults`). Default: those of the system's `disks`. */
   readonly files?: readonly string[];
   /** Even where the last good copy may be lost. */

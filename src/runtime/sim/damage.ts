@@ -11,6 +11,7 @@ export function damageText(
   random: Random,
 ): { readonly text: string; readonly what: string } {
   assert(damage.type !== 'restore', 'a simulation refuses plans that restore files');
+  assert(damage.type !== 'wipe', 'a wipe applies to a whole disk');
   const position = random.int(text.length);
   switch (damage.type) {
     case 'bit-flip': {

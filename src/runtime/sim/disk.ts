@@ -4,6 +4,7 @@
 
 import { StorageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
+import { count } from '../../base/text.ts';
 import type { LazyText, NodeId } from '../../node/types.ts';
 import type { InspectedNode } from '../../system/invariant.ts';
 import type { DiskDamage, DiskState, DiskStatistics } from '../abilities/disks.ts';
@@ -232,6 +233,7 @@ export class SimDisk {
   /** Damages synced data; says what, or null where there is none or the atlas forbids it. */
   damage(damage: DiskDamage): string | null {
     if (damage.lastCopy !== true && !this.#atlas.mayDamage(this.#node)) return null;
+    if (damage.type === 'wipe') return this.#wipe();
     const names = [...this.#files.keys()].filter((name) => this.#files.get(name)?.synced?.read());
     if (names.length === 0) return null;
     const name = this.#damages.pick(names);
@@ -239,6 +241,17 @@ export class SimDisk {
     const { text, what } = damageText(file.synced?.read() ?? '', damage, this.#damages);
     file.damage(text);
     const sentence = `${this.#node}: ${what} of file ${name}`;
+    this.#damaged.push(sentence);
+    return sentence;
+  }
+
+  /** The node is down, so no change is pending and no file has a follower. */
+  #wipe(): string | null {
+    const stored = [...this.#files.values()].filter(({ synced }) => synced !== null);
+    if (stored.length === 0) return null;
+    this.#files.clear();
+    this.#unwritten.clear();
+    const sentence = `all its data (${count(stored.length, 'file')})`;
     this.#damaged.push(sentence);
     return sentence;
   }

@@ -10,7 +10,7 @@ import type { Tree } from './tree.ts';
 export function damageFile(
   tree: Tree,
   file: File,
-  type: DiskDamage['type'],
+  type: Exclude<DiskDamage['type'], 'wipe'>,
   random: Random,
 ): string | null {
   // Otherwise the cache would hide the damage, and a program that rarely syncs would be immune.

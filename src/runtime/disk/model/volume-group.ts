@@ -1,5 +1,6 @@
 // Treats the volumes of one node as one disk.
 
+import { assert } from '../../../base/errors.ts';
 import type { Random } from '../../../base/random.ts';
 import { sanitize } from '../../../base/text.ts';
 import type { DiskDamage, FailedSyncs } from '../../abilities/disks.ts';
@@ -53,6 +54,7 @@ export function damageOneFile<V extends FaultyVolume>(
   { type, files }: DiskDamage,
   random: Random,
 ): { volume: V; file: File; description: string } | null {
+  assert(type !== 'wipe', 'a wipe applies to whole volumes');
   const candidates = volumes.flatMap((volume) =>
     volume.tree
       .files()
