@@ -91,7 +91,7 @@ export const disk = defineNemesis<BadDisk, ResolvedBadDisk>({
   actors: ({ nodes }) => nodes,
   asks: badDisks,
   once: damageDone,
-  healed: 'last',
+  healed: ({ params }) => (params.type === 'wipe' ? 'first' : 'last'),
   evidence: (resolved, { cluster, mechanism }) =>
     new DiskEvidence(cluster, mechanism('disk-faults'), resolved),
   filesIn,

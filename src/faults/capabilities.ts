@@ -58,7 +58,8 @@ const NO_FILES: Capability = {
   available: false,
   reason:
     'read-error, write-error, restore, dropsPages and files act on the files of servers, and these nodes are not servers',
-  remedy: 'use slow, failing, full, lying, bit-flip or truncate, without dropsPages and files',
+  remedy:
+    'use slow, failing, full, lying, bit-flip, truncate or wipe, without dropsPages and files',
 };
 
 /** Why a runtime lacks a capability that it does not mention. */

@@ -67,8 +67,13 @@ export async function executeRun(
   }
 }
 
+/** A run with a wipe performs its own first start, because a wipe restores the initial volumes. */
 function startingFrom(snapshot: Snapshot, runtime: Runtime): Runtime {
-  return { ...runtime, start: (spec, signal) => runtime.start({ ...spec, snapshot }, signal) };
+  return {
+    ...runtime,
+    start: (spec, signal) =>
+      runtime.start(spec.needs?.includes('wipe-disks') ? spec : { ...spec, snapshot }, signal),
+  };
 }
 
 /** Removes the directory of a refused run, and returns the error to throw. */

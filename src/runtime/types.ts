@@ -70,7 +70,8 @@ export type ExtraAbility =
   | 'power-loss'
   | 'watch-sends'
   | 'file-faults'
-  | 'restore-files';
+  | 'restore-files'
+  | 'wipe-disks';
 
 export type Capabilities = Readonly<Record<Ability, Capability>> &
   Readonly<Partial<Record<ExtraAbility, Capability>>>;

@@ -5,6 +5,7 @@ import type { Fault } from '../../nemeses/fault-types.ts';
 import { nemesisOf } from '../../nemeses/index.ts';
 import { InterruptedError } from '../base/errors.ts';
 import type { FaultController } from '../faults/controller.ts';
+import { healingOrderOf } from '../faults/vocabulary/nemesis.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { stoppedBy } from '../run/recovery/crashes.ts';
 import type { PreparedRun } from '../run/stages/prepare.ts';
@@ -109,8 +110,8 @@ export class StackFaults {
     await Promise.allSettled([...this.#injections, ...this.#healings.values()]);
     const errors: unknown[] = [];
     // Nodes come first, because other faults can be measured only on running nodes.
-    const rank = ({ kind }: PlannedFault): number =>
-      ['first', undefined, 'last'].indexOf(nemesisOf(kind).healed);
+    const rank = (fault: PlannedFault): number =>
+      ['first', undefined, 'last'].indexOf(healingOrderOf(nemesisOf(fault.kind), fault));
     for (const fault of [...this.#active].sort((a, b) => rank(a) - rank(b))) {
       await this.heal(fault).catch((error) => errors.push(error));
     }

@@ -10,6 +10,7 @@ import { describeWithEngine, engine } from '../docker/support/engine.ts';
 import { tier } from '../support/tiers.ts';
 import { expectVerdict, runStack } from './run-stack.ts';
 import { stacks } from './stacks.ts';
+import { expectFirstStartAfterWipes } from './wipe.ts';
 
 const chosen = tier === 'nightly' ? stacks : stacks.slice(0, 3);
 
@@ -43,6 +44,12 @@ describeWithEngine('docker', () => {
     },
   );
 
+  it('starts a wiped server as it did at first', async () => {
+    const base = describeBaseImage(engine());
+    await ensureBaseImage(engine(), base, () => undefined);
+    await expectFirstStartAfterWipes('docker', base.tag, { DOCKER_HOST: engine().address });
+  });
+
   it.each(['program', 'server'])('implements the abilities that are listed for a %s', (kind) =>
     expectListedAbilities(createDockerRuntime({ engine: engine() }), kind),
   );
@@ -63,6 +70,8 @@ describe('process', () => {
       expect(exitCode).toBe(254);
     },
   );
+
+  it('starts a wiped server as it did at first', () => expectFirstStartAfterWipes('process'));
 
   it.each(Object.keys(KINDS))('implements the abilities that are listed for a %s', (kind) =>
     expectListedAbilities(createProcessRuntime(), kind),

@@ -3,8 +3,11 @@
 import { expect, it } from 'vitest';
 import { expectVerdict, runStack } from './run-stack.ts';
 import { stacks } from './stacks.ts';
+import { expectFirstStartAfterWipes } from './wipe.ts';
 
 it.each(stacks)('$name: $verdict', (stack) => expectVerdict(stack, 'sim'));
+
+it('starts a wiped server as it did at first', () => expectFirstStartAfterWipes('sim'));
 
 it('notes the settings that it ignores, and refuses those that would change the verdict', async () => {
   const services = {

@@ -4,7 +4,7 @@
 import { OVER, sleep } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Free, Places, Turn } from '../turns.ts';
-import type { Nemesis } from '../vocabulary/nemesis.ts';
+import { type HealingOrder, healingOrderOf } from '../vocabulary/nemesis.ts';
 import type { Carried } from './active-faults.ts';
 import type { ControllerParts } from './parts.ts';
 
@@ -89,8 +89,10 @@ export class Healer {
   async healAll(): Promise<void> {
     const { active, turns } = this.#parts;
     const all = active.all();
-    const idsOf = (place: Nemesis['healed']): readonly string[] =>
-      all.filter(({ nemesis }) => nemesis.healed === place).map(({ fault }) => fault.id);
+    const idsOf = (place: HealingOrder): readonly string[] =>
+      all
+        .filter(({ nemesis, fault }) => healingOrderOf(nemesis, fault) === place)
+        .map(({ fault }) => fault.id);
     // Nodes first: what is still on then can be measured on nodes that run.
     for (const id of idsOf('first')) await turns.begin((turn) => this.#force(id, turn));
     for (const id of [...idsOf(undefined), ...idsOf('last')]) await this.healSoon(id);

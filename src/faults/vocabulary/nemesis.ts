@@ -39,6 +39,8 @@ export interface FieldProblem {
 /** What the runtime must be able to do. */
 export type Need = Ability | ExtraAbility;
 
+export type HealingOrder = 'first' | 'last' | undefined;
+
 /** A colour of the report, as CSS has it. */
 export interface FaultColor {
   readonly light: string;
@@ -153,11 +155,11 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   /** What is done once, after the injection. Default: nothing. */
   once?(resolved: Resolved): readonly Deed[];
   /**
-   * Its place when everything is healed at the end. `first`: it stops nodes, and what others did
-   * shows on nodes that run; if it has not shown by then, nothing more will. `last`: it shows once
-   * nodes can reach each other again. Default: in between.
+   * Its position when all faults are healed at the end. `first`: it stops nodes, and other faults
+   * can be measured only on running nodes. `last`: it takes effect once nodes can reach each other
+   * again. Default: in between.
    */
-  readonly healed?: 'first' | 'last';
+  readonly healed?: HealingOrder | ((fields: Fields) => HealingOrder);
 
   /** Carries the fault out in steps, in place of `asks` and `evidence`; see `defineProcedure`. */
   readonly procedure?: Procedure<Fields, Resolved>;
@@ -201,6 +203,10 @@ export function defineNemesis<Fields extends FaultFields, Resolved extends objec
   record: NemesisRecord<Fields, Resolved>,
 ): Nemesis {
   return record as unknown as Nemesis;
+}
+
+export function healingOrderOf({ healed }: Nemesis, fields: FaultFields): HealingOrder {
+  return typeof healed === 'function' ? healed(fields) : healed;
 }
 
 /** A procedure has no fixed desired state, and returns its own evidence. */

@@ -130,7 +130,7 @@ export interface LostFile {
 export interface DiskDamage {
   /**
    * Flips one bit, cuts off the end of a file, or restores its older state (`restore-files`).
-   * `wipe` replaces the whole disk of a node that is down, and ignores `files`.
+   * `wipe` replaces the whole disk of a node that is down (`wipe-disks`), and ignores `files`.
    */
   readonly type: 'bit-flip' | 'truncate' | 'restore' | 'wipe';
   /** Glob patterns of the candidates (`file-faults`). Default: those of the system's `disks`. */

@@ -24,6 +24,7 @@ const STORAGE = {
   'power-loss': { docker: HOSTED, process: HOSTED, sim: HOSTED },
   'kill-at-sync': DISKS,
   'disk-faults': DISKS,
+  'wipe-disks': DISKS,
   'file-faults': SERVERS,
   'restore-files': SERVERS,
 } satisfies Partial<Record<AnyAbility, Support>>;

@@ -13,6 +13,8 @@ export interface VolumePlace {
   /** The directory's path in a container, for messages and patterns; otherwise empty. */
   readonly label: string;
   readonly seed: number;
+  /** Whether its initial content is saved, which enables the damage `wipe`. */
+  readonly isWipeable?: boolean;
 }
 
 /** Volumes, by their `path`. */

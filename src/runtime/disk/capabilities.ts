@@ -11,6 +11,7 @@ export const STORAGE_ABILITIES = [
   'disk-faults',
   'file-faults',
   'restore-files',
+  'wipe-disks',
 ] as const;
 
 export const FUSE: Capability = { available: true, mechanism: 'FUSE file system' };

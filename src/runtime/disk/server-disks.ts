@@ -17,7 +17,7 @@ import { toDataLoss, toStatistics } from './statistics.ts';
 import { testedServers } from './tested-servers.ts';
 import { lossWarnings } from './warnings.ts';
 
-export type DataDirectory = Omit<VolumePlace, 'seed'>;
+export type DataDirectory = Pick<VolumePlace, 'path' | 'label'>;
 
 /** A node or a helper service. */
 export interface DiskUser {
@@ -27,6 +27,8 @@ export interface DiskUser {
   readonly root: string;
   isUp(): boolean;
   kill(): Promise<void>;
+  /** Its volumes were wiped, so its next start must set them up again. */
+  onWiped?(): void;
 }
 
 interface Member extends DiskUser {
@@ -104,10 +106,12 @@ export class ServerDisks {
   /** Mounts those that are not mounted yet. `owner` names their random streams. */
   async mount(owner: string, directories: readonly DataDirectory[]): Promise<void> {
     const places: VolumePlace[] = [];
+    const isWipeable = this.#spec.needs?.includes('wipe-disks') === true;
     for (const { path, label } of directories) {
       if (this.#mounted.has(path)) continue;
       this.#mounted.add(path);
-      places.push({ path, label, seed: this.#random.fork(`${owner}:${label}`).uint32() });
+      const seed = this.#random.fork(`${owner}:${label}`).uint32();
+      places.push({ path, label, seed, isWipeable });
     }
     await this.#client.call('mount', places, this.#model);
   }
@@ -180,11 +184,14 @@ export class ServerDisks {
 
   async #damage(id: NodeId, damage: DiskDamage): Promise<string | null> {
     if (damage.lastCopy !== true && !this.ability.spareDisks.includes(id)) return null;
-    const { random, damages } = this.#member(id);
+    const { random, damages, crash, onWiped } = this.#member(id);
+    await crash;
     const files = damage.files ?? this.#spec.fileSystem?.files;
     const aimed = files === undefined ? damage : { ...damage, files };
     const done = await this.#client.call('damage', this.#exclusive(id), aimed, random.uint32());
-    if (done !== null) damages.push(done);
+    if (done === null) return null;
+    damages.push(done);
+    if (damage.type === 'wipe') onWiped?.();
     return done;
   }
 

@@ -80,7 +80,7 @@ export class ServerNode implements ClusterNode, StartingService {
   readonly #images = new Set<string>();
   /** By process, the volumes of all its images so far. A later image may not declare them. */
   readonly #imageVolumes = new Map<string, readonly string[]>();
-  readonly #owners = new VolumeOwners();
+  #owners = new VolumeOwners();
   readonly #volumes = new Set<string>();
   #checking: Promise<string | null> | null = null;
   #lives = 0;
@@ -145,6 +145,12 @@ export class ServerNode implements ClusterNode, StartingService {
       const { name } = described.processes[index] ?? {};
       if (!this.#kept.has(name)) await this.#begin(container);
     }
+  }
+
+  /** The next start creates new containers, and gives the volumes their owners and files again. */
+  forgetSetup(): void {
+    this.#made = '';
+    this.#owners = new VolumeOwners();
   }
 
   #describe(launch: Launch, incarnation: number): DeployedNode {
@@ -400,6 +406,7 @@ export async function createServerNode(parts: ServerNodeParts): Promise<ServerNo
     root: '/',
     isUp: () => node.isUp,
     kill: () => node.kill(),
+    onWiped: () => node.forgetSetup(),
   });
   return node;
 }

@@ -251,7 +251,7 @@ export class SimDisk {
     if (stored.length === 0) return null;
     this.#files.clear();
     this.#unwritten.clear();
-    const sentence = `all its data (${count(stored.length, 'file')})`;
+    const sentence = `its data (${count(stored.length, 'file')})`;
     this.#damaged.push(sentence);
     return sentence;
   }

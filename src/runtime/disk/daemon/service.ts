@@ -29,6 +29,7 @@ import {
   listFailedSyncs,
   sumCounts,
   sumLosses,
+  wipeVolumes,
 } from '../model/volume-group.ts';
 import { Authors } from './authors.ts';
 import { dataHandlers } from './data-handlers.ts';
@@ -161,6 +162,7 @@ export class DiskService implements DiskApi {
   }
 
   async damage(paths: Paths, damage: DiskDamage, seed: number): Promise<string | null> {
+    if (damage.type === 'wipe') return wipe(this.#select(paths));
     const done = damageOneFile(this.#select(paths), damage, createRandom(seed));
     if (done === null) return null;
     await dropCaches(done.volume, [done.file]);
@@ -206,6 +208,7 @@ export class DiskService implements DiskApi {
       importTree(base, model, nested),
       createRandom(place.seed),
     );
+    if (place.isWipeable === true) volume.tree.saveInitial();
     this.#volumes.set(place.path, volume);
     return volume;
   }
@@ -217,6 +220,12 @@ export class DiskService implements DiskApi {
       return volume;
     });
   }
+}
+
+async function wipe(volumes: readonly Volume[]): Promise<string | null> {
+  const description = wipeVolumes(volumes);
+  await Promise.all(volumes.map((volume) => volume.expireCaches()));
+  return description;
 }
 
 /**

@@ -76,12 +76,17 @@ export class Volume extends FaultyVolume {
 
   /** The node's processes must have ended. */
   async cutPower(fate: PowerFate): Promise<TreeLoss> {
-    this.power = 'off';
     const loss = this.losePower(fate);
+    await this.expireCaches();
+    return loss;
+  }
+
+  /** Refuses changes until the kernel's cached names and attributes have expired. */
+  async expireCaches(): Promise<void> {
+    this.power = 'off';
     await sleep(clock, CACHE_MS + TICKS_MS);
     for (const file of this.tree.files()) file.isStale = true;
     this.power = 'on';
-    return loss;
   }
 
   /** A thread that waits for a reply cannot die, so the wait ends when it has been killed. */

@@ -38,6 +38,8 @@ export class FaultyVolume {
   #isTarget: (file: Named) => boolean = () => true;
   /** What Ordeal has changed while it sets the node up; null at other times. */
   #setUp: Set<Named> | null = null;
+  /** The files that programs have written to since the last wipe. */
+  #changed = new WeakSet<Named>();
 
   constructor(label: string, tree: Tree, random: Random) {
     this.label = label;
@@ -105,11 +107,27 @@ export class FaultyVolume {
       return 0;
     }
     this.counts.writes++;
+    if (change === 'data' || change === 'mapping') this.#changed.add(target);
     const { full = false, writeFailPercent } = this.#stateOf(target);
     const isFull = full && (change === 'data' || change === 'allocation');
     if (!isFull && !(change === 'data' && this.#happens(writeFailPercent))) return 0;
     this.counts.failedWrites++;
     return isFull ? ENOSPC : EIO;
+  }
+
+  /** The existing files that programs have written to, unlike those that only Ordeal provided. */
+  writtenFiles(): File[] {
+    const { tree } = this;
+    // The name of an empty file may be data too.
+    const isWritten = (file: File): boolean =>
+      this.#changed.has(file) || (file.content.size === 0 && !tree.isInitial(file));
+    return tree.files().filter((file) => file.links > 0 && isWritten(file));
+  }
+
+  wipe(): void {
+    this.tree.wipe();
+    this.firstStart.noteSync();
+    this.#changed = new WeakSet();
   }
 
   losePower(fate: PowerFate): TreeLoss {

@@ -6,9 +6,11 @@
 // that file, and flushes the device's cache.
 
 import { constants } from 'node:fs';
+import { assert } from '../../../base/errors.ts';
 import type { CrashModel } from '../../faults.ts';
 import type { BackingFile, Medium } from './backing-file.ts';
 import { Content } from './content.ts';
+import { InitialContent } from './initial-content.ts';
 import {
   type Attributes,
   Directory,
@@ -46,6 +48,7 @@ export class Tree {
   /** A sweep tears an append only once, so it must not keep all or none of it by chance. */
   tearsInHalf = false;
   #lastId = 0;
+  #initial: InitialContent | null = null;
   /** The files that have a writeback in the journal, with the pages that its commit writes. */
   readonly #writtenBack = new Map<File, Ranges>();
   /** The files that have submitted data since the device's cache was last flushed. */
@@ -96,7 +99,24 @@ export class Tree {
     place.directory.entries.set(place.name, inode);
     place.directory.durable.set(place.name, inode);
     addName(inode, place);
+    this.#initial?.add(place, inode);
     return inode;
+  }
+
+  /** Enables `wipe`. Call it before any program uses the tree. */
+  saveInitial(): void {
+    this.#initial = new InitialContent(this.medium, this.root);
+  }
+
+  isInitial(inode: Inode): boolean {
+    return this.#initial?.has(inode) === true;
+  }
+
+  /** Discards every change since `saveInitial`. */
+  wipe(): void {
+    assert(this.#initial !== null, 'the run was prepared for a wipe');
+    this.#initial.restore();
+    this.rollBack();
   }
 
   /** Changes names atomically. */

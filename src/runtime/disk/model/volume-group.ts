@@ -2,7 +2,7 @@
 
 import { assert } from '../../../base/errors.ts';
 import type { Random } from '../../../base/random.ts';
-import { sanitize } from '../../../base/text.ts';
+import { count, sanitize } from '../../../base/text.ts';
 import type { DiskDamage, FailedSyncs } from '../../abilities/disks.ts';
 import { type IoCounts, noIo, type VolumeLoss } from '../api.ts';
 import { damageFile } from './damage.ts';
@@ -68,6 +68,20 @@ export function damageOneFile<V extends FaultyVolume>(
     return { volume, file, description: `${damage} of ${volume.shown(file)}` };
   }
   return null;
+}
+
+/** Describes the loss. Returns null, and changes nothing, if no program has stored any data. */
+export function wipeVolumes(volumes: readonly FaultyVolume[]): string | null {
+  const files = volumes
+    .flatMap((volume) =>
+      volume.writtenFiles().map((file) => ({ path: volume.shown(file), size: file.content.size })),
+    )
+    .sort((a, b) => b.size - a.size);
+  if (files[0] === undefined) return null;
+  for (const volume of volumes) volume.wipe();
+  const bytes = files.reduce((sum, { size }) => sum + size, 0);
+  const others = files.length > 1 ? ` and ${count(files.length - 1, 'other file')}` : '';
+  return `its data (${count(bytes, 'byte')} in ${files[0].path}${others})`;
 }
 
 /** See `FileStatistics.failedSyncs`. */

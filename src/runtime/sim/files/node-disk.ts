@@ -15,6 +15,7 @@ import {
   listFailedSyncs,
   sumCounts,
   sumLosses,
+  wipeVolumes,
 } from '../../disk/model/volume-group.ts';
 import { OutsideFiles } from '../../disk/outside-files.ts';
 import { toDataLoss, toStatistics } from '../../disk/statistics.ts';
@@ -193,10 +194,20 @@ export class NodeDisk {
   }
 
   damage(damage: DiskDamage): string | null {
+    if (damage.type === 'wipe') return this.#wipe();
     const done = damageOneFile(this.#exclusive(), damage, this.#targets);
     this.stores.host.changed(done?.file, 'all');
     if (done !== null) this.#damages.push(done.description);
     return done?.description ?? null;
+  }
+
+  /** The next start has new containers, and so provides their files again. */
+  #wipe(): string | null {
+    const description = wipeVolumes(this.#exclusive());
+    if (description === null) return null;
+    this.#containers.clear();
+    this.#damages.push(description);
+    return description;
   }
 
   statistics(): DiskStatistics {

@@ -56,6 +56,7 @@ export class Stores {
     const content = outermostFirst(store.content).map(toRawPair);
     for (const pair of content) this.host.graft(tree, pair);
     for (const omitted of store.omitted ?? []) this.host.omit(tree, toRaw(omitted));
+    if (isVolume && this.#spec.needs?.includes('wipe-disks')) tree.saveInitial();
     const volume = new FaultyVolume(store.label ?? path, tree, random.fork(`volume:${path}`));
     const opened = { ...store, content, volume };
     table.set(store.id, opened);

@@ -218,6 +218,19 @@ test('damage spares the last copy, unless the fault says otherwise', async () =>
   expect(node.disks.isDamaged('n1')).toBe(true);
 });
 
+test('a wipe removes synced and unsynced data for good, and misses without any', async () => {
+  const node = machine('ext4', 1, { needs: ['wipe-disks'] });
+  const wipe = () => node.damageDisk('n1', { type: 'wipe', lastCopy: true });
+  expect(await wipe()).toBeNull();
+  node.call('sync', node.append(LOG, 'abc'));
+  node.append('/data/db/empty', '');
+  expect(await node.damageDisk('n1', { type: 'wipe' })).toBeNull();
+  expect(await wipe()).toBe(`its data (3 bytes in ${LOG} and 1 other file)`);
+  await node.powerCycle();
+  expect([node.read(LOG), node.read('/data/db/empty')]).toEqual(['ENOENT', 'ENOENT']);
+  expect(node.disks.isDamaged('n1')).toBe(true);
+});
+
 test('configuration and temporary files are not evidence of a storage fault', async () => {
   const node = machine();
   node.disks.open('n2', HOST_LAYOUT);
