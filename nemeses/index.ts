@@ -5,7 +5,8 @@ import { assert } from '../src/base/errors.ts';
 import type { FileEvidence } from '../src/faults/vocabulary/evidence.ts';
 import type { Nemesis } from '../src/faults/vocabulary/nemesis.ts';
 import type { PointParams } from '../src/faults/vocabulary/point.ts';
-import type { Evidence, Link, PlannedFault } from '../src/runtime/faults.ts';
+import type { ScenarioParams } from '../src/faults/vocabulary/scenario.ts';
+import type { Evidence, FaultPlan, Link, PlannedFault } from '../src/runtime/faults.ts';
 import type { System } from '../src/system/system.ts';
 import { clock } from './clock/clock.ts';
 import { connection } from './connection/connection.ts';
@@ -28,6 +29,8 @@ import { memory } from './pressure/memory.ts';
 import { recreate } from './recreate.ts';
 import { restart } from './restart.ts';
 import { rounds } from './rounds/rounds.ts';
+import { scenario } from './scenario/scenario.ts';
+import { faultsIn, stepFaultRecords, unaimedFields } from './scenario/step-faults.ts';
 import { swizzle } from './swizzle/swizzle.ts';
 import { upgrade } from './upgrade/upgrade.ts';
 import { zoneOutage, zonePartition, zoneSlow } from './zones.ts';
@@ -69,7 +72,7 @@ export const RESERVED_NAMES: readonly string[] = [
 ].map(({ name }) => name);
 
 /** Every kind that a fault of a plan can be of: what systems do themselves is a kind, too. */
-export const faultKinds: readonly Nemesis[] = [...nemeses, own, point];
+export const faultKinds: readonly Nemesis[] = [...nemeses, own, point, scenario];
 
 const kindByName = new Map(faultKinds.map((kind) => [kind.name, kind]));
 
@@ -95,6 +98,26 @@ export const POINT = point.name;
 /** Undefined for a fault that is injected at a time. */
 export function pointOf(fault: PlannedFault): PointParams | undefined {
   return kindNamed(fault.kind)?.atPoint?.(fault);
+}
+
+export const SCENARIO = scenario.name;
+
+/** Undefined for a single fault. */
+export function scenarioOf(fault: PlannedFault): ScenarioParams | undefined {
+  return kindNamed(fault.kind)?.asScenario?.(fault);
+}
+
+/** Replaces each scenario by the faults that it may inject, which have no targets yet. */
+export function expandScenarios(plan: FaultPlan): FaultPlan {
+  return plan.flatMap((fault) => {
+    const { id, at, until } = fault;
+    const params = scenarioOf(fault);
+    if (params === undefined) return fault;
+    return faultsIn(params).map((name) => ({
+      ...{ id, at, until, kind: stepFaultRecords[name].nemesis.name },
+      ...unaimedFields(name),
+    }));
+  });
 }
 
 const byName = new Map(nemeses.map((nemesis) => [nemesis.name, nemesis]));

@@ -7,7 +7,6 @@ import { defineNemesis, type FieldProblem } from '../src/faults/vocabulary/nemes
 import {
   effectsByKind,
   needsByKind,
-  type PointFault,
   type PointParams,
   serviceOf,
 } from '../src/faults/vocabulary/point.ts';
@@ -16,7 +15,7 @@ import { faultText } from './parts/point-words.ts';
 
 const FIELDS = { calls: ['call', 'path'], files: ['node', 'operation', 'file'] };
 
-export const point = defineNemesis<{ readonly params: PointParams }, PointFault>({
+export const point = defineNemesis<{ readonly params: PointParams }, PointParams>({
   name: 'point',
   summary: 'fails one call or file operation that a sweep has found',
   onRequestOnly: true,
@@ -54,14 +53,14 @@ export const point = defineNemesis<{ readonly params: PointParams }, PointFault>
 });
 
 /** For reports. This state is never applied. */
-function scopeOf({ point, effect }: PointFault): Asks {
+function scopeOf({ point, effect }: PointParams): Asks {
   const node = serviceOf(point);
   if (effect === 'sync-error') return { disks: [{ node }] };
   if (point.kind === 'files' || effect === 'kill') return { nodes: [{ node, status: 'down' }] };
   return { links: [{ from: node, to: point.call.to }] };
 }
 
-function problemsOf({ point, effect }: PointFault): readonly FieldProblem[] {
+function problemsOf({ point, effect }: PointParams): readonly FieldProblem[] {
   const effects = effectsByKind[point.kind];
   const missing = FIELDS[point.kind]
     .filter((name) => !(name in point))

@@ -2,23 +2,14 @@
 
 import type { JsonObject } from '../../src/base/json.ts';
 import { effectsByKind } from '../../src/faults/vocabulary/point.ts';
-import { nameSchema } from './schemas.ts';
+import { nameSchema, objectSchema } from './schemas.ts';
 
-function objectOf(required: JsonObject, optional: JsonObject): JsonObject {
-  return {
-    type: 'object',
-    required: Object.keys(required),
-    properties: { ...required, ...optional },
-    additionalProperties: false,
-  };
-}
-
-const call = objectOf(
+const call = objectSchema(
   { from: nameSchema, to: nameSchema, name: nameSchema },
   { shape: nameSchema },
 );
 
-export const pointSchema: JsonObject = objectOf(
+export const pointSchema: JsonObject = objectSchema(
   {
     kind: { enum: ['calls', 'files'] },
     id: nameSchema,
@@ -42,17 +33,19 @@ export const pointSchema: JsonObject = objectOf(
   },
 );
 
-export const effectSchema: JsonObject = { enum: [...new Set(Object.values(effectsByKind).flat())] };
+export const effectSchema: JsonObject = {
+  enum: [...new Set([...effectsByKind.calls, ...effectsByKind.files])],
+};
 
 const hashes = { type: 'array', items: nameSchema };
 
-export const paramsSchema: JsonObject = objectOf(
+export const paramsSchema: JsonObject = objectSchema(
   { point: pointSchema, effect: effectSchema },
   {
     follows: { const: true },
     quiet: { const: true },
-    jobs: objectOf({ background: hashes, heads: hashes }, {}),
-    plaintext: { type: 'array', items: objectOf({ from: nameSchema, to: nameSchema }, {}) },
+    jobs: objectSchema({ background: hashes, heads: hashes }, {}),
+    plaintext: { type: 'array', items: objectSchema({ from: nameSchema, to: nameSchema }, {}) },
     startWithinMs: { type: 'integer', minimum: 1 },
   },
 );

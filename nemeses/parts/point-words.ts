@@ -2,15 +2,18 @@
 
 import type {
   CallPoint,
+  EventEffect,
   FilePoint,
   Point,
   PointEffect,
   PointFault,
 } from '../../src/faults/vocabulary/point.ts';
 import { CLIENT } from '../../src/runtime/abilities/points.ts';
+import { eventFaultText, eventText, subjectText } from '../scenario/words.ts';
 
 /** "`COMMIT` after `INSERT INTO charges`". */
 export function stepText(point: Point): string {
+  if (point.kind === 'events') return eventText(point);
   if (point.kind === 'files') return fileText(point);
   const previous = point.path.findLast(({ from }) => from === point.call.from);
   const iteration = point.iteration === undefined ? '' : ` (iteration ${point.iteration})`;
@@ -27,6 +30,7 @@ function fileText({ operation, file, target, previous, syncs, isEmpty }: FilePoi
 
 /** "app → db", or the node of a file. */
 export function placeText(point: Point): string {
+  if (point.kind === 'events') return subjectText(point);
   return point.kind === 'files' ? point.node : `${callerOf(point)} → ${point.call.to}`;
 }
 
@@ -36,6 +40,7 @@ function callerOf({ call }: CallPoint): string {
 
 /** "in order", "in the first start". */
 export function contextText(point: Point): string {
+  if (point.kind === 'events') return `scenario ${point.scenario}`;
   if (point.phase === 'start') return 'in the first start';
   if (point.phase === 'restart') return 'in a restart';
   if (point.kind === 'files' && point.isLoaded) return `in ${point.maintenance} under load`;
@@ -50,9 +55,10 @@ export function pointText(point: Point): string {
 
 /** A clause that follows "fails if". */
 export function faultText({ point, effect }: PointFault): string {
+  if (point.kind === 'events') return eventFaultText(point, effect);
   const step = stepText(point);
   const node = point.kind === 'files' ? point.node : callerOf(point);
-  const clauses: Record<PointEffect, string> = {
+  const clauses: Partial<Record<PointEffect, string>> = {
     'lost-request': `${step} is lost`,
     'lost-reply': `the reply to ${step} is lost`,
     error: `${step} returns an error`,
@@ -72,6 +78,6 @@ export function faultText({ point, effect }: PointFault): string {
     'power-lost': `${node} loses power and all unsynced data before ${step}`,
     'power-torn': `${node} loses power and tears unsynced data before ${step}`,
     'sync-error': `${step} returns EIO`,
-  };
+  } satisfies Record<Exclude<PointEffect, EventEffect>, string>;
   return `${clauses[effect]} (${placeText(point)}, ${contextText(point)})`;
 }

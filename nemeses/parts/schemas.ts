@@ -89,3 +89,13 @@ export function plannedVariantsSchema(types: Readonly<Record<string, JsonObject>
     })),
   };
 }
+
+/** An object that has only these fields. */
+export function objectSchema(required: JsonObject, optional: JsonObject): JsonObject {
+  return {
+    type: 'object',
+    required: Object.keys(required),
+    properties: { ...required, ...optional },
+    additionalProperties: false,
+  };
+}

@@ -188,15 +188,19 @@ export class FaultController {
 
   /**
    * Injects a fault now, in place of `run`; it stays active until `heal`. A procedure instead runs
-   * to its end, or until the signal.
+   * to its end, or until the signal. `there` is the node of an event that has just triggered it.
    */
-  async inject(fault: PlannedFault, signal: AbortSignal): Promise<void> {
+  async inject(
+    fault: PlannedFault,
+    signal: AbortSignal,
+    there: NodeId | null = null,
+  ): Promise<void> {
     const { nemesisOf, turns, active, own, log, cluster } = this.#parts;
     if (nemesisOf(fault.kind).procedure !== undefined) {
       this.#procedures.enqueue(fault, signal);
       return this.#procedures.idle();
     }
-    await turns.begin((turn) => this.#act({ type: 'inject', at: fault.at, fault }, turn, null));
+    await turns.begin((turn) => this.#act({ type: 'inject', at: fault.at, fault }, turn, there));
     // A plan does not wait for the hooks of custom faults, but a test must.
     const hooks = active.get(fault.id)?.asks.own;
     if (hooks === undefined) return;

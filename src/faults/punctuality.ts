@@ -1,6 +1,6 @@
 // Whether faults came when they were planned, and whether they met anything.
 
-import { kindNamed } from '../../nemeses/index.ts';
+import { kindNamed, scenarioOf } from '../../nemeses/index.ts';
 import type { FaultRecord } from '../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 
@@ -30,7 +30,14 @@ export function notCarriedOut(
     mayMiss === true &&
     kindNamed(kind)?.procedure !== undefined &&
     faults.some((fault) => fault.kind === kind);
+  const isScenarioDone = (fault: PlannedFault): boolean =>
+    scenarioOf(fault) !== undefined &&
+    (fault.mayMiss === true || faults.some(({ id }) => id.startsWith(`${fault.id}.`)));
   return plan.filter(
-    (fault) => fault.moment === undefined && !done.has(fault.id) && !wasQueued(fault),
+    (fault) =>
+      fault.moment === undefined &&
+      !done.has(fault.id) &&
+      !wasQueued(fault) &&
+      !isScenarioDone(fault),
   );
 }

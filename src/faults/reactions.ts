@@ -118,13 +118,14 @@ export class Reactions {
   }
 
   /** Reports each write that begins from now on and succeeds, with the time of its invocation. */
-  watchWrites(onWrite: (invokedAt: number) => void, signal: AbortSignal): void {
+  watchWrites(onWrite: (invokedAt: number, op: Op) => void, signal: AbortSignal): void {
     const invoked = new Map<Op['process'], number>();
-    const listener = ({ type, process, time, f }: Op): void => {
+    const listener = (op: Op): void => {
+      const { type, process, time, f } = op;
       const invokedAt = invoked.get(process);
       invoked.delete(process);
       if (type === 'invoke' && this.#writes.has(f)) invoked.set(process, time);
-      else if (type === 'ok' && invokedAt !== undefined) onWrite(invokedAt);
+      else if (type === 'ok' && invokedAt !== undefined) onWrite(invokedAt, op);
     };
     this.#listeners.add(listener);
     signal.addEventListener('abort', () => this.#listeners.delete(listener), { once: true });

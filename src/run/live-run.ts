@@ -159,6 +159,7 @@ export class LiveRun {
       invariants.polled(polled, clock.now());
       this.recording.polled(polled);
       const elected = this.reactions.polled(polled);
+      run.scenarios?.feed.polled(polled);
       if (this.nodes !== null) for (const node of elected) this.clients.renewal.recall(node);
       if (this.recovery !== null && this.monitor.isReady(polled)) this.readyAt = clock.now();
       for (const [node, status] of polled) {

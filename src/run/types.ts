@@ -7,6 +7,7 @@ import type { LivenessAttempt } from '../../checkers/liveness.ts';
 import type { LoadShape } from '../../workloads/load-shape.ts';
 import type { WorkloadSettings } from '../../workloads/workload.ts';
 import type { JsonObject } from '../base/json.ts';
+import type { ScenarioRecord } from '../faults/vocabulary/scenario.ts';
 import type { Script } from '../generator/script.ts';
 import type { Op } from '../history/types.ts';
 import type { NodeId } from '../node/types.ts';
@@ -344,6 +345,8 @@ export interface RunResults {
   readonly omittedNemeses?: readonly string[];
   /** Only if the spec has an `exploration`. */
   readonly explored?: Explored;
+  /** Only if the plan consists of scenarios. */
+  readonly scenarios?: readonly ScenarioRecord[];
   /** Last status seen of each node. */
   readonly nodes: Readonly<Record<NodeId, JsonObject | null>>;
   /** Milliseconds, by phase. */

@@ -3,7 +3,7 @@
 // makes the run `unknown`, never `valid`.
 
 import type { CheckResult, Verdict } from '../../checkers/checker.ts';
-import { filesOfFault, kindNamed, pointOf } from '../../nemeses/index.ts';
+import { filesOfFault, kindNamed, pointOf, scenarioOf } from '../../nemeses/index.ts';
 import { count } from '../base/text.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
 import {
@@ -75,7 +75,12 @@ export function doubtFaults(
 ): readonly Doubt[] {
   if (plan === null) return [];
   const isOptional = ({ id }: FaultRecord): boolean =>
-    isGenerated || plan.some((planned) => planned.id === id && planned.mayMiss);
+    isGenerated ||
+    plan.some(
+      (planned) =>
+        planned.mayMiss &&
+        (planned.id === id || (scenarioOf(planned) && id.startsWith(`${planned.id}.`))),
+    );
   const optional = new Set(plan.filter((planned) => planned.optional).map(({ id }) => id));
   const hits = faults.filter(
     (fault) =>

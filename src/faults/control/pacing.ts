@@ -67,7 +67,7 @@ function executeTogether(plan: FaultPlan, execute: PlanExecutor): Promise<void> 
 }
 
 /** Rejects only after all have ended, because healing must not race with an injection. */
-async function allEnded(work: readonly (Promise<unknown> | null)[]): Promise<void> {
+export async function allEnded(work: readonly (Promise<unknown> | null)[]): Promise<void> {
   await Promise.allSettled(work);
   await Promise.all(work);
 }

@@ -1,6 +1,6 @@
 // The procedures of a plan: generation, validation, and the spares and versions that they need.
 
-import { kindNamed, nemeses } from '../../../nemeses/index.ts';
+import { expandScenarios, kindNamed, nemeses } from '../../../nemeses/index.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { FaultFields, FaultPlan, PlannedFault } from '../../runtime/faults.ts';
@@ -43,7 +43,7 @@ export function versionsFor(plan: FaultPlan, system: ChangingSystem): readonly s
 
 /** Whether a plan adds or removes nodes. */
 export function changesNodes(plan: FaultPlan): boolean {
-  return plan.some(({ kind }) => kindNamed(kind)?.procedure?.spares !== undefined);
+  return expandScenarios(plan).some(({ kind }) => kindNamed(kind)?.procedure?.spares !== undefined);
 }
 
 /** Throws a `UsageError` if the system lacks what one of these nemeses needs. */
@@ -113,7 +113,7 @@ const TIMING_FIELDS = ['moment', 'endsWhen'] as const;
 function seriesOf(plan: FaultPlan): readonly PlannedSeries[] {
   return nemeses.flatMap(({ name: kind, procedure }) => {
     if (procedure === undefined) return [];
-    const faults = plan.filter((fault) => fault.kind === kind);
+    const faults = expandScenarios(plan).filter((fault) => fault.kind === kind);
     return faults.length === 0 ? [] : [{ kind, procedure, faults }];
   });
 }

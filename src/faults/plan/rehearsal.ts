@@ -18,7 +18,7 @@ import {
 } from './opening.ts';
 
 /** Unscaled, about a quarter of the generated faults outlast a failover of this length. */
-const USUAL_FAILOVER_MS = 2_500;
+export const USUAL_FAILOVER_MS = 2_500;
 /** A default run has faults for at most this long after its opening, or for three failovers. */
 const SCALED_MS_MAX = 60_000;
 const FAILOVERS = 3;

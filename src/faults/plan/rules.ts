@@ -1,11 +1,12 @@
 // What a plan of the right shape can still be wrong in.
 
-import { nemeses, nemesisOf, OWN, pointOf } from '../../../nemeses/index.ts';
+import { nemeses, nemesisOf, OWN, pointOf, scenarioOf } from '../../../nemeses/index.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { FaultPlan, PlannedFault, Target } from '../../runtime/faults.ts';
 import type { DiskTolerance } from '../../runtime/types.ts';
 import type { FieldProblem, Nemesis } from '../vocabulary/nemesis.ts';
 import { eventNamed } from '../vocabulary/node-event.ts';
+import { splitEvent } from '../vocabulary/scenario.ts';
 
 const EVENTS = ['sends TYPE', 'logs TEXT', 'syncs'];
 
@@ -39,6 +40,7 @@ export interface PlanLimits {
 export function planProblems(plan: FaultPlan, limits: PlanLimits): readonly PlanProblem[] {
   const ids = new Set<string>();
   const hasPoints = plan.some((fault) => pointOf(fault) !== undefined);
+  const hasScenarios = plan.some(scenarioOf);
   let before = 0;
   return plan.flatMap((fault, index) => {
     const problems: FieldProblem[] = [];
@@ -67,6 +69,7 @@ export function planProblems(plan: FaultPlan, limits: PlanLimits): readonly Plan
     if (pointOf(fault) === undefined && hasPoints) {
       complain('kind', 'cannot be combined with faults at points, which replace the regular load');
     }
+    if (hasScenarios) problems.push(...scenarioProblems(fault, limits));
     const nemesis = nemesisOf(fault.kind);
     const { nodesMin = 1 } = nemesis;
     // Clients and stubs can be the other end of a link.
@@ -94,6 +97,19 @@ export function unbearableFaults(
     const problems = nemesisOf(fault.kind).unbearable?.(fault, nodes, tolerance) ?? [];
     return problems.map((problem) => pointed(index, problem));
   });
+}
+
+function scenarioProblems(fault: PlannedFault, { moments }: PlanLimits): readonly FieldProblem[] {
+  const params = scenarioOf(fault);
+  if (params === undefined)
+    return [{ field: 'kind', message: 'cannot be combined with scenarios; make it a step' }];
+  const unsupported = ['moment', 'endsWhen']
+    .filter((field) => field in fault)
+    .map((field) => ({ field, message: 'does not apply to a scenario; use its steps or trigger' }));
+  const [source, name] = splitEvent(params.trigger?.event ?? '');
+  if (source !== 'moment' || moments?.includes(name) !== false) return unsupported;
+  const message = `names an unknown moment: ${name} (${validValues(moments)})`;
+  return [...unsupported, { field: 'params/trigger/event', message }];
 }
 
 function pointed(index: number, { field, message }: FieldProblem): PlanProblem {

@@ -57,6 +57,22 @@ export type CallEffect = keyof typeof callFaults;
 
 export const callEffects = Object.keys(callFaults) as readonly CallEffect[];
 
+/** Each of these takes seconds. */
+export const lastingEffects: readonly string[] = [
+  'idle-drop',
+  'repeated-loss',
+  'repeated-error',
+  'late-reply',
+  'read-only',
+  'outage',
+] satisfies CallEffect[];
+
+/** The state of a pool or a buffer decides whether these are possible at a call. */
+export const accidentalEffects: readonly string[] = [
+  'idle-drop',
+  'partial-reply',
+] satisfies CallEffect[];
+
 export function generatedAs<As extends UnderLoad['as']>(
   as: As,
 ): readonly Extract<UnderLoad, { as: As }>[] {

@@ -13,6 +13,7 @@ import type { ClusterView } from './cluster-view.ts';
 import type { EvidenceCollector, EvidenceContext, EvidenceRule, FileEvidence } from './evidence.ts';
 import type { PointParams } from './point.ts';
 import type { Procedure } from './procedure.ts';
+import type { ScenarioParams } from './scenario.ts';
 import type { Script } from './script.ts';
 
 /** When one fault of a family is on. Milliseconds after the start of the main phase. */
@@ -166,6 +167,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
 
   /** Its faults are injected when the system reaches a point, instead of at a time. */
   atPoint?(fields: Fields): PointParams;
+  /** Its faults are sequences of other faults. */
+  asScenario?(fields: Fields): ScenarioParams;
 
   /** What measures it. */
   evidence(resolved: Resolved, context: EvidenceContext): EvidenceCollector;

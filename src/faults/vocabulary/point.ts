@@ -5,9 +5,15 @@ import type { NodeId } from '../../node/types.ts';
 import type { FileOperationName } from '../../runtime/abilities/points.ts';
 import type { ExtraAbility } from '../../runtime/types.ts';
 import { type CallEffect, callEffects } from './call-faults.ts';
+import {
+  type EventRole,
+  type ScenarioTrigger,
+  type TriggerFault,
+  triggerFaults,
+} from './scenario.ts';
 
-export type PointKind = 'calls' | 'files';
-export const pointKinds: readonly PointKind[] = ['calls', 'files'];
+export type PointKind = 'calls' | 'files' | 'events';
+export const pointKinds: readonly PointKind[] = ['calls', 'files', 'events'];
 
 /** A request on a link, without its values. */
 export interface CallName {
@@ -60,15 +66,51 @@ export interface FilePoint {
   readonly isEmpty?: true;
 }
 
-export type Point = CallPoint | FilePoint;
+/** A scenario of a cluster, or an event that occurs in it on the nodes of one role. */
+export interface EventPoint {
+  readonly kind: 'events';
+  readonly id: string;
+  readonly phase: 'scenario' | 'event';
+  /** For an event: the scenario that reaches it soonest. */
+  readonly scenario: string;
+  /** See `ScenarioTrigger.event`. */
+  readonly event?: string;
+  readonly role?: EventRole;
+  /** How often the event occurred in all scenarios. */
+  readonly occurrences?: number;
+  /** The `turn` of the scenario in which it occurred. */
+  readonly turn?: number;
+  /** Set if nodes take turns in place of roles. */
+  readonly hasNoRoles?: true;
+}
+
+/** The points at which a run stops the system. */
+export type StepPoint = CallPoint | FilePoint;
+export type StepKind = StepPoint['kind'];
+export type Point = StepPoint | EventPoint;
+
+/** A scenario as it is, or a fault on the node of an event or on the leader. */
+export type EventEffect = 'scenario' | `${TriggerFault}-${'node' | 'leader'}`;
+
+export function triggerOf(effect: PointEffect): Pick<ScenarioTrigger, 'inject' | 'on'> | undefined {
+  const inject = triggerFaults.find(
+    (name) => effect === `${name}-node` || effect === `${name}-leader`,
+  );
+  return inject && { inject, on: effect.endsWith('-node') ? 'there' : 'leader' };
+}
 
 /** `kill` comes after a call's effect, and before a file operation. */
-export type PointEffect = CallEffect | 'power-lost' | 'power-torn' | 'sync-error';
+export type PointEffect = CallEffect | 'power-lost' | 'power-torn' | 'sync-error' | EventEffect;
 
 /** Cheapest first. */
 export const effectsByKind: Readonly<Record<PointKind, readonly PointEffect[]>> = {
   calls: callEffects,
   files: ['kill', 'power-lost', 'power-torn', 'sync-error'],
+  events: [
+    'scenario',
+    ...triggerFaults.map((name) => `${name}-node` as const),
+    ...triggerFaults.map((name) => `${name}-leader` as const),
+  ],
 };
 
 /** One fault at one point. */
@@ -90,6 +132,7 @@ export interface TracedCall extends CallName {
 
 /** The `params` of a planned fault at a point. */
 export interface PointParams extends PointFault {
+  readonly point: StepPoint;
   /** It is injected before the system has recovered from the previous fault. */
   readonly follows?: true;
   /** While a `noRows` or script check fails after it, no request is sent. */
@@ -105,9 +148,10 @@ export interface PointParams extends PointFault {
 export const needsByKind: Readonly<Record<PointKind, readonly ExtraAbility[]>> = {
   calls: ['break-exchanges', 'disturb-clients'],
   files: ['file-faults', 'power-loss'],
+  events: [],
 };
 
 /** The service that makes the call or the file operation. */
-export function serviceOf(point: Point): NodeId {
+export function serviceOf(point: StepPoint): NodeId {
   return point.kind === 'files' ? point.node : point.call.from;
 }

@@ -1,5 +1,6 @@
 // Assigns each fault to a level of the sweep, and to the group of runs that tries it.
 
+import { lastingEffects } from '../../faults/vocabulary/call-faults.ts';
 import type { PointEffect } from '../../faults/vocabulary/point.ts';
 import type { FaultGroup, Scope, SeenPoint, SweepLevel } from './types.ts';
 
@@ -12,42 +13,37 @@ export const BASIC_EFFECTS: readonly PointEffect[] = [
   'kill',
 ];
 
-/** Each of these takes seconds. */
-const LASTING_EFFECTS: readonly PointEffect[] = [
-  'idle-drop',
-  'repeated-loss',
-  'repeated-error',
-  'late-reply',
-  'read-only',
-  'outage',
-];
-
 /** The level of a point's faults, apart from the equivalent ones. */
 export function levelOfPoint(
   { point, cause, isEarly, occasion }: SeenPoint,
-  { isApplication }: Pick<Scope, 'isApplication'>,
+  { isApplication, hasEvents }: Pick<Scope, 'isApplication' | 'hasEvents'>,
 ): SweepLevel {
+  if (point.kind === 'events') return 'core';
   if (isEarly || point.phase === 'start' || cause?.point.phase === 'start') return 'startup';
-  if (point.kind === 'files' && isApplication) return 'files';
+  if (point.kind === 'files' && (isApplication || hasEvents)) return 'files';
   if (cause !== undefined || point.phase === 'restart') return 'second-faults';
-  return occasion === undefined ? 'core' : occasion === 'warm-up' ? 'startup' : 'second-faults';
+  if (occasion === undefined) return hasEvents ? 'calls' : 'core';
+  return occasion === 'warm-up' ? 'startup' : 'second-faults';
 }
 
 /** `core` needs one fault of each class. Null if it needs none like this one. */
 export function classOf({ point, classes }: SeenPoint, effect: PointEffect): string | null {
   const name = classes === undefined ? point.id : classes[effect];
-  return name === undefined ? null : `${name}${point.isEmpty ? '-empty' : ''}:${effect}`;
+  return name === undefined
+    ? null
+    : `${name}${point.kind !== 'events' && point.isEmpty ? '-empty' : ''}:${effect}`;
 }
 
 /** `isRepresentative`: the fault stands for its class. Null if no level has the fault. */
 export function levelOf(
   seen: SeenPoint,
   effect: PointEffect,
-  scope: Pick<Scope, 'isApplication'>,
+  scope: Pick<Scope, 'isApplication' | 'hasEvents'>,
   isRepresentative: boolean,
 ): SweepLevel | null {
   const level = levelOfPoint(seen, scope);
   if (level === 'core' && isRepresentative) return level;
+  if (seen.point.kind === 'events') return 'more-events';
   if (seen.point.kind === 'calls' && !BASIC_EFFECTS.includes(effect)) return null;
   return level === 'core' ? 'equivalent' : level;
 }
@@ -57,9 +53,10 @@ export function groupOf(
   effect: PointEffect,
   { hasSlowJobs }: Pick<Scope, 'hasSlowJobs'>,
 ): FaultGroup {
+  if (point.kind === 'events') return 'events';
   if (point.kind === 'files') return point.phase === 'start' ? 'first-files' : 'files';
   if (point.phase === 'start' || cause?.point.phase === 'start') return 'first-start';
   if (point.phase === 'restart' || [effect, cause?.effect].includes('kill')) return 'restarts';
-  if (LASTING_EFFECTS.includes(effect)) return 'waits';
+  if (lastingEffects.includes(effect)) return 'waits';
   return hasSlowJobs && point.phase === 'background' ? 'jobs' : 'calls';
 }

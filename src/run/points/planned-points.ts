@@ -60,6 +60,7 @@ export class PlannedPoints implements Targets {
 /** A run may mistake background calls for an action's, so a path may contain more than the planned one. */
 function matches(planned: Point, seen: Point): boolean {
   if (planned.id === seen.id) return true;
+  if (planned.kind === 'events' || seen.kind === 'events') return false;
   if (planned.isEmpty !== seen.isEmpty) return false;
   if (planned.kind === 'files' && seen.kind === 'files') {
     // A sweep's point lacks a field only if the operation does, so its id must match.

@@ -4,7 +4,7 @@ import { pointOf } from '../../../nemeses/index.ts';
 import type { ProbedRun } from '../../../workloads/probes.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { Need } from '../../faults/vocabulary/nemesis.ts';
-import { needsByKind, type PointKind } from '../../faults/vocabulary/point.ts';
+import { needsByKind, type StepKind } from '../../faults/vocabulary/point.ts';
 import { limit } from '../../generator/limit.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
@@ -23,7 +23,7 @@ import { type SteppedRun, Stepper } from './stepper.ts';
 import { SymptomWatch } from './symptom-watch.ts';
 import type { Explored, Learned } from './types.ts';
 
-const explorers: Record<PointKind, (session: PointSession) => Explorer> = {
+const explorers: Record<StepKind, (session: PointSession) => Explorer> = {
   calls: (session) => new CallExplorer(session),
   files: (session) => new FileExplorer(session),
 };
@@ -68,7 +68,7 @@ export class PointRun {
   #hasEnded = false;
   #stepper: Stepper | null = null;
 
-  constructor(session: PointSession, kinds: readonly PointKind[]) {
+  constructor(session: PointSession, kinds: readonly StepKind[]) {
     this.session = session;
     this.needs = kinds.flatMap((kind) => needsByKind[kind]);
     this.#explorers = kinds.map((kind) => explorers[kind](session));

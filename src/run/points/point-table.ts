@@ -202,6 +202,7 @@ function requestOf(point: Point): string {
 function rankOf({ point, effect, cause, isMinor, needsPatience }: Target): number {
   if (needsPatience) return 5;
   if (cause !== undefined) return isMinor ? 4 : 2;
+  if (point.kind === 'events') return 0;
   if (point.kind === 'files')
     return FILE_ORDER.indexOf(effect) / FILE_ORDER.length + (point.isLoaded ? 1 : 0);
   // These send many requests, and may leave a pool empty.

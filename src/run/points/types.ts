@@ -1,6 +1,12 @@
 // The input and the results of a run that explores points for a sweep.
 
-import type { Point, PointEffect, PointFault, PointKind } from '../../faults/vocabulary/point.ts';
+import type {
+  Point,
+  PointEffect,
+  PointFault,
+  PointKind,
+  StepKind,
+} from '../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Link } from '../../runtime/faults.ts';
 
@@ -16,11 +22,20 @@ export const faultGroups = [
   'first-start',
   'files',
   'first-files',
+  'events',
 ] as const;
 export type FaultGroup = (typeof faultGroups)[number];
 
 /** In the order in which a sweep adds them. */
-export const sweepLevels = ['core', 'equivalent', 'second-faults', 'startup', 'files'] as const;
+export const sweepLevels = [
+  'core',
+  'equivalent',
+  'second-faults',
+  'startup',
+  'files',
+  'calls',
+  'more-events',
+] as const;
 export type SweepLevel = (typeof sweepLevels)[number];
 
 /** A point that a run has seen. */
@@ -40,6 +55,8 @@ export interface SeenPoint {
   readonly isEarly?: boolean;
   /** The run without faults missed it, so the other shards may never see it. */
   readonly isUnsharded?: boolean;
+  /** Other points are found through it, so no selection excludes it. */
+  readonly isPrerequisite?: boolean;
   /** It is a read or a repeated call, so its faults come after those of the writes. */
   readonly isMinor?: boolean;
   /** No further fault may follow one of its faults until the checks hold again. */
@@ -80,6 +97,8 @@ export interface PointSelection {
 export interface Scope {
   readonly levels: readonly SweepLevel[];
   readonly isApplication: boolean;
+  /** Whether a cluster's events are the level `core`. */
+  readonly hasEvents?: boolean;
   /** Whether background jobs run so rarely that their faults get their own runs. */
   readonly hasSlowJobs: boolean;
   /** The classes of which a fault has been injected. */
@@ -90,7 +109,7 @@ export interface Scope {
 
 /** The part of a sweep that one run performs. */
 export interface Exploration {
-  readonly kinds: readonly PointKind[];
+  readonly kinds: readonly StepKind[];
   /** Null for a run that finds points without any fault. Only the first one lacks `learned`. */
   readonly group: FaultGroup | null;
   readonly selection: PointSelection;

@@ -167,6 +167,7 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
     ...(run.crashes.length === 0 ? {} : { crashes: run.crashes }),
     ...(run.omittedNemeses.length === 0 ? {} : { omittedNemeses: run.omittedNemeses }),
     ...(explored && { explored }),
+    ...(run.scenarios && { scenarios: run.scenarios.records }),
     nodes: run.statuses,
     durationsMs: phases.durationsMs,
     phasesNs: phases.startsNs,

@@ -27,6 +27,7 @@ import { awaitRecovery, awaitStart } from './readiness.ts';
 import { awaitLastRecovery, exemptionOf, watchRecovery } from './recover.ts';
 import { rehearse, reportGaps } from './rehearse.ts';
 import { needsSupervision, superviseRestarts } from './restarts.ts';
+import { scenarioPhase } from './scenario-phase.ts';
 import { storeExploredPlan, storeResolvedPlan } from './store.ts';
 
 /** How often the nodes are asked for their status while a run goes on. */
@@ -114,7 +115,9 @@ function choosePlan(run: PreparedRun, { attempts, cluster }: LiveRun): void {
 async function loadPhases(run: PreparedRun, live: LiveRun, faults: FaultController): Promise<void> {
   // A shrunk run has faults at points, but takes its operations from a script.
   run.points?.session.beginMain(faults);
-  let rest = await mainPhase(run, live, faults);
+  let rest = await (run.scenarios === null
+    ? mainPhase(run, live, faults)
+    : scenarioPhase(run, live, faults, run.scenarios));
   if (run.points !== null) await run.points.disarm();
   if (live.recovery !== null)
     rest = await awaitLastRecovery(run, live, faults, live.recovery, rest);

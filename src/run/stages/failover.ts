@@ -23,7 +23,7 @@ import { defaultLimitMs } from './recover.ts';
 /** A recovery may need an election, a second one after a split vote, and time to catch up. */
 const FAILOVERS_PER_RECOVERY = 3;
 /** One of two nodes is not a majority, so such a cluster need not fail over. */
-const NODES_MIN = 3;
+export const NODES_MIN = 3;
 
 /** Servers open their ports before their first election is over. */
 export async function awaitLeader(run: PreparedRun, live: LiveRun): Promise<void> {
@@ -36,7 +36,7 @@ export async function awaitLeader(run: PreparedRun, live: LiveRun): Promise<void
   await monitor.until(hasLeader, limitMs, AbortSignal.any([signals.run, exits.signal]));
 }
 
-function expectsLeader({ dependencies }: PreparedRun, live: LiveRun): boolean {
+export function expectsLeader({ dependencies }: PreparedRun, live: LiveRun): boolean {
   const { recovery, roles } = dependencies.system;
   const reported = reportedRoles(live);
   if (recovery === undefined || reported.length === 0 || live.roster.members.length < 2)
@@ -76,7 +76,7 @@ export function planOpening(
   return rehearsal ?? openingFor(spec, plan, nemeses, false);
 }
 
-function scaleRecovery(run: PreparedRun, failoverMs: number): void {
+export function scaleRecovery(run: PreparedRun, failoverMs: number): void {
   const neededMs = Math.ceil((FAILOVERS_PER_RECOVERY * failoverMs) / 1_000) * 1_000;
   const { withinMs } = run.dependencies.system.recovery ?? {};
   run.recoverWithinMs = withinMs ?? Math.max(run.recoverWithinMs, neededMs);

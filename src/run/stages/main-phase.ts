@@ -27,7 +27,7 @@ export async function mainPhase(
 ): Promise<Generator> {
   const { cluster, clients, signals, recovery } = live;
   const { clock } = cluster;
-  const { spec, plan, work, random, phases } = run;
+  const { spec, plan, phases } = run;
   const opening = planOpening(run, live, faults);
   const coversFaults = spec.coversFaults === true && spec.plan === null;
   const usualLimitMs = coversFaults ? COVERING_MS_MAX : spec.timeLimitMs;
@@ -36,10 +36,7 @@ export async function mainPhase(
   const isPaced = pacing?.isGenerated === true && plan.length > 0;
   const prefix = opening !== null ? 'a failover and up to ' : isPaced ? 'up to ' : '';
   phases.enter('main', `${prefix}${count(plan.length, 'fault')} planned`, clock);
-  const load = mainGenerator(spec, random.fork('pace'), work.generator);
-  work.probes?.useHistory(() => live.recording.recorder.history);
-  // A script already contains its rounds.
-  const generator = work.probes && spec.script === null ? work.probes.inRounds(load) : load;
+  const generator = mainLoad(run, live);
   let injecting = faults.run(signals.work, opening, pacing);
   const start = clock.now();
   if (opening?.extendsRun || coversFaults) {
@@ -75,6 +72,13 @@ export async function mainPhase(
   const leftNs = start + limitMs * 1e6 - clock.now();
   if (spec.script !== null) await sleep(clock, leftNs / 1e6, signals.work);
   return worked.value.rest;
+}
+
+export function mainLoad({ spec, work, random }: PreparedRun, live: LiveRun): Generator {
+  const load = mainGenerator(spec, random.fork('pace'), work.generator);
+  work.probes?.useHistory(() => live.recording.recorder.history);
+  // A script already contains its rounds.
+  return work.probes && spec.script === null ? work.probes.inRounds(load) : load;
 }
 
 /** `generated` is the plan before the waits for recovery delayed it. */

@@ -126,7 +126,7 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     fileSystem: system.disks?.fileSystem,
     ...invariants.listener,
     startWithinMs: system.recovery?.startWithinMs,
-    gate: run.points?.gate,
+    gate: run.points?.gate ?? run.scenarios?.gate,
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,
     onWarning(warning) {

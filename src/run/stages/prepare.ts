@@ -25,6 +25,7 @@ import { ServiceUse } from '../live/service-use.ts';
 import { PanicWatch } from '../panics/watch.ts';
 import { PhaseLog } from '../phase-log.ts';
 import { type PointRun, pointRunOf } from '../points/point-run.ts';
+import { type ScenarioRun, scenarioRunOf } from '../scenarios/scenario-run.ts';
 import { memoryNotice } from '../soak/memory-need.ts';
 import type { StoredTest } from '../stored-run.ts';
 import type { Crash, Doubt, NodeFinalReads, RunResults, RunSpec, RunWarning } from '../types.ts';
@@ -45,6 +46,7 @@ export interface PreparedRun {
   plan: FaultPlan;
   readonly withoutHttp: PlanWithoutHttp | null;
   readonly points: PointRun | null;
+  readonly scenarios: ScenarioRun | null;
   /** Set after the rehearsal. */
   inapplicableNemeses: readonly string[];
   /** The nodes that the plan may add, and the versions that it may start. */
@@ -114,6 +116,7 @@ export async function prepareRun(
     plan,
     withoutHttp,
     points: pointRunOf(spec, dependencies, plan),
+    scenarios: scenarioRunOf(plan, dependencies),
     inapplicableNemeses: [],
     spares: sparesFor(possible, system, nodeNames(spec)),
     versions: versionsFor(possible, system),

@@ -163,7 +163,7 @@ interface WatchedLoad {
 
 /** Runs the main phase's load. It ends early if the system is down and no fault is left. */
 export async function runWatchedLoad(
-  { spec, work }: PreparedRun,
+  { spec, work, scenarios }: PreparedRun,
   live: LiveRun,
   watch: RecoveryWatch,
   { load, injecting, limitMs }: WatchedLoad,
@@ -180,7 +180,8 @@ export async function runWatchedLoad(
   // An idle interpreter does not notice that its limit has changed.
   const isLate = (): boolean =>
     spec.baseTimeLimitMs !== undefined && clock.now() > start + limitMs() * 1e6;
-  const isOver = (): boolean => !isInjecting && (watch.failure !== null || isLate());
+  const isOver = (): boolean =>
+    !isInjecting && (watch.failure !== null || scenarios !== null || isLate());
   const worked = await interpretUntil(live, generator, limitMs, isOver);
   if (worked.ended) watch.hasLoad = false;
   return worked;
@@ -249,7 +250,7 @@ export function recordRecovery(run: PreparedRun, live: LiveRun): void {
         };
   run.doubts.push(...doubts);
   const isWritten = spec.plan !== null && spec.script === null && spec.profile === null;
-  if (isWritten && watch?.hasLoad && run.points === null)
+  if (isWritten && watch?.hasLoad && run.points === null && run.scenarios === null)
     run.doubts.push(...doubtHurriedPlan(live.faults));
 }
 

@@ -10,7 +10,14 @@ export interface Send {
   readonly type: string;
 }
 
+export type Verb = 'logs' | 'sends' | 'syncs';
+
+/** `what` is a log line or its event, or the type of a message. */
+export type NodeWatcher = (node: NodeId, verb: Verb, what: string) => void;
+
 export interface Observation {
+  /** Reports every event that `next` can see, until the signal. A simulation does so in the node's turn. */
+  watch?(watcher: NodeWatcher, signal: AbortSignal): void;
   /** Calls the listener inside each sender's turn, until the signal aborts (`watch-sends`). */
   watchSends?(listener: (send: Send) => void, signal: AbortSignal): void;
   /** Whether a power loss at this instant would discard any of the node's writes. */

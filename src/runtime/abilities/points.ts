@@ -122,9 +122,14 @@ export interface FileOperation {
   readonly isShared?: boolean;
 }
 
+/** Writes and syncs of existing content, which a server performs for almost every request. */
+export function isRoutine({ name, hasData }: Pick<FileOperation, 'name' | 'hasData'>): boolean {
+  return hasData && (name === 'write' || name === 'sync');
+}
+
 /**
  * - `stop`: neither this operation nor a later one of the node takes effect or returns.
- *   `PointControl.kill` must follow.
+ *   A kill must follow.
  * - `fail`: a sync returns EIO and, as in Linux, its pages count as clean.
  */
 export type FileDecision = 'pass' | 'stop' | 'fail';
@@ -150,4 +155,6 @@ export interface PointGate<Exit> {
   readonly file?: ((operation: FileOperation) => FileDecision) | undefined;
   /** `file` need not be called for other services than these. Default: all. */
   readonly fileServices?: readonly NodeId[];
+  /** `file` need not be called for the operations that `isRoutine` accepts. */
+  readonly ignoresRoutine?: boolean;
 }

@@ -41,7 +41,7 @@ export interface DiskApi {
   arm(paths: Paths, node: string, keepsData: boolean): Promise<void>;
   disarm(paths: Paths): Promise<void>;
   /** Sends a notice before each change that the processes beside this agent make to a volume. */
-  watch(path: string, node: string, agentPid: number): Promise<void>;
+  watch(path: string, node: string, agentPid: number, ignoresRoutine?: boolean): Promise<void>;
   /** Answers an `OperationNotice`. */
   decide(ticket: number, decision: FileDecision): Promise<void>;
   /** All processes that use these volumes must have ended. */

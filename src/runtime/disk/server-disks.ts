@@ -121,9 +121,9 @@ export class ServerDisks {
     if (!this.#mounted.has(path)) return;
     const { volumes, agentPid } = this.#member(id);
     volumes.set(path, label);
-    const { file, fileServices = [id] } = this.#spec.gate ?? {};
+    const { file, fileServices = [id], ignoresRoutine = false } = this.#spec.gate ?? {};
     if (file !== undefined && fileServices.includes(id))
-      await this.#client.call('watch', path, id, agentPid);
+      await this.#client.call('watch', path, id, agentPid, ignoresRoutine);
   }
 
   /** Cancels a kill at the next sync, and waits for a power loss in progress. */

@@ -1,9 +1,8 @@
 // What nodes do, as far as a runtime sees it, for a fault that waits for its moment.
 
 import type { NodeId } from '../../node/types.ts';
+import type { NodeWatcher, Verb } from '../abilities/observation.ts';
 import type { NodeEvent } from '../faults.ts';
-
-export type Verb = 'logs' | 'sends' | 'syncs';
 
 interface Waiting {
   readonly verb: Verb;
@@ -13,6 +12,7 @@ interface Waiting {
 
 export class NodeEvents {
   readonly #wake: (callback: () => void) => void;
+  readonly #watchers = new Set<NodeWatcher>();
   #waiting: readonly Waiting[] = [];
 
   /** `wake` runs harness code outside of what a node is doing; absent: at once. */
@@ -20,9 +20,15 @@ export class NodeEvents {
     this.#wake = wake;
   }
 
-  /** Whether anybody waits: else nothing needs to be told. */
+  /** False if events need not be reported. */
   get isWatched(): boolean {
-    return this.#waiting.length > 0;
+    return this.#waiting.length > 0 || this.#watchers.size > 0;
+  }
+
+  watch(watcher: NodeWatcher, signal: AbortSignal): void {
+    if (signal.aborted) return;
+    this.#watchers.add(watcher);
+    signal.addEventListener('abort', () => this.#watchers.delete(watcher), { once: true });
   }
 
   /** The node that does this next; null where the signal comes first. */
@@ -41,6 +47,7 @@ export class NodeEvents {
   }
 
   happened(node: NodeId, verb: Verb, what: string): void {
+    for (const watcher of this.#watchers) watcher(node, verb, what);
     if (this.#isAwaited(verb, what)) this.#meet(node, verb, what);
   }
 
@@ -59,6 +66,10 @@ export class NodeEvents {
   }
 }
 
-function fits({ verb, what }: Waiting, happened: string): boolean {
+export function isEvent(event: NodeEvent, verb: Verb, happened: string): boolean {
+  return event.startsWith(verb) && fits({ verb, what: event.slice(verb.length + 1) }, happened);
+}
+
+function fits({ verb, what }: Omit<Waiting, 'resolve'>, happened: string): boolean {
   return verb === 'logs' ? happened.includes(what) : happened === what;
 }

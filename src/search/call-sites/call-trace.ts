@@ -3,7 +3,7 @@
 import { dirname, posix, relative } from 'node:path';
 import { objectIn } from '../../base/json.ts';
 import { activeSecrets } from '../../base/secrets/active.ts';
-import { type Point, serviceOf } from '../../faults/vocabulary/point.ts';
+import { type StepPoint, serviceOf } from '../../faults/vocabulary/point.ts';
 import type { Op } from '../../history/types.ts';
 import type { Registry } from '../../registry/registry.ts';
 import type { CallSite } from '../../run/origin.ts';
@@ -62,7 +62,7 @@ export class CallTrace {
   }
 
   /** The call at which a sweep injected a fault at this time. */
-  atPoint(point: Point, time: number): CallSite | undefined {
+  atPoint(point: StepPoint, time: number): CallSite | undefined {
     const made = this.#calls.filter((call) => call.time <= time && isAt(point, call));
     const last = made.at(-1);
     if (last === undefined || last.stack.length === 0) return undefined;
@@ -86,7 +86,7 @@ function redacted(name: string): string {
   return [...activeSecrets].reduce((text, secrets) => secrets.redact(text), name);
 }
 
-function isAt(point: Point, { kind, node, name, shape }: ProgramCall): boolean {
+function isAt(point: StepPoint, { kind, node, name, shape }: ProgramCall): boolean {
   if (node !== serviceOf(point)) return false;
   if (point.kind === 'calls')
     return kind === 'request' && name === point.call.name && (point.call.shape ?? shape) === shape;

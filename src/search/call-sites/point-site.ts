@@ -1,6 +1,6 @@
 // Finds the user's code at the fault of a sweep's confirming run.
 
-import type { Point } from '../../faults/vocabulary/point.ts';
+import type { StepPoint } from '../../faults/vocabulary/point.ts';
 import type { Registry } from '../../registry/registry.ts';
 import type { CallSite } from '../../run/origin.ts';
 import { readStoredRun } from '../../run/stored-run.ts';
@@ -10,7 +10,7 @@ import { CallTrace } from './call-trace.ts';
 /** Replays the run. Never rejects, so that nothing in the replay can hide the violation. */
 export async function siteOfPoint(
   directory: string,
-  point: Point,
+  point: StepPoint,
   options: { readonly registry: Registry; readonly signal: AbortSignal },
 ): Promise<CallSite | undefined> {
   try {

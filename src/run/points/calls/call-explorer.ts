@@ -1,5 +1,6 @@
 // Drives a system to its calls: first to find them all, and then to each one that lacks a fault.
 
+import type { StepPoint } from '../../../faults/vocabulary/point.ts';
 import { type CallPoint, serviceOf } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { Driving, Explorer } from '../explorer.ts';
@@ -213,7 +214,10 @@ export class CallExplorer implements Explorer {
       if (target?.cause === undefined || faults > 1) await this.#inspect({ stepper, symptoms });
       const { point } = session.trial[0] as Target;
       served = await stepper.awaitService((target?.cause ? target.point : point) as Request);
-      await stepper.until(() => !this.#calls.tracker.isSilent(serviceOf(point)), RESTART_MS);
+      await stepper.until(
+        () => !this.#calls.tracker.isSilent(serviceOf(point as StepPoint)),
+        RESTART_MS,
+      );
       await this.#awaitQuiet(stepper);
       if (target?.cause !== undefined && target.point.phase !== 'action')
         await stepper.until(() => session.trial.length > 1, this.#jobMs);

@@ -2,11 +2,11 @@
 
 import { constants } from 'node:os';
 import { createRealClock, hostMonotonicMs, sleep } from '../../../base/clock.ts';
-import type { FileDecision } from '../../abilities/points.ts';
+import { type FileDecision, isRoutine } from '../../abilities/points.ts';
 import { networkOf } from '../../sandbox/neighbours.ts';
 import type { OperationNotice } from '../api.ts';
 import type { Handler, Handlers, Reply, Request } from '../fuse/protocol.ts';
-import { describeChange, type FileChange } from '../model/file-change.ts';
+import { describeChange, type FileChange, hasData } from '../model/file-change.ts';
 import { isKilled } from './processes.ts';
 import { changeOf } from './request-changes.ts';
 import type { Volume } from './volume.ts';
@@ -23,6 +23,8 @@ const KILL_WAIT_MS = 10_000;
 const KILL_POLL_MS = 3;
 
 export class OperationGate {
+  /** See `PointGate.ignoresRoutine`. */
+  ignoresRoutine = false;
   readonly #notify: (notice: OperationNotice) => void;
   readonly #writers = new Map<string, Writer>();
   readonly #waiting = new Map<number, (decision: FileDecision) => void>();
@@ -56,8 +58,11 @@ export class OperationGate {
       (request) => {
         if (this.#writers.size === 0 || volume.isInSetup) return handler(request);
         const change = changeOf(name, request, volume);
-        const writer = change === null ? undefined : this.#writerOf(volume, request.pid);
-        if (change === null || writer === undefined) return handler(request);
+        if (change === null) return handler(request);
+        if (this.ignoresRoutine && isRoutine({ ...change, hasData: hasData(change) }))
+          return handler(request);
+        const writer = this.#writerOf(volume, request.pid);
+        if (writer === undefined) return handler(request);
         const copy: Request = { ...request, body: Buffer.from(request.body) };
         return this.#ask(writer, volume, change).then((decision) => obey(decision, handler, copy));
       };

@@ -137,7 +137,8 @@ export class DiskService implements DiskApi {
     for (const volume of this.#select(paths)) volume.onSync = null;
   }
 
-  async watch(path: string, node: string, agentPid: number): Promise<void> {
+  async watch(path: string, node: string, agentPid: number, ignoresRoutine = false): Promise<void> {
+    this.#gate.ignoresRoutine = ignoresRoutine;
     for (const volume of this.#select([path])) this.#gate.watch(volume, node, agentPid);
   }
 

@@ -14,6 +14,10 @@ export interface FileChange {
   readonly inode?: Inode | undefined;
 }
 
+export function hasData({ inode }: Pick<FileChange, 'inode'>): boolean {
+  return inode instanceof File && inode.content.size > 0;
+}
+
 /** `all` are the volumes of the node. */
 export function describeChange(
   { name, path, target, inode }: FileChange,
@@ -24,7 +28,7 @@ export function describeChange(
     name,
     path: volume.shown({ path }),
     ...(target !== undefined && { target: volume.shown({ path: target }) }),
-    hasData: inode instanceof File && inode.content.size > 0,
+    hasData: hasData({ inode }),
     isAtomic:
       (name === 'sync' &&
         inode instanceof File &&

@@ -8,6 +8,7 @@ export function createPipedObservation(events: NodeEvents, host: NodeHost): Obse
   return {
     // What a node syncs is between it and its disk.
     next: (event, signal) => (event === 'syncs' ? null : events.next(event, signal)),
+    watch: (watcher, signal) => events.watch(watcher, signal),
     ...host.observation,
   };
 }

@@ -7,5 +7,6 @@ import type { NodeEvents } from '../../observation/node-events.ts';
 export function createLogObservation(events: NodeEvents): Observation {
   return {
     next: (event, signal) => (event.startsWith('logs ') ? events.next(event, signal) : null),
+    watch: (watcher, signal) => events.watch(watcher, signal),
   };
 }

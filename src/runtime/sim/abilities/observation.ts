@@ -8,6 +8,7 @@ import type { World } from '../world.ts';
 export function createSimObservation(nodeOf: NodeOf, world: World): Observation {
   return {
     next: (event, signal) => world.events.next(event, signal),
+    watch: (watcher, signal) => world.events.watch(watcher, signal),
     watchSends: (listener, signal) => watchSends(world, listener, signal),
     hasUnsynced(id) {
       const { disk } = nodeOf(id);

@@ -132,6 +132,7 @@ export class SimServerCluster implements Cluster {
     this.pressure = createSimPressure(machineOf, this.clock);
     this.observation = {
       next: (event, signal) => world.events.next(event, signal),
+      watch: (watcher, signal) => world.events.watch(watcher, signal),
       watchSends: (listener, signal) => watchSends(world, listener, signal),
       hasUnsynced: (id) => parts.disks.hasUnsynced(id),
     };

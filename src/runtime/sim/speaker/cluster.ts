@@ -85,7 +85,10 @@ class SpeakerCluster extends SimCluster {
       ...programFacts(Object.fromEntries(spec.nodes.map((id) => [id, program]))),
     };
     this.processes = { ...processes, terminate: (id) => this.#terminate(id) };
-    this.observation = { next: observation.next };
+    this.observation = {
+      next: observation.next,
+      watch: (...watching) => observation.watch?.(...watching),
+    };
     this.messages = {
       ...messages,
       counts: () => this.#counter.counts,

@@ -1,0 +1,255 @@
+// The scenarios of a sweep. Each ends by healing all faults, and waiting for the recovery.
+
+import type { ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
+
+export interface Scenario {
+  readonly name: string;
+  /** A clause that follows "if". */
+  readonly clause: string;
+  readonly steps: readonly ScenarioStep[];
+  /** Default: 2. */
+  readonly nodesMin?: number;
+  /** It is a plain failover, which can be measured. */
+  readonly isRehearsal?: true;
+}
+
+const writes: ScenarioStep = { await: 'writes' };
+const failover: readonly ScenarioStep[] = [{ await: 'failover' }, writes];
+/** A correct cluster may keep its leader. */
+const possibleFailover: readonly ScenarioStep[] = [{ await: 'failover', failovers: 2 }, writes];
+const recovery: readonly ScenarioStep[] = [{ heal: 'all' }, { await: 'recovery' }];
+const instant: ScenarioStep = { await: 'time', failovers: 0.1 };
+const isolateLeader: ScenarioStep = { inject: 'isolate', on: 'leader' };
+/** Afterwards, only a bare majority has the latest writes. */
+const lag: readonly ScenarioStep[] = [{ inject: 'isolate', on: 'minority' }, writes];
+
+export const scenarios: readonly Scenario[] = [
+  {
+    name: 'leader-isolated',
+    clause: 'the leader is isolated',
+    steps: [isolateLeader, ...failover],
+    isRehearsal: true,
+  },
+  {
+    name: 'leader-killed',
+    clause: 'the leader is killed',
+    steps: [{ inject: 'kill', on: 'leader' }, ...failover],
+    isRehearsal: true,
+  },
+  {
+    name: 'leader-paused',
+    clause: 'the leader is paused beyond its lease',
+    steps: [{ inject: 'pause', on: 'leader' }, ...failover],
+    isRehearsal: true,
+  },
+  {
+    name: 'leader-wakes-alone',
+    clause: 'a paused leader resumes, and cannot reach its successor',
+    steps: [
+      { inject: 'pause', on: 'leader' },
+      isolateLeader,
+      ...failover,
+      { heal: 'leader', only: 'pause' },
+      { await: 'time', failovers: 0.5 },
+    ],
+  },
+  {
+    name: 'leader-cannot-send',
+    clause: 'the leader receives packets, but cannot send any',
+    steps: [{ inject: 'cut-outbound', on: 'leader' }, ...possibleFailover],
+  },
+  {
+    name: 'leader-cannot-receive',
+    clause: 'the leader sends packets, but cannot receive any',
+    steps: [{ inject: 'cut-inbound', on: 'leader' }, ...possibleFailover],
+  },
+  {
+    name: 'leader-in-minority',
+    clause: 'the leader reaches only a minority',
+    steps: [{ inject: 'isolate', on: 'leader-side' }, ...failover],
+    nodesMin: 5,
+  },
+  {
+    name: 'bridge',
+    clause: 'only a bridge node connects the leader with a minority',
+    steps: [
+      { inject: 'isolate', on: 'minority', from: 'leader-side' },
+      { await: 'time', failovers: 2.5 },
+    ],
+    nodesMin: 3,
+  },
+  {
+    name: 'two-failovers',
+    clause: 'an isolated leader returns just as its successor is isolated',
+    steps: [
+      { inject: 'isolate', on: 'leader-side' },
+      { await: 'failover' },
+      { inject: 'isolate', on: 'successor' },
+      { heal: 'leader-side' },
+      ...failover,
+    ],
+    nodesMin: 3,
+  },
+  {
+    name: 'back-to-first-leader',
+    clause: 'an isolated leader is replaced and returns',
+    steps: [isolateLeader, ...failover, ...recovery, { promote: 'leader' }],
+    nodesMin: 3,
+  },
+  {
+    name: 'stale-node-returns',
+    clause: 'a stale follower returns just as the leader dies',
+    steps: [
+      ...lag,
+      { await: 'time' },
+      { inject: 'kill', on: 'leader' },
+      { heal: 'minority' },
+      ...failover,
+    ],
+  },
+  {
+    name: 'follower-behind',
+    clause: 'a follower falls far behind and returns',
+    steps: [
+      { inject: 'isolate', on: 'follower' },
+      { await: 'snapshot' },
+      ...recovery,
+      { promote: 'follower' },
+    ],
+  },
+  {
+    name: 'former-leader-behind',
+    clause: 'an isolated leader falls far behind, catches up and restarts',
+    steps: [
+      isolateLeader,
+      { await: 'failover' },
+      { await: 'snapshot' },
+      ...recovery,
+      { inject: 'kill', on: 'leader' },
+      instant,
+      ...recovery,
+      { promote: 'leader' },
+    ],
+    nodesMin: 3,
+  },
+  {
+    name: 'full-restart',
+    clause: 'all nodes restart, and the leader is late',
+    steps: [
+      { inject: 'kill', on: 'leader' },
+      { inject: 'kill', on: 'minority' },
+      { inject: 'kill', on: 'others' },
+      instant,
+      { heal: 'minority' },
+      { heal: 'others' },
+      ...failover,
+    ],
+    nodesMin: 1,
+  },
+  {
+    name: 'late-node-returns',
+    clause:
+      'all nodes restart after a failover, and a late one returns just as the new leader is isolated',
+    steps: [
+      { inject: 'kill', on: 'leader' },
+      ...failover,
+      { inject: 'kill', on: 'successor' },
+      { inject: 'kill', on: 'minority' },
+      { inject: 'kill', on: 'others' },
+      instant,
+      { heal: 'leader' },
+      { heal: 'minority' },
+      { heal: 'others' },
+      ...failover,
+      { inject: 'isolate', on: 'successor' },
+      { heal: 'successor', only: 'kill' },
+      ...failover,
+    ],
+    nodesMin: 3,
+  },
+  {
+    name: 'restart-after-failover',
+    clause: 'the followers of a new leader restart, and meet the previous leader',
+    steps: [
+      isolateLeader,
+      ...failover,
+      { inject: 'kill', on: 'successor' },
+      { inject: 'kill', on: 'minority' },
+      { inject: 'kill', on: 'others' },
+      instant,
+      { heal: 'leader' },
+      { heal: 'minority' },
+      { heal: 'others' },
+      ...failover,
+    ],
+    nodesMin: 3,
+  },
+  {
+    name: 'majority-loses-power',
+    clause: 'a majority loses power, and the leader returns last',
+    steps: [
+      ...lag,
+      { inject: 'power', on: 'leader' },
+      { inject: 'power', on: 'others' },
+      instant,
+      { heal: 'minority' },
+      { heal: 'others' },
+      ...failover,
+    ],
+    nodesMin: 1,
+  },
+  {
+    name: 'leader-regains-power-first',
+    clause: 'a majority loses power, and the leader returns first',
+    steps: [
+      ...lag,
+      { inject: 'power', on: 'leader' },
+      { inject: 'power', on: 'others' },
+      instant,
+      { heal: 'minority' },
+      { heal: 'leader' },
+      ...failover,
+    ],
+    nodesMin: 3,
+  },
+  {
+    name: 'leader-clock-jumps',
+    clause: 'the clock of the leader jumps ahead, and then back as it is isolated',
+    steps: [
+      { inject: 'clock-ahead', on: 'leader' },
+      { await: 'time' },
+      isolateLeader,
+      { heal: 'leader', only: 'clock-ahead' },
+      { inject: 'clock-back', on: 'leader' },
+      ...possibleFailover,
+    ],
+  },
+  {
+    name: 'disk-wiped',
+    clause: 'a follower returns with an empty disk',
+    steps: [{ inject: 'wipe', on: 'follower' }, writes, ...recovery, { promote: 'follower' }],
+  },
+  {
+    name: 'node-joins-in-failover',
+    clause: 'a node is added during a failover',
+    steps: [{ inject: 'add-node', on: 'all' }, isolateLeader, ...possibleFailover],
+  },
+  {
+    name: 'node-leaves-in-failover',
+    clause: 'a follower is removed during a failover',
+    steps: [{ inject: 'remove-node', on: 'follower' }, isolateLeader, ...possibleFailover],
+    nodesMin: 3,
+  },
+];
+
+export function scenarioNamed(name: string): Scenario | undefined {
+  return scenarios.find((each) => each.name === name);
+}
+
+/**
+ * The steps after a fault at an event. A crashed follower returns at once, while its peers still rely
+ * on what it told them. Any other target stays away until the cluster has gone on without it.
+ */
+export function stepsAfterEvent(returnsAtOnce: boolean): readonly ScenarioStep[] {
+  return [...(returnsAtOnce ? [instant] : possibleFailover), ...recovery, { promote: 'there' }];
+}

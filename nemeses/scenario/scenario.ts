@@ -1,0 +1,83 @@
+// A sequence of faults by role. src/run/scenarios performs its steps, and each of its faults is
+// recorded as an ordinary one.
+
+import { assert } from '../../src/base/errors.ts';
+import { defineNemesis, type FieldProblem } from '../../src/faults/vocabulary/nemesis.ts';
+import {
+  type ScenarioParams,
+  type ScenarioStep,
+  watchesFiles,
+} from '../../src/faults/vocabulary/scenario.ts';
+import { scenarioSchema } from './schema.ts';
+import { faultsIn, stepFaultRecords, unaimedFields } from './step-faults.ts';
+
+/** The further fields of each kind of step. */
+const FIELDS: Readonly<Record<string, readonly string[]>> = {
+  inject: ['on', 'from'],
+  heal: ['only'],
+  await: ['failovers'],
+  promote: [],
+};
+
+export const scenario = defineNemesis<{ readonly params: ScenarioParams }, object>({
+  name: 'scenario',
+  summary: 'injects a sequence of faults by role, and waits for the reactions of the cluster',
+  onRequestOnly: true,
+  durationMs: { minimum: 60_000, maximum: 60_000 },
+  // Only for the example in an error message.
+  draw: () => ({ params: { steps: [{ inject: 'isolate', on: 'leader' }, { await: 'failover' }] } }),
+  schema: { params: scenarioSchema },
+  problems: ({ params: { steps, trigger } }) => [
+    ...steps.flatMap((step, index) => stepProblems(step, `params/steps/${index}`, false)),
+    ...(trigger?.steps ?? []).flatMap((step, index) =>
+      stepProblems(step, `params/trigger/steps/${index}`, true),
+    ),
+  ],
+  unbearable: ({ params }, nodes, tolerance) =>
+    faultsIn(params)
+      .filter(
+        (name) =>
+          stepFaultRecords[name].nemesis.unbearable?.(unaimedFields(name), nodes, tolerance).length,
+      )
+      .map((name) => ({
+        field: 'params/steps',
+        message: `${name} needs a system that tolerates it; see \`disks\` in its config`,
+      })),
+  needs: ({ params }) => [
+    ...faultsIn(params).flatMap((name) =>
+      stepFaultRecords[name].nemesis.needs(unaimedFields(name)),
+    ),
+    ...(watchesFiles(params) ? (['file-faults'] as const) : []),
+  ],
+  asScenario: ({ params }) => params,
+  resolve: () => ({}),
+  resolvedSchema: {},
+  actors: () => [],
+  asks: () => ({}),
+  evidence() {
+    assert(false, 'each fault of a scenario has its own evidence');
+  },
+  evidenceRules: [],
+  text: () => '',
+  narrower: () => [],
+  among: (fields) => fields,
+});
+
+function stepProblems(
+  step: ScenarioStep,
+  field: string,
+  hasThere: boolean,
+): readonly FieldProblem[] {
+  const kinds = Object.keys(FIELDS);
+  const kind = kinds.find((each) => each in step);
+  if (kind === undefined) return [{ field, message: `needs one of ${kinds.join(', ')}` }];
+  if (kind === 'inject' && !('on' in step))
+    return [{ field: `${field}/on`, message: 'is required' }];
+  return Object.entries(step).flatMap(([name, value]) => {
+    const path = `${field}/${name}`;
+    if (name !== kind && !FIELDS[kind]?.includes(name))
+      return { field: path, message: `cannot be combined with ${kind}` };
+    if (value !== 'there' || hasThere) return [];
+    return { field: path, message: 'can be "there" only in the steps of a trigger' };
+  });
+}

@@ -1,0 +1,53 @@
+// The JSON Schema of a scenario's `params`.
+
+import type { JsonObject } from '../../src/base/json.ts';
+import {
+  castRoles,
+  eventRoles,
+  stepConditions,
+  stepFaults,
+  triggerFaults,
+} from '../../src/faults/vocabulary/scenario.ts';
+import { nameSchema, objectSchema } from '../parts/schemas.ts';
+
+const role = { enum: castRoles };
+const fault = { enum: stepFaults };
+
+export const eventSchema: JsonObject = {
+  type: 'string',
+  pattern: '^(becomes|moment|logs|file) .',
+  description: 'becomes ROLE, moment NAME, logs TEXT or file OPERATION PATTERN',
+};
+
+/** Which fields belong together is checked in scenario.ts, for clearer messages. */
+const step = objectSchema(
+  {},
+  {
+    inject: fault,
+    on: role,
+    from: role,
+    heal: role,
+    only: fault,
+    await: { enum: stepConditions },
+    failovers: { type: 'number', minimum: 0, maximum: 100 },
+    promote: role,
+  },
+);
+
+export const scenarioSchema: JsonObject = objectSchema(
+  { steps: { type: 'array', items: step, minItems: 1 } },
+  {
+    name: nameSchema,
+    trigger: objectSchema(
+      { event: eventSchema, inject: { enum: triggerFaults }, on: { enum: ['there', 'leader'] } },
+      {
+        exact: { type: 'boolean' },
+        role: { enum: eventRoles },
+        steps: { type: 'array', items: step },
+      },
+    ),
+    failoverMs: { type: 'integer', minimum: 1 },
+    turn: { type: 'integer', minimum: 0 },
+    watchFiles: { type: 'boolean' },
+  },
+);

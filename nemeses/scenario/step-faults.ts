@@ -1,0 +1,80 @@
+// The ordinary fault for each `inject` step of a scenario.
+
+import type { Nemesis } from '../../src/faults/vocabulary/nemesis.ts';
+import type { ScenarioParams, StepFault } from '../../src/faults/vocabulary/scenario.ts';
+import type { NodeId } from '../../src/node/types.ts';
+import type { FaultFields, Link } from '../../src/runtime/faults.ts';
+import { clock } from '../clock/clock.ts';
+import { disk } from '../disk/disk.ts';
+import { kill } from '../kill.ts';
+import { membership } from '../membership/membership.ts';
+import { cutBetween, cutOneWay } from '../partition/grudges.ts';
+import { partition } from '../partition/partition.ts';
+import { pause } from '../pause.ts';
+import { power } from '../power/power.ts';
+
+type Nodes = readonly NodeId[];
+
+export interface StepFaultRecord {
+  readonly nemesis: Nemesis;
+  /** `peers` are the other side of a partition. */
+  fields(nodes: Nodes, peers: Nodes): FaultFields;
+  /** Whether its targets cannot serve while it is active. */
+  readonly disables: boolean;
+  /** It kills its targets. */
+  readonly stops?: true;
+  /** It changes its cluster for good, or needs a cluster that is set up for it. */
+  readonly needsOwnCluster?: true;
+}
+
+/** Longer than any lease or election timeout. */
+const CLOCK_JUMP_MS = 600_000;
+
+function cut(links: (nodes: Nodes, peers: Nodes) => readonly Link[]): StepFaultRecord {
+  return {
+    nemesis: partition,
+    fields: (nodes, peers) => ({ params: { shape: 'links', cut: links(nodes, peers) } }),
+    disables: true,
+  };
+}
+
+function aimed(nemesis: Nemesis, params?: object): StepFaultRecord {
+  return {
+    nemesis,
+    fields: (nodes) => ({ targets: { select: 'nodes', nodes }, ...(params && { params }) }),
+    disables: true,
+  };
+}
+
+const besideService = { disables: false, needsOwnCluster: true } as const;
+
+export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
+  isolate: cut(cutBetween),
+  'cut-outbound': cut(cutOneWay),
+  'cut-inbound': cut((nodes, peers) => cutOneWay(peers, nodes)),
+  kill: { ...aimed(kill), stops: true },
+  pause: aimed(pause),
+  power: { ...aimed(power, { unsynced: 'lost' }), stops: true },
+  'clock-ahead': { ...aimed(clock, { type: 'jump', offsetMs: CLOCK_JUMP_MS }), ...besideService },
+  'clock-back': { ...aimed(clock, { type: 'jump', offsetMs: -CLOCK_JUMP_MS }), ...besideService },
+  wipe: { ...aimed(disk, { type: 'wipe' }), stops: true, needsOwnCluster: true },
+  'add-node': {
+    nemesis: membership,
+    fields: () => ({ params: { change: 'add' } }),
+    ...besideService,
+  },
+  'remove-node': { ...aimed(membership, { change: 'remove' }), ...besideService },
+};
+
+/** The faults that a scenario may inject, in order. */
+export function faultsIn({ steps, trigger }: ScenarioParams): readonly StepFault[] {
+  return [...steps, ...(trigger ? [trigger, ...(trigger.steps ?? [])] : [])].flatMap((step) =>
+    'inject' in step ? [step.inject] : 'promote' in step ? (['isolate'] as const) : [],
+  );
+}
+
+/** The fields of a fault whose targets are not known yet. */
+export function unaimedFields(name: StepFault): FaultFields {
+  const { targets, ...fields } = stepFaultRecords[name].fields([], []);
+  return { ...fields, ...(targets && { targets: { select: 'one' } }) };
+}

@@ -1,0 +1,53 @@
+// Describes scenarios, events, and the faults at them.
+
+import { type EventPoint, type PointEffect, triggerOf } from '../../src/faults/vocabulary/point.ts';
+import {
+  type EventRole,
+  splitEvent,
+  type TriggerFault,
+} from '../../src/faults/vocabulary/scenario.ts';
+import { scenarioNamed } from './catalog.ts';
+
+const SUBJECTS: Readonly<Record<EventRole, readonly [withRoles: string, without: string]>> = {
+  leader: ['the leader', 'the chosen node'],
+  'former-leader': ['a former leader', 'the disturbed node'],
+  follower: ['a follower', 'another node'],
+  'lagging-follower': ['a lagging follower', 'a lagging node'],
+};
+
+const PREDICATES: Readonly<Record<TriggerFault, string>> = {
+  power: 'loses power',
+  kill: 'is killed',
+  isolate: 'is isolated',
+  pause: 'is paused',
+};
+
+/** "a follower". */
+export function subjectText({ role, hasNoRoles }: EventPoint): string {
+  return role === undefined ? 'the cluster' : SUBJECTS[role][hasNoRoles ? 1 : 0];
+}
+
+/** "`installing snapshot`", or the clause of a scenario. */
+export function eventText({ event, scenario, hasNoRoles }: EventPoint): string {
+  if (event === undefined) {
+    const clause = scenarioNamed(scenario)?.clause ?? scenario;
+    return hasNoRoles
+      ? clause.replace(/the leader/g, 'one node').replace(/leader|follower/g, 'node')
+      : clause;
+  }
+  const [source, text] = splitEvent(event);
+  if (source === 'becomes') return `becoming \`${text}\``;
+  return source === 'moment' ? `the moment \`${text}\`` : `\`${text}\``;
+}
+
+/** A clause that follows "if". */
+export function eventFaultText(point: EventPoint, effect: PointEffect, isPromoted = false): string {
+  const [event, subject] = [eventText(point), subjectText(point)];
+  const trigger = triggerOf(effect);
+  const context = `(scenario ${point.scenario})`;
+  const ending = `${isPromoted ? ', and then becomes leader' : ''} ${context}`;
+  if (trigger === undefined) return event + ending;
+  const fault = `${PREDICATES[trigger.inject]} just after ${event}`;
+  if (trigger.on === 'there') return `${subject} ${fault}${ending}`;
+  return `the leader ${fault} on ${subject}${isPromoted ? ', which then becomes leader' : ''} ${context}`;
+}

@@ -1,0 +1,157 @@
+// A scenario is a sequence of ordinary faults and waits. It names nodes by their roles, and measures
+// time in failovers, so that it fits any cluster.
+
+import type { NodeId } from '../../node/types.ts';
+
+/**
+ * The roles are assigned when a scenario begins, except for the last two.
+ * - `minority`: as many followers as a quorum can lose. `follower` is one of them.
+ * - `others`: the remaining followers, which form a majority with the leader.
+ * - `leader-side`: a minority that consists of the leader and some of the `others`.
+ * - `successor`: the latest leader.
+ * - `there`: the node on which the trigger's event occurred.
+ */
+export const castRoles = [
+  'leader',
+  'follower',
+  'minority',
+  'others',
+  'leader-side',
+  'all',
+  'successor',
+  'there',
+] as const;
+export type CastRole = (typeof castRoles)[number];
+
+export const stepFaults = [
+  'isolate',
+  'cut-outbound',
+  'cut-inbound',
+  'kill',
+  'pause',
+  'power',
+  'clock-ahead',
+  'clock-back',
+  'wipe',
+  'add-node',
+  'remove-node',
+] as const;
+export type StepFault = (typeof stepFaults)[number];
+
+export const stepConditions = ['failover', 'writes', 'snapshot', 'recovery', 'time'] as const;
+export type StepCondition = (typeof stepConditions)[number];
+
+/** Consecutive injections begin together. */
+export interface InjectStep {
+  readonly inject: StepFault;
+  readonly on: CastRole;
+  /** The other side of a partition. Default: all other nodes. */
+  readonly from?: CastRole;
+}
+
+/** Heals the faults that were injected on this role, or `all`. */
+export interface HealStep {
+  readonly heal: CastRole;
+  readonly only?: StepFault;
+}
+
+export interface AwaitStep {
+  readonly await: StepCondition;
+  /** The length of `time` (default: 1), or the limit of a `failover` that need not happen. */
+  readonly failovers?: number;
+}
+
+/** Tries to make a node the leader, so that clients see its copy of the data. */
+export interface PromoteStep {
+  readonly promote: CastRole;
+}
+
+export type ScenarioStep = InjectStep | HealStep | AwaitStep | PromoteStep;
+
+/**
+ * A node's role at an event. A `lagging-follower` has had a fault in this scenario. Without a leader,
+ * the node whose turn it is counts as the `leader`.
+ */
+export const eventRoles = ['leader', 'former-leader', 'follower', 'lagging-follower'] as const;
+export type EventRole = (typeof eventRoles)[number];
+
+export const triggerFaults = ['power', 'kill', 'isolate', 'pause'] as const;
+export type TriggerFault = (typeof triggerFaults)[number];
+
+/** Interrupts a scenario at an event: its fault replaces the active ones, and its steps the rest. */
+export interface ScenarioTrigger {
+  /** `becomes ROLE`, `moment NAME`, `logs TEXT` or `file OPERATION PATTERN`. */
+  readonly event: string;
+  /** The text of `logs` must be a line's whole template. Otherwise any part of a line matches too. */
+  readonly exact?: boolean;
+  readonly role?: EventRole;
+  readonly inject: TriggerFault;
+  /** The event's node, or another node that leads at that time. */
+  readonly on: 'there' | 'leader';
+  readonly steps?: readonly ScenarioStep[];
+}
+
+export interface ScenarioParams {
+  readonly name?: string;
+  readonly steps: readonly ScenarioStep[];
+  readonly trigger?: ScenarioTrigger;
+  /** Default: the run's first failover. */
+  readonly failoverMs?: number;
+  /** Rotates the followers or, without a leader, all nodes. */
+  readonly turn?: number;
+  /** Whether the file operations of servers are observed. A `file` trigger implies it. */
+  readonly watchFiles?: boolean;
+}
+
+/** The occurrences of one event on the nodes of one role, during one scenario. */
+export interface Sighting {
+  readonly event: string;
+  readonly role: EventRole;
+  readonly count: number;
+  /** The first one, since the scenario began. */
+  readonly afterMs: number;
+  /** Whether another node led at the first one. */
+  readonly hasLeader: boolean;
+}
+
+/** One scenario as it was performed. The ids of its faults begin with its own and a dot. */
+export interface ScenarioRecord {
+  readonly id: string;
+  /** `missed`: its trigger's event did not occur. `impossible`: a fault had nothing to act on. */
+  readonly outcome: 'performed' | 'missed' | 'impossible' | 'unfinished';
+  /** Why it was not performed. */
+  readonly reason?: string;
+  /** The length of the history at its start and its end. */
+  readonly from: number;
+  readonly until: number;
+  /** False if nodes took turns in place of roles. */
+  readonly hasLeader: boolean;
+  /** The run's first failover, if there has been one. */
+  readonly failoverMs?: number;
+  /** The node on which the trigger fired. */
+  readonly there?: NodeId;
+  /** Whether the node of its last `promote` step became the leader. */
+  readonly isPromoted?: boolean;
+  /** Set if an awaited failover did not happen, and the system does not guarantee it. */
+  readonly lacksFailover?: true;
+  /** Empty if it has a trigger. */
+  readonly events: readonly Sighting[];
+  /** Set if there were too many different events to record all. */
+  readonly hasMoreEvents?: true;
+}
+
+export type EventSource = 'becomes' | 'moment' | 'logs' | 'file';
+
+export function splitEvent(event: string): readonly [source: EventSource, text: string] {
+  const space = event.indexOf(' ');
+  return [event.slice(0, space) as EventSource, event.slice(space + 1)];
+}
+
+/** Whether an event suggests that a node takes or installs a snapshot. */
+export function suggestsSnapshot(event: string): boolean {
+  return /snap|compact|checkpoint|full resync|^file rename /i.test(event);
+}
+
+export function watchesFiles({ watchFiles, trigger }: ScenarioParams): boolean {
+  return watchFiles === true || (trigger !== undefined && splitEvent(trigger.event)[0] === 'file');
+}

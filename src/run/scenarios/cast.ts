@@ -1,0 +1,70 @@
+// Assigns the nodes of a cluster to the roles of one scenario.
+
+import { minorityOf } from '../../../nemeses/parts/targets.ts';
+import type { CastRole, EventRole } from '../../faults/vocabulary/scenario.ts';
+import type { NodeId } from '../../node/types.ts';
+
+export interface CastParts {
+  readonly nodes: readonly NodeId[];
+  /** Null if the nodes take turns. */
+  readonly leader: NodeId | null;
+  readonly turn: number;
+  /** The nodes that suit the role `follower`, unlike a witness, for example. */
+  readonly preferred: readonly NodeId[];
+}
+
+export class Cast {
+  there: NodeId | null = null;
+  readonly #nodes: readonly NodeId[];
+  readonly #followers: readonly NodeId[];
+  /** In order. */
+  readonly #leaders: [NodeId, ...NodeId[]];
+  readonly #disturbed = new Set<NodeId>();
+
+  constructor({ nodes, leader, turn, preferred }: CastParts) {
+    const first = leader ?? (nodes[turn % nodes.length] as NodeId);
+    const rest = nodes.filter((node) => node !== first);
+    const shift = (leader === null ? nodes.indexOf(first) : turn) % Math.max(1, rest.length);
+    const rank = (node: NodeId): number => Number(leader !== null && !preferred.includes(node));
+    this.#nodes = nodes;
+    this.#leaders = [first];
+    this.#followers = [...rest.slice(shift), ...rest.slice(0, shift)].sort(
+      (a, b) => rank(a) - rank(b),
+    );
+  }
+
+  /** Empty if the cluster is too small for the role. */
+  nodesOf(role: CastRole): readonly NodeId[] {
+    const size = minorityOf(this.#nodes.length);
+    const [leader] = this.#leaders;
+    const others = this.#followers.slice(size);
+    const byRole: Record<CastRole, readonly NodeId[]> = {
+      leader: [leader],
+      follower: this.#followers.slice(0, 1),
+      minority: this.#followers.slice(0, size),
+      others,
+      'leader-side': [leader, ...others.slice(0, size - 1)],
+      all: this.#nodes,
+      successor: this.#leaders.length > 1 ? this.#leaders.slice(-1) : this.#followers.slice(0, 1),
+      there: this.there === null ? [] : [this.there],
+    };
+    return byRole[role];
+  }
+
+  noteLeader(node: NodeId): void {
+    this.#leaders.push(node);
+    this.#disturbed.delete(node);
+  }
+
+  noteFault(nodes: readonly NodeId[]): void {
+    for (const node of nodes) this.#disturbed.add(node);
+  }
+
+  /** It follows the steps. A polled role would lag behind the log, by a different time in each run. */
+  roleOf(node: NodeId): EventRole {
+    const isDisturbed = this.#disturbed.has(node);
+    if (node === this.#leaders.at(-1) && !isDisturbed) return 'leader';
+    if (this.#leaders.includes(node)) return 'former-leader';
+    return isDisturbed ? 'lagging-follower' : 'follower';
+  }
+}

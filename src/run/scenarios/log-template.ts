@@ -1,0 +1,53 @@
+// Reduces a log line to its message without values, which is the same on every node and in every run.
+
+import { stripVTControlCharacters } from 'node:util';
+import type { Secrets } from '../../base/secrets/secrets.ts';
+import { sanitize } from '../../base/text.ts';
+
+const READ_LENGTH_MAX = 600;
+const WORDS_MAX = 10;
+const LEVEL = /^(trace|debug|dbg|info|inf|notice|note|log|warn|wrn|warning|err|error|[A-Z])$/i;
+const DATE_WORD =
+  /^(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|UTC|GMT|AM|PM)$/;
+/** The message field of JSON and logfmt. */
+const MESSAGE = /(?:"(?:@?message|msg|M)"\s*:\s*|(?:^|\s)(?:msg|message)=)"((?:[^"\\]|\\.)*)/;
+const ENCLOSED = /"[^"]*"?|(?<!\w)'[^']*'?|`[^`]*`?|\[[^\]]*\]?|\{.*|\([^)]*\)?|<[^>]*>/g;
+/** Whatever follows such a word may be a secret that Ordeal does not know. */
+const SENSITIVE = /passw|passphrase|pwd|secret|token|credential|bearer|auth|cookie|key$/i;
+/** `snapshot`, `LEADING`, `pre-vote` and `MsgVoteResp`, but neither `n1` nor `xKqPzW`. */
+const WORD = /^(?:[A-Z]+|[A-Z]?[a-z]+(?:[A-Z][a-z]+){0,4})(?:['_-](?:[A-Z]+|[A-Z]?[a-z]+)){0,4}$/;
+const WORD_LENGTH_MAX = 28;
+const HEXADECIMAL = /^[a-f]{6,}$/i;
+
+/** Null for a line without words, and for the continuation of a stack trace. */
+export function logTemplate(
+  line: string,
+  nodes: readonly string[],
+  secrets?: Secrets,
+): string | null {
+  if (/^\s+(at |File )|^\t/.test(line)) return null;
+  const safe = stripVTControlCharacters((secrets?.redact(line) ?? line).slice(0, READ_LENGTH_MAX));
+  const message = sanitize((MESSAGE.exec(safe)?.[1] ?? safe).replace(/\s/g, ' '));
+  const words: string[] = [];
+  // Python's default format is `INFO:logger:message`.
+  for (const token of message
+    .replace(/^[A-Z]+:[\w.]+:/, '')
+    .replace(ENCLOSED, ' * ')
+    .split(' ')) {
+    const bare = token.replace(/[.,:;!?]+$/, '');
+    const isWord = isPlainWord(bare) && !nodes.includes(bare);
+    if (isWord && (words.length > 0 || !LEVEL.test(bare))) words.push(token);
+    else if (token !== '' && words.length > 0 && words.at(-1) !== '*') words.push('*');
+    if (words.length >= WORDS_MAX || SENSITIVE.test(bare)) break;
+  }
+  return words.join(' ').replace(/[ *.,:;]+$/, '') || null;
+}
+
+function isPlainWord(text: string): boolean {
+  return (
+    text.length <= WORD_LENGTH_MAX &&
+    WORD.test(text) &&
+    !DATE_WORD.test(text) &&
+    !HEXADECIMAL.test(text)
+  );
+}

@@ -1,0 +1,105 @@
+// One scenario from its first step to the recovery: collects its events, or fires its trigger.
+
+import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { OVER, sleep } from '../../base/clock.ts';
+import {
+  type ScenarioParams,
+  type ScenarioTrigger,
+  splitEvent,
+  suggestsSnapshot,
+} from '../../faults/vocabulary/scenario.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { EventFeed } from './event-feed.ts';
+import { Sightings } from './sightings.ts';
+import { type StepParts, Steps } from './steps.ts';
+
+/** While a trigger waits for a change of role. */
+const POLL_MS = 50;
+
+export class Performance {
+  readonly steps: Steps;
+  readonly sightings = new Sightings();
+  readonly #params: ScenarioParams;
+  readonly #parts: StepParts;
+  readonly #feed: EventFeed;
+  readonly #startedAt: number;
+  /** Aborted when the trigger fires, or the steps end. */
+  readonly #armed = new AbortController();
+  #injecting: Promise<void> | null = null;
+
+  constructor(params: ScenarioParams, parts: StepParts, feed: EventFeed) {
+    this.#params = params;
+    this.#parts = parts;
+    this.#feed = feed;
+    this.#startedAt = parts.live.cluster.clock.now();
+    this.steps = new Steps(parts);
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    const { steps, trigger } = this.#params;
+    const { live, faults } = this.#parts;
+    const armed = AbortSignal.any([signal, this.#armed.signal]);
+    this.#feed.listen(live.cluster, (...event) => this.#observe(...event), armed);
+    if (trigger && splitEvent(trigger.event)[0] === 'becomes')
+      this.#poll(armed).catch((error) => live.failures.fail(error));
+    try {
+      await this.steps.perform(steps, armed);
+    } finally {
+      this.#armed.abort(OVER);
+      await this.#injecting;
+    }
+    if (this.#injecting === null) return;
+    this.steps.isPromoted = undefined;
+    await faults.heal((fault) => fault.trigger === undefined);
+    await this.steps.perform(trigger?.steps ?? [], signal);
+  }
+
+  async #poll(signal: AbortSignal): Promise<void> {
+    const { monitor, cluster } = this.#parts.live;
+    while (!signal.aborted) {
+      await monitor.poll();
+      await sleep(cluster.clock, POLL_MS, signal);
+    }
+  }
+
+  #observe(node: NodeId, event: string, line?: string): void {
+    const { live, cast, faults, waits, timing } = this.#parts;
+    const { trigger } = this.#params;
+    const role = cast.roleOf(node);
+    const leader = timing.hasLeader && faults.leader !== node ? faults.leader : null;
+    if (suggestsSnapshot(event)) waits.noteSnapshot(node);
+    if (trigger === undefined) {
+      const afterMs = Math.round((live.cluster.clock.now() - this.#startedAt) / 1e6);
+      this.sightings.add({ event, role, afterMs, hasLeader: leader !== null });
+      return;
+    }
+    const target = trigger.on === 'there' ? node : leader;
+    if (target !== null && role === (trigger.role ?? role) && matches(trigger, event, line))
+      this.#fire(trigger, node, target);
+  }
+
+  #fire({ event, inject: name, on }: ScenarioTrigger, there: NodeId, target: NodeId): void {
+    const { live, cast, faults } = this.#parts;
+    if (this.#injecting !== null) return;
+    cast.there = there;
+    if (stepFaultRecords[name].stops) this.#feed.doomed = target;
+    // The timer leaves the turn of a simulated node.
+    this.#injecting = sleep(live.cluster.clock, 0)
+      .then(() => {
+        this.#armed.abort(OVER);
+        return faults.inject({ name, on, nodes: [target], trigger: { event, there } });
+      })
+      .catch((error) => live.failures.fail(error))
+      .finally(() => {
+        this.#feed.doomed = null;
+      });
+  }
+}
+
+function matches(trigger: ScenarioTrigger, event: string, line: string | undefined): boolean {
+  const [source, text] = splitEvent(trigger.event);
+  return (
+    event === trigger.event ||
+    (source === 'logs' && !trigger.exact && line?.includes(text) === true)
+  );
+}

@@ -1,0 +1,96 @@
+// The active faults of one scenario, which the controller injects and heals.
+
+import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { allEnded } from '../../faults/control/pacing.ts';
+import type { FaultController } from '../../faults/controller.ts';
+import type { CastRole, StepFault } from '../../faults/vocabulary/scenario.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { Cast } from './cast.ts';
+
+export interface ScenarioFault {
+  readonly name: StepFault;
+  readonly nodes: readonly NodeId[];
+  /** The role by which a step can heal it. */
+  readonly on?: CastRole;
+  /** Default: all other nodes. */
+  readonly peers?: readonly NodeId[] | undefined;
+  /** The event that has just triggered it, and its node. */
+  readonly trigger?: { readonly event: string; readonly there: NodeId };
+}
+
+export class ScenarioFaults {
+  /** When the latest fault that disables a node began, in nanoseconds since the start of the run. */
+  disabledAt = 0;
+  readonly #id: string;
+  readonly #live: LiveRun;
+  readonly #controller: FaultController;
+  readonly #cast: Cast;
+  readonly #active = new Map<string, ScenarioFault>();
+  #count = 0;
+  #procedures = 0;
+
+  constructor(id: string, live: LiveRun, controller: FaultController, cast: Cast) {
+    this.#id = id;
+    this.#live = live;
+    this.#controller = controller;
+    this.#cast = cast;
+  }
+
+  get hasProcedure(): boolean {
+    return this.#procedures > 0;
+  }
+
+  /** The members that no fault of the scenario keeps from serving. */
+  get available(): readonly NodeId[] {
+    const disabled = [...this.#active.values()].flatMap(({ name, nodes }) =>
+      stepFaultRecords[name].disables ? nodes : [],
+    );
+    return this.#live.roster.members.filter((node) => !disabled.includes(node));
+  }
+
+  /** The available node that claims to lead; of several, the one that was elected last. */
+  get leader(): NodeId | null {
+    const { leaders, lastElected } = this.#live.reactions.leadership;
+    const candidates = this.available.filter((node) => leaders.includes(node));
+    return candidates.find((node) => node === lastElected) ?? candidates[0] ?? null;
+  }
+
+  /** Why one of its faults had nothing to act on; undefined if all had. */
+  get miss(): string | undefined {
+    return this.#controller.records.find(
+      ({ id, evidence }) => id.startsWith(`${this.#id}.`) && evidence.missed,
+    )?.evidence.summary;
+  }
+
+  /** Does nothing if the cluster is too small for the fault. A procedure continues in the background. */
+  async inject(fault: ScenarioFault): Promise<void> {
+    const { cluster, roster, signals, failures } = this.#live;
+    const { name, nodes, trigger } = fault;
+    const { nemesis, fields, disables } = stepFaultRecords[name];
+    const peers = (fault.peers ?? roster.active).filter((node) => !nodes.includes(node));
+    if (nodes.length === 0 || (peers.length === 0 && nemesis.nodesMin !== undefined)) return;
+    const id = `${this.#id}.${++this.#count}`;
+    const at = Math.floor(cluster.clock.now() / 1e6);
+    const planned = { id, kind: nemesis.name, at, until: at + 1, ...fields(nodes, peers) };
+    if (disables) {
+      this.disabledAt = cluster.clock.now();
+      this.#cast.noteFault(nodes);
+    }
+    if (nemesis.procedure === undefined) {
+      this.#active.set(id, fault);
+      const moment = trigger && { moment: trigger.event };
+      return this.#controller.inject({ ...planned, ...moment }, signals.work, trigger?.there);
+    }
+    this.#procedures++;
+    void this.#controller
+      .inject(planned, signals.work)
+      .catch((error) => failures.fail(error))
+      .finally(() => this.#procedures--);
+  }
+
+  async heal(matches: (fault: ScenarioFault) => boolean): Promise<void> {
+    const ids = [...this.#active].flatMap(([id, fault]) => (matches(fault) ? id : []));
+    await allEnded(ids.map((id) => this.#controller.heal(id).then(() => this.#active.delete(id))));
+  }
+}

@@ -1,0 +1,107 @@
+// Waits for the reactions of a cluster during a scenario.
+
+import { OVER, sleep, within } from '../../base/clock.ts';
+import type { NodeId } from '../../node/types.ts';
+import { appliesTo } from '../../system/maintenance.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { PreparedRun } from '../stages/prepare.ts';
+import { changesState } from '../untested.ts';
+import type { ScenarioFaults } from './scenario-faults.ts';
+
+const TICK_MS = 20;
+/** A node that is away gets this far behind, unless that takes longer than the limit. */
+const LAG = { writes: 60, snapshots: 2, limitMs: 15_000 };
+/** The events of one snapshot lie within this time. */
+const SNAPSHOT_NS = 400e6;
+const MAINTENANCE_MS = 10_000;
+const PROCEDURE_MS = 60_000;
+const RECOVERY_WRITES = 10;
+
+export class Waits {
+  readonly #run: PreparedRun;
+  readonly #live: LiveRun;
+  readonly #faults: ScenarioFaults;
+  #snapshots = 0;
+  #snapshotAt = 0;
+
+  constructor(run: PreparedRun, live: LiveRun, faults: ScenarioFaults) {
+    this.#run = run;
+    this.#live = live;
+    this.#faults = faults;
+  }
+
+  /** Resolves to whether the condition held in time. */
+  async until(holds: () => boolean, limitMs: number, signal: AbortSignal): Promise<boolean> {
+    const { clock } = this.#live.cluster;
+    const end = clock.now() + limitMs * 1e6;
+    while (!holds() && !signal.aborted && clock.now() < end) await sleep(clock, TICK_MS, signal);
+    return holds();
+  }
+
+  /** Waits for new writes on available nodes. With `needsLeader`, one of those nodes must lead. */
+  async writes(
+    count: number,
+    limitMs: number,
+    signal: AbortSignal,
+    needsLeader = false,
+  ): Promise<boolean> {
+    const { operations } = this.#run.dependencies.workload;
+    const faults = this.#faults;
+    const end = new AbortController();
+    let seen = 0;
+    this.#live.reactions.watchWrites((_, op) => {
+      if (op.f === 'txn' && !changesState(op, operations)) return;
+      if (op.node === undefined || faults.available.includes(op.node)) seen++;
+    }, end.signal);
+    const holds = (): boolean => seen >= count && !(needsLeader && faults.leader === null);
+    return this.until(holds, limitMs, signal).finally(() => end.abort(OVER));
+  }
+
+  noteSnapshot(node: NodeId): void {
+    const now = this.#live.cluster.clock.now();
+    if (now < this.#snapshotAt + SNAPSHOT_NS || node !== (this.#faults.leader ?? node)) return;
+    this.#snapshotAt = now;
+    this.#snapshots++;
+  }
+
+  /** Waits until the available nodes have probably discarded log entries that the others lack. */
+  async snapshot(signal: AbortSignal): Promise<void> {
+    const { clock } = this.#live.cluster;
+    const [start, before] = [clock.now(), this.#snapshots];
+    if (!(await this.writes(LAG.writes, LAG.limitMs, signal))) return;
+    await this.#maintain(signal);
+    const leftMs = LAG.limitMs - (clock.now() - start) / 1e6;
+    await this.until(() => this.#snapshots >= before + LAG.snapshots, leftMs, signal);
+  }
+
+  async #maintain(signal: AbortSignal): Promise<void> {
+    const { system, workload, observer } = this.#run.dependencies;
+    const { cluster, monitor } = this.#live;
+    for (const node of this.#faults.available) {
+      for (const command of system.maintenance ?? []) {
+        if (signal.aborted || !appliesTo(command, node, workload.name)) continue;
+        const perform = (limit: AbortSignal): Promise<void> =>
+          command.run(monitor.accessTo(node), limit);
+        await within(cluster.clock, MAINTENANCE_MS, perform, signal).catch(() => {
+          if (!signal.aborted)
+            observer.warning?.(
+              `the maintenance command ${command.name} failed while a node was away`,
+            );
+        });
+      }
+    }
+  }
+
+  /** Resolves to whether the cluster serves. A user's system gets the full recovery test. */
+  async recovery(signal: AbortSignal): Promise<boolean> {
+    const { recovery, monitor } = this.#live;
+    const { recoverWithinMs } = this.#run;
+    if (!(await this.until(() => !this.#faults.hasProcedure, PROCEDURE_MS, signal))) return false;
+    if (recovery === null) {
+      const isReady = await monitor.untilReady(recoverWithinMs, signal);
+      return isReady && this.writes(RECOVERY_WRITES, recoverWithinMs, signal);
+    }
+    const isOver = await this.until(() => !recovery.isWaiting, Number.POSITIVE_INFINITY, signal);
+    return isOver && recovery.failure === null;
+  }
+}
