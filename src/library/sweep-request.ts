@@ -16,6 +16,10 @@ export interface SweepRequest
     | 'options'
     | 'config'
     | 'workload'
+    | 'bugs'
+    | 'nemesis'
+    | 'rate'
+    | 'concurrency'
     | 'keys'
     | 'operationTimeoutMs'
     | 'consistency'
@@ -26,10 +30,18 @@ export interface SweepRequest
     | 'out'
   > {
   /** The kinds of points. Default: those that apply. */
-  readonly points?: readonly ('calls' | 'files')[] | undefined;
+  readonly points?: readonly ('calls' | 'files' | 'events')[] | undefined;
   /** Exactly these levels and `core`, all of which must be complete. Default: those that fit the time limit. */
   readonly levels?:
-    | readonly ('core' | 'equivalent' | 'second-faults' | 'startup' | 'files')[]
+    | readonly (
+        | 'core'
+        | 'equivalent'
+        | 'second-faults'
+        | 'startup'
+        | 'files'
+        | 'calls'
+        | 'more-events'
+      )[]
     | undefined;
   /** Limits the whole sweep. Runs in progress are then checked. Default: 10 minutes. */
   readonly timeLimitMs?: number | undefined;

@@ -48,7 +48,7 @@ export class CheckerVerdicts {
     if (purpose === 'control') return [CONTROL];
     if (purpose === 'confirm') return faultsOf(run).slice(-1).map(keyOf);
     // A confirmation may have ended first.
-    const tried = Object.values(run.results.explored?.tried ?? {});
+    const tried = run.faults?.map(keyOf) ?? Object.values(run.results.explored?.tried ?? {});
     return tried.filter((key) => this.#ledger.statusOf(key) === undefined);
   }
 

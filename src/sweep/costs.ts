@@ -1,6 +1,7 @@
 // Estimates how long faults will take, from the real time of the sweep's runs so far.
 
 import { hostMonotonicMs } from '../base/clock.ts';
+import { medianOf } from '../base/median.ts';
 import { type FaultGroup, faultGroups } from '../run/points/types.ts';
 import type { RunObserver } from '../run/types.ts';
 
@@ -15,12 +16,14 @@ const GUESSES: Readonly<
   'first-start': { operations: 0, starts: 0.5, idleMs: 500 },
   files: { operations: 30, starts: 0.5, idleMs: 1_000 },
   'first-files': { operations: 30, starts: 1.5, idleMs: 1_000 },
+  events: { operations: 0, starts: 0.25, idleMs: 15_000 },
 };
 
 /** Clusters share the processors, so more of them do not work faster than this many. */
 const SPEED_UP_MAX = 3;
 
 export class Costs {
+  readonly #jobs: number;
   readonly #parallel: number;
   readonly #isSimulated: boolean;
   readonly #operations = new Median();
@@ -29,6 +32,7 @@ export class Costs {
 
   constructor(jobs: number, isSimulated: boolean) {
     this.#parallel = Math.min(jobs, SPEED_UP_MAX);
+    this.#jobs = jobs;
     this.#isSimulated = isSimulated;
   }
 
@@ -58,6 +62,10 @@ export class Costs {
     };
   }
 
+  noteScenarios(count: number, durationMs: number): void {
+    if (count > 0) this.#faults.get('events')?.add(durationMs / count);
+  }
+
   /** `startMs` stands in for a measurement, as at the beginning of a resumed sweep. */
   estimateMs(faults: readonly { readonly group: FaultGroup }[], startMs: number): number {
     const start = this.#starts.value ?? startMs;
@@ -68,7 +76,9 @@ export class Costs {
         starts * start +
         (this.#isSimulated ? 0 : idleMs);
       const count = faults.filter((fault) => fault.group === group).length;
-      return count === 0 ? 0 : start + count * (this.#faults.get(group)?.value ?? guess);
+      // Only events use several clusters at once.
+      const turns = group === 'events' ? count / this.#jobs : count;
+      return count === 0 ? 0 : start + turns * (this.#faults.get(group)?.value ?? guess);
     });
     return Math.round(Math.max(...times, times.reduce((a, b) => a + b) / this.#parallel));
   }
@@ -83,7 +93,7 @@ class Median {
     if (this.#samples.push(value) > SAMPLES_MAX) this.#samples.shift();
   }
 
-  get value(): number | undefined {
-    return this.#samples.toSorted((a, b) => a - b)[this.#samples.length >> 1];
+  get value(): number | null {
+    return medianOf(this.#samples);
   }
 }

@@ -1,12 +1,14 @@
 // The runs without faults, which find a sweep's points. An application's first start and its files
-// are slow to watch, so they get a search of their own, after the level `core`.
+// are slow to watch, so they get a search of their own, after the level `core`. So do the calls and
+// files of a cluster that is swept by its events.
 
 import { messageOf } from '../base/errors.ts';
 import { count, formatNumber } from '../base/text.ts';
-import type { PointKind } from '../faults/vocabulary/point.ts';
+import type { StepKind } from '../faults/vocabulary/point.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Explored } from '../run/points/types.ts';
 import type { RunObserver } from '../run/types.ts';
+import { discoverCluster } from './events/discover-cluster.ts';
 import type { SweepState } from './state.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 
@@ -15,6 +17,11 @@ const DISCOVERY_MS = 3_600_000;
 /** This run is also the control: if it fails, no later failure can be blamed on a fault. */
 export async function discover(state: SweepState): Promise<void> {
   const { sweep, levels, runs } = state;
+  if (sweep.events !== undefined) {
+    if (state.cluster !== undefined) return;
+    levels.unsearched = sweep.kinds.length === 0 ? [] : ['startup', ...sweep.kinds];
+    return discoverCluster(state, sweep.events);
+  }
   const defers =
     sweep.isApplication && sweep.kinds.includes('calls') && !levels.required.includes('startup');
   if (defers && (state.learned === undefined || sweep.stored?.resume?.usesSnapshot)) {
@@ -22,24 +29,21 @@ export async function discover(state: SweepState): Promise<void> {
     await runs.prepareSnapshot();
   }
   if (state.learned !== undefined) return;
-  const kinds: readonly PointKind[] = defers ? ['calls'] : sweep.kinds;
+  const kinds: readonly StepKind[] = defers ? ['calls'] : sweep.kinds;
   state.report('finding the points: starting the cluster');
   const run = (await searchSnapshot(state, kinds)) ?? (await search(state, kinds, false));
   if (run === null) return;
   if (kinds.length < sweep.kinds.length) levels.unsearched = ['startup', 'files'];
   else levels.unsearched = runs.hasSnapshot ? ['startup'] : [];
-  const { verdict, doubts, explored } = run.results;
-  if (verdict === 'invalid')
-    state.obstacles = ['the checks fail without faults, so none was tried'];
-  else if (verdict === 'unknown') state.obstacles = doubts.map(({ text }) => text);
-  else if (explored?.isComplete) state.learned = explored.learned;
+  const { explored } = run.results;
+  if (state.acceptControl(run) && explored?.isComplete) state.learned = explored.learned;
   state.save();
 }
 
 /** Null if the system does not work after a start on existing volumes. */
 async function searchSnapshot(
   state: SweepState,
-  kinds: readonly PointKind[],
+  kinds: readonly StepKind[],
 ): Promise<FinishedRun | null> {
   if (!state.runs.hasSnapshot) return null;
   const run = await search(state, kinds, true).catch(messageOf);
@@ -59,7 +63,7 @@ async function searchSnapshot(
 /** Starts again whenever a database, or one of its clients, turns out to require TLS. */
 async function search(
   state: SweepState,
-  kinds: readonly PointKind[],
+  kinds: readonly StepKind[],
   isRestored: boolean,
   tlsServers: readonly NodeId[] = [],
 ): Promise<FinishedRun | null> {
@@ -102,10 +106,11 @@ export async function discoverRest(state: SweepState): Promise<void> {
     state.notes.add(
       `the search for the points of ${levels.unsearched.join(' and ')} failed: ${problemOf(run)}`,
     );
-  else if (run.results.explored?.isComplete && state.learned !== undefined) {
+  else if (run.results.explored?.isComplete) {
+    const learned = state.learned ?? run.results.explored.learned;
     // A first start takes longer than one from the snapshot.
     const startMs = Math.ceil((run.results.phasesNs.main ?? 0) / 1e6);
-    state.learned = { ...state.learned, startMs: Math.max(startMs, state.learned.startMs) };
+    state.learned = { ...learned, startMs: Math.max(startMs, learned.startMs) };
     levels.unsearched = [];
   }
   state.announceLevels();

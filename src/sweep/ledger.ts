@@ -141,6 +141,10 @@ export class Ledger {
     return status === 'violated' || status === 'inconclusive';
   }
 
+  #isSelected(seen: SeenPoint, effect: PointEffect): boolean {
+    return seen.isPrerequisite === true || isSelected(seen, effect, this.#selection);
+  }
+
   /** No other fault can stand for one that the user has selected as `ID:FAULT`. */
   #isNamed(key: string): boolean {
     return this.#selection.only?.includes(key) === true;
@@ -159,7 +163,7 @@ export class Ledger {
     const found = new Map<string, string>();
     for (const { key, seen, effect } of this.#faults) {
       const name = levelOfPoint(seen, this.#settings) === 'core' ? classOf(seen, effect) : null;
-      if (name === null || !isSelected(seen, effect, this.#selection)) continue;
+      if (name === null || !this.#isSelected(seen, effect)) continue;
       const known = found.get(name);
       if (known === undefined || rankOf(key) > rankOf(known)) found.set(name, key);
     }
@@ -175,7 +179,7 @@ export class Ledger {
         levelOf(seen, effect, settings, representatives.has(key)) ??
         (this.#injected.has(key) || this.#isNamed(key) ? 'core' : null);
       if (level === null) return [];
-      const isEligible = !this.#hasFailedCause(seen) && isSelected(seen, effect, this.#selection);
+      const isEligible = !this.#hasFailedCause(seen) && this.#isSelected(seen, effect);
       const isWanted = isEligible && (settings.levels.includes(level) || this.#suspects.has(key));
       const status = this.statusOf(key) ?? (isWanted ? 'pending' : 'skipped');
       return {

@@ -1,6 +1,8 @@
 // Decides which levels a sweep runs, and gives each its result.
 
 import { count } from '../base/text.ts';
+import { accidentalEffects } from '../faults/vocabulary/call-faults.ts';
+import { splitEvent } from '../faults/vocabulary/scenario.ts';
 import { BASIC_EFFECTS } from '../run/points/levels.ts';
 import { type PointSelection, type SweepLevel, sweepLevels } from '../run/points/types.ts';
 import type { Ledger, Trial } from './ledger.ts';
@@ -74,14 +76,9 @@ export class LevelPlan {
     );
   }
 
-  /** The reason for `unknown` if a step is untested in `core`, or in a level that was named. */
+  /** The reason for `unknown` if a step is untested in a required level. */
   get gaps(): readonly string[] {
-    const strict = [
-      'core',
-      ...(this.#named ?? []),
-      ...this.required.filter((each) => each === 'files'),
-    ];
-    const untested = this.#untested.filter(({ level }) => strict.includes(level));
+    const untested = this.#untested.filter(({ level }) => this.required.includes(level));
     const [first] = untested;
     if (first === undefined) return [];
     return [
@@ -116,10 +113,10 @@ export class LevelPlan {
   }
 }
 
-/** Whether a pool, a cache or a buffer decides if the fault is possible, so that no action can reach it. */
+/** Whether a pool, a buffer or an election decides if the fault is possible, so that no action can reach it. */
 function isAccidental({ seen: { point, isMinor, occasion, cause }, effect }: Trial): boolean {
-  if (point.phase === 'session' || effect === 'idle-drop' || effect === 'partial-reply')
-    return true;
+  if (point.phase === 'session' || accidentalEffects.includes(effect)) return true;
+  if (point.kind === 'events') return splitEvent(point.event ?? '')[0] !== 'moment';
   return isMinor === true && occasion === 'later' && cause === undefined;
 }
 

@@ -56,6 +56,7 @@ function namesBefore(point: Point): readonly string[] {
 }
 
 function nameOf(point: Point): string {
+  if (point.kind === 'events') return point.event ?? point.scenario;
   return point.kind === 'calls' ? point.call.name : `${point.operation} ${point.file}`;
 }
 

@@ -10,6 +10,7 @@ import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec, RunWarning } from '../run/types.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
+import type { ClusterFacts } from './events/discover-cluster.ts';
 import { Ledger } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
@@ -37,6 +38,8 @@ export class SweepState {
   readonly signal: AbortSignal;
   /** Undefined until the search for points is complete. */
   learned: Learned | undefined;
+  /** The same for a sweep of events. */
+  cluster: ClusterFacts | undefined;
   /** Why that search did not succeed. */
   obstacles: readonly string[] = [];
   failure: { readonly error: unknown } | null = null;
@@ -53,6 +56,8 @@ export class SweepState {
   readonly #unnoted = new Set<RunWarning['code']>([
     'files-outside-volumes',
     'late-effect',
+    'node-behind',
+    'node-untested',
     'request-unanswered',
     'output-unverified',
     'sync-assumed',
@@ -67,13 +72,17 @@ export class SweepState {
     this.jobs = jobs;
     this.signal = AbortSignal.any([sweep.signal, this.#end.signal]);
     this.learned = stored?.resume?.learned as Learned | undefined;
+    this.cluster = stored?.resume?.cluster as ClusterFacts | undefined;
     this.reasons = new Set(stored?.resume?.reasons);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
     this.ledger = new Ledger(selection, stored?.points, stored?.resume?.suspects);
-    this.ledger.configure({ isApplication: sweep.isApplication });
+    this.ledger.configure({
+      isApplication: sweep.isApplication,
+      ...(sweep.events && { hasEvents: true }),
+    });
     const costs = new Costs(jobs, sweep.runtime.name === 'sim');
     this.levels = new LevelPlan(this.ledger, selection, (trials) =>
-      costs.estimateMs(trials, this.learned?.startMs ?? 0),
+      costs.estimateMs(trials, this.#startMs),
     );
     this.levels.unsearched = (stored?.levels ?? []).flatMap(({ level, faults }) =>
       faults === null ? level : [],
@@ -87,7 +96,7 @@ export class SweepState {
         signal: this.signal,
         interruption: sweep.signal,
         leftMs: () => this.#leftMs,
-        startMs: () => this.learned?.startMs ?? 0,
+        startMs: () => this.#startMs,
         onWarning: (text) => {
           if (!warnings.has(text)) observer.warning?.(text);
           warnings.add(text);
@@ -103,6 +112,24 @@ export class SweepState {
       },
       stored,
     );
+  }
+
+  get hasPoints(): boolean {
+    return (this.cluster ?? this.learned) !== undefined;
+  }
+
+  get #startMs(): number {
+    return (this.learned ?? this.cluster)?.startMs ?? 0;
+  }
+
+  /** Whether the run without faults passed. Otherwise no later failure could be blamed on a fault. */
+  acceptControl(run: FinishedRun | null): boolean {
+    const { verdict, doubts = [] } = run?.results ?? {};
+    this.obstacles =
+      verdict === 'invalid'
+        ? ['the checks fail without faults, so none was tried']
+        : doubts.map(({ text }) => text);
+    return verdict === 'valid';
   }
 
   get #elapsedMs(): number {
@@ -168,7 +195,7 @@ export class SweepState {
       runtime.name === 'sim'
         ? runMs
         : Math.max(this.#leftMs / 2, this.#leftMs - (learned?.startMs ?? 0));
-    const points = ledger.points.filter(({ point }) => kinds.includes(point.kind));
+    const points = ledger.points.filter(({ point }) => kinds.some((kind) => kind === point.kind));
     return {
       timeLimitMs: Math.max(1, Math.ceil(Math.min(runMs, leftMs) / 1_000)) * 1_000,
       exploration: {
@@ -270,7 +297,7 @@ export class SweepState {
     if (this.sweep.signal.aborted) return 'interrupted';
     if (this.failure !== null || this.obstacles.length > 0) return 'abandoned';
     if (this.#end.signal.aborted) return 'bail';
-    const hasPoints = this.learned !== undefined && !this.levels.lacksRequiredPoints;
+    const hasPoints = this.hasPoints && !this.levels.lacksRequiredPoints;
     if (hasPoints && this.ledger.counts.pending === 0) return 'complete';
     return this.isLate ? 'time-limit' : 'abandoned';
   }
@@ -300,6 +327,7 @@ export class SweepState {
         fingerprint,
         software: this.sweep.software,
         learned,
+        ...(this.sweep.events && { hasEvents: true, cluster: this.cluster }),
         usesSnapshot: runs.hasSnapshot,
         reasons: [...this.reasons],
         undecided: this.checkers.undecided,
@@ -313,7 +341,7 @@ export class SweepState {
     if (this.obstacles.length > 0) return this.obstacles;
     if (ending !== 'complete') {
       const left =
-        this.learned && !this.levels.lacksRequiredPoints
+        this.hasPoints && !this.levels.lacksRequiredPoints
           ? `with ${count(pending, 'fault')} left to try`
           : 'before it had found all points';
       return [`the sweep ${ENDINGS[ending]} ${left}`];

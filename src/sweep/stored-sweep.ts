@@ -2,7 +2,9 @@
 
 import { join } from 'node:path';
 import { nemesisOf, POINT } from '../../nemeses/index.ts';
+import { scenarioNamed } from '../../nemeses/scenario/catalog.ts';
 import { InputError } from '../base/errors.ts';
+import type { FieldProblem } from '../faults/vocabulary/nemesis.ts';
 import { effectsByKind, type PointEffect, type PointFault } from '../faults/vocabulary/point.ts';
 import { parseStoredJson } from '../run/stored-json.ts';
 import { SWEEP_FILE } from '../run/stored-run.ts';
@@ -30,12 +32,10 @@ export function readSweep(directory: string): SweepResults {
 /** Applies the rules for the faults of a plan. */
 function faultProblem({ points, violations }: SweepResults): SchemaProblem | null {
   const problemsAt = (path: string, faults: readonly PointFault[]): readonly SchemaProblem[] =>
-    faults
-      .flatMap((params) => nemesisOf(POINT).problems?.({ params }, []) ?? [])
-      .map(({ field, message }) => ({
-        path,
-        message: `${field.replace('params/', '')} ${message}`,
-      }));
+    faults.flatMap(problemsOf).map(({ field, message }) => ({
+      path,
+      message: `${field.replace('params/', '')} ${message}`,
+    }));
   const [first = null] = [
     ...points.flatMap(({ point, cause, trials }, index) => {
       // The kind's effects are added so that a point without trials is checked too.
@@ -48,6 +48,18 @@ function faultProblem({ points, violations }: SweepResults): SchemaProblem | nul
     ),
   ];
   return first;
+}
+
+function problemsOf(params: PointFault): readonly FieldProblem[] {
+  const { point, effect } = params;
+  if (point.kind !== 'events') return nemesisOf(POINT).problems?.({ params }, []) ?? [];
+  if (scenarioNamed(point.scenario) === undefined)
+    return [{ field: 'point/scenario', message: `is unknown: ${point.scenario}` }];
+  if (!effectsByKind.events.includes(effect))
+    return [{ field: 'effect', message: `does not apply to events: ${effect}` }];
+  return (point.phase === 'event' ? ['event', 'role'] : [])
+    .filter((name) => !(name in point))
+    .map((name) => ({ field: `point/${name}`, message: 'is required for an event' }));
 }
 
 /** A file that has lost points or violations must not be shown or resumed as `valid`. */

@@ -3,9 +3,10 @@
 import { existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pLimit, { type LimitFunction } from 'p-limit';
+import { hostMonotonicMs } from '../base/clock.ts';
 import { HarnessError, InterruptedError, messageOf } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
-import type { Point } from '../faults/vocabulary/point.ts';
+import type { Point, PointFault } from '../faults/vocabulary/point.ts';
 import type { executeRun } from '../launch/execute.ts';
 import type { prepareSnapshot, Snapshot } from '../launch/snapshot.ts';
 import { invalidOutcomeOf } from '../run/interruption.ts';
@@ -40,6 +41,8 @@ export interface FinishedRun {
   /** Its directory within the sweep's. */
   readonly name: string;
   readonly results: RunResults;
+  /** Set if the run consists of scenarios. */
+  readonly faults?: readonly PointFault[] | undefined;
 }
 
 export interface RunOptions {
@@ -50,6 +53,8 @@ export interface RunOptions {
   readonly isTentative?: boolean;
   /** Ends the run, and discards its results. */
   readonly discard?: AbortSignal;
+  /** Provides `FinishedRun.faults`. */
+  readonly faultsIn?: (results: RunResults) => readonly PointFault[];
 }
 
 export class SweepRuns {
@@ -124,7 +129,7 @@ export class SweepRuns {
   /** The user's code at the last fault of a simulated run. The replay takes its turn like a run. */
   async siteOf({ name }: FinishedRun, point: Point): Promise<CallSite | undefined> {
     const { chosen, runtime, directory, signal } = this.#parts;
-    if (runtime.name !== 'sim') return undefined;
+    if (runtime.name !== 'sim' || point.kind === 'events') return undefined;
     const options = { registry: chosen.registry, signal };
     const replay = this.#limit(() => siteOfPoint(join(directory, name), point, options));
     this.#running.add(replay);
@@ -148,6 +153,7 @@ export class SweepRuns {
       observer = {},
       isTentative,
       discard,
+      faultsIn,
       isRestored = changes.exploration?.isRestored === true,
     }: RunOptions,
   ): Promise<FinishedRun | null> {
@@ -161,6 +167,7 @@ export class SweepRuns {
     const limit = new RunLimit(this.#parts);
     const signal = discard ? AbortSignal.any([limit.signal, discard]) : limit.signal;
     const watching = group ? limit.watch(observer) : observer;
+    const startedMs = hostMonotonicMs();
     try {
       const { results } = await execute(
         { chosen, planned: { ...planned, spec }, runtime, directory, signal, snapshot },
@@ -171,8 +178,10 @@ export class SweepRuns {
       const { verdict, faults } = results;
       this.finished.push({ directory: name, purpose, verdict, faults: faults.length });
       if (wasOverloaded(results)) this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
-      if (!isTentative || verdict === 'valid') onFinished({ name, results }, purpose);
-      return { name, results };
+      costs.noteScenarios(results.scenarios?.length ?? 0, hostMonotonicMs() - startedMs);
+      const run = { name, results, faults: faultsIn?.(results) };
+      if (!isTentative || verdict === 'valid') onFinished(run, purpose);
+      return run;
     } catch (error) {
       if (discard?.aborted || (error instanceof InterruptedError && signal.aborted)) return null;
       throw error;

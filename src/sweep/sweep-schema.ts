@@ -1,8 +1,10 @@
 // The JSON Schema of `sweep.json`, which is published as schemas/sweep.schema.json.
 
 import { effectSchema, pointSchema } from '../../nemeses/parts/point-schema.ts';
+import { eventSchema } from '../../nemeses/scenario/schema.ts';
 import type { JsonObject } from '../base/json.ts';
-import { pointKinds } from '../faults/vocabulary/point.ts';
+import { effectsByKind, pointKinds } from '../faults/vocabulary/point.ts';
+import { eventRoles } from '../faults/vocabulary/scenario.ts';
 import { sweepLevels } from '../run/points/types.ts';
 import type { TrialStatus } from './types.ts';
 
@@ -59,6 +61,7 @@ const violation = object(
     foundAfterMs: time,
   },
   {
+    recurrence: object({ failed: positive, clusters: positive }),
     site: object({
       time,
       node: text,
@@ -84,6 +87,30 @@ const learned = object(
     plaintext: list(object({ from: text, to: text })),
   },
 );
+
+const role = { enum: eventRoles };
+const sighting = object({
+  event: eventSchema,
+  role,
+  count: positive,
+  afterMs: time,
+  hasLeader: flag,
+});
+const cluster = object(
+  { hasLeader: flag, startMs: time, turns: record(whole) },
+  { failoverMs: positive, storesNothing: flag, sightings: record(list(list(sighting))) },
+);
+
+const anyPoint = {
+  if: object({ kind: { const: 'events' } }),
+  // biome-ignore lint/suspicious/noThenProperty: `then` is a keyword of JSON Schema.
+  then: object(
+    { id: text, phase: { enum: ['scenario', 'event'] }, scenario: text },
+    { event: eventSchema, role, occurrences: whole, turn: whole, hasNoRoles: flag },
+  ),
+  else: pointSchema,
+};
+const anyEffect = { enum: [...new Set(Object.values(effectsByKind).flat())] };
 
 export const sweepSchema: JsonObject = {
   $schema: 'http://json-schema.org/draft-07/schema#',
@@ -146,6 +173,8 @@ export const sweepSchema: JsonObject = {
           {
             software: object({ parts: record(text), outputs: list(text) }),
             learned,
+            hasEvents: flag,
+            cluster,
             usesSnapshot: flag,
             undecided: record(list(text)),
             suspects: list(text),
@@ -154,5 +183,5 @@ export const sweepSchema: JsonObject = {
       },
     },
   ),
-  definitions: { point: pointSchema, fault: object({ point, effect: effectSchema }) },
+  definitions: { point: anyPoint, fault: object({ point, effect: anyEffect }) },
 };

@@ -6,6 +6,8 @@ import { messageOf } from '../base/errors.ts';
 import { faultGroups } from '../run/points/types.ts';
 import { Confirmer } from './confirmer.ts';
 import { discover, discoverRest } from './discovery.ts';
+import { EventSweep } from './events/event-sweep.ts';
+import { learnFromScenarios } from './events/learning.ts';
 import { GroupSweep } from './group-sweep.ts';
 import { planSweep, type SweepRequest } from './plan-sweep.ts';
 import { SweepState } from './state.ts';
@@ -34,7 +36,7 @@ export async function runSweep(
 export async function performRuns(state: SweepState): Promise<void> {
   try {
     await discover(state);
-    if (state.learned !== undefined) await tryFaults(state);
+    if (state.hasPoints) await tryFaults(state);
   } catch (error) {
     state.fail(error);
   }
@@ -44,18 +46,22 @@ export async function performRuns(state: SweepState): Promise<void> {
 /** Starts each group's next run as soon as it may. One group can find work for another. */
 async function tryFaults(state: SweepState): Promise<void> {
   const confirmer = new Confirmer(state);
-  const groups = faultGroups.map((group) => new GroupSweep(state, confirmer, group));
+  const groups = faultGroups.map((group) =>
+    group === 'events' ? new EventSweep(state) : new GroupSweep(state, confirmer, group),
+  );
   const tasks = new Set<Promise<unknown>>();
   const start = (work: Promise<unknown>): void => {
     const task = work.catch((error) => state.fail(error)).finally(() => tasks.delete(task));
     tasks.add(task);
   };
   // With one cluster, long faults go last, because a simple fault names a bug's step more directly.
-  const isDeferred = (group: GroupSweep): boolean =>
+  const isDeferred = (group: GroupSweep | EventSweep): boolean =>
     state.jobs === 1 &&
     group === groups[faultGroups.indexOf('waits')] &&
     groups.some((other) => other !== group && (other.isDriving || other.hasWork));
   let isExtended = false;
+  // A sweep may have been killed just after its last scenario.
+  learnFromScenarios(state);
   state.beginFaults();
   while (true) {
     const isFirstPause =

@@ -40,8 +40,8 @@ export interface SweepSettings {
  * - `violated`: it caused a violation.
  * - `inconclusive`: it was injected, but its run was `unknown`.
  * - `not-reached`: the point did not occur again, even on a fresh cluster.
- * - `skipped`: `only` or `shard` excludes it, the fault that leads to its point has failed, or its
- *   level is optional and was not completed.
+ * - `skipped`: `only` or `shard` excludes it, the fault that leads to its point has failed, its
+ *   level is optional and was not completed, or it has nothing to act on in this system.
  * - `pending`: it is still to be tried.
  */
 export type TrialStatus =
@@ -62,6 +62,12 @@ export interface SweptPoint {
   readonly levels?: Readonly<Partial<Record<PointEffect, SweepLevel>>>;
 }
 
+/** On how many fresh clusters the faults of a violation were tried alone, and how many failed. */
+export interface Recurrence {
+  readonly failed: number;
+  readonly clusters: number;
+}
+
 /** One distinct violation. */
 export interface SweepViolation {
   /** `charged-once/duplicate-effect`. */
@@ -74,6 +80,8 @@ export interface SweepViolation {
   readonly faults: readonly PointFault[];
   /** Whether these faults alone reproduced it on a fresh cluster. */
   readonly isConfirmed: boolean;
+  /** Only for scenarios and events. */
+  readonly recurrence?: Recurrence;
   /** Other faults in the same action or worker after which the same violation was observed. */
   readonly similar: readonly PointFault[];
   /** The calls of the failing request. Empty for files. */
@@ -138,6 +146,8 @@ export interface SweepResults {
     readonly fingerprint: string;
     readonly software?: Software;
     readonly learned?: object | undefined;
+    readonly hasEvents?: boolean;
+    readonly cluster?: object | undefined;
     readonly usesSnapshot?: boolean;
     readonly reasons: readonly string[];
     readonly undecided?: Readonly<Record<string, readonly string[]>>;

@@ -1,8 +1,12 @@
 // The distinct violations of a sweep. Each invalid run counts, even if no single fault explains it.
 
+import { PANIC } from '../../checkers/panic.ts';
+import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
+import { eventFaultText } from '../../nemeses/scenario/words.ts';
 import { objectIn } from '../base/json.ts';
 import { count } from '../base/text.ts';
 import {
+  type EventPoint,
   type Point,
   type PointFault,
   serviceOf,
@@ -12,9 +16,12 @@ import type { CallSite } from '../run/origin.ts';
 import { callKey } from '../run/points/calls/call-names.ts';
 import { keyOf } from '../run/points/selection.ts';
 import { violationsOf } from '../run/signature.ts';
+import { INSIDE } from '../system/invariant.ts';
+import { faultsOfScenario } from './events/scenario-points.ts';
+import { mainViolationOf, symptomOf } from './events/symptoms.ts';
 import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
-import type { SweepViolation } from './types.ts';
+import type { Recurrence, SweepViolation } from './types.ts';
 
 /** A service that lacks an error handler crashes at every call of a link. */
 const CRASHED = 'recovery/crashed';
@@ -39,8 +46,12 @@ export class Violations {
     return [...new Set(this.#confirmed.map(({ signature }) => signature))];
   }
 
+  explains(signature: string): boolean {
+    return this.#confirmed.some((known) => isLike(known, signature));
+  }
+
   get all(): readonly SweepViolation[] {
-    const unexplained = [...this.#observed].filter(([each]) => !this.signatures.includes(each));
+    const unexplained = [...this.#observed].filter(([each]) => !this.explains(each));
     return [...this.#confirmed, ...unexplained.map(([, { violation }]) => violation)];
   }
 
@@ -65,18 +76,30 @@ export class Violations {
     faults: readonly PointFault[],
     site?: CallSite,
   ): readonly SweepViolation[] {
-    const fresh = this.#describe(run, faults, `if ${this.#ledger.labels.faults(...faults)}`)
+    const { point, effect } = faults.at(-1) as PointFault;
+    const condition =
+      point.kind === 'events'
+        ? eventFaultText(point, effect, run.results.scenarios?.[0]?.isPromoted)
+        : this.#ledger.labels.faults(...faults);
+    const fresh = this.#describe(run, faults, `if ${condition}`)
       .filter(({ signature }) => !this.addSimilar(signature, faults.at(-1) as PointFault))
       .map((violation) => ({ ...violation, isConfirmed: true, ...(site && { site }) }));
     this.#confirmed.push(...fresh);
     return fresh;
   }
 
+  /** Returns the violation with its recurrence. */
+  noteRecurrence({ run }: SweepViolation, recurrence: Recurrence): readonly SweepViolation[] {
+    for (const [index, known] of this.#confirmed.entries())
+      if (known.run === run) this.#confirmed[index] = { ...known, recurrence };
+    return this.#confirmed.filter((known) => known.run === run);
+  }
+
   /** The position of the confirmed violation that this fault would repeat; -1 if there is none. */
   #indexOf(signature: string, { point }: PointFault): number {
     return this.#confirmed.findIndex(
       (known) =>
-        known.signature === signature &&
+        isLike(known, signature) &&
         areRelated(signature, (known.faults.at(-1) as PointFault).point, point),
     );
   }
@@ -101,9 +124,12 @@ export class Violations {
     condition: string,
   ): readonly SweepViolation[] {
     const { calls = [] } = objectIn(results.faults.at(-1)?.evidence.measurements);
-    return violationsOf(results).map(({ signature, summary }) => ({
+    const main = results.scenarios && mainViolationOf(results);
+    return (main ? [main] : violationsOf(results)).map(({ signature, summary }) => ({
       signature,
-      text: `\`${checkOf(signature)}\` fails ${condition}`,
+      text: main
+        ? `${symptomOf(signature)} ${condition}`
+        : `\`${checkOf(signature)}\` fails ${condition}`,
       summary,
       faults,
       isConfirmed: false,
@@ -115,16 +141,28 @@ export class Violations {
   }
 }
 
+/** In a cluster, one bug shows as different anomalies in each run, so only the check counts. */
+function isLike(known: SweepViolation, signature: string): boolean {
+  const isOfCluster = known.faults.at(-1)?.point.kind === 'events';
+  const varies = isOfCluster && ![PANIC, INSIDE].includes(checkOf(signature));
+  return varies ? checkOf(known.signature) === checkOf(signature) : known.signature === signature;
+}
+
 export function checkOf(signature: string): string {
   return signature.slice(0, signature.lastIndexOf('/'));
 }
 
-export function faultsOf({ results }: FinishedRun): readonly PointFault[] {
-  return results.faults.map(({ resolved: { kind, ...fault } }) => fault as unknown as PointFault);
+export function faultsOf({ results, faults }: FinishedRun): readonly PointFault[] {
+  return (
+    faults ??
+    results.faults.map(({ resolved: { kind, ...fault } }) => fault as unknown as PointFault)
+  );
 }
 
-/** Whether two points lie in one branch of one action or job, or concern one file. */
+/** Whether two points lie in one branch of one action or job, concern one file, or have like scenarios. */
 export function areRelated(signature: string, one: Point, other: Point): boolean {
+  if (one.kind === 'events' && other.kind === 'events') return familyOf(one) === familyOf(other);
+  if (one.kind === 'events' || other.kind === 'events') return false;
   if (one.kind === 'files' && other.kind === 'files')
     return one.file === other.file && (one.phase === 'start') === (other.phase === 'start');
   if (one.kind === 'files' || other.kind === 'files') return false;
@@ -141,4 +179,13 @@ export function areRelated(signature: string, one: Point, other: Point): boolean
     .map(({ path, call }) => [...path, call].map(callKey))
     .sort((a, b) => a.length - b.length);
   return shorter.every((key) => longer.includes(key));
+}
+
+/** Scenarios are alike if they do the same to the nodes' state, and events if they share a scenario. */
+function familyOf(point: EventPoint): string {
+  if (point.phase === 'event') return point.scenario;
+  const lasting = faultsOfScenario(point).filter(
+    (name) => stepFaultRecords[name].stops ?? stepFaultRecords[name].needsOwnCluster,
+  );
+  return [...new Set(lasting)].join();
 }

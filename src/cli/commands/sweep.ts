@@ -6,18 +6,18 @@ import { runCommand } from './run.ts';
 
 export const sweepCommand = defineCommand({
   name: 'sweep',
-  summary: 'fail every call and file operation once, and name the step that broke',
+  summary: 'inject faults at each step or cluster event, and name the one that broke',
   description:
-    'Observes the calls and file operations of a system, and injects each applicable fault at ' +
-    'each of these points. A violation is confirmed with its fault alone on a fresh cluster.',
+    'Observes the calls and file operations of a system, or the events of a cluster, and ' +
+    'injects faults at each of these points. A violation is confirmed with its fault alone on a fresh cluster.',
   operands: runCommand.operands,
   options: sweepOptions,
   refusedFlags: {
-    '--nemesis <names>': 'a sweep chooses its own faults; restrict them with --points or --only',
     '--plan <file>': 'a sweep chooses its own faults; execute a plan with `ordeal run --plan`',
   },
   examples: [
     { line: 'sweep', what: 'sweep the system in your config' },
+    { line: 'sweep raft-kv --runtime sim', what: 'sweep a bundled cluster by its events' },
     { line: 'sweep --only COMMIT --bail', what: 'only commits, until the first violation' },
     { line: 'sweep redis --points files --nodes 1', what: 'crash before each file operation' },
     { line: 'sweep --seed 1 --shard 2/4', what: 'the second of four CI jobs' },

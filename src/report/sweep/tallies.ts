@@ -89,6 +89,7 @@ export function actionSummaries({ points, violations }: SweepResults): readonly 
 }
 
 function workOf(point: Point): string {
+  if (point.kind === 'events') return point.scenario;
   if (point.phase === 'start' || point.phase === 'restart') return OTHER_WORK[point.phase];
   if (point.kind === 'files') return OTHER_WORK.files;
   return (point.phase === 'action' ? point.action : undefined) ?? OTHER_WORK[point.phase];

@@ -16,11 +16,13 @@ export interface ReportedSweep {
 }
 
 export const levelContents: Readonly<Record<SweepLevel, string>> = {
-  core: 'actions and their background work, or the files of a database',
+  core: 'actions and their background work, the files of a database, or the scenarios and rarest events of a cluster',
   equivalent: 'faults that should have the same outcome as one in core',
   'second-faults': 'steps that occur only after another fault',
   startup: 'steps of starting services',
-  files: 'the file operations of an application',
+  files: 'the file operations of an application or a cluster',
+  calls: 'the calls between the nodes of a cluster',
+  'more-events': 'the remaining faults at the events of a cluster',
 };
 
 export const SUSPECTS_TITLE = 'Suspects, neither confirmed nor cleared';
@@ -57,7 +59,9 @@ export function factTexts({
   ];
 }
 
-export function confirmationText({ isConfirmed, faults }: SweepViolation): string {
+export function confirmationText({ isConfirmed, faults, recurrence }: SweepViolation): string {
+  if (recurrence)
+    return `occurred on ${recurrence.failed} of ${count(recurrence.clusters, 'fresh cluster')}`;
   if (faults.length === 0) return 'observed without a fault';
   const alone = faults.length === 1 ? 'this fault alone' : `these ${faults.length} faults alone`;
   return isConfirmed

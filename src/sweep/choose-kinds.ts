@@ -1,0 +1,113 @@
+// Chooses the kinds of points that a sweep covers, and refuses those that it cannot.
+
+import { CapabilityError, UsageError } from '../base/errors.ts';
+import { missingFor } from '../faults/capabilities.ts';
+import { needsByKind, pointKinds, type StepKind } from '../faults/vocabulary/point.ts';
+import { hasServers, isStockServer, lacksVolumes } from '../registry/node-kind.ts';
+import type { PointSelection, SweepLevel } from '../run/points/types.ts';
+import type { RunSpec } from '../run/types.ts';
+import type { Capabilities } from '../runtime/types.ts';
+import type { Chosen } from '../spec/choose-parts.ts';
+import { nodeNames } from '../system/node-names.ts';
+import { isReplicated, type PlannedEvents, planEvents } from './events/plan-events.ts';
+import { namesOnlyScenarios } from './events/scenario-points.ts';
+import type { SweepResults } from './types.ts';
+
+const STEP_KINDS: readonly StepKind[] = ['calls', 'files'];
+/** Together, these mean all levels that apply. */
+const STEP_LEVELS: readonly SweepLevel[] = ['equivalent', 'second-faults', 'startup', 'files'];
+const NO_FILES =
+  'files were not swept, because no service but a stock database has a volume; add --points calls,files to sweep them';
+
+export interface KindRequest {
+  readonly chosen: Chosen;
+  readonly spec: RunSpec;
+  readonly capabilities: Capabilities;
+  readonly stored: SweepResults | null;
+  readonly selection: PointSelection;
+  /** Without those that a resumed sweep already had. */
+  readonly namedLevels: readonly SweepLevel[] | undefined;
+}
+
+export interface SweptKinds {
+  readonly kinds: readonly StepKind[];
+  /** Set if the sweep covers events too. */
+  readonly events?: PlannedEvents | undefined;
+  readonly notes: readonly string[];
+}
+
+export function chooseKinds(request: KindRequest): SweptKinds {
+  const { chosen, spec, capabilities, selection, namedLevels = [] } = request;
+  const { system } = chosen;
+  const events = eventsOf(request);
+  const skipsSteps = events !== undefined && namesOnlyScenarios(selection.only);
+  const isAll = selection.points?.length === pointKinds.length;
+  const points = isAll && !hasServers(system) ? undefined : selection.points;
+  // The file system for storage faults would only slow such a stack down.
+  const skipsFiles =
+    points === undefined &&
+    system.recovery?.isApplication === true &&
+    nodeNames(spec).every((id) => isStockServer(system, id) || lacksVolumes(system, id));
+  const usual = skipsSteps || !hasServers(system) ? [] : skipsFiles ? ['calls'] : STEP_KINDS;
+  const wanted = STEP_KINDS.filter((kind) => (points ?? usual).includes(kind));
+  const lacks = wanted.flatMap((kind) => {
+    const [lack] = needsByKind[kind].flatMap((need) => missingFor(need, capabilities) ?? []);
+    const hint = hasServers(system) ? lack?.remedy : undefined;
+    return lack
+      ? {
+          kind,
+          message: `${kind} cannot be swept: ${lack.reason}`,
+          hint: hint ?? 'use --points events',
+        }
+      : [];
+  });
+  const kinds = wanted.filter((kind) => lacks.every((lack) => lack.kind !== kind));
+  const isRequested = points !== undefined || selection.levels?.includes('files');
+  if (lacks[0] && (isRequested || (kinds.length === 0 && !events)))
+    throw new CapabilityError(lacks[0]);
+  refuseEmptyLevels(namedLevels, [...kinds, ...(events ? ['events'] : [])]);
+  if (events === undefined) refuseNemeses(chosen);
+  const notes = lacks.map(({ message, hint }) => `${message}; ${hint}`);
+  return {
+    kinds,
+    events,
+    notes: [...notes, ...(skipsFiles ? [NO_FILES] : []), ...(events?.notes ?? [])],
+  };
+}
+
+function eventsOf({
+  chosen,
+  spec,
+  capabilities,
+  stored,
+  selection: { points },
+}: KindRequest): PlannedEvents | undefined {
+  const isDefault = points === undefined || points.length === pointKinds.length;
+  const isWanted = isDefault ? isReplicated(chosen, spec) : points.includes('events');
+  if (!(stored === null ? isWanted : stored.resume?.hasEvents)) return undefined;
+  const events = planEvents(chosen, spec, capabilities);
+  const hasAlternative = isDefault && hasServers(chosen.system);
+  return events.scenarios.length === 0 && hasAlternative ? undefined : events;
+}
+
+/** Such a level would pass without any fault. */
+function refuseEmptyLevels(levels: readonly SweepLevel[], kinds: readonly string[]): void {
+  if (STEP_LEVELS.every((level) => levels.includes(level))) return;
+  for (const level of levels) {
+    const own = level === 'more-events' ? 'events' : STEP_KINDS.find((kind) => kind === level);
+    const needed = own === undefined ? STEP_KINDS : [own];
+    if (level === 'core' || needed.some((kind) => kinds.includes(kind))) continue;
+    throw new UsageError({
+      message: `--level ${level}: this sweep covers only ${kinds.join(' and ')}`,
+      hint: `start a sweep with --points ${[...kinds, ...needed]}${own === 'files' ? '; only files in volumes are swept' : ''}`,
+    });
+  }
+}
+
+function refuseNemeses({ request }: Chosen): void {
+  if (request.nemesis === undefined) return;
+  throw new UsageError({
+    message: '--nemesis applies only to a sweep of events',
+    hint: 'remove it, or add --points events',
+  });
+}

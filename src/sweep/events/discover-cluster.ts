@@ -1,0 +1,69 @@
+// The first runs of a sweep of events: one without faults, and one that measures a failover.
+
+import { formatElapsed } from '../../base/duration.ts';
+import type { SweepState } from '../state.ts';
+import { runScenarios } from './event-runs.ts';
+import type { ScenarioSightings } from './learn-events.ts';
+import { noteOutages } from './outages.ts';
+import type { PlannedEvents } from './plan-events.ts';
+import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
+
+/** The run without faults lasts for this many operations, within these limits. */
+const CONTROL = { operations: 200, minimumMs: 5_000, maximumMs: 15_000 };
+const NO_ROLES =
+  'no single node reported that it leads, so the nodes take turns in place of roles, and no failover was measured; if the system has a leader, add `status` to its config';
+
+/** What a sweep has learned about a cluster. */
+export interface ClusterFacts {
+  readonly hasLeader: boolean;
+  readonly failoverMs?: number | undefined;
+  readonly startMs: number;
+  /** Set if a power loss was only a kill. */
+  readonly storesNothing?: boolean;
+  /** By scenario, how many turns it has passed. */
+  readonly turns: Readonly<Record<string, number>>;
+  /** Absent once the events have become points. */
+  readonly sightings?: ScenarioSightings | undefined;
+}
+
+export async function discoverCluster(
+  state: SweepState,
+  { scenarios, rate }: PlannedEvents,
+): Promise<void> {
+  const first = scenarios.find(({ isRehearsal }) => isRehearsal) ?? scenarios[0];
+  if (first === undefined) {
+    state.obstacles = ['no scenario applies to this system and its nemeses'];
+    return;
+  }
+  const neededMs = Math.ceil(CONTROL.operations / (rate ?? CONTROL.operations)) * 1_000;
+  const timeLimitMs = Math.min(CONTROL.maximumMs, Math.max(CONTROL.minimumMs, neededMs));
+  state.report('running the workload without faults');
+  if (!state.acceptControl(await state.runs.run('control', () => ({ timeLimitMs, rate })))) return;
+  const task = { point: scenarioPoint(first.name, true), effect: 'scenario', turn: 0 } as const;
+  const rehearsal = await runScenarios(state, 'explore', [task]);
+  if (rehearsal === null) return;
+  const { scenarios: [record] = [], doubts, durationsMs } = rehearsal.results;
+  const obstacles = doubts.filter(({ code }) => record === undefined || code === 'no-failover');
+  state.obstacles = obstacles.map(({ text }) => `${text} (${rehearsal.name})`);
+  if (record === undefined || obstacles.length > 0) return;
+  noteOutages(state, rehearsal);
+  const { hasLeader, failoverMs } = record;
+  state.cluster = {
+    hasLeader,
+    failoverMs,
+    startMs: Math.ceil(durationsMs.start ?? 0),
+    turns: {},
+    sightings: {},
+  };
+  if (!hasLeader) state.notes.add(NO_ROLES);
+  if (failoverMs !== undefined)
+    state.notes.add(`the scenarios are scaled to a failover of ${formatElapsed(failoverMs)}`);
+  // Any scenario may be the only one that shows a selected event.
+  const isPrerequisite = !namesOnlyScenarios(state.sweep.selection.only);
+  const points = scenarios.map(({ name }) => ({
+    point: scenarioPoint(name, hasLeader),
+    effects: ['scenario' as const],
+    isPrerequisite,
+  }));
+  state.ledger.add({ points, tried: {} });
+}

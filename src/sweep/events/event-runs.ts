@@ -1,0 +1,94 @@
+// Performs scenarios, and faults at their events, as ordinary runs with written plans.
+
+import { SCENARIO } from '../../../nemeses/index.ts';
+import { stepsAfterEvent } from '../../../nemeses/scenario/catalog.ts';
+import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { type EventPoint, type PointFault, triggerOf } from '../../faults/vocabulary/point.ts';
+import type { ScenarioParams, ScenarioTrigger } from '../../faults/vocabulary/scenario.ts';
+import { runDefaults } from '../../run/defaults.ts';
+import type { RunSpec } from '../../run/types.ts';
+import type { SweepState } from '../state.ts';
+import type { FinishedRun } from '../sweep-runs.ts';
+import type { SweepRun } from '../types.ts';
+import { type PlannedEvents, withPossiblePromotions } from './plan-events.ts';
+import { scenarioPoint } from './scenario-points.ts';
+
+/** Each wait has its own limit, so this one only has to be generous. */
+const LIMIT_FAILOVERS = 10;
+
+export interface EventFault extends PointFault {
+  readonly point: EventPoint;
+}
+
+export interface EventTask extends EventFault {
+  readonly turn: number;
+}
+
+/** The run's `scenarios` are in the order of `tasks`, but may end early. Null if the sweep has ended. */
+export function runScenarios(
+  state: SweepState,
+  purpose: SweepRun['purpose'],
+  tasks: readonly EventTask[],
+): Promise<FinishedRun | null> {
+  return state.runs.run(
+    purpose,
+    () => {
+      const text = state.ledger.labels.faults(...tasks.slice(0, 1));
+      state.report(purpose === 'confirm' ? `confirming: ${text}` : text);
+      return state.isLate && purpose !== 'confirm' ? null : specOf(state, tasks);
+    },
+    {
+      observer: { isHurried: () => state.isLate && state.sweep.runtime.name !== 'sim' },
+      faultsIn: ({ scenarios = [] }) =>
+        tasks
+          .slice(0, scenarios.length)
+          .map(({ point, effect }, index) =>
+            scenarios[index]?.there === undefined
+              ? { point: scenarioPoint(point.scenario, !point.hasNoRoles), effect: 'scenario' }
+              : { point, effect },
+          ),
+    },
+  );
+}
+
+function specOf(state: SweepState, tasks: readonly EventTask[]): Partial<RunSpec> {
+  const events = state.sweep.events as PlannedEvents;
+  const { failoverWithinMs = 0, withinMs = 0 } = state.sweep.chosen.system.recovery ?? {};
+  const timeLimitMs =
+    LIMIT_FAILOVERS * Math.max(runDefaults.failoverWithinMs, failoverWithinMs, withinMs);
+  // A plan with one scenario may become a regression test, which must not pass without its event.
+  const plan = tasks.map((task, index) => ({
+    ...{ id: `s${index + 1}`, kind: SCENARIO, at: 0, until: timeLimitMs },
+    ...(tasks.length > 1 && { mayMiss: true as const }),
+    params: paramsOf(task, events, state.cluster?.failoverMs),
+  }));
+  return { plan, timeLimitMs, rate: events.rate };
+}
+
+function paramsOf(
+  task: EventTask,
+  events: PlannedEvents,
+  failoverMs: number | undefined,
+): ScenarioParams {
+  const { scenario: name } = task.point;
+  const trigger = triggerFor(task, events);
+  return {
+    name,
+    turn: task.turn,
+    ...(failoverMs !== undefined && { failoverMs }),
+    ...(events.watchesFiles && { watchFiles: true }),
+    steps: events.scenarios.find((each) => each.name === name)?.steps ?? [],
+    ...(trigger && { trigger }),
+  };
+}
+
+function triggerFor(
+  { point: { event, role }, effect }: EventFault,
+  { faults }: PlannedEvents,
+): ScenarioTrigger | null {
+  const fault = triggerOf(effect);
+  if (fault === undefined || event === undefined || role === undefined) return null;
+  const returnsAtOnce = fault.on === 'there' && stepFaultRecords[fault.inject].stops === true;
+  const steps = withPossiblePromotions(stepsAfterEvent(returnsAtOnce), faults);
+  return { event, exact: true, role, ...fault, steps };
+}

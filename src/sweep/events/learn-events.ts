@@ -1,0 +1,150 @@
+// Turns the events that the scenarios showed into points, ordered by rarity, and chooses those of `core`.
+
+import { effectsByKind, type PointEffect, triggerOf } from '../../faults/vocabulary/point.ts';
+import {
+  type EventSource,
+  type Sighting,
+  type StepFault,
+  splitEvent,
+} from '../../faults/vocabulary/scenario.ts';
+import { pointId } from '../../run/points/selection.ts';
+import type { SeenPoint } from '../../run/points/types.ts';
+
+/** By scenario, the events of each of its turns. */
+export type ScenarioSightings = Readonly<Record<string, readonly (readonly Sighting[])[]>>;
+
+export interface LearningSettings {
+  readonly faults: readonly StepFault[];
+  readonly hasLeader: boolean;
+}
+
+interface Candidate extends Sighting {
+  readonly source: EventSource;
+  readonly scenario: string;
+  readonly turn: number;
+  /** In all scenarios: with this role, and with any. */
+  readonly occurrences: number;
+  readonly total: number;
+}
+
+/** How many events of each source belong to `core`. */
+const CORE_EVENTS: Readonly<Record<EventSource, number>> = {
+  moment: Number.POSITIVE_INFINITY,
+  becomes: 3,
+  logs: 7,
+  file: 5,
+};
+const POINTS_MAX = 200;
+/** A log line or file operation that occurs more often in a scenario is not rare. */
+const RARE_COUNT_MAX = 50;
+/** A fault cannot be aimed between two log lines that are closer than this. */
+const BURST_MS = 20;
+/** Such a line only reports the scenario's own fault. */
+const ECHO =
+  /connect|dial|time.?out|timed out|unreachable|stream|socket|health|took too long|failed to/i;
+
+export function learnEvents(
+  sightings: ScenarioSightings,
+  settings: LearningSettings,
+): readonly SeenPoint[] {
+  const ranked = candidatesOf(sightings).toSorted(
+    (a, b) =>
+      Number(isEcho(a)) - Number(isEcho(b)) ||
+      a.total - b.total ||
+      a.occurrences - b.occurrences ||
+      Number(keyOf(a) > keyOf(b)) - 0.5,
+  );
+  const core = coreOf(ranked);
+  return ranked
+    .filter((each, rank) => rank < POINTS_MAX || core.has(each))
+    .map((each) => pointOf(each, core.has(each), settings))
+    .filter(({ effects }) => effects.length > 0);
+}
+
+function keyOf({ role, event }: Sighting): string {
+  return `${role} ${event}`;
+}
+
+function isEcho({ source, event }: Candidate): boolean {
+  return source === 'logs' && ECHO.test(event);
+}
+
+/** An event counts if one scenario showed it on two clusters, which also rules out random values. */
+function candidatesOf(sightings: ScenarioSightings): readonly Candidate[] {
+  const counts = new Map<string, number>();
+  for (const each of Object.values(sightings).flat(2))
+    for (const key of [keyOf(each), each.event])
+      counts.set(key, (counts.get(key) ?? 0) + each.count);
+  const soonest = new Map<string, Candidate>();
+  for (const [scenario, turns] of Object.entries(sightings)) {
+    const earlier = new Map<string, Sighting>();
+    for (const [turn, events] of turns.entries()) {
+      for (const sighting of events) {
+        const key = keyOf(sighting);
+        const [source] = splitEvent(sighting.event);
+        const twin = earlier.get(key);
+        earlier.set(key, sighting);
+        if (source !== 'moment' && (twin === undefined || sighting.count > RARE_COUNT_MAX))
+          continue;
+        if (sighting.afterMs >= (soonest.get(key)?.afterMs ?? Number.POSITIVE_INFINITY)) continue;
+        soonest.set(key, {
+          ...{ ...sighting, source, scenario, turn },
+          hasLeader: sighting.hasLeader && twin?.hasLeader === true,
+          occurrences: counts.get(key) ?? 0,
+          total: counts.get(sighting.event) ?? 0,
+        });
+      }
+    }
+  }
+  return [...soonest.values()];
+}
+
+/** Each event is taken with the role that shows it most reliably, before any is taken with a second one. */
+function coreOf(ranked: readonly Candidate[]): ReadonlySet<Candidate> {
+  const isUsual = (each: Candidate): boolean =>
+    ranked.findLast(({ event }) => event === each.event) === each;
+  const again = ranked.filter((each) => !isUsual(each) && each.source !== 'moment');
+  const core: Candidate[] = [];
+  for (const each of [...ranked.filter(isUsual), ...again]) {
+    const like = core.filter(({ source }) => source === each.source);
+    if (like.length >= CORE_EVENTS[each.source] || isEcho(each)) continue;
+    if (each.source !== 'logs' || !like.some((other) => areSimultaneous(each, other)))
+      core.push(each);
+  }
+  return new Set(core);
+}
+
+function areSimultaneous(one: Candidate, other: Candidate): boolean {
+  const isSameRun = one.scenario === other.scenario && one.turn === other.turn;
+  return isSameRun && one.role === other.role && Math.abs(one.afterMs - other.afterMs) < BURST_MS;
+}
+
+function pointOf(
+  candidate: Candidate,
+  isCore: boolean,
+  { faults, hasLeader }: LearningSettings,
+): SeenPoint {
+  const { event, role, scenario, turn, occurrences, source } = candidate;
+  const id = pointId('events', role, event);
+  const effects = effectsByKind.events.filter((effect) => {
+    const trigger = triggerOf(effect);
+    return (
+      trigger && faults.includes(trigger.inject) && (trigger.on === 'there' || candidate.hasLeader)
+    );
+  });
+  const first = (...choices: readonly PointEffect[]): readonly PointEffect[] =>
+    choices.filter((effect) => effects.includes(effect)).slice(0, 1);
+  const chosen = [
+    ...first('power-node', 'kill-node'),
+    ...(source === 'file' ? first('kill-node') : first('isolate-node', 'pause-node')),
+    ...(source === 'file' ? [] : first('kill-leader', 'isolate-leader')),
+  ];
+  return {
+    point: {
+      ...{ kind: 'events', id, phase: 'event', scenario, event, role, occurrences, turn },
+      ...(!hasLeader && { hasNoRoles: true }),
+    },
+    effects,
+    classes: Object.fromEntries((isCore ? chosen : []).map((effect) => [effect, id])),
+  };
+}

@@ -1,0 +1,115 @@
+// Decides whether a system is swept by its events, and which scenarios and faults apply to it.
+
+import { type Scenario, scenarios } from '../../../nemeses/scenario/catalog.ts';
+import {
+  faultsIn,
+  stepFaultRecords,
+  unaimedFields,
+} from '../../../nemeses/scenario/step-faults.ts';
+import { UsageError } from '../../base/errors.ts';
+import { borne } from '../../faults/assumptions.ts';
+import { missingFor } from '../../faults/capabilities.ts';
+import { changeProblems } from '../../faults/plan/changes.ts';
+import { type Nemesis, NO_TOLERANCE } from '../../faults/vocabulary/nemesis.ts';
+import { type ScenarioStep, type StepFault, stepFaults } from '../../faults/vocabulary/scenario.ts';
+import { hasServers } from '../../registry/node-kind.ts';
+import type { RunSpec } from '../../run/types.ts';
+import type { Capabilities } from '../../runtime/types.ts';
+import type { Chosen } from '../../spec/choose-parts.ts';
+import { suppliedLoad } from '../../spec/load-settings.ts';
+import { hasCustomNemeses } from '../../system/application-nemeses.ts';
+import { nodeNames } from '../../system/node-names.ts';
+
+/** Lower than that of a run, because several clusters share the processors. */
+const RATE = 40;
+
+export interface PlannedEvents {
+  readonly scenarios: readonly Scenario[];
+  readonly faults: readonly StepFault[];
+  readonly watchesFiles: boolean;
+  readonly rate: RunSpec['rate'];
+  readonly notes: readonly string[];
+}
+
+/** Whether its events are the level `core`. Hosted nodes and Maelstrom programs have no other points. */
+export function isReplicated({ system }: Chosen, spec: RunSpec): boolean {
+  if (!hasServers(system)) return true;
+  const nodes = nodeNames(spec);
+  const isCluster = (system.clientNodes?.(nodes, spec.options) ?? nodes).length > 1;
+  return isCluster && (system.roles.length > 0 || system.recovery?.isApplication !== true);
+}
+
+export function planEvents(
+  chosen: Chosen,
+  spec: RunSpec,
+  capabilities: Capabilities,
+): PlannedEvents {
+  const notes = new Set<string>();
+  const faults = stepFaults.filter((name) => {
+    if (!isDeclared(name, chosen, spec)) return false;
+    const { nemesis } = stepFaultRecords[name];
+    const [lack] = nemesis
+      .needs(unaimedFields(name))
+      .flatMap((need) => missingFor(need, capabilities) ?? []);
+    const reason = exclusionOf(nemesis, chosen) ?? lack?.reason;
+    if (reason !== undefined) notes.add(`no scenario uses the nemesis ${nemesis.name}: ${reason}`);
+    return reason === undefined;
+  });
+  const possible = scenarios
+    .map((scenario) => ({ ...scenario, steps: withPossiblePromotions(scenario.steps, faults) }))
+    .filter(({ nodesMin = 2 }) => spec.nodes >= nodesMin)
+    .filter((scenario) => faultsIn(scenario).every((name) => faults.includes(name)));
+  refuseUnused(chosen, possible, [...notes]);
+  const isDefaultRate = suppliedLoad(chosen).rate === undefined && hasServers(chosen.system);
+  return {
+    scenarios: possible,
+    faults,
+    watchesFiles: faults.includes('power') && missingFor('file-faults', capabilities) === null,
+    rate: isDefaultRate ? RATE : spec.rate,
+    notes: [...notes],
+  };
+}
+
+export function withPossiblePromotions(
+  steps: readonly ScenarioStep[],
+  faults: readonly StepFault[],
+): readonly ScenarioStep[] {
+  return steps.filter((step) => !('promote' in step) || faults.includes('isolate'));
+}
+
+/** A wiped disk and a membership change need a declaration in the system. */
+function isDeclared(name: StepFault, { system }: Chosen, spec: RunSpec): boolean {
+  const { nemesis } = stepFaultRecords[name];
+  const nodes = nodeNames(spec);
+  const fault = { id: name, kind: nemesis.name, at: 0, until: 1, ...unaimedFields(name) };
+  const untolerated = nemesis.unbearable?.(fault, nodes, system.disks ?? NO_TOLERANCE) ?? [];
+  return untolerated.length === 0 && changeProblems([fault], { system, nodes }).length === 0;
+}
+
+function exclusionOf(nemesis: Nemesis, { system, request, options }: Chosen): string | undefined {
+  const { name, includes = [], procedure, unbearable } = nemesis;
+  if (request.nemesis !== undefined)
+    return request.nemesis.includes(name) ? undefined : '--nemesis does not list it';
+  if (borne([name], system, options).length === 0)
+    return 'the system assumes that such faults do not occur';
+  // A declared tolerance is a request in itself.
+  if (!hasCustomNemeses(system) || (procedure ?? unbearable) !== undefined) return undefined;
+  const isListed = [name].concat(includes).some((each) => system.usualNemeses?.includes(each));
+  return isListed ? undefined : "it is not among the config's nemeses";
+}
+
+function refuseUnused(
+  { request }: Chosen,
+  possible: readonly Scenario[],
+  notes: readonly string[],
+): void {
+  const used = possible.flatMap(faultsIn).map((name) => stepFaultRecords[name].nemesis.name);
+  const unused = request.nemesis?.find((name) => !used.includes(name));
+  if (request.nemesis === undefined || (unused === undefined && possible.length > 0)) return;
+  throw new UsageError({
+    message: `--nemesis: no scenario for this system uses ${unused ?? 'only these nemeses'}`,
+    hint:
+      notes.find((note) => note.includes(`nemesis ${unused}:`)) ??
+      'scenarios use partition, kill and pause, and combine partition with power, clock, disk and membership',
+  });
+}

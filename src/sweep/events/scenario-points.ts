@@ -1,0 +1,32 @@
+// The points that stand for whole scenarios.
+
+import { scenarioNamed, scenarios } from '../../../nemeses/scenario/catalog.ts';
+import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import type { EventPoint } from '../../faults/vocabulary/point.ts';
+import type { StepFault } from '../../faults/vocabulary/scenario.ts';
+import { pointId } from '../../run/points/selection.ts';
+
+export function scenarioPoint(scenario: string, hasLeader: boolean): EventPoint {
+  const id = pointId('events', scenario);
+  return {
+    kind: 'events',
+    id,
+    phase: 'scenario',
+    scenario,
+    ...(!hasLeader && { hasNoRoles: true }),
+  };
+}
+
+export function faultsOfScenario({ scenario }: EventPoint): readonly StepFault[] {
+  return faultsIn(scenarioNamed(scenario) ?? { steps: [] });
+}
+
+export function needsOwnCluster(point: EventPoint): boolean {
+  return faultsOfScenario(point).some((name) => stepFaultRecords[name].needsOwnCluster);
+}
+
+/** Whether `--only` lists nothing but scenarios, by name or id. */
+export function namesOnlyScenarios(only: readonly string[] = []): boolean {
+  const known = scenarios.flatMap(({ name }) => [name, scenarioPoint(name, true).id]);
+  return only.length > 0 && only.every((text) => known.includes(text.replace(/:scenario$/, '')));
+}
