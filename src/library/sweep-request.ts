@@ -53,7 +53,7 @@ export interface SweepRequest
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
   /** The directory of a sweep to continue. */
   readonly resume?: string | undefined;
-  /** Parallel clusters. Default: up to 4, as memory allows. A simulation uses 1. */
+  /** Parallel clusters. Default: up to 4 (events: 6), as memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }
 

@@ -54,7 +54,7 @@ export interface PlannedSweep
 
 const TIME_LIMIT_MS = 600_000;
 /** Runs mostly wait, so memory limits their number before the processors do. */
-const JOBS = { maximum: 4, bytesEach: 2 ** 31 };
+const JOBS = { maximum: 4, withEvents: 6, bytesEach: 2 ** 31 };
 
 export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
   const { chosen, runtime, settings, signal } = request;
@@ -104,7 +104,10 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     settings.resume ??
     request.directory ??
     createRunDirectory(out, system.name, `sweep-${hostTimestamp()}`, seed);
-  const affordable = Math.max(1, Math.min(JOBS.maximum, Math.floor(freemem() / JOBS.bytesEach)));
+  const affordable = Math.max(
+    1,
+    Math.min(events ? JOBS.withEvents : JOBS.maximum, Math.floor(freemem() / JOBS.bytesEach)),
+  );
   return {
     chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
     ...{ runtime, signal, planned, kinds, events, fingerprint, stored, isApplication },

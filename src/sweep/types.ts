@@ -31,7 +31,7 @@ export interface SweepSettings {
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
   /** The directory of a sweep to continue, with its seed, `points`, `only` and `shard`. */
   readonly resume?: string | undefined;
-  /** How many clusters may run at once. Default: 4 if memory allows. A simulation uses 1. */
+  /** How many clusters may run at once. Default: 4 (events: 6) if memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }
 

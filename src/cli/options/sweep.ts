@@ -84,7 +84,7 @@ export const sweepOptions = {
     summary: 'parallel clusters',
     parse: wholeNumber(1, 64),
     initial: undefined,
-    shown: 'up to 4, as memory allows; always 1 in a simulation',
+    shown: 'up to 4 (events: 6), as memory allows; always 1 in a simulation',
   }),
   seed: { ...runOptions.seed, group },
   runtime,

@@ -66,7 +66,7 @@ export class Performance {
     const { live, cast, faults, waits, timing } = this.#parts;
     const { trigger } = this.#params;
     const role = cast.roleOf(node);
-    const leader = timing.hasLeader && faults.leader !== node ? faults.leader : null;
+    const leader = timing.hasLeader && faults.latestLeader !== node ? faults.latestLeader : null;
     if (suggestsSnapshot(event)) waits.noteSnapshot(node);
     if (trigger === undefined) {
       const afterMs = Math.round((live.cluster.clock.now() - this.#startedAt) / 1e6);

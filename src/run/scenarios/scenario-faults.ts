@@ -56,6 +56,12 @@ export class ScenarioFaults {
     return candidates.find((node) => node === lastElected) ?? candidates[0] ?? null;
   }
 
+  /** A poll lags behind an election, which the previous leader often wins again. */
+  get latestLeader(): NodeId | null {
+    const { lastElected } = this.#live.reactions.leadership;
+    return this.leader ?? this.available.find((node) => node === lastElected) ?? null;
+  }
+
   /** Why one of its faults had nothing to act on; undefined if all had. */
   get miss(): string | undefined {
     return this.#controller.records.find(

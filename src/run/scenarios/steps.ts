@@ -15,7 +15,7 @@ import type { Waits } from './waits.ts';
 
 /** Enough to change every key that is in use, and for reads to follow. */
 const WRITES = 15;
-const PROMOTION = { attempts: 2, leadFailovers: 0.2, electionFailovers: 4 };
+const PROMOTION = { attempts: 2, leadFailovers: 0.12, electionFailovers: 4 };
 
 export interface StepParts {
   readonly live: LiveRun;

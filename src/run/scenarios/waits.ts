@@ -52,6 +52,9 @@ export class Waits {
     this.#live.reactions.watchWrites((_, op) => {
       if (op.f === 'txn' && !changesState(op, operations)) return;
       if (op.node === undefined || faults.available.includes(op.node)) seen++;
+      // The regular poll may be half a second away.
+      if (needsLeader && seen === count)
+        this.#live.monitor.poll().catch((error) => this.#live.failures.fail(error));
     }, end.signal);
     const holds = (): boolean => seen >= count && !(needsLeader && faults.leader === null);
     return this.until(holds, limitMs, signal).finally(() => end.abort(OVER));

@@ -7,6 +7,7 @@ import { type EventPoint, type PointFault, triggerOf } from '../../faults/vocabu
 import type { ScenarioParams, ScenarioTrigger } from '../../faults/vocabulary/scenario.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import type { RunSpec } from '../../run/types.ts';
+import type { PlannedFault } from '../../runtime/faults.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
@@ -30,25 +31,30 @@ export function runScenarios(
   purpose: SweepRun['purpose'],
   tasks: readonly EventTask[],
 ): Promise<FinishedRun | null> {
-  return state.runs.run(
-    purpose,
-    () => {
-      const text = state.ledger.labels.faults(...tasks.slice(0, 1));
-      state.report(purpose === 'confirm' ? `confirming: ${text}` : text);
-      return state.isLate && purpose !== 'confirm' ? null : specOf(state, tasks);
+  const faultInjected = ({ id }: PlannedFault): void => {
+    const text = state.ledger.labels.faults(
+      ...tasks.filter((_, index) => id.startsWith(`${idAt(index)}.`)),
+    );
+    state.report(purpose === 'confirm' ? `confirming: ${text}` : text);
+  };
+  return state.runs.run(purpose, () => (state.isLate ? null : specOf(state, tasks)), {
+    observer: {
+      faultInjected,
+      isHurried: () => state.isLate && state.sweep.runtime.name !== 'sim',
     },
-    {
-      observer: { isHurried: () => state.isLate && state.sweep.runtime.name !== 'sim' },
-      faultsIn: ({ scenarios = [] }) =>
-        tasks
-          .slice(0, scenarios.length)
-          .map(({ point, effect }, index) =>
-            scenarios[index]?.there === undefined
-              ? { point: scenarioPoint(point.scenario, !point.hasNoRoles), effect: 'scenario' }
-              : { point, effect },
-          ),
-    },
-  );
+    faultsIn: ({ scenarios = [] }) =>
+      tasks
+        .slice(0, scenarios.length)
+        .map(({ point, effect }, index) =>
+          scenarios[index]?.there === undefined
+            ? { point: scenarioPoint(point.scenario, !point.hasNoRoles), effect: 'scenario' }
+            : { point, effect },
+        ),
+  });
+}
+
+function idAt(index: number): string {
+  return `s${index + 1}`;
 }
 
 function specOf(state: SweepState, tasks: readonly EventTask[]): Partial<RunSpec> {
@@ -58,7 +64,7 @@ function specOf(state: SweepState, tasks: readonly EventTask[]): Partial<RunSpec
     LIMIT_FAILOVERS * Math.max(runDefaults.failoverWithinMs, failoverWithinMs, withinMs);
   // A plan with one scenario may become a regression test, which must not pass without its event.
   const plan = tasks.map((task, index) => ({
-    ...{ id: `s${index + 1}`, kind: SCENARIO, at: 0, until: timeLimitMs },
+    ...{ id: idAt(index), kind: SCENARIO, at: 0, until: timeLimitMs },
     ...(tasks.length > 1 && { mayMiss: true as const }),
     params: paramsOf(task, events, state.cluster?.failoverMs),
   }));

@@ -6,9 +6,10 @@ import type { SweepState } from '../state.ts';
 import { EventOutcomes } from './event-outcomes.ts';
 import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
 import { learnFromScenarios } from './learning.ts';
-import { needsOwnCluster } from './scenario-points.ts';
+import { lengthOf, needsOwnCluster } from './scenario-points.ts';
 
-const SCENARIOS_PER_RUN = 4;
+/** About four simple scenarios. The last runs are shorter, so that all end at about the same time. */
+const RUN_LENGTH_MAX = 18;
 
 export class EventSweep {
   isDriving = false;
@@ -59,11 +60,13 @@ export class EventSweep {
     const isAlone = (task: EventTask): boolean =>
       outcomes.isSuspect(task) || needsOwnCluster(task.point);
     if (waiting.slice(0, 1).some(isAlone)) return waiting.slice(0, 1);
-    const size = Math.min(
-      SCENARIOS_PER_RUN,
-      Math.ceil((waiting.length + ledger.claimed.size) / jobs),
-    );
-    return waiting.filter((task) => !isAlone(task)).slice(0, size);
+    const lengths = waiting.map(({ point }) => lengthOf(point));
+    let room = Math.min(RUN_LENGTH_MAX, lengths.reduce((a, b) => a + b) / Math.ceil(jobs / 2));
+    return waiting.filter((task, index) => {
+      if (index > 0 && (isAlone(task) || lengthOf(task.point) > room)) return false;
+      room -= lengthOf(task.point);
+      return true;
+    });
   }
 
   async #try(tasks: readonly EventTask[]): Promise<void> {

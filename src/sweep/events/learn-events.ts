@@ -32,7 +32,7 @@ const CORE_EVENTS: Readonly<Record<EventSource, number>> = {
   moment: Number.POSITIVE_INFINITY,
   becomes: 3,
   logs: 7,
-  file: 5,
+  file: 6,
 };
 const POINTS_MAX = 200;
 /** A log line or file operation that occurs more often in a scenario is not rare. */
@@ -99,22 +99,33 @@ function candidatesOf(sightings: ScenarioSightings): readonly Candidate[] {
   return [...soonest.values()];
 }
 
-/** Each event is taken with the role that shows it most reliably, before any is taken with a second one. */
+/** Each event is taken with one role, before any is taken with a second one. */
 function coreOf(ranked: readonly Candidate[]): ReadonlySet<Candidate> {
   const isUsual = (each: Candidate): boolean =>
-    ranked.findLast(({ event }) => event === each.event) === each;
+    usualOf(ranked.filter(({ event }) => event === each.event)) === each;
   const again = ranked.filter((each) => !isUsual(each) && each.source !== 'moment');
   const core: Candidate[] = [];
   for (const each of [...ranked.filter(isUsual), ...again]) {
     const like = core.filter(({ source }) => source === each.source);
     if (like.length >= CORE_EVENTS[each.source] || isEcho(each)) continue;
-    if (each.source !== 'logs' || !like.some((other) => areSimultaneous(each, other)))
-      core.push(each);
+    if (!like.some((other) => areAlike(each, other))) core.push(each);
   }
   return new Set(core);
 }
 
-function areSimultaneous(one: Candidate, other: Candidate): boolean {
+/** The role that shows an event most reliably. Only a node that catches up receives files from a peer. */
+function usualOf(roles: readonly Candidate[]): Candidate | undefined {
+  return (
+    roles.find(({ source, role }) => source === 'file' && role === 'lagging-follower') ??
+    roles.at(-1)
+  );
+}
+
+function areAlike(one: Candidate, other: Candidate): boolean {
+  // Removing one directory takes many operations, which must not displace all others.
+  if (one.source === 'file')
+    return [one, other].every(({ event }) => /^file (remove|rmdir|mkdir) /.test(event));
+  if (one.source !== 'logs') return false;
   const isSameRun = one.scenario === other.scenario && one.turn === other.turn;
   return isSameRun && one.role === other.role && Math.abs(one.afterMs - other.afterMs) < BURST_MS;
 }

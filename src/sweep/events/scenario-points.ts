@@ -6,6 +6,8 @@ import type { EventPoint } from '../../faults/vocabulary/point.ts';
 import type { StepFault } from '../../faults/vocabulary/scenario.ts';
 import { pointId } from '../../run/points/selection.ts';
 
+const LENGTHS = { event: 6, long: 3, recovery: 2 };
+
 export function scenarioPoint(scenario: string, hasLeader: boolean): EventPoint {
   const id = pointId('events', scenario);
   return {
@@ -19,6 +21,19 @@ export function scenarioPoint(scenario: string, hasLeader: boolean): EventPoint 
 
 export function faultsOfScenario({ scenario }: EventPoint): readonly StepFault[] {
   return faultsIn(scenarioNamed(scenario) ?? { steps: [] });
+}
+
+/** Roughly, the number of waits in a trial of this point. */
+export function lengthOf({ phase, scenario }: EventPoint): number {
+  if (phase === 'event') return LENGTHS.event;
+  return (scenarioNamed(scenario)?.steps ?? []).reduce(
+    (sum, step) =>
+      sum +
+      ('promote' in step || ('await' in step && step.await === 'snapshot')
+        ? LENGTHS.long
+        : Number('await' in step)),
+    LENGTHS.recovery,
+  );
 }
 
 export function needsOwnCluster(point: EventPoint): boolean {
