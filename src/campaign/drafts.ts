@@ -45,7 +45,7 @@ export interface CellDraft {
 /** In the place of workloads and nemeses that each run of a hunt draws. */
 export const DRAWN = 'all';
 
-/** Stands in the place of the nemeses of a sweep. */
+/** Stands in the place of the nemeses of a sweep, before any to which it is restricted. */
 export const SWEEP = 'sweep';
 
 /** Ordeal 0.1.0 gave these to every system that tolerates them, whatever its own defaults. */
@@ -160,10 +160,9 @@ function sweepOf(matrix: FileMatrix, path: FilePath, file: LocatedFile): CellDra
     const field = points === undefined ? 'levels' : 'points';
     throw file.problem([...path, field], `${field} requires sweep`, 'example: sweep: 10m');
   }
-  for (const field of ['hunt', 'nemeses'] as const) {
-    if (matrix[field] === undefined) continue;
+  if (matrix.hunt !== undefined) {
     const hint = 'move the sweep to a separate matrix in include';
-    throw file.problem([...path, field], `${field} cannot be combined with sweep`, hint);
+    throw file.problem([...path, 'hunt'], 'hunt cannot be combined with sweep', hint);
   }
   const timeMs = positiveMs(sweep, [...path, 'sweep'], file);
   return {
@@ -267,6 +266,8 @@ function nemesisSetsOf(
   return listOf(written).map((text, place) => {
     const names = nemesisNames(text);
     const at = [...path, 'nemeses', place];
+    if (sweep !== undefined && names.length === 0)
+      throw file.problem(at, 'nemesis none cannot be combined with sweep', 'remove it');
     for (const name of names) {
       if (findNemesis(name, system) !== null) continue;
       const own = system.faults ?? [];
@@ -279,7 +280,7 @@ function nemesisSetsOf(
       );
     }
     const twice = names.find((name, index) => names.indexOf(name) !== index);
-    if (twice === undefined) return { nemesis: names };
+    if (twice === undefined) return { nemesis: sweep === undefined ? names : [SWEEP, ...names] };
     throw file.problem(at, `duplicate nemesis '${twice}'`, 'list each nemesis once');
   });
 }

@@ -210,7 +210,10 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     const repeat = parts.repeatOf(asRun(cell, telling?.end), directory);
     return { status, gate: gateOf(status), text, issue, directory, repeat };
   };
-  const nemesis = cell.sweep === undefined ? asRun(cell, end).spec.nemesis : [SWEEP];
+  const nemesis =
+    cell.sweep === undefined
+      ? asRun(cell, end).spec.nemesis
+      : [SWEEP, ...(cell.sweep.request.nemesis ?? [])];
   const summary: SummaryCell = {
     id,
     system: spec.system,

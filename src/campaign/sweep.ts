@@ -7,11 +7,12 @@ import { InterruptedError } from '../base/errors.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { chooseParts } from '../spec/choose-parts.ts';
+import { wantsEvents } from '../sweep/choose-kinds.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
 import { SoftwareChangedError } from '../sweep/software/check.ts';
 import { runSweep } from '../sweep/sweep.ts';
 import { endOfError, endOfSweep } from './run-end.ts';
-import type { RunEnd, Sweep } from './types.ts';
+import type { PlannedCell, RunEnd, Sweep } from './types.ts';
 
 export interface SweepContext {
   readonly registry: Registry;
@@ -19,16 +20,34 @@ export interface SweepContext {
   /** If it already holds a sweep, that sweep is resumed, unless the software has changed. */
   readonly directory: string;
   readonly signal: AbortSignal;
+  /** Parallel clusters. Default: as in `ordeal sweep`. */
+  readonly jobs?: number | undefined;
+}
+
+export interface ClusterLimit {
+  /** Null if the user has set no limit. */
+  readonly clusterJobs: number | null;
+  /** The number of cells that need real clusters. */
+  readonly clusterCells: number;
+}
+
+/** Scenarios mostly wait for elections, and would take half an hour on one cluster at a time. */
+export function sweepJobs(
+  { spec, sweep }: Required<Pick<PlannedCell, 'spec' | 'sweep'>>,
+  { clusterJobs, clusterCells }: ClusterLimit,
+  registry: Registry,
+): SweepContext['jobs'] {
+  if (!wantsEvents(chooseParts(sweep.request, registry), spec, sweep.points)) return 1;
+  return clusterJobs === null ? undefined : Math.max(1, Math.floor(clusterJobs / clusterCells));
 }
 
 /** An interrupted sweep also has a result, so that its violations reach the gate. */
 export async function sweepCell(
   { timeMs, points, levels, request }: Sweep,
-  { registry, runtime, directory, signal }: SweepContext,
+  { registry, runtime, directory, signal, jobs }: SweepContext,
 ): Promise<RunEnd> {
   const resume = isSweep(directory) ? directory : undefined;
-  // The campaign decides how many clusters run at once.
-  const settings = { timeLimitMs: timeMs, points, levels, resume, jobs: 1 };
+  const settings = { timeLimitMs: timeMs, points, levels, resume, jobs };
   try {
     signal.throwIfAborted();
     const chosen = chooseParts(request, registry);

@@ -75,6 +75,19 @@ export function chooseKinds(request: KindRequest): SweptKinds {
   };
 }
 
+export function wantsEvents(
+  chosen: Chosen,
+  spec: RunSpec,
+  points: PointSelection['points'],
+): boolean {
+  return areAllKinds(points) ? isReplicated(chosen, spec) : points?.includes('events') === true;
+}
+
+/** This means those that apply. */
+function areAllKinds(points: PointSelection['points']): boolean {
+  return points === undefined || points.length === pointKinds.length;
+}
+
 function eventsOf({
   chosen,
   spec,
@@ -82,11 +95,10 @@ function eventsOf({
   stored,
   selection: { points },
 }: KindRequest): PlannedEvents | undefined {
-  const isDefault = points === undefined || points.length === pointKinds.length;
-  const isWanted = isDefault ? isReplicated(chosen, spec) : points.includes('events');
+  const isWanted = wantsEvents(chosen, spec, points);
   if (!(stored === null ? isWanted : stored.resume?.hasEvents)) return undefined;
   const events = planEvents(chosen, spec, capabilities);
-  const hasAlternative = isDefault && hasServers(chosen.system);
+  const hasAlternative = areAllKinds(points) && hasServers(chosen.system);
   return events.scenarios.length === 0 && hasAlternative ? undefined : events;
 }
 

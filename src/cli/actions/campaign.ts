@@ -96,7 +96,7 @@ async function perform(
   const storeFailed = (error: unknown): void => {
     codes.push(reportError(output, error));
   };
-  const jobs = { sim: options.jobs, cluster: options.clusterJobs };
+  const jobs = { sim: options.jobs, cluster: options.clusterJobs ?? 1 };
   const view = startCampaignView(output, { cells, jobs, today: today() });
   try {
     await interruptible(output, async (signal) => {
@@ -150,11 +150,11 @@ async function perform(
 async function prepare(
   plan: PlannedCampaign['plan'],
   cells: readonly PlannedCell[],
-  { out, shard, keep, resume, corpus }: CampaignOptions,
+  { out, shard, keep, resume, corpus, clusterJobs }: CampaignOptions,
   around: Omit<CellContext, 'corpus'>,
 ) {
   const { note } = around;
-  const maker = await createCellMaker(cells, { ...around, corpus });
+  const maker = await createCellMaker(cells, { ...around, corpus, clusterJobs });
   const place = { out, plan, shard, keepAll: keep === 'all' };
   const resumed = resume ? CampaignFolder.resume(place) : null;
   if (resume && resumed === null) note('no campaign of this plan to resume; starting a new one');

@@ -7,7 +7,7 @@ import { hunt } from '../../campaign/hunt.ts';
 import { endOfError, endOfResults } from '../../campaign/run-end.ts';
 import type { RunnerOptions } from '../../campaign/runner.ts';
 import { SimPool } from '../../campaign/sim-pool.ts';
-import { sweepCell } from '../../campaign/sweep.ts';
+import { sweepCell, sweepJobs } from '../../campaign/sweep.ts';
 import type { PlannedCell } from '../../campaign/types.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
@@ -31,6 +31,8 @@ export interface CellContext {
   readonly version: string;
   /** The folder that hunts share; null: each is by itself. */
   readonly corpus: string | null;
+  /** The user's limit of parallel clusters. */
+  readonly clusterJobs?: number | null;
   /** See `PlannedCampaign`. */
   readonly defaulted: ReadonlySet<string>;
   readonly note: (text: string) => void;
@@ -43,7 +45,8 @@ export async function createCellMaker(
   cells: readonly PlannedCell[],
   context: CellContext,
 ): Promise<CellMaker> {
-  const { registry, version, corpus, note } = context;
+  const { registry, version, corpus, note, clusterJobs = null } = context;
+  const clusterCells = cells.filter(({ spec }) => spec.runtime !== 'sim').length;
   const runtimes = new Map<RuntimeName, Runtime>();
   for (const name of new Set(cells.map(({ spec }) => spec.runtime))) {
     const kinds = cells
@@ -66,7 +69,10 @@ export async function createCellMaker(
       const runtime = runtimes.get(spec.runtime);
       if (sweep !== undefined) {
         const place = { registry, directory, signal };
-        if (runtime !== undefined) return sweepCell(sweep, { ...place, runtime });
+        if (runtime !== undefined) {
+          const jobs = sweepJobs({ spec, sweep }, { clusterJobs, clusterCells }, registry);
+          return sweepCell(sweep, { ...place, runtime, jobs });
+        }
         const simulator = await chooseRuntime('sim', [], { progress: note });
         return oneAtATime(() => sweepCell(sweep, { ...place, runtime: simulator.runtime }));
       }

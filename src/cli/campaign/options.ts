@@ -65,13 +65,13 @@ export const campaignOptions = {
     initial: 1,
     shown: '1',
   }),
-  clusterJobs: valueRow({
+  clusterJobs: valueRow<number | null>({
     group: WHAT,
     placeholder: 'n',
     summary: 'parallel Docker or process clusters',
     parse: wholeNumber(1, 64),
-    initial: 1,
-    shown: '1',
+    initial: null,
+    shown: '1; up to 4 in a sweep of events',
   }),
   retries: valueRow({
     group: WHAT,

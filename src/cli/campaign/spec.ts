@@ -10,6 +10,7 @@ import { chooseParts } from '../../spec/choose-parts.ts';
 import { makeSpec } from '../../spec/make-spec.ts';
 import { planHunt } from '../../spec/plan-hunt.ts';
 import type { TestRequest } from '../../spec/request.ts';
+import { wantsEvents } from '../../sweep/choose-kinds.ts';
 import type { System } from '../../system/system.ts';
 import { readOptions } from '../command.ts';
 import { runOptions } from '../run/options.ts';
@@ -57,15 +58,23 @@ function workOfCell(draft: CellDraft, registry: Registry): CellWork {
   return { spec, hunt: { timeMs: huntMs, open } };
 }
 
-/** A sweep chooses its own load and faults, so only these settings apply to it. */
-const SWEEP_SETTINGS: readonly string[] = ['nodes', 'keys', 'opTimeout', 'expect'];
+/** A sweep chooses its own faults and the length of its runs, so only these settings apply to it. */
+const SWEEP_SETTINGS: readonly string[] = [
+  'nodes',
+  'keys',
+  'opTimeout',
+  'bugs',
+  'rate',
+  'concurrency',
+  'expect',
+];
 
 function workOfSweep(
   draft: CellDraft,
   sweep: NonNullable<CellDraft['sweep']>,
   registry: Registry,
 ): CellWork {
-  const { system, workload, runtime, seed, settings } = draft;
+  const { system, workload, runtime, seed, bugs, settings } = draft;
   const refused = Object.keys(settings).filter((name) => !SWEEP_SETTINGS.includes(name));
   if (refused.length > 0) {
     throw new UsageError({
@@ -73,10 +82,23 @@ function workOfSweep(
       hint: `valid settings: ${SWEEP_SETTINGS.join(', ')}`,
     });
   }
-  const { nodes, keys, operationTimeoutMs } = requestOfCell(draft);
-  const request = { system, workload, runtime, seed, nodes, keys, operationTimeoutMs };
+  const { nodes, keys, operationTimeoutMs, rate, concurrency } = requestOfCell(draft);
+  const nemesis = draft.nemesis.length > 1 ? draft.nemesis.slice(1) : undefined;
+  const request = {
+    ...{ system, workload, runtime, seed, nodes, keys, operationTimeoutMs },
+    ...{ rate, concurrency, nemesis, bugs: bugs.length > 0 ? bugs : undefined },
+  };
   const chosen = chooseParts({ ...request, nemesis: [] }, registry);
   const { spec } = makeSpec(chosen, { runtime, capabilities: null, seed });
+  const ofEvents = Object.entries({ nemeses: nemesis, rate, concurrency }).flatMap(
+    ([name, value]) => (value === undefined ? [] : name),
+  );
+  if (ofEvents.length > 0 && !wantsEvents(chosen, spec, sweep.points)) {
+    throw new UsageError({
+      message: `only a sweep of events supports ${ofEvents.join(', ')}`,
+      hint: 'remove these settings, or add events to points',
+    });
+  }
   return { spec, sweep: { ...sweep, request } };
 }
 

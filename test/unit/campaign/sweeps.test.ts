@@ -3,7 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { gateCell } from '../../../src/campaign/gate.ts';
 import { endOfSweep } from '../../../src/campaign/run-end.ts';
+import { sweepJobs } from '../../../src/campaign/sweep.ts';
 import type { Attempt } from '../../../src/campaign/types.ts';
+import { bundled } from '../../../src/registry/registry.ts';
 import { sweepCommand } from '../../../src/report/repeat-command.ts';
 import type { SweepResults } from '../../../src/sweep/types.ts';
 import { sampleSweep, withLevels } from '../../support/sweep-results.ts';
@@ -23,6 +25,31 @@ describe('a sweep in a campaign file', () => {
     );
   });
 
+  it('passes bugs, nemeses and the load to a sweep of events', () => {
+    const fields = 'points: events, levels: more-events, bugs: stale-read, rate: 9, concurrency: 4';
+    const { cells } = planOf(campaign(`sweep: 2m, ${fields}, nemeses: [kill, pause]`)).plan;
+    expect(cells).toMatchObject(
+      ['kill', 'pause'].map((name) => ({
+        id: `raft-kv/register/sweep+${name}/sim/1/stale-read`,
+        expect: 'invalid',
+        sweep: { request: { bugs: ['stale-read'], nemesis: [name], rate: 9, concurrency: 4 } },
+      })),
+    );
+  });
+
+  it.each([
+    ['events', null, 3, undefined],
+    ['events', 5, 2, 2],
+    ['events', 2, 3, 1],
+    ['calls', null, 1, 1],
+  ])(
+    'of %s, with --cluster-jobs %s and %i cells, has the jobs %s',
+    (points, clusterJobs, clusterCells, jobs) => {
+      const [cell] = planOf(campaign(`sweep: 2m, points: ${points}`)).plan.cells;
+      expect(sweepJobs(cell, { clusterJobs, clusterCells }, bundled)).toBe(jobs);
+    },
+  );
+
   it.each([
     ['sweep: 0s', /2:\d+: expected a positive duration/],
     ['levels: core', /levels requires sweep/],
@@ -30,8 +57,9 @@ describe('a sweep in a campaign file', () => {
     ['points: calls', /points requires sweep/],
     ['sweep: 1m, points: call', /points.*calls/],
     ['sweep: 1m, hunt: 1m', /hunt cannot be combined with sweep/],
-    ['sweep: 1m, nemeses: kill', /nemeses cannot be combined with sweep/],
-    ['sweep: 1m, timeLimit: 5s, rate: 9', /does not support timeLimit, rate/],
+    ['sweep: 1m, nemeses: none', /none cannot be combined with sweep/],
+    ['sweep: 1m, points: calls, nemeses: kill, rate: 9', /of events supports nemeses, rate/],
+    ['sweep: 1m, timeLimit: 5s', /does not support timeLimit/],
   ])('refuses %s', (fields, problem) => {
     expect(() => planOf(campaign(fields))).toThrow(problem);
   });
