@@ -22,7 +22,8 @@ interface Schema {
 }
 
 export function faultTypesText(): string {
-  const kinds = faultKinds.map(({ name, schema, optionalFields = [] }) => {
+  const single = faultKinds.filter(({ asScenario }) => asScenario === undefined);
+  const kinds = single.map(({ name, schema, optionalFields = [] }) => {
     const required = Object.keys(schema).filter((field) => !optionalFields.includes(field));
     return [name, fieldsOf([{ properties: schema as Record<string, Schema>, required }])] as const;
   });

@@ -2,7 +2,7 @@
 
 import type { RunDependencies } from '../run/dependencies.ts';
 import type { Reached } from '../run/types.ts';
-import type { FaultPlan } from '../runtime/faults.ts';
+import type { PlannedFault } from '../runtime/faults.ts';
 import type { Cluster } from '../runtime/types.ts';
 import type { Moment } from '../system/system.ts';
 
@@ -30,7 +30,7 @@ export function noteMoments(
 
 export function reachedBy(
   { system, workload }: Pick<RunDependencies, 'system' | 'workload'>,
-  plan: FaultPlan,
+  plan: readonly Pick<PlannedFault, 'kind'>[],
   moments: Reached['moments'],
   invariants: Reached['invariants'],
 ): Reached {

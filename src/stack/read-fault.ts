@@ -18,6 +18,11 @@ export function readFault(given: Fault, earlier: FaultPlan, run: PlannedRun): Pl
     const message = `fault: expected an object, got ${JSON.stringify(given)}`;
     throw new UsageError({ message, hint: "for example: { kind: 'kill', targets: 'db' }" });
   }
+  const kind = kindNamed(given.kind);
+  if (kind?.asScenario ?? kind?.atPoint) {
+    const hint = 'inject single faults, or use run() with a plan';
+    throw new UsageError({ message: `fault.kind: ${given.kind} applies only to plans`, hint });
+  }
   const scheduling = SCHEDULING_FIELDS.find((name) => name in given);
   if (scheduling !== undefined) {
     const hint = 'remove it: a fault lasts from inject() until heal()';
@@ -27,7 +32,7 @@ export function readFault(given: Fault, earlier: FaultPlan, run: PlannedRun): Pl
   const areNames = typeof targets === 'string' || Array.isArray(targets);
   // These times only order the faults, and give a periodic fault its period.
   const at = earlier.at(-1)?.until ?? 0;
-  const until = at + (kindNamed(given.kind)?.durationMs.minimum ?? 1);
+  const until = at + (kind?.durationMs.minimum ?? 1);
   const fault = structuredClone({
     ...given,
     ...(areNames && { targets: { select: 'nodes', nodes: [targets].flat() } }),

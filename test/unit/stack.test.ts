@@ -27,6 +27,8 @@ it.each([
 it.each([
   ['kill', 'expected an object'],
   [{ kind: 'kil' }, 'fault.kind: expected one of'],
+  [{ kind: 'scenario' }, 'scenario applies only to plans'],
+  [{ kind: 'point' }, 'point applies only to plans'],
   [{ kind: 'kill' }, 'missing field "targets"'],
   [{ kind: 'kill', targets: ['n1', 'db'] }, 'unknown node: db'],
   [{ kind: 'kill', targets: 'n1', until: 5 }, 'fault.until applies only to plans'],

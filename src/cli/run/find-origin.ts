@@ -2,6 +2,7 @@
 // and stored with the run.
 
 import { availableParallelism } from 'node:os';
+import { scenarioOf } from '../../../nemeses/index.ts';
 import { InputError } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
 import { count } from '../../base/text.ts';
@@ -59,10 +60,15 @@ export async function findOrigin(
 ): Promise<Origin | null> {
   const known = readStoredOrigin(directory);
   if (known !== null && (quick || !thorough || known.curve.length > 0)) return known;
-  const { runtime } = readStoredTest(directory).spec;
+  const { runtime, plan } = readStoredTest(directory).spec;
   if (runtime !== 'sim') {
     throw new InputError({
       message: `the run used the ${runtime} runtime; only simulated runs can be branched`,
+    });
+  }
+  if (plan?.some(scenarioOf)) {
+    throw new InputError({
+      message: 'the steps of a scenario depend on each other, so branches cannot omit its faults',
     });
   }
   if (quick) throw new InputError({ message: '--quick skips the counterfactual runs' });

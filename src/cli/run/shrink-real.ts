@@ -17,6 +17,7 @@ import { violationsOf } from '../../run/signature.ts';
 import { pointLatest, RunFile, type StoredRun, writeRunFile } from '../../run/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { type RealRun, shrinkReal, type Tally } from '../../search/shrink/shrink-real.ts';
+import { withoutSpareTime } from '../../search/shrink/time-passes.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
@@ -46,7 +47,8 @@ export async function shrinkRealRun(
   const again = await prepareAgain(context, run, { registry, out });
   const system = systemNamed(again.spec.system, registry);
   const overheadMs = overheadOf(run);
-  refuseShortBudget(budgetMs, again.spec.timeLimitMs + overheadMs);
+  const first = withoutSpareTime(again.spec, run.results);
+  refuseShortBudget(budgetMs, first.timeLimitMs + overheadMs);
   const search = async (signal: AbortSignal): Promise<ExitCode> => {
     const began = hostMonotonicMs();
     const attempts = new Attempts(output, again, signature, signal);
@@ -55,7 +57,7 @@ export async function shrinkRealRun(
       return { ...standing, share: Math.min(1, (hostMonotonicMs() - began) / budgetMs) };
     });
     const { original, smallest, runs } = await shrinkReal({
-      ...{ spec: again.spec, signature, budgetMs, overheadMs, now: hostMonotonicMs },
+      ...{ spec: first, signature, budgetMs, overheadMs, now: hostMonotonicMs },
       isPossible: (spec) => fitsCluster(spec.plan ?? [], { system, nodes: nodeNames(spec) }),
       run: (spec) => attempts.run(spec),
       onProgress({ pass, best, runs }) {
@@ -91,7 +93,8 @@ export async function shrinkRealRun(
 /** How long the run took beside its main phase. */
 function overheadOf({ test, results }: StoredRun): number {
   const wholeMs = Object.values(results?.durationsMs ?? {}).reduce((sum, ms) => sum + ms, 0);
-  return Math.max(0, wholeMs - test.spec.timeLimitMs);
+  const mainMs = results?.scenarios && results.durationsMs.main;
+  return Math.max(0, wholeMs - (mainMs ?? test.spec.timeLimitMs));
 }
 
 function refuseShortBudget(budgetMs: number, runMs: number): void {

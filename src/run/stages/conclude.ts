@@ -174,7 +174,8 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
     stopped,
     liveness: run.liveness,
     reached: {
-      ...reachedBy(dependencies, plan, moments, invariants.reached),
+      // A scenario plans each fault when it reaches that step.
+      ...reachedBy(dependencies, run.scenarios ? faults : plan, moments, invariants.reached),
       ...run.assertions.reached,
     },
   };

@@ -39,6 +39,19 @@ describe('levels', () => {
     expect((await sweep({ traits, stored, selection, timeLimitMs: 0 })).verdict).toBe(verdict);
   });
 
+  it.each([
+    ['valid', {}],
+    ['unknown', { levels: ['equivalent'] }],
+    ['unknown', { points: ['calls'] }],
+    ['unknown', { only: ['CALL'] }],
+  ])('give %s if a step beyond core is not reached, with %j', async (verdict, selection) => {
+    const reached = (number) => (number === 1 ? ['a', 'b'] : ['a']);
+    expect(await sweep({ traits, reached, selection })).toMatchObject({
+      verdict,
+      b: 'not-reached',
+    });
+  });
+
   it('use an equivalent fault if the first does not occur again', async () => {
     const reached = (number) => (number === 1 ? ['a', 'b'] : ['b']);
     expect(await sweep({ traits, reached, ...core })).toMatchObject({
