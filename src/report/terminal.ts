@@ -3,7 +3,7 @@
 // said, so what grows with the run comes before it, and only where it is asked for.
 
 import type { Verdict } from '../../checkers/checker.ts';
-import { formatDuration, formatMoment } from '../base/duration.ts';
+import { formatMoment } from '../base/duration.ts';
 import { count, formatNumber } from '../base/text.ts';
 import type { History } from '../history/types.ts';
 import type { RunResults, RunSpec, Traffic } from '../run/types.ts';
@@ -18,6 +18,7 @@ import { abridgedDoubts, faultLines, faultSummary, punctualityLine } from './fau
 import { latencyLine } from './latency.ts';
 import { indent, type Line, span } from './line.ts';
 import { recoveryNotes } from './recovery.ts';
+import { mainPhaseText, planTitle, reportedFaults, scenarioNotes } from './scenarios.ts';
 import { explain } from './terminal-failure.ts';
 import { nodeLines } from './terminal-nodes.ts';
 import { untestedServices } from './untested-services.ts';
@@ -51,14 +52,15 @@ export function terminalReport(run: ReportedRun, showsAllFaults = false): Line[]
   // What broke names the faults that matter to it.
   const counts = results.faults.length > FAULTS_SHOWN_MAX || explanation.length > 0;
   const hasFaults = results.faults.length > 0;
-  const punctuality = punctualityLine(results.faults).map((line) => indent(line, 2));
+  const faults = reportedFaults(results);
+  const punctuality = punctualityLine(faults).map((line) => indent(line, 2));
   return [
     ...(hasFaults && counts && showsAllFaults ? [...faultTable(run), []] : []),
     ...headLines(run),
     ...stopLines(results).map((line) => indent(line, 2)),
     ...outsideLines(run).map((line) => indent(line, 2)),
     ...doubtLines(results).map((line) => indent(line, 2)),
-    ...(hasFaults && counts ? faultSummary(results.faults).map((line) => indent(line, 2)) : []),
+    ...(hasFaults && counts ? faultSummary(faults).map((line) => indent(line, 2)) : []),
     ...nodeLines(results).map((line) => indent(line, 2)),
     ...(hasFaults && !counts ? [[], ...faultTable(run), ...punctuality] : []),
     ...(explanation.length === 0 ? [] : [[], ...explanation]),
@@ -99,7 +101,7 @@ const verdictTexts: Readonly<Record<Verdict, (system: string) => string>> = {
 
 function verdictLine({ spec, results }: ReportedRun): Line {
   const faults = spec.nemesis.length === 0 ? 'no faults' : spec.nemesis.join(', ');
-  const plan = spec.plan === null ? faults : 'custom fault plan';
+  const plan = spec.plan === null ? faults : planTitle(spec.plan);
   const bugs = spec.bugs.length === 0 ? '' : `, bug ${spec.bugs.join(', ')}`;
   return [
     span(results.verdict, results.verdict),
@@ -107,7 +109,7 @@ function verdictLine({ spec, results }: ReportedRun): Line {
     span(
       'dim',
       ` (${spec.workload}, ${count(spec.nodes, 'node')} on ${spec.runtime}, ${plan}${bugs}, ` +
-        `${formatDuration(spec.timeLimitMs)}, seed ${spec.seed})`,
+        `${mainPhaseText(spec, results)}, seed ${spec.seed})`,
     ),
   ];
 }
@@ -151,9 +153,12 @@ function countLines(run: ReportedRun): Line[] {
       ({ text, isWarning }): Line =>
         isWarning ? [span('unknown', 'warning: '), text] : [`checked: ${text}`],
     ),
-    ...[...failoverNotes(results), ...recoveryNotes(results), ...attemptNotes(results)].map(
-      ({ text, isWarning }): Line => [isWarning ? span('unknown', text) : text],
-    ),
+    ...[
+      ...scenarioNotes(run.spec, results),
+      ...failoverNotes(results),
+      ...recoveryNotes(results),
+      ...attemptNotes(results),
+    ].map(({ text, isWarning }): Line => [isWarning ? span('unknown', text) : text]),
     ...(results.warnings ?? []).map(({ text }): Line => [span('unknown', 'warning: '), text]),
     ...untestedServices(results).map((text): Line => [text]),
   ];

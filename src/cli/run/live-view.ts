@@ -4,6 +4,7 @@ import type { Clock, ClockTimer } from '../../base/clock.ts';
 import { formatDuration, formatElapsed } from '../../base/duration.ts';
 import { formatNumber } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
+import { hasScenarios } from '../../report/scenarios.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { barOf } from '../long-work.ts';
 import type { LiveArea } from '../output.ts';
@@ -56,9 +57,9 @@ export function liveLines(progress: RunProgress, spec: RunSpec, now: number): Li
 function phaseText(progress: RunProgress, spec: RunSpec, now: number): Line {
   const elapsed = now - progress.phaseSince;
   if (progress.phaseName !== 'main') return [progress.detail, span('dim', ` ${seconds(elapsed)}`)];
-  // A simulated run has a time of its own, and only its operations tell it.
+  // Simulated time is known only from the run's operations.
   const past = spec.runtime === 'sim' ? progress.runTimeMs() : elapsed;
-  if (spec.baseTimeLimitMs !== undefined && spec.plan === null)
+  if (hasScenarios(spec) || (spec.baseTimeLimitMs !== undefined && spec.plan === null))
     return [progress.detail, span('dim', ` ${seconds(past)}`)];
   const left = Math.max(0, spec.timeLimitMs - past);
   const bar = barOf(past / spec.timeLimitMs);

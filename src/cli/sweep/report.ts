@@ -1,7 +1,11 @@
 // Writes the report of a sweep, and prints its result.
 
 import { commandLine } from '../../report/repeat-command.ts';
-import { repeatCommands, writeSweepReport } from '../../report/stored/sweep-report.ts';
+import {
+  repeatCommands,
+  scenarioPlans,
+  writeSweepReport,
+} from '../../report/stored/sweep-report.ts';
 import { terminalSweep } from '../../report/sweep/terminal.ts';
 import { missingLevelFlags } from '../../report/sweep/words.ts';
 import type { TestRequest } from '../../spec/request.ts';
@@ -29,6 +33,7 @@ export function printSweep(
   const directory = shownPath(outcome.directory);
   const path = tryReport(output, () => writeSweepReport(outcome, directory));
   const repeats = repeatCommands(outcome, directory);
+  const plans = scenarioPlans(outcome, directory);
   // A resumed sweep also tries the inconclusive faults again.
   const hasWork = isResumable(results) || results.counts.inconclusive > 0;
   const command = resumeCommand(request, directory, jobs);
@@ -41,7 +46,10 @@ export function printSweep(
   ]);
   const page = path === null ? null : shownPath(path);
   if (json) output.json({ verdict, exitCode, directory, repeats, resume, extend, results });
-  else output.result(terminalSweep({ results, directory, page, repeats, resume, extend }, verbose));
+  else
+    output.result(
+      terminalSweep({ results, directory, page, repeats, plans, resume, extend }, verbose),
+    );
   return exitCode;
 }
 

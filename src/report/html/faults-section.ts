@@ -18,7 +18,8 @@ export function faultsSection(data: ReportData): Markup {
   const faults = results?.faults ?? [];
   if (faults.length === 0 && plan.length === 0) return nothing;
   const inOrder = detailedFaults(data).toSorted((a, b) => a.injectedAt - b.injectedAt);
-  const missing = notCarriedOut(plan, faults);
+  // The summary names the scenarios that were not completed.
+  const missing = results?.scenarios ? [] : notCarriedOut(plan, faults);
   const missingNames = abridged(
     missing,
     (kept) => kept.map(({ id, kind }) => `${id} ${kind}`),

@@ -1,7 +1,7 @@
 // The first line of the page: the verdict, and what was tested.
 
-import { formatDuration } from '../../base/duration.ts';
 import { count } from '../../base/text.ts';
+import { mainPhaseText, planTitle } from '../scenarios.ts';
 import { type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 import { type Standing, sentenceOf, standingOf, standingSigns } from './titles.ts';
@@ -10,7 +10,7 @@ export function headerSection(data: ReportData): Markup {
   const { spec, startedAt } = data.test;
   const faults =
     spec.plan !== null
-      ? 'custom fault plan'
+      ? planTitle(spec.plan)
       : spec.nemesis.length === 0
         ? 'no faults'
         : spec.nemesis.join(', ');
@@ -19,7 +19,7 @@ export function headerSection(data: ReportData): Markup {
     `${count(spec.nodes, 'node')} on ${spec.runtime}`,
     faults,
     ...(spec.bugs.length === 0 ? [] : [`planted bug ${spec.bugs.join(', ')}`]),
-    formatDuration(spec.timeLimitMs),
+    mainPhaseText(spec, data.results),
     `seed ${spec.seed}`,
     `${startedAt.slice(0, 10)} ${startedAt.slice(11, 19)} UTC`,
   ];

@@ -3,6 +3,7 @@
 import { buildOf, buildText } from '../../base/build.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
+import { mainPhaseText, planTitle } from '../scenarios.ts';
 import { type Content, type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 
@@ -12,14 +13,16 @@ export function setupSection({ test, results, leftOut }: ReportData): Markup {
     ['System', spec.system],
     ['Workload', spec.workload],
     ['Runtime', `${spec.runtime}, ${count(spec.nodes, 'node')}`],
-    ['Nemeses', spec.nemesis.length === 0 ? 'none' : spec.nemesis.join(', ')],
+    spec.plan === null
+      ? ['Nemeses', spec.nemesis.join(', ') || 'none']
+      : ['Faults', planTitle(spec.plan)],
     ['Planted bugs', spec.bugs.length === 0 ? 'none' : spec.bugs.join(', ')],
     [
       'Load',
       `${count(spec.concurrency, 'client')}, ${spec.rate === null ? 'unlimited' : `${formatNumber(spec.rate)} per second`}`,
     ],
     ['Keys', `${spec.keys} at a time, ${count(spec.operationsPerKeyMax, 'operation')} each`],
-    ['Main phase', formatDuration(spec.timeLimitMs)],
+    ['Main phase', mainPhaseText(spec, results)],
     ['Operation timeout', formatDuration(spec.operationTimeoutMs)],
     ['Seed', String(spec.seed)],
     ['Started', test.startedAt],

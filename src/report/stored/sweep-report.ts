@@ -2,10 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { scenarioOf } from '../../../nemeses/index.ts';
 import { InputError } from '../../base/errors.ts';
-import { RunFile, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
+import { RunFile, readStoredPlan, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import { sweepPage } from '../sweep/html.ts';
+import type { ScenarioPlan } from '../sweep/words.ts';
 import { storedRepeat } from './stored-repeat.ts';
 import { readSweepAssets, writeReport } from './write-report.ts';
 
@@ -27,10 +29,11 @@ export function writeSweepReport(outcome: SweepOutcome, shownDirectory: string):
       ? `${encodeURIComponent(run)}/${RunFile.report}`
       : null;
   const repeats = repeatCommands(outcome, shownDirectory);
+  const plans = scenarioPlans(outcome, shownDirectory);
   const path = join(directory, RunFile.report);
   writeWholeFile(
     path,
-    sweepPage({ results, directory: shownDirectory, repeats, linkOf }, readSweepAssets()),
+    sweepPage({ results, directory: shownDirectory, repeats, plans, linkOf }, readSweepAssets()),
   );
   return path;
 }
@@ -46,6 +49,20 @@ export function repeatCommands(
       return storedRepeat(spec, join(shownDirectory, run), source?.config);
     }),
   );
+}
+
+/** The plan of each violation; null if it has no scenarios, was removed or is corrupt. */
+export function scenarioPlans(
+  { results, directory }: SweepOutcome,
+  shownDirectory: string,
+): readonly (ScenarioPlan | null)[] {
+  return results.violations.map(({ run }) => {
+    const plan = ifReadable(() => readStoredPlan(join(directory, run))) ?? [];
+    const scenarios = plan.flatMap((fault) => scenarioOf(fault) ?? []);
+    if (scenarios.length === 0) return null;
+    const url = `${encodeURIComponent(run)}/${RunFile.plan}`;
+    return { path: join(shownDirectory, run, RunFile.plan), url, scenarios };
+  });
 }
 
 function ifReadable<T>(read: () => T): T | null {

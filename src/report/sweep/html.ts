@@ -13,7 +13,9 @@ import { type Content, type Markup, markup, nothing } from '../html/markup.ts';
 import { documentText, type PageAssets } from '../html/page.ts';
 import { standingSigns } from '../html/titles.ts';
 import { commandLine, shellQuote } from '../repeat-command.ts';
+import { eventsSection, scenariosSection } from './events-sections.ts';
 import { pointsSection } from './points-section.ts';
+import { stepLists } from './step-words.ts';
 import { actionsSection, levelsSection } from './summary-sections.ts';
 import { coverageText } from './tallies.ts';
 import {
@@ -22,6 +24,7 @@ import {
   missingLevelFlags,
   type ReportedSweep,
   restrictionText,
+  type ScenarioPlan,
   SUSPECTS_TITLE,
   verdictText,
 } from './words.ts';
@@ -43,9 +46,11 @@ export function sweepPage(sweep: LinkedSweep, assets: PageAssets): string {
 ${summarySection(sweep)}
 ${violations.map((violation, index) => violationSection(violation, index, sweep, labels))}
 ${listSection(SUSPECTS_TITLE, results.suspects ?? [])}
+${scenariosSection(results)}
 ${actionsSection(results)}
 ${levelsSection(results)}
 ${listSection('Notes', results.notes)}
+${eventsSection(results)}
 ${pointsSection(results, labels)}
 ${runsSection(sweep)}
 </main>
@@ -108,10 +113,31 @@ function violationSection(
     entry('Run', [
       markup`${runLink(run, sweep)}, after ${formatElapsed(foundAfterMs)}; ${confirmationText(violation)}`,
     ]),
+    planEntries(violation, sweep.plans?.[index] ?? null),
   ]}</dl>
 ${sequenceDiagram(calls, 'The calls of the failing request, from top to bottom.')}
 ${others.length > 0 && markup`<details class="anomaly"><summary>Also observed after ${count(others.length, 'similar fault')}</summary><ul>${others}</ul></details>`}
 ${repeat !== null && markup`<div class="repeat"><h2>Repeat</h2><pre>${repeat}</pre></div>`}</section>`;
+}
+
+/** A run of several scenarios may have ended before the last one, so `faults` decides which are listed. */
+function planEntries({ faults, run }: SweepViolation, plan: ScenarioPlan | null): Content {
+  if (plan === null) return nothing;
+  const scenarios = faults.flatMap(({ point }, index) => {
+    const params = plan.scenarios[index];
+    if (params === undefined || point.kind !== 'events') return [];
+    const lists = stepLists(params, point).map(
+      ({ lead = '', steps }) =>
+        markup`${codeSpans(lead)}<ol class="scenario-steps">${steps.map((step) => markup`<li>${codeSpans(step)}.</li>`)}</ol>`,
+    );
+    return faults.length === 1
+      ? markup`${lists}`
+      : markup`<details><summary>${point.scenario}</summary>${lists}</details>`;
+  });
+  return [
+    entry('Steps', scenarios),
+    entry('Plan', [markup`<a href="${plan.url}">${run}/plan.json</a>`]),
+  ];
 }
 
 function runsSection(sweep: LinkedSweep): Content {

@@ -1,4 +1,4 @@
-// The table of points and their faults, with one group for each action or phase.
+// The table of calls and file operations with their faults, with one group for each action or phase.
 
 import { contextText, placeText, stepText } from '../../../nemeses/parts/point-words.ts';
 import { count } from '../../base/text.ts';
@@ -8,7 +8,7 @@ import type { SweepResults, SweptPoint } from '../../sweep/types.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { type Markup, markup, nothing } from '../html/markup.ts';
 import { tallyPills, violationLink } from './summary-sections.ts';
-import { effectsWith, statuses, statusTexts, talliesOf } from './tallies.ts';
+import { effectsWith, statuses, statusTexts, stepPoints, talliesOf } from './tallies.ts';
 
 interface Group {
   readonly title: string;
@@ -21,10 +21,11 @@ type ViolationNumbers = ReadonlyMap<string, number>;
 /** With more points than this, the groups start collapsed. */
 const EXPANDED_POINTS_MAX = 150;
 
-export function pointsSection({ points, violations }: SweepResults, labels: PointLabels): Markup {
+export function pointsSection(results: SweepResults, labels: PointLabels): Markup {
+  const points = stepPoints(results);
   if (points.length === 0) return nothing;
   const numbers: ViolationNumbers = new Map(
-    violations.flatMap(({ faults, similar, isConfirmed }, index) =>
+    results.violations.flatMap(({ faults, similar, isConfirmed }, index) =>
       (isConfirmed ? [...faults.slice(-1), ...similar] : []).map(
         (fault) => [faultKey(fault), index + 1] as const,
       ),

@@ -37,7 +37,7 @@ export function violationLink(number: number): Markup {
   return markup`<a href="#violation-${number}">violation ${number}</a>`;
 }
 
-function tableSection(
+export function tableSection(
   title: string,
   columns: readonly string[],
   rows: readonly (readonly Content[])[],

@@ -1,7 +1,13 @@
 // Counts the faults of a sweep by status and by action.
 
 import { count, formatNumber } from '../../base/text.ts';
-import { effectsByKind, type Point, type PointEffect } from '../../faults/vocabulary/point.ts';
+import {
+  type EventPoint,
+  effectsByKind,
+  type PointEffect,
+  type PointFault,
+  type StepPoint,
+} from '../../faults/vocabulary/point.ts';
 import type { SweepResults, SweptPoint, TrialStatus } from '../../sweep/types.ts';
 
 /** `equivalent`: skipped because another fault stands for it. */
@@ -33,6 +39,36 @@ export interface ActionSummary {
   readonly violations: readonly number[];
 }
 
+export interface SweptStep extends SweptPoint {
+  readonly point: StepPoint;
+}
+
+export interface SweptEvent extends SweptPoint {
+  readonly point: EventPoint;
+}
+
+/** The calls and file operations. */
+export function stepPoints({ points }: SweepResults): readonly SweptStep[] {
+  return points.filter((swept): swept is SweptStep => swept.point.kind !== 'events');
+}
+
+export function eventPoints(
+  { points }: SweepResults,
+  phase: EventPoint['phase'],
+): readonly SweptEvent[] {
+  return points.filter((swept): swept is SweptEvent => swept.point.phase === phase);
+}
+
+/** The confirmed violations that a matching fault caused, counted from 1. */
+export function violationNumbers(
+  { violations }: SweepResults,
+  matches: (fault: PointFault) => boolean,
+): readonly number[] {
+  return violations.flatMap(({ faults, similar, isConfirmed }, index) =>
+    isConfirmed && [...faults.slice(-1), ...similar].some(matches) ? index + 1 : [],
+  );
+}
+
 export function effectsWith(
   { point, trials, levels }: SweptPoint,
   status: ShownStatus,
@@ -56,11 +92,23 @@ export function tallyText({ status, faults }: Tally): string {
 }
 
 /** "47 faults at 12 points: 2 violated, 45 passed". */
-export function coverageText({ points }: SweepResults): string {
-  const tallies = talliesOf(points);
-  const total = tallies.reduce((sum, { faults }) => sum + faults, 0);
-  const size = `${count(total, 'fault')} at ${count(points.length, 'point')}`;
-  return total === 0 ? size : `${size}: ${tallies.map(tallyText).join(', ')}`;
+export function coverageText(results: SweepResults): string {
+  const tallies = talliesOf(results.points);
+  const scenarios = eventPoints(results, 'scenario');
+  const events = eventPoints(results, 'event');
+  const steps = stepPoints(results);
+  const size = [
+    ...(scenarios.length === 0 ? [] : [count(scenarios.length, 'scenario')]),
+    ...(events.length === 0 ? [] : [sizeText(events, 'event')]),
+    ...(steps.length === 0 && results.points.length > 0 ? [] : [sizeText(steps, 'point')]),
+  ].join(' and ');
+  return tallies.length === 0 ? size : `${size}: ${tallies.map(tallyText).join(', ')}`;
+}
+
+/** "47 faults at 12 events". */
+export function sizeText(points: readonly SweptPoint[], noun: string): string {
+  const total = talliesOf(points).reduce((sum, { faults }) => sum + faults, 0);
+  return `${count(total, 'fault')} at ${count(points.length, noun)}`;
 }
 
 /** Other work follows the actions, in this order. The parentheses distinguish it from them. */
@@ -73,7 +121,8 @@ const OTHER_WORK = {
   start: '(first start)',
 } as const;
 
-export function actionSummaries({ points, violations }: SweepResults): readonly ActionSummary[] {
+export function actionSummaries(results: SweepResults): readonly ActionSummary[] {
+  const points = stepPoints(results);
   const rank = (name: string): number => Object.values<string>(OTHER_WORK).indexOf(name);
   const names = [...new Set(points.map(({ point }) => workOf(point)))];
   return names
@@ -81,15 +130,14 @@ export function actionSummaries({ points, violations }: SweepResults): readonly 
     .map((name) => ({
       name,
       points: points.filter(({ point }) => workOf(point) === name),
-      violations: violations.flatMap(({ faults, similar, isConfirmed }, index) => {
-        const causes = isConfirmed ? [...faults.slice(-1), ...similar] : [];
-        return causes.some(({ point }) => workOf(point) === name) ? index + 1 : [];
-      }),
+      violations: violationNumbers(
+        results,
+        ({ point }) => point.kind !== 'events' && workOf(point) === name,
+      ),
     }));
 }
 
-function workOf(point: Point): string {
-  if (point.kind === 'events') return point.scenario;
+function workOf(point: StepPoint): string {
   if (point.phase === 'start' || point.phase === 'restart') return OTHER_WORK[point.phase];
   if (point.kind === 'files') return OTHER_WORK.files;
   return (point.phase === 'action' ? point.action : undefined) ?? OTHER_WORK[point.phase];

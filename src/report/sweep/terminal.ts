@@ -4,7 +4,7 @@ import { displayWidth } from '../../base/display-width.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { coverageLimits, levelSize } from '../../sweep/coverage-limits.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
-import type { SweepResults, SweepViolation } from '../../sweep/types.ts';
+import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
 import { indent, type Line, span } from '../line.ts';
 import { checkersLine } from '../terminal.ts';
@@ -12,11 +12,14 @@ import {
   actionSummaries,
   coverageText,
   effectsWith,
+  eventPoints,
   type ShownStatus,
+  sizeText,
   statuses,
   statusTexts,
   talliesOf,
   tallyText,
+  violationNumbers,
 } from './tallies.ts';
 import {
   confirmationText,
@@ -43,12 +46,12 @@ const gaps: readonly ShownStatus[] = ['inconclusive', 'pending', 'not-reached'];
 
 /** `isVerbose` lists every point and every similar fault. */
 export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
-  const { results, directory, page, repeats, resume, extend } = sweep;
+  const { results, directory, page, resume, extend } = sweep;
   const labels = new PointLabels(results.points);
   const blocks: Line[][] = [
     headLines(results, isVerbose),
     ...results.violations.map((violation, index) =>
-      violationLines(violation, index + 1, repeats[index] ?? null, labels, isVerbose),
+      violationLines(violation, index, sweep, labels, isVerbose),
     ),
     titled(
       SUSPECTS_TITLE,
@@ -57,6 +60,8 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
         isVerbose,
       ),
     ),
+    titled('Scenarios', scenarioLines(results, isVerbose)),
+    titled('Events', eventLines(results)),
     titled('Actions', actionLines(results)),
     titled('Levels', levelLines(results)),
     ...(isVerbose ? statuses : gaps).map((status) =>
@@ -97,13 +102,15 @@ function headLines(results: SweepResults, isVerbose: boolean): Line[] {
 
 function violationLines(
   violation: SweepViolation,
-  number: number,
-  repeat: string | null,
+  index: number,
+  { repeats, plans }: ReportedSweep,
   labels: PointLabels,
   isVerbose: boolean,
 ): Line[] {
   const { text, summary, isConfirmed, similar, run, site } = violation;
-  const label = `${number}. `;
+  const repeat = repeats[index] ?? null;
+  const plan = plans?.[index] ?? null;
+  const label = `${index + 1}. `;
   const details: Line[] = [
     [summary],
     ...(site === undefined ? [] : [[siteText(site)]]),
@@ -112,6 +119,7 @@ function violationLines(
       similar.map((fault) => [span('dim', 'also if '), labels.faults(fault)]),
       isVerbose,
     ),
+    ...(plan === null ? [] : [[span('heading', 'Plan'), `    ${plan.path}`]]),
     ...(repeat === null ? [] : [[span('heading', 'Repeat'), '  ', span('command', repeat)]]),
   ];
   return [
@@ -126,14 +134,44 @@ function actionLines(results: SweepResults): Line[] {
   return actions.map(({ name, points, violations }) => [
     padded(name, names),
     count(points.length, 'point'),
-    ...talliesOf(points).flatMap((tally, index) => [
-      index === 0 ? ': ' : ', ',
-      span(styleOf(tally.status), tallyText(tally)),
-    ]),
-    violations.length === 0
-      ? ''
-      : ` (violation${violations.length === 1 ? '' : 's'} ${violations.join(', ')})`,
+    ...tallySpans(points),
+    violationsText(violations),
   ]);
+}
+
+/** One line for each status. */
+function scenarioLines(results: SweepResults, isVerbose: boolean): Line[] {
+  const scenarios = eventPoints(results, 'scenario');
+  return talliesOf(scenarios).map((tally) => {
+    const head = span(styleOf(tally.status), tallyText(tally));
+    if (tally.status === 'passed' && !isVerbose) return [head];
+    const names = scenarios
+      .filter((swept) => effectsWith(swept, tally.status).length > 0)
+      .map(
+        ({ point: { id, scenario } }) =>
+          scenario + violationsText(violationNumbers(results, ({ point }) => point.id === id)),
+      );
+    return [head, `: ${names.join(', ')}`];
+  });
+}
+
+function eventLines(results: SweepResults): Line[] {
+  const events = eventPoints(results, 'event');
+  if (events.length === 0) return [];
+  const violations = violationNumbers(results, ({ point }) => point.phase === 'event');
+  return [[sizeText(events, 'event'), ...tallySpans(events), violationsText(violations)]];
+}
+
+function tallySpans(points: readonly SweptPoint[]): Line {
+  return talliesOf(points).flatMap((tally, index) => [
+    index === 0 ? ': ' : ', ',
+    span(styleOf(tally.status), tallyText(tally)),
+  ]);
+}
+
+function violationsText(numbers: readonly number[]): string {
+  if (numbers.length === 0) return '';
+  return ` (violation${numbers.length === 1 ? '' : 's'} ${numbers.join(', ')})`;
 }
 
 function levelLines({ levels = [] }: SweepResults): Line[] {
@@ -153,7 +191,7 @@ function pointLines(
 ): Line[] {
   const lines = points.flatMap((swept): Line[] => {
     const effects = effectsWith(swept, status);
-    if (effects.length === 0) return [];
+    if (effects.length === 0 || swept.point.phase === 'scenario') return [];
     return [[span('dim', swept.point.id), `  ${labels.point(swept.point)}: ${effects.join(', ')}`]];
   });
   const heading = statusTexts[status].replace(/^./, (letter) => letter.toUpperCase());

@@ -2,10 +2,20 @@
 
 import { formatElapsed } from '../../base/duration.ts';
 import { count } from '../../base/text.ts';
+import type { ScenarioParams } from '../../faults/vocabulary/scenario.ts';
 import { unfinishedLevels } from '../../sweep/coverage-limits.ts';
 import type { LevelResult, SweepLevel, SweepResults, SweepViolation } from '../../sweep/types.ts';
 import { shellQuote } from '../repeat-command.ts';
 import type { ShownStatus } from './tallies.ts';
+
+/** The stored plan of the run that shows a violation. */
+export interface ScenarioPlan {
+  /** As it is shown. */
+  readonly path: string;
+  /** Relative to the sweep's report. */
+  readonly url: string;
+  readonly scenarios: readonly ScenarioParams[];
+}
 
 export interface ReportedSweep {
   readonly results: SweepResults;
@@ -13,6 +23,8 @@ export interface ReportedSweep {
   readonly directory: string;
   /** The command that reproduces each violation; null if its run cannot be read. */
   readonly repeats: readonly (string | null)[];
+  /** For each violation; null if its plan has no scenarios or cannot be read. */
+  readonly plans?: readonly (ScenarioPlan | null)[];
 }
 
 export const levelContents: Readonly<Record<SweepLevel, string>> = {
@@ -63,6 +75,12 @@ export function confirmationText({ isConfirmed, faults, recurrence }: SweepViola
   if (recurrence)
     return `occurred on ${recurrence.failed} of ${count(recurrence.clusters, 'fresh cluster')}`;
   if (faults.length === 0) return 'observed without a fault';
+  if (faults.some(({ point }) => point.kind === 'events')) {
+    if (isConfirmed) return 'occurred with this scenario alone on a fresh cluster';
+    return faults.length === 1
+      ? 'observed, but not confirmed on a fresh cluster'
+      : `observed in a run of ${faults.length} scenarios, but not confirmed with one of them alone`;
+  }
   const alone = faults.length === 1 ? 'this fault alone' : `these ${faults.length} faults alone`;
   return isConfirmed
     ? `confirmed with ${alone} on a fresh cluster`

@@ -673,7 +673,9 @@ export const layers: readonly Layer[] = [
     values: [
       ...base,
       'nemeses/parts/point-words.ts',
+      'nemeses/scenario/words.ts',
       'src/faults/vocabulary/point.ts',
+      'src/faults/vocabulary/scenario.ts',
       'src/report/*',
       'src/report/html/',
       'src/sweep/coverage-limits.ts',
@@ -715,6 +717,7 @@ export const layers: readonly Layer[] = [
     files: 'src/report/stored/',
     values: [
       ...base,
+      'nemeses/index.ts',
       'src/report/*',
       'src/report/html/',
       'src/report/sweep/',

@@ -1,0 +1,112 @@
+// The steps of a scenario as instructions that a person can follow.
+
+import { eventText, subjectText } from '../../../nemeses/scenario/words.ts';
+import type { EventPoint } from '../../faults/vocabulary/point.ts';
+import type {
+  AwaitStep,
+  CastRole,
+  ScenarioParams,
+  ScenarioStep,
+  StepFault,
+} from '../../faults/vocabulary/scenario.ts';
+
+export interface StepList {
+  /** Introduces the steps that follow an event. */
+  readonly lead?: string;
+  readonly steps: readonly string[];
+}
+
+const NODES: Readonly<Record<CastRole, readonly [withRoles: string, without?: string]>> = {
+  leader: ['the initial leader', 'the chosen node'],
+  follower: ['the chosen follower', 'the second node'],
+  minority: ['the minority group of followers', 'the minority group of the other nodes'],
+  others: [
+    'the followers outside the minority group',
+    'the other nodes outside the minority group',
+  ],
+  'leader-side': [
+    'a minority that includes the initial leader',
+    'a minority that includes the chosen node',
+  ],
+  all: ['all nodes'],
+  successor: ['the new leader', 'the second node'],
+  there: ["the event's node"],
+};
+
+const INJECTIONS: Readonly<Record<StepFault, (nodes: string, peers: string) => string>> = {
+  isolate: (nodes, peers) => `Isolate ${nodes} from ${peers}`,
+  'cut-outbound': (nodes, peers) => `Drop the packets from ${nodes} to ${peers}`,
+  'cut-inbound': (nodes, peers) => `Drop the packets to ${nodes} from ${peers}`,
+  kill: (nodes) => `Kill ${nodes}`,
+  pause: (nodes) => `Pause ${nodes}`,
+  power: (nodes) => `Cut the power of ${nodes}`,
+  'clock-ahead': (nodes) => `Set the clock of ${nodes} ahead`,
+  'clock-back': (nodes) => `Set the clock of ${nodes} back`,
+  wipe: (nodes) => `Kill ${nodes}, and wipe the disk`,
+  'add-node': () => 'Add a node to the cluster',
+  'remove-node': (nodes) => `Remove ${nodes} from the cluster`,
+};
+
+/** Every scenario ends like this, although its plan does not say so. */
+const LAST_STEP = 'Heal any remaining faults, and wait until the cluster serves again';
+
+/** `point` caused the violation. If it is a whole scenario, the plan's trigger did not fire. */
+export function stepLists(
+  { steps, trigger }: ScenarioParams,
+  point: EventPoint,
+): readonly StepList[] {
+  const hasRoles = !point.hasNoRoles;
+  const texts = (list: readonly ScenarioStep[]): readonly string[] => [
+    // Without a leader, a promotion does nothing.
+    ...list.flatMap((step) => ('promote' in step && !hasRoles ? [] : stepText(step, hasRoles))),
+    LAST_STEP,
+  ];
+  if (trigger === undefined || point.phase === 'scenario') return [{ steps: texts(steps) }];
+  const target = trigger.on === 'there' ? nodesText('there', hasRoles) : 'the current leader';
+  return [
+    { steps: texts(steps) },
+    {
+      lead: `Just after ${eventText(point)} on ${subjectText(point)}, replace the remaining steps with these:`,
+      steps: [
+        `${injectionText(trigger.inject, target)}, and heal the earlier faults`,
+        ...texts(trigger.steps ?? []),
+      ],
+    },
+  ];
+}
+
+function nodesText(role: CastRole, hasRoles: boolean): string {
+  const [withRoles, without = withRoles] = NODES[role];
+  return hasRoles ? withRoles : without;
+}
+
+function injectionText(fault: StepFault, nodes: string, peers = 'all other nodes'): string {
+  return INJECTIONS[fault](nodes, peers);
+}
+
+function stepText(step: ScenarioStep, hasRoles: boolean): string {
+  const nodes = (role: CastRole): string => nodesText(role, hasRoles);
+  if ('await' in step) return waitText(step, hasRoles);
+  if ('promote' in step) return `Use partitions to try to get ${nodes(step.promote)} elected`;
+  if ('inject' in step)
+    return injectionText(step.inject, nodes(step.on), step.from && nodes(step.from));
+  const faults = step.only === undefined ? 'faults' : `\`${step.only}\` faults`;
+  return step.heal === 'all' ? `Heal all ${faults}` : `Heal the ${faults} of ${nodes(step.heal)}`;
+}
+
+function waitText({ await: condition, failovers }: AwaitStep, hasRoles: boolean): string {
+  const time = `${(failovers ?? 1) === 1 ? '' : `${failovers} times `}the duration of a failover`;
+  switch (condition) {
+    case 'time':
+      return `Wait for ${time}`;
+    case 'writes':
+      return 'Wait for some acknowledged writes';
+    case 'snapshot':
+      return 'Wait for a snapshot';
+    case 'recovery':
+      return 'Wait until the cluster serves again';
+    case 'failover':
+      if (!hasRoles) return 'Wait for the remaining nodes to serve a write';
+      return `Wait for a leader to serve a write${failovers === undefined ? '' : `, at most for ${time}`}`;
+  }
+}
