@@ -109,6 +109,22 @@ describeWithEngine('a snapshot', () => {
     expect(await leftovers()).toEqual([]);
   });
 
+  it('is not used by a run with a wipe', async () => {
+    const program = `${SERVER}; console.log('found', +fs.existsSync('/data/id')); fs.writeFileSync('/data/id', 'x');`;
+    const stack = await stackOf({ app: { program } });
+    const snapshot = await prepareSnapshot(stack);
+    onTestFinished(() => snapshot.remove());
+    const params = { type: 'wipe', lastCopy: true };
+    const plan = [
+      { id: 'f1', kind: 'disk', at: 100, until: 200, targets: { select: 'all' }, params },
+    ];
+    const planned = { ...stack.planned, spec: { ...stack.planned.spec, plan } };
+    const directory = runDirectory();
+    await executeRun({ ...stack, planned, directory, snapshot });
+    const log = readFileSync(join(directory, 'nodes/app.log'), 'utf8');
+    expect(log.match(/found \d/g)).toEqual(['found 0', 'found 0']);
+  });
+
   const storesAddress = `fs.writeFileSync('/data/peers', os.networkInterfaces().eth0[0].address);`;
   const seed = {
     program: `(await import('node:fs')).writeFileSync('/data/done', '');
