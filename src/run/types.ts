@@ -268,6 +268,7 @@ export interface RunWarning {
     | 'late-effect'
     | 'request-unanswered'
     | 'faults-omitted'
+    | 'moment-untested'
     | RuntimeWarning['code'];
   /** One sentence. */
   readonly text: string;

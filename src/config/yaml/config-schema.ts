@@ -42,6 +42,21 @@ const option: JsonObject = {
   },
 };
 
+const moment: JsonObject = {
+  type: 'object',
+  additionalProperties: false,
+  required: ['name', 'event'],
+  properties: {
+    name: text('the name that plans and reports use'),
+    summary: text('short description; default: the event'),
+    event: {
+      type: 'string',
+      pattern: '^(logs .+|sends .+|syncs)$',
+      description: 'logs TEXT, sends TYPE or syncs',
+    },
+  },
+};
+
 const command = (description: string): JsonObject => ({
   description,
   oneOf: [text('a command line'), { type: 'array', items: { type: 'string' }, minItems: 1 }],
@@ -232,7 +247,7 @@ const system: JsonObject = {
     },
     clock: {
       type: 'object',
-      description: 'a request that returns the time on a node; enables clock faults',
+      description: 'a request that returns the time on a node; makes clock a default nemesis',
       additionalProperties: false,
       required: ['http', 'value'],
       properties: {
@@ -259,6 +274,11 @@ const system: JsonObject = {
     workloads: texts('supported workloads; the first is the default'),
     options: { type: 'array', items: option, description: 'options that are passed to clients' },
     nemesis: texts('default fault kinds, used without --nemesis'),
+    moments: {
+      type: 'array',
+      items: moment,
+      description: 'events at which generated plans aim some faults, such as a log line',
+    },
     disks: disksSchema,
     stubs: stubsSchema,
     maintenance: {

@@ -16,7 +16,7 @@ import { parsePath } from '../../clients/json-path.ts';
 import type { HttpMapping } from '../../clients/mapping/http-mapping.ts';
 import { type ProcessClientSettings, processClient } from '../../clients/process/process-client.ts';
 import { APPLICATION_NEMESES } from '../../system/application-nemeses.ts';
-import type { SystemOption } from '../../system/system.ts';
+import type { Moment, SystemOption } from '../../system/system.ts';
 import { checkSchema } from '../../yaml/check-schema.ts';
 import { LocatedFile } from '../../yaml/located-file.ts';
 import { LocatedValue } from '../../yaml/located-value.ts';
@@ -230,6 +230,7 @@ interface YamlSystem {
     | ClientMaker;
   readonly workloads?: readonly string[];
   readonly options?: readonly (Omit<SystemOption, 'summary'> & { readonly summary?: string })[];
+  readonly moments?: readonly (Omit<Moment, 'summary'> & { readonly summary?: string })[];
   readonly nemesis?: readonly string[];
   readonly faultSchedule?: 'overlapping' | 'sequential';
   readonly load?: SystemDefinition['load'];
@@ -261,7 +262,7 @@ function definitionOf(
   const { faultSchedule, recoverWithin, startWithin, restartPolicy } = system;
   const { leaderRole, automaticFailover, failoverWithin } = system;
   const ask = status ?? ready;
-  const { roles } = system;
+  const { roles, moments } = system;
   return {
     name,
     ...nodes,
@@ -281,6 +282,7 @@ function definitionOf(
     ...(leaderRole === undefined ? {} : { leaderRole }),
     ...(automaticFailover === undefined ? {} : { automaticFailover }),
     ...(failoverWithin === undefined ? {} : { failoverWithin }),
+    ...(moments && { moments: moments.map((moment) => ({ summary: moment.event, ...moment })) }),
     ...(disks === undefined ? {} : { disks }),
     ...(system.load === undefined ? {} : { load: system.load }),
     ...(system.panics === undefined ? {} : { panics: system.panics }),

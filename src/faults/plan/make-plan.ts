@@ -10,9 +10,11 @@ import { type Nemesis, NO_TOLERANCE } from '../vocabulary/nemesis.ts';
 import { arrangeChanges, changeProblems, changesNodes } from './changes.ts';
 import { CLOSED_RUN_MS_MIN, closingFaults, closingMs, endOf } from './closing.ts';
 import { COVERING_MS_MAX, coverFaults } from './cover-faults.ts';
+import { type MomentSpec, momentsToAimAt } from './declared-moments.ts';
 import { planFaults } from './draw-plan.ts';
 import { delayed } from './groups.ts';
 import type { FaultIntensity } from './intensity.ts';
+import { addMomentTurns } from './moment-turns.ts';
 import { CALM_MS } from './opening.ts';
 import { rotateTargets } from './rotate-targets.ts';
 import { unbearableFaults } from './rules.ts';
@@ -26,7 +28,7 @@ export interface PlanParts {
   readonly intensity: FaultIntensity | null;
 }
 
-type PlanSpec = Pick<RunSpec, 'plan' | 'seed' | 'timeLimitMs' | 'coversFaults'>;
+type PlanSpec = Pick<RunSpec, 'plan' | 'seed' | 'timeLimitMs' | 'coversFaults'> & MomentSpec;
 
 /** Throws an `InputError` if the plan has a fault that the system need not tolerate. */
 export function makePlan(spec: PlanSpec, parts: PlanParts): FaultPlan {
@@ -70,7 +72,14 @@ function generatePlan(spec: PlanSpec, parts: PlanParts): FaultPlan {
   // If faults take turns, a stretched procedure would leave no time for the others.
   const mayStretch = system.faultSchedule !== 'sequential' || nemeses.length === 1;
   const random = createRandom(spec.seed).fork('changes');
-  const regular = arrangeChanges(kept, { system, nodes, random, mayStretch });
+  const timed = arrangeChanges(kept, { system, nodes, random, mayStretch });
+  const regular = addMomentTurns(timed, {
+    ...parts,
+    random: createRandom(spec.seed).fork('moments'),
+    // A simulation profile has its own share of faults at moments.
+    moments: intensity === null ? momentsToAimAt(spec, system) : [],
+    lastMs: spec.coversFaults ? Number.POSITIVE_INFINITY : regularMs - CALM_MS,
+  });
   return [...regular, ...delayed(closing, endOf(regular), Number.POSITIVE_INFINITY)];
 }
 

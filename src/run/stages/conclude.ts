@@ -11,6 +11,7 @@ import { redactRecord } from '../../base/secrets/redact-json.ts';
 import { count } from '../../base/text.ts';
 import { reachedBy } from '../../coverage/reached.ts';
 import { brokenAssumptions } from '../../faults/assumptions.ts';
+import { untestedMoments } from '../../faults/plan/declared-moments.ts';
 import { failoverMsOf } from '../../faults/plan/opening.ts';
 import { isInMemory } from '../../history/recorded-history.ts';
 import { INSIDE } from '../../system/invariant.ts';
@@ -146,6 +147,14 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
   const failoverMs = failoverMsOf(faults);
   const { finalReads, nodeReadsNs } = run;
   const warnings = [...run.warnings, ...(live?.lateEffects.warnings ?? [])];
+  if (spec.plan === null && spec.profile === null && faults.length > 0 && stopped === null) {
+    for (const text of untestedMoments(spec, dependencies.system, {
+      plan,
+      faults,
+      occurred: moments,
+    }))
+      warnings.push({ code: 'moment-untested', text });
+  }
   const cutShort = [...(live?.lateEffects.cutShort ?? [])];
   const refusals = live?.refusals.map(({ text }) => text) ?? [];
   return {

@@ -64,7 +64,8 @@ export async function mainPhase(
   }
   // A simulation profile leaves out some nemeses on purpose.
   if (spec.plan === null && spec.profile === null && (isPaced || spec.runtime !== 'sim')) {
-    const planned = new Set([...run.plan.map(nemesisNameOf), ...run.inapplicableNemeses]);
+    const timed = run.plan.filter(({ moment }) => moment === undefined);
+    const planned = new Set([...timed.map(nemesisNameOf), ...run.inapplicableNemeses]);
     run.omittedNemeses = spec.nemesis.filter((name) => !planned.has(name));
   }
   if (coversFaults && !signals.work.aborted && !recovery?.failure) warnOfOmitted(run, plan);
