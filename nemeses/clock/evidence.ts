@@ -68,6 +68,9 @@ export class ClockEvidence implements EvidenceCollector {
   readonly #clocks: ClockKnowledge;
   readonly #before = new Map<NodeId, ClockSample | null>();
   readonly #samples = new Map<NodeId, ClockSample[]>();
+  /** The real servers that were seen running during the fault, and those seen down or paused. */
+  readonly #ran = new Set<NodeId>();
+  readonly #stopped = new Set<NodeId>();
   /** When the fault was on for the first time; nanoseconds. */
   #injectedAt = 0;
 
@@ -99,6 +102,10 @@ export class ClockEvidence implements EvidenceCollector {
       this.#nodes.map(async (node) => {
         const sample = await this.#sample(node, (time) => this.#ownAt(time));
         if (sample !== null) this.#samples.get(node)?.push(sample);
+        const isRealServer = this.#cluster.clocks?.refusal !== undefined;
+        if (!isRealServer || this.#compare(node) === 'as planned') return;
+        const { status } = await this.#cluster.nodeState(node);
+        (status === 'running' ? this.#ran : this.#stopped).add(node);
       }),
     );
   }
@@ -121,13 +128,49 @@ export class ClockEvidence implements EvidenceCollector {
 
   async conclude(): Promise<Evidence> {
     await this.during();
-    const found = this.#nodes.map((node) => this.#compare(node));
     return {
-      effective: found.includes('as planned') && !found.includes('not as planned'),
-      summary: this.#nodes.map((node) => this.#describe(node)).join(', '),
+      effective: this.#isEffective(),
+      ...(this.#hasMissed() && { missed: true }),
+      summary: this.#nodes.map((node) => this.#whyMissed(node) ?? this.#describe(node)).join(', '),
       mechanism: this.#mechanism,
       measurements: Object.fromEntries(this.#nodes.map((node) => [node, this.#data(node)])),
     };
+  }
+
+  /** A fault that has missed ends on time, unless a target may only have been slow to respond. */
+  endTells(): boolean {
+    const awaitsHook = (node: NodeId): boolean =>
+      this.#clocks.hasClockHook && this.#compare(node) === 'not known';
+    return this.#hasMissed() && this.#stopped.size === 0 && !this.#nodes.some(awaitsHook);
+  }
+
+  #isEffective(): boolean {
+    const found = this.#nodes.map((node) => this.#compare(node));
+    return found.includes('as planned') && !found.includes('not as planned');
+  }
+
+  /** A clock that moved, but not as planned, is a broken fault and never a miss. */
+  #hasMissed(): boolean {
+    const others = this.#nodes.filter((node) => this.#whyMissed(node) === null);
+    const isBroken = others.some((node) => this.#compare(node) === 'not as planned');
+    return others.length < this.#nodes.length && !isBroken && !this.#isEffective();
+  }
+
+  /** Why the clock of a real server cannot be shifted or verified; null for any other outcome. */
+  #whyMissed(node: NodeId): string | null {
+    if (!this.#ran.has(node) || this.#compare(node) === 'as planned') return null;
+    const samples = this.#significant(node);
+    const hasMoved = ({ offsetMs, uncertaintyMs }: ClockSample): boolean =>
+      Math.abs(offsetMs) > CLOCK_TOLERANCE_MS + uncertaintyMs;
+    if (samples.some(hasMoved)) return null;
+    const refusal = this.#cluster.clocks?.refusal?.(node) ?? null;
+    if (refusal !== null) return `the clock of ${node} cannot be shifted (${refusal})`;
+    if (samples.length > 0)
+      return `the clock of ${node} cannot be shifted (its clock hook still returned the real time)`;
+    const why = this.#clocks.hasClockHook
+      ? 'its clock hook gave no timely answer'
+      : 'the server was not seen to read the shifted time, and has no clock hook';
+    return `the clock of ${node} cannot be verified (${why})`;
   }
 
   /** Other faults may still skew the clock: it must be off by what they ask for. */
@@ -173,15 +216,15 @@ export class ClockEvidence implements EvidenceCollector {
     return `${off} at ${(rate * 100).toFixed(1)} % of real speed`;
   }
 
-  /**
-   * A sample at which this fault asks for less than could be measured says nothing; of a node that
-   * has only such samples, or none, nothing is known. Of the others the last one counts.
-   */
-  #compare(node: NodeId): 'as planned' | 'not as planned' | 'not known' {
-    const telling = (this.#samples.get(node) ?? []).filter(
+  /** The samples at which this fault's skew was large enough to measure. */
+  #significant(node: NodeId): readonly ClockSample[] {
+    return (this.#samples.get(node) ?? []).filter(
       (sample) => Math.abs(sample.ownMs) > sample.uncertaintyMs + CLOCK_RESOLUTION_MS,
     );
-    const last = telling.at(-1);
+  }
+
+  #compare(node: NodeId): 'as planned' | 'not as planned' | 'not known' {
+    const last = this.#significant(node).at(-1);
     if (last === undefined) return 'not known';
     const error = last.offsetMs - last.plannedMs;
     const tolerance = CLOCK_TOLERANCE_MS + last.uncertaintyMs + last.driftToleranceMs;

@@ -85,7 +85,7 @@ export interface ClusterDefinition {
   readonly ready?: (statuses: readonly (StatusAnswer | null)[]) => boolean;
   /**
    * Returns a server's wall-clock time in milliseconds since the Unix epoch, accurate to a few
-   * milliseconds. Required by the `clock` nemesis, which uses it to confirm the fault.
+   * milliseconds. It confirms clock faults, and makes `clock` a default nemesis.
    */
   readonly clock?: (node: HookLinks, signal: AbortSignal) => Promise<number>;
   /** Runs once per cluster, after all nodes are up and before the cluster must be ready. */
@@ -95,8 +95,8 @@ export interface ClusterDefinition {
   /** The nodes that must be healthy for the system to be available. Default: `all`. */
   readonly progressCore?: 'majority' | 'all';
   /**
-   * Events that can trigger planned faults, for example `{name: 'election', summary: 'a node
-   * leads', event: 'logs elected leader'}`.
+   * Events at which generated plans aim some faults, for example `{name: 'election', summary: 'a
+   * node leads', event: 'logs elected leader'}`.
    */
   readonly moments?: readonly Moment[];
   /** System-specific options, set with `--option NAME=VALUE`. */

@@ -102,7 +102,7 @@ function variablesOf({
 /** A node that is paused holds up the evidence of a wrong clock for so long. */
 const CLOCK_MS = 500;
 
-/** Clocks of servers are set where they can be asked for the time. */
+/** The hook that returns a server's time, from the definition or its client. */
 function timeTelling(own: OwnSystem): Pick<System, 'implementation' | 'wallClock'> {
   const { implementation, definition } = own;
   // A client can read the clocks of its own nodes only.

@@ -44,6 +44,10 @@ export class ClockLog {
     this.#store = store;
   }
 
+  get hasHook(): boolean {
+    return this.#ask !== undefined;
+  }
+
   /** Null while the node cannot answer. */
   async measure(node: NodeId): Promise<ClockOffset | null> {
     this.#isWanted = true;

@@ -49,6 +49,7 @@ export function defaultNemeses(
 ): DefaultNemeses {
   const canSkew =
     capabilities?.['skew-clock-offset'].available === true &&
+    capabilities['skew-clock-offset'].onRequestOnly !== true &&
     capabilities['skew-clock-rate'].available;
   const usual: readonly string[] = [...runDefaults.nemesis, ...(canSkew ? ['clock'] : [])];
   const names = system.usualNemeses ?? usual;

@@ -86,7 +86,7 @@ export function doubtFaults(
     (fault) =>
       !(
         fault.evidence.missed &&
-        (optional.has(fault.id) || mayMiss(fault, faults, isOptional(fault)))
+        (optional.has(fault.id) || mayMiss(fault, faults, isOptional(fault), isGenerated))
       ),
   );
   // If all of them missed, nothing was tested, and their evidence says why.
@@ -118,11 +118,19 @@ export function doubtFaults(
   return doubts;
 }
 
-function mayMiss(fault: FaultRecord, all: readonly FaultRecord[], isOptional: boolean): boolean {
+function mayMiss(
+  fault: FaultRecord,
+  all: readonly FaultRecord[],
+  isOptional: boolean,
+  isGenerated: boolean,
+): boolean {
   const nemesis = kindNamed(fault.kind);
   // A fault that includes a milder one still had that one's effect, so even a written plan may miss.
   if (!isOptional && nemesis?.includes === undefined) return false;
-  const mustHitOnce = nemesis?.mustHitOnce === true || filesOfFault(fault).length > 0;
+  const mustHitOnce =
+    nemesis?.mustHitOnce === true ||
+    (isGenerated && nemesis?.mustHitOnceIfGenerated === true) ||
+    filesOfFault(fault).length > 0;
   return (
     !mustHitOnce || all.some(({ kind, evidence }) => kind === fault.kind && evidence.effective)
   );

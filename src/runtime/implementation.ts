@@ -89,7 +89,7 @@ export interface ServerImplementation {
   readonly restartPolicies?: Readonly<Record<NodeId, RestartPolicy>>;
   /** The IPv4 subnets, in CIDR notation, that the definition expects its nodes to be in. */
   readonly subnets?: readonly string[];
-  /** Whether nodes can be asked for the time: nothing else shows that a clock was set. */
+  /** Whether the system has a hook that returns a node's time. */
   readonly tellsTime?: boolean;
 }
 

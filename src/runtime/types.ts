@@ -47,7 +47,12 @@ export type Ability =
 
 /** Said before anything starts; a plan that needs what is absent is refused. */
 export type Capability =
-  | { readonly available: true; readonly mechanism: string }
+  | {
+      readonly available: true;
+      readonly mechanism: string;
+      /** It may leave no evidence, so default runs do not use it. */
+      readonly onRequestOnly?: true;
+    }
   | { readonly available: false; readonly reason: string; readonly remedy: string };
 
 /** What only some runtimes can do; absent from their capabilities is the same as not available. */

@@ -63,13 +63,52 @@ it('jumps, drifts and is right again, while its monotonic clock goes on', async 
   }
 });
 
-it.each([
-  [true, 'arm64', 'requires x86-64'],
-  [false, 'amd64', 'cannot verify that the clock'],
-])('is refused with tellsTime %s on %s', (tellsTime, architecture, reason) => {
-  const server = { kind: 'server', tellsTime, node: () => expect.unreachable() } as const;
-  expect(serverClock(server, architecture)).toMatchObject({
+/** Evaluates each line. `raw` bypasses the vDSO. */
+const READER = `
+import ctypes, socket, sys, time
+raw = lambda: ctypes.CDLL(None).syscall(201, None)
+kept = []
+for line in sys.stdin:
+    kept.append(eval(line))
+    print(flush=True)
+`;
+
+it('counts only the reads of the shifted clock by the server itself', async ({ skip }) => {
+  skip(process.arch !== 'x64' || process.platform !== 'linux', 'this needs Linux on x86-64');
+  if (!isThere('python3', 'wrong clocks of servers')) return;
+  const pids: number[] = [];
+  const start = () => {
+    const child = spawn('python3', ['-c', READER]);
+    pids.push(Number(child.pid));
+    onTestFinished(() => {
+      pids.length = 0;
+      child.kill();
+    });
+    const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+    return (code: string) => {
+      child.stdin.write(`${code}\n`);
+      return lines.next();
+    };
+  };
+  const [server, script] = [start(), start()];
+  await server('socket.create_server(("127.0.0.1", 0))');
+  await script('0');
+  const keeper = new ClockKeeper(() => pids);
+  for (const offsetMs of [DAY_MS, -DAY_MS]) {
+    const sinceMs = Date.now();
+    expect(keeper.set({ offsetMs, ratePpm: 1e6, sinceMs })).toBeNull();
+    await script('time.time()');
+    await server('raw(), time.monotonic()');
+    expect(keeper.lastRead()).toBeNull();
+    await server('time.time()');
+    expectBetween(Number(keeper.lastRead()), sinceMs, Date.now() + 1);
+  }
+  keeper.set({ offsetMs: 0, ratePpm: 1e6, sinceMs: 0 });
+});
+
+it('is refused on other architectures', () => {
+  expect(serverClock({ tellsTime: true }, 'arm64')).toMatchObject({
     available: false,
-    reason: expect.stringContaining(reason),
+    reason: expect.stringContaining('requires x86-64'),
   });
 });

@@ -87,7 +87,7 @@ describeWithEngine('a Compose file', () => {
     );
     expect(states, stderr + stdout).toMatchObject({
       ...{ start: 'works', logs: 'works', 'register.write': 'works', 'fault kill': 'works' },
-      'fault clock': 'refused',
+      'fault clock': 'works',
     });
   });
 

@@ -16,6 +16,22 @@ const PLAN = [
   { id: 'f2', kind: 'clock', at: 1_000, until: 7_000, targets, params },
 ];
 
+describeWithEngine('the clock of etcd, a Go program without a clock hook', () => {
+  it.for(['docker', ...nightlyRows('process')])('is verified in %s', async (runtime, { skip }) => {
+    skip(process.arch !== 'x64', 'clocks of servers are set on x86-64 only');
+    const folder = temporaryFolder('clocks');
+    writeFileSync(join(folder, 'plan.json'), JSON.stringify(PLAN));
+    const words = `run etcd --nodes 1 --plan plan.json --time-limit 8s --json --runtime ${runtime}`;
+    const variables = { DOCKER_HOST: engine().address };
+    const { stdout, stderr } = await startOrdeal(words.split(' '), variables, folder);
+    const { faults = [] } = JSON.parse(stdout || '{}').results ?? {};
+    expect(faults.find(({ id }) => id === 'f2')?.evidence, stderr).toMatchObject({
+      effective: true,
+      summary: 'n1 off by 3600000 ms',
+    });
+  });
+});
+
 describeWithEngine('the clock of Redis', () => {
   it.for(['docker', ...nightlyRows('process')])(
     'stays wrong over a kill in %s',

@@ -54,7 +54,10 @@ export async function run(
   });
   const seed = asked.seed ?? randomSeed();
   const experiments: Experiment[] = [];
-  const defaults = nemesesFor(system).filter((name) => !mountsFiles(name, system));
+  const skew = (await runtime.capabilities(nodeKindOf(system)))['skew-clock-offset'];
+  const defaults = nemesesFor(system)
+    .filter((name) => !mountsFiles(name, system))
+    .filter((name) => !(name === 'clock' && skew.available && skew.onRequestOnly));
   // All are planned first: what cannot be done is said before anything is started.
   for (const kind of [null, ...(asked.nemesis ?? borne(defaults, system, {}))]) {
     const chosen = chooseParts(

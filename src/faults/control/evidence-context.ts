@@ -19,6 +19,7 @@ export function contextOf(id: string, parts: ControllerParts): EvidenceContext {
       },
       undisturbedMs: (node) => undisturbed.offsetMs(node),
       skewOf: (node, time) => disturbance.skewOf(node, time),
+      hasClockHook: clocks.hasHook,
       measure: (node) => clocks.measure(node),
       outcomeOf: (ask) => own.outcomeOf(ask),
       isCut: (link) => isStopped(link, active.asked(), 'cut'),

@@ -94,6 +94,8 @@ export interface ClockKnowledge {
    * and bit by bit.
    */
   skewOf(node: NodeId, time: number): { readonly offsetMs: number; readonly driftedMs: number };
+  /** Whether `measure` calls the system's `clock` hook. */
+  readonly hasClockHook: boolean;
   /** Measures a node's clock, and keeps what was measured; null while it cannot answer. */
   measure(node: NodeId): Promise<ClockOffset | null>;
 }

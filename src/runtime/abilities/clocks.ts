@@ -6,10 +6,12 @@ export interface Clocks {
   /** Sets a node's wall clock; `{offsetMs: 0, ratePpm: 1_000_000}` is right again. */
   setClock(node: NodeId, state: ClockState): Promise<void>;
   /**
-   * Null while the node cannot answer (down, paused). Absent for servers, which are measured with
-   * their system's `wallClock` hook.
+   * Null while the node cannot answer (down, paused). For a real server, this is its own last read
+   * of the time since `setClock`, if any; its system's `wallClock` hook takes precedence.
    */
   clockOffset?(node: NodeId): Promise<ClockOffset | null>;
+  /** Why the last `setClock` could not patch a process. Only real servers have this method. */
+  refusal?(node: NodeId): string | null;
 }
 
 /**

@@ -30,8 +30,9 @@ export const MEASUREMENTS = {
   },
   exchanges: { docker: RELAY, process: RELAY, sim: 'the network’s counters' },
   time: {
-    docker: 'the node’s wall clock, best of 5 round trips',
-    process: 'the node’s wall clock, one round trip',
+    docker:
+      'the node’s wall clock, best of 5 round trips; without a `clock` hook, a server’s own last read of the time',
+    process: `the node’s wall clock, one round trip; ${SANDBOXED}`,
     sim: 'the clock, exactly',
   },
   storage: { docker: FILE_SYSTEM, process: FILE_SYSTEM, sim: 'the disk’s counters' },

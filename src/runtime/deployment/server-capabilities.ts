@@ -49,12 +49,9 @@ export function serverClock({ tellsTime }: ServerImplementation, architecture: s
     const reason = `setting server clocks requires x86-64, but this machine is ${architecture}`;
     return { available: false, reason, remedy: 'remove the clock nemesis' };
   }
-  if (tellsTime === true) return { available: true, mechanism: 'vDSO of each process' };
-  return {
-    available: false,
-    reason: 'cannot verify that the clock of a node was set',
-    remedy: 'add a "clock" hook to the system definition that returns the time of a node',
-  };
+  const mechanism = 'vDSO of each process';
+  // Without a hook, a server that never reads the time would make a default run inconclusive.
+  return { available: true, mechanism, ...(tellsTime !== true && { onRequestOnly: true }) };
 }
 
 export function serverCapabilities(

@@ -111,7 +111,14 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
           ? new ClientForwards(this.clock, random, mayMove, spec.gate?.call)
           : null;
       const relocate = (id: NodeId): Promise<void> => this.#relocate(id);
-      Object.assign(this, createServerAbilities(nodeOf, this.#clients, this.events, relocate));
+      const time = {
+        clock: this.clock,
+        wallMs: () => wallMsOf(this.#tunnelContainer?.tunnel ?? null),
+      };
+      Object.assign(
+        this,
+        createServerAbilities(nodeOf, this.#clients, this.events, relocate, time),
+      );
       Object.assign(this, { traffic: this.#observer.ability });
     }
   }

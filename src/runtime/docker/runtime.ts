@@ -30,6 +30,7 @@ import { call, type Engine, engineLost, findEngine, pingEngine } from './engine.
 import { findImage } from './find-image.ts';
 import { ensureNodeImage, type NodeImage } from './node-image.ts';
 import { findPayload, type Payload } from './package-files.ts';
+import { fitsPlatform } from './platform.ts';
 import { ServerImages } from './server-image.ts';
 
 export interface DockerRuntimeOptions {
@@ -71,7 +72,12 @@ async function findCapabilities(
   const members = deployment.all();
   // The other images are prepared side by side, when their nodes start.
   for (const first of members.slice(0, 1)) await withPlace(server, () => servers.prepare(first));
-  const clock = serverClock(server, engine.architecture);
+  const isEmulated = members
+    .flatMap(({ processes }) => processes)
+    .some(({ container }) => !fitsPlatform(engine.architecture, container?.platform));
+  // With a hook, `prepareRun` refuses by name, so that a default nemesis is not dropped silently.
+  const clock =
+    isEmulated && !server.tellsTime ? EMULATED_CLOCK : serverClock(server, engine.architecture);
   const fixed = members.flatMap(({ fixedAddresses = [] }) => fixedAddresses);
   const isFixed = [...(server.subnets ?? []), ...fixed].length > 0;
   const usesTee = meansFor('duplicate-messages', image.facilities) === 'tee';
@@ -82,6 +88,12 @@ async function findCapabilities(
       addressObstacle(deployment) ?? fromFacility(image.facilities.found.addresses, IPROUTE_REMEDY),
   };
 }
+
+const EMULATED_CLOCK: Capability = {
+  available: false,
+  reason: 'the clock of a service with a foreign platform cannot be set',
+  remedy: 'remove the clock nemesis or the platform setting',
+};
 
 interface Prepared {
   readonly servers: ServerImages;

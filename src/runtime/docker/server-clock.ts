@@ -1,9 +1,9 @@
 // The wall clock of a server in containers. An agent beside each of them sets it, which sees the
 // processes of that container and no others, and ends with them. A setting outlives both.
 
-import type { ClockSetting, ClockState } from '../abilities/clocks.ts';
+import type { ClockSetting } from '../abilities/clocks.ts';
+import type { ClockPatch } from '../clocks/server-clocks.ts';
 import type { Agent } from '../sandbox/agent.ts';
-import { wallMsOf } from '../sandbox/tunnel/tunnel.ts';
 import { attachAgent } from './attach-agent.ts';
 import { clockKeeperSpec, type NodePlace } from './container-specs.ts';
 import { call, type Engine } from './engine.ts';
@@ -16,7 +16,7 @@ export interface ServerClockParts {
   readonly place: NodePlace;
 }
 
-export class ServerClock {
+export class ServerClock implements ClockPatch {
   readonly #parts: ServerClockParts;
   readonly #agents = new Map<NodeContainer, Promise<Agent>>();
   #setting: ClockSetting | null = null;
@@ -46,23 +46,39 @@ export class ServerClock {
     await this.#enforce(server);
   }
 
-  /** See `Clocks.setClock`. */
-  async set(state: ClockState): Promise<void> {
-    this.#setting = { ...state, sinceMs: wallMsOf(this.#parts.place.tunnel) };
-    await Promise.all([...this.#agents.keys()].map((server) => this.#enforce(server)));
+  async setClock(setting: ClockSetting): Promise<string | null> {
+    this.#setting = setting;
+    const refusals = await Promise.all(
+      [...this.#agents.keys()].map((server) => this.#enforce(server)),
+    );
+    return refusals.find((refusal) => refusal !== null) ?? null;
+  }
+
+  async lastClockRead(): Promise<number | null> {
+    const running = [...this.#agents.keys()].filter(({ isUp }) => isUp);
+    const answers = await Promise.all(
+      running.map((server) => this.#ask(server, (agent) => agent.lastClockRead())),
+    );
+    const reads = answers.filter((read) => read !== null);
+    return reads.length === 0 ? null : Math.max(...reads);
   }
 
   close(): void {
     for (const agent of this.#attached) agent.close();
   }
 
-  async #enforce(server: NodeContainer): Promise<void> {
+  #enforce(server: NodeContainer): Promise<string | null> {
+    return this.#ask(server, async (agent) => this.#setting && agent.setClock(this.#setting));
+  }
+
+  async #ask<T>(server: NodeContainer, request: (agent: Agent) => Promise<T>): Promise<T | null> {
     try {
       const agent = await this.#agents.get(server);
-      if (server.isUp && this.#setting !== null) await agent?.setClock(this.#setting);
+      return server.isUp && agent !== undefined ? await request(agent) : null;
     } catch (error) {
-      // A server that ends takes its agent with it, which is no failure of ours.
+      // An agent ends with its server, which is not a failure of the runtime.
       if (!(await server.hasJustEnded())) throw error;
+      return null;
     }
   }
 }

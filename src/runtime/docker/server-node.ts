@@ -6,7 +6,6 @@ import type Docker from 'dockerode';
 import { assert, InputError, messageOf, NodeError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { MetricValues, NodeId } from '../../node/types.ts';
-import type { ClockState } from '../abilities/clocks.ts';
 import type { Launch } from '../abilities/launches.ts';
 import type { Address } from '../abilities/servers.ts';
 import { disturbsClocks } from '../clocks/wrong-clocks.ts';
@@ -357,9 +356,9 @@ export class ServerNode implements ClusterNode, StartingService {
     return this.log.lastLines();
   }
 
-  async setClock(state: ClockState): Promise<void> {
+  get clock(): ServerClock {
     assert(this.#clock !== null, 'the plan said that clocks would be set');
-    await this.#clock.set(state);
+    return this.#clock;
   }
 
   /** Of its first process. */

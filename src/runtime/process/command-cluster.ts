@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
+import { hostWallMs } from '../../base/clock.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { createRandom } from '../../base/random.ts';
@@ -12,6 +13,7 @@ import type { Clocks } from '../abilities/clocks.ts';
 import type { Observation } from '../abilities/observation.ts';
 import type { Servers } from '../abilities/servers.ts';
 import type { ServiceTraffic } from '../abilities/traffic.ts';
+import { createServerClocks } from '../clocks/server-clocks.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { initialNodes } from '../deployment/launch-table.ts';
 import { stubIds } from '../deployment/server-capabilities.ts';
@@ -27,7 +29,6 @@ import { SandboxedCluster } from '../sandbox/sandboxed-cluster.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
 import { TrafficObserver } from '../sandbox/traffic-observer.ts';
 import type { Cluster, ClusterSpec } from '../types.ts';
-import { createServerClocks } from './abilities/server-clocks.ts';
 import { type CommandNode, createCommandNode } from './command-node.ts';
 import { startLocalDisk } from './local-disk.ts';
 import type { LocalStorage } from './node-folder.ts';
@@ -45,7 +46,11 @@ export interface CommandClusterParts {
 }
 
 export class CommandCluster extends SandboxedCluster<CommandNode> implements Cluster {
-  readonly clocks: Clocks = createServerClocks((id) => this.member(id));
+  readonly clocks: Clocks = createServerClocks(
+    (id) => this.member(id).local.agent,
+    this.clock,
+    hostWallMs,
+  );
   readonly observation: Observation = createLogObservation(this.events);
   readonly servers: Servers;
   readonly #observer: TrafficObserver;

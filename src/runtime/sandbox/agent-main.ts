@@ -83,6 +83,7 @@ export type AgentRequest =
     }
   | { readonly id: number; readonly op: 'follow-listeners'; readonly inbound: InboundAddresses }
   | { readonly id: number; readonly op: 'set-clock'; readonly setting: ClockSetting }
+  | { readonly id: number; readonly op: 'last-clock-read' }
   /** Lines are reported as `AssertionNotice`s. See `AssertionFiles`. */
   | { readonly id: number; readonly op: 'open-assertions'; readonly path: string }
   | { readonly id: number; readonly op: 'close-assertions' }
@@ -244,8 +245,9 @@ async function perform(request: AgentRequest): Promise<string> {
       void followListeners(request.inbound);
       return '';
     case 'set-clock':
-      clocks.set(request.setting);
-      return '';
+      return clocks.set(request.setting) ?? '';
+    case 'last-clock-read':
+      return JSON.stringify(clocks.lastRead());
     case 'open-assertions':
       assertions.open(request.path);
       return '';

@@ -62,8 +62,9 @@ export interface Agent {
   canConnect(address: Address, timeoutMs: number): Promise<boolean>;
   /** Leads inbound packets to the fixed address on which their server listens; called once. */
   followListeners(inbound: InboundAddresses): Promise<void>;
-  /** Of all processes of the node that the agent sees, and of those that are yet to come. */
-  setClock(setting: ClockSetting): Promise<void>;
+  /** See `ClockPatch`. Both cover the node's processes that the agent sees. */
+  setClock(setting: ClockSetting): Promise<string | null>;
+  lastClockRead(): Promise<number | null>;
   /** See `AssertionFiles`. All files report to the latest `report`. */
   openAssertions(path: string, report: ReportAssertion): Promise<void>;
   /** Resolves when all lines have been reported. */
@@ -185,8 +186,13 @@ class DistantAgent extends Channel<PortsNotice | AssertionNotice | CallsNotice> 
     await this.#ask({ op: 'follow-listeners', inbound }, 'watching listening ports');
   }
 
-  async setClock(setting: ClockSetting): Promise<void> {
-    await this.#ask({ op: 'set-clock', setting }, 'setting the clock');
+  async setClock(setting: ClockSetting): Promise<string | null> {
+    return (await this.#ask({ op: 'set-clock', setting }, 'setting the clock')) || null;
+  }
+
+  async lastClockRead(): Promise<number | null> {
+    const output = await this.#ask({ op: 'last-clock-read' }, 'verifying the clock');
+    return JSON.parse(output) as number | null;
   }
 
   async openAssertions(path: string, report: ReportAssertion): Promise<void> {

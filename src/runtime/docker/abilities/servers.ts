@@ -1,7 +1,9 @@
 // The abilities of containers that run ordinary servers.
 
+import type { Clock } from '../../../base/clock.ts';
 import { assert } from '../../../base/errors.ts';
 import type { NodeId } from '../../../node/types.ts';
+import { createServerClocks } from '../../clocks/server-clocks.ts';
 import type { NodeEvents } from '../../observation/node-events.ts';
 import { createLogObservation } from '../../sandbox/abilities/observation.ts';
 import { createSandboxedServers } from '../../sandbox/abilities/servers.ts';
@@ -16,6 +18,7 @@ export function createServerAbilities(
   clients: ClientForwards | null,
   events: NodeEvents,
   relocate: (id: NodeId) => Promise<void>,
+  time: { readonly clock: Clock; readonly wallMs: () => number },
 ): Pick<ClusterAbilities, 'servers' | 'clocks' | 'observation'> {
   const serverOf = (id: NodeId): ServerNode => {
     const node = nodeOf(id);
@@ -40,9 +43,7 @@ export function createServerAbilities(
         return isListening;
       },
     },
-    clocks: {
-      setClock: (id, state) => serverOf(id).setClock(state),
-    },
+    clocks: createServerClocks((id) => serverOf(id).clock, time.clock, time.wallMs),
     observation: {
       ...createLogObservation(events),
       metrics: (id) => serverOf(id).metrics(),

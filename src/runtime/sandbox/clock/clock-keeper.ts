@@ -1,25 +1,30 @@
-// Keeps the wall clocks of a node's processes as wrong as they should be. The kernel gives each a
-// copy of its own of what is written into its vDSO, so nobody else's clock moves. A fork inherits
-// it, and a program that is started does not: while a clock is wrong, all are looked at again.
+// Applies a clock setting to a node's processes. The kernel copies a vDSO on write, so no other clock
+// moves. A fork inherits the patch, but a new program does not, so a skew is reapplied periodically.
 
 import { closeSync, openSync, readdirSync, readFileSync, readSync, writeSync } from 'node:fs';
 import { type ClockTimer, createRealClock, hostMonotonicMs } from '../../../base/clock.ts';
 import type { ClockSetting } from '../../abilities/clocks.ts';
 import { isRight } from '../../clocks/wrong-clocks.ts';
 import { statOf } from '../neighbours.ts';
-import { patchFor, type Write } from './vdso-patch.ts';
+import { clearStamp, readStamp, stampAddress } from './read-stamp.ts';
+import { servingProcesses } from './serving-processes.ts';
+import { patchFor, UnsupportedVdso, type Write } from './vdso-patch.ts';
 
 /** For about so long a program that has just started has the right time. */
 const SWEEP_MS = 50;
 const IDLE_WAIT_MS_MAX = 50;
 /** What comes of reading a process that ends, or becomes another program, meanwhile. */
 const GONE: readonly unknown[] = ['ENOENT', 'ESRCH'];
+/** The kernel or a security policy forbids access to the memory of a process. */
+const FORBIDDEN: readonly unknown[] = ['EACCES', 'EPERM', 'EIO'];
 const ELF_64 = '\x7fELF\x02';
 
 const clock = createRealClock();
 
 export class ClockKeeper {
   readonly #processes: () => readonly number[];
+  readonly #patched = new Set<number>();
+  #setting: ClockSetting | null = null;
   #timer: ClockTimer | null = null;
 
   /** `processes` gives the pids of all that the node consists of at the moment. */
@@ -27,29 +32,65 @@ export class ClockKeeper {
     this.#processes = processes;
   }
 
-  /** Throws where the kernel does not let it be done; later on, that ends the agent. */
-  set(setting: ClockSetting): void {
+  /** Returns why a process could not be patched, or null. A later error ends the agent. */
+  set(setting: ClockSetting): string | null {
     this.#timer?.cancel();
-    const sweep = (): void => {
-      for (const pid of this.#processes()) setClockOf(pid, setting);
-    };
-    sweep();
-    // Once more in any case: who was forked meanwhile has the setting of before.
+    this.#setting = setting;
+    const sweep = (): readonly string[] =>
+      this.#processes().flatMap((pid) => this.#apply(pid, setting) ?? []);
+    const [refusal = null] = sweep();
+    // At least once more, because a process that was forked meanwhile has the previous setting.
     this.#timer = clock.setTimer(SWEEP_MS, isRight(setting) ? sweep : () => this.set(setting));
+    return refusal;
+  }
+
+  /** See `ClockPatch.lastClockRead`. */
+  lastRead(): number | null {
+    const setting = this.#setting;
+    if (setting === null) return null;
+    const reads = servingProcesses(this.#processes())
+      .filter((pid) => this.#patched.has(pid))
+      .flatMap((pid) => withMemory(pid, (memory) => lastReadOf(pid, memory, setting)) ?? []);
+    return reads.length === 0 ? null : Math.max(...reads);
+  }
+
+  #apply(pid: number, setting: ClockSetting): string | null {
+    try {
+      withMemory(pid, (memory) => patch(pid, memory, setting));
+      if (!isRight(setting)) this.#patched.add(pid);
+      return null;
+    } catch (error) {
+      const { code, message } = error as NodeJS.ErrnoException;
+      const isRefused = error instanceof UnsupportedVdso || FORBIDDEN.includes(code);
+      // A process that was patched before would keep its skew.
+      if (!isRefused || this.#patched.has(pid)) throw error;
+      return message;
+    }
   }
 }
 
-function setClockOf(pid: number, setting: ClockSetting): void {
+/** Null if the process has ended. */
+function withMemory<T>(pid: number, use: (memory: number) => T): T | null {
   try {
     const memory = openSync(`/proc/${pid}/mem`, 'r+');
     try {
-      patch(pid, memory, setting);
+      return use(memory);
     } finally {
       closeSync(memory);
     }
   } catch (error) {
     if (!GONE.includes((error as NodeJS.ErrnoException).code)) throw error;
+    return null;
   }
+}
+
+/** A stamp counts only if the process has the whole patch for this setting. */
+function lastReadOf(pid: number, memory: number, setting: ClockSetting): number | null {
+  const vdso = readVdso(pid, memory);
+  const stamp = stampAddress(pid, memory);
+  if (vdso === null || stamp === null) return null;
+  const { writes, jumps } = patchFor(vdso.image, setting, stamp);
+  return writes.length + jumps.length === 0 ? readStamp(memory, stamp) : null;
 }
 
 function patch(pid: number, memory: number, setting: ClockSetting): void {
@@ -57,8 +98,10 @@ function patch(pid: number, memory: number, setting: ClockSetting): void {
   if (vdso === null) return;
   const write = ({ at, bytes }: Write) =>
     writeSync(memory, bytes, 0, bytes.length, vdso.start + at);
-  const { writes, jumps } = patchFor(vdso.image, setting);
+  const stamp = stampAddress(pid, memory);
+  const { writes, jumps } = patchFor(vdso.image, setting, stamp);
   writes.forEach(write);
+  if (writes.length > 0 && stamp !== null) clearStamp(memory, stamp);
   if (jumps.length === 0) return;
   // A thread that stands within the five bytes of a jump would go on in the middle of it. None that
   // waits does; a process that never waits is there for a nanosecond of each look at the clock.

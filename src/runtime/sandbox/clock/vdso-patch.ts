@@ -13,6 +13,8 @@
 import type { ClockSetting } from '../../abilities/clocks.ts';
 import { isRight } from '../../clocks/wrong-clocks.ts';
 
+export class UnsupportedVdso extends Error {}
+
 export interface Write {
   /** Bytes from the start of the vDSO. */
   readonly at: number;
@@ -28,27 +30,28 @@ export interface VdsoPatch {
 
 const ROOM_BYTES = 256;
 /** Places in the room. */
-const SETTINGS = [8, 32] as const;
-const ENTRIES = { __vdso_clock_gettime: 0x38, __vdso_gettimeofday: 0x8b, __vdso_time: 0xb6 };
+const SETTINGS = [8, 40] as const;
+const ENTRIES = { __vdso_clock_gettime: 0x48, __vdso_gettimeofday: 0xa4, __vdso_time: 0xcf };
 
 const CODE = Buffer.from(
   [
     // clock_gettime(edi: clock, rsi: timespec)
-    'b8e4000000 0f05 85c0 7547', // the system call; return where it failed,
-    '85ff 7405 83ff05 753e', // or where the clock is neither REALTIME nor REALTIME_COARSE
+    'b8e4000000 0f05 85c0 7550', // the system call; return where it failed,
+    '85ff 7405 83ff05 7547', // or where the clock is neither REALTIME nor REALTIME_COARSE
     '4c690600ca9a3b 4c034608', // r8 = the real time in nanoseconds
-    '4c8d0da2ffffff 4d0309', // r9 = the chosen setting: since, deviation, offset
+    '4c8d0d92ffffff 4d0309', // r9 = the chosen setting: since, deviation, offset, stamp
+    '498b4918 e303 4c8901', // *stamp = r8, unless stamp is null
     '4c89c0 492b01 49f76908 480facd020', // rax = (r8 - since) * deviation >> 32, in 128 bits
     '4c01c0 49034110', // rax += r8 + offset
     '4899 b900ca9a3b 48f7f9 488906 48895608', // timespec = rax / 10^9, rax % 10^9
     '31c0 c3', // return 0
     // gettimeofday(rdi: timeval, rsi: timezone)
     'b860000000 0f05 4885ff 741e', // the system call, for the zone; return where timeval is null
-    '4889fe 31ff e897ffffff', // clock_gettime(REALTIME, timeval)
+    '4889fe 31ff e88effffff', // clock_gettime(REALTIME, timeval)
     '488b4608 31d2 b9e8030000 48f7f1 48894608', // its nanoseconds / 1000
     '31c0 c3', // return 0
     // time(rdi: time_t)
-    '57 4883ec10 4889e6 31ff e873ffffff', // clock_gettime(REALTIME, on the stack)
+    '57 4883ec10 4889e6 31ff e86affffff', // clock_gettime(REALTIME, on the stack)
     '58 59 5f 4885ff 7403 488907 c3', // return its seconds, and store them unless rdi is null
   ]
     .join('')
@@ -57,25 +60,25 @@ const CODE = Buffer.from(
 );
 
 /**
- * What gives a process this setting; `vdso` is all of its mapping as it is now. Empty where it has
- * the setting, or was never touched and is to be right. Throws where the vDSO has no room.
+ * The writes that give a process this setting; none if it has it, or needs no patch. `vdso` is its
+ * current mapping, and `stamp` an address (see read-stamp.ts). Throws an `UnsupportedVdso`.
  */
-export function patchFor(vdso: Buffer, setting: ClockSetting): VdsoPatch {
+export function patchFor(vdso: Buffer, setting: ClockSetting, stamp: number | null): VdsoPatch {
   const room = vdso.length - ROOM_BYTES;
   const isMissing = ({ at, bytes }: Write) => !vdso.subarray(at, at + bytes.length).equals(bytes);
   const code = { at: room + ENTRIES.__vdso_clock_gettime, bytes: CODE };
   if (isRight(setting) && isMissing(code)) return { writes: [], jumps: [] };
   const { end, symbols } = readElf(vdso);
-  if (end > room) throw new Error('the vDSO of this kernel has no room for a clock');
+  if (end > room) throw new UnsupportedVdso('the vDSO of this kernel has no room for a clock');
   const jumps = Object.entries(ENTRIES)
     .map(([name, entry]) => {
       const at = symbols.get(name);
-      if (at === undefined) throw new Error(`the vDSO of this kernel has no ${name}`);
+      if (at === undefined) throw new UnsupportedVdso(`the vDSO of this kernel has no ${name}`);
       return jump(at, room + entry);
     })
     .filter(isMissing);
   const [chosen, other] = vdso[room] === SETTINGS[0] ? SETTINGS : [SETTINGS[1], SETTINGS[0]];
-  const bytes = encode(setting);
+  const bytes = encode(setting, stamp);
   if (!isMissing({ at: room + chosen, bytes }) && vdso[room] === chosen) {
     return { writes: [], jumps };
   }
@@ -83,10 +86,10 @@ export function patchFor(vdso: Buffer, setting: ClockSetting): VdsoPatch {
   return { writes: [code, { at: room + other, bytes }, choice].filter(isMissing), jumps };
 }
 
-function encode({ sinceMs, ratePpm, offsetMs }: ClockSetting): Buffer {
+function encode({ sinceMs, ratePpm, offsetMs }: ClockSetting, stamp: number | null): Buffer {
   const nanoseconds = (ms: number): bigint => BigInt(Math.round(ms * 1_000)) * 1_000n;
   const deviation = BigInt(Math.round((ratePpm / 1_000_000 - 1) * 2 ** 32));
-  return quadwords(nanoseconds(sinceMs), deviation, nanoseconds(offsetMs));
+  return quadwords(nanoseconds(sinceMs), deviation, nanoseconds(offsetMs), BigInt(stamp ?? 0));
 }
 
 const quadwords = (...values: bigint[]): Buffer => Buffer.from(BigInt64Array.from(values).buffer);
@@ -108,7 +111,7 @@ function readElf(image: Buffer): { end: number; symbols: ReadonlyMap<string, num
     Array.from({ length }, (_, place) => start + place * entryBytes);
   const entryOf = (entries: readonly number[], type: number): number => {
     const found = entries.find((entry) => word(entry) === type);
-    if (found === undefined) throw new Error('the vDSO of this kernel cannot be read');
+    if (found === undefined) throw new UnsupportedVdso('the vDSO of this kernel cannot be read');
     return found;
   };
   const segments = table(word(0x20), image.readUInt16LE(0x38), 56);
