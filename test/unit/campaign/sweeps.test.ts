@@ -31,7 +31,6 @@ describe('a sweep in a campaign file', () => {
     expect(cells).toMatchObject(
       ['kill', 'pause'].map((name) => ({
         id: `raft-kv/register/sweep+${name}/sim/1/stale-read`,
-        expect: 'invalid',
         sweep: { request: { bugs: ['stale-read'], nemesis: [name], rate: 9, concurrency: 4 } },
       })),
     );

@@ -11,6 +11,7 @@ import {
   type RealShrunk,
   shrinkReal,
 } from '../../../../src/search/shrink/shrink-real.ts';
+import { withoutSpareTime } from '../../../../src/search/shrink/time-passes.ts';
 import { raftKvSpec } from '../../../support/run-spec.ts';
 
 const SIGNATURE = 'linearizable/nonlinearizable';
@@ -158,5 +159,15 @@ describe('shrinking what fails now and then', () => {
     const { original: before, smallest, runs } = await shrinkIn(world);
     expect(before).toMatchObject({ hits: 0, of: 9, failing: null });
     expect({ smallest, runs }).toEqual({ smallest: null, runs: 9 });
+  });
+});
+
+it('limits only a run of scenarios to twice the time that it took', () => {
+  const spec = { ...original, plan: [{ id: 's1', kind: 'scenario', at: 0, until: 15_000 }] };
+  const durationsMs = { main: 2_900 };
+  expect(withoutSpareTime(original, { durationsMs })).toBe(original);
+  expect(withoutSpareTime(spec, { durationsMs, scenarios: [] })).toMatchObject({
+    timeLimitMs: 6_000,
+    plan: [{ until: 6_000 }],
   });
 });
