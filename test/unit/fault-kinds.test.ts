@@ -111,7 +111,9 @@ describe('kinds of faults', () => {
   it('are got from the registry, and from nowhere else', () => {
     const shared = (target: string): boolean =>
       ['nemeses/index.ts', 'nemeses/fault-types.ts'].includes(target) ||
-      target.startsWith('nemeses/parts/');
+      target.startsWith('nemeses/parts/') ||
+      // Runs and sweeps interpret the steps of scenarios. The record itself stays private.
+      (target.startsWith('nemeses/scenario/') && !target.endsWith('/scenario.ts'));
     const found = files.flatMap((path) =>
       importsOf(path)
         .filter(({ target }) => target.startsWith('nemeses/') && !shared(target))

@@ -292,9 +292,12 @@ export const layers: readonly Layer[] = [
     files: 'src/sweep/',
     values: [
       ...base,
+      'checkers/panic.ts',
       'checkers/recovery.ts',
       'nemeses/index.ts',
       'nemeses/parts/',
+      // The catalog of scenarios is its list of points.
+      'nemeses/scenario/',
       'src/faults/',
       'src/launch/execute.ts',
       'src/launch/snapshot.ts',
@@ -526,6 +529,9 @@ export const layers: readonly Layer[] = [
       'src/history/',
       'src/runtime/observation/assertion-output.ts',
       'src/runtime/lifecycle/restart-policy.ts',
+      // Scenarios match events and clock faults by the same rules as the runtimes.
+      'src/runtime/observation/node-events.ts',
+      'src/runtime/clocks/wrong-clocks.ts',
       'workloads/final-reads.ts',
       'workloads/maelstrom/index.ts',
     ],
