@@ -110,9 +110,11 @@ describe('levels', () => {
   });
 
   it('refuse files if only calls are swept', async () => {
+    const able = { available: true };
+    const capabilities = { 'break-exchanges': able, 'disturb-clients': able };
     const planning = planSweep({
       chosen: await resolveRequest({ system: 'redis' }),
-      runtime: { name: 'docker', capabilities: async () => ({}) },
+      runtime: { name: 'docker', capabilities: async () => capabilities },
       settings: { points: ['calls'], levels: ['files'] },
     });
     await expect(planning).rejects.toThrow('--level files');
