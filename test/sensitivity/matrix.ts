@@ -45,7 +45,9 @@ export const EXPECTATIONS: Readonly<Record<Flaw, Expectation>> = {
   'wedged-after-restart': { violation: /^recovery\/not-recovered$/ },
   'stops-applying': { violation: LOST_ELEMENT, workload: 'set' },
   'empty-after-pause': { violation: LOST_ELEMENT, workload: 'set' },
-  'keeps-divergent-suffix': { violation: LOST_WRITE, needsFailover: true },
+  // An isolated leader steps down within a second. If it gets only a read in that time, it keeps an
+  // empty entry in place of the new leader's empty entry, and no data differs.
+  'keeps-divergent-suffix': { violation: LOST_WRITE, needsFailover: true, needsDefaultRate: true },
   'retries-forwarded-write': { violation: /^list-append\/duplicate/, needsDefaultRate: true },
   'false-failure': { violation: /^list-append\/G1a$/, needsDefaultRate: true },
   'failed-assertion': { violation: /^panic\// },
