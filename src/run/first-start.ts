@@ -1,6 +1,5 @@
 // Performs only the first start of a system, without faults or setup, and saves its volumes.
 
-import { hostMonotonicMs } from '../base/clock.ts';
 import { deploymentFor } from '../registry/node-kind.ts';
 import type { VolumeSnapshot } from '../runtime/abilities/snapshots.ts';
 import type { System } from '../system/system.ts';
@@ -11,10 +10,7 @@ import { prepareRun } from './stages/prepare.ts';
 import { awaitStart } from './stages/readiness.ts';
 import type { RunSpec } from './types.ts';
 
-export interface Snapshot extends VolumeSnapshot {
-  /** The time from the creation of the cluster until its services were up. */
-  readonly firstStartMs: number;
-}
+export type Snapshot = VolumeSnapshot;
 
 /** Whether a system has volumes that another cluster could use, as far as its definition shows. */
 export function hasPortableVolumes(system: System, spec: RunSpec): boolean {
@@ -43,16 +39,13 @@ export function saveFirstStart(
   const spec: RunSpec = { ...requested, plan: [] };
   return withRedaction(spec, dependencies, async (redacting) => {
     const run = await prepareRun(spec, { ...redacting, system: beforeSetup(redacting.system) });
-    const startedAt = hostMonotonicMs();
     let snapshot = null as Snapshot | null;
     try {
       await performRun(run, async (_, live) => {
         if (!(await awaitStart(run, live))) return;
-        const firstStartMs = Math.round(hostMonotonicMs() - startedAt);
         // Only a run can report these, so it must see the first start itself.
         if (run.panics?.result() != null || run.assertions.addTo(null) !== null) return;
-        const taken = await live.cluster.snapshots?.take();
-        if (taken) snapshot = { ...taken, firstStartMs };
+        snapshot = (await live.cluster.snapshots?.take()) ?? null;
       });
       dependencies.signal.throwIfAborted();
       return snapshot;
