@@ -11,25 +11,32 @@ const SLOW_FILES = [
   // Bundled systems rarely change, and history-hashes.test.ts runs one seed of each in the fast tier.
   'test/simulation/{two-phase-commit,job-runner,lock-server,log-broker}.test.ts',
   'test/simulation/{quorum-register,raft-core}.test.ts',
+  'test/simulation/{saga-outbox,file-store,snapshot-bank,sharded-counter}.test.ts',
+  'test/simulation/{checkpoint-pipeline,lookaside-cache}.test.ts',
+  'test/simulation/{branches,fault-conditions,invariants,stop-on-violation,tcp/streams}.test.ts',
   'test/simulation/{failing-disks,library-run,sim-faults,sim-liveness}.test.ts',
-  'test/simulation/nodejs/start-limit.test.ts',
+  'test/simulation/nodejs/{built-projects,call-sites,conformance,preload,start-limit,tcp}.test.ts',
   'test/simulation/{long-run-confirm,nothing-tested,verdict-agreement}.test.ts',
   'test/simulation/{long-run-report,metrics,shrink-liveness,sim-other-node}.test.ts',
+  'test/unit/{base/worker-pool,node/tcp-transport,schema/problem,sweep/software}.test.ts',
   'test/unit/campaign/kubernetes.test.ts',
   'test/unit/checkers/{elle/contradiction,elle/long-invalid,windows/against-whole}.test.ts',
-  'test/unit/checkers/linearizable/{budgets,threads,decide/long}.test.ts',
-  'test/unit/cli/{check-apart,damaged-runs,partial-run}.test.ts',
+  'test/unit/checkers/linearizable/{budgets,threads,decide/long,search/tables}.test.ts',
+  'test/unit/cli/{damaged-runs,partial-run}.test.ts',
+  'test/unit/{clients/mapping-property,history/import/extra-fields,workloads/own-clients}.test.ts',
   'test/unit/compatibility/*.test.ts',
-  'test/unit/config/mistakes.test.ts',
+  'test/unit/config/{mistakes,own-program,status}.test.ts',
+  'test/unit/config/rules/{actions,observations,scripts}.test.ts',
   'test/unit/{coverage/chance,workloads/spreading}.test.ts',
   'test/unit/docs/snippets.test.ts',
-  'test/unit/runtime/docker/image-failure.test.ts',
+  'test/unit/{faults/plan/draw-plan,run/storage-faults}.test.ts',
+  'test/unit/runtime/{docker/clean,docker/image-failure,sandbox/tunnel,sim/copy-json}.test.ts',
   'test/unit/{run/seed-pool,spec/same-spec,workloads/operations}.test.ts',
   'test/unit/{fault-kinds,parser-fuzz,type-assertions}.test.ts',
 ];
 
 /** The tests of commands that are part of the fast tier. */
-const FAST_COMMANDS = ['test/cli/{check,report}.test.ts', 'test/sensitivity/broken.test.ts'];
+const FAST_COMMANDS = ['test/cli/check.test.ts', 'test/sensitivity/broken.test.ts'];
 
 /** The tests of commands that start no real cluster, and can therefore share the machine. */
 const PARALLEL_COMMANDS = [
@@ -37,7 +44,7 @@ const PARALLEL_COMMANDS = [
   'test/cli/{check,simulated}-*.test.ts',
   'test/parity/sim.test.ts',
   'test/sensitivity/{cases,correct,*.nightly}.test.ts',
-  'test/cli/{code-coverage,coverage,express-kv,list,observe,workflows}.test.ts',
+  'test/cli/{code-coverage,coverage,express-kv,list,observe,report,workflows}.test.ts',
   'test/cli/{conclude,database-steps,rule-evidence,service-lifetimes}.test.ts',
   'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage}.test.ts',
 ];
