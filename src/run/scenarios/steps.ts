@@ -110,6 +110,8 @@ export class Steps {
     const mayGoOn = (): boolean => !signal.aborted && this.obstacle === null;
     for (let attempt = 0; attempt < PROMOTION.attempts && faults.leader !== node; attempt++) {
       if (attempt > 0) await this.perform([], signal);
+      // A returning node may start an election only now.
+      await waits.writes(1, timing.of(PROMOTION.electionFailovers), signal, true);
       const { leader, available } = faults;
       if (leader === null || leader === node || !mayGoOn()) break;
       const rest = available.filter((each) => each !== leader && each !== node);

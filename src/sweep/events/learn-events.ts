@@ -9,6 +9,7 @@ import {
 } from '../../faults/vocabulary/scenario.ts';
 import { pointId } from '../../run/points/selection.ts';
 import type { SeenPoint } from '../../run/points/types.ts';
+import { needsOwnCluster } from './scenario-points.ts';
 
 /** By scenario, the events of each of its turns. */
 export type ScenarioSightings = Readonly<Record<string, readonly (readonly Sighting[])[]>>;
@@ -34,6 +35,9 @@ const CORE_EVENTS: Readonly<Record<EventSource, number>> = {
   logs: 7,
   file: 6,
 };
+/** Of those, from one scenario. All events of a joining node's first start are rare. */
+const CORE_EVENTS_PER_SCENARIO = { shared: 4, own: 1 };
+const OWN_CLUSTER_MS = 3_600_000;
 const POINTS_MAX = 200;
 /** A log line or file operation that occurs more often in a scenario is not rare. */
 const RARE_COUNT_MAX = 50;
@@ -65,6 +69,11 @@ function keyOf({ role, event }: Sighting): string {
   return `${role} ${event}`;
 }
 
+/** A scenario that needs its own cluster is used only for the events that no other one shows. */
+function costOf(candidate: Pick<Candidate, 'scenario' | 'afterMs'>): number {
+  return candidate.afterMs + (needsOwnCluster(candidate) ? OWN_CLUSTER_MS : 0);
+}
+
 function isEcho({ source, event }: Candidate): boolean {
   return source === 'logs' && ECHO.test(event);
 }
@@ -86,7 +95,8 @@ function candidatesOf(sightings: ScenarioSightings): readonly Candidate[] {
         earlier.set(key, sighting);
         if (source !== 'moment' && (twin === undefined || sighting.count > RARE_COUNT_MAX))
           continue;
-        if (sighting.afterMs >= (soonest.get(key)?.afterMs ?? Number.POSITIVE_INFINITY)) continue;
+        const known = soonest.get(key);
+        if (known !== undefined && costOf(known) < costOf({ ...sighting, scenario })) continue;
         soonest.set(key, {
           ...{ ...sighting, source, scenario, turn },
           hasLeader: sighting.hasLeader && twin?.hasLeader === true,
@@ -108,6 +118,9 @@ function coreOf(ranked: readonly Candidate[]): ReadonlySet<Candidate> {
   for (const each of [...ranked.filter(isUsual), ...again]) {
     const like = core.filter(({ source }) => source === each.source);
     if (like.length >= CORE_EVENTS[each.source] || isEcho(each)) continue;
+    const share = CORE_EVENTS_PER_SCENARIO[needsOwnCluster(each) ? 'own' : 'shared'];
+    const taken = like.filter(({ scenario }) => scenario === each.scenario).length;
+    if (each.source !== 'moment' && taken >= share) continue;
     if (!like.some((other) => areAlike(each, other))) core.push(each);
   }
   return new Set(core);

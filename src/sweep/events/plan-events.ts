@@ -64,7 +64,7 @@ export function planEvents(
   return {
     scenarios: possible,
     faults,
-    watchesFiles: faults.includes('power') && missingFor('file-faults', capabilities) === null,
+    watchesFiles: missingFor('file-faults', capabilities) === null,
     rate: isDefaultRate ? RATE : spec.rate,
     notes: [...notes],
   };

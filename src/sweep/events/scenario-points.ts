@@ -19,7 +19,7 @@ export function scenarioPoint(scenario: string, hasLeader: boolean): EventPoint 
   };
 }
 
-export function faultsOfScenario({ scenario }: EventPoint): readonly StepFault[] {
+export function faultsOfScenario({ scenario }: Pick<EventPoint, 'scenario'>): readonly StepFault[] {
   return faultsIn(scenarioNamed(scenario) ?? { steps: [] });
 }
 
@@ -36,7 +36,7 @@ export function lengthOf({ phase, scenario }: EventPoint): number {
   );
 }
 
-export function needsOwnCluster(point: EventPoint): boolean {
+export function needsOwnCluster(point: Pick<EventPoint, 'scenario'>): boolean {
   return faultsOfScenario(point).some((name) => stepFaultRecords[name].needsOwnCluster);
 }
 

@@ -9,7 +9,7 @@ import {
   nodeProgram,
   processClient,
 } from 'ordeal';
-import { FLAWS, VARIANTS } from './switches.ts';
+import { FLAWS, NARROW_FLAWS, VARIANTS } from './switches.ts';
 
 const definite = [405, 421, 503];
 
@@ -48,7 +48,12 @@ function store(name: string, client, roles: readonly string[]) {
     roles,
     workloads: ['append', 'set'],
     options: [
-      { name: 'flaw', summary: 'a bug', default: 'none', choices: ['none', ...Object.keys(FLAWS)] },
+      {
+        name: 'flaw',
+        summary: 'a bug',
+        default: 'none',
+        choices: ['none', ...Object.keys({ ...FLAWS, ...NARROW_FLAWS })],
+      },
       ...Object.entries(VARIANTS).map(([name, summary]) => ({ name, summary, default: 0 })),
     ],
     node: ({ id, nodes, host, data, options }) => ({

@@ -1,9 +1,12 @@
 // Raft's durable state, in an append-only journal.
 
+import assert from 'node:assert';
 import fs from 'node:fs';
 import { data, flaw } from './settings.js';
 
 const path = `${data}/journal`;
+const lock = `${data}/repair.lock`;
+if (flaw === 'stale-lock') assert(!fs.existsSync(lock), 'no repair is in progress');
 export const hasRestarted = fs.existsSync(path);
 const journal = fs.openSync(path, 'a');
 fs.fsyncSync(fs.openSync(data, 'r'));
@@ -19,6 +22,11 @@ function apply({ from, entries, ...vote }) {
 
 /** Stores `{ term, votedFor }`, or `{ from, entries }`, which replaces the end of the log. */
 export function store(record) {
+  if (flaw === 'stale-lock' && record.from < log.length) {
+    console.log(`repairing the log from entry ${record.from}`);
+    fs.writeFileSync(lock, '');
+    fs.rmSync(lock);
+  }
   apply(record);
   if (flaw === 'volatile-log' && record.entries) return;
   fs.writeSync(journal, `${JSON.stringify(record)}\n`);

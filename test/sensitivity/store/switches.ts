@@ -16,6 +16,11 @@ export const FLAWS = {
   'failed-assertion': 'a leader fails an assertion when it steps down, and is restarted',
 };
 
+/** Only a fault at an event shows these. */
+export const NARROW_FLAWS = {
+  'stale-lock': 'a node that dies while it repairs its log cannot start again',
+};
+
 /** None of these violates a guarantee. By default, followers forward requests to the leader. */
 export const VARIANTS = {
   redirects: 'followers redirect clients with status 307',
