@@ -10,7 +10,7 @@ import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec, RunWarning } from '../run/types.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
-import type { ClusterFacts } from './events/discover-cluster.ts';
+import type { ClusterFacts } from './events/cluster-facts.ts';
 import { Ledger } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';

@@ -44,14 +44,15 @@ export class EventFeed {
   /** There is one listener at a time. It does not get the events of helper services. */
   listen({ nodes, observation }: Cluster, listener: EventListener, signal: AbortSignal): void {
     this.#nodes = nodes;
-    this.#listener = (node, event, line) => {
+    const notify: EventListener = (node, event, line) => {
       if (!signal.aborted && nodes.includes(node)) listener(node, event, line);
     };
+    this.#listener = notify;
     observation?.watch?.((node, verb, what) => {
       for (const { name, event } of this.#moments)
-        if (isEvent(event, verb, what)) this.#listener?.(node, `moment ${name}`);
+        if (isEvent(event, verb, what)) notify(node, `moment ${name}`);
       if (verb !== 'logs') return;
-      this.#listener?.(node, `logs ${logTemplate(what, nodes, this.#secrets) ?? ''}`, what);
+      notify(node, `logs ${logTemplate(what, nodes, this.#secrets) ?? ''}`, what);
     }, signal);
   }
 

@@ -6,6 +6,7 @@ import { allEnded } from '../../faults/control/pacing.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { Generator } from '../../generator/generator.ts';
 import type { LiveRun } from '../live-run.ts';
+import { driveScenarios } from '../scenarios/drive-scenarios.ts';
 import type { ScenarioRun } from '../scenarios/scenario-run.ts';
 import { mainLoad } from './main-phase.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -23,7 +24,7 @@ export async function scenarioPhase(
   run.phases.enter('main', `${count(run.plan.length, 'scenario')} planned`, cluster.clock);
   const load = mainLoad(run, live);
   const end = new AbortController();
-  const injecting = scenarios.drive(run, live, faults).finally(() => end.abort(OVER));
+  const injecting = driveScenarios(run, live, faults, scenarios).finally(() => end.abort(OVER));
   const working =
     recovery === null
       ? clients.interpret(load, timeLimitMs, end.signal)

@@ -3,7 +3,6 @@
 import { formatElapsed } from '../../base/duration.ts';
 import type { SweepState } from '../state.ts';
 import { runScenarios } from './event-runs.ts';
-import type { ScenarioSightings } from './learn-events.ts';
 import { noteOutages } from './outages.ts';
 import type { PlannedEvents } from './plan-events.ts';
 import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
@@ -12,19 +11,6 @@ import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 const CONTROL = { operations: 200, minimumMs: 5_000, maximumMs: 15_000 };
 const NO_ROLES =
   'no single node reported that it leads, so the nodes take turns in place of roles, and no failover was measured; if the system has a leader, add `status` to its config';
-
-/** What a sweep has learned about a cluster. */
-export interface ClusterFacts {
-  readonly hasLeader: boolean;
-  readonly failoverMs?: number | undefined;
-  readonly startMs: number;
-  /** Set if a power loss was only a kill. */
-  readonly storesNothing?: boolean;
-  /** By scenario, how many turns it has passed. */
-  readonly turns: Readonly<Record<string, number>>;
-  /** Absent once the events have become points. */
-  readonly sightings?: ScenarioSightings | undefined;
-}
 
 export async function discoverCluster(
   state: SweepState,

@@ -16,7 +16,7 @@ import { type StepParts, Steps } from './steps.ts';
 /** While a trigger waits for a change of role. */
 const POLL_MS = 50;
 
-export class Performance {
+export class Execution {
   readonly steps: Steps;
   readonly sightings = new Sightings();
   readonly #params: ScenarioParams;

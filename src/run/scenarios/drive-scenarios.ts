@@ -1,0 +1,137 @@
+// Performs the scenarios of a plan one after another, and records the outcome of each.
+
+import { scenarioOf } from '../../../nemeses/index.ts';
+import { faultsIn } from '../../../nemeses/scenario/step-faults.ts';
+import { OVER, sleep } from '../../base/clock.ts';
+import { needsOf } from '../../faults/capabilities.ts';
+import type { FaultController } from '../../faults/controller.ts';
+import type { ScenarioParams, ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
+import { disturbsClocks } from '../../runtime/clocks/wrong-clocks.ts';
+import type { PlannedFault } from '../../runtime/faults.ts';
+import type { LiveRun } from '../live-run.ts';
+import { expectsLeader } from '../stages/failover.ts';
+import { isKnownInvalid } from '../stages/known-violation.ts';
+import type { PreparedRun } from '../stages/prepare.ts';
+import type { Doubt } from '../types.ts';
+import { Cast } from './cast.ts';
+import type { EventFeed } from './event-feed.ts';
+import { Execution } from './execution.ts';
+import { FailoverTiming } from './failover-timing.ts';
+import { ScenarioFaults } from './scenario-faults.ts';
+import type { ScenarioRun } from './scenario-run.ts';
+import { Waits } from './waits.ts';
+
+/** A deposed leader needs some time to notice. */
+const ONE_LEADER_FAILOVERS = 3;
+
+interface Context {
+  readonly run: PreparedRun;
+  readonly live: LiveRun;
+  readonly controller: FaultController;
+  readonly feed: EventFeed;
+  readonly timing: FailoverTiming;
+}
+
+/** Call it when the load begins. */
+export async function driveScenarios(
+  run: PreparedRun,
+  live: LiveRun,
+  controller: FaultController,
+  { records, feed }: ScenarioRun,
+): Promise<void> {
+  const { cluster, signals, reactions, recovery } = live;
+  const start = cluster.clock.now();
+  const until = (timeMs: number, signal: AbortSignal): Promise<void> =>
+    sleep(cluster.clock, Math.max(0, timeMs - (cluster.clock.now() - start) / 1e6), signal);
+  if (needsOf(run.plan).some(disturbsClocks)) await controller.readClocks();
+  await recovery?.awaitService(run.spec.timeLimitMs / 2);
+  const leaders = reactions.leadership.leaders.length;
+  if (reactions.leadership.lastElected === null && expectsLeader(run, live)) {
+    const text = "no node reported a leader's role; check `status` and `leaderRole`";
+    run.doubts.push({ code: 'no-failover', text });
+    return;
+  }
+  const hasLeader = leaders <= 1 && reactions.leadership.lastElected !== null;
+  const context = { run, live, controller, feed, timing: new FailoverTiming(run, hasLeader) };
+  for (const fault of run.plan) {
+    await until(fault.at, signals.work);
+    if (signals.work.aborted || recovery?.failure || isKnownInvalid(run, live)) return;
+    if (fault.mayMiss && records.length > 0 && run.dependencies.observer.isHurried?.()) return;
+    const end = new AbortController();
+    const signal = AbortSignal.any([signals.work, end.signal]);
+    void until(fault.until, signal).then(() => end.abort(OVER));
+    const record = await perform(fault, context, signal).finally(() => end.abort(OVER));
+    records.push(record);
+    if (record.outcome === 'unfinished') return;
+  }
+}
+
+async function perform(
+  fault: PlannedFault,
+  context: Context,
+  signal: AbortSignal,
+): Promise<ScenarioRecord> {
+  const { run, live, controller, feed, timing } = context;
+  const params = scenarioOf(fault) as ScenarioParams;
+  const from = live.recording.recorder.history.length;
+  timing.plan(params.failoverMs);
+  const cast = await castFor(params, context, signal);
+  const faults = new ScenarioFaults(fault.id, live, controller, cast);
+  const waits = new Waits(run, live, faults);
+  const execution = new Execution(params, { live, cast, faults, waits, timing }, feed);
+  await execution.run(signal);
+  const { steps, sightings } = execution;
+  const obstacle = steps.obstacle ?? (signal.aborted ? OUT_OF_TIME : null);
+  const outcome = outcomeOf(params, obstacle, faults, cast);
+  const isReported = live.signals.work.aborted || Boolean(live.recovery?.failure);
+  if (outcome.reason !== undefined && (obstacle === null ? !fault.mayMiss : !isReported)) {
+    const text = `scenario ${params.name ?? fault.id}: ${outcome.reason}`;
+    run.doubts.push({ code: obstacle?.code ?? 'fault-not-carried-out', text });
+  }
+  return {
+    ...{ id: fault.id, ...outcome, from, until: live.recording.recorder.history.length },
+    hasLeader: timing.hasLeader,
+    ...(timing.measuredMs !== undefined && { failoverMs: timing.measuredMs }),
+    ...(cast.there !== null && { there: cast.there }),
+    ...(steps.isPromoted !== undefined && { isPromoted: steps.isPromoted }),
+    ...(steps.lacksFailover && { lacksFailover: true }),
+    events: sightings.all,
+    ...(sightings.isTruncated && { hasMoreEvents: true }),
+  };
+}
+
+const OUT_OF_TIME: Doubt = {
+  code: 'fault-not-carried-out',
+  text: 'its time ended before its last step',
+};
+
+function outcomeOf(
+  { trigger }: ScenarioParams,
+  obstacle: Doubt | null,
+  { miss }: ScenarioFaults,
+  { there }: Cast,
+): Pick<ScenarioRecord, 'outcome' | 'reason'> {
+  if (obstacle !== null) return { outcome: 'unfinished', reason: obstacle.text };
+  if (miss !== undefined) return { outcome: 'impossible', reason: miss };
+  if (trigger === undefined || there !== null) return { outcome: 'performed' };
+  return { outcome: 'missed', reason: `the event "${trigger.event}" did not occur` };
+}
+
+async function castFor(
+  params: ScenarioParams,
+  { live, timing }: Context,
+  signal: AbortSignal,
+): Promise<Cast> {
+  const { reactions, monitor, roster, clients, cluster } = live;
+  const hasOneLeader = (): boolean => reactions.leadership.leaders.length === 1;
+  if (timing.hasLeader) await monitor.until(hasOneLeader, timing.of(ONE_LEADER_FAILOVERS), signal);
+  const { leaders, lastElected } = reactions.leadership;
+  const leader = hasOneLeader() ? (leaders[0] ?? null) : lastElected;
+  const spareDisks = faultsIn(params).includes('wipe') ? cluster.disks?.spareDisks : undefined;
+  return new Cast({
+    nodes: roster.members,
+    leader: timing.hasLeader ? leader : null,
+    turn: params.turn ?? 0,
+    preferred: spareDisks ?? clients.renewal.clientNodes,
+  });
+}
