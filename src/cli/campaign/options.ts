@@ -71,7 +71,7 @@ export const campaignOptions = {
     summary: 'parallel Docker or process clusters',
     parse: wholeNumber(1, 64),
     initial: null,
-    shown: '1; up to 4 in a sweep of events',
+    shown: '1; up to 6 in a sweep of events',
   }),
   retries: valueRow({
     group: WHAT,

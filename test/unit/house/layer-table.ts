@@ -434,7 +434,7 @@ export const layers: readonly Layer[] = [
   {
     // The file system for storage faults on real servers.
     files: 'src/runtime/disk/',
-    values: [...base, ...runtimeParts, 'src/runtime/sandbox/'],
+    values: [...base, ...runtimeParts, 'src/runtime/abilities/points.ts', 'src/runtime/sandbox/'],
     types: ['src/node/types.ts', ...runtimeTypes],
     packages: ['picomatch'],
     builtins: 'all',
