@@ -164,11 +164,12 @@ export class EventOutcomes {
     const [violation] = state.violations.confirm(run, [cause]);
     if (violation === undefined) return;
     const recurrence = { failed: 1, clusters: 1 + this.#progressOf(cause).acquittals };
-    while (recurrence.clusters < CLUSTERS && !state.isLate) {
-      const again = await runScenarios(state, 'confirm', [{ ...cause, turn: task.turn }]);
-      if (again === null || (state.signal.aborted && again.results.verdict !== 'invalid')) break;
-      recurrence.clusters++;
-      if (again.results.verdict === 'invalid') recurrence.failed++;
+    const repetitions = Array.from({ length: CLUSTERS - recurrence.clusters }, () =>
+      runScenarios(state, 'confirm', [{ ...cause, turn: task.turn }]),
+    );
+    for (const again of await Promise.all(repetitions)) {
+      if (again !== null) recurrence.clusters++;
+      if (again?.results.verdict === 'invalid') recurrence.failed++;
     }
     state.announce(state.violations.noteRecurrence(violation, recurrence));
   }

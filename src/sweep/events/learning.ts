@@ -12,12 +12,19 @@ export function learnFromScenarios(state: SweepState): void {
   const { cluster, ledger, sweep } = state;
   if (cluster?.sightings === undefined || sweep.events === undefined) return;
   const scenarios = ledger.trials.filter(({ group }) => group === 'events');
-  if (scenarios.some(({ status }) => status === 'pending')) return;
+  // A broken cluster can keep a run waiting for minutes, and the verdict is already known.
+  const isAwaited = (key: string): boolean =>
+    state.violations.all.length === 0 || !ledger.claimed.has(key);
+  if (scenarios.some(({ key, status }) => status === 'pending' && isAwaited(key))) return;
   const { sightings, hasLeader, storesNothing } = cluster;
   const faults = sweep.events.faults.filter((name) => !(storesNothing && name === 'power'));
   ledger.add({ points: learnEvents(sightings, { faults, hasLeader }), tried: {} });
   state.cluster = { ...cluster, sightings: undefined };
-  if (scenarios.every(({ status, isEligible }) => isEligible && status !== 'violated'))
+  if (
+    scenarios.every(
+      ({ status, isEligible }) => isEligible && ['passed', 'skipped'].includes(status),
+    )
+  )
     for (const note of gapsIn(Object.values(sightings).flat(2), state)) state.notes.add(note);
   state.announceLevels();
 }
