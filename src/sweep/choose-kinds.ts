@@ -16,6 +16,9 @@ import type { SweepResults } from './types.ts';
 const STEP_KINDS: readonly StepKind[] = ['calls', 'files'];
 /** Together, these mean all levels that apply. */
 const STEP_LEVELS: readonly SweepLevel[] = ['equivalent', 'second-faults', 'startup', 'files'];
+const EVENT_SETTINGS = ['nemesis', 'rate', 'concurrency'] as const;
+const NO_EVENTS =
+  'events were not swept, because this system is not known to be replicated, or no scenario applies to it; --points events requests them';
 const NO_FILES =
   'files were not swept, because no service but a stock database has a volume; add --points calls,files to sweep them';
 
@@ -62,17 +65,35 @@ export function chooseKinds(request: KindRequest): SweptKinds {
       : [];
   });
   const kinds = wanted.filter((kind) => lacks.every((lack) => lack.kind !== kind));
-  const isRequested = points !== undefined || selection.levels?.includes('files');
+  const isRequested =
+    points !== undefined ||
+    (kinds.includes('files') ? namedLevels : selection.levels)?.includes('files');
   if (lacks[0] && (isRequested || (kinds.length === 0 && !events)))
     throw new CapabilityError(lacks[0]);
   refuseEmptyLevels(namedLevels, [...kinds, ...(events ? ['events'] : [])]);
-  if (events === undefined) refuseNemeses(chosen);
+  if (events === undefined) refuseEventSettings(chosen);
   const notes = lacks.map(({ message, hint }) => `${message}; ${hint}`);
+  if (
+    events === undefined &&
+    request.stored === null &&
+    (isAll || wantsEvents(chosen, spec, points))
+  )
+    notes.push(NO_EVENTS);
   return {
     kinds,
     events,
     notes: [...notes, ...(skipsFiles ? [NO_FILES] : []), ...(events?.notes ?? [])],
   };
+}
+
+/** The levels `equivalent` and `second-faults` extend the faults at steps, which a cluster's `core` lacks. */
+export function withStepLevels(
+  levels: PointSelection['levels'],
+  { kinds, events }: Omit<SweptKinds, 'notes'>,
+): PointSelection['levels'] {
+  if (!events || !levels?.some((level) => level === 'equivalent' || level === 'second-faults'))
+    return levels;
+  return [...new Set([...levels, ...kinds])];
 }
 
 export function wantsEvents(
@@ -111,15 +132,16 @@ function refuseEmptyLevels(levels: readonly SweepLevel[], kinds: readonly string
     if (level === 'core' || needed.some((kind) => kinds.includes(kind))) continue;
     throw new UsageError({
       message: `--level ${level}: this sweep covers only ${kinds.join(' and ')}`,
-      hint: `start a sweep with --points ${[...kinds, ...needed]}${own === 'files' ? '; only files in volumes are swept' : ''}`,
+      hint: `start a sweep with --points ${own === 'events' ? own : [...kinds, ...needed]}${own === 'files' ? '; only files in volumes are swept' : ''}`,
     });
   }
 }
 
-function refuseNemeses({ request }: Chosen): void {
-  if (request.nemesis === undefined) return;
+function refuseEventSettings({ request }: Chosen): void {
+  const name = EVENT_SETTINGS.find((each) => request[each] !== undefined);
+  if (name === undefined) return;
   throw new UsageError({
-    message: '--nemesis applies only to a sweep of events',
+    message: `--${name} applies only to a sweep of events`,
     hint: 'remove it, or add --points events',
   });
 }

@@ -223,7 +223,20 @@ export class Ledger {
     const { only = [] } = this.#selection;
     const lacks = (text: string): boolean =>
       !this.#faults.some(({ seen, effect }) => isSelected(seen, effect, { only: [text] }));
-    return only.filter(lacks).map((text) => `--only ${JSON.stringify(text)}`);
+    return only.filter(lacks).map(onlyFlag);
+  }
+
+  /** The `--only` flags without an injected fault. The scenarios pass even then, as prerequisites. */
+  get untestedFlags(): readonly string[] {
+    if (!this.#settings.hasEvents) return [];
+    const { only = [], shard } = this.#selection;
+    const injected = this.trials.filter(wasInjected);
+    const untested = only.filter(
+      (text) => !injected.some(({ seen, effect }) => isSelected(seen, effect, { only: [text] })),
+    );
+    // The other flags may belong to other shards.
+    if (shard !== undefined && untested.length < only.length) return [];
+    return untested.map(onlyFlag).filter((flag) => !this.unmatched.includes(flag));
   }
 
   /** The faults that the next run of a group must not try. */
@@ -282,6 +295,14 @@ export class Ledger {
     for (const { status } of this.trials) counts[status]++;
     return counts;
   }
+}
+
+export function wasInjected({ status }: Trial): boolean {
+  return ['passed', 'violated', 'inconclusive'].includes(status);
+}
+
+function onlyFlag(text: string): string {
+  return `--only ${JSON.stringify(text)}`;
 }
 
 /** The trials that match, or all if none does. */

@@ -5,7 +5,7 @@ import { accidentalEffects } from '../faults/vocabulary/call-faults.ts';
 import { splitEvent } from '../faults/vocabulary/scenario.ts';
 import { BASIC_EFFECTS } from '../run/points/levels.ts';
 import { type PointSelection, type SweepLevel, sweepLevels } from '../run/points/types.ts';
-import type { Ledger, Trial } from './ledger.ts';
+import { type Ledger, type Trial, wasInjected } from './ledger.ts';
 import { requiredLevels } from './required-levels.ts';
 import type { LevelResult } from './types.ts';
 
@@ -81,8 +81,12 @@ export class LevelPlan {
     const untested = this.#untested.filter(({ level }) => this.required.includes(level));
     const [first] = untested;
     if (first === undefined) return [];
+    const [noun, remedy] =
+      first.group === 'events'
+        ? ['moment', 'try again with --resume']
+        : ['step', 'add an action or values that reach it'];
     return [
-      `${count(untested.length, 'fault')} could not be injected, because a step did not occur again, such as ${this.#ledger.labels.point(first.seen.point)}; add an action or values that reach it, or select the other points with --only`,
+      `${count(untested.length, 'fault')} could not be injected, because a ${noun} did not occur again, such as ${this.#ledger.labels.point(first.seen.point)}; ${remedy}, or select the other points with --only`,
     ];
   }
 
@@ -118,10 +122,6 @@ function isAccidental({ seen: { point, isMinor, occasion, cause }, effect }: Tri
   if (point.phase === 'session' || accidentalEffects.includes(effect)) return true;
   if (point.kind === 'events') return splitEvent(point.event ?? '')[0] !== 'moment';
   return isMinor === true && occasion === 'later' && cause === undefined;
-}
-
-function wasInjected({ status }: Trial): boolean {
-  return ['passed', 'violated', 'inconclusive'].includes(status);
 }
 
 function stepOf({ seen: { point, step } }: Trial): string {

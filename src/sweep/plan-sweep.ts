@@ -17,7 +17,7 @@ import type { Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { requireVariables } from '../system/variables.ts';
-import { chooseKinds, type SweptKinds } from './choose-kinds.ts';
+import { chooseKinds, type SweptKinds, withStepLevels } from './choose-kinds.ts';
 import { requiredLevels } from './required-levels.ts';
 import { checkSoftware, type Software } from './software/check.ts';
 import { readSweep } from './stored-sweep.ts';
@@ -116,10 +116,10 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     software: checked.software,
     directory: resolve(directory),
     selection: {
-      points: points?.filter((kind) => kind !== 'events' || events),
+      points: points?.filter((kind) => (kind === 'events' ? events : kinds.includes(kind))),
       only,
       shard,
-      levels,
+      levels: withStepLevels(levels, { kinds, events }),
     },
     notes: [...planned.notes, ...notes, ...checked.notes],
     timeLimitMs: settings.timeLimitMs ?? TIME_LIMIT_MS,

@@ -11,6 +11,7 @@ import type { RunSpec, RunWarning } from '../run/types.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
+import { symptomOf } from './events/symptoms.ts';
 import { Ledger } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
@@ -240,7 +241,12 @@ export class SweepState {
   announceSuspect(signature: string, key: string): void {
     if (this.#suspects.has(key)) return;
     const { ledger } = this;
-    const text = `\`${checkOf(signature)}\` may fail if ${ledger.labels.faults(...ledger.chainOf(key))}`;
+    const chain = ledger.chainOf(key);
+    const claim =
+      chain[0]?.point.kind === 'events'
+        ? `${symptomOf(signature)}, possibly`
+        : `\`${checkOf(signature)}\` may fail`;
+    const text = `${claim} if ${ledger.labels.faults(...chain)}`;
     this.#suspects.set(key, text);
     ledger.suspect(key);
     this.save();
@@ -340,15 +346,18 @@ export class SweepState {
     const { passed, violated, inconclusive, pending, skipped } = this.ledger.counts;
     if (this.obstacles.length > 0) return this.obstacles;
     if (ending !== 'complete') {
-      const left =
-        this.hasPoints && !this.levels.lacksRequiredPoints
-          ? `with ${count(pending, 'fault')} left to try`
-          : 'before it had found all points';
-      return [`the sweep ${ENDINGS[ending]} ${left}`];
+      const text = `the sweep ${ENDINGS[ending]}`;
+      const lacksEvents = this.ledger.trials.some(
+        ({ seen, status }) => seen.isPrerequisite && status === 'pending',
+      );
+      if (!this.hasPoints || this.levels.lacksRequiredPoints || lacksEvents)
+        return [`${text} before it had found all points`];
+      return [pending === 0 ? text : `${text} with ${count(pending, 'fault')} left to try`];
     }
     if (passed + violated + inconclusive > 0)
       return [
         ...this.ledger.unmatched.map((flag) => `no point matches ${flag}`),
+        ...this.ledger.untestedFlags.map((flag) => `no fault that matches ${flag} was injected`),
         ...this.levels.gaps,
       ];
     if (this.ledger.points.length === 0) return ['no point was seen, so nothing was tested'];

@@ -98,7 +98,12 @@ const sighting = object({
 });
 const cluster = object(
   { hasLeader: flag, startMs: time, turns: record(whole) },
-  { failoverMs: positive, storesNothing: flag, sightings: record(list(list(sighting))) },
+  {
+    failoverMs: positive,
+    storesNothing: flag,
+    isLearned: flag,
+    sightings: record(list(list(sighting))),
+  },
 );
 
 const anyPoint = {

@@ -10,6 +10,8 @@ export interface ClusterFacts {
   readonly storesNothing?: boolean;
   /** By scenario, how many turns it has passed. */
   readonly turns: Readonly<Record<string, number>>;
-  /** Absent once the events have become points. */
+  /** Whether the sightings so far have become points. */
+  readonly isLearned?: boolean;
+  /** Absent once they have, unless a resumed sweep can add to them. */
   readonly sightings?: ScenarioSightings | undefined;
 }

@@ -5,7 +5,7 @@ import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import type { RunResults } from '../../run/types.ts';
 import type { SweepState } from '../state.ts';
-import type { FinishedRun } from '../sweep-runs.ts';
+import { type FinishedRun, wasOverloaded } from '../sweep-runs.ts';
 import { whyInconclusive } from '../unanswered.ts';
 import { faultsOf } from '../violations.ts';
 import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
@@ -19,6 +19,9 @@ const TURNS = 2;
 const CLUSTERS = 3;
 /** A fault is given up after this many runs that missed its event, or were inconclusive. */
 const FAILURES_MAX = 2;
+const NO_LEADER =
+  'no single node reported that it leads, so the faults had arbitrary targets; check `status`';
+const SUSPECT_MISSED = 'a run with this fault did not pass, and its event did not recur';
 
 interface Progress {
   misses: number;
@@ -68,19 +71,26 @@ export class EventOutcomes {
   async assess(run: FinishedRun, tasks: readonly EventTask[]): Promise<void> {
     const { verdict, scenarios: records = [] } = run.results;
     const [first] = tasks as [EventTask];
+    // Neither a missed event nor the end of an optional level may clear these faults.
+    if (verdict === 'unknown' && !hasOnlyTestedLess(run) && !wasOverloaded(run.results))
+      for (const fault of faultsOf(run)) this.#state.ledger.suspect(keyOf(fault));
     if (verdict === 'valid' && records.length > 0) {
       for (const [index, record] of records.entries())
         this.#record(tasks[index] as EventTask, record, run);
     } else if (records.length > 1) this.#suspectAll(run, tasks.slice(0, records.length));
     else if (verdict === 'invalid' && tasks.length > 1) this.#suspectAll(run, [first]);
     else if (verdict === 'invalid' && records.length > 0) await this.#confirm(run, first);
+    else if (verdict === 'invalid')
+      this.#doubt(first, run, `a check failed before the scenario began (${run.name})`);
     else if (records[0] && records[0].outcome !== 'performed' && hasOnlyTestedLess(run))
       this.#record(first, records[0], run);
     else this.#doubt(first, run);
   }
 
   #record(task: EventTask, record: ScenarioRecord, run: FinishedRun): void {
-    if (record.outcome === 'performed') this.#pass(task, record);
+    if (!record.hasLeader && this.#state.cluster?.hasLeader)
+      this.#doubt(task, run, `${NO_LEADER} (${run.name})`);
+    else if (record.outcome === 'performed') this.#pass(task, record);
     else if (record.outcome === 'missed') this.#miss(task);
     else if (record.outcome === 'impossible') this.skip(task, record.reason ?? '');
     else this.#doubt(task, run);
@@ -103,6 +113,7 @@ export class EventOutcomes {
       const { sightings, turns, hasLeader } = cluster;
       state.cluster = {
         ...cluster,
+        isLearned: false,
         turns: { ...turns, [scenario]: task.turn + 1 },
         sightings: sightings && {
           ...sightings,
@@ -115,8 +126,10 @@ export class EventOutcomes {
   }
 
   #miss(task: EventTask): void {
-    if (++this.#progressOf(task).misses >= FAILURES_MAX)
-      this.#state.ledger.settle(keyOf(task), 'not-reached');
+    if (++this.#progressOf(task).misses < FAILURES_MAX) return;
+    const state = this.#state;
+    if (state.ledger.suspects.has(keyOf(task))) state.noteInconclusive(keyOf(task), SUSPECT_MISSED);
+    else state.ledger.settle(keyOf(task), 'not-reached');
   }
 
   /** A fault that the user has requested must not be left out. */
@@ -136,11 +149,11 @@ export class EventOutcomes {
     state.ledger.settle(keyOf(task), 'skipped');
   }
 
-  #doubt(task: EventTask, run: FinishedRun): void {
+  #doubt(task: EventTask, run: FinishedRun, why: string = whyInconclusive(run)): void {
     const progress = this.#progressOf(task);
     progress.isSuspect = true;
     if (++progress.doubts < FAILURES_MAX) noteOutages(this.#state, run);
-    else this.#state.noteInconclusive(keyOf(task), whyInconclusive(run));
+    else this.#state.noteInconclusive(keyOf(task), why);
   }
 
   #suspectAll(run: FinishedRun, tasks: readonly EventTask[]): void {

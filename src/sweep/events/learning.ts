@@ -10,8 +10,8 @@ const NO_SNAPSHOT =
 
 export function learnFromScenarios(state: SweepState): void {
   const { cluster, ledger, sweep } = state;
-  if (cluster?.sightings === undefined || sweep.events === undefined) return;
-  const scenarios = ledger.trials.filter(({ group }) => group === 'events');
+  if (cluster?.sightings === undefined || cluster.isLearned || sweep.events === undefined) return;
+  const scenarios = ledger.trials.filter(({ effect }) => effect === 'scenario');
   // A broken cluster can keep a run waiting for minutes, and the verdict is already known.
   const isAwaited = (key: string): boolean =>
     state.violations.all.length === 0 || !ledger.claimed.has(key);
@@ -19,7 +19,11 @@ export function learnFromScenarios(state: SweepState): void {
   const { sightings, hasLeader, storesNothing } = cluster;
   const faults = sweep.events.faults.filter((name) => !(storesNothing && name === 'power'));
   ledger.add({ points: learnEvents(sightings, { faults, hasLeader }), tried: {} });
-  state.cluster = { ...cluster, sightings: undefined };
+  // A resumed sweep tries these scenarios again, and then has to learn their events.
+  const mayGrow = scenarios.some(
+    ({ status, isEligible }) => isEligible && ['inconclusive', 'skipped'].includes(status),
+  );
+  state.cluster = { ...cluster, isLearned: true, sightings: mayGrow ? sightings : undefined };
   if (
     scenarios.every(
       ({ status, isEligible }) => isEligible && ['passed', 'skipped'].includes(status),

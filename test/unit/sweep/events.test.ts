@@ -88,7 +88,7 @@ describe('a sweep of events', () => {
     });
     expect(violations).toMatchObject([
       {
-        text: 'Acknowledged writes are lost if a follower loses power just after `installing snapshot`, and then becomes leader (scenario leader-isolated)',
+        text: 'Acknowledged writes are lost if a follower loses power just after `installing snapshot`, and then becomes leader (scenario bridge)',
         recurrence: { failed: 2, clusters: 3 },
       },
     ]);
@@ -158,5 +158,83 @@ describe('a sweep of events', () => {
       selection: { levels: ['more-events'] },
     });
     expect([performed.length, counts.passed]).toEqual([10, 19]);
+  });
+});
+
+describe('a sweep of events that has tested too little', () => {
+  const MISSED = { outcome: 'missed', there: undefined };
+  const missing = ({ trigger }) => trigger?.event === 'logs voting' && MISSED;
+
+  it.each([
+    [{ only: ['voting'] }, missing],
+    [{ only: ['voting', 'installing'] }, missing],
+    [{ only: ['typo'], shard: { index: 1, count: 2 } }, missing],
+    [{ only: ['dialing'] }, () => ({ events: [sighting('logs dialing')] })],
+    [
+      { only: ['bridge', 'leader-killed'] },
+      ({ name }) => name === 'bridge' && { outcome: 'impossible' },
+    ],
+  ])('is unknown if no fault of %j was injected', async (selection, record) => {
+    expect(await sweepEvents({ selection, record })).toMatchObject({
+      verdict: 'unknown',
+      reasons: [expect.stringContaining(`--only "${selection.only[0]}"`)],
+    });
+  });
+
+  it('does not clear an undecided fault by missing its event', async () => {
+    let hasFired = false;
+    const { verdict, reasons } = await sweepEvents({
+      record: (params) => hasFired && missing(params),
+      result: (plan) => {
+        if (hasFired || !plan.some(missing)) return null;
+        hasFired = true;
+        return doubt('checker-undecided');
+      },
+    });
+    expect([verdict, reasons[0]]).toEqual(['unknown', expect.stringContaining('did not recur')]);
+  });
+
+  it('learns the events of a scenario that passes only on resuming', async () => {
+    const isBridge = ({ name }) => name === 'bridge';
+    const record = (params) => isBridge(params) && { events: [sighting('moment rare')] };
+    const result = (plan) => plan.some(isBridge) && doubt('fault-without-evidence');
+    const stored = await sweepEvents({ record, result });
+    const { verdict, triggers } = await sweepEvents({ record, stored });
+    expect([stored.verdict, verdict]).toEqual(['unknown', 'valid']);
+    expect(triggers.map(({ event }) => event)).toEqual(Array(3).fill('moment rare'));
+  });
+
+  it('does not pass a scenario whose run found no leader to aim at', async () => {
+    const record = ({ name }) => ({ hasLeader: name !== 'bridge' });
+    expect((await sweepEvents({ record })).reasons).toEqual([
+      expect.stringContaining('no single node reported that it leads'),
+    ]);
+  });
+});
+
+describe('the sentences of a sweep of events', () => {
+  it('names the symptom of a suspect', async () => {
+    const { activities } = await sweepEvents({ result: once(LOST) });
+    expect(activities.join()).toContain('Acknowledged writes are lost, possibly if ');
+  });
+
+  it.each([
+    [['bridge'], ''],
+    [undefined, ' before it had found all points'],
+  ])('counts no faults that are left after bailing out of %j', async (only, rest) => {
+    const result = (plan) => plan.length > 0 && LOST;
+    const { reasons } = await sweepEvents({ bail: true, selection: { only }, result });
+    expect(reasons).toEqual([`the sweep stopped at its first violation${rest}`]);
+  });
+
+  it('explains a run that failed before its scenario', async () => {
+    const result = (plan) => plan[0]?.trigger && { ...LOST, scenarios: [] };
+    expect((await sweepEvents({ result })).reasons[0]).toContain('failed before the scenario');
+  });
+
+  it('advises resuming if a moment did not recur', async () => {
+    const record = ({ trigger }) =>
+      trigger ? { outcome: 'missed', there: undefined } : { events: [sighting('moment vote')] };
+    expect((await sweepEvents({ record })).reasons[0]).toMatch(/a moment did not.*--resume/);
   });
 });

@@ -1,0 +1,43 @@
+// The kinds and levels that a sweep's flags select.
+
+import { expect, it } from 'vitest';
+import { registryFor } from '../../../src/registry/open.ts';
+import { chooseParts } from '../../../src/spec/choose-parts.ts';
+import { planSweep } from '../../../src/sweep/plan-sweep.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const ALL = ['calls', 'files', 'events'];
+const capabilities = new Proxy({}, { get: (_, name) => name !== 'then' && { available: true } });
+
+async function plan(request, settings) {
+  return planSweep({
+    chosen: chooseParts(request, await registryFor([request.system], null)),
+    runtime: { name: 'process', capabilities: async () => capabilities },
+    settings,
+    signal: new AbortController().signal,
+    directory: temporaryFolder('kinds'),
+  });
+}
+
+it('requires only events of hosted nodes with --points all', async () => {
+  expect((await plan({ system: 'raft-kv' }, { points: ALL })).selection.points).toEqual(['events']);
+});
+
+it('notes that --points all has left out the events', async () => {
+  const { notes } = await plan({ system: 'etcd', nodes: 1 }, { points: ALL });
+  expect(notes.join()).toContain('events were not swept');
+});
+
+it.each(['second-faults', 'equivalent'])(
+  "adds a cluster's steps to the level %s",
+  async (level) => {
+    const { selection } = await plan({ system: 'etcd' }, { levels: [level] });
+    expect(selection.levels).toEqual(expect.arrayContaining([level, 'calls', 'files']));
+  },
+);
+
+it.each(['rate', 'concurrency'])('refuses --%s without events', async (name) => {
+  await expect(plan({ system: 'etcd', [name]: 10 }, { points: ['files'] })).rejects.toThrow(
+    `--${name} applies only`,
+  );
+});
