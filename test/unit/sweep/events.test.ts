@@ -45,7 +45,7 @@ async function sweepEvents({
     return { results: { ...results, ...(spec.plan && { scenarios: records }), ...result(plan) } };
   };
   const results = await sweep({
-    ...{ execute, kinds: [], chosen: { system: {}, request: {} } },
+    ...{ executeEvents: execute, kinds: [], chosen: { system: {}, request: {} } },
     selection: { levels: ['core'], ...selection },
     planned: { spec: { system: 'store', runtime: 'sim', seed: 1, nodes: 3 } },
     events: {
@@ -149,6 +149,16 @@ describe('a sweep of events', () => {
     );
     const tried = shards.flatMap(({ triggers }) => triggers.map((each) => JSON.stringify(each)));
     expect([tried.length, new Set(tried).size]).toEqual([6, 6]);
+  });
+
+  it('finds and tries the calls after core', async () => {
+    const selection = { levels: undefined };
+    const { verdict, levels } = await sweepEvents({ kinds: ['calls'], selection });
+    expect(verdict).toBe('valid');
+    expect(levels.find(({ level }) => level === 'calls')).toMatchObject({
+      result: 'valid',
+      tried: 3,
+    });
   });
 
   it('adds a level on resuming, without repeating a fault', async () => {

@@ -43,10 +43,12 @@ export async function sweep({
   reached = () => ['a', 'b', 'c'],
   outcome = () => ({}),
   traits = {},
+  executeEvents,
   ...settings
 } = {}) {
   let number = 0;
   const execute = async ({ planned: { spec }, snapshot }, observer) => {
+    if (executeEvents && !spec.exploration) return executeEvents({ planned: { spec } });
     number++;
     const { plan, explored } = spec.exploration
       ? explore(spec.exploration, reached(number), traits)
