@@ -1,7 +1,7 @@
 // Settles scenarios and faults at events by the results of their runs. If a run with several fails,
 // each is tried alone.
 
-import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
+import { type ScenarioRecord, splitEvent } from '../../faults/vocabulary/scenario.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import type { RunResults } from '../../run/types.ts';
 import type { SweepState } from '../state.ts';
@@ -22,6 +22,8 @@ const FAILURES_MAX = 2;
 const NO_LEADER =
   'no single node reported that it leads, so the faults had arbitrary targets; check `status`';
 const SUSPECT_MISSED = 'a run with this fault did not pass, and its event did not recur';
+/** A moment may depend on chance, and one that is not reached makes the sweep `unknown`. */
+const MOMENT_MISSES_MAX = 8;
 
 interface Progress {
   misses: number;
@@ -126,7 +128,8 @@ export class EventOutcomes {
   }
 
   #miss(task: EventTask): void {
-    if (++this.#progressOf(task).misses < FAILURES_MAX) return;
+    const isMoment = splitEvent(task.point.event ?? '')[0] === 'moment';
+    if (++this.#progressOf(task).misses < (isMoment ? MOMENT_MISSES_MAX : FAILURES_MAX)) return;
     const state = this.#state;
     if (state.ledger.suspects.has(keyOf(task))) state.noteInconclusive(keyOf(task), SUSPECT_MISSED);
     else state.ledger.settle(keyOf(task), 'not-reached');

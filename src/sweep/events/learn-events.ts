@@ -26,6 +26,8 @@ interface Candidate extends Sighting {
   /** In all scenarios: with this role, and with any. */
   readonly occurrences: number;
   readonly total: number;
+  /** For a moment: how many turns of its scenario did not show it. */
+  readonly absences: number;
 }
 
 /** How many events of each source belong to `core`. */
@@ -96,9 +98,13 @@ function candidatesOf(sightings: ScenarioSightings): readonly Candidate[] {
         if (source !== 'moment' && (twin === undefined || sighting.count > RARE_COUNT_MAX))
           continue;
         const known = soonest.get(key);
-        if (known !== undefined && costOf(known) < costOf({ ...sighting, scenario })) continue;
+        const absences =
+          source === 'moment' ? turns.filter((each) => !each.map(keyOf).includes(key)).length : 0;
+        const cost = costOf({ ...sighting, scenario });
+        if (known !== undefined && (known.absences - absences || costOf(known) - cost) < 0)
+          continue;
         soonest.set(key, {
-          ...{ ...sighting, source, scenario, turn },
+          ...{ ...sighting, source, scenario, turn, absences },
           hasLeader: sighting.hasLeader && twin?.hasLeader === true,
           occurrences: counts.get(key) ?? 0,
           total: counts.get(sighting.event) ?? 0,

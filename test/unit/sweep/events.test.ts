@@ -79,6 +79,18 @@ describe('a sweep of events', () => {
     ]);
   });
 
+  it('aims at a moment in its most reliable scenario, and outlasts a few misses', async () => {
+    let attempts = 0;
+    const { verdict, performed } = await sweepEvents({
+      record: ({ name, turn, trigger }) => ({
+        events:
+          name === 'bridge' ? [sighting('moment vote', 9)] : [sighting('moment vote')].slice(turn),
+        ...(trigger && ++attempts <= 9 && { outcome: 'missed', there: undefined }),
+      }),
+    });
+    expect([verdict, performed.at(-1).name]).toEqual(['valid', 'bridge']);
+  });
+
   it('names the fault and its event in a sentence, with its recurrence', async () => {
     let runs = 0;
     const isCause = ({ trigger }) =>
