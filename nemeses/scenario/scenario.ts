@@ -8,6 +8,7 @@ import {
   type ScenarioStep,
   watchesFiles,
 } from '../../src/faults/vocabulary/scenario.ts';
+import { partition } from '../partition/partition.ts';
 import { scenarioSchema } from './schema.ts';
 import { faultsIn, stepFaultRecords, unaimedFields } from './step-faults.ts';
 
@@ -77,6 +78,10 @@ function stepProblems(
     const path = `${field}/${name}`;
     if (name !== kind && !FIELDS[kind]?.includes(name))
       return { field: path, message: `cannot be combined with ${kind}` };
+    if (name === 'from' && 'inject' in step && stepFaultRecords[step.inject].nemesis !== partition)
+      return { field: path, message: `does not apply to ${step.inject}` };
+    if (name === 'failovers' && 'await' in step && !['failover', 'time'].includes(step.await))
+      return { field: path, message: `does not apply to ${step.await}` };
     if (value !== 'there' || hasThere) return [];
     return { field: path, message: 'can be "there" only in the steps of a trigger' };
   });

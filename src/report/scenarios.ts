@@ -3,7 +3,7 @@
 import { scenarioOf } from '../../nemeses/index.ts';
 import { formatDuration, formatElapsed } from '../base/duration.ts';
 import { count } from '../base/text.ts';
-import type { ScenarioRecord } from '../faults/vocabulary/scenario.ts';
+import { type ScenarioRecord, suggestsSnapshot } from '../faults/vocabulary/scenario.ts';
 import type { FaultRecord, RunResults, RunSpec } from '../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 
@@ -56,12 +56,21 @@ export function scenarioNotes(
 }
 
 function scenarioText(fault: PlannedFault, record: ScenarioRecord | undefined): string {
-  const { name, trigger } = scenarioOf(fault) ?? {};
+  const { name, trigger, steps = [] } = scenarioOf(fault) ?? {};
   const label = name === undefined ? fault.id : `${fault.id} ${name}`;
   if (record === undefined) return `${label} (not started)`;
   // The run's violation or doubt gives the cause.
   if (record.outcome === 'unfinished') return `${label} (ended early)`;
   if (record.reason !== undefined) return `${label} (${record.reason})`;
-  if (trigger === undefined || record.there === undefined) return label;
-  return `${label} (triggered by "${trigger.event}" on ${record.there})`;
+  const lacksSnapshot =
+    trigger === undefined &&
+    steps.some((step) => 'await' in step && step.await === 'snapshot') &&
+    !record.hasMoreEvents &&
+    !record.events.some(({ event }) => suggestsSnapshot(event));
+  const remarks = [
+    ...(trigger && record.there ? [`triggered by "${trigger.event}" on ${record.there}`] : []),
+    ...(record.lacksFailover ? ['no new leader served'] : []),
+    ...(lacksSnapshot ? ['no snapshot was seen'] : []),
+  ];
+  return remarks.length === 0 ? label : `${label} (${remarks.join('; ')})`;
 }

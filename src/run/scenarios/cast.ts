@@ -11,26 +11,32 @@ export interface CastParts {
   readonly turn: number;
   /** The nodes that suit the role `follower`, unlike a witness, for example. */
   readonly preferred: readonly NodeId[];
+  /** If set, the `follower` must be one of these, even if that node leads at the start. */
+  readonly wipeable?: readonly NodeId[] | undefined;
 }
 
 export class Cast {
   there: NodeId | null = null;
   readonly #nodes: readonly NodeId[];
   readonly #followers: readonly NodeId[];
+  readonly #follower: readonly NodeId[];
   /** In order. */
   readonly #leaders: [NodeId, ...NodeId[]];
   readonly #disturbed = new Set<NodeId>();
 
-  constructor({ nodes, leader, turn, preferred }: CastParts) {
+  constructor({ nodes, leader, turn, preferred, wipeable }: CastParts) {
     const first = leader ?? (nodes[turn % nodes.length] as NodeId);
     const rest = nodes.filter((node) => node !== first);
     const shift = (leader === null ? nodes.indexOf(first) : turn) % Math.max(1, rest.length);
-    const rank = (node: NodeId): number => Number(leader !== null && !preferred.includes(node));
+    const suitable = wipeable ?? (leader === null ? nodes : preferred);
+    const rank = (node: NodeId): number => Number(!suitable.includes(node));
     this.#nodes = nodes;
     this.#leaders = [first];
     this.#followers = [...rest.slice(shift), ...rest.slice(0, shift)].sort(
       (a, b) => rank(a) - rank(b),
     );
+    const isOnlyChoice = wipeable?.length === 1 && wipeable[0] === first;
+    this.#follower = isOnlyChoice ? [first] : this.#followers.slice(0, 1);
   }
 
   /** Empty if the cluster is too small for the role. */
@@ -40,7 +46,7 @@ export class Cast {
     const others = this.#followers.slice(size);
     const byRole: Record<CastRole, readonly NodeId[]> = {
       leader: [leader],
-      follower: this.#followers.slice(0, 1),
+      follower: this.#follower,
       minority: this.#followers.slice(0, size),
       others,
       'leader-side': [leader, ...others.slice(0, size - 1)],

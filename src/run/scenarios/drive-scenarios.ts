@@ -19,6 +19,7 @@ import { Execution } from './execution.ts';
 import { FailoverTiming } from './failover-timing.ts';
 import { ScenarioFaults } from './scenario-faults.ts';
 import type { ScenarioRun } from './scenario-run.ts';
+import { WRITES } from './steps.ts';
 import { Waits } from './waits.ts';
 
 /** A deposed leader needs some time to notice. */
@@ -79,9 +80,13 @@ async function perform(
   const faults = new ScenarioFaults(fault.id, live, controller, cast);
   const waits = new Waits(run, live, faults);
   const execution = new Execution(params, { live, cast, faults, waits, timing }, feed);
+  // The first scenario of a run may begin before anything is stored.
+  if (faultsIn(params).includes('wipe')) await waits.writes(WRITES, timing.writesMs, signal);
   await execution.run(signal);
   const { steps, sightings } = execution;
-  const obstacle = steps.obstacle ?? (signal.aborted ? OUT_OF_TIME : null);
+  // The script of a shrunk run ends early on purpose.
+  const isIdle = live.recovery?.hasLoad === false && run.spec.script === null;
+  const obstacle = steps.obstacle ?? (signal.aborted ? OUT_OF_TIME : isIdle ? OUT_OF_LOAD : null);
   const outcome = outcomeOf(params, obstacle, faults, cast);
   const isReported = live.signals.work.aborted || Boolean(live.recovery?.failure);
   if (outcome.reason !== undefined && (obstacle === null ? !fault.mayMiss : !isReported)) {
@@ -103,6 +108,11 @@ async function perform(
 const OUT_OF_TIME: Doubt = {
   code: 'fault-not-carried-out',
   text: 'its time ended before its last step',
+};
+
+const OUT_OF_LOAD: Doubt = {
+  code: 'fault-not-carried-out',
+  text: 'the workload ran out of operations before its last step',
 };
 
 function outcomeOf(
@@ -127,11 +137,11 @@ async function castFor(
   if (timing.hasLeader) await monitor.until(hasOneLeader, timing.of(ONE_LEADER_FAILOVERS), signal);
   const { leaders, lastElected } = reactions.leadership;
   const leader = hasOneLeader() ? (leaders[0] ?? null) : lastElected;
-  const spareDisks = faultsIn(params).includes('wipe') ? cluster.disks?.spareDisks : undefined;
   return new Cast({
     nodes: roster.members,
     leader: timing.hasLeader ? leader : null,
     turn: params.turn ?? 0,
-    preferred: spareDisks ?? clients.renewal.clientNodes,
+    preferred: clients.renewal.clientNodes,
+    wipeable: faultsIn(params).includes('wipe') ? cluster.disks?.spareDisks : undefined,
   });
 }

@@ -11,9 +11,11 @@ const DATE_WORD =
   /^(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|UTC|GMT|AM|PM)$/;
 /** The message field of JSON and logfmt. */
 const MESSAGE = /(?:"(?:@?message|msg|M)"\s*:\s*|(?:^|\s)(?:msg|message)=)"((?:[^"\\]|\\.)*)/;
-const ENCLOSED = /"[^"]*"?|(?<!\w)'[^']*'?|`[^`]*`?|\[[^\]]*\]?|\{.*|\([^)]*\)?|<[^>]*>/g;
+const ENCLOSED = /"(?:[^"\\]|\\.)*"?|(?<!\w)'[^']*'?|`[^`]*`?|\[[^\]]*\]?|\{.*|\([^)]*\)?|<[^>]*>/g;
 /** Whatever follows such a word may be a secret that Ordeal does not know. */
 const SENSITIVE = /passw|passphrase|pwd|secret|token|credential|bearer|auth|cookie|key$/i;
+/** The same in quotes or brackets, where `auth` is usually the name of a logger. */
+const SENSITIVE_LABEL = /(?:passw\w{0,3}|passphrase|pwd|secret|token|credentials?|cookie|key)\W$/i;
 /** `snapshot`, `LEADING`, `pre-vote` and `MsgVoteResp`, but neither `n1` nor `xKqPzW`. */
 const WORD = /^(?:[A-Z]+|[A-Z]?[a-z]+(?:[A-Z][a-z]+){0,4})(?:['_-](?:[A-Z]+|[A-Z]?[a-z]+)){0,4}$/;
 const WORD_LENGTH_MAX = 28;
@@ -26,13 +28,14 @@ export function logTemplate(
   secrets?: Secrets,
 ): string | null {
   if (/^\s+(at |File )|^\t/.test(line)) return null;
-  const safe = stripVTControlCharacters((secrets?.redact(line) ?? line).slice(0, READ_LENGTH_MAX));
+  const plain = stripVTControlCharacters(line);
+  const safe = (secrets?.redact(plain) ?? plain).slice(0, READ_LENGTH_MAX);
   const message = sanitize((MESSAGE.exec(safe)?.[1] ?? safe).replace(/\s/g, ' '));
   const words: string[] = [];
   // Python's default format is `INFO:logger:message`.
   for (const token of message
     .replace(/^[A-Z]+:[\w.]+:/, '')
-    .replace(ENCLOSED, ' * ')
+    .replace(ENCLOSED, (text) => (SENSITIVE_LABEL.test(text) ? ' *secret ' : ' * '))
     .split(' ')) {
     const bare = token.replace(/[.,:;!?]+$/, '');
     const isWord = isPlainWord(bare) && !nodes.includes(bare);

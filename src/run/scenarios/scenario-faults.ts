@@ -8,6 +8,9 @@ import type { NodeId } from '../../node/types.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Cast } from './cast.ts';
 
+/** A smaller cluster has no node for some roles. */
+const FULL_CAST = 3;
+
 export interface ScenarioFault {
   readonly name: StepFault;
   readonly nodes: readonly NodeId[];
@@ -27,6 +30,7 @@ export class ScenarioFaults {
   readonly #controller: FaultController;
   readonly #cast: Cast;
   readonly #active = new Map<string, ScenarioFault>();
+  #omission: string | undefined;
   #count = 0;
   #procedures = 0;
 
@@ -64,6 +68,7 @@ export class ScenarioFaults {
 
   /** Why one of its faults had nothing to act on; undefined if all had. */
   get miss(): string | undefined {
+    if (this.#omission !== undefined) return this.#omission;
     return this.#controller.records.find(
       ({ id, evidence }) => id.startsWith(`${this.#id}.`) && evidence.missed,
     )?.evidence.summary;
@@ -72,10 +77,14 @@ export class ScenarioFaults {
   /** Does nothing if the cluster is too small for the fault. A procedure continues in the background. */
   async inject(fault: ScenarioFault): Promise<void> {
     const { cluster, roster, signals, failures } = this.#live;
-    const { name, nodes, trigger } = fault;
+    const { name, nodes, on, trigger } = fault;
     const { nemesis, fields, disables } = stepFaultRecords[name];
     const peers = (fault.peers ?? roster.active).filter((node) => !nodes.includes(node));
-    if (nodes.length === 0 || (peers.length === 0 && nemesis.nodesMin !== undefined)) return;
+    if (nodes.length === 0 || (peers.length === 0 && nemesis.nodesMin !== undefined)) {
+      if (on !== undefined && (roster.members.length >= FULL_CAST || trigger !== undefined))
+        this.#omission ??= `${name} on ${on} leaves no node on the other side`;
+      return;
+    }
     const id = `${this.#id}.${++this.#count}`;
     const at = Math.floor(cluster.clock.now() / 1e6);
     const planned = { id, kind: nemesis.name, at, until: at + 1, ...fields(nodes, peers) };

@@ -23,6 +23,10 @@ describe('the template of a log line', () => {
     ['joined with password hunter as admin', 'joined with password'],
     ['    at apply (file:///server.js:1:2)', null],
     ['12 34', null],
+    ['login "password": hunter', 'login'],
+    ['set [token] hunter', 'set'],
+    ['INFO [auth] user joined', 'user joined'],
+    ['stored "a \\"private note\\" b" today', 'stored * today'],
   ])('of %j is %j', (line, template) => {
     expect(logTemplate(line, ['alpha'])).toBe(template);
   });
@@ -65,7 +69,8 @@ describe('the feed of events', () => {
     nodes.happened('n1', 'logs', 'joined with correct-horse today');
     file('create', 'peers/correct-horse');
     for (const role of ['a', 'correct-horse']) feed.polled(new Map([['n1', { role }]]));
-    expect(seen).toHaveLength(3);
+    nodes.happened('n1', 'logs', 'joined with correct-\u001b[1mhorse');
+    expect(seen).toHaveLength(4);
     expect(seen.join()).not.toContain('horse');
   });
 
