@@ -21,6 +21,9 @@ import { type Ending, RunLimit } from './run-limit.ts';
 import { StartQueue } from './start-queue.ts';
 import type { SweepResults, SweepRun } from './types.ts';
 
+/** Scenarios have no fault in their start, so a slow one means that the host needs no further cluster. */
+const STARTS_AWAITED = 8;
+
 export interface SweepRunsParts extends Ending {
   /** Absent if this system cannot start from a snapshot. */
   readonly prepare?: typeof prepareSnapshot | undefined;
@@ -112,7 +115,8 @@ export class SweepRuns {
       if (name !== 'start') started.abort();
     };
     const running = this.#limit(async () => {
-      await this.#starts.turn(started.signal, this.#parts.startMs());
+      const starts = options.faultsIn ? STARTS_AWAITED : 1;
+      await this.#starts.turn(started.signal, starts * this.#parts.startMs());
       const spec = this.#parts.signal.aborted ? null : changes();
       return (
         spec &&
