@@ -10,7 +10,8 @@ import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 /** The run without faults lasts for this many operations, within these limits. */
 const CONTROL = { operations: 200, minimumMs: 5_000, maximumMs: 15_000 };
 const NO_ROLES =
-  'no single node reported that it leads, so the nodes take turns in place of roles, and no failover was measured; if the system has a leader, add `status` to its config';
+  'no single node reported that it leads, so the nodes take turns in place of roles, and no failover was measured';
+const ADD_STATUS = '; if the system has a leader, report it with `status`';
 
 export async function discoverCluster(
   state: SweepState,
@@ -41,7 +42,7 @@ export async function discoverCluster(
     turns: {},
     sightings: {},
   };
-  if (!hasLeader) state.notes.add(NO_ROLES);
+  if (!hasLeader) state.notes.add(NO_ROLES + (state.sweep.chosen.system.source ? ADD_STATUS : ''));
   if (failoverMs !== undefined)
     state.notes.add(`the scenarios are scaled to a failover of ${formatElapsed(failoverMs)}`);
   // Any scenario may be the only one that shows a selected event.

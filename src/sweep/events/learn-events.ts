@@ -175,6 +175,8 @@ function pointOf(
       ...(!hasLeader && { hasNoRoles: true }),
     },
     effects,
+    // Each shard may have learned a moment with another role.
+    ...(isCore && source === 'moment' && { isUnsharded: true }),
     classes: Object.fromEntries((isCore ? chosen : []).map((effect) => [effect, id])),
   };
 }

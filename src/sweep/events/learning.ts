@@ -1,9 +1,9 @@
 // Adds the events to a sweep once its scenarios are done, and notes what the scenarios did not reach.
 
-import { sentenceList } from '../../base/text.ts';
 import { type Sighting, splitEvent, suggestsSnapshot } from '../../faults/vocabulary/scenario.ts';
 import type { SweepState } from '../state.ts';
 import { learnEvents } from './learn-events.ts';
+import { namesOnlyScenarios } from './scenario-points.ts';
 
 const NO_SNAPSHOT =
   'no node was seen to install a snapshot; if the system has snapshots, configure one every 20 to 50 writes, and a short log';
@@ -11,6 +11,7 @@ const NO_SNAPSHOT =
 export function learnFromScenarios(state: SweepState): void {
   const { cluster, ledger, sweep } = state;
   if (cluster?.sightings === undefined || cluster.isLearned || sweep.events === undefined) return;
+  if (namesOnlyScenarios(sweep.selection.only)) return;
   const scenarios = ledger.trials.filter(({ effect }) => effect === 'scenario');
   // A broken cluster can keep a run waiting for minutes, and the verdict is already known.
   const isAwaited = (key: string): boolean =>
@@ -20,30 +21,34 @@ export function learnFromScenarios(state: SweepState): void {
   const faults = sweep.events.faults.filter((name) => !(storesNothing && name === 'power'));
   ledger.add({ points: learnEvents(sightings, { faults, hasLeader }), tried: {} });
   // A resumed sweep tries these scenarios again, and then has to learn their events.
-  const mayGrow = scenarios.some(
-    ({ status, isEligible }) => isEligible && ['inconclusive', 'skipped'].includes(status),
-  );
+  const mayGrow = scenarios.some(({ status }) => ['inconclusive', 'skipped'].includes(status));
   state.cluster = { ...cluster, isLearned: true, sightings: mayGrow ? sightings : undefined };
-  if (
-    scenarios.every(
-      ({ status, isEligible }) => isEligible && ['passed', 'skipped'].includes(status),
-    )
-  )
-    for (const note of gapsIn(Object.values(sightings).flat(2), state)) state.notes.add(note);
+  if (scenarios.every(({ status }) => ['passed', 'skipped'].includes(status))) {
+    const seen = Object.values(sightings).flat(2);
+    for (const note of gapsIn(seen, state)) state.notes.add(note);
+    noteUnseenMoments(seen, state);
+  }
   state.announceLevels();
 }
 
-function gapsIn(seen: readonly Sighting[], { sweep, cluster }: SweepState): readonly string[] {
-  const unseen = (sweep.chosen.system.moments ?? [])
-    .map(({ name }) => name)
-    .filter((name) => seen.every(({ event }) => event !== `moment ${name}`));
+/** Every runtime sees the log, so such a moment in a config is misspelt, or needs other settings. */
+function noteUnseenMoments(seen: readonly Sighting[], { sweep, notes, reasons }: SweepState): void {
+  const { system, request } = sweep.chosen;
+  const isWhole = request.nemesis === undefined && sweep.selection.only === undefined;
+  for (const { name, event } of system.moments ?? []) {
+    if (seen.some((each) => each.event === `moment ${name}`)) continue;
+    const text = `no scenario showed the moment ${name} (${event}), so it had no fault`;
+    if (isWhole && system.source !== undefined && splitEvent(event)[0] === 'logs')
+      reasons.add(`${text}; correct its text, make the system reach it sooner, or remove it`);
+    else notes.add(text);
+  }
+}
+
+function gapsIn(seen: readonly Sighting[], { cluster }: SweepState): readonly string[] {
   // Nodes also take snapshots of their own, so only an event that healthy followers lack is a sign.
   const usual = new Set(seen.flatMap(({ event, role }) => (role === 'follower' ? event : [])));
   const hasInstalled = seen.some(({ event }) => suggestsSnapshot(event) && !usual.has(event));
   return [
-    ...(unseen.length > 0
-      ? [`no scenario showed these declared moments, so they had no fault: ${sentenceList(unseen)}`]
-      : []),
     ...(seen.some(({ event }) => splitEvent(event)[0] === 'logs')
       ? []
       : [

@@ -155,6 +155,12 @@ describe('a sweep of events', () => {
     expect(notes.join()).toMatch(/take turns.*logged nothing/);
   });
 
+  it('is unknown if no scenario shows a moment of the config', async () => {
+    const system = { source: {}, moments: [{ name: 'vote', event: 'logs vtoing' }] };
+    const { verdict, reasons } = await sweepEvents({ chosen: { system, request: {} } });
+    expect([verdict, reasons]).toEqual(['unknown', [expect.stringContaining('logs vtoing')]]);
+  });
+
   it('divides the events among shards', async () => {
     const shards = await Promise.all(
       [1, 2].map((index) => sweepEvents({ selection: { shard: { index, count: 2 } } })),
