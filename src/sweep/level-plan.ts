@@ -46,7 +46,10 @@ export class LevelPlan {
     let levels = before;
     for (const level of this.#named === undefined ? sweepLevels : []) {
       if (levels.includes(level) || this.unsearched.includes(level)) continue;
-      const fits = this.#estimateMs(this.#left([...levels, level])) < OPTIMISM * leftMs;
+      // The rarest events come first, so any part of them is worth the time that is left.
+      const whole = [...levels, level].filter((each) => each !== 'more-events');
+      const fits =
+        level === 'more-events' || this.#estimateMs(this.#left(whole)) < OPTIMISM * leftMs;
       if (fits && this.#left([level]).length > 0) levels = [...levels, level];
     }
     this.#ledger.configure({ levels });

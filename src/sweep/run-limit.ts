@@ -36,7 +36,8 @@ export class RunLimit {
       else this.#abort.abort();
     };
     if (signal.aborted) end();
-    signal.addEventListener('abort', end, { signal: this.#closed.signal });
+    signal.addEventListener('abort', end);
+    this.#closed.signal.addEventListener('abort', () => signal.removeEventListener('abort', end));
     this.#abortAfter(leftMs() + PATIENCE_MS + WIND_DOWN_MS);
   }
 

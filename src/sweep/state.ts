@@ -1,5 +1,6 @@
 // The state that the parts of a sweep share, and its results so far.
 
+import { setMaxListeners } from 'node:events';
 import { hostMonotonicMs } from '../base/clock.ts';
 import { count } from '../base/text.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
@@ -72,6 +73,8 @@ export class SweepState {
     this.#observer = observer;
     this.jobs = jobs;
     this.signal = AbortSignal.any([sweep.signal, this.#end.signal]);
+    // Each run in progress listens.
+    setMaxListeners(0, this.signal);
     this.learned = stored?.resume?.learned as Learned | undefined;
     this.cluster = stored?.resume?.cluster as ClusterFacts | undefined;
     this.reasons = new Set(stored?.resume?.reasons);

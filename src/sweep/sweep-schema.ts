@@ -111,7 +111,7 @@ const anyPoint = {
   // biome-ignore lint/suspicious/noThenProperty: `then` is a keyword of JSON Schema.
   then: object(
     { id: text, phase: { enum: ['scenario', 'event'] }, scenario: text },
-    { event: eventSchema, role, occurrences: whole, turn: whole, hasNoRoles: flag },
+    { event: eventSchema, role, fallback: text, occurrences: whole, turn: whole, hasNoRoles: flag },
   ),
   else: pointSchema,
 };

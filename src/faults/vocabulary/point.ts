@@ -73,6 +73,8 @@ export interface EventPoint {
   readonly phase: 'scenario' | 'event';
   /** For an event: the scenario that reaches it soonest. */
   readonly scenario: string;
+  /** The scenario for the next attempt, if that one does not reach it. */
+  readonly fallback?: string;
   /** See `ScenarioTrigger.event`. */
   readonly event?: string;
   readonly role?: EventRole;

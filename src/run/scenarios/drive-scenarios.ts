@@ -19,11 +19,12 @@ import { Execution } from './execution.ts';
 import { FailoverTiming } from './failover-timing.ts';
 import { ScenarioFaults } from './scenario-faults.ts';
 import type { ScenarioRun } from './scenario-run.ts';
-import { WRITES } from './steps.ts';
 import { Waits } from './waits.ts';
 
 /** A deposed leader needs some time to notice. */
 const ONE_LEADER_FAILOVERS = 3;
+/** A scenario that is tried alone needs stored data and a first snapshot too. */
+const WARM_UP = { writes: 60, limitMs: 3_000 };
 
 interface Context {
   readonly run: PreparedRun;
@@ -80,8 +81,7 @@ async function perform(
   const faults = new ScenarioFaults(fault.id, live, controller, cast);
   const waits = new Waits(run, live, faults);
   const execution = new Execution(params, { live, cast, faults, waits, timing }, feed);
-  // The first scenario of a run may begin before anything is stored.
-  if (faultsIn(params).includes('wipe')) await waits.writes(WRITES, timing.writesMs, signal);
+  if (fault === run.plan[0]) await waits.writes(WARM_UP.writes, WARM_UP.limitMs, signal);
   await execution.run(signal);
   const { steps, sightings } = execution;
   // The script of a shrunk run ends early on purpose.

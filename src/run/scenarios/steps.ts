@@ -14,7 +14,7 @@ import type { ScenarioFaults } from './scenario-faults.ts';
 import type { Waits } from './waits.ts';
 
 /** Enough to change every key that is in use, and for reads to follow. */
-export const WRITES = 15;
+const WRITES = 15;
 const PROMOTION = { attempts: 2, leadFailovers: 0.12, electionFailovers: 4 };
 
 export interface StepParts {

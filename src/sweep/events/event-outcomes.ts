@@ -56,7 +56,10 @@ export class EventOutcomes {
   }
 
   taskFor({ point, effect }: EventFault): EventTask {
-    return { point, effect, turn: point.turn ?? this.#state.cluster?.turns[point.scenario] ?? 0 };
+    const hasMissed = this.#progressOf({ point, effect }).misses % 2 === 1;
+    const scenario = (hasMissed ? point.fallback : undefined) ?? point.scenario;
+    const turn = point.turn ?? this.#state.cluster?.turns[scenario] ?? 0;
+    return { point: { ...point, scenario }, effect, turn };
   }
 
   isSuspect(task: EventTask): boolean {

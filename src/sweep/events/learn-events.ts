@@ -26,6 +26,7 @@ interface Candidate extends Sighting {
   /** In all scenarios: with this role, and with any. */
   readonly occurrences: number;
   readonly total: number;
+  readonly fallback?: string | undefined;
   /** For a moment: how many turns of its scenario did not show it. */
   readonly absences: number;
 }
@@ -86,7 +87,7 @@ function candidatesOf(sightings: ScenarioSightings): readonly Candidate[] {
   for (const each of Object.values(sightings).flat(2))
     for (const key of [keyOf(each), each.event])
       counts.set(key, (counts.get(key) ?? 0) + each.count);
-  const soonest = new Map<string, Candidate>();
+  const ways = new Map<string, readonly Candidate[]>();
   for (const [scenario, turns] of Object.entries(sightings)) {
     const earlier = new Map<string, Sighting>();
     for (const [turn, events] of turns.entries()) {
@@ -97,22 +98,29 @@ function candidatesOf(sightings: ScenarioSightings): readonly Candidate[] {
         earlier.set(key, sighting);
         if (source !== 'moment' && (twin === undefined || sighting.count > RARE_COUNT_MAX))
           continue;
-        const known = soonest.get(key);
         const absences =
           source === 'moment' ? turns.filter((each) => !each.map(keyOf).includes(key)).length : 0;
-        const cost = costOf({ ...sighting, scenario });
-        if (known !== undefined && (known.absences - absences || costOf(known) - cost) < 0)
-          continue;
-        soonest.set(key, {
+        const way = {
           ...{ ...sighting, source, scenario, turn, absences },
           hasLeader: sighting.hasLeader && twin?.hasLeader === true,
           occurrences: counts.get(key) ?? 0,
           total: counts.get(sighting.event) ?? 0,
-        });
+        };
+        ways.set(key, [way, ...(ways.get(key) ?? [])]);
       }
     }
   }
-  return [...soonest.values()];
+  return [...ways.values()].map(bestOf);
+}
+
+/** A short scenario may have shown the event only thanks to those before it, so the longest is its fallback. */
+function bestOf(ways: readonly Candidate[]): Candidate {
+  const sorted = ways.toSorted((a, b) => a.absences - b.absences || costOf(a) - costOf(b));
+  const best = sorted[0] as Candidate;
+  const fallback = sorted.findLast(
+    (each) => each.turn === best.turn && each.absences === best.absences && !needsOwnCluster(each),
+  );
+  return { ...best, fallback: fallback?.scenario };
 }
 
 /** Each event is taken with one role, before any is taken with a second one. */
@@ -154,7 +162,7 @@ function pointOf(
   isCore: boolean,
   { faults, hasLeader }: LearningSettings,
 ): SeenPoint {
-  const { event, role, scenario, turn, occurrences, source } = candidate;
+  const { event, role, scenario, turn, occurrences, source, fallback = scenario } = candidate;
   const id = pointId('events', role, event);
   const effects = effectsByKind.events.filter((effect) => {
     const trigger = triggerOf(effect);
@@ -172,6 +180,7 @@ function pointOf(
   return {
     point: {
       ...{ kind: 'events', id, phase: 'event', scenario, event, role, occurrences, turn },
+      ...(fallback !== scenario && { fallback }),
       ...(!hasLeader && { hasNoRoles: true }),
     },
     effects,

@@ -161,6 +161,14 @@ describe('a sweep of events', () => {
     expect([verdict, reasons]).toEqual(['unknown', [expect.stringContaining('logs vtoing')]]);
   });
 
+  it('reaches an event through a longer scenario if the shortest one misses it', async () => {
+    const record = ({ name, trigger }) => ({
+      events: [{ ...sighting('logs voting'), afterMs: NAMES.indexOf(name) }],
+      ...(trigger && name !== 'bridge' && { outcome: 'missed', there: undefined }),
+    });
+    expect((await sweepEvents({ record })).counts).toMatchObject({ passed: 6, 'not-reached': 0 });
+  });
+
   it('divides the events among shards', async () => {
     const shards = await Promise.all(
       [1, 2].map((index) => sweepEvents({ selection: { shard: { index, count: 2 } } })),
