@@ -34,8 +34,9 @@ export class Moments {
     if (event === undefined) return null;
     const end = new AbortController();
     this.#inWait.set(fault.id, end);
-    const { observation } = this.#cluster;
-    return observation?.next(event, AbortSignal.any([signal, end.signal])) ?? null;
+    const { observation, nodes } = this.#cluster;
+    const among = fault.targets?.select === 'there' ? nodes : undefined;
+    return observation?.next(event, AbortSignal.any([signal, end.signal]), among) ?? null;
   }
 }
 

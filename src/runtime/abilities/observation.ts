@@ -23,10 +23,14 @@ export interface Observation {
   /** Whether a power loss at this instant would discard any of the node's writes. */
   hasUnsynced?(node: NodeId): boolean;
   /**
-   * The node that does this next, or null where the signal comes first. Null in place of a promise:
-   * this runtime sees no such events.
+   * The node that does this next, or null if the signal comes first. Null in place of a promise if
+   * the runtime cannot observe the event. Helper services count only if `nodes` is absent.
    */
-  next(event: NodeEvent, signal: AbortSignal): Promise<NodeId | null> | null;
+  next(
+    event: NodeEvent,
+    signal: AbortSignal,
+    nodes?: readonly NodeId[],
+  ): Promise<NodeId | null> | null;
   /**
    * What the node has counted and measured in this life; null while it cannot answer, absent where
    * nobody counts.

@@ -7,6 +7,7 @@ import type { NodeEvent } from '../faults.ts';
 interface Waiting {
   readonly verb: Verb;
   readonly what: string;
+  readonly nodes?: readonly NodeId[] | undefined;
   readonly resolve: (node: NodeId | null) => void;
 }
 
@@ -31,11 +32,11 @@ export class NodeEvents {
     signal.addEventListener('abort', () => this.#watchers.delete(watcher), { once: true });
   }
 
-  /** The node that does this next; null where the signal comes first. */
-  next(event: NodeEvent, signal: AbortSignal): Promise<NodeId | null> {
+  /** See `Observation.next`. */
+  next(event: NodeEvent, signal: AbortSignal, nodes?: readonly NodeId[]): Promise<NodeId | null> {
     const [verb = '', ...words] = event.split(' ');
     return new Promise((resolve) => {
-      const waiting = { verb: verb as Verb, what: words.join(' '), resolve };
+      const waiting = { verb: verb as Verb, what: words.join(' '), nodes, resolve };
       this.#waiting = [...this.#waiting, waiting];
       const giveUp = (): void => {
         this.#waiting = this.#waiting.filter((each) => each !== waiting);
@@ -52,7 +53,9 @@ export class NodeEvents {
   }
 
   #meet(node: NodeId, verb: Verb, what: string): void {
-    const met = this.#waiting.filter((each) => each.verb === verb && fits(each, what));
+    const met = this.#waiting.filter(
+      (each) => each.verb === verb && fits(each, what) && each.nodes?.includes(node) !== false,
+    );
     this.#waiting = this.#waiting.filter((each) => !met.includes(each));
     this.#wake(() => {
       for (const { resolve } of met) resolve(node);

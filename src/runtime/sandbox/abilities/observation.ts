@@ -6,7 +6,8 @@ import type { NodeEvents } from '../../observation/node-events.ts';
 /** Only logs come by here: messages go from node to node. */
 export function createLogObservation(events: NodeEvents): Observation {
   return {
-    next: (event, signal) => (event.startsWith('logs ') ? events.next(event, signal) : null),
+    next: (event, signal, nodes) =>
+      event.startsWith('logs ') ? events.next(event, signal, nodes) : null,
     watch: (watcher, signal) => events.watch(watcher, signal),
   };
 }
