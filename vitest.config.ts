@@ -29,7 +29,7 @@ const SLOW_FILES = [
   'test/unit/config/rules/{actions,observations,scripts}.test.ts',
   'test/unit/{coverage/chance,workloads/spreading}.test.ts',
   'test/unit/docs/snippets.test.ts',
-  'test/unit/{faults/plan/draw-plan,run/storage-faults}.test.ts',
+  'test/unit/{faults/plan/draw-plan,run/storage-faults,run/wiped-node}.test.ts',
   'test/unit/runtime/{docker/clean,docker/image-failure,sandbox/tunnel,sim/copy-json}.test.ts',
   'test/unit/{run/seed-pool,spec/same-spec,workloads/operations}.test.ts',
   'test/unit/{fault-kinds,parser-fuzz,type-assertions}.test.ts',

@@ -12,6 +12,7 @@ import { asksForLiveness } from '../judge.ts';
 import { describeStatuses } from '../live/recording.ts';
 import type { LiveRun } from '../live-run.ts';
 import { leaveCoreAlone } from '../liveness-phase.ts';
+import { wipeWarnings } from '../nodes/wiped-nodes.ts';
 import { coreOf } from '../parts.ts';
 import type { PointRun } from '../points/point-run.ts';
 import { awaitAnswers } from './await-answers.ts';
@@ -87,6 +88,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     if (run.spec.nodeReads) run.nodeReads = await readFromEachNode(run, live, faults.undamaged());
     if (asksForLiveness(run.spec) && !run.isUnready)
       await awaitRest(live, run.invariants, faults.undamaged());
+    if (!signals.work.aborted) run.warnings.push(...wipeWarnings(live, faults, run.finalReads));
   }
   run.statuses = describeStatuses(live.monitor.last);
   if (attempts !== null && !signals.run.aborted) await attempts.sample();

@@ -15,6 +15,7 @@ import { awaitAgreement } from '../nodes/catch-up.ts';
 import { NodeBaseline } from '../nodes/node-baseline.ts';
 import { isReferral } from '../nodes/refusals.ts';
 import { fromMostBehind, type Replica, ReplicaReads } from '../nodes/replica-reads.ts';
+import { wipedMembers } from '../nodes/wiped-nodes.ts';
 import { type Excuse, excuseOf } from '../recovery/excuse.ts';
 import { errorOf } from '../recovery/service.ts';
 import { stallExcuse } from '../tunnel-stalls.ts';
@@ -55,7 +56,8 @@ export async function checkEachNode(
   }
   const obliged = obligedNodes(run, live, faults);
   const requests = finalRequests(run, live);
-  if (requests.length > 0) await readReplicas(run, live, baseline, requests, obliged);
+  const wiped = wipedMembers(live, faults);
+  if (requests.length > 0) await readReplicas(run, live, baseline, requests, { obliged, wiped });
   await finishOnNodes(
     run,
     live,
@@ -110,7 +112,7 @@ async function readReplicas(
   live: LiveRun,
   baseline: NodeBaseline,
   requests: readonly OpTemplate[],
-  obliged: readonly NodeId[],
+  { obliged, wiped }: Readonly<Record<'obliged' | 'wiped', readonly NodeId[]>>,
 ): Promise<void> {
   const { clients, cluster, recovery, exits, signals } = live;
   const { recoverWithinMs: limitMs, spec } = run;
@@ -121,7 +123,9 @@ async function readReplicas(
   const reads = new ReplicaReads(requests, nodes, (node, op) => baseline.isHealthyError(node, op));
   // The run has then reported the outage, and waited for it if that could help.
   const isDown = Boolean(recovery?.failure) || exits.hasAbandonedNode || run.isUnready;
-  const isAwaited = (node: NodeId): boolean => !isDown && obliged.includes(node);
+  // A wiped node need not return. If it does, it must have the data.
+  const expected = [...obliged, ...wiped];
+  const isAwaited = (node: NodeId): boolean => !isDown && expected.includes(node);
   const isRealTime = spec.runtime !== 'sim';
   const settings = { limitMs, isRealTime, isAwaited };
   let starvation = await awaitAgreement(live, reads, settings);
@@ -130,7 +134,7 @@ async function readReplicas(
     reads.disputed.length === 0 &&
     [...reads.replicas.values()].some(({ isRouted }) => isRouted)
   ) {
-    const answering = obliged.filter((node) => reads.unanswered(node).length === 0);
+    const answering = expected.filter((node) => reads.unanswered(node).length === 0);
     copies = new ReplicaReads(requests, answering, (_, error) => isReferral(error, 'read'));
     starvation ??= await awaitAgreement(live, copies, { ...settings, onHome: true });
   }
@@ -144,7 +148,7 @@ async function readReplicas(
     const error = reads.errorOf(node) ?? copies.errorOf(node);
     const copy = copies.replicas.get(node);
     run.finalReads[node] = outcomeOf(copy?.served ? copy : replica, error, behind.includes(node));
-    if (error === null || !isAwaited(node)) continue;
+    if (error === null || isDown || !obliged.includes(node)) continue;
     // The run has no baseline for the reads of a copy.
     const isOutage = reads.errorOf(node) !== null && baseline.isOutage(node, error);
     const isCertain = isGuaranteed(run) && excuse === null && isOutage;

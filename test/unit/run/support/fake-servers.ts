@@ -23,7 +23,7 @@ import { runSpec } from '../../../support/run-spec.ts';
 import { createVirtualClock } from '../../../support/virtual-clock.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
-const NEEDS = ['kill', 'power-loss', 'kill-at-sync', 'disk-faults', 'file-faults'];
+const NEEDS = ['kill', 'power-loss', 'kill-at-sync', 'disk-faults', 'file-faults', 'wipe-disks'];
 
 export class FakeServers {
   readonly clock = createVirtualClock();
