@@ -49,7 +49,7 @@ interface ResolvedWrongClock {
 export const clock = defineNemesis<WrongClock, ResolvedWrongClock>({
   name: 'clock',
   summary: 'jumps, strobes or drifts the clocks of one node, a minority, the leader or all',
-  mustHitOnceIfGenerated: true,
+  mustHitIfGenerated: true,
   durationMs: { minimum: 1_000, maximum: 5_000 },
   draw: (random) => ({ targets: pickWeighted(random, TARGETS), params: drawSkew(random) }),
   schema: { targets: targetSchema, params: skewSchema },

@@ -127,10 +127,8 @@ function mayMiss(
   const nemesis = kindNamed(fault.kind);
   // A fault that includes a milder one still had that one's effect, so even a written plan may miss.
   if (!isOptional && nemesis?.includes === undefined) return false;
-  const mustHitOnce =
-    nemesis?.mustHitOnce === true ||
-    (isGenerated && nemesis?.mustHitOnceIfGenerated === true) ||
-    filesOfFault(fault).length > 0;
+  if (isGenerated && nemesis?.mustHitIfGenerated) return false;
+  const mustHitOnce = nemesis?.mustHitOnce === true || filesOfFault(fault).length > 0;
   return (
     !mustHitOnce || all.some(({ kind, evidence }) => kind === fault.kind && evidence.effective)
   );

@@ -79,8 +79,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   readonly includes?: string | readonly string[];
   /** Generated faults of this kind may miss (`Evidence.missed`), but not all of those in a run. */
   readonly mustHitOnce?: true;
-  /** Like `mustHitOnce`, except that all faults with `mayMiss` in a written plan may miss. */
-  readonly mustHitOnceIfGenerated?: true;
+  /** A miss is not a matter of chance, so only a fault with `mayMiss` in a written plan may miss. */
+  readonly mustHitIfGenerated?: true;
   /** It stops and starts its targets, and works on every node; see plan/rotate-targets.ts. */
   readonly restartsAnyNode?: true;
   /** How long one of its faults lasts: drawn between these, milliseconds. */

@@ -40,7 +40,7 @@ it.each([
 
 it.each([
   { other: 'kill', isGenerated: true, isTolerated: false },
-  { other: 'clock', isGenerated: true, isTolerated: true },
+  { other: 'clock', isGenerated: true, isTolerated: false },
   { other: 'kill', isGenerated: false, isTolerated: false },
   { other: 'kill', isGenerated: false, mayMiss: true, isTolerated: true },
 ])('a miss beside an effective fault: %j', ({ other, isGenerated, mayMiss, isTolerated }) => {
