@@ -97,6 +97,20 @@ export const scenarios: readonly Scenario[] = [
     nodesMin: 3,
   },
   {
+    // It restarts with an uncommitted tail, and returns before a snapshot could replace its state.
+    name: 'isolated-leader-restarts',
+    clause: 'an isolated leader is replaced, and restarts before it returns',
+    steps: [
+      isolateLeader,
+      { await: 'failover' },
+      { inject: 'kill', on: 'leader' },
+      instant,
+      ...recovery,
+      { promote: 'leader' },
+    ],
+    nodesMin: 3,
+  },
+  {
     name: 'stale-node-returns',
     clause: 'a stale follower returns just as the leader dies',
     steps: [
