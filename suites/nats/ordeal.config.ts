@@ -14,6 +14,7 @@ import {
   type MaintenanceDefinition,
   ok,
 } from 'ordeal';
+import { readBatch } from './batch.ts';
 import { findings } from './findings.ts';
 
 /** How long an acknowledgement is waited for, and then the next try, where there is one. */
@@ -47,8 +48,8 @@ async function connect({ address }: Pick<Links, 'address'>): Promise<NatsConnect
 const isUnheard = (error: unknown) => (error as NatsError).code === '503';
 
 /**
- * All messages of a subject, by a consumer of the stream that lives for this one read. It may be at
- * a replica that has yet to catch up with the leader: then this rejects.
+ * Reads all messages of a subject with a temporary consumer. Rejects if the consumer's replica is
+ * behind the leader, or does not deliver all of its messages.
  */
 async function readAll(manager: JetStreamManager, connection: NatsConnection, subject: string) {
   const { AckPolicy, JSONCodec } = await import('nats');
@@ -59,12 +60,12 @@ async function readAll(manager: JetStreamManager, connection: NatsConnection, su
   const { state } = await manager.streams.info(STREAM, { subjects_filter: subject });
   if (count < (state.subjects?.[subject] ?? 0)) throw new Error('the replica is behind');
   const inbox = `reads.${connection.info?.client_id}.${name}`;
-  const messages = connection.subscribe(inbox, { max: count });
   const request = JSONCodec().encode({ batch: count, no_wait: true });
-  const elements: number[] = [];
+  let elements: number[] = [];
   if (count > 0) {
+    const replies = connection.subscribe(inbox, { max: count });
     connection.publish(`$JS.API.CONSUMER.MSG.NEXT.${STREAM}.${name}`, request, { reply: inbox });
-    for await (const message of messages) elements.push(Number(message.string()));
+    elements = await readBatch(replies, count);
   }
   await manager.consumers.delete(STREAM, name);
   return elements;
