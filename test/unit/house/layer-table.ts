@@ -310,7 +310,7 @@ export const layers: readonly Layer[] = [
     ],
     types: ['checkers/checker.ts', 'src/node/types.ts', ...runtimeParts],
     packages: ['p-limit'],
-    builtins: ['node:fs', 'node:os', 'node:path'],
+    builtins: ['node:events', 'node:fs', 'node:os', 'node:path'],
   },
   {
     // Looks up systems, workloads and nemeses by name. A config file is loaded only on demand.
@@ -681,6 +681,7 @@ export const layers: readonly Layer[] = [
       'nemeses/parts/point-words.ts',
       'nemeses/scenario/words.ts',
       'src/faults/vocabulary/point.ts',
+      'src/faults/vocabulary/scenario.ts',
       'src/faults/vocabulary/scenario.ts',
       'src/report/*',
       'src/report/html/',
