@@ -12,7 +12,7 @@ async function expectStaleLock(runtime, env = {}) {
   const params = {
     steps: [{ inject: 'isolate', on: 'leader' }, { await: 'failover' }],
     trigger: {
-      event: 'file create store/repair.lock',
+      event: 'file create /data/store/repair.lock',
       role: 'former-leader',
       inject: 'kill',
       on: 'there',
@@ -52,6 +52,6 @@ nightlyTest('a sweep learns that event, and names it', async () => {
     '--runtime sim --rate 15 --nemesis pause,kill --option flaw=stale-lock --only create --bail',
   );
   expect(violations[0].text).toMatch(
-    /^A node crashes if .* just after `create store\/repair.lock`/,
+    /^A node crashes if .* just after `create \/data\/store\/repair.lock`/,
   );
 });
