@@ -9,7 +9,9 @@ it.each([...systems.keys()])(
   'the level core is valid on %s',
   { timeout: 300_000 },
   async (name) => {
-    const command = `sweep ${name} --runtime sim --level core --rate 20 --seed 1 --json`;
+    // Its moment `question` needs a kill during a transaction, which is rare at a low rate.
+    const rate = name === 'three-phase-commit' ? '' : ' --rate 20';
+    const command = `sweep ${name} --runtime sim --level core${rate} --seed 1 --json`;
     const { stdout } = await ordeal([...command.split(' '), '--out', temporaryFolder('sweep')]);
     expect(JSON.parse(stdout).results).toMatchObject({
       verdict: 'valid',

@@ -7,12 +7,12 @@ import { describeWithEngine, engine } from '../docker/support/engine.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { copyProject, expectViolation, ordealIn, runIn } from './run-project.ts';
 
-async function expectStaleLock(runtime, env = {}) {
+async function expectStaleLock(runtime, data, env = {}) {
   const folder = copyProject('store');
   const params = {
     steps: [{ inject: 'isolate', on: 'leader' }, { await: 'failover' }],
     trigger: {
-      event: 'file create /data/store/repair.lock',
+      event: `file create ${data}/store/repair.lock`,
       role: 'former-leader',
       inject: 'kill',
       on: 'there',
@@ -21,7 +21,7 @@ async function expectStaleLock(runtime, env = {}) {
   // The second scenario runs only if the first leader had no entry to repair.
   const plan = ['s1', 's2'].map((id) => ({ id, kind: 'scenario', at: 0, until: 90_000, params }));
   writeFileSync(join(folder, 'plan.json'), JSON.stringify(plan));
-  const flags = `--runtime ${runtime} --rate 30 --time-limit 90s --plan plan.json --option flaw=stale-lock`;
+  const flags = `--runtime ${runtime} --rate 30 --time-limit 90s --plan plan.json --stop-on-violation --option flaw=stale-lock`;
   expectViolation(await runIn(folder, `mapping ${flags}`, env), /^panic\//);
 }
 
@@ -33,7 +33,7 @@ async function sweep(flags) {
   return JSON.parse(stdout).results;
 }
 
-it('kills a simulated node between two file operations', () => expectStaleLock('sim'));
+it('kills a simulated node between two file operations', () => expectStaleLock('sim', '/data'));
 
 it('sweeps a scenario of a correct store in local processes', async () => {
   expect(await sweep('--runtime process --only majority-loses-power')).toMatchObject({
@@ -44,7 +44,7 @@ it('sweeps a scenario of a correct store in local processes', async () => {
 
 describeWithEngine('in Docker', () => {
   it('kills a node between two file operations', () =>
-    expectStaleLock('docker', { DOCKER_HOST: engine().address }));
+    expectStaleLock('docker', '/var/lib/ordeal', { DOCKER_HOST: engine().address }));
 });
 
 nightlyTest('a sweep learns that event, and names it', async () => {
