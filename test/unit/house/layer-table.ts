@@ -638,6 +638,7 @@ export const layers: readonly Layer[] = [
     files: 'src/report/',
     // The records of kinds of faults hold the words and colours of each.
     values: [
+      'src/faults/vocabulary/scenario.ts',
       ...base,
       'checkers/index.ts',
       'checkers/group-by.ts',
@@ -681,7 +682,6 @@ export const layers: readonly Layer[] = [
       'nemeses/parts/point-words.ts',
       'nemeses/scenario/words.ts',
       'src/faults/vocabulary/point.ts',
-      'src/faults/vocabulary/scenario.ts',
       'src/faults/vocabulary/scenario.ts',
       'src/report/*',
       'src/report/html/',
