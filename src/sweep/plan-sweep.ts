@@ -21,7 +21,7 @@ import { chooseKinds, type SweptKinds, withStepLevels } from './choose-kinds.ts'
 import { requiredLevels } from './required-levels.ts';
 import { checkSoftware, type Software } from './software/check.ts';
 import { readSweep } from './stored-sweep.ts';
-import type { SweepResults, SweepSettings } from './types.ts';
+import type { SweepResults, SweepSettings, UntestedWrite } from './types.ts';
 
 export interface SweepRequest {
   readonly chosen: Chosen;
@@ -30,11 +30,13 @@ export interface SweepRequest {
   readonly signal: AbortSignal;
   /** An existing directory to use instead of a new one. */
   readonly directory?: string | undefined;
+  /** The recorded write routes for which there is no action. */
+  readonly untested?: readonly UntestedWrite[] | undefined;
 }
 
 export interface PlannedSweep
   extends SweptKinds,
-    Pick<SweepRequest, 'chosen' | 'runtime' | 'signal'> {
+    Pick<SweepRequest, 'chosen' | 'runtime' | 'signal' | 'untested'> {
   readonly execute: typeof executeRun;
   /** Absent if this system cannot start from a snapshot. */
   readonly prepare?: typeof prepareSnapshot | undefined;
@@ -113,6 +115,7 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     ...{ runtime, signal, planned, kinds, events, fingerprint, stored, isApplication },
     prepare: canSnapshot({ chosen, planned, runtime }) ? prepareSnapshot : undefined,
     execute: executeRun,
+    untested: request.untested,
     software: checked.software,
     directory: resolve(directory),
     selection: {

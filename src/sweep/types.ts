@@ -1,6 +1,7 @@
 // The settings, progress and results of a sweep. The results are stored as `sweep.json`.
 
 import type { Verdict } from '../../checkers/checker.ts';
+import type { Damage, UntestedWrite } from '../../checkers/footprints/types.ts';
 import type {
   Point,
   PointEffect,
@@ -13,7 +14,7 @@ import type { SweepLevel } from '../run/points/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 import type { Software } from './software/check.ts';
 
-export type { SweepLevel };
+export type { Damage, SweepLevel, UntestedWrite };
 
 /** The settings of `ordeal sweep` that `ordeal run` does not have, or has with another meaning. */
 export interface SweepSettings {
@@ -86,12 +87,28 @@ export interface SweepViolation {
   readonly similar: readonly PointFault[];
   /** The calls of the failing request. Empty for files. */
   readonly calls: readonly TracedCall[];
+  /** Only with footprints. */
+  readonly damage?: Damage;
   /** In simulation: the user's code that made the call or file operation of the last fault. */
   readonly site?: CallSite;
   /** The run that shows it, relative to the sweep's directory. */
   readonly run: string;
   /** Since the start of the sweep. */
   readonly foundAfterMs: number;
+}
+
+/** A difference from a request's footprint that may be intended. It does not affect the verdict. */
+export type ReviewFinding = Pick<
+  SweepViolation,
+  'signature' | 'text' | 'summary' | 'faults' | 'similar' | 'run'
+> & { readonly damage: Damage };
+
+export interface FootprintResults {
+  /** The actions that have a stable footprint. */
+  readonly swept: readonly string[];
+  /** The `text` of each is also one of the sweep's `reasons`. */
+  readonly untested: readonly UntestedWrite[];
+  readonly review: readonly ReviewFinding[];
 }
 
 /** One of the ordinary runs that a sweep consists of. */
@@ -136,6 +153,8 @@ export interface SweepResults {
   /** The worst verdict of each checker. */
   readonly checkers: Readonly<Record<string, Verdict>>;
   readonly violations: readonly SweepViolation[];
+  /** Only in a sweep without checks. */
+  readonly footprints?: FootprintResults;
   readonly points: readonly SweptPoint[];
   readonly counts: Readonly<Record<TrialStatus, number>>;
   readonly runs: readonly SweepRun[];

@@ -1,0 +1,69 @@
+// The operations with which a footprint sweep records its facts. An episode is one prepared request
+// and everything that follows it: a sample without a fault, or a trial with one.
+
+export const FOOTPRINTS = 'footprints';
+/** Performs all steps of an action but the last. */
+export const PREPARE = 'prepare-request';
+/** Returns a `Reading`. Its key is the action. */
+export const READ_FOOTPRINT = 'read-footprint';
+
+/** A write as the wire names it, such as `INSERT INTO orders`. */
+export type WrittenCall = { readonly to: string; readonly name: string };
+
+/**
+ * Counts by fact. An effect is `+table`, `-table` or `~table.column`. A detail follows its effect
+ * after a space: `by 2`, `to #7`, `status set` or `status=#7`. `#7` stands for a value, which is not stored.
+ */
+export type Facts = Readonly<Record<string, number>>;
+
+export type Response = {
+  /** Whether the step's `ok` matched. */
+  readonly isOk: boolean;
+  /** Null without an HTTP response. */
+  readonly status: number | null;
+  readonly format: 'json' | 'text' | 'empty';
+  /** The fields that it has, and the values of the outermost ones. */
+  readonly fields: readonly string[];
+};
+
+/**
+ * - `begin`: starts the episode, before its request.
+ * - `first`: follows the request. `late` repeats that after a wait.
+ * - `repeat`: follows a repetition of the same request.
+ * - `reads`: performs the action's reads.
+ * - `end`: completes the episode.
+ */
+export type Stage = 'begin' | 'first' | 'late' | 'repeat' | 'reads' | 'end';
+
+/** The part of a reading that the run supplies. */
+export type ReadingRequest = {
+  /** The id of the episode's request. */
+  readonly episode: string;
+  readonly stage: Stage;
+  /** With `begin`: the action's values as JSON, and its usual writes. */
+  readonly variant?: string;
+  readonly writes?: readonly WrittenCall[];
+  /** With `begin`: the tables from which background jobs delete. */
+  readonly queues?: readonly string[];
+  /** With `first`, in a trial. A sweep confirms the damage of a tentative one in another run. */
+  readonly fault?: { readonly id: string; readonly effect: string; readonly isTentative: boolean };
+  /** With `end`: whether a transaction of the request has stayed open. */
+  readonly hasOpenTransaction?: boolean;
+  /** With `end`: whether a new request succeeded before the last repetition and reads. */
+  readonly isServing?: boolean;
+  /** With `end`: the effects that other runs saw missing from a success. */
+  readonly optional?: readonly string[];
+};
+
+export type Reading = ReadingRequest & {
+  /** With `begin`: the request in words, and the limits of the observation. */
+  readonly request?: string;
+  readonly obstacle?: string;
+  readonly ignored?: readonly string[];
+  /** Those since the previous reading. */
+  readonly responses?: readonly Response[];
+  /** The changes since `begin`. Absent once another episode has begun. */
+  readonly facts?: Facts;
+  /** The status of each read; 0 without a response. */
+  readonly statuses?: Readonly<Record<string, number>>;
+};

@@ -1,0 +1,22 @@
+// What a footprint sweep reports besides its violations.
+
+/** The changes of a request after a fault, and without one. Each change is a short phrase. */
+export type Damage = {
+  readonly action: string;
+  /** `POST /orders`. */
+  readonly request: string;
+  /** `status 500; the retry got status 409`. */
+  readonly response: string;
+  readonly expected: readonly string[];
+  readonly actual: readonly string[];
+};
+
+/** An action or a recorded route that got no faults. */
+export interface UntestedWrite {
+  /** `footprints/untested:ACTION`. */
+  readonly signature: string;
+  /** `POST /login`. */
+  readonly request: string;
+  /** One sentence with the request and the reason. */
+  readonly text: string;
+}
