@@ -48,6 +48,30 @@ const call = object(
   { fault: effectSchema, isDelivery: flag, isConcurrent: flag },
 );
 
+const damage = object({
+  action: text,
+  request: text,
+  response: text,
+  expected: list(text),
+  actual: list(text),
+});
+
+const footprints = object({
+  swept: list(text),
+  untested: list(object({ signature: text, request: text, text })),
+  review: list(
+    object({
+      signature: text,
+      text,
+      summary: text,
+      faults: list(fault),
+      similar: list(fault),
+      run,
+      damage,
+    }),
+  ),
+});
+
 const violation = object(
   {
     signature: text,
@@ -61,6 +85,7 @@ const violation = object(
     foundAfterMs: time,
   },
   {
+    damage,
     recurrence: object({ failed: positive, clusters: positive }),
     site: object({
       time,
@@ -169,6 +194,7 @@ export const sweepSchema: JsonObject = {
           estimatedMs: time,
         }),
       ),
+      footprints,
       opaqueLinks: list(text),
       suspects: list(text),
       resume: {
