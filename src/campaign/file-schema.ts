@@ -148,6 +148,57 @@ const match: JsonObject = {
   },
 };
 
+const knownFields = {
+  signature: text('match only this failure signature, written as checker/anomaly'),
+  issue: {
+    type: 'string',
+    pattern: '^https?://\\S+$',
+    description: 'URL of the tracking issue',
+  },
+  expires: {
+    type: 'string',
+    pattern: '^\\d{4}-\\d{2}-\\d{2}$',
+    description: 'last day on which the failure is accepted, as YYYY-MM-DD in UTC',
+  },
+  strict: { type: 'boolean', description: 'fail the gate if the failure no longer occurs' },
+  reason: {
+    type: 'string',
+    pattern: '\\S',
+    description: 'a text that explains why the failure is accepted',
+  },
+} as const satisfies JsonObject;
+
+/** Without cells to match, an entry without a signature would accept every future violation. */
+const knownFindings: JsonObject = {
+  type: ['array', 'null'],
+  description: 'accepted findings, each with signature, reason and expires',
+  items: {
+    type: 'object',
+    additionalProperties: false,
+    required: ['signature', 'reason', 'expires'],
+    properties: { ...knownFields, signature: text('the id of a finding, as the sweep prints it') },
+  },
+};
+
+/** The known file of `ordeal sweep`, which may be empty. */
+export const knownFileSchema: JsonObject = {
+  type: ['object', 'null'],
+  description: 'start the file with the line `known:`, and list the entries below it',
+  additionalProperties: false,
+  properties: { known: knownFindings },
+};
+
+/** The copy of a known file in a sweep's directory. */
+export const appliedKnownSchema: JsonObject = {
+  type: 'object',
+  required: ['file', 'today', 'known'],
+  properties: {
+    file: text('path of the known file'),
+    today: { type: 'string', pattern: '^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$' },
+    known: { ...knownFindings, type: 'array' },
+  },
+};
+
 export const campaignSchema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   $id: 'urn:ordeal:campaign',
@@ -217,21 +268,11 @@ export const campaignSchema = {
       items: {
         type: 'object',
         additionalProperties: false,
-        required: ['match', 'issue', 'expires'],
+        required: ['match', 'expires'],
+        anyOf: [{ required: ['issue'] }, { required: ['reason'] }],
         properties: {
           match,
-          signature: text('match only this failure signature, written as checker/anomaly'),
-          issue: {
-            type: 'string',
-            pattern: '^https?://\\S+$',
-            description: 'URL of the tracking issue',
-          },
-          expires: {
-            type: 'string',
-            pattern: '^\\d{4}-\\d{2}-\\d{2}$',
-            description: 'last day on which the failure is accepted, as YYYY-MM-DD in UTC',
-          },
-          strict: { type: 'boolean', description: 'fail the gate if the failure no longer occurs' },
+          ...knownFields,
         },
       },
     },

@@ -64,13 +64,15 @@ export interface CampaignFile {
     readonly runs?: number;
     readonly failures?: number;
   };
-  readonly known?: readonly {
-    readonly match: FileMatch;
-    readonly signature?: string;
-    readonly issue: string;
-    readonly expires: string;
-    readonly strict?: boolean;
-  }[];
+  readonly known?: readonly (FileKnown & { readonly match: FileMatch })[];
+}
+
+export interface FileKnown {
+  readonly signature?: string;
+  readonly issue?: string;
+  readonly reason?: string;
+  readonly expires: string;
+  readonly strict?: boolean;
 }
 
 /** A value that may stand by itself, as a list. */

@@ -4,6 +4,7 @@
 
 import { unreachable } from '../base/errors.ts';
 import { ABORTING } from '../run/interruption.ts';
+import { entryFor, gateFindings, hasExpired, labelOf } from './known.ts';
 import {
   type Attempt,
   type CellResult,
@@ -165,8 +166,8 @@ function judge(cell: PlannedCell, attempt: Attempt, today: string, hunted: HuntA
   }
 }
 
-function judgeVerdict(
-  { expect, known }: PlannedCell,
+export function judgeVerdict(
+  { expect, known }: Pick<PlannedCell, 'expect' | 'known'>,
   end: RunEnd & { readonly kind: 'judged' },
   system: string,
   today: string,
@@ -174,6 +175,8 @@ function judgeVerdict(
 ): Omit<Judged, 'telling'> {
   const { verdict, signature, text } = end;
   const named = `${system} ${signature ?? 'unnamed'}`;
+  if (expect === 'valid' && (verdict === 'invalid' || end.doubts.includes(SweepDoubt.untested)))
+    return judgeFailures(known, end, system, today, hunted);
   if (verdict === 'unknown') {
     const code = end.doubts[0] ?? 'no reason given';
     return { status: 'unknown', signature: `unknown: ${code}`, text, known: null };
@@ -183,20 +186,18 @@ function judgeVerdict(
     const missed = 'expected to be invalid, but no checker found a violation';
     return { status: 'missed', signature: `${system} missed`, text: missed, known: null };
   }
-  if (verdict === 'invalid') return judgeInvalid(known, end, system, today, hunted);
-  const [entry] = known;
+  const shown = signaturesOf(end);
+  const unmatched = known.filter((each) => !each.signature || !shown.includes(each.signature));
+  const [entry] = unmatched;
   if (entry === undefined) return { status: 'valid', signature: null, text: '', known: null };
-  const strict = known.find((each) => each.strict);
+  const strict = unmatched.find((each) => each.strict);
   if (strict !== undefined) return fixed(strict, system);
-  const gone = `the known failure ${entry.issue} did not reproduce`;
+  const gone = `the known failure ${labelOf(entry)} did not reproduce`;
   return { status: 'valid', signature: null, text: gone, known: entry };
 }
 
-/**
- * A run may break several promises at once. Each signature needs an excuse of its own, for
- * otherwise a failure that is known would hide one that is new.
- */
-function judgeInvalid(
+/** Each violation and untested write needs an entry, or a known failure would hide a new one. */
+function judgeFailures(
   known: readonly KnownFailure[],
   end: RunEnd & { readonly kind: 'judged' },
   system: string,
@@ -206,21 +207,25 @@ function judgeInvalid(
   const { signature, others = [], text, doubts } = end;
   const first = { signature, summary: text };
   let excuse: KnownFailure | null = null;
-  for (const violation of [first, ...others]) {
+  for (const violation of end.verdict === 'invalid' ? [first, ...others] : []) {
     const named = `${system} ${violation.signature ?? 'unnamed'}`;
-    const entry = excuseOf(known, violation.signature, today);
-    const besides = excuse === null ? '' : ` (in addition to known failure ${excuse.issue})`;
+    const entry = entryFor(known, violation.signature, today);
+    const besides = excuse === null ? '' : ` (in addition to known failure ${labelOf(excuse)})`;
     const said = `${violation.summary}${besides}`;
     if (entry === null) return { status: 'invalid', signature: named, text: said, known: null };
-    if (today > entry.expires) {
-      const expired = `${said} (known failure ${entry.issue} expired on ${entry.expires})`;
+    if (hasExpired(entry, today)) {
+      const expired = said + expiryNote(entry);
       return { status: 'invalid', signature: named, text: expired, known: entry };
     }
     excuse ??= entry;
   }
-  // Nor does what is excused say anything about what another checker could not decide.
+  const untested = (end.findings ?? []).filter(({ kind }) => kind === 'untested');
+  const writes = gateFindings(untested, known, today);
+  excuse ??= writes[0]?.known ?? null;
+  const label = excuse === null ? '' : labelOf(excuse);
+  // A known failure does not cover a checker that could not decide.
   if (doubts.some((code) => code === 'checker-undecided' || code === 'checker-crashed')) {
-    const unsaid = `${excuse?.issue ?? ''} is a known failure, but another checker was inconclusive`;
+    const unsaid = `${label} is a known failure, but another checker was inconclusive`;
     return {
       status: 'unknown',
       signature: 'unknown: checker-undecided',
@@ -230,20 +235,35 @@ function judgeInvalid(
   }
   const gap = gapOf(doubts, hunted);
   if (gap !== null) {
-    const unsaid = `${excuse?.issue ?? ''} is a known failure, but the ${gap.of} is incomplete`;
+    const unsaid = `${label} is a known failure, but the ${gap.of} is incomplete`;
     return { status: 'unknown', signature: `unknown: ${gap.code}`, text: unsaid, known: null };
+  }
+  const open = writes.find(({ isAccepted }) => !isAccepted);
+  if (open !== undefined) {
+    const reason = open.text + expiryNote(open.known);
+    return {
+      status: 'unknown',
+      signature: `unknown: ${open.signature}`,
+      text: reason,
+      known: open.known,
+    };
   }
   const shown = (hunted ?? [{ end }]).flatMap((attempt) => signaturesOf(attempt.end));
   const gone = known.find(
-    (each) => each.strict && each.signature && !shown.includes(each.signature),
+    (each) =>
+      each.strict && (each.signature ? !shown.includes(each.signature) : end.verdict !== 'invalid'),
   );
   if (gone !== undefined) return fixed(gone, system);
   return {
     status: 'known',
-    signature: `${system} ${signature ?? 'unnamed'}`,
-    text,
+    signature: `${system} ${signature ?? untested[0]?.signature ?? 'unnamed'}`,
+    text: excuse?.reason === undefined ? text : `${text} (accepted: ${excuse.reason})`,
     known: excuse,
   };
+}
+
+function expiryNote(entry: KnownFailure | null): string {
+  return entry === null ? '' : ` (known failure ${labelOf(entry)} expired on ${entry.expires})`;
 }
 
 /** Why a cell may have further violations that it did not reach. */
@@ -254,25 +274,18 @@ function gapOf(
   if (hunted?.some(isEndOfHunt) === false) return { of: 'hunt', code: 'hunt-unfinished' };
   const failure = [...ABORTING, 'client-misspoke'].find((each) => doubts.includes(each));
   if (failure !== undefined) return { of: 'run', code: failure };
-  const code = Object.values(SweepDoubt).find((each) => doubts.includes(each));
+  const code = [SweepDoubt.unfinished, SweepDoubt.inconclusive].find((each) =>
+    doubts.includes(each),
+  );
   return code === undefined ? null : { of: 'sweep', code };
 }
 
 function signaturesOf(end: RunEnd): readonly (string | null)[] {
-  return end.kind === 'judged' ? [end, ...(end.others ?? [])].map((each) => each.signature) : [];
-}
-
-/** The entry for a signature: one that has not expired, if there is one. */
-function excuseOf(
-  known: readonly KnownFailure[],
-  signature: string | null,
-  today: string,
-): KnownFailure | null {
-  const entries = known.filter((each) => each.signature === null || each.signature === signature);
-  return entries.find(({ expires }) => today <= expires) ?? entries[0] ?? null;
+  if (end.kind !== 'judged') return [];
+  return [end, ...(end.others ?? []), ...(end.findings ?? [])].map((each) => each.signature);
 }
 
 function fixed(strict: KnownFailure, system: string): Omit<Judged, 'telling'> {
-  const text = `the known failure ${strict.issue} did not reproduce`;
+  const text = `the known failure ${labelOf(strict)} did not reproduce`;
   return { status: 'fixed', signature: `${system} fixed`, text, known: strict };
 }

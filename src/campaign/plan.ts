@@ -11,6 +11,7 @@ import { findSystem, type Registry } from '../registry/registry.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
 import { CELLS_MAX, type CellDraft, type DraftContext, draftCells } from './drafts.ts';
 import { type FileMatch, type FileSettings, listOf } from './file-types.ts';
+import { checkExpiryDates, knownFailureOf } from './known.ts';
 import { CellNames, cellId, matches, type PlacedDraft, withoutTakenNames } from './matching.ts';
 import type { ReadCampaign } from './read-file.ts';
 import { SettingsTable } from './settings.ts';
@@ -202,31 +203,17 @@ function knownOf(
 ): ReadonlyMap<string, readonly KnownFailure[]> {
   const known = new Map<string, KnownFailure[]>();
   const names = new CellNames(drafts);
+  checkExpiryDates(file, content.known ?? []);
   for (const [place, entry] of (content.known ?? []).entries()) {
-    const { match, issue, expires, signature, strict } = entry;
+    const { match } = entry;
     const path = ['known', place];
-    if (!isDate(expires)) {
-      throw file.problem(
-        [...path, 'expires'],
-        `'${expires}' is not a valid date`,
-        'use YYYY-MM-DD, such as 2026-12-31',
-      );
-    }
     const hits = drafts.filter((cell) => matches(match, cell));
     if (hits.length === 0) throw file.problem([...path, 'match'], 'matches no cell', MATCH_HINT);
     checkNames(file, match, [...path, 'match'], names);
-    const failure = { issue, expires, signature: signature ?? null, strict: strict ?? false };
+    const failure = knownFailureOf(entry);
     for (const { id } of hits) known.set(id, [...(known.get(id) ?? []), failure]);
   }
   return known;
-}
-
-/** Whether a text such as `2026-02-30` is a day of the calendar. */
-function isDate(text: string): boolean {
-  const [year, month, day] = text.split('-').map(Number) as [number, number, number];
-  const isLeap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
-  const days = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
-  return day >= 1 && day <= (days[month - 1] ?? 0);
 }
 
 function workOf({ file }: ReadCampaign, draft: CellDraft, context: PlanContext): CellWork {

@@ -10,9 +10,10 @@ import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
 import { nondeterminismOf } from '../search/confirm.ts';
 import { coverageLimits } from '../sweep/coverage-limits.ts';
+import { otherReasonsOf } from '../sweep/other-reasons.ts';
 import { isResumable } from '../sweep/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
-import { type RunEnd, SweepDoubt } from './types.ts';
+import { type RunEnd, SweepDoubt, type SweepFinding } from './types.ts';
 
 /**
  * Texts of anomalies and errors are cut here: a journal line is for a table, the run's folder has
@@ -57,13 +58,31 @@ function reasonsOf({ doubts }: RunResults): readonly string[] {
   return [...reasons.values()];
 }
 
-export function endOfSweep(results: SweepResults): RunEnd {
+export function findingsOf({ violations, footprints }: SweepResults): readonly SweepFinding[] {
+  const ofKind = (
+    kind: SweepFinding['kind'],
+    list: readonly Omit<SweepFinding, 'kind'>[] = [],
+  ): SweepFinding[] => list.map(({ signature, text }) => ({ kind, signature, text }));
+  return [
+    ...ofKind('violation', violations),
+    ...ofKind('review', footprints?.review),
+    ...ofKind('untested', footprints?.untested),
+  ];
+}
+
+export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'judged' } {
   const { verdict, violations, reasons } = results;
   const [first, ...others] = violations.map(({ signature, text }) => ({
     signature,
     summary: clip(text, TEXT_MAX),
   }));
-  const doubts = reasons.length === 0 ? [] : [SweepDoubt.inconclusive];
+  const findings = findingsOf(results).map((each) => ({
+    ...each,
+    text: clip(each.text, TEXT_MAX),
+  }));
+  const [gap] = otherReasonsOf(results);
+  const doubt = gap === undefined ? SweepDoubt.untested : SweepDoubt.inconclusive;
+  const doubts = reasons.length === 0 ? [] : [doubt];
   const limits = coverageLimits(results);
   // Reporters show one text for each code.
   const warnings = [...new Set(limits.map(({ code }) => code))].map((code) => ({
@@ -75,7 +94,8 @@ export function endOfSweep(results: SweepResults): RunEnd {
     verdict,
     signature: first?.signature ?? null,
     ...(others.length === 0 ? {} : { others }),
-    text: first?.summary ?? clip(reasons[0] ?? '', TEXT_MAX),
+    ...(findings.length === 0 ? {} : { findings }),
+    text: first?.summary ?? clip(gap ?? reasons[0] ?? '', TEXT_MAX),
     doubts: isResumable(results) ? [SweepDoubt.unfinished] : doubts,
     ...(warnings.length === 0 ? {} : { warnings }),
     operations: 0,

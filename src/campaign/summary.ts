@@ -6,11 +6,13 @@ import type { RunSpec } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
 import { DRAWN, SWEEP } from './drafts.ts';
 import { type CellStatus, cellStatuses, gateCell, gateOf, type Judged } from './gate.ts';
+import { gateFindings } from './known.ts';
 import type {
   Attempt,
   CampaignPlan,
   CellResult,
   CellWarning,
+  GatedFinding,
   PlannedCell,
   RunEnd,
 } from './types.ts';
@@ -31,6 +33,8 @@ export interface SummaryCell {
   readonly text: string;
   /** Reasons for `unknown` besides `text`. Absent if there are none. */
   readonly otherReasons?: readonly string[];
+  /** Only for a sweep that has some. */
+  readonly findings?: readonly GatedFinding[];
   /** The distinct warnings of all attempts. Absent if there are none. */
   readonly warnings?: readonly CellWarning[];
   /** Attempts that did not come to what was expected, of all. */
@@ -225,6 +229,8 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     ...told(gated),
     signature: gated.signature,
     ...(end?.kind === 'judged' && end.otherReasons && { otherReasons: end.otherReasons }),
+    ...(end?.kind === 'judged' &&
+      end.findings && { findings: gateFindings(end.findings, cell.known, parts.today) }),
     // A resumed sweep may have completed the levels that an earlier attempt left.
     ...warningsOf(cell.sweep === undefined ? attempts : attempts.slice(-1)),
     failed: gated.failed,

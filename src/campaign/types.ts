@@ -18,14 +18,42 @@ export const CAMPAIGN_FORMAT = 1;
 
 /** A failure that is known already: it is reported, and the gate lets it pass until it expires. */
 export interface KnownFailure {
-  /** Where it is followed up. */
-  readonly issue: string;
+  /** The URL of the tracking issue. An entry has an issue, a reason, or both. */
+  readonly issue?: string;
+  readonly reason?: string;
   /** Last day on which it is excused: `2026-12-31`, UTC. */
   readonly expires: string;
   /** Only failures of this signature are excused; null for any. */
   readonly signature: string | null;
   /** Whether the gate fails once the failure no longer shows. */
   readonly strict: boolean;
+}
+
+/** A result of a sweep that a known entry can accept. */
+export interface SweepFinding {
+  readonly kind: 'violation' | 'review' | 'untested';
+  readonly signature: string;
+  readonly text: string;
+}
+
+export interface GatedFinding extends SweepFinding {
+  /** The matching entry, even if it has expired. */
+  readonly known: KnownFailure | null;
+  readonly isAccepted: boolean;
+}
+
+/** The result of one sweep after its known file is applied. */
+export interface SweepGate {
+  /** As for a cell of a campaign. It decides the exit code. */
+  readonly status: Verdict | 'known' | 'fixed';
+  /** The known file, which may not exist yet, and the number of its entries. */
+  readonly file: string;
+  readonly entries: number;
+  /** The violations, the review findings and the untested writes, in that order. */
+  readonly findings: readonly GatedFinding[];
+  /** The entries without a finding. Empty for a restricted or unfinished sweep. */
+  readonly unmatched: readonly KnownFailure[];
+  readonly suggestedExpiry: string;
 }
 
 /** What makes a cell a hunt. */
@@ -64,6 +92,8 @@ export const SweepDoubt = {
   /** `--resume` continues it. */
   unfinished: 'sweep-unfinished',
   inconclusive: 'sweep-inconclusive',
+  /** Untested writes are its only gap. */
+  untested: 'sweep-untested',
 } as const;
 
 /** One cell of the plan: one run, one hunt or one sweep. */
@@ -125,6 +155,8 @@ export type RunEnd =
       readonly signature: string | null;
       /** Violations of other signatures in the same run; absent where there are none. */
       readonly others?: readonly Violation[];
+      /** Only for a sweep that has some. */
+      readonly findings?: readonly SweepFinding[];
       /** The first anomaly's sentence, or the first reason for doubt. */
       readonly text: string;
       /** Codes of the reasons for doubt. */

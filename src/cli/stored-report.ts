@@ -1,5 +1,6 @@
 // Writes the report of a directory that holds a run or a sweep.
 
+import { storedGate } from '../campaign/sweep-gate.ts';
 import { writeSweepReport } from '../report/stored/sweep-report.ts';
 import { writeReport } from '../report/stored/write-report.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
@@ -9,5 +10,10 @@ import { shownPath } from './shown-path.ts';
 /** Returns the path of the report. */
 export function writeStoredReport(directory: string): string {
   if (!isSweep(directory)) return writeReport(directory, shownPath(directory));
-  return writeSweepReport({ directory, results: readSweep(directory) }, shownPath(directory));
+  const results = readSweep(directory);
+  return writeSweepReport(
+    { directory, results },
+    shownPath(directory),
+    storedGate(directory, results),
+  );
 }

@@ -28,6 +28,8 @@ export interface SweepRequest {
   readonly runtime: Runtime;
   readonly settings: SweepSettings;
   readonly signal: AbortSignal;
+  /** The absolute paths of files that may change before a resume. */
+  readonly ignoredFiles?: readonly string[] | undefined;
   /** An existing directory to use instead of a new one. */
   readonly directory?: string | undefined;
   /** The recorded write routes for which there is no action. */
@@ -100,7 +102,7 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     settings.resume === undefined
       ? null
       : { directory: settings.resume, software: stored?.resume?.software };
-  const checked = await checkSoftware({ chosen, runtime, signal, fingerprint, resumed });
+  const checked = await checkSoftware({ ...request, fingerprint, resumed });
   const { out = runDefaults.out } = chosen.request;
   const directory =
     settings.resume ??

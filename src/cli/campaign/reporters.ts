@@ -178,7 +178,7 @@ function linksFrom(file: string, { out, hasReport }: ReportContext) {
 }
 
 /** Whole or not at all: a gate must not read half a report. */
-function writeWhole(file: string, text: string): void {
+export function writeWhole(file: string, text: string): void {
   try {
     mkdirSync(dirname(resolve(file)), { recursive: true });
     writeFileSync(`${file}.new`, text);

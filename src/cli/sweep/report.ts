@@ -1,59 +1,95 @@
 // Writes the report of a sweep, and prints its result.
 
+import { hostWallMs, timestampOf } from '../../base/clock.ts';
+import { gateOf } from '../../campaign/gate.ts';
+import { gateSweep, storeApplied } from '../../campaign/sweep-gate.ts';
 import { commandLine } from '../../report/repeat-command.ts';
 import {
   repeatCommands,
   scenarioPlans,
   writeSweepReport,
 } from '../../report/stored/sweep-report.ts';
+import { junitSweep } from '../../report/sweep/junit.ts';
 import { terminalSweep } from '../../report/sweep/terminal.ts';
 import { missingLevelFlags } from '../../report/sweep/words.ts';
 import type { TestRequest } from '../../spec/request.ts';
 import { settingArguments } from '../../spec/settings.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepOutcome, SweepSettings } from '../../sweep/types.ts';
-import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
+import { reportError, today } from '../campaign/report.ts';
+import { writeWhole } from '../campaign/reporters.ts';
+import { type ExitCode, exitCodeOfGate, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { tryReport } from '../run/report.ts';
 import { shownPath } from '../shown-path.ts';
+import { prepareReporting, type Reporting } from './reporting.ts';
 
 interface PrintOptions extends Pick<SweepSettings, 'jobs'> {
   readonly json: boolean;
   readonly verbose: boolean;
+  readonly reporting?: Reporting;
 }
 
 export function printSweep(
   output: Output,
   outcome: SweepOutcome,
   request: TestRequest,
-  { json, verbose, jobs }: PrintOptions,
+  { json, verbose, jobs, reporting = prepareReporting({}) }: PrintOptions,
 ): ExitCode {
   const { results } = outcome;
   const { verdict, ending } = results;
   const directory = shownPath(outcome.directory);
-  const path = tryReport(output, () => writeSweepReport(outcome, directory));
+  const { file, known, junit, flags } = reporting;
+  const applied = { file, known, today: today() };
+  const gate = gateSweep(results, applied);
+  const path = tryReport(output, () => {
+    storeApplied(outcome.directory, applied);
+    return writeSweepReport(outcome, directory, gate);
+  });
   const repeats = repeatCommands(outcome, directory);
   const plans = scenarioPlans(outcome, directory);
   // A resumed sweep also tries the inconclusive faults again.
   const hasWork = isResumable(results) || results.counts.inconclusive > 0;
-  const command = resumeCommand(request, directory, jobs);
+  const command = resumeCommand(request, directory, jobs, flags);
   const resume = hasWork ? command : null;
   const levelFlags = missingLevelFlags(results);
   const extend = levelFlags.length === 0 ? null : [command, ...levelFlags].join(' ');
   const exitCode = worstExitCode([
-    exitCodeOfVerdict(verdict),
+    exitCodeOfGate(gateOf(gate.status)),
+    junit === undefined
+      ? exitCodes.valid
+      : writeJunit(output, junit, { results, directory, repeats, gate }),
     ending === 'interrupted' ? exitCodes.interrupted : exitCodes.valid,
   ]);
   const page = path === null ? null : shownPath(path);
-  if (json) output.json({ verdict, exitCode, directory, repeats, resume, extend, results });
+  if (json) output.json({ verdict, exitCode, directory, repeats, resume, extend, gate, results });
   else
     output.result(
-      terminalSweep({ results, directory, page, repeats, plans, resume, extend }, verbose),
+      terminalSweep({ results, directory, page, repeats, plans, resume, extend, gate }, verbose),
     );
   return exitCode;
 }
 
-function resumeCommand(request: TestRequest, directory: string, jobs: number | undefined): string {
+/** A failure to write does not prevent the printed result. */
+function writeJunit(
+  output: Output,
+  path: string,
+  sweep: Parameters<typeof junitSweep>[0],
+): ExitCode {
+  try {
+    writeWhole(path, junitSweep(sweep, timestampOf(hostWallMs() - sweep.results.durationMs)));
+    return exitCodes.valid;
+  } catch (error) {
+    return reportError(output, error);
+  }
+}
+
+function resumeCommand(
+  request: TestRequest,
+  directory: string,
+  jobs: number | undefined,
+  flags: readonly string[],
+): string {
   const words = settingArguments({
     ...request,
     runtime: undefined,
@@ -63,5 +99,13 @@ function resumeCommand(request: TestRequest, directory: string, jobs: number | u
   });
   // A stack that uses something outside its project must not get parallel clusters.
   const limit = jobs === undefined ? [] : ['--jobs', String(jobs)];
-  return commandLine(['sweep', request.system, ...words, ...limit, '--resume', directory]);
+  return commandLine([
+    'sweep',
+    request.system,
+    ...words,
+    ...limit,
+    ...flags,
+    '--resume',
+    directory,
+  ]);
 }

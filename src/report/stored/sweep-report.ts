@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { scenarioOf } from '../../../nemeses/index.ts';
 import { InputError } from '../../base/errors.ts';
+import type { SweepGate } from '../../campaign/types.ts';
 import { RunFile, readStoredPlan, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import { sweepPage } from '../sweep/html.ts';
@@ -15,7 +16,11 @@ import { readSweepAssets, writeReport } from './write-report.ts';
  * Returns the path of the report. Also writes the reports of the runs that show a violation or were
  * inconclusive. The other runs can be hundreds, so they are linked only if they have a report.
  */
-export function writeSweepReport(outcome: SweepOutcome, shownDirectory: string): string {
+export function writeSweepReport(
+  outcome: SweepOutcome,
+  shownDirectory: string,
+  gate?: SweepGate,
+): string {
   const { results, directory } = outcome;
   const notable = new Set([
     ...results.violations.map(({ run }) => run),
@@ -33,7 +38,10 @@ export function writeSweepReport(outcome: SweepOutcome, shownDirectory: string):
   const path = join(directory, RunFile.report);
   writeWholeFile(
     path,
-    sweepPage({ results, directory: shownDirectory, repeats, plans, linkOf }, readSweepAssets()),
+    sweepPage(
+      { results, directory: shownDirectory, repeats, plans, linkOf, gate },
+      readSweepAssets(),
+    ),
   );
   return path;
 }

@@ -3,11 +3,24 @@
 import { displayWidth } from '../../base/display-width.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { coverageLimits, levelSize } from '../../sweep/coverage-limits.ts';
+import { otherReasonsOf } from '../../sweep/other-reasons.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
 import { indent, type Line, span } from '../line.ts';
 import { checkersLine } from '../terminal.ts';
+import {
+  acceptedOf,
+  type Field,
+  findingFields,
+  findingSummaries,
+  headlineOf,
+  isAccepted,
+  openFindings,
+  REVIEW_TITLE,
+  suggestedEntries,
+  UNTESTED_TITLE,
+} from './findings.ts';
 import {
   actionSummaries,
   coverageText,
@@ -29,7 +42,6 @@ import {
   restrictionText,
   SUSPECTS_TITLE,
   styleOf,
-  verdictText,
 } from './words.ts';
 
 export interface PrintedSweep extends ReportedSweep {
@@ -49,9 +61,18 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
   const { results, directory, page, resume, extend } = sweep;
   const labels = new PointLabels(results.points);
   const blocks: Line[][] = [
-    headLines(results, isVerbose),
+    headLines(sweep, isVerbose),
     ...results.violations.map((violation, index) =>
       violationLines(violation, index, sweep, labels, isVerbose),
+    ),
+    titled(REVIEW_TITLE, reviewLines(sweep, labels, isVerbose)),
+    titled(UNTESTED_TITLE, briefLines(openFindings(sweep).untested, sweep)),
+    titled(
+      'Accepted',
+      briefLines(
+        acceptedOf(sweep.gate).filter(({ kind }) => kind !== 'violation'),
+        sweep,
+      ),
     ),
     titled(
       SUSPECTS_TITLE,
@@ -68,6 +89,7 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
       pointLines(results, status, labels, isVerbose),
     ),
     results.notes.map((text) => [span('dim', 'note: '), text]),
+    suggestionLines(sweep),
   ];
   return [
     ...blocks.flatMap((lines) => (lines.length === 0 ? [] : [...lines, []])),
@@ -78,21 +100,23 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
   ];
 }
 
-function headLines(results: SweepResults, isVerbose: boolean): Line[] {
-  const { verdict, checkers, reasons } = results;
+function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
+  const { results } = sweep;
+  const headline = headlineOf(sweep);
   const details: Line[] = [
     [coverageText(results)],
-    checkersLine(Object.entries(checkers)),
+    ...findingSummaries(sweep).map((text) => [text]),
+    checkersLine(Object.entries(results.checkers)),
     ...abridge(
-      reasons.map((text) => [span('unknown', 'incomplete: '), text]),
+      otherReasonsOf(results).map((text) => [span('unknown', 'incomplete: '), text]),
       isVerbose,
     ),
     ...coverageLimits(results).map(({ text }) => [span('unknown', 'limit: '), text]),
   ];
   return [
     [
-      span(verdict, verdict),
-      `  ${verdictText(results)}`,
+      span(headline.style, headline.word),
+      `  ${headline.text}`,
       span('unknown', restrictionText(results)),
       span('dim', ` (${factTexts(results).join(', ')})`),
     ],
@@ -103,7 +127,7 @@ function headLines(results: SweepResults, isVerbose: boolean): Line[] {
 function violationLines(
   violation: SweepViolation,
   index: number,
-  { repeats, plans }: ReportedSweep,
+  { repeats, plans, gate }: ReportedSweep,
   labels: PointLabels,
   isVerbose: boolean,
 ): Line[] {
@@ -113,6 +137,7 @@ function violationLines(
   const label = `${index + 1}. `;
   const details: Line[] = [
     [summary],
+    ...fieldLines(findingFields(violation, gate)),
     ...(site === undefined ? [] : [[siteText(site)]]),
     [span(isConfirmed ? 'dim' : 'unknown', `${confirmationText(violation)} (${run})`)],
     ...abridge(
@@ -123,8 +148,50 @@ function violationLines(
     ...(repeat === null ? [] : [[span('heading', 'Repeat'), '  ', span('command', repeat)]]),
   ];
   return [
-    [span('invalid', label), span('strong', text)],
+    isAccepted(violation.signature, gate)
+      ? [span('dim', `${label}(accepted) `), text]
+      : [span('invalid', label), span('strong', text)],
     ...details.map((line) => indent(line, label.length)),
+  ];
+}
+
+function fieldLines(fields: readonly Field[]): Line[] {
+  const names = fields.map(([name]) => name);
+  return fields.flatMap(([name, lines]) =>
+    lines.map((text, index) => [span('dim', padded(index === 0 ? name : '', names)), text]),
+  );
+}
+
+function briefLines(
+  findings: readonly { readonly signature: string; readonly text: string }[],
+  { gate }: ReportedSweep,
+): Line[] {
+  return findings.flatMap((finding) => [
+    [finding.text],
+    ...fieldLines(findingFields(finding, gate)).map((line) => indent(line, 2)),
+  ]);
+}
+
+function reviewLines(sweep: ReportedSweep, labels: PointLabels, isVerbose: boolean): Line[] {
+  const { review } = openFindings(sweep);
+  const shown = isVerbose ? review : review.slice(0, LISTED_MAX);
+  const lines = shown.flatMap((finding): Line[] => [
+    ...briefLines([finding], sweep),
+    ...(isVerbose ? finding.similar : []).map((fault) => [
+      span('dim', '  also if '),
+      labels.faults(fault),
+    ]),
+  ]);
+  return shown.length === review.length ? lines : [...lines, moreLine(review.length)];
+}
+
+/** The style of a command keeps the YAML from being wrapped. */
+function suggestionLines({ gate }: ReportedSweep): Line[] {
+  const suggested = suggestedEntries(gate);
+  if (suggested === null) return [];
+  return [
+    [span('heading', suggested.title)],
+    ...suggested.lines.map((text) => [span('command', text)]),
   ];
 }
 
@@ -213,6 +280,9 @@ function padded(text: string, column: readonly string[]): string {
 
 function abridge(lines: readonly Line[], isVerbose: boolean): readonly Line[] {
   if (isVerbose || lines.length <= LISTED_MAX + 1) return lines;
-  const more = `and ${formatNumber(lines.length - LISTED_MAX)} more, listed in the report`;
-  return [...lines.slice(0, LISTED_MAX), [span('dim', more)]];
+  return [...lines.slice(0, LISTED_MAX), moreLine(lines.length)];
+}
+
+function moreLine(total: number): Line {
+  return [span('dim', `and ${formatNumber(total - LISTED_MAX)} more, listed in the report`)];
 }

@@ -27,6 +27,7 @@ export interface SoftwareRequest {
   readonly chosen: Chosen;
   readonly runtime: Runtime;
   readonly signal: AbortSignal;
+  readonly ignoredFiles?: readonly string[] | undefined;
   /** Salts the digests. */
   readonly fingerprint: string;
   /** Null for a new sweep. Sweeps before version 0.4 have no `software`. */
@@ -51,6 +52,7 @@ export async function checkSoftware(request: SoftwareRequest): Promise<CheckedSo
   const written = [runDefaults.out, chosen.request.out, resumed?.directory];
   const files = new SoftwareFiles(project, [
     ...written.flatMap((path) => (path === undefined ? [] : resolve(path))),
+    ...(request.ignoredFiles ?? []),
     ...(resumed?.software?.outputs ?? []),
   ]);
   const readers = [...configParts(chosen, project, files), ...serviceParts(request, files)];

@@ -13,6 +13,9 @@ const CONTENT_BYTES_MAX = 2 ** 26;
 /** `tee` creates its file within this time of the start of Node.js. */
 const LAUNCH_MS = 10_000;
 
+/** Accepting a finding in this file does not change the software. */
+export const KNOWN_FILE = 'ordeal.known.yaml';
+
 export class TooManyFilesError extends Error {}
 
 export class SoftwareFiles {
@@ -45,6 +48,7 @@ export class SoftwareFiles {
     const hash = createHash('sha256');
     const seen = new Set<string>();
     const isExcluded = (real: string, stats: Stats): boolean => {
+      if (basename(real) === KNOWN_FILE) return true;
       if (stats.isFile() && this.#isRedirected(real, stats)) this.#outputs.add(real);
       return this.#outputs.has(real) || isStoredSweep(real) || !isReadable(real);
     };

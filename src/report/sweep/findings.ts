@@ -1,0 +1,108 @@
+// The parts of a sweep's findings that the terminal, the HTML report and JUnit share.
+
+import { count, formatNumber } from '../../base/text.ts';
+import type { GatedFinding, SweepGate } from '../../campaign/types.ts';
+import type { Damage, ReviewFinding, SweepResults, UntestedWrite } from '../../sweep/types.ts';
+import { acceptanceText } from '../findings.ts';
+import { type ReportedSweep, verdictText } from './words.ts';
+
+export const REVIEW_TITLE = 'For review (does not affect the exit code)';
+export const UNTESTED_TITLE = 'Untested writes';
+
+/** A label and its lines. */
+export type Field = readonly [string, readonly string[]];
+
+interface Headline {
+  readonly word: string;
+  readonly style: SweepResults['verdict'];
+  readonly text: string;
+}
+
+/** Agrees with the exit code, but never calls a sweep with a violation `valid`. */
+export function headlineOf({ results, gate }: ReportedSweep): Headline {
+  const status = gate?.status ?? results.verdict;
+  const { system } = results;
+  if (status === 'known')
+    return { word: 'accepted', style: 'valid', text: `no new violation found in ${system}` };
+  if (status === 'fixed')
+    return { word: 'fixed', style: 'invalid', text: `a strict known failure of ${system} is gone` };
+  return { word: status, style: status, text: verdictText({ ...results, verdict: status }) };
+}
+
+/** The share of the writes that were swept, and the effect of the known file. */
+export function findingSummaries({ results, gate }: ReportedSweep): readonly string[] {
+  const texts: string[] = [];
+  if (results.footprints !== undefined) {
+    const { swept, untested } = results.footprints;
+    const total = count(swept.length + untested.length, 'write');
+    texts.push(`${formatNumber(swept.length)} of ${total} swept`);
+  }
+  if (gate === undefined) return texts;
+  const nouns = { violation: 'violation', review: 'review finding', untested: 'untested write' };
+  const accepted = Object.entries(nouns).flatMap(([kind, noun]) => {
+    const { length } = acceptedOf(gate).filter((each) => each.kind === kind);
+    return length === 0 ? [] : count(length, noun);
+  });
+  if (accepted.length > 0) texts.push(`accepted in ${gate.file}: ${accepted.join(', ')}`);
+  for (const { signature, strict } of gate.unmatched)
+    texts.push(`listed in ${gate.file}${strict ? ' as strict' : ''}, but not found: ${signature}`);
+  return texts;
+}
+
+export function acceptedOf(gate: SweepGate | undefined): readonly GatedFinding[] {
+  return gate?.findings.filter(({ isAccepted }) => isAccepted) ?? [];
+}
+
+export function isAccepted(signature: string, gate: SweepGate | undefined): boolean {
+  return acceptedOf(gate).some((each) => each.signature === signature);
+}
+
+/** The review findings and untested writes that are not accepted. */
+export function openFindings({ results: { footprints }, gate }: ReportedSweep): {
+  readonly review: readonly ReviewFinding[];
+  readonly untested: readonly UntestedWrite[];
+} {
+  const isOpen = ({ signature }: { signature: string }): boolean => !isAccepted(signature, gate);
+  return {
+    review: footprints?.review.filter(isOpen) ?? [],
+    untested: footprints?.untested.filter(isOpen) ?? [],
+  };
+}
+
+export function findingFields(
+  { signature, damage }: { readonly signature: string; readonly damage?: Damage },
+  gate?: SweepGate,
+): readonly Field[] {
+  const gated = gate?.findings.find((each) => each.signature === signature);
+  const acceptance = gated && acceptanceText(gated);
+  const fields: Field[] = [['Id', [signature]]];
+  if (acceptance) fields.push(['Known', [acceptance]]);
+  if (damage === undefined) return fields;
+  const { request, response, expected, actual } = damage;
+  return [
+    ...fields,
+    ['Request', [request]],
+    ['Response', [response]],
+    ['Expected', expected.length === 0 ? ['no change'] : expected],
+    ['Actual', actual.length === 0 ? ['no change'] : actual],
+  ];
+}
+
+/** The YAML that accepts the failing findings, or else the first for review. Null without any. */
+export function suggestedEntries(
+  gate: SweepGate | undefined,
+): { readonly title: string; readonly lines: readonly string[] } | null {
+  const open = gate?.findings.filter(({ known }) => known === null) ?? [];
+  if (gate === undefined || open.length === 0) return null;
+  const failing = open.filter(({ kind }) => kind !== 'review');
+  const shown = failing.length > 0 ? failing : open.slice(0, 1);
+  const entries = [...new Set(shown.map(({ signature }) => signature))].flatMap((id) => [
+    `  - signature: ${/^\w[\w./:-]*\w$/.test(id) ? id : JSON.stringify(id)}`,
+    '    reason: Not investigated yet',
+    `    expires: ${gate.suggestedExpiry}`,
+  ]);
+  return {
+    title: `To accept a finding, add its entry to ${gate.file}, with your reason`,
+    lines: gate.entries === 0 ? ['known:', ...entries] : entries,
+  };
+}
