@@ -760,6 +760,18 @@ export const layers: readonly Layer[] = [
     packages: [],
     builtins: 'all',
   },
+  {
+    // Turns recorded requests into actions, without any I/O.
+    files: 'src/record/actions/',
+    values: [
+      ...base,
+      'src/config/compose/secret-values.ts',
+      'src/runtime/calls/protocols/names.ts',
+    ],
+    types: ['src/config/', 'src/record/exchange.ts'],
+    packages: [],
+    builtins: ['node:buffer', 'node:crypto', 'node:http'],
+  },
   { files: 'src/serve/app/', values: [], types: ['src/serve/'], packages: [], builtins: [] },
   {
     files: 'src/cli/',

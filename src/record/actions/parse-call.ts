@@ -1,0 +1,79 @@
+// Turns an exchange into a call whose values are not traced yet.
+
+import { pathPattern } from '../../runtime/calls/protocols/names.ts';
+import type { Exchange } from '../exchange.ts';
+import { ANONYMOUS, type Call, parseJson, type Slot, type Template } from './call.ts';
+import { hasErrors, operationOf } from './operations.ts';
+import { parseBody } from './parse-body.ts';
+import { parseHeaders } from './parse-headers.ts';
+import { decode, kebab } from './words.ts';
+
+const SAFE = /^(GET|HEAD|OPTIONS|TRACE|PROPFIND|REPORT|QUERY)$/;
+const SUPPORTED = /^(GET|POST|PUT|PATCH|DELETE)$/;
+
+export function parseCall(exchange: Exchange, index: number): Call {
+  const { method } = exchange;
+  const [, path = '', query = ''] =
+    /^(?:\w+:\/\/[^/]*)?([^?]*)\??(.*)/s.exec(exchange.target) ?? [];
+  const slots: Slot[] = [];
+  const headers = parseHeaders(exchange.headers, slots);
+  const target = parseTarget(path, query, slots);
+  const body = method === 'GET' ? {} : parseBody(exchange, slots);
+  const operation = operationOf(body.json);
+  const override = /(?:^|&)_method=(put|patch|delete)\b/i.exec(`${query}&${exchange.body}`)?.[1];
+  return {
+    index,
+    exchange,
+    verb: override?.toUpperCase() ?? method,
+    path,
+    operation: operation?.name ?? '',
+    isWrite: operation?.isWrite ?? !SAFE.test(method),
+    succeeded: isAccepted(exchange) && !(operation && hasErrors(parseJson(exchange.responseBody))),
+    slots,
+    obstacle: SUPPORTED.test(method) ? body.obstacle : `steps do not support the method ${method}`,
+    account: ANONYMOUS,
+    grants: ANONYMOUS,
+    template(writer) {
+      const { headers: recorded, ...auth } = headers(writer);
+      const { headers: replaced, ...content } = body.template?.(writer) ?? {};
+      const all = { ...recorded, ...replaced };
+      return {
+        [method.toLowerCase()]: target(writer),
+        ...(Object.keys(all).length > 0 && { headers: all }),
+        ...auth,
+        ...content,
+      };
+    },
+  };
+}
+
+function isAccepted({ status, target, responseHeaders }: Exchange): boolean {
+  if (status !== 302 && status !== 303) return status >= 200 && status < 300;
+  const isToLogin = /(log|sign)[-_]?in\/?(\?|$)/i.test(responseHeaders.location ?? '');
+  return !isToLogin || /(log|sign)[-_]?(out|up)|regist|password|users\/?$/i.test(target);
+}
+
+function parseTarget(path: string, query: string, slots: Slot[]): Template<string> {
+  let key = '';
+  const segments = path.split('/').map((segment, index, all): Template<string> => {
+    if (segment === '') return () => '';
+    const [, stem = '', suffix = ''] = /^(.+?)(\.(?:json|xml|html))?$/s.exec(segment) ?? [];
+    const isParameter = pathPattern(`/${all[index - 1]}/${segment}`).endsWith('{id}');
+    const slot: Slot = { place: 'path', key, text: decode(stem), isParameter };
+    slots.push(slot);
+    key = isParameter ? '' : kebab(stem);
+    return (writer) => (slot.isParameter ? writer.value(slot, encodeSegment) + suffix : segment);
+  });
+  const pairs = [...new URLSearchParams(query)].map(([name, text]): Template<string> => {
+    const slot: Slot = { place: 'query', key: kebab(name), text };
+    slots.push(slot);
+    return (writer) => `${encodeURIComponent(name)}=${writer.value(slot, encodeURIComponent)}`;
+  });
+  return (writer) =>
+    (segments.map((segment) => segment(writer)).join('/') || '/') +
+    pairs.map((pair, index) => (index === 0 ? '?' : '&') + pair(writer)).join('');
+}
+
+function encodeSegment(text: string): string {
+  return encodeURIComponent(text).replace(/%(3A|40|2C|3D|24)/g, decodeURIComponent);
+}

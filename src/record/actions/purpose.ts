@@ -1,0 +1,83 @@
+// Infers the purpose of a call from its route and fields.
+
+import { ANONYMOUS, type Call, type Slot, segmentsOf } from './call.ts';
+import { CSRF_KEY, isPassword, isSecret, kebab, NAME_KEY, USER_KEY } from './words.ts';
+
+const LOGIN = /(^|-)((log|sign)-?[io]n|sessions?|tokens?|auth|authenticate|jwt)(-|$)/;
+const REGISTRATION =
+  /regist|sign-?up|^(users|accounts|customers|admins)$|(create|add|new)-(user|account)$|(user|account)s?-(create|add|new)$/;
+const ACCOUNT = /(^|-)(user|account|profile|admin|me|self)s?(-(update|edit|delete|remove))?$/;
+const LOCKOUT = /password|(^|-)(e?mail|username|deactivate|disable|suspend|ban|lock|2fa|totp|mfa)$/;
+const LOGOUT = /(log|sign)-?out|revoke|rotate|regenerate/;
+
+/** The operation, or the last fixed segment. A bare verb follows its noun: `users-delete`. */
+export function topicOf(call: Call): string {
+  if (call.operation !== '') return kebab(call.operation);
+  const words = segmentsOf(call).flatMap(({ isParameter, text }) => (isParameter ? [] : text));
+  const isVerb = /^(create|add|new|update|edit|delete|remove)$/.test(words.at(-1) ?? '');
+  return kebab(words.slice(isVerb ? -2 : -1).join('-'));
+}
+
+export function isLogin(call: Call): boolean {
+  return (
+    call.verb === 'POST' &&
+    LOGIN.test(topicOf(call)) &&
+    fieldsOf(call).some((slot) => isPassword(slot) || USER_KEY.test(slot.key))
+  );
+}
+
+export function isRegistration(call: Call): boolean {
+  if (call.verb !== 'POST' || segmentsOf(call).at(-1)?.isParameter) return false;
+  const topic = topicOf(call);
+  const isNew = call.account === ANONYMOUS || call.exchange.status === 201;
+  return REGISTRATION.test(topic) || (isNew && /^(user|account)$/.test(topic));
+}
+
+export function isDeletion(call: Call): boolean {
+  return call.verb === 'DELETE' || /(^|-)(delete|remove|destroy)(-|$)/.test(topicOf(call));
+}
+
+export function isUpdate(call: Call): boolean {
+  return /^P(UT|ATCH)$/.test(call.verb) || /(^|-)(update|edit|rename)(-|$)/.test(topicOf(call));
+}
+
+/** The values of the body and the query. */
+export function fieldsOf(call: Call): readonly Slot[] {
+  return call.slots.filter(({ place }) => place === 'body' || place === 'query');
+}
+
+/** Whether the slot identifies the sender. */
+export function authenticates(slot: Slot): boolean {
+  if (slot.place === 'basic') return true;
+  return (
+    slot.place !== 'body' && slot.place !== 'path' && isSecret(slot) && !CSRF_KEY.test(slot.key)
+  );
+}
+
+export function endsSession(call: Call): boolean {
+  return (
+    LOGOUT.test(topicOf(call)) || (isDeletion(call) && /session|token|api-key/.test(topicOf(call)))
+  );
+}
+
+/** Whether an account's login may stop working after the call. */
+export function changesLogin(call: Call): boolean {
+  if (!call.isWrite || isLogin(call) || isRegistration(call)) return false;
+  const topic = topicOf(call);
+  const fields = fieldsOf(call);
+  const isAccount = ACCOUNT.test(topic);
+  if (isAccount && isDeletion(call)) return true;
+  if (fields.some((slot) => isPassword(slot) && /new|old|current/.test(slot.key))) return true;
+  if (LOCKOUT.test(topic) && /user|account|profile|auth|password|\bme\b/i.test(call.path + topic))
+    return true;
+  if (!isAccount && !/settings|preferences|security|credentials/.test(topic)) return false;
+  return (
+    fields.some((slot) => isPassword(slot) || USER_KEY.test(slot.key) || slot.key === 'name') ||
+    (isAccount && /(active|abled|locked|admin|roles?)("\s*:|=)/i.test(String(call.exchange.body)))
+  );
+}
+
+/** The field that names the user in a login. */
+export function userOf(call: Call): Slot | undefined {
+  return fieldsOf(call).find(({ key }) => USER_KEY.test(key) || NAME_KEY.test(key));
+}
