@@ -1,8 +1,9 @@
 // Known failures, as campaign files and the known files of sweeps list them.
 
+import type { SweepFinding } from '../sweep/list-findings.ts';
 import type { LocatedFile } from '../yaml/located-file.ts';
 import type { FileKnown } from './file-types.ts';
-import type { GatedFinding, KnownFailure, SweepFinding } from './types.ts';
+import type { GatedFinding, KnownFailure } from './types.ts';
 
 /** Throws an `InputError` for a date that has the right form, but does not exist. */
 export function checkExpiryDates(file: LocatedFile, entries: readonly FileKnown[]): void {

@@ -10,10 +10,11 @@ import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
 import { nondeterminismOf } from '../search/confirm.ts';
 import { coverageLimits } from '../sweep/coverage-limits.ts';
+import { findingsOf } from '../sweep/list-findings.ts';
 import { otherReasonsOf } from '../sweep/other-reasons.ts';
 import { isResumable } from '../sweep/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
-import { type RunEnd, SweepDoubt, type SweepFinding } from './types.ts';
+import { type RunEnd, SweepDoubt } from './types.ts';
 
 /**
  * Texts of anomalies and errors are cut here: a journal line is for a table, the run's folder has
@@ -58,27 +59,16 @@ function reasonsOf({ doubts }: RunResults): readonly string[] {
   return [...reasons.values()];
 }
 
-export function findingsOf({ violations, footprints }: SweepResults): readonly SweepFinding[] {
-  const ofKind = (
-    kind: SweepFinding['kind'],
-    list: readonly Omit<SweepFinding, 'kind'>[] = [],
-  ): SweepFinding[] => list.map(({ signature, text }) => ({ kind, signature, text }));
-  return [
-    ...ofKind('violation', violations),
-    ...ofKind('review', footprints?.review),
-    ...ofKind('untested', footprints?.untested),
-  ];
-}
-
 export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'judged' } {
   const { verdict, violations, reasons } = results;
   const [first, ...others] = violations.map(({ signature, text }) => ({
     signature,
     summary: clip(text, TEXT_MAX),
   }));
-  const findings = findingsOf(results).map((each) => ({
-    ...each,
-    text: clip(each.text, TEXT_MAX),
+  const findings = findingsOf(results).map(({ kind, signature, text }) => ({
+    kind,
+    signature,
+    text: clip(text, TEXT_MAX),
   }));
   const [gap] = otherReasonsOf(results);
   const doubt = gap === undefined ? SweepDoubt.untested : SweepDoubt.inconclusive;

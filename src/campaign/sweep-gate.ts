@@ -4,13 +4,14 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { epochMsOf, timestampOf } from '../base/clock.ts';
 import { writeWholeFile } from '../run/stored-run.ts';
+import { findingsOf } from '../sweep/list-findings.ts';
 import type { SweepResults } from '../sweep/types.ts';
 import { appliedKnownSchema } from './file-schema.ts';
 import type { FileKnown } from './file-types.ts';
 import { judgeVerdict } from './gate.ts';
 import { gateFindings, knownFailureOf } from './known.ts';
 import { readChecked } from './read-file.ts';
-import { endOfSweep, findingsOf } from './run-end.ts';
+import { endOfSweep } from './run-end.ts';
 import type { SweepGate } from './types.ts';
 
 /** A known file, and the UTC day on which it was applied. */

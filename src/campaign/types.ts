@@ -11,6 +11,7 @@ import type { FolderCounts } from '../search/corpus-folder.ts';
 import type { DrawnSetting } from '../search/load.ts';
 import type { TestRequest } from '../spec/request.ts';
 import type { CoverageLimit } from '../sweep/coverage-limits.ts';
+import type { SweepFinding } from '../sweep/list-findings.ts';
 import type { SweepLevel } from '../sweep/types.ts';
 
 /** Raised when the meaning of a stored campaign file (journal, blob) changes. */
@@ -27,13 +28,6 @@ export interface KnownFailure {
   readonly signature: string | null;
   /** Whether the gate fails once the failure no longer shows. */
   readonly strict: boolean;
-}
-
-/** A result of a sweep that a known entry can accept. */
-export interface SweepFinding {
-  readonly kind: 'violation' | 'review' | 'untested';
-  readonly signature: string;
-  readonly text: string;
 }
 
 export interface GatedFinding extends SweepFinding {

@@ -10,6 +10,7 @@ export type {
   UndecidedCause,
   Verdict,
 } from '../../checkers/checker.ts';
+export type { Damage } from '../../checkers/footprints/types.ts';
 export type { Fault } from '../../nemeses/fault-types.ts';
 export type {
   Append,
@@ -206,4 +207,4 @@ export type { Zones } from '../system/zones.ts';
 export type { RunReport, RunRequest } from './run-request.ts';
 export type { ComposeStackRequest, StackRequest, SystemStackRequest } from './stack-request.ts';
 export { run, start, sweep } from './start-run.ts';
-export type { SweepReport, SweepRequest } from './sweep-request.ts';
+export type { SweepReport, SweepReportFinding, SweepRequest } from './sweep-request.ts';

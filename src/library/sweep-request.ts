@@ -1,6 +1,7 @@
 // The argument and the result of `sweep()`.
 
 import type { Verdict } from '../../checkers/checker.ts';
+import type { Damage } from '../../checkers/footprints/types.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { RunRequest } from './run-request.ts';
 
@@ -57,11 +58,23 @@ export interface SweepRequest
   readonly jobs?: number | undefined;
 }
 
+/** A violation, a difference from a footprint that may be intended, or a write that got no faults. */
+export interface SweepReportFinding {
+  readonly kind: 'violation' | 'review' | 'untested';
+  /** Its stable id. */
+  readonly signature: string;
+  readonly text: string;
+  /** Only with footprints. */
+  readonly damage?: Damage;
+}
+
 /** The result of a sweep. */
 export interface SweepReport {
   readonly verdict: Verdict;
   /** One sentence for each distinct violation, which names the check, the step and the fault. */
   readonly violations: readonly string[];
+  /** The violations, the findings for review and the untested writes. */
+  readonly findings?: readonly SweepReportFinding[];
   /** Why the sweep is not `valid`, apart from violations. */
   readonly reasons: readonly string[];
   /** One sentence for each level that was not run or is incomplete, and for each opaque link. */

@@ -10,6 +10,7 @@ import { chooseRuntime } from '../runtime/choose-runtime.ts';
 import { problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkedSettings } from '../spec/settings.ts';
 import { coverageLimits } from '../sweep/coverage-limits.ts';
+import { findingsOf } from '../sweep/list-findings.ts';
 import { runSweep } from '../sweep/sweep.ts';
 import { resolveRequest, warn } from './run.ts';
 import type { SweepReport, SweepRequest } from './sweep-request.ts';
@@ -91,6 +92,7 @@ export async function sweepRequest(
   return {
     verdict: results.verdict,
     violations: results.violations.map((violation) => violation.text),
+    findings: findingsOf(results),
     reasons: results.reasons,
     limits: coverageLimits(results).map((limit) => limit.text),
     results: results as unknown as JsonObject,

@@ -99,3 +99,44 @@ export function withLevels(results: SweepResults): SweepResults {
     ],
   };
 }
+
+/** A complete sweep with a violation, a review finding, an untested write and a clean action. */
+export function footprintSweep(request = 'POST /orders'): SweepResults {
+  const sample = sampleSweep(0);
+  const damage = {
+    action: 'order',
+    request,
+    response: 'status 500; the retry got status 409',
+    expected: ['1 new row in orders', '1 new row in items'],
+    actual: ['1 new row in orders'],
+  };
+  const violations = sample.violations.map((each) => ({
+    ...each,
+    signature: 'footprints/retry-refused:order',
+    text: `the retry of ${request} is refused if COMMIT fails`,
+    damage,
+  }));
+  const review = violations.map((each) => ({
+    ...each,
+    signature: 'footprints/partial:order',
+    text: `${request} differs if COMMIT fails`,
+    damage: { ...damage, actual: [] },
+  }));
+  const write = {
+    signature: 'footprints/untested:login',
+    request: 'POST /login',
+    text: 'POST /login is untested: it does not repeat',
+  };
+  return {
+    ...sample,
+    ending: 'complete',
+    reasons: [write.text],
+    violations,
+    footprints: { swept: ['order', 'refund'], untested: [write], review },
+    points: [
+      ...sample.points,
+      { point: callPoint('beef', 'COMMIT', 'refund'), trials: { error: 'passed' } },
+    ],
+    counts: { ...sample.counts, passed: 1 },
+  };
+}
