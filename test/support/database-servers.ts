@@ -25,6 +25,7 @@ export const SERVICES = {
       MONGO_INITDB_DATABASE: 'shop',
     },
   },
+  replicaSet: { image: 'mongo:8', command: ['--replSet', 'rs'] },
   redis: { image: 'redis:7', command: ['--requirepass', 'a b'] },
 };
 
@@ -58,6 +59,13 @@ const COMMANDS = {
   mongo: (_run, folder, port) => [
     'mongod',
     '--auth',
+    '--nounixsocket',
+    `--dbpath=${folder}`,
+    `--port=${port}`,
+  ],
+  replicaSet: (_run, folder, port) => [
+    'mongod',
+    '--replSet=rs',
     '--nounixsocket',
     `--dbpath=${folder}`,
     `--port=${port}`,

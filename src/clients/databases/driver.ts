@@ -24,10 +24,10 @@ export interface DatabaseConnection {
 }
 
 /** Loads the client library. The connection calls `abort` if a result exceeds a limit. */
-export type Driver = (
+export type Driver<Connection extends DatabaseConnection = DatabaseConnection> = (
   target: Address & Credentials,
   abort: (reason: Error) => void,
-) => Promise<DatabaseConnection>;
+) => Promise<Connection>;
 
 export const CONNECT_TIMEOUT_MS = 3_000;
 export const MAX_ROWS = 1_000_000;
@@ -40,12 +40,16 @@ export function tooLarge(): InputError {
   });
 }
 
-export function limitBytes(socket: Readable, abort: (reason: Error) => void): void {
+/** Returns a function that restarts the count, for the next query. */
+export function limitBytes(socket: Readable, abort: (reason: Error) => void): () => void {
   let bytes = 0;
   socket.on('data', (chunk: Buffer) => {
     bytes += chunk.length;
     if (bytes > MAX_BYTES) abort(tooLarge());
   });
+  return () => {
+    bytes = 0;
+  };
 }
 
 export function wrongQuery(cause: unknown): InputError {

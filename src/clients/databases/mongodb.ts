@@ -4,6 +4,7 @@ import type { BSON, MongoClient as Client, Document, MongoServerError } from 'mo
 import type { Json, JsonObject } from '../../base/json.ts';
 import {
   CONNECT_TIMEOUT_MS,
+  type DatabaseConnection,
   type Driver,
   MAX_BYTES,
   MAX_ROWS,
@@ -21,7 +22,19 @@ const WRONG_COMMAND: readonly unknown[] = [9, 59, 168, 40_324, 40_415];
 const EXTENDED_JSON =
   /^\$(oid|uuid|date|binary|timestamp|regularExpression|m(in|ax)Key|number\w+)$/;
 
-export const mongodb: Driver = async ({ host, port, user, password = '', database }) => {
+export interface MongoConnection extends DatabaseConnection {
+  /** Resolves to the documents of the command's cursor, or else to its reply, with BSON's types. */
+  command(database: string, command: Document): Promise<readonly Document[]>;
+  toJson(document: Document): JsonObject;
+}
+
+export const mongodb: Driver<MongoConnection> = async ({
+  host,
+  port,
+  user,
+  password = '',
+  database,
+}) => {
   const { BSON: bson, MongoClient } = await import('mongodb');
   const closing = new AbortController();
   const create = (authSource: string): Client =>
@@ -64,6 +77,13 @@ export const mongodb: Driver = async ({ host, port, user, password = '', databas
       }
       return rows;
     },
+    command: (name, command) =>
+      client.withSession({ causalConsistency: false }, async (session) => {
+        const send: Send = (each) => client.db(name).command(each, { session, useBigInt64: true });
+        const reply = await send(command);
+        return reply['cursor'] === undefined ? [reply] : drain(reply['cursor'], send, bson);
+      }),
+    toJson: (document) => jsonOf(document, (each) => fromBson(each, bson)) as JsonObject,
     close() {
       closing.abort();
       client.close().catch(() => undefined);

@@ -37,11 +37,13 @@ export const mysql: Driver = async (target, abort) => {
     typeCast,
   });
   connection.on('error', () => undefined);
-  limitBytes(socket, abort);
+  const restartCount = limitBytes(socket, abort);
   return {
     open: async () => (await execute(connection, PREPARE))[0] === 1,
-    query: async ({ template, scope }) =>
-      execute(connection, fillSql(String(template), scope, 'mysql')),
+    async query({ template, scope }) {
+      restartCount();
+      return await execute(connection, fillSql(String(template), scope, 'mysql'));
+    },
     close() {
       connection.end(() => undefined);
       connection.destroy();
@@ -74,6 +76,9 @@ function execute(connection: Connection, sql: string): Promise<readonly Json[]> 
         if (rows.push(rowOf(columns, values)) === MAX_ROWS + 1) reject(tooLarge());
       })
       .on('error', (error) => reject(error.code === 'ER_PARSE_ERROR' ? wrongQuery(error) : error))
-      .on('end', () => resolve(rows));
+      .on('end', () => {
+        connection.off('error', reject);
+        resolve(rows);
+      });
   });
 }

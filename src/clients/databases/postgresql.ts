@@ -31,14 +31,16 @@ export const postgresql: Driver = async (target, abort) => {
     client.setTypeParser(type, String);
   }
   client.setTypeParser(NUMERIC_ARRAY, getTypeParser(TEXT_ARRAY));
+  let restartCount = (): void => undefined;
   return {
     async open() {
       await client.connect();
-      limitBytes(client.connection.stream, abort);
+      restartCount = limitBytes(client.connection.stream, abort);
       return !(await client.query(PREPARE)).rows[0].standby;
     },
     query: ({ template, scope }) =>
       new Promise((resolve, reject) => {
+        restartCount();
         const rows: Json[] = [];
         const text = fillSql(String(template), scope, 'postgresql');
         const config: QueryArrayConfig = { text, rowMode: 'array' };

@@ -29,9 +29,9 @@ export async function queryPrimary(
 }
 
 /** Connects to all at once, so that the timeouts of unreachable instances do not add up. */
-async function findPrimary(
-  connections: readonly Promise<DatabaseConnection>[],
-): Promise<DatabaseConnection> {
+export async function findPrimary<Connection extends DatabaseConnection>(
+  connections: readonly Promise<Connection>[],
+): Promise<Connection> {
   let reason: unknown = Object.assign(
     new Error('the service has no primary, only read-only replicas'),
     {

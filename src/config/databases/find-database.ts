@@ -59,6 +59,7 @@ const DATABASES: readonly Database[] = [
 
 /** Images that are named after a database, but are tools for it. */
 const TOOLS = /exporter|express|commander|insight|backup|admin|workbench|sentinel|meta$/;
+const SERVER_VARIABLES = /^POSTGRES_PASSWORD|_ROOT_PASSWORD/;
 
 export interface FoundDatabase {
   readonly database: Database;
@@ -113,6 +114,25 @@ export function findDatabase(
   );
 }
 
+/** Every server of the stack. A service that only shares a server's port is usually its proxy. */
+export function findAllDatabases(targets: RuleTargets): readonly FoundDatabase[] {
+  const all = targets.services.filter(isComposed);
+  return DATABASES.flatMap((database) => {
+    const possible = all.filter((service) => runs(service, database));
+    const certain = possible.filter(
+      (service) =>
+        hasImage(service, database) ||
+        Object.keys(service.process.env).some((name) => SERVER_VARIABLES.test(name)),
+    );
+    const found: FoundDatabase[] = [];
+    for (const service of certain.length > 0 ? certain : possible) {
+      if (found.some(({ services }) => services.includes(service))) continue;
+      found.push({ database, services: withReplicaSet(service, all) });
+    }
+    return found;
+  });
+}
+
 function runs(service: ComposeService, database: Database): boolean {
   if (isSentinel(wordsOf(service))) return false;
   return hasImage(service, database) || service.ports.includes(database.port);
@@ -135,7 +155,7 @@ function withReplicaSet(
 }
 
 /** The name of the port. Throws an `InputError` with the position. */
-export function findPort(
+export function defaultPort(
   step: LocatedValue,
   { name, ports }: ComposeService,
   { port: usual }: Database,
@@ -145,8 +165,15 @@ export function findPort(
     const hint = `add \`expose: [${usual}]\` to ${name} in the Compose file`;
     throw step.problem(`the service ${name} declares no port`, hint);
   }
+  return portName(ports.includes(usual) ? usual : first);
+}
+
+/** Like `defaultPort`, but the step's `port` takes precedence. */
+export function findPort(step: LocatedValue, service: ComposeService, database: Database): string {
+  const { name, ports } = service;
+  const fallback = defaultPort(step, service, database);
   const at = step.field('port');
-  if (at === null) return portName(ports.includes(usual) ? usual : first);
+  if (at === null) return fallback;
   const port = ports.find((each) => [String(each), portName(each)].includes(at.text()));
   if (port !== undefined) return portName(port);
   throw at.problem(`${name} has no port ${at.text()}`, hintFor(at.text(), ports.map(String)));

@@ -378,6 +378,7 @@ export const layers: readonly Layer[] = [
       'src/node/errors.ts',
       'src/node/line-splitter.ts',
       'src/registry/suites.ts',
+      'src/runtime/calls/protocols/names.ts',
       'workloads/',
     ],
     types: ['src/config/', 'src/node/', ...runtimeTypes],

@@ -1,0 +1,38 @@
+// Finds the databases of a stack whose changed rows Ordeal can read.
+
+import { changeSource, SERVER_READERS } from '../../clients/changes/change-source.ts';
+import type { Server } from '../../clients/changes/server.ts';
+import type { ChangeSource } from '../../clients/changes/types.ts';
+import type { LocatedValue } from '../../yaml/located-value.ts';
+import { instancesOf } from '../compose/composed-nodes.ts';
+import { credentialsOf, patroniCredentials } from '../compose/credentials.ts';
+import type { RuleTargets } from '../rules/targets.ts';
+import { defaultPort, type FoundDatabase, findAllDatabases } from './find-database.ts';
+
+/** Never throws, and reads no file: a problem surfaces when a watch needs that database. */
+export function findChangeSource(system: LocatedValue, targets: RuleTargets): ChangeSource | null {
+  const servers = findAllDatabases(targets)
+    .filter(({ database }) => Object.hasOwn(SERVER_READERS, database.name))
+    .map((found) => serverOf(system, found));
+  return servers.length === 0 ? null : changeSource(servers);
+}
+
+function serverOf(system: LocatedValue, { database, services }: FoundDatabase): Server {
+  return {
+    name: services[0]!.name,
+    kind: database.name,
+    package: database.package,
+    nodes: services.flatMap((service) => [service.name, ...instancesOf(service)]),
+    targets(cluster) {
+      const login = Object.assign(
+        {},
+        ...services.map((service) => credentialsOf(database.name, service)),
+        ...services.map(patroniCredentials),
+      );
+      return services.flatMap((service) => {
+        const port = defaultPort(system, service, database);
+        return instancesOf(service).map((node) => ({ ...cluster.address(port, node), ...login }));
+      });
+    },
+  };
+}
