@@ -42,7 +42,7 @@ export interface OverTime {
 }
 
 /** The causes of `unknown` that a sweep treats specially. */
-export type UndecidedCause = 'observation-failed' | 'untraced' | 'cut-short';
+export type UndecidedCause = 'observation-failed' | 'untraced' | 'cut-short' | 'unconfirmed';
 
 /** The result of checking a history. */
 export type CheckResult =

@@ -11,6 +11,8 @@ import type { WorkloadRun } from './workload.ts';
 export interface ProbedRun extends WorkloadRun {
   /** Only business rules have probes. */
   readonly probes?: Probes;
+  /** The same run with only these actions, if no checker needs the others. */
+  readonly only?: (actions: readonly string[]) => ProbedRun;
   /** Final operations for one node of a cluster, if repeating the final reads would not check it. */
   readonly finalOnNode?: () => { readonly generator: Generator; isComplete(): boolean };
 }

@@ -7,6 +7,14 @@ export const PREPARE = 'prepare-request';
 /** Returns a `Reading`. Its key is the action. */
 export const READ_FOOTPRINT = 'read-footprint';
 
+/** Whether this is the footprint workload of that system. */
+export function usesFootprints(
+  system: { readonly name: string },
+  { name, operations }: { readonly name: string; readonly operations: object },
+): boolean {
+  return name === `${system.name}-${FOOTPRINTS}` && READ_FOOTPRINT in operations;
+}
+
 /** A write as the wire names it, such as `INSERT INTO orders`. */
 export type WrittenCall = { readonly to: string; readonly name: string };
 
@@ -22,7 +30,7 @@ export type Response = {
   /** Null without an HTTP response. */
   readonly status: number | null;
   readonly format: 'json' | 'text' | 'empty';
-  /** The fields that it has, and the values of the outermost ones. */
+  /** The fields that it has, and numbers that stand for their values. */
   readonly fields: readonly string[];
 };
 
@@ -43,8 +51,6 @@ export type ReadingRequest = {
   /** With `begin`: the action's values as JSON, and its usual writes. */
   readonly variant?: string;
   readonly writes?: readonly WrittenCall[];
-  /** With `begin`: the tables from which background jobs delete. */
-  readonly queues?: readonly string[];
   /** With `first`, in a trial. A sweep confirms the damage of a tentative one in another run. */
   readonly fault?: { readonly id: string; readonly effect: string; readonly isTentative: boolean };
   /** With `end`: whether a transaction of the request has stayed open. */
@@ -56,10 +62,12 @@ export type ReadingRequest = {
 };
 
 export type Reading = ReadingRequest & {
-  /** With `begin`: the request in words, and the limits of the observation. */
+  /** With `begin`: the request in words, whether it only reads, and the services that are not observed. */
   readonly request?: string;
-  readonly obstacle?: string;
+  readonly isRead?: boolean;
   readonly ignored?: readonly string[];
+  /** Why `facts` may be incomplete. */
+  readonly obstacle?: string;
   /** Those since the previous reading. */
   readonly responses?: readonly Response[];
   /** The changes since `begin`. Absent once another episode has begun. */

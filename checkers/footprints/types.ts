@@ -20,3 +20,15 @@ export interface UntestedWrite {
   /** One sentence with the request and the reason. */
   readonly text: string;
 }
+
+/** The damage of one trial. It is also the `details` of an anomaly. */
+export type Finding = {
+  /** `retry-refused:rename`: the class, and the action or tables. */
+  readonly kind: string;
+  /** Otherwise it is listed for review. */
+  readonly fails: boolean;
+  /** The beginning of a sentence that continues with "if". */
+  readonly claim: string;
+  readonly summary: string;
+  readonly damage: Damage;
+};

@@ -1,6 +1,7 @@
 // What can be tested, and with what: the systems and workloads that names stand for. Whoever needs
 // it is handed one; only what comes with Ordeal, or what the user's config file adds to that.
 
+import { usesFootprints } from '../../checkers/footprints/reading.ts';
 import { systems } from '../../systems/index.ts';
 import { workloads } from '../../workloads/index.ts';
 import type { Workload } from '../../workloads/workload.ts';
@@ -49,7 +50,10 @@ export function canServe(
   workload: string,
   { workloads }: Pick<Registry, 'workloads'>,
 ): boolean {
-  return workloads.get(workload)?.needsNoClient === true || system.workloads.includes(workload);
+  const found = workloads.get(workload);
+  if (found?.needsNoClient === true || system.workloads.includes(workload)) return true;
+  // A system with checks does not list its footprints, so that no campaign or hunt gains them.
+  return found !== undefined && usesFootprints(system, found);
 }
 
 /** What a thread is told, to open the same registry. */

@@ -3,7 +3,9 @@
 import type { Checker } from '../../checkers/checker.ts';
 import { claimName } from '../../checkers/result-names.ts';
 import { statsChecker } from '../../checkers/stats.ts';
+import { pointOf } from '../../nemeses/index.ts';
 import { withMaelstromLoad } from '../../workloads/maelstrom/index.ts';
+import type { ProbedRun } from '../../workloads/probes.ts';
 import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
 import { createRandom, type Random } from '../base/random.ts';
 import { INSIDE } from '../system/invariant.ts';
@@ -15,7 +17,7 @@ type WorkSpec = Pick<RunSpec, 'seed' | 'concurrency' | 'keys' | 'operationsPerKe
 /** `random` is the run's root stream. The checkers of the result have distinct names. */
 export function createWork(
   workload: Workload,
-  spec: WorkSpec,
+  spec: WorkSpec & Partial<Pick<RunSpec, 'plan'>>,
   random: Random = createRandom(spec.seed),
 ): WorkloadRun {
   const { concurrency, keys, operationsPerKeyMax, settings, shape } = spec;
@@ -28,7 +30,11 @@ export function createWork(
     ...(settings === undefined ? {} : { settings }),
     ...(shape === undefined ? {} : { shape }),
   };
-  const created = workload.create(options);
+  const whole: ProbedRun = workload.create(options);
+  const actions = (spec.plan ?? [])
+    .flatMap((fault) => pointOf(fault)?.point ?? [])
+    .flatMap((point) => ('action' in point && point.action) || []);
+  const created = whole.only?.(actions) ?? whole;
   const work = spec.likeMaelstrom ? withMaelstromLoad(created, workload.name, options) : created;
   return { ...work, checkers: withDistinctNames(work.checkers) };
 }

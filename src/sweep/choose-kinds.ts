@@ -1,5 +1,6 @@
 // Chooses the kinds of points that a sweep covers, and refuses those that it cannot.
 
+import { usesFootprints } from '../../checkers/footprints/reading.ts';
 import { CapabilityError, UsageError } from '../base/errors.ts';
 import { missingFor } from '../faults/capabilities.ts';
 import { needsByKind, pointKinds, type StepKind } from '../faults/vocabulary/point.ts';
@@ -21,6 +22,8 @@ const NO_EVENTS =
   'events were not swept, because this system is not known to be replicated, or no scenario applies to it; --points events requests them';
 const NO_FILES =
   'files were not swept, because no service but a stock database has a volume; add --points calls,files to sweep them';
+const ONLY_REQUESTS =
+  'footprints cover the last step of each action; background work, files, starts and faults that outlast a request need checks';
 
 export interface KindRequest {
   readonly chosen: Chosen;
@@ -42,6 +45,7 @@ export interface SweptKinds {
 export function chooseKinds(request: KindRequest): SweptKinds {
   const { chosen, spec, capabilities, selection, namedLevels = [] } = request;
   const { system } = chosen;
+  if (usesFootprints(system, chosen.workload)) return footprintKinds(request);
   const events = eventsOf(request);
   const skipsSteps = events !== undefined && namesOnlyScenarios(selection.only);
   const isAll = selection.points?.length === pointKinds.length;
@@ -84,6 +88,34 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     events,
     notes: [...notes, ...(skipsFiles ? [NO_FILES] : []), ...(events?.notes ?? [])],
   };
+}
+
+function footprintKinds({
+  chosen,
+  capabilities,
+  selection: { points },
+  namedLevels = [],
+}: KindRequest): SweptKinds {
+  const isAllLevels = STEP_LEVELS.every((level) => namedLevels.includes(level));
+  const named = [
+    ...(areAllKinds(points) ? [] : (points ?? [])),
+    ...(isAllLevels ? [] : namedLevels),
+  ];
+  const other = named.find((name) => !['calls', 'core', 'equivalent'].includes(name));
+  if (other !== undefined) {
+    throw new UsageError({
+      message: `${other} cannot be swept without checks`,
+      hint: 'footprints have the levels core and equivalent; add checks for the others',
+    });
+  }
+  const [lack] = needsByKind.calls.flatMap((need) => missingFor(need, capabilities) ?? []);
+  if (lack)
+    throw new CapabilityError({
+      message: `calls cannot be swept: ${lack.reason}`,
+      hint: lack.remedy,
+    });
+  refuseEventSettings(chosen);
+  return { kinds: ['calls'], notes: [ONLY_REQUESTS] };
 }
 
 /** The levels `equivalent` and `second-faults` extend the faults at steps, which a cluster's `core` lacks. */

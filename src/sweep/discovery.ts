@@ -23,7 +23,9 @@ export async function discover(state: SweepState): Promise<void> {
     return discoverCluster(state, sweep.events);
   }
   const defers =
-    sweep.isApplication && sweep.kinds.includes('calls') && !levels.required.includes('startup');
+    sweep.isApplication &&
+    sweep.kinds.includes('calls') &&
+    (sweep.hasFootprints || !levels.required.includes('startup'));
   if (defers && (state.learned === undefined || sweep.stored?.resume?.usesSnapshot)) {
     state.report('preparing the volumes: starting the cluster');
     await runs.prepareSnapshot();
@@ -34,7 +36,7 @@ export async function discover(state: SweepState): Promise<void> {
   const run = (await searchSnapshot(state, kinds)) ?? (await search(state, kinds, false));
   if (run === null) return;
   if (kinds.length < sweep.kinds.length) levels.unsearched = ['startup', 'files'];
-  else levels.unsearched = runs.hasSnapshot ? ['startup'] : [];
+  else levels.unsearched = runs.hasSnapshot && !sweep.hasFootprints ? ['startup'] : [];
   const { explored } = run.results;
   if (state.acceptControl(run) && explored?.isComplete) state.learned = explored.learned;
   state.save();

@@ -285,7 +285,7 @@ function isOutage(doubt: Doubt): boolean {
 
 function wasFullyChecked({ doubts, faults }: RunResults): boolean {
   return (
-    doubts.every(wasCutShort) &&
+    doubts.every((each) => wasCutShort(each) || each.causes?.includes('unconfirmed')) &&
     faults.every(({ recovery }) => recovery?.outcome !== 'not-recovered')
   );
 }

@@ -2,6 +2,7 @@
 
 import { freemem } from 'node:os';
 import { resolve } from 'node:path';
+import { usesFootprints } from '../../checkers/footprints/reading.ts';
 import { hostTimestamp } from '../base/clock.ts';
 import { UsageError } from '../base/errors.ts';
 import { canonicalJson, type Json } from '../base/json.ts';
@@ -43,6 +44,7 @@ export interface PlannedSweep
   /** Absent if this system cannot start from a snapshot. */
   readonly prepare?: typeof prepareSnapshot | undefined;
   readonly isApplication: boolean;
+  readonly hasFootprints: boolean;
   /** What all of its runs have in common. */
   readonly planned: PlannedRun;
   readonly directory: string;
@@ -117,6 +119,7 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     ...{ runtime, signal, planned, kinds, events, fingerprint, stored, isApplication },
     prepare: canSnapshot({ chosen, planned, runtime }) ? prepareSnapshot : undefined,
     execute: executeRun,
+    hasFootprints: usesFootprints(system, chosen.workload),
     untested: request.untested,
     software: checked.software,
     directory: resolve(directory),

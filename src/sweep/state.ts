@@ -13,6 +13,7 @@ import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
 import { symptomOf } from './events/symptoms.ts';
+import { FootprintFindings } from './footprint-findings.ts';
 import { Ledger } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
@@ -46,6 +47,7 @@ export class SweepState {
   obstacles: readonly string[] = [];
   failure: { readonly error: unknown } | null = null;
   readonly sweep: PlannedSweep;
+  readonly #footprints: FootprintFindings | undefined;
   readonly #observer: SweepObserver;
   readonly #end = new AbortController();
   readonly #startedMs = hostMonotonicMs();
@@ -93,6 +95,7 @@ export class SweepState {
     );
     this.checkers = new CheckerVerdicts(this.ledger, stored);
     this.violations = new Violations(stored?.violations ?? [], this.ledger, () => this.#elapsedMs);
+    this.#footprints = sweep.hasFootprints ? new FootprintFindings(this.ledger, sweep) : undefined;
     this.runs = new SweepRuns(
       {
         ...sweep,
@@ -110,6 +113,7 @@ export class SweepState {
           this.violations.observe(run);
           for (const warning of run.results.warnings ?? []) this.#noteWarning(warning);
           this.#noteCrashes(run);
+          this.#footprints?.observe(run);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
           this.save();
         },
@@ -170,7 +174,9 @@ export class SweepState {
     for (const note of explored.notes) this.notes.add(note);
     const known = this.learned;
     if (known === undefined) return;
-    const union = (name: 'background' | 'heads' | 'merged' | 'opaque'): readonly string[] => [
+    const union = (
+      name: 'background' | 'heads' | 'merged' | 'opaque' | 'optional',
+    ): readonly string[] => [
       ...new Set([...(known[name] ?? []), ...(explored.learned[name] ?? [])]),
     ];
     this.learned = {
@@ -179,6 +185,7 @@ export class SweepState {
       heads: union('heads'),
       merged: union('merged'),
       opaque: union('opaque'),
+      ...(known.optional && { optional: union('optional') }),
     };
   }
 
@@ -316,7 +323,14 @@ export class SweepState {
     const { system, runtime, seed } = planned.spec;
     const { ledger, runs, learned } = this;
     const violations = this.violations.all;
-    const reasons = [...this.#gaps(ending), ...this.#inconclusive.values(), ...this.reasons];
+    const footprints = this.#footprints?.results;
+    const untested = footprints?.untested.map(({ text }) => text) ?? [];
+    const reasons = [
+      ...this.#gaps(ending),
+      ...this.#inconclusive.values(),
+      ...this.reasons,
+      ...untested,
+    ];
     const unmatched = (ending === 'complete' ? ledger.unmatchedInShard : []).map(
       (flag) => `this shard saw no point that matches ${flag}; check its spelling`,
     );
@@ -324,6 +338,7 @@ export class SweepState {
       verdict: violations.length > 0 ? 'invalid' : reasons.length > 0 ? 'unknown' : 'valid',
       ...{ system, runtime, seed, selection, ending, reasons, violations },
       notes: [...new Set([...this.notes, ...unmatched])],
+      ...(footprints && { footprints }),
       levels: this.levels.results,
       opaqueLinks: learned?.opaque ?? [],
       suspects: [...this.#suspects].flatMap(([key, text]) => (ledger.statusOf(key) ? [] : text)),

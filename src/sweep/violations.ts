@@ -1,5 +1,7 @@
 // The distinct violations of a sweep. Each invalid run counts, even if no single fault explains it.
 
+import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
+import type { Finding } from '../../checkers/footprints/types.ts';
 import { PANIC } from '../../checkers/panic.ts';
 import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
 import { eventFaultText } from '../../nemeses/scenario/words.ts';
@@ -137,8 +139,26 @@ export class Violations {
       calls: faults.length <= FAULTS_LISTED_MAX ? (calls as unknown as TracedCall[]) : [],
       run: name,
       foundAfterMs: this.#elapsedMs(),
+      ...damageOf(results, signature, condition),
     }));
   }
+}
+
+/** A user's check may have the same name, but its anomalies have no subject. */
+function isOfFootprints(signature: string): boolean {
+  return checkOf(signature) === FOOTPRINTS && signature.includes(':');
+}
+
+function damageOf(
+  { checkers }: FinishedRun['results'],
+  signature: string,
+  condition: string,
+): Partial<SweepViolation> {
+  const result = checkers[FOOTPRINTS];
+  if (!isOfFootprints(signature) || result?.verdict !== 'invalid') return {};
+  const anomaly = result.anomalies.find(({ kind }) => signature === `${FOOTPRINTS}/${kind}`);
+  const { claim, damage } = objectIn(anomaly?.details) as Finding;
+  return { text: `${claim} ${condition}`, damage };
 }
 
 /** In a cluster, one bug shows as different anomalies in each run, so only the check counts. */
@@ -161,6 +181,8 @@ export function faultsOf({ results, faults }: FinishedRun): readonly PointFault[
 
 /** Whether two points lie in one branch of one action or job, concern one file, or have like scenarios. */
 export function areRelated(signature: string, one: Point, other: Point): boolean {
+  // Such a signature names the damage, whichever step caused it.
+  if (isOfFootprints(signature)) return true;
   if (one.kind === 'events' && other.kind === 'events') return familyOf(one) === familyOf(other);
   if (one.kind === 'events' || other.kind === 'events') return false;
   if (one.kind === 'files' && other.kind === 'files')

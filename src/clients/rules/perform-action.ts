@@ -28,7 +28,10 @@ export async function performAction(
   return Object.keys(notes).length === 0 ? outcome : { ...outcome, notes };
 }
 
-function outcomeOf(steps: readonly Step[], result: StepResult & { readonly step: Step }): Outcome {
+export function outcomeOf(
+  steps: readonly Step[],
+  result: StepResult & { readonly step: Step },
+): Outcome {
   const { kind, code, step } = result;
   if (kind === 'ok') return ok();
   if (code === 'no-value') throw step.at.problem(result.text, result.hint);

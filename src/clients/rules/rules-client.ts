@@ -8,7 +8,9 @@ import type { ReadCheck } from '../../config/rules/read-checks.ts';
 import type { ConfigVariables } from '../../config/variables.ts';
 import type { ClientRun } from '../../system/client-run.ts';
 import { type Call, fail, type Outcome } from '../../system/outcome.ts';
+import type { ChangeSource } from '../changes/types.ts';
 import type { ClientMaker } from '../client-maker.ts';
+import { FootprintClient } from '../footprints/footprint-client.ts';
 import type { ReadSession } from '../steps/session.ts';
 import type { Step } from '../steps/step.ts';
 import { observers } from './observers.ts';
@@ -17,7 +19,10 @@ import { prepare, prepareLimitMs } from './prepare.ts';
 import { RunState, type User } from './run-state.ts';
 
 export interface RulesParts {
+  /** The default workload. */
   readonly workload: string;
+  /** Null if the system has no supported database. */
+  readonly footprints: { readonly workload: string; readonly source: ChangeSource } | null;
   readonly setup: readonly Step[];
   readonly session: ReadSession | null;
   readonly actions: readonly ReadAction[];
@@ -26,7 +31,7 @@ export interface RulesParts {
 }
 
 export function rulesClient(parts: RulesParts): ClientMaker {
-  const { workload, setup, session, actions, checks, variables } = parts;
+  const { workload, footprints, setup, session, actions, checks, variables } = parts;
   const steps = [
     ...setup,
     ...[session, ...actions, ...checks].flatMap((each) => each?.steps ?? []),
@@ -34,6 +39,7 @@ export function rulesClient(parts: RulesParts): ClientMaker {
   // Several runs may use one config at once. Their clusters have different addresses.
   const prepared = new Map<string, RunState>();
   const running = new WeakMap<ClientRun, Promise<RunState>>();
+  const shared = new WeakMap<RunState, FootprintClient>();
   const takeState = async ({ inspect, run }: ClientLinks): Promise<RunState> => {
     const key = JSON.stringify((await inspect(run.signal)).addresses);
     const state = prepared.get(key);
@@ -42,13 +48,20 @@ export function rulesClient(parts: RulesParts): ClientMaker {
     return state;
   };
   const open = async (links: ClientLinks): Promise<object> => {
-    const state = running.get(links.run) ?? takeState(links);
-    running.set(links.run, state);
-    return openClient(parts, await state, links);
+    const taken = running.get(links.run) ?? takeState(links);
+    running.set(links.run, taken);
+    const state = await taken;
+    if (!footprints || links.workload.name !== footprints.workload)
+      return openClient(parts, state, links);
+    const client =
+      shared.get(state) ?? new FootprintClient(actions, footprints.source, state, links);
+    shared.set(state, client);
+    return { [footprints.workload]: client.operations(links) };
   };
+  const users = footprints?.workload === workload ? [...steps, footprints.source] : steps;
   return Object.assign(open, {
     workloads: [workload],
-    packages: [...new Set(steps.flatMap(({ packages = [] }) => packages))],
+    packages: [...new Set(users.flatMap(({ packages = [] }) => packages))],
     program: steps.find(({ program }) => program !== undefined)?.program,
     variables: () => variables.used,
     setupMs: prepareLimitMs(setup, checks),

@@ -36,6 +36,7 @@ export interface FlowParts extends Pick<StepInput, 'links' | 'inspect' | 'scope'
   readonly turn?: number;
   /** For the steps that use no session. */
   readonly headers?: Identity['headers'];
+  readonly cookies?: Cookies;
   readonly isSecret?: (capture: string) => boolean;
 }
 
@@ -44,7 +45,7 @@ export type StepOverrides = Partial<Pick<StepInput, 'scope' | 'mapPath'>>;
 export class Flow {
   readonly captures: Record<string, Json> = {};
   /** The cookies of steps that use no session. */
-  readonly cookies = new Cookies();
+  readonly cookies: Cookies;
   /** The attempts of the steps that were retried. */
   readonly attempts: RequestAttempt[] = [];
   readonly #parts: FlowParts;
@@ -53,6 +54,7 @@ export class Flow {
 
   constructor(parts: FlowParts) {
     this.#parts = parts;
+    this.cookies = parts.cookies ?? new Cookies();
     this.#turn = parts.turn ?? 0;
   }
 

@@ -32,6 +32,8 @@ export interface SessionDefinition extends Pick<RequestStep, 'headers' | 'basicA
 /** One step, or `steps` of which the last acknowledges the action. */
 export interface ActionDefinition extends StepDefinition {
   readonly steps?: StepList;
+  /** In a sweep without checks, these requests must not get a server error after a fault. */
+  readonly reads?: readonly StepDefinition[];
   readonly id?: 'uuid' | 'integer';
   readonly values?: Readonly<Record<string, ValueChoice>>;
   readonly weight?: number;

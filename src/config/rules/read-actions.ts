@@ -13,6 +13,7 @@ import { checkName } from './fields.ts';
 export interface ReadAction {
   readonly load: ActionLoad;
   readonly steps: readonly Step[];
+  readonly reads: readonly Step[];
 }
 
 /** Throws an `InputError` with the position. */
@@ -53,12 +54,15 @@ function readRenewed(
     if (provided.includes(name))
       throw choice.problem(`{${name}} comes from the renewal ${renewalAt.key}`, 'use another name');
   }
-  const { load, steps } = readAction(at, { ...context, names: [...context.names, ...provided] });
+  const { load, steps, reads } = readAction(at, {
+    ...context,
+    names: [...context.names, ...provided],
+  });
   // A script or function receives all placeholders, whether or not it needs them.
   const isRefill = !steps.some(({ uses, isUserCode }) =>
     isUserCode ? provided.length > 1 : uses.some((name) => provided.includes(name)),
   );
-  return { load: { ...load, renewal: { action: renewalAt.key, isRefill } }, steps };
+  return { load: { ...load, renewal: { action: renewalAt.key, isRefill } }, steps, reads };
 }
 
 function readAction(at: LocatedValue, context: SystemContext): ReadAction {
@@ -79,5 +83,11 @@ function readAction(at: LocatedValue, context: SystemContext): ReadAction {
   const timeoutMs = neededMs(steps);
   const load = { name: at.key, place: at.place, request, id, values, weight, timeoutMs };
   const retried = steps.some(({ retries }) => retries > 0);
-  return { load: { ...load, ...(retried && { retried }) }, steps };
+  const prepared = [...names, ...capturedBy(steps.slice(0, -1))];
+  const reads = (at.field('reads')?.items() ?? []).flatMap((read) =>
+    readFlow(read, { ...context, role: 'action', names: prepared }),
+  );
+  const other = reads.find(({ isRequest }) => !isRequest);
+  if (other !== undefined) throw other.at.problem('reads: expected an HTTP request', 'use get');
+  return { load: { ...load, ...(retried && { retried }) }, steps, reads };
 }

@@ -1,10 +1,13 @@
 // Turns a system's `setup`, `session`, `actions` and `checks` into a workload and its client.
 
+import { FOOTPRINTS } from '../../../checkers/footprints/reading.ts';
+import { footprintsWorkload } from '../../../workloads/rules/footprints.ts';
 import { rulesWorkload } from '../../../workloads/rules/rules.ts';
 import type { Workload } from '../../../workloads/workload.ts';
 import type { ClientMaker } from '../../clients/client-maker.ts';
 import { type RulesParts, rulesClient } from '../../clients/rules/rules-client.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
+import { findChangeSource } from '../databases/find-change-source.ts';
 import type { SystemContext } from '../steps/context.ts';
 import { readSession } from '../steps/read-session.ts';
 import { capturedBy, readSteps } from '../steps/read-step.ts';
@@ -14,7 +17,8 @@ import { readCheck } from './read-checks.ts';
 import type { RuleTargets } from './targets.ts';
 
 export interface Rules {
-  readonly workload: Workload;
+  /** Those of the checks and of footprints, as far as the system has them. The first is the default. */
+  readonly workloads: readonly Workload[];
   readonly client: ClientMaker;
   /** The names of services, as configured or else as `ordeal init` would choose them. */
   readonly nodes: readonly string[];
@@ -28,14 +32,10 @@ export function readRules(
   findTargets: () => RuleTargets,
 ): Rules | null {
   const [actionsAt, checksAt] = [system.field('actions'), system.field('checks')];
-  if (actionsAt === null || checksAt === null) {
-    const only = actionsAt ?? checksAt ?? system.field('session') ?? setupOf(system);
+  if (actionsAt === null) {
+    const only = checksAt ?? system.field('session') ?? setupOf(system);
     if (only === null) return null;
-    const missing = actionsAt === null ? 'actions' : 'checks';
-    throw only.problem(
-      `${only.key} cannot be used without ${missing}`,
-      'see docs/business-rules.md',
-    );
+    throw only.problem(`${only.key} cannot be used without actions`, 'see docs/business-rules.md');
   }
   for (const name of ['client', 'workloads']) {
     const field = system.field(name);
@@ -65,20 +65,38 @@ export function readRules(
     sessionNames: null,
   });
   const actions = readActions(actionsAt, context);
-  const checks = checksAt.fields().map(([, at]) => readCheck(at, actions, context));
-  const name = `${system.key}-rules`;
+  const checks = checksAt?.fields().map(([, at]) => readCheck(at, actions, context)) ?? [];
+  const source = findChangeSource(system, targets);
+  const footprints = source && { workload: `${system.key}-${FOOTPRINTS}`, source };
+  const workloads = workloadsOf(system.key, { footprints, setup, actions, checks });
+  const workload = workloads[0]?.name;
+  if (workload === undefined) {
+    throw actionsAt.problem(
+      'actions cannot be used without checks, unless the stack has PostgreSQL, MySQL, MariaDB or MongoDB',
+      'add checks; see docs/business-rules.md',
+    );
+  }
   return {
-    workload: rulesWorkload(
-      name,
-      actions.map(({ load }) => load),
-      checks.map(({ rule }) => rule),
-      Math.max(...checks.map(({ timeoutMs }) => timeoutMs)),
-      setup.length > 0,
-    ),
-    client: rulesClient({ workload: name, setup, session, actions, checks, variables }),
+    workloads,
+    client: rulesClient({ workload, footprints, setup, session, actions, checks, variables }),
     nodes: nodes.map((service) => service.name),
     clientServices: clientServices.map((service) => service.name),
   };
+}
+
+function workloadsOf(
+  system: string,
+  { footprints, setup, actions, checks }: Omit<RulesParts, 'workload' | 'session' | 'variables'>,
+): readonly Workload[] {
+  const loads = actions.map(({ load }) => load);
+  const ofFootprints = footprints ? [footprintsWorkload(footprints.workload, loads)] : [];
+  if (checks.length === 0) return ofFootprints;
+  const rules = checks.map(({ rule }) => rule);
+  const observationMs = Math.max(...checks.map(({ timeoutMs }) => timeoutMs));
+  return [
+    rulesWorkload(`${system}-rules`, loads, rules, observationMs, setup.length > 0),
+    ...ofFootprints,
+  ];
 }
 
 /** A `setup` that is a function is a hook of the system. */

@@ -33,6 +33,7 @@ const action: JsonObject = {
   properties: {
     ...stepProperties,
     steps: stepsSchema('several steps instead of one; the last acknowledges the action'),
+    reads: stepsSchema('in a sweep without checks: requests that must not get a 5xx after a fault'),
     id: { enum: ['uuid', 'integer'], description: 'the type of {id}; default: uuid' },
     values: {
       type: 'object',

@@ -31,7 +31,7 @@ export function readDefinitions(
   );
   return {
     systems: read.map(({ definition }) => definition),
-    workloads: read.flatMap(({ rules }) => rules?.workload ?? []),
+    workloads: read.flatMap(({ rules }) => rules?.workloads ?? []),
   };
 }
 

@@ -73,7 +73,7 @@ export function readYamlConfig(
     return { definition: { ...definition, ...readChanges(at, file, folder) }, rules };
   });
   return {
-    workloads: read.flatMap(({ rules }) => rules?.workload ?? []),
+    workloads: read.flatMap(({ rules }) => rules?.workloads ?? []),
     systems: read.map(({ definition }) => definition),
   };
 }

@@ -10,6 +10,8 @@ import type { Learned } from './types.ts';
 export interface Driving {
   readonly stepper: Stepper;
   readonly symptoms: SymptomWatch;
+  /** Gives the sweep the results so far. */
+  readonly announce?: () => void;
 }
 
 /** It is created with the run's `PointSession`, before the cluster starts. */

@@ -1,7 +1,9 @@
 // The part of a run that deals with points: the cluster's gate, the main phase and the results.
 
+import { usesFootprints } from '../../../checkers/footprints/reading.ts';
 import { pointOf } from '../../../nemeses/index.ts';
 import type { ProbedRun } from '../../../workloads/probes.ts';
+import { UsageError } from '../../base/errors.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { Need } from '../../faults/vocabulary/nemesis.ts';
 import { needsByKind, type StepKind } from '../../faults/vocabulary/point.ts';
@@ -17,6 +19,7 @@ import { CallExplorer } from './calls/call-explorer.ts';
 import { TlsGate } from './calls/tls-gate.ts';
 import type { Driving, Explorer } from './explorer.ts';
 import { FileExplorer } from './files/file-explorer.ts';
+import { FootprintExplorer } from './footprints/footprint-explorer.ts';
 import { keyOf } from './selection.ts';
 import { PointSession } from './session.ts';
 import { type SteppedRun, Stepper } from './stepper.ts';
@@ -24,7 +27,10 @@ import { SymptomWatch } from './symptom-watch.ts';
 import type { Explored, Learned } from './types.ts';
 
 const explorers: Record<StepKind, (session: PointSession) => Explorer> = {
-  calls: (session) => new CallExplorer(session),
+  calls: (session) =>
+    usesFootprints(session.dependencies.system, session.dependencies.workload)
+      ? new FootprintExplorer(session)
+      : new CallExplorer(session),
   files: (session) => new FileExplorer(session),
 };
 
@@ -48,6 +54,13 @@ export function pointRunOf(
 ): PointRun | null {
   const kinds =
     spec.exploration?.kinds ?? plan.flatMap((fault) => pointOf(fault)?.point.kind ?? []);
+  const hasOnlyCalls = kinds.length > 0 && !kinds.includes('files') && spec.script === null;
+  if (!hasOnlyCalls && usesFootprints(dependencies.system, dependencies.workload)) {
+    throw new UsageError({
+      message: `${spec.workload} has no checks, so it needs a sweep, or a plan with faults at calls`,
+      hint: 'use `ordeal sweep`, or add checks to the config',
+    });
+  }
   if (kinds.length === 0) return null;
   return new PointRun(new PointSession(spec, dependencies, plan), [...new Set(kinds)]);
 }
@@ -57,6 +70,7 @@ export class PointRun {
   readonly gate: PointGate<NodeExit>;
   readonly needs: readonly Need[];
   readonly #explorers: readonly Explorer[];
+  readonly #footprints: FootprintExplorer | undefined;
   readonly #tls: TlsGate;
   #symptoms: SymptomWatch | null = null;
   /** The results before the concurrent load, whose calls cannot be attributed. */
@@ -72,6 +86,7 @@ export class PointRun {
     this.session = session;
     this.needs = kinds.flatMap((kind) => needsByKind[kind]);
     this.#explorers = kinds.map((kind) => explorers[kind](session));
+    this.#footprints = this.#explorers.find((each) => each instanceof FootprintExplorer);
     const common: PointGate<NodeExit> = {
       attach: (control) => session.attach(control),
       absorbs: (exit) => {
@@ -114,6 +129,7 @@ export class PointRun {
     const stepper = new Stepper(session.spec, session.dependencies.workload, work, live);
     const driving = {
       stepper,
+      announce: () => this.#announce(),
       symptoms: new SymptomWatch(session, stepper, () => this.#announce()),
     };
     this.#symptoms = driving.symptoms;
@@ -131,7 +147,7 @@ export class PointRun {
     else live.recovery?.cancel();
     if (session.spec.exploration?.group !== null || session.spec.exploration.learned) return;
     this.#scarce = work.probes?.usedUp() ?? [];
-    await this.#compete(stepper);
+    if (this.#footprints === undefined) await this.#compete(stepper);
   }
 
   /** Holding a call cannot reveal a race inside one process, so clients also compete directly. */
@@ -191,7 +207,11 @@ export class PointRun {
       cleared: this.session.cleared.map(keyOf),
       missed: [...table.missed],
       hidden: [...repaired, ...(symptoms?.masked ?? [])].map(keyOf),
-      suspicions: symptoms?.suspicions(isFinal) ?? unstarted,
+      suspicions: [
+        ...(symptoms?.suspicions(isFinal) ?? unstarted),
+        ...(this.#footprints?.suspicions ?? []),
+      ],
+      ...(this.#footprints && { footprints: this.#footprints.results }),
       isComplete: this.#isComplete,
       hasEnded: this.#hasEnded,
       learned: Object.assign(

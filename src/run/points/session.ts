@@ -68,6 +68,10 @@ export class PointSession {
   error: unknown = null;
   /** Set for the main phase. */
   faults: FaultController | null = null;
+  /** Lets an explorer change a point's faults, or hide it with null. */
+  screen: (seen: SeenPoint) => SeenPoint | null = (seen) => seen;
+  /** Replaces the requests during a hold. After `blockedMs`, a request is waiting for a lock. */
+  rival: ((blockedMs: number) => Promise<void>) | null = null;
   readonly #waiting: ((faults: FaultController) => void)[] = [];
   readonly #work = new Set<Promise<unknown>>();
   readonly #mayExit = new Map<NodeId, PowerFate | undefined>();
@@ -115,7 +119,9 @@ export class PointSession {
   }
 
   /** Records that the system is at a point. Returns the faults that may be injected there now. */
-  see(seen: SeenPoint): readonly PointEffect[] {
+  see(sighting: SeenPoint): readonly PointEffect[] {
+    const seen = this.screen(sighting);
+    if (seen === null) return [];
     const wanted = this.targets.see({ ...this.#circumstances, ...seen });
     if (this.table && this.stage === 'start' && !this.start.allowsFault(this.clock)) return [];
     return this.isArmed && this.stage !== 'end' ? wanted : [];

@@ -1,5 +1,6 @@
 // The input and the results of a run that explores points for a sweep.
 
+import type { Finding, UntestedWrite } from '../../../checkers/footprints/types.ts';
 import type {
   Point,
   PointEffect,
@@ -78,6 +79,8 @@ export interface Learned {
   readonly plaintext?: readonly Link[];
   /** The actions that used up their resource in the run without faults. */
   readonly scarce?: readonly string[];
+  /** The facts of footprints that a successful request has lacked. */
+  readonly optional?: readonly string[];
   /** By check, how long it takes to hold again after an action. */
   readonly lagsMs: Readonly<Record<string, number>>;
   /** The longest wait for a background job. */
@@ -135,6 +138,13 @@ export interface Suspicion {
   readonly faults: readonly string[];
 }
 
+export interface ExploredFootprints {
+  /** Both are empty except in the search for points. */
+  readonly swept: readonly string[];
+  readonly untested: readonly UntestedWrite[];
+  readonly findings: readonly (Finding & { readonly fault: string })[];
+}
+
 /** All faults are written as `POINT-ID:EFFECT`. */
 export interface Explored {
   /** The points that this run has seen. */
@@ -148,6 +158,7 @@ export interface Explored {
   /** Faults whose outcome another fault may have hidden. */
   readonly hidden: readonly string[];
   readonly suspicions: readonly Suspicion[];
+  readonly footprints?: ExploredFootprints;
   /** False if the time limit ended the search for points. */
   readonly isComplete: boolean;
   /** Set once the run injects no further faults. */

@@ -52,13 +52,7 @@ export class CallExplorer implements Explorer {
   }
 
   learned(): Partial<Learned> {
-    const { tracker, names, interleaved } = this.#calls;
-    return {
-      ...tracker.background.learned,
-      merged: [...names.merged],
-      interleaved,
-      opaque: [...tracker.opaque.links],
-    };
+    return this.#calls.learned;
   }
 
   async discover({ stepper, symptoms }: Driving): Promise<void> {

@@ -15,6 +15,7 @@ import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { keyOf, pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import type { Stepper } from '../stepper.ts';
+import type { Learned } from '../types.ts';
 import { CallNames, callKey } from './call-names.ts';
 import { CallPoints, type LocatedCall } from './call-points.ts';
 import { CallTracker, type TrackedCall } from './call-tracker.ts';
@@ -75,6 +76,16 @@ export class CallGate {
   /** The services with coarse paths. */
   get interleaved(): readonly NodeId[] {
     return [...this.#points.interleaving.services];
+  }
+
+  get learned(): Partial<Learned> {
+    const { tracker, names, interleaved } = this;
+    return {
+      ...tracker.background.learned,
+      merged: [...names.merged],
+      interleaved,
+      opaque: [...tracker.opaque.links],
+    };
   }
 
   op(op: Op): void {

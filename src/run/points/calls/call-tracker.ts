@@ -1,6 +1,7 @@
 // Attributes each call to the action, background job or start that makes it. Actions run one at a
 // time, so this needs no tracing headers.
 
+import { PREPARE, READ_FOOTPRINT } from '../../../../checkers/footprints/reading.ts';
 import { OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS } from '../../../../checkers/rules/rule.ts';
 import { pointOf } from '../../../../nemeses/index.ts';
 import { objectIn } from '../../../base/json.ts';
@@ -16,7 +17,13 @@ import { callKey } from './call-names.ts';
 import { OpaqueCalls } from './opaque-calls.ts';
 import { type Origin, Strand, type Traced } from './strand.ts';
 
-const OBSERVATIONS: readonly string[] = [OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS];
+const OBSERVATIONS: readonly string[] = [
+  OBSERVE,
+  OBSERVE_FINAL,
+  OBSERVE_PROGRESS,
+  PREPARE,
+  READ_FOOTPRINT,
+];
 /** Once the cluster is ready, a service has finished its start after a pause this long. */
 const STARTED_NS = 1e9;
 

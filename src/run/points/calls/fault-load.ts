@@ -104,6 +104,7 @@ export class FaultLoad {
   /** Runs competing operations, and resolves when a held call may continue. */
   async race(origin: Origin): Promise<void> {
     if (this.stepper === null) await sleep(this.#session.clock, SCRIPTED_MS.hold);
+    else if (this.#session.rival) await this.#session.rival(this.#race.blockedMs(origin.action));
     else await this.#race.run(this.stepper, origin, this.#session);
   }
 

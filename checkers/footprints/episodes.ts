@@ -1,0 +1,125 @@
+// Groups the readings of a history into episodes, and learns from those without a fault.
+
+import type { Op } from '../../src/history/types.ts';
+import { effectsIn, type Footprint, footprintOf } from './facts.ts';
+import { READ_FOOTPRINT, type Reading, type Response, type Stage } from './reading.ts';
+
+/** How many requests without a fault define a footprint. */
+export const SAMPLES = 4;
+
+export interface Episode {
+  readonly action: string;
+  readonly begin: Reading;
+  readonly readings: Reading[];
+  /** The indexes of its readings in the history. */
+  readonly ops: number[];
+}
+
+/** What one action does with one set of values, if there is no fault. */
+export interface Model {
+  readonly once: Footprint;
+  /** After the same request has been sent again. */
+  readonly twice: Footprint;
+  /** With the fields that all responses had. */
+  readonly response: Response;
+  readonly refusesSecond: boolean;
+  readonly leavesTransaction: boolean;
+  /** The reads that worked after the request. */
+  readonly reads: readonly string[];
+}
+
+export function readingsOf({ readings }: Episode, ...stages: readonly Stage[]): readonly Reading[] {
+  return readings.filter(({ stage }) => stages.includes(stage));
+}
+
+export function faultOf(episode: Episode): Reading['fault'] {
+  return readingsOf(episode, 'first')[0]?.fault;
+}
+
+export function hasSucceeded(reading: Reading | undefined): boolean {
+  return reading?.responses?.[0]?.isOk === true;
+}
+
+export class Episodes {
+  readonly #all = new Map<string, Episode>();
+
+  add({ type, f, key, value, index }: Op): void {
+    if (type !== 'ok' || f !== READ_FOOTPRINT) return;
+    const reading = value as Reading;
+    if (reading.stage === 'begin')
+      this.#all.set(reading.episode, {
+        action: String(key),
+        begin: reading,
+        readings: [],
+        ops: [],
+      });
+    const episode = this.get(reading.episode);
+    episode?.readings.push(reading);
+    episode?.ops.push(index);
+  }
+
+  get(id: string): Episode | undefined {
+    return this.#all.get(id);
+  }
+
+  get trials(): readonly Episode[] {
+    return [...this.#all.values()].filter(faultOf);
+  }
+
+  /** Returns the reason if there is no stable footprint. */
+  modelOf(action: string, variant: string | undefined): Model | string {
+    const successes = [...this.#all.values()].filter(
+      (each) =>
+        each.action === action &&
+        each.begin.variant === variant &&
+        faultOf(each) === undefined &&
+        hasSucceeded(readingsOf(each, 'first')[0]),
+    );
+    const samples = successes
+      .filter((each) => readingsOf(each, 'repeat', 'end').length === 2)
+      .slice(0, SAMPLES);
+    return samples.length < SAMPLES ? 'it does not keep succeeding' : learn(samples, successes);
+  }
+}
+
+function learn(samples: readonly Episode[], all: readonly Episode[]): Model | string {
+  const at = (stage: Stage, among = samples): readonly Reading[] =>
+    among.flatMap((each) => readingsOf(each, stage));
+  const factsAt = (stage: Stage, among = samples) =>
+    at(stage, among).map(({ facts = {} }) => facts);
+  const obstacle = samples
+    .flatMap(({ readings }) => readings)
+    .find((each) => each.obstacle)?.obstacle;
+  if (obstacle !== undefined) return obstacle;
+  const once = footprintOf(factsAt('first'), factsAt('first', all));
+  if (once.seen.size === 0) return 'it changes no row before it responds, apart from timestamps';
+  if (effectsIn(once.stable).length === 0) return 'it changes other rows each time';
+  const responses = at('first', all).flatMap(({ responses = [] }) => responses);
+  const usual = responses[0] as Response;
+  const fields = usual.fields.filter((name) =>
+    responses.every((each) => each.fields.includes(name)),
+  );
+  const statuses = at('reads').map(({ statuses = {} }) => statuses);
+  return {
+    once,
+    twice: withoutDrift(footprintOf(factsAt('repeat')), footprintOf(factsAt('first')), once),
+    response: { ...usual, fields },
+    refusesSecond: !at('repeat').some(hasSucceeded),
+    leavesTransaction: at('end').some(({ hasOpenTransaction }) => hasOpenTransaction),
+    reads: Object.keys(statuses[0] ?? {}).filter((name) =>
+      statuses.every((each) => isServed(each[name])),
+    ),
+  };
+}
+
+/** Later samples are not repeated, but the details that drift in them drift in a repetition too. */
+function withoutDrift({ stable, seen }: Footprint, early: Footprint, late: Footprint): Footprint {
+  const kept = Object.entries(stable).filter(
+    ([fact]) => fact in late.stable || !(fact in early.stable),
+  );
+  return { stable: Object.fromEntries(kept), seen: new Set([...seen, ...late.seen]) };
+}
+
+export function isServed(status = 0): boolean {
+  return status > 0 && status < 500;
+}

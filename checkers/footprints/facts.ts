@@ -1,0 +1,101 @@
+// Compares the facts of requests, and puts them into words.
+
+import { count } from '../../src/base/text.ts';
+import type { Facts } from './reading.ts';
+
+export interface Footprint {
+  /** The facts that every sample had, with the same count. */
+  readonly stable: Facts;
+  /** The effects that some sample had. */
+  readonly seen: ReadonlySet<string>;
+}
+
+export interface Difference {
+  /** Without the details of a missing effect. */
+  readonly missing: readonly string[];
+  readonly extra: readonly string[];
+  readonly isSame: boolean;
+  /** None of the stable effects occurred. */
+  readonly isNothing: boolean;
+  /** A like row was inserted once more, or a number moved twice. */
+  readonly isDoubled: boolean;
+}
+
+export function effectOf(fact: string): string {
+  return fact.split(' ', 1)[0] as string;
+}
+
+export function effectsIn(facts: Facts): readonly string[] {
+  return Object.keys(facts).filter((fact) => fact === effectOf(fact));
+}
+
+/** `later` samples may follow damage, so they can rule out details that drift, but no effect. */
+export function footprintOf(samples: readonly Facts[], later: readonly Facts[] = []): Footprint {
+  const [first = {}] = samples;
+  const agree = (fact: string, among: readonly Facts[]): boolean =>
+    among.every((each) => each[fact] === first[fact]);
+  const isStable = (fact: string): boolean => {
+    const effect = effectOf(fact);
+    const alike = later.filter((each) => each[effect] === first[effect]);
+    return agree(effect, samples) && agree(fact, [...samples, ...alike]);
+  };
+  return {
+    stable: Object.fromEntries(Object.entries(first).filter(([fact]) => isStable(fact))),
+    seen: new Set([...samples, ...later].flatMap(effectsIn)),
+  };
+}
+
+export function compare({ stable, seen }: Footprint, facts: Facts): Difference {
+  const surplus = (fact: string): number => (facts[fact] ?? 0) - (stable[fact] ?? 0);
+  const missing = Object.keys(stable).filter(
+    (fact) => surplus(fact) < 0 && (fact === effectOf(fact) || surplus(effectOf(fact)) >= 0),
+  );
+  const extra = effectsIn(facts).filter((effect) =>
+    effect in stable ? surplus(effect) > 0 : !seen.has(effect),
+  );
+  // A row that differs from the usual ones, such as a logged error, is not a duplicate.
+  const isDuplicate = (effect: string): boolean =>
+    effect.startsWith('+') &&
+    effect in stable &&
+    Object.keys(stable).every(
+      (fact) => effectOf(fact) !== effect || stable[fact] !== stable[effect] || surplus(fact) > 0,
+    );
+  const hasMovedTwice = (fact: string): boolean => {
+    const [effect, word, step] = fact.split(' ');
+    return word === 'by' && surplus(`${effect} by ${2 * Number(step)}`) > 0;
+  };
+  return {
+    missing,
+    extra,
+    isSame: missing.length + extra.length === 0,
+    isNothing: effectsIn(stable).every((effect) => !(effect in facts)),
+    isDoubled: extra.some(isDuplicate) || missing.some(hasMovedTwice),
+  };
+}
+
+export function tablesIn(facts: readonly string[]): readonly string[] {
+  const tables = facts
+    .map(effectOf)
+    .map((effect) => effect.slice(1, effect.startsWith('~') ? effect.lastIndexOf('.') : undefined));
+  return [...new Set(tables)].sort();
+}
+
+/** One phrase for each effect that is stable or new. */
+export function describeFacts(footprint: Footprint, facts: Facts): readonly string[] {
+  const { missing, extra } = compare(footprint, facts);
+  const effects = effectsIn(facts).filter(
+    (each) => each in footprint.stable || extra.includes(each),
+  );
+  return effects.toSorted().map((effect) => {
+    const [name, rows] = [effect.slice(1), count(facts[effect] as number, 'row')];
+    const lacking = missing.filter((fact) => fact.startsWith(`${effect} `));
+    if (effect.startsWith('-')) return `${rows} deleted from ${name}`;
+    if (effect.startsWith('+')) {
+      const columns = [...new Set(lacking.map((fact) => fact.split(/[ =]/)[1]))].join(', ');
+      return `${rows} inserted into ${name}${columns && `, without the usual ${columns}`}`;
+    }
+    const step = Object.keys(facts).find((fact) => fact.startsWith(`${effect} by `));
+    const how = step?.slice(effect.length) ?? (lacking.length > 0 ? ' to an unusual value' : '');
+    return `${name} changed${how} in ${rows}`;
+  });
+}

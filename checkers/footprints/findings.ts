@@ -1,0 +1,103 @@
+// Turns the trials of a run into findings, whose kinds group them by their damage.
+
+import {
+  type Alarm,
+  brokenReads,
+  changesOf,
+  classify,
+  damageClasses,
+  isEmptySuccess,
+  responsesOf,
+} from './classes.ts';
+import { type Episode, type Episodes, faultOf, type Model, readingsOf } from './episodes.ts';
+import { describeFacts, tablesIn } from './facts.ts';
+import type { Response } from './reading.ts';
+import type { Finding } from './types.ts';
+
+export interface Assessment {
+  readonly findings: readonly { readonly trial: Episode; readonly finding: Finding }[];
+  readonly undecided: readonly Episode[];
+  /** The facts that were missing from a success. */
+  readonly optional: readonly string[];
+}
+
+export function assess(episodes: Episodes): Assessment {
+  const models = new Map<string, Model | string>();
+  const trials = episodes.trials.map((trial) => {
+    const key = `${trial.action} ${trial.begin.variant}`;
+    const model = models.get(key) ?? episodes.modelOf(trial.action, trial.begin.variant);
+    models.set(key, model);
+    return { trial, model };
+  });
+  const optional = new Set(
+    trials.flatMap(({ trial, model }) => [
+      ...(readingsOf(trial, 'end')[0]?.optional ?? []),
+      ...(typeof model === 'string' ? [] : lostInSuccess(trial, model)),
+    ]),
+  );
+  const undecided: Episode[] = [];
+  const findings = trials.flatMap(({ trial, model }) => {
+    const alarm = typeof model === 'string' ? 'undecided' : classify(trial, model, optional);
+    if (alarm === 'undecided') undecided.push(trial);
+    if (alarm === 'undecided' || alarm === null) return [];
+    return { trial, finding: findingOf(trial, model as Model, alarm) };
+  });
+  return { findings, undecided, optional: [...optional] };
+}
+
+function lostInSuccess(trial: Episode, model: Model): readonly string[] {
+  const [response, twin] = responsesOf(trial);
+  if (!response?.isOk || twin !== undefined || isEmptySuccess(response, model.response)) return [];
+  const { missing, isNothing } = changesOf(trial, model).difference;
+  return isNothing ? [] : missing;
+}
+
+function findingOf(trial: Episode, model: Model, alarm: Alarm): Finding {
+  const { name, expected, facts } = alarm;
+  const { request = trial.action } = trial.begin;
+  const damage = {
+    action: trial.action,
+    request,
+    response: responseText(trial, model),
+    expected: describeFacts(expected, expected.stable),
+    actual: describeFacts(expected, facts),
+  };
+  const { fails, claim } = damageClasses[name];
+  return {
+    kind: `${name}:${subjectOf(trial, model, alarm)}`,
+    fails,
+    claim: claim.replace('%', () => `\`${request}\``),
+    summary: `${request} got ${damage.response}. Expected: ${damage.expected.join('; ')}. Actual: ${damage.actual.join('; ') || 'no change'}.`,
+    damage,
+  };
+}
+
+/** A driver or an error handler does the same damage in many actions. */
+function subjectOf(trial: Episode, model: Model, { name, difference }: Alarm): string {
+  if (name === 'stored-twice' && faultOf(trial)?.effect === 'clean-close')
+    return 'after-clean-close';
+  if (
+    name === 'not-stored' &&
+    responsesOf(trial).some((each) => isEmptySuccess(each, model.response))
+  )
+    return 'empty-response';
+  if (name === 'refused-but-stored') return `status-${responsesOf(trial)[0]?.status}`;
+  if (name !== 'partly-stored') return trial.action;
+  return tablesIn([...difference.missing, ...difference.extra])
+    .join('+')
+    .replaceAll('/', '_');
+}
+
+function responseText(trial: Episode, model: Model): string {
+  const textOf = ({ status, isOk }: Response): string =>
+    status === null ? (isOk ? 'a success' : 'no response') : `status ${status}`;
+  const retry = readingsOf(trial, 'repeat').at(-1)?.responses ?? [];
+  const { statuses = {} } = readingsOf(trial, 'reads').at(-1) ?? {};
+  return [
+    responsesOf(trial).map(textOf).join(' and '),
+    ...retry.map((each) => `its retry got ${textOf(each)}`),
+    ...brokenReads(trial, model).map(
+      (name) => `${name} then got ${statuses[name] || 'no response'}`,
+    ),
+  ].join('; ');
+}

@@ -1,0 +1,196 @@
+// The client of a footprint sweep. It prepares a request once, and can then send it several times.
+
+import {
+  PREPARE,
+  READ_FOOTPRINT,
+  type Reading,
+  type ReadingRequest,
+  type Response,
+} from '../../../checkers/footprints/reading.ts';
+import type { JsonObject } from '../../base/json.ts';
+import type { ClientLinks } from '../../config/definition.ts';
+import type { ReadAction } from '../../config/rules/read-actions.ts';
+import { type Call, fail, type Outcome, ok } from '../../system/outcome.ts';
+import type { ChangeReader, ChangeSource, ChangeWatch } from '../changes/types.ts';
+import { Cookies } from '../http/cookies.ts';
+import { outcomeOf } from '../rules/perform-action.ts';
+import type { RunState, User } from '../rules/run-state.ts';
+import { Flow } from '../steps/flow.ts';
+import type { Step } from '../steps/step.ts';
+import type { Scope } from '../template.ts';
+import { FactMaker } from './fact-maker.ts';
+
+/** A trial outlasts only a few other requests. */
+const PREPARED_MAX = 50;
+
+interface Prepared {
+  readonly scope: Scope;
+  readonly cookies: Cookies;
+  /** Those that no reading has reported. */
+  readonly responses: Response[];
+}
+
+/** All clients of a run share one, and its login, because a retry or a twin comes from the same user. */
+export class FootprintClient {
+  readonly #actions: readonly ReadAction[];
+  readonly #state: RunState;
+  readonly #reader: ChangeReader;
+  readonly #facts = new FactMaker();
+  readonly #prepared = new Map<string, Prepared>();
+  #user: User | null = null;
+  #watched: { readonly id: string; readonly watch: ChangeWatch } | null = null;
+
+  constructor(
+    actions: readonly ReadAction[],
+    source: ChangeSource,
+    state: RunState,
+    { run }: ClientLinks,
+  ) {
+    this.#actions = actions;
+    this.#state = state;
+    this.#reader = source.open();
+    run.signal.addEventListener('abort', () => this.#reader.close(), { once: true });
+  }
+
+  /** The operations of one client. */
+  operations(links: ClientLinks): object {
+    const named = (name: string): ReadAction =>
+      this.#actions.find(({ load }) => load.name === name) as ReadAction;
+    return {
+      ...Object.fromEntries(
+        this.#actions.map((action) => [
+          action.load.name,
+          (values: JsonObject, call: Call) => this.#send(action, values, links, call),
+        ]),
+      ),
+      [PREPARE]: async (name: string, values: JsonObject, call: Call): Promise<Outcome> => {
+        const prepared = await this.#prepare(named(name), values, links, call);
+        if ('type' in prepared) return prepared;
+        this.#prepared.set(String(values['id']), prepared);
+        if (this.#prepared.size > PREPARED_MAX)
+          this.#prepared.delete(this.#prepared.keys().next().value as string);
+        return ok();
+      },
+      [READ_FOOTPRINT]: async (
+        name: string,
+        request: ReadingRequest,
+        call: Call,
+      ): Promise<Reading> => ({
+        ...request,
+        ...(await this.#read(named(name), request, links, call)),
+      }),
+    };
+  }
+
+  #userOf({ home, run }: ClientLinks, { timeoutMs }: Call): User {
+    this.#state.start(timeoutMs, run.signal);
+    this.#user ??= this.#state.take(home);
+    return this.#user;
+  }
+
+  #flow({ scope, cookies }: Prepared, links: ClientLinks, call: Call): Flow {
+    const { inspect } = links;
+    const { signal, timeoutMs } = call;
+    const { session } = this.#userOf(links, call);
+    return new Flow({ links, inspect, scope, cookies, session, signal, timeoutMs, isTimed: true });
+  }
+
+  /** Returns the outcome of a step that did not succeed. */
+  async #prepare(
+    { load, steps }: ReadAction,
+    values: JsonObject,
+    links: ClientLinks,
+    call: Call,
+  ): Promise<Prepared | Outcome> {
+    const state = this.#state;
+    const round = load.renewal && state.capturesOf(load.renewal.action, values['round']);
+    if (load.renewal?.isRefill === false && round === undefined)
+      return fail('not-sent', `its renewal ${load.renewal.action} was not acknowledged`);
+    const scope = {
+      process: links.process,
+      client: this.#userOf(links, call).client,
+      ...state.scope,
+      ...round,
+      ...values,
+    };
+    const fresh: Prepared = { scope, cookies: new Cookies(), responses: [] };
+    this.#watched = null;
+    if (steps.length === 1) return fresh;
+    const flow = this.#flow(fresh, links, call);
+    const result = await flow.run(steps.slice(0, -1));
+    return result.kind === 'ok'
+      ? { ...fresh, scope: { ...scope, ...flow.captures } }
+      : outcomeOf(steps, result);
+  }
+
+  /** Performs the whole action unless it has been prepared. */
+  async #send(
+    action: ReadAction,
+    values: JsonObject,
+    links: ClientLinks,
+    call: Call,
+  ): Promise<Outcome> {
+    const { load, steps } = action;
+    const id = String(values['id']);
+    if (this.#watched?.id !== id) this.#watched = null;
+    const prepared = this.#prepared.get(id) ?? (await this.#prepare(action, values, links, call));
+    if ('type' in prepared) return prepared;
+    const flow = this.#flow(prepared, links, call);
+    const result = await flow.run(steps.slice(-1));
+    prepared.responses.push(this.#facts.ofResult(result, id));
+    if (result.kind === 'ok')
+      this.#state.beginRound(load.name, values['id'], { ...prepared.scope, ...flow.captures });
+    return outcomeOf(steps, result);
+  }
+
+  async #read(
+    action: ReadAction,
+    { episode: id, stage, writes = [] }: ReadingRequest,
+    links: ClientLinks,
+    call: Call,
+  ): Promise<Partial<Reading>> {
+    const { signal } = call;
+    const prepared = this.#prepared.get(id);
+    if (prepared === undefined) throw new Error('the request is not prepared');
+    if (stage === 'end') return {};
+    if (stage === 'reads') return { statuses: await this.#statuses(action, prepared, links, call) };
+    if (stage === 'begin') {
+      const watch = await this.#reader.watch(await links.inspect(signal), writes, signal);
+      this.#watched = { id, watch };
+      return {
+        request: (action.steps.at(-1) as Step).label,
+        isRead: isRead(action),
+        ignored: watch.ignored,
+      };
+    }
+    const responses = prepared.responses.splice(0);
+    if (this.#watched?.id !== id) return { responses };
+    const { watch } = this.#watched;
+    const facts = this.#facts.ofChanges(await watch.changes(signal), id);
+    return { responses, facts, ...(watch.obstacle !== null && { obstacle: watch.obstacle }) };
+  }
+
+  /** An action that is a single `get` serves as a read of all others. */
+  async #statuses(
+    { reads }: ReadAction,
+    prepared: Prepared,
+    links: ClientLinks,
+    call: Call,
+  ): Promise<Record<string, number>> {
+    const common = this.#actions
+      .filter((each) => isRead(each) && each.steps.length === 1)
+      .flatMap(({ steps }) => steps)
+      .filter(({ uses }) => uses.every((name) => name in prepared.scope));
+    const statuses: Record<string, number> = {};
+    for (const [index, step] of [...reads, ...common].entries()) {
+      const { reply } = await this.#flow(prepared, links, call).perform(step);
+      statuses[step.label in statuses ? `${step.label} (read ${index + 1})` : step.label] =
+        reply?.http?.status ?? 0;
+    }
+    return statuses;
+  }
+}
+
+function isRead({ steps }: ReadAction): boolean {
+  return steps.every(({ at }) => at.isMap && at.field('get') !== null);
+}

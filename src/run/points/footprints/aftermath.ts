@@ -1,0 +1,134 @@
+// Records what follows a request with a fault: its changes, its retry and the action's reads.
+
+import {
+  brokenReads,
+  changesOf,
+  needsRetry,
+  responsesOf,
+} from '../../../../checkers/footprints/classes.ts';
+import { hasSucceeded, type Model } from '../../../../checkers/footprints/episodes.ts';
+import type { Reading } from '../../../../checkers/footprints/reading.ts';
+import { runDefaults } from '../../defaults.ts';
+import type { Injection, PointSession } from '../session.ts';
+import type { PreparedRequest, Sampler } from './sampler.ts';
+
+/** How long damage may take to disappear. A confirmation is more patient than an exploring run. */
+const PATIENCE_MS = { tentative: 300, final: 10_000 };
+const PAUSE_MS = 50;
+/** No response, or one from a gateway: the service may be restarting. */
+const UNAVAILABLE: readonly unknown[] = [null, 502, 503, 504];
+
+export class Aftermath {
+  /** False if a new request with the same values has failed too. */
+  isServing: boolean | undefined;
+  /** Whether later trials would inherit the damage. */
+  isSpoiled = false;
+  readonly #session: PointSession;
+  readonly #sampler: Sampler;
+  readonly #request: PreparedRequest;
+  readonly #model: Model;
+
+  constructor(session: PointSession, sampler: Sampler, request: PreparedRequest, model: Model) {
+    this.#session = session;
+    this.#sampler = sampler;
+    this.#request = request;
+    this.#model = model;
+  }
+
+  /** Returns false if the trial could not be recorded. */
+  async record({ id, effect }: Injection): Promise<boolean> {
+    const [sampler, request, model] = [this.#sampler, this.#request, this.#model];
+    const { stepper, watch } = sampler;
+    const fault = { id, effect, isTentative: this.#session.table !== null };
+    if ((await sampler.read(request, { stage: 'first', fault })) === null) return false;
+    await this.#session.idle();
+    const trial = sampler.episodeOf(request);
+    let hasOpenTransaction = false;
+    let isServed = responsesOf(trial).some(({ isOk }) => isOk) && effect !== 'kill';
+    await this.#withoutRecoveryLimit(async () => {
+      hasOpenTransaction =
+        !model.leavesTransaction && !(await this.#await(() => !watch.hasOpenTransaction));
+      if (hasOpenTransaction) return;
+      if (!needsRetry(trial, model)) await this.#awaitChanges();
+      if (!changesOf(trial, model).difference.isNothing)
+        await this.#await(() => this.#read(request));
+      if (needsRetry(trial, model)) isServed = await this.#retry();
+    });
+    if (isServed) stepper.live.recovery?.confirm();
+    else await stepper.awaitService(request.variant);
+    this.isSpoiled = hasOpenTransaction;
+    if (!hasOpenTransaction) await this.#compareWithNewRequest(isServed);
+    const { optional = [] } = this.#session.spec.exploration?.learned ?? {};
+    const end = {
+      stage: 'end',
+      hasOpenTransaction,
+      isServing: this.isServing ?? true,
+      optional,
+    } as const;
+    return (await sampler.read(request, end)) !== null;
+  }
+
+  #withoutRecoveryLimit(work: () => Promise<void>): Promise<void> {
+    return this.#sampler.stepper.live.recovery?.suspendDuring(work) ?? work();
+  }
+
+  /** Repeats `holds` until it is true, or the patience ends. `isExcused` postpones that end. */
+  async #await(
+    holds: () => boolean | Promise<boolean>,
+    isExcused = (): boolean => false,
+  ): Promise<boolean> {
+    const { stepper } = this.#sampler;
+    const patienceMs = this.#session.table === null ? PATIENCE_MS.final : PATIENCE_MS.tentative;
+    const restartMs = stepper.live.recovery?.limitMs ?? runDefaults.recoverWithinMs;
+    for (const from = stepper.now; !(await holds()); ) {
+      const elapsedMs = (stepper.now - from) / 1e6;
+      if (stepper.isStopped || elapsedMs >= (isExcused() ? restartMs : patienceMs)) return false;
+      await stepper.sleep(Math.round(PAUSE_MS + elapsedMs / 3));
+    }
+    return true;
+  }
+
+  /** The application may complete an acknowledged request in the background. */
+  async #awaitChanges(): Promise<void> {
+    const trial = this.#sampler.episodeOf(this.#request);
+    const isSame = (): boolean => changesOf(trial, this.#model).difference.isSame;
+    if (isSame()) return;
+    await this.#await(
+      async () => (await this.#sampler.read(this.#request, { stage: 'late' })) !== null && isSame(),
+    );
+  }
+
+  /** Returns whether all reads work. */
+  async #read(request: PreparedRequest): Promise<boolean> {
+    if (this.#model.reads.length === 0) return true;
+    await this.#sampler.read(request, { stage: 'reads' });
+    return brokenReads(this.#sampler.episodeOf(request), this.#model).length === 0;
+  }
+
+  #retry(): Promise<boolean> {
+    let last: Reading | undefined;
+    return this.#await(
+      async () => {
+        last = await this.#sampler.repeat(this.#request);
+        return hasSucceeded(last);
+      },
+      () => UNAVAILABLE.includes(last?.responses?.[0]?.status),
+    );
+  }
+
+  /** Distinguishes damage from an outage, a used-up resource and a value that drifts. */
+  async #compareWithNewRequest(isServed: boolean): Promise<void> {
+    const [sampler, request, model] = [this.#sampler, this.#request, this.#model];
+    const trial = sampler.episodeOf(request);
+    const isRefused = !isServed && needsRetry(trial, model);
+    const hasBrokenRead = brokenReads(trial, model).length > 0;
+    const { isSame, isNothing } = changesOf(trial, model).difference;
+    if (!isRefused && !hasBrokenRead && (isSame || isNothing)) return;
+    const control = await sampler.control(request.variant);
+    this.isServing = control !== null;
+    if (control === null) return;
+    if (isRefused) await sampler.repeat(request);
+    if ((isRefused || hasBrokenRead) && !(await this.#read(request)))
+      this.isSpoiled = !(await this.#read(control));
+  }
+}

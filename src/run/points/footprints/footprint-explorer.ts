@@ -1,0 +1,205 @@
+// Drives a sweep without checks: learns each action's footprint, and then sends one request per fault.
+
+import { type Episode, faultOf, type Model } from '../../../../checkers/footprints/episodes.ts';
+import { type Assessment, assess } from '../../../../checkers/footprints/findings.ts';
+import {
+  FOOTPRINTS,
+  READ_FOOTPRINT,
+  type Reading,
+} from '../../../../checkers/footprints/reading.ts';
+import type { Probes } from '../../../../workloads/probes.ts';
+import { OVER, sleep } from '../../../base/clock.ts';
+import { objectIn } from '../../../base/json.ts';
+import type { CallPoint } from '../../../faults/vocabulary/point.ts';
+import type { Op } from '../../../history/types.ts';
+import { CallGate } from '../calls/call-gate.ts';
+import type { Driving, Explorer } from '../explorer.ts';
+import { keyOf } from '../selection.ts';
+import type { Injection, PointSession } from '../session.ts';
+import type { Target } from '../targets.ts';
+import type { ExploredFootprints, Learned, SeenPoint, Suspicion } from '../types.ts';
+import { Aftermath } from './aftermath.ts';
+import { FootprintSearch } from './footprint-search.ts';
+import { RequestWatch } from './request-watch.ts';
+import { type PreparedRequest, Sampler, type Variant, variantKey } from './sampler.ts';
+import { screen } from './screen.ts';
+
+/** Long enough to see a job that runs every five seconds. */
+const IDLE_MS = 6_000;
+/** With replicas, only some requests reach a point. */
+const MISSES_MAX = 20;
+
+export class FootprintExplorer implements Explorer {
+  readonly gate: Explorer['gate'];
+  readonly #session: PointSession;
+  readonly #calls: CallGate;
+  readonly #watch: RequestWatch;
+  /** The variants that have no footprint in this run, or have used up their resource. */
+  readonly #unusable = new Set<string>();
+  #variants: readonly Variant[] = [];
+  #search: FootprintSearch | null = null;
+  #assessment: Assessment = { findings: [], undecided: [], optional: [] };
+  /** Set while a request may get a fault. */
+  #isAiming = false;
+
+  constructor(session: PointSession) {
+    this.#session = session;
+    this.#calls = new CallGate(session);
+    this.#watch = new RequestWatch(session, this.#calls);
+    this.gate = { call: (call) => this.#watch.take(call) };
+    session.screen = (seen) => this.#screen(seen);
+  }
+
+  op(op: Op): void {
+    this.#calls.op(op);
+    for (const service of (op.f === READ_FOOTPRINT && (op.value as Reading | null)?.ignored) || [])
+      this.#session.notes.add(`footprints do not include what requests write to ${service}`);
+  }
+
+  learned(): Partial<Learned> {
+    return { ...this.#calls.learned, optional: this.#assessment.optional };
+  }
+
+  get results(): ExploredFootprints {
+    const { swept = [], untested = [] } = this.#search ?? {};
+    const findings = this.#assessment.findings.flatMap(({ trial, finding }) =>
+      this.#keysOf(trial).map((fault) => ({ ...finding, fault })),
+    );
+    return { swept, untested, findings };
+  }
+
+  get suspicions(): readonly Suspicion[] {
+    const { findings, undecided } = this.#assessment;
+    const of = (trial: Episode, kind: string): Suspicion => ({
+      signature: `${FOOTPRINTS}/${kind}`,
+      faults: this.#keysOf(trial),
+    });
+    return [
+      ...findings.flatMap(({ trial, finding }) => (finding.fails ? of(trial, finding.kind) : [])),
+      ...undecided.map((trial) => of(trial, 'undecided')),
+    ];
+  }
+
+  #keysOf(trial: Episode): readonly string[] {
+    return [this.#session.table?.tried.get(faultOf(trial)?.id ?? '') ?? []].flat();
+  }
+
+  #screen(sighting: SeenPoint): SeenPoint | null {
+    const { table, trial } = this.#session;
+    const seen = this.#watch.isOpen && trial.length === 0 ? screen(sighting) : null;
+    if (seen === null) return null;
+    this.#search?.sightings.push(seen);
+    return this.#isAiming && (table === null || table.get(seen.point.id)) ? seen : null;
+  }
+
+  #begin({ stepper }: Driving): Sampler {
+    this.#variants = (stepper.work.probes as Probes).variants();
+    return new Sampler(stepper, this.#watch, this.#calls.tracker);
+  }
+
+  async discover(driving: Driving): Promise<void> {
+    await driving.stepper.sleep(IDLE_MS);
+    // A service that gets coarse paths loses its points, so the search is repeated.
+    for (let coarse = -1; coarse < this.#calls.interleaved.length; ) {
+      coarse = this.#calls.interleaved.length;
+      this.#search = new FootprintSearch(this.#session, this.#begin(driving));
+      await this.#search.run(this.#variants);
+    }
+  }
+
+  async explore(driving: Driving): Promise<void> {
+    const { stepper } = driving;
+    const { targets, table } = this.#session;
+    const sampler = this.#begin(driving);
+    const misses = new Map<string, number>();
+    const actionOf = ({ point }: Target): string | undefined => (point as CallPoint).action;
+    let action: string | undefined;
+    this.#calls.drive(stepper);
+    while (!stepper.isOver) {
+      const wanted = targets.wanted('calls');
+      const target = wanted.find((each) => actionOf(each) === action) ?? wanted[0];
+      if (target === undefined) break;
+      // Only all trials of an action show which of its writes are optional.
+      if (actionOf(target) !== action) this.#assess(sampler, driving);
+      action = actionOf(target);
+      if (await this.#attempt(sampler, driving, target)) continue;
+      // Each request could have reached any point of its action that has the same values.
+      const key =
+        table === null
+          ? keyOf(target)
+          : JSON.stringify([action, (target.point as CallPoint).values]);
+      misses.set(key, (misses.get(key) ?? 0) + 1);
+      if ((misses.get(key) as number) >= MISSES_MAX) targets.giveUp(target);
+      await stepper.sleep(1);
+    }
+    this.#assess(sampler, driving);
+  }
+
+  #assess({ episodes }: Sampler, { announce }: Driving): void {
+    this.#assessment = assess(episodes);
+    announce?.();
+  }
+
+  /** The values of the point, or others if those are used up. */
+  #variantOf({ stepper }: Sampler, point: CallPoint): Variant | undefined {
+    const { probes, required } = stepper.work;
+    const { action = required[0] as string } = point;
+    if (!required.includes(action)) return undefined;
+    const { id, round, ...values } = objectIn(probes?.request(action, point.values).value);
+    return [{ action, values }, ...this.#variants].find(
+      (each) => each.action === action && !this.#unusable.has(variantKey(each)),
+    );
+  }
+
+  /** Returns whether a fault was injected. */
+  async #attempt(sampler: Sampler, driving: Driving, { point }: Target): Promise<boolean> {
+    const variant = this.#variantOf(sampler, point as CallPoint);
+    if (variant === undefined) return false;
+    const model = await sampler.learn(variant);
+    if (typeof model === 'string') {
+      this.#unusable.add(variantKey(variant));
+      return false;
+    }
+    const request = await sampler.begin(variant);
+    if (request === null) return false;
+    const op = await this.#sendWithFault(sampler, request);
+    const [fault] = this.#session.trial;
+    if (fault !== undefined) await this.#conclude(sampler, driving, request, model, fault);
+    else if (op === null) this.#unusable.add(variantKey(variant));
+    return fault !== undefined;
+  }
+
+  /** During a hold, the same request is sent again until it ends or blocks. */
+  async #sendWithFault(sampler: Sampler, request: PreparedRequest): Promise<Op | null> {
+    let twin: Promise<unknown> | undefined;
+    this.#session.rival = (blockedMs) => {
+      const ended = new AbortController();
+      twin = sampler.stepper.perform(request.op).finally(() => ended.abort(OVER));
+      return sleep(this.#session.clock, blockedMs, ended.signal);
+    };
+    this.#isAiming = true;
+    const op = await sampler.sendFirst(request);
+    this.#isAiming = false;
+    if (this.#session.trial[0]?.effect === 'hold') await this.#session.idle();
+    await twin;
+    return op;
+  }
+
+  async #conclude(
+    sampler: Sampler,
+    { stepper, symptoms }: Driving,
+    request: PreparedRequest,
+    model: Model,
+    fault: Injection,
+  ): Promise<void> {
+    const aftermath = new Aftermath(this.#session, sampler, request, model);
+    const isRecorded = await aftermath.record(fault);
+    if (!isRecorded) {
+      const text = `the changes after ${fault.id} could not be read: ${sampler.problem ?? 'the run ended'}`;
+      this.#session.doubts.push({ code: 'checker-undecided', check: FOOTPRINTS, text });
+    }
+    if (aftermath.isServing === false) this.#unusable.add(variantKey(request.variant));
+    stepper.isEnded ||= aftermath.isSpoiled || !isRecorded;
+    await symptoms.endTrial();
+  }
+}

@@ -1,0 +1,86 @@
+// Finds the points of the actions that have a stable footprint, and the reasons why others have none.
+
+import { FOOTPRINTS } from '../../../../checkers/footprints/reading.ts';
+import type { UntestedWrite } from '../../../../checkers/footprints/types.ts';
+import { groupBy } from '../../../../checkers/group-by.ts';
+import { clip } from '../../../base/text.ts';
+import type { PointTable } from '../point-table.ts';
+import type { PointSession } from '../session.ts';
+import type { SeenPoint } from '../types.ts';
+import type { Sampler, Variant } from './sampler.ts';
+
+interface Failure {
+  readonly reason: string;
+  readonly sightings: readonly SeenPoint[];
+}
+
+export class FootprintSearch {
+  readonly swept: string[] = [];
+  readonly untested: UntestedWrite[] = [];
+  /** The points of the current variant's requests. */
+  sightings: SeenPoint[] = [];
+  readonly #session: PointSession;
+  readonly #table: PointTable;
+  readonly #sampler: Sampler;
+
+  constructor(session: PointSession, sampler: Sampler) {
+    this.#session = session;
+    this.#table = session.table as PointTable;
+    this.#sampler = sampler;
+  }
+
+  async run(variants: readonly Variant[]): Promise<void> {
+    for (const action of this.#sampler.stepper.work.required)
+      await this.#search(
+        action,
+        variants.filter((each) => each.action === action),
+      );
+  }
+
+  async #search(action: string, variants: readonly Variant[]): Promise<void> {
+    const sampler = this.#sampler;
+    const failures: Failure[] = [];
+    let [request, hasPoints] = [action, false];
+    for (const variant of variants) {
+      if (sampler.stepper.isOver) return;
+      this.sightings = [];
+      const begin = await sampler.findWrites(variant);
+      const writes = sampler.writesOf(variant);
+      request = begin?.request ?? request;
+      if (
+        hasPoints &&
+        (writes === undefined || this.sightings.every(({ point }) => this.#table.get(point.id)))
+      )
+        continue;
+      const model = await sampler.learn(variant);
+      if (typeof model !== 'string') hasPoints = this.#register() || hasPoints;
+      else if (begin?.isRead) return;
+      else failures.push({ reason: model, sightings: writes ? this.sightings : [] });
+    }
+    const failure = failures.find(
+      ({ sightings }) => !hasPoints || sightings.some((each) => this.#isNewWrite(each)),
+    );
+    if (hasPoints && failure === undefined) return void this.swept.push(action);
+    const reason = clip(failure?.reason ?? 'its calls could not be told from background work', 300);
+    const text = `${request} (${action}) is untested${hasPoints ? ' with some values' : ''}, because ${reason}`;
+    this.untested.push({ signature: `${FOOTPRINTS}/untested:${action}`, request, text });
+  }
+
+  #isNewWrite({ isMinor, step }: SeenPoint): boolean {
+    return !isMinor && this.#table.seen.every((known) => known.step !== step);
+  }
+
+  /** A cache or a job adds calls to some requests, so a point must recur. Returns whether a write did. */
+  #register(): boolean {
+    const groups = [...groupBy(this.sightings, ({ point }) => point.id).values()];
+    const usual = groups.filter(({ length }) => length > 1).flat();
+    for (const seen of usual) this.#table.see(seen);
+    for (const { point } of this.sightings.filter((each) => this.#isNewWrite(each))) {
+      if (point.kind === 'calls')
+        this.#session.notes.add(
+          `${point.action} made \`${point.call.name}\` only once on its path, so that call got no fault`,
+        );
+    }
+    return usual.some(({ isMinor }) => !isMinor);
+  }
+}

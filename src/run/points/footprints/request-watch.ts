@@ -1,0 +1,78 @@
+// Follows the writes and transactions of the request under test.
+
+import type { WrittenCall } from '../../../../checkers/footprints/reading.ts';
+import { sleep } from '../../../base/clock.ts';
+import { CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
+import type { CallGate } from '../calls/call-gate.ts';
+import type { PointSession } from '../session.ts';
+
+/** A response that does not wait for a write overtakes it within this time. */
+const WRITE_DELAY_MS = 40;
+/** A loop may make thousands of writes. */
+const DELAYS_MAX = 50;
+
+export class RequestWatch {
+  /** Set while the request under test is in progress. */
+  isOpen = false;
+  readonly #session: PointSession;
+  readonly #gate: CallGate;
+  /** By connection, a call in each open transaction of that request. */
+  readonly #transactions = new Map<string, HeldCall>();
+  #writes: Map<string, WrittenCall> | null = null;
+
+  constructor(session: PointSession, gate: CallGate) {
+    this.#session = session;
+    this.#gate = gate;
+  }
+
+  get hasOpenTransaction(): boolean {
+    return [...this.#transactions.values()].some((call) => call.isOpen());
+  }
+
+  async during<Result>(send: () => Promise<Result>): Promise<Result> {
+    this.#transactions.clear();
+    this.isOpen = true;
+    try {
+      return await send();
+    } finally {
+      this.isOpen = false;
+    }
+  }
+
+  /** Returns the writes that precede the response even if they are slow. */
+  async awaitedWrites(send: () => Promise<unknown>): Promise<readonly WrittenCall[]> {
+    const writes = new Map<string, WrittenCall>();
+    this.#writes = writes;
+    await send();
+    this.#writes = null;
+    return [...writes.values()];
+  }
+
+  take(call: HeldCall): void {
+    const { from, to, name, role } = call;
+    const isOwn =
+      this.isOpen && from !== CLIENT && this.#gate.tracker.action?.callers.has(from) === true;
+    this.#noteTransaction(call, isOwn);
+    const [writes, key] = [this.#writes, `${to} ${name}`];
+    if (!isOwn || role !== 'write' || writes === null || writes.has(key))
+      return void this.#gate.take(call);
+    this.#gate.take({
+      ...call,
+      send: (holdsReply, onReply) =>
+        void sleep(this.#session.clock, writes.size < DELAYS_MAX ? WRITE_DELAY_MS : 0).then(() => {
+          if (this.isOpen) writes.set(key, { to, name });
+          call.send(holdsReply, onReply);
+        }),
+    });
+  }
+
+  /** A MongoDB transaction does not belong to a connection, and expires by itself. */
+  #noteTransaction(call: HeldCall, isOwn: boolean): void {
+    const { from, connection, protocol, role, isInTransaction } = call;
+    if ((protocol !== 'postgresql' && protocol !== 'mysql') || role === 'session') return;
+    const key = `${from} ${connection}`;
+    if (role === 'commit' || role === 'rollback' || !isInTransaction)
+      this.#transactions.delete(key);
+    else if (isOwn) this.#transactions.set(key, call);
+  }
+}

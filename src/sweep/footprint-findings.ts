@@ -1,0 +1,72 @@
+// What a sweep without checks reports besides its violations: findings for review, and untested writes.
+
+import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
+import type { PointFault } from '../faults/vocabulary/point.ts';
+import { keyOf } from '../run/points/selection.ts';
+import type { ExploredFootprints } from '../run/points/types.ts';
+import type { Ledger } from './ledger.ts';
+import type { PlannedSweep } from './plan-sweep.ts';
+import type { FinishedRun } from './sweep-runs.ts';
+import type { FootprintResults, ReviewFinding, UntestedWrite } from './types.ts';
+
+type Sighting = ExploredFootprints['findings'][number] & { readonly run: string };
+
+export class FootprintFindings {
+  readonly #ledger: Ledger;
+  readonly #stored: readonly ReviewFinding[];
+  readonly #untested: Map<string, UntestedWrite>;
+  readonly #sightings: Sighting[] = [];
+  #swept: readonly string[];
+
+  constructor(
+    ledger: Ledger,
+    { stored, untested = [] }: Pick<PlannedSweep, 'stored' | 'untested'>,
+  ) {
+    const earlier = stored?.footprints;
+    this.#ledger = ledger;
+    this.#stored = earlier?.review ?? [];
+    this.#swept = earlier?.swept ?? [];
+    this.#untested = new Map(
+      [...(earlier?.untested ?? []), ...untested].map((each) => [each.signature, each]),
+    );
+  }
+
+  observe({ name, results: { explored } }: FinishedRun): void {
+    const { swept = [], untested = [], findings = [] } = explored?.footprints ?? {};
+    this.#sightings.push(...findings.map((each) => ({ ...each, run: name })));
+    this.#swept = [...new Set([...this.#swept, ...swept])];
+    for (const action of swept) this.#untested.delete(`${FOOTPRINTS}/untested:${action}`);
+    for (const each of untested) this.#untested.set(each.signature, each);
+  }
+
+  get results(): FootprintResults {
+    const ledger = this.#ledger;
+    const review = new Map(this.#stored.map((each) => [each.signature, each]));
+    for (const { kind, fails, claim, summary, damage, fault: key, run } of this.#sightings) {
+      if (fails && ledger.statusOf(key) !== 'passed') continue;
+      // Accepting an unconfirmed finding must not accept the violation.
+      const signature = `${FOOTPRINTS}/${fails ? 'unconfirmed-' : ''}${kind}`;
+      const fault = ledger.chainOf(key).at(-1) as PointFault;
+      const known = review.get(signature);
+      if (known === undefined) {
+        const doubt = fails ? '; this did not recur, or did not last, on a fresh cluster' : '';
+        const text = `${claim} if ${ledger.labels.faults(fault)}${doubt}`;
+        review.set(signature, {
+          signature,
+          text,
+          summary,
+          damage,
+          faults: [fault],
+          similar: [],
+          run,
+        });
+      } else if (![...known.faults, ...known.similar].map(keyOf).includes(key))
+        review.set(signature, { ...known, similar: [...known.similar, fault] });
+    }
+    return {
+      swept: this.#swept,
+      untested: [...this.#untested.values()],
+      review: [...review.values()],
+    };
+  }
+}
