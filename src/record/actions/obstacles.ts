@@ -34,10 +34,12 @@ function damageOf(call: Call, chain: readonly Call[]): string | undefined {
   const isShared = credentials.length > 0 && credentials.every(({ origin }) => !origin);
   if (endsSession(call) && isShared && !subject?.origin?.call.isWrite)
     return 'it revokes a credential that the tests did not create';
-  const isPrepared = chain.some(
-    (each) => each.index < call.index && each.isWrite && !isLogin(each),
-  );
-  if (isDeletion(call) && !endsSession(call) && segmentsOf(call).at(-1)?.isParameter && !isPrepared)
+  if (
+    isDeletion(call) &&
+    !endsSession(call) &&
+    segmentsOf(call).at(-1)?.isParameter &&
+    !isOwnData(call, chain)
+  )
     return 'it deletes data that the tests did not create';
   return undefined;
 }
@@ -59,4 +61,10 @@ function isOwnAccount(call: Call, subject: Slot | undefined): boolean {
 
 function isCreated(account: Account): boolean {
   return typeof account !== 'string' && account.isWrite;
+}
+
+function isOwnData(call: Call, chain: readonly Call[]): boolean {
+  const writes = chain.filter((each) => each.index < call.index && each.isWrite && !isLogin(each));
+  const isTraced = segmentsOf(call).some(({ origin }) => origin && chain.includes(origin.call));
+  return writes.some((each) => isTraced || each.path === call.path || each === call.account);
 }

@@ -1,0 +1,209 @@
+// Recorded sessions become actions that the config reader accepts.
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: steps write variables this way
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { fillRequest } from '../../../src/clients/http/request.ts';
+import { loadConfig } from '../../../src/config/load-config.ts';
+import { draftRoutes } from '../../../src/record/actions/index.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const TOKEN = 'k3J9x0Qm7Zp2Lw8Rt5Vb';
+const UUID = '3f2b8c1e-7a4d-4e9b-9c55-0d1e2f3a4b5c';
+const FORM = { 'content-type': 'application/x-www-form-urlencoded' };
+const basic = (pair) => ({ headers: { authorization: `Basic ${btoa(pair)}` } });
+const ADMIN = basic('admin:hunter22');
+const textOf = (value) => (typeof value === 'string' ? value : JSON.stringify(value));
+const lines = (steps) => steps.map((step) => Object.entries(step)[0].join(' '));
+
+function sent(line, body = '', response = '', more = {}) {
+  const [method, target] = line.split(' ');
+  const bodies = { body: Buffer.from(textOf(body)), responseBody: textOf(response) };
+  return { method, target, headers: {}, status: 200, responseHeaders: {}, ...bodies, ...more };
+}
+
+/** `steps` and `reads` belong to the best candidate of the last route. */
+async function draft(...exchanges) {
+  const { routes, secrets } = draftRoutes(exchanges);
+  const all = routes.flatMap(({ name, candidates }) =>
+    candidates.map(({ reads = [], ...action }, index) => [
+      name + index,
+      { ...action, steps: [...action.steps, ...reads] },
+    ]),
+  );
+  const path = join(temporaryFolder('draft'), 'ordeal.yaml');
+  const shop = {
+    compose: { services: { app: { image: 'shop', expose: [80] } } },
+    actions: Object.fromEntries(all),
+    checks: { none: { noRows: 'always', get: '/errors' } },
+  };
+  writeFileSync(path, JSON.stringify({ systems: { shop } }));
+  expect((await loadConfig(path)).systems.get('shop').workloads).toContain('shop-rules');
+  expect(JSON.stringify(routes)).not.toMatch(new RegExp(`hunter22|${TOKEN}`));
+  return { routes, secrets, ...routes.at(-1), ...routes.at(-1).candidates[0] };
+}
+
+it('creates a fresh user, and traces equal ids by their nouns', async () => {
+  const ann = basic('ann:hunter22');
+  const { steps, reads, secrets } = await draft(
+    sent('POST /users', { username: 'ann', password: 'hunter22' }, { id: 2 }, ADMIN),
+    sent('POST /categories', { title: 'News' }, { id: 2 }, ann),
+    sent('POST /feeds', { category_id: 2, limit: 2 }, { feed_id: 2 }, ann),
+    sent('PUT /categories/2/mark-read', '', '', { ...ann, status: 204 }),
+    sent('GET /categories/2', '', { id: 2 }, ann),
+  );
+  expect(steps).toMatchObject([
+    { basicAuth: { user: 'admin', password: '${ORDEAL_PASSWORD}' }, body: { username: 'oa{id}' } },
+    {
+      basicAuth: { user: 'oa{id}', password: steps[0].body.password },
+      capture: { 'id-1': '$.id' },
+    },
+    { body: { category_id: '{id-1}', limit: 2 } },
+    { put: '/categories/{id-1}/mark-read', ok: 204 },
+  ]);
+  expect(lines(reads)).toEqual(['get /categories/{id-1}']);
+  expect(secrets).toEqual({ ORDEAL_PASSWORD: 'hunter22' });
+});
+
+it('captures tokens and slugs, and performs a write before its reversal', async () => {
+  const auth = { headers: { authorization: `Token ${TOKEN}` } };
+  const { steps, name } = await draft(
+    sent('POST /login', { email: 'a@b.test', password: 'hunter22' }, { token: TOKEN }),
+    sent('POST /posts', { title: 'My post' }, { post: { slug: 'my-post' } }, auth),
+    sent('POST /posts/my-post/star', '', '', auth),
+    sent('DELETE /posts/my-post/star', '', '', auth),
+    sent('DELETE /posts/unknown/star', '', '', { ...auth, status: 404 }),
+  );
+  expect(name).toBe('delete-posts-id-star');
+  expect(steps).toMatchObject([
+    { body: { email: 'a@b.test' }, capture: { 'token-1': '$.token' } },
+    { headers: { authorization: 'Token {token-1}' } },
+    { post: '/posts/{slug-2}/star' },
+    { delete: '/posts/{slug-2}/star' },
+  ]);
+});
+
+it('fills a list before it takes an id from it', async () => {
+  const { steps } = await draft(
+    sent('POST /notes', { title: 'a' }, '', ADMIN),
+    sent('GET /notes', '', [{ id: 4 }], ADMIN),
+    sent('DELETE /notes/4', '', '', ADMIN),
+  );
+  expect(lines(steps)).toEqual(['post /notes', 'get /notes', 'delete /notes/{id-1}']);
+});
+
+it('changes a value in an update that repeats the creation', async () => {
+  const { steps } = await draft(
+    sent('POST /tags', { name: 'a' }, { id: 1 }),
+    sent('PUT /tags/1', { name: 'a' }),
+  );
+  expect(steps.map(({ body }) => body.name)).toEqual(['oa{id}', 'ob{id}']);
+});
+
+it('follows forms, renewed cookies and redirects', async () => {
+  const site = { host: '127.0.0.1:4000', origin: 'http://127.0.0.1:4000', connection: 'close' };
+  const browser = (turn, location) => ({
+    status: location ? 302 : 200,
+    headers: { ...FORM, ...site, ...(turn > 0 && { cookie: `sid=${TOKEN}${turn}` }) },
+    responseHeaders: { location, 'set-cookie': [`sid=${TOKEN}${turn + 1}; Path=/`] },
+  });
+  const { steps } = await draft(
+    sent('GET /login', '', `<input value="${TOKEN}" name="csrf">`, browser(0)),
+    sent('POST /login', `user=ann&password=hunter22&csrf=${TOKEN}`, '', browser(1, '/')),
+    sent('GET /help', '', '', browser(2)),
+    sent('POST /orders', 'order[title]=Book', '', browser(3, '/orders/7')),
+    sent('POST /orders/7/pay', '', '', browser(4, '/orders/7')),
+  );
+  expect(steps).toMatchObject([
+    { capture: { 'token-1': { css: 'input[name="csrf"]' } } },
+    { form: { user: 'ann', csrf: '{token-1}' } },
+    { form: { 'order[title]': 'oa{id}' }, ok: { status: 302, location: '/orders/' } },
+    { post: '/orders/{id-2}/pay' },
+  ]);
+  expect(steps[3].headers).toEqual({ host: 'localhost', origin: 'http://localhost' });
+  expect('http://a:1/orders/81?x'.match(steps[2].capture['id-2'].regex)[1]).toBe('81');
+});
+
+it('finds tokens in cookies and scripts', async () => {
+  const { steps } = await draft(
+    sent('GET /', '', `<script>nonce = "${TOKEN}"</script>`, {
+      responseHeaders: { 'set-cookie': ['XSRF=abc%3D'] },
+    }),
+    sent('POST /a', '', '', { headers: { 'x-xsrf-token': 'abc=', 'x-nonce': TOKEN } }),
+  );
+  expect(Object.values(steps[0].capture)).toEqual([
+    { cookie: 'XSRF' },
+    { regex: expect.stringContaining('nonce') },
+  ]);
+});
+
+it('names GraphQL and JSON-RPC routes by operation', async () => {
+  const { routes, steps } = await draft(
+    sent('POST /rpc', { jsonrpc: '2.0', id: 1, method: 'pay' }, { error: { code: 1 } }),
+    sent('POST /gql', { query: '{ tags {id} }' }),
+    sent(
+      'POST /gql',
+      { query: 'mutation { addTag(name: "a") {id} }' },
+      { data: { addTag: { id: 3 } } },
+    ),
+    sent('POST /gql', { query: 'mutation M { x: deleteTag(id: 3) }' }),
+  );
+  expect(routes.map(({ name }) => name)).toEqual([
+    'post-rpc-pay',
+    'post-gql-add-tag',
+    'post-gql-delete-tag',
+  ]);
+  expect(routes[0].obstacle).toContain('never succeeded');
+  expect(fillRequest(steps[1], { 'id-1': 9 }, '.').body).toContain('deleteTag(id: 9)');
+});
+
+it('sends literal braces unchanged, and keeps the format of a UUID', async () => {
+  const body = { '{field}': '{id} ${HOME} $${X:-y} {a[0]} $5' };
+  const { steps } = await draft(
+    sent('POST /a', body, '', { headers: { 'idempotency-key': UUID } }),
+  );
+  const request = fillRequest(steps[0], { id: 1000000001, brace: '{' }, '.');
+  expect(JSON.parse(request.body)).toEqual(body);
+  expect(request.headers['idempotency-key']).toBe('0000000a-0000-4000-8000-001000000001');
+});
+
+it('hides credentials in headers, paths and uploads', async () => {
+  const body =
+    '--b\r\nContent-Disposition: form-data; name="f"; filename="a.xml"\r\n\r\n<password>hunter22</password>\r\n--b--';
+  const headers = {
+    'content-type': 'multipart/form-data; boundary=b',
+    authorization: `Bearer ${TOKEN}`,
+  };
+  const { steps } = await draft(sent(`POST /hooks/${TOKEN}`, body, '', { headers }));
+  expect(steps).toMatchObject([
+    { post: '/hooks/${ORDEAL_AUTHORIZATION}', multipart: { f: { filename: 'oa{id}.xml' } } },
+  ]);
+});
+
+it.each([
+  ['PUT /users/1', { password: 'other' }, {}, 'changes the login'],
+  ['PATCH /me', { username: 'other' }, {}, 'changes the login'],
+  ['DELETE /users/1', '', {}, 'deletes that account'],
+  ['POST /logout', '', {}, 'revokes a credential'],
+  ['DELETE /products/8', '', {}, 'deletes data'],
+  ['POST /files', '\0', {}, 'binary'],
+  ['POST /files', '', { body: null }, 'too large'],
+  ['MKCOL /files', '', {}, 'method MKCOL'],
+])('reports an obstacle for %s %j', (line, body, more, reason) => {
+  const { routes } = draftRoutes([
+    sent('GET /me', '', { id: 1 }, ADMIN),
+    sent('POST /tags', { name: 'a' }, { id: 1 }, ADMIN),
+    sent(line, body, '', { ...ADMIN, ...more }),
+  ]);
+  expect(routes[1]).toMatchObject({ candidates: [], obstacle: expect.stringContaining(reason) });
+});
+
+it('keeps chains short in a long session', () => {
+  const session = Array.from({ length: 200 }, (_, id) => [
+    sent('POST /tags', { name: 'same' }, { id: id + 1 }, ADMIN),
+    sent(`DELETE /tags/${id + 1}`, '', '', ADMIN),
+  ]);
+  for (const { steps } of draftRoutes(session.flat()).routes[1].candidates)
+    expect(steps).toHaveLength(2);
+});
