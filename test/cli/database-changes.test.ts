@@ -33,6 +33,12 @@ function basicTests(db, sql) {
     await sql('DELETE FROM jobs');
     expect(await all.changes()).toEqual([{ table: 'jobs', before: { n: 1 }, after: null }]);
   });
+  it('watches all tables if the name of a call was cut', async () => {
+    await sql('CREATE TABLE one (n int); CREATE TABLE cut (n int)');
+    const watch = await db.watch(`${'UPDATE one; '.repeat(9)}BEGIN; BEGIN`);
+    await sql('INSERT INTO cut VALUES (1)');
+    expect(await watch.effects()).toEqual(['+cut']);
+  });
   it('follows views, and cascades only where rows may be deleted', async () => {
     await sql(`CREATE TABLE a (id int PRIMARY KEY); CREATE VIEW v AS SELECT * FROM a;
       CREATE TABLE b (id int PRIMARY KEY, FOREIGN KEY (id) REFERENCES a (id) ON DELETE CASCADE);

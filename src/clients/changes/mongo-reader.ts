@@ -1,7 +1,7 @@
 // Watches the collections that calls may change, in all databases of a MongoDB server.
 
 import type { Document } from 'mongodb';
-import { identifierPattern } from '../../runtime/calls/protocols/names.ts';
+import { identifierPattern, NAME_LENGTH_MAX } from '../../runtime/calls/protocols/names.ts';
 import { type MongoConnection, mongodb } from '../databases/mongodb.ts';
 import { Connections } from './connections.ts';
 import { diffRows } from './diff-rows.ts';
@@ -91,6 +91,7 @@ export class MongoReader implements ServerReader {
 }
 
 function mayChange(call: string, { name }: Collection): boolean {
+  if (call.length >= NAME_LENGTH_MAX) return true;
   const pattern = NAMES_COLLECTION.exec(call)?.[1];
   return pattern === undefined || pattern === identifierPattern(name);
 }

@@ -1,6 +1,6 @@
 // Finds the tables that SQL calls may change, from the calls' names and the catalog.
 
-import { identifierPattern } from '../../runtime/calls/protocols/names.ts';
+import { identifierPattern, NAME_LENGTH_MAX } from '../../runtime/calls/protocols/names.ts';
 import type { SqlObject } from './sql-dialect.ts';
 
 const NAMES_TABLE =
@@ -21,7 +21,12 @@ export interface Scope {
 
 /** The statements that may change rows. One call may combine several. */
 export function statementsOf(calls: readonly string[]): readonly string[] {
-  return [...new Set(calls.flatMap((call) => call.split('; ')))].filter(
+  const statements = calls.flatMap((call) => {
+    const parts = call.split('; ');
+    // The rest of a cut name is unknown, so it may change any table.
+    return call.length < NAME_LENGTH_MAX ? parts : [...parts.slice(0, -1), 'query'];
+  });
+  return [...new Set(statements)].filter(
     (statement) => !CHANGES_NO_ROWS.test(statement) && !HARMLESS_FUNCTION.test(statement),
   );
 }

@@ -1,5 +1,8 @@
 // Removes ids and other values from paths, keys and identifiers.
 
+/** A call's name is cut at this length. */
+export const NAME_LENGTH_MAX = 120;
+
 const ID = '{id}';
 const TEXT_LENGTH_MAX = 1_000;
 const VERSION = /^(v\d{1,2}(\.\d{1,2})?((alpha|beta)\d?)?|oauth2|s3|2fa|i18n)$/;

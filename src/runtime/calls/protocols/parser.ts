@@ -3,6 +3,7 @@
 
 import type { CallRequest, Protocol, ReplyStatus } from '../../abilities/points.ts';
 import type { DecodedCall } from '../decoder.ts';
+import { NAME_LENGTH_MAX } from './names.ts';
 
 export type Side = 'caller' | 'callee';
 
@@ -12,7 +13,6 @@ export const WINDOW_BYTES: number = 1024 * 1024;
 export const INJECTED = 'injected by Ordeal';
 export const NO_BYTES: Buffer = Buffer.alloc(0);
 
-const NAME_LENGTH_MAX = 120;
 const REMEMBERED_MAX = 10_000;
 
 export type Label = Pick<CallRequest, 'name' | 'shape' | 'role'>;
