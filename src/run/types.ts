@@ -207,6 +207,7 @@ export type DoubtCause =
   | 'overloaded'
   | 'observation-failed'
   | 'untraced'
+  | 'unconfirmed'
   | 'cut-short';
 
 /** A reason for `unknown` (docs/architecture.md). */
