@@ -29,6 +29,7 @@ function commandText(command: Command, owners: ReadonlyMap<string, Command>): st
     const shown = variadic ? `${name}…` : name;
     return required ? ` <${shown}>` : ` [${shown}]`;
   });
+  if (command.trailing) operands.push(` [-- ${command.trailing.name}…]`);
   const describedIn = (owner: Command): readonly OptionRow[] =>
     optionRows(command).filter(({ cells }) => owners.get(cells.join()) === owner);
   const rows = describedIn(command).map(({ cells }) => cells);

@@ -79,6 +79,8 @@ export interface Command<T extends OptionTable = OptionTable> {
   /** More than a line, where that is needed. */
   readonly description?: string;
   readonly operands: readonly Operand[];
+  /** Describes the words after `--`, which are then not operands. */
+  readonly trailing?: Pick<Operand, 'name' | 'summary'>;
   readonly options: T;
   /** Flags of the tool that this command replaces which it does not support, with the reason. */
   readonly refusedFlags?: Readonly<Record<string, string>>;
@@ -98,6 +100,7 @@ export type Action<T extends OptionTable> = (
   context: CommandContext,
   operands: readonly string[],
   options: OptionValues<T>,
+  trailing?: readonly string[],
 ) => Promise<ExitCode>;
 
 /** Ties the types of a command's options to what it is run with, then forgets them. */

@@ -15,6 +15,8 @@ import { createParser, usageErrorOf } from './parser.ts';
 
 const { argv, stdout, stderr, env } = process;
 const words = argv.slice(2);
+/** The flags after `--` belong to another program. */
+const ownWords = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
 const output = createOutput({ stdout, stderr, env });
 
 process.on('exit', () => output.live?.clear());
@@ -59,7 +61,7 @@ async function programFor(
     const { checkCommand } = await import('./commands/check.ts');
     return createParser([{ heading: 'Commands', commands: [checkCommand] }], context, onDone);
   }
-  if (words.includes('--code-coverage')) {
+  if (ownWords.includes('--code-coverage')) {
     // V8 must count before the systems are loaded, and parsing the options loads them.
     await (await import('../base/block-counter.ts')).threadBlockCounter();
   }
@@ -72,6 +74,6 @@ function fail(to: Output, error: unknown): ExitCode {
   const exitCode = exitCodeOfError(expectedError(error) ?? error);
   to.live?.clear();
   for (const line of failureLines(error)) to.progress(line);
-  if (words.includes('--json')) to.json({ exitCode, error: describeFailure(error) });
+  if (ownWords.includes('--json')) to.json({ exitCode, error: describeFailure(error) });
   return exitCode;
 }

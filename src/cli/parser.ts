@@ -83,6 +83,10 @@ function addCommand(
     const words = variadic === true ? `${name}...` : name;
     sub.argument(required ? `<${words}>` : `[${words}]`, summary);
   }
+  if (command.trailing !== undefined) {
+    const { name, summary } = command.trailing;
+    sub.usage(`${sub.usage()} [-- ${name}...]`).argument(`[${name}...]`, summary);
+  }
   for (const [key, row] of Object.entries(command.options)) {
     const shown = row.kind === 'value' && row.shown !== undefined ? ` (default: ${row.shown})` : '';
     const short = row.short === undefined ? '' : `-${row.short}, `;
@@ -98,15 +102,30 @@ function addCommand(
       throw new UsageError({ message: `${option.long} is not supported`, hint });
     });
   }
-  sub.action(async (...received: unknown[]) => {
+  sub.action(async () => {
     const texts = sub.opts<OptionTexts>();
-    const operands = received
-      .slice(0, command.operands.length)
-      .flat()
-      .filter((operand): operand is string => typeof operand === 'string');
+    const trailing = trailingWords(command, program, sub.args);
+    const operands = sub.args.slice(0, sub.args.length - trailing.length);
     const options = readOptions(command.options, texts);
     const { run } = await command.load();
-    onDone(await run(context, operands, options));
+    onDone(await run(context, operands, options, trailing));
+  });
+}
+
+/** Commander drops the `--`, so the original words show which of `args` followed it. */
+function trailingWords(
+  { name, operands, trailing }: Command,
+  program: Program,
+  args: readonly string[],
+): readonly string[] {
+  if (trailing === undefined) return [];
+  const { rawArgs } = program as Program & { readonly rawArgs: readonly string[] };
+  const separator = rawArgs.indexOf('--', -args.length - 1);
+  const words = separator < 0 ? [] : rawArgs.slice(separator + 1);
+  if (args.length - words.length <= operands.length) return words;
+  throw new UsageError({
+    message: `too many arguments for '${name}'`,
+    hint: `write -- before a ${trailing.name}`,
   });
 }
 

@@ -1,7 +1,7 @@
 // Where a user's config file is: the nearest one, no further up than the project goes.
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { InputError } from '../base/errors.ts';
 import { LIMITS, type Limit } from '../base/input/limits.ts';
 
@@ -83,6 +83,11 @@ function namesIn(folder: string): readonly string[] {
 
 export function isYaml(path: string): boolean {
   return /\.ya?ml$/i.test(path);
+}
+
+/** The absolute paths in a list such as `compose.yaml,compose.test.yaml`. */
+export function yamlPaths(list: string): readonly string[] {
+  return list.split(/(?<=\.ya?ml),/i).map((each) => resolve(each));
 }
 
 /** What a project or a folder is called, as a name of a system. */

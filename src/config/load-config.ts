@@ -1,7 +1,7 @@
 // Runs a user's config file, and makes a registry of what it defines and what comes with Ordeal.
 
 import { createHash } from 'node:crypto';
-import { basename, resolve } from 'node:path';
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { ClientMaker } from '../clients/client-maker.ts';
@@ -12,7 +12,7 @@ import type { System } from '../system/system.ts';
 import { checkConfig, checkNode, workloadsIn } from './check-config.ts';
 import { checkReferences } from './check-references.ts';
 import type { SystemDefinition } from './definition.ts';
-import { configArgument, isYaml } from './find-config.ts';
+import { configArgument, isYaml, yamlPaths } from './find-config.ts';
 import { Guard } from './guard.ts';
 import { guardSystem } from './guard-system.ts';
 import { compiledModules, importFile } from './import-file.ts';
@@ -60,12 +60,19 @@ export async function loadConfig(path: string, known = bundled): Promise<Registr
 
 /** `paths` is one file, or several Compose files to merge: `compose.yaml,compose.test.yaml`. */
 function loadYaml(paths: string, known: Registry): Registry {
-  const [path = paths, ...overrides] = paths.split(/(?<=\.ya?ml),/i).map((each) => resolve(each));
-  const file = { path, text: readConfigText(path) };
+  const [path = paths, ...overrides] = yamlPaths(paths);
+  const text = readConfigText(path);
+  const { folder, ...definitions } = readYamlConfig({ path, text }, overrides);
+  const project = folder === undefined ? {} : { folder };
+  const file = { path, text, ...project };
   const module = { ...file, overrides, compiled: new Map() };
-  const registry = registryOf(readYamlConfig(file, overrides), file, known, module);
+  const registry = registryOf(definitions, file, known, module);
   // Worker threads open the registry again from this path, so it names all files.
-  const config = registry.config && { ...registry.config, path: [path, ...overrides].join(',') };
+  const config = registry.config && {
+    ...registry.config,
+    ...project,
+    path: [path, ...overrides].join(','),
+  };
   return { ...registry, config };
 }
 

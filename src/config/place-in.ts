@@ -12,6 +12,13 @@ export interface FoundFile {
   /** Absolute. */
   readonly path: string;
   readonly text: string;
+  /** The `projectDirectory` of a YAML config, as an absolute path. */
+  readonly folder?: string;
+}
+
+/** The directory that has the config's `.env`, and to which its paths are relative. */
+export function folderOf({ path, folder }: FoundFile): string {
+  return folder ?? dirname(path);
 }
 
 /**

@@ -1,7 +1,6 @@
 // Turns one checked definition of a config file into a system.
 
 import { createRequire } from 'node:module';
-import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ClientMaker } from '../clients/client-maker.ts';
 import { settled } from '../clients/options.ts';
@@ -18,7 +17,7 @@ import { withProgramPaths } from './node-programs.ts';
 import { type NodeShape, nodeCount, type OwnNodes, type OwnSystem } from './own.ts';
 import { describeNode } from './own-node.ts';
 import { systemOf } from './own-system.ts';
-import { type FoundFile, placeIn, placeOfField, placeOfPath } from './place-in.ts';
+import { type FoundFile, folderOf, placeIn, placeOfField, placeOfPath } from './place-in.ts';
 import { withStubs } from './stubs/with-stubs.ts';
 
 /** Calls a definition's `node` function, and checks its result. */
@@ -42,7 +41,7 @@ export function systemIn(
     definition,
     workloads,
     source,
-    folder: dirname(path),
+    folder: folderOf(file),
     missingPackages: missingPackages(definition, path),
     ...withStubs(file, definition, nodesOf(file, definition, checkNode)),
     placeOf: (error) => placeIn(path, error),

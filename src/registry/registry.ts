@@ -1,6 +1,7 @@
 // What can be tested, and with what: the systems and workloads that names stand for. Whoever needs
 // it is handed one; only what comes with Ordeal, or what the user's config file adds to that.
 
+import { dirname } from 'node:path';
 import { usesFootprints } from '../../checkers/footprints/reading.ts';
 import { systems } from '../../systems/index.ts';
 import { workloads } from '../../workloads/index.ts';
@@ -19,6 +20,8 @@ export interface Registry {
 }
 
 export interface ConfigFile {
+  /** Its `projectDirectory`, as an absolute path. */
+  readonly folder?: string;
   /** Absolute. */
   readonly path: string;
   readonly sha256: string;
@@ -60,6 +63,11 @@ export function canServe(
 export interface RegistrySource {
   readonly config: string | null;
   readonly suites: readonly string[];
+}
+
+/** The directory of the user's files. */
+export function projectFolder({ config }: Pick<Registry, 'config'>): string {
+  return config === null ? process.cwd() : (config.folder ?? dirname(config.path));
 }
 
 export function sourceOf({ config, suites }: Registry): RegistrySource {

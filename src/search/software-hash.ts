@@ -3,10 +3,10 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { randomSeed } from '../base/random.ts';
 import { nodeKindOf } from '../registry/node-kind.ts';
-import { findSystem, type Registry } from '../registry/registry.ts';
+import { findSystem, projectFolder, type Registry } from '../registry/registry.ts';
 import { runDefaults } from '../run/defaults.ts';
 import type { RunSpec } from '../run/types.ts';
 import { identifyProgram } from '../runtime/sim/nodejs/program-hash.ts';
@@ -28,7 +28,7 @@ export function softwareHash(
   if (config === undefined && kind.kind === 'program') return undefined;
   try {
     const inputs = [...programInputs(kind, spec.options)];
-    const project = config === undefined ? resolve() : dirname(config);
+    const project = projectFolder(registry);
     if (config !== undefined)
       inputs.unshift({ settings: identifyProgram({ file: config }), paths: [project] });
     // Two checkouts of one project can share a corpus.

@@ -58,7 +58,7 @@ export interface PlannedSweep
   readonly stored: SweepResults | null;
 }
 
-const TIME_LIMIT_MS = 600_000;
+export const TIME_LIMIT_MS = 600_000;
 /** Runs mostly wait, so memory limits their number before the processors do. */
 const JOBS = { maximum: 4, withEvents: 6, bytesEach: 2 ** 31 };
 

@@ -8,7 +8,7 @@ import { copyShop } from '../docker/support/shop.ts';
 import { commandsOf } from '../support/page-commands.ts';
 import { installedProject } from './project.ts';
 
-const [brokenRun, correctRun, brokenSweep] = commandsOf('docs/your-application.md');
+const [, brokenRun, correctRun, brokenSweep] = commandsOf('docs/your-application.md');
 
 /**
  * The id of the point at which app-1 commits an order. Its description also matches every

@@ -1,9 +1,14 @@
-// What `ordeal sweep SYSTEM` does.
+// The action of `ordeal sweep [SYSTEM] [-- COMMAND]`.
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { isYaml } from '../../config/find-config.ts';
 import { openResumed } from '../../launch/resumed-sweep.ts';
+import { RECORDED_CONFIG } from '../../record/file-names.ts';
+import type { RecordedSweep } from '../../record/record-sweep.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
+import { projectFolder } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { chooseParts } from '../../spec/choose-parts.ts';
@@ -13,17 +18,43 @@ import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import type { SweepOptions } from '../options/sweep.ts';
+import type { Output } from '../output.ts';
 import { announcements } from '../run/announcements.ts';
 import { requestOf } from '../run/request.ts';
+import { shownPath } from '../shown-path.ts';
 import { interruptible } from '../signals.ts';
+import { readOperands } from '../sweep/operands.ts';
 import { printSweep } from '../sweep/report.ts';
+import { prepareReporting } from '../sweep/reporting.ts';
 import { startSweepView } from '../sweep/view.ts';
 
 export async function run(
   { output }: CommandContext,
   [named]: readonly string[],
-  { level, points, timeLimit, bail, only, shard, resume, jobs, ...options }: SweepOptions,
+  options: SweepOptions,
+  trailing: readonly string[] = [],
 ): Promise<ExitCode> {
+  const operands = await readOperands(named, trailing, options);
+  if (operands.words.length === 0) return sweep(output, operands.named, options);
+  const { record } = await import('../sweep/record.ts');
+  const { level, points, bail, only, shard, resume, jobs, ...forStack } = options;
+  const { system, seed, remainingMs, ...recorded } = await record(output, operands, forStack);
+  const config = recordedConfigIn(recorded.directory);
+  return sweep(output, system, { ...options, config, seed, timeLimit: remainingMs }, recorded);
+}
+
+function recordedConfigIn(directory: string): string | null {
+  const path = join(directory, RECORDED_CONFIG);
+  return existsSync(path) ? shownPath(path) : null;
+}
+
+async function sweep(
+  output: Output,
+  named: string | undefined,
+  { known, junit, urlVariable: _, ...given }: SweepOptions,
+  recorded?: RecordedSweep,
+): Promise<ExitCode> {
+  const { level, points, timeLimit, bail, only, shard, resume, jobs, ...options } = given;
   const selection = {
     points,
     only,
@@ -43,11 +74,14 @@ export async function run(
     jobs,
     resume: resumed?.directory,
   };
-  const { systemName, registry } = await registryOfSystem(
-    named ?? resumed?.results.system,
-    options.config,
+  const file = options.config ?? (resumed && recordedConfigIn(resumed.directory));
+  const { systemName, registry } = await registryOfSystem(named ?? resumed?.results.system, file);
+  const config = isYaml(systemName) ? systemName : file;
+  const reporting = prepareReporting(
+    { known, junit },
+    registry.config?.path,
+    projectFolder(registry),
   );
-  const config = isYaml(systemName) ? systemName : options.config;
   const runtime = resumed?.results.runtime ?? options.runtime;
   const chosen = chooseParts(requestOf(systemName, { ...options, config, runtime }), registry);
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
@@ -56,11 +90,17 @@ export async function run(
     continueInside,
   });
   for (const text of announcements(chosen, choice)) note(text);
+  const request = { chosen, runtime: choice.runtime, settings, ignoredFiles: reporting.files };
   const view = startSweepView(output);
   const outcome = await interruptible(
     output,
-    (signal) => runSweep({ chosen, runtime: choice.runtime, settings, signal }, view.observer),
+    (signal) => runSweep({ ...request, ...recorded, signal }, view.observer),
     { doing: 'checking the faults so far, stopping nodes and saving the sweep' },
   ).finally(view.close);
-  return printSweep(output, outcome, chosen.request, { ...options, jobs });
+  if (recordedConfigIn(outcome.directory) !== null) {
+    const { writeRegressions } = await import('../../record/regressions.ts');
+    for (const path of writeRegressions(outcome))
+      note(`for a regression test, copy ${shownPath(path)} and its plan.json into your project`);
+  }
+  return printSweep(output, outcome, chosen.request, { ...options, jobs, reporting });
 }

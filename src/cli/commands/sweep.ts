@@ -11,12 +11,17 @@ export const sweepCommand = defineCommand({
     'Observes the calls and file operations of a system, or the events of a cluster, and ' +
     'injects faults at each of these points. A violation is confirmed with its fault alone on a fresh cluster.',
   operands: runCommand.operands,
+  trailing: {
+    name: 'command',
+    summary: 'your API or browser tests, whose writes are recorded and swept',
+  },
   options: sweepOptions,
   refusedFlags: {
     '--plan <file>': 'a sweep chooses its own faults; execute a plan with `ordeal run --plan`',
   },
   examples: [
     { line: 'sweep', what: 'sweep the system in your config' },
+    { line: 'sweep -- npm test', what: 'sweep the writes that your tests send to $BASE_URL' },
     { line: 'sweep raft-kv --runtime sim', what: 'sweep a bundled cluster by its events' },
     { line: 'sweep --only COMMIT --bail', what: 'only commits, until the first violation' },
     { line: 'sweep redis --points files --nodes 1', what: 'crash before each file operation' },

@@ -1,8 +1,4 @@
 // The options of `ordeal sweep` that accept and report findings.
-//
-// Before anything starts, the action calls `prepareReporting({ known, junit }, configPath)` from
-// src/cli/sweep/reporting.ts, with the path of the user's config or Compose file. It then passes
-// `ignoredFiles: reporting.files` to `runSweep`, and `reporting` in the options of `printSweep`.
 
 import { type OptionValues, valueRow } from '../command.ts';
 import { anyText } from '../option-values.ts';

@@ -7,6 +7,7 @@ import { campaignOptions } from '../campaign/options.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, names, wholeNumber } from '../option-values.ts';
 import { runOptions } from '../run/options.ts';
+import { reportOptions } from './sweep-report.ts';
 
 const group = 'Sweep';
 
@@ -29,6 +30,12 @@ function someOf<Name extends string>(
 function filter(text: string): Parsed<readonly string[]> {
   const parsed = anyText(text);
   return parsed.ok ? { ok: true, value: [text] } : parsed;
+}
+
+function variableNames(text: string): Parsed<readonly string[]> {
+  const value = text.split(',');
+  if (value.every((name) => /^[a-z_]\w*$/i.test(name))) return { ok: true, value };
+  return { ok: false, problem: 'is not a valid variable name', hint: 'for example: API_URL' };
 }
 
 const { runtime, nodes, image, binary, option, config, out, json } = runOptions;
@@ -86,6 +93,14 @@ export const sweepOptions = {
     initial: undefined,
     shown: 'up to 4 (events: 6), as memory allows; always 1 in a simulation',
   }),
+  urlVariable: valueRow<readonly string[]>({
+    group,
+    placeholder: 'names',
+    summary: 'variables that give the command its address, besides ORDEAL_URL and BASE_URL',
+    parse: variableNames,
+    combine: (before, next) => [...before, ...next],
+    initial: [],
+  }),
   seed: { ...runOptions.seed, group },
   runtime,
   nodes,
@@ -113,6 +128,7 @@ export const sweepOptions = {
   bufferedWrites,
   negativeBalances,
   atLeastOnce,
+  ...reportOptions,
   out,
   verbose: { ...runOptions.verbose, summary: 'list every point and every similar fault' },
   json,

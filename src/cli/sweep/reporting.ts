@@ -20,12 +20,13 @@ export interface Reporting {
   readonly flags: readonly string[];
 }
 
-/** The default known file is beside the config, or else in the working directory. */
+/** The default known file is in the project's `folder`, or else in the working directory. */
 export function prepareReporting(
   { known, junit }: Partial<ReportOptions>,
   configPath?: string,
+  folder: string = dirname(configPath ?? '.'),
 ): Reporting {
-  const preferred = resolve(dirname(configPath ?? '.'), KNOWN_FILE);
+  const preferred = resolve(folder, KNOWN_FILE);
   const found = known ?? [preferred, KNOWN_FILE].find((path) => existsSync(path));
   const file = shownPath(resolve(found ?? preferred));
   const entries = found === undefined ? [] : readKnownFile(file);

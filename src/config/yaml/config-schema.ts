@@ -331,6 +331,9 @@ export const configSchema = {
   additionalProperties: false,
   required: ['systems'],
   properties: {
+    projectDirectory: text(
+      'the base of relative paths and the directory of .env; default: the directory of this file',
+    ),
     systems: {
       type: 'object',
       description: 'systems by name; a name has lower-case letters, digits and hyphens',

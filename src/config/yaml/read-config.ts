@@ -1,7 +1,8 @@
 // Reads `ordeal.yaml`, or a Compose file by itself, as the definitions that a config file in
 // TypeScript would export.
 
-import { basename, dirname } from 'node:path';
+import { realpathSync, statSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
 import { hintFor } from '../../base/suggest.ts';
 import type { ClientMaker } from '../../clients/client-maker.ts';
 import {
@@ -52,17 +53,18 @@ const COMPOSE_FIELDS = ['compose', 'without', 'nodes', 'clientServices', 'peers'
 export function readYamlConfig(
   { path, text }: FoundFile,
   overrides: readonly string[] = [],
-): Config {
+): Config & Pick<FoundFile, 'folder'> {
   const file = new LocatedFile(shownFile(path), text);
-  const folder = dirname(path);
   const value = file.value();
   if (isCompose(value) || overrides.length > 0) {
     const project = openProject(overrides.length === 0 ? path : [path, ...overrides]);
-    const name = systemNameOf(project.name ?? folder);
+    const name = systemNameOf(project.name ?? dirname(path));
     const summary = `the services of ${basename(path)}`;
     return { systems: [{ name, summary, node: { compose: project } }] };
   }
   checkSchema(file, value, configSchema);
+  const directory = new LocatedValue(file, value).field('projectDirectory');
+  const folder = directory === null ? dirname(path) : readDirectory(directory, path);
   const { systems } = value as { readonly systems: Readonly<Record<string, YamlSystem>> };
   const read = Object.entries(systems).map(([name, system]) => {
     const at = new LocatedValue(file, system, ['systems', name]);
@@ -75,7 +77,15 @@ export function readYamlConfig(
   return {
     workloads: read.flatMap(({ rules }) => rules?.workloads ?? []),
     systems: read.map(({ definition }) => definition),
+    ...(directory && { folder }),
   };
+}
+
+/** Starts at the real directory of the config, which may be named through `runs/latest`. */
+function readDirectory(at: LocatedValue, config: string): string {
+  const folder = resolve(realpathSync(dirname(config)), at.text());
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return folder;
+  throw at.problem(`${at.text()} is not a directory`, 'write its path relative to the config');
 }
 
 export interface ReadSystem {

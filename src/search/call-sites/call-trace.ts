@@ -32,7 +32,7 @@ export class CallTrace {
   readonly #project: string;
 
   constructor({ config }: Registry) {
-    this.#project = config === null ? process.cwd() : dirname(config.path);
+    this.#project = config === null ? process.cwd() : (config.folder ?? dirname(config.path));
   }
 
   /** The calls for this request around a time. The ids in a call count more than its context. */

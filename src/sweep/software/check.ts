@@ -1,12 +1,13 @@
 // Identifies the software that a sweep tests, so that resuming keeps no result of other code.
 
 import { scryptSync } from 'node:crypto';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { InterruptedError, UsageError } from '../../base/errors.ts';
 import { isFile } from '../../base/node-package.ts';
 import { sentenceList } from '../../base/text.ts';
 import { untilAborted } from '../../base/until-aborted.ts';
 import { deploymentFor } from '../../registry/node-kind.ts';
+import { projectFolder } from '../../registry/registry.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import { findCommand } from '../../runtime/host/host-tools.ts';
 import { identifyProgram } from '../../runtime/sim/nodejs/program-hash.ts';
@@ -47,8 +48,7 @@ type PartReaders = Map<string, () => unknown>;
 /** Rejects with a `SoftwareChangedError` if the resumed sweep tested something else. */
 export async function checkSoftware(request: SoftwareRequest): Promise<CheckedSoftware> {
   const { chosen, resumed, fingerprint, signal } = request;
-  const { config } = chosen.registry;
-  const project = config ? dirname(config.path) : resolve();
+  const project = projectFolder(chosen.registry);
   const written = [runDefaults.out, chosen.request.out, resumed?.directory];
   const files = new SoftwareFiles(project, [
     ...written.flatMap((path) => (path === undefined ? [] : resolve(path))),

@@ -271,11 +271,32 @@ export const layers: readonly Layer[] = [
     builtins: ['node:fs', 'node:path'],
   },
   {
+    // Records a test command, and writes the config with which a sweep repeats its writes.
+    files: 'src/record/',
+    values: [
+      ...base,
+      'src/clients/',
+      'src/config/',
+      'src/record/actions/',
+      'src/registry/registry.ts',
+      'src/run/defaults.ts',
+      'src/run/stored-run.ts',
+      'src/runtime/host/host-tools.ts',
+      'src/spec/',
+      'src/stack/',
+      'workloads/rules/',
+    ],
+    types: ['src/sweep/types.ts', ...runtimeTypes],
+    packages: ['yaml'],
+    builtins: 'all',
+  },
+  {
     // Identifies what a sweep tests, in every runtime.
     files: 'src/sweep/software/',
     values: [
       ...base,
       'src/registry/node-kind.ts',
+      'src/registry/registry.ts',
       'src/run/defaults.ts',
       'src/run/stored-run.ts',
       'src/runtime/host/host-tools.ts',

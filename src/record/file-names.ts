@@ -1,0 +1,6 @@
+// The files that the sweep of a command adds. Other sweeps load only this module of src/record.
+
+/** In the directory of the sweep. */
+export const RECORDED_CONFIG = 'recorded.yaml';
+/** In the run of a violation. */
+export const REGRESSION_CONFIG = 'regression.yaml';

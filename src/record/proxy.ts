@@ -1,0 +1,107 @@
+// A streaming HTTP proxy on the loopback interface. It forwards everything to one address.
+
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
+import { type AddressInfo, connect } from 'node:net';
+import { type Duplex, pipeline } from 'node:stream';
+import type { Address } from '../runtime/types.ts';
+import { copyBody, copyText } from './bodies.ts';
+import type { Exchange } from './exchange.ts';
+
+const HEADER_BYTES_MAX = 2 ** 17;
+
+export interface RecordingProxy {
+  readonly url: string;
+  /** Ends all connections, and reports the exchanges that were still open. */
+  close(): Promise<void>;
+}
+
+export async function startProxy(
+  target: Address,
+  onExchange: (exchange: Exchange) => void,
+): Promise<RecordingProxy> {
+  const sockets = new Set<Duplex>();
+  const server = createServer(
+    { requestTimeout: 0, keepAliveTimeout: 0, maxHeaderSize: HEADER_BYTES_MAX },
+    (incoming, outgoing) => forward(target, incoming, outgoing, onExchange),
+  );
+  server.on('connection', (socket) => {
+    if (!sockets.has(socket)) sockets.add(socket.once('close', () => sockets.delete(socket)));
+  });
+  server.on('upgrade', (incoming, socket, rest) => {
+    // Java's client offers HTTP/2 with ordinary requests, which a tunnel would not record.
+    const isDeclined = incoming.headers.upgrade === 'h2c';
+    socket.unshift(Buffer.concat([headOf(incoming, isDeclined), rest]));
+    if (isDeclined) server.emit('connection', socket);
+    else tunnel(socket, connect(target));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    async close() {
+      server.close();
+      await Promise.all(
+        [...sockets].map((socket) => new Promise((done) => socket.destroy().once('close', done))),
+      );
+    },
+  };
+}
+
+/** `Host` stays as it is, so that the application's redirects and links lead to the proxy. */
+function forward(
+  address: Address,
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+  onExchange: (exchange: Exchange) => void,
+): void {
+  const { method = 'GET', url: target = '/', headers } = incoming;
+  const body = copyBody(incoming);
+  let response: IncomingMessage | undefined;
+  let text = (): string => '';
+  const upstream = request({
+    ...address,
+    method,
+    path: target,
+    // Node.js 20 cannot decompress zstd.
+    headers: headers['accept-encoding']?.includes('zstd')
+      ? { ...headers, 'accept-encoding': 'gzip' }
+      : headers,
+    // The application could close a reused connection just as a request is sent.
+    agent: false,
+    maxHeaderSize: HEADER_BYTES_MAX,
+  });
+  upstream.on('response', (received) => {
+    response = received;
+    text = copyText(received);
+    outgoing.writeHead(received.statusCode ?? 502, received.rawHeaders).flushHeaders();
+    received.on('error', () => outgoing.destroy()).pipe(outgoing);
+  });
+  upstream.on('error', () => {
+    if (response === undefined) outgoing.destroy();
+  });
+  outgoing.on('close', () => {
+    upstream.destroy();
+    incoming.unpipe().resume();
+    onExchange({
+      ...{ method, target, headers },
+      body: incoming.complete ? body() : null,
+      status: response?.statusCode ?? 0,
+      responseHeaders: response?.headers ?? {},
+      responseBody: text(),
+    });
+  });
+  incoming.pipe(upstream);
+}
+
+function headOf({ method, url, headersDistinct }: IncomingMessage, omitsUpgrade: boolean): Buffer {
+  const lines = Object.entries(headersDistinct)
+    .filter(([name]) => !omitsUpgrade || !/^(connection|upgrade|http2-settings)$/.test(name))
+    .flatMap(([name, values = []]) => values.map((value) => `${name}: ${value}\r\n`));
+  return Buffer.from(`${method} ${url} HTTP/1.1\r\n${lines.join('')}\r\n`, 'latin1');
+}
+
+/** After an error, `pipeline` destroys both sockets, which is how their peers notice it. */
+function tunnel(client: Duplex, server: Duplex): void {
+  pipeline(client, server, () => undefined);
+  pipeline(server, client, () => undefined);
+}

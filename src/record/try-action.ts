@@ -1,0 +1,134 @@
+// Performs a drafted action once without faults, with the steps that a sweep would use.
+
+import { valuesOf } from '../../workloads/rules/actions.ts';
+import { assert, InputError } from '../base/errors.ts';
+import { createRandom, randomSeed } from '../base/random.ts';
+import { Flow } from '../clients/steps/flow.ts';
+import type { Step, StepResult } from '../clients/steps/step.ts';
+import type { Scope } from '../clients/template.ts';
+import type { HookLinks } from '../config/definition.ts';
+import type { ActionDefinition } from '../config/rules/definition.ts';
+import { readActions } from '../config/rules/read-actions.ts';
+import { capturedBy, readSteps } from '../config/steps/read-step.ts';
+import { ConfigVariables } from '../config/variables.ts';
+import type { Address } from '../runtime/types.ts';
+import { LocatedFile } from '../yaml/located-file.ts';
+import { LocatedValue } from '../yaml/located-value.ts';
+import { RECORDED_CONFIG } from './file-names.ts';
+import type { BaseSystem } from './recorded-config.ts';
+
+export interface Attempt {
+  /** After a success, it lacks the reads that did not work. */
+  readonly action: ActionDefinition;
+  /** It never quotes a response, which may contain secrets. */
+  readonly failure: string | null;
+  /** Whether the application refused the credentials. */
+  readonly isDenied?: boolean;
+}
+
+export interface AttemptContext extends Pick<BaseSystem, 'folder' | 'targets'> {
+  readonly address: Address;
+  /** Makes `{id}` unique. */
+  readonly serial: number;
+  readonly signal: AbortSignal;
+}
+
+interface ReadDraft {
+  readonly steps: readonly Step[];
+  readonly reads: readonly Step[];
+  readonly scope: Scope;
+}
+
+const STEP_MS = 10_000;
+
+export async function tryAction(
+  action: ActionDefinition,
+  context: AttemptContext,
+): Promise<Attempt> {
+  try {
+    return await performDraft(action, readDraft(action, context), context);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { action, failure: error.message };
+  }
+}
+
+async function performDraft(
+  action: ActionDefinition,
+  { steps, reads, scope }: ReadDraft,
+  { address, signal }: AttemptContext,
+): Promise<Attempt> {
+  const links = linksTo(address);
+  const inspect = async (): Promise<HookLinks> => links;
+  const flow = new Flow({ links, inspect, scope, signal, session: null, timeoutMs: STEP_MS });
+  const perform = async (step: Step): Promise<StepResult> => {
+    const result = await flow.perform({ ...step, timeoutMs: step.timeoutMs ?? STEP_MS });
+    signal.throwIfAborted();
+    return result;
+  };
+  let before: readonly StepResult[] = [];
+  for (const step of steps) {
+    if (step === steps.at(-1)) before = await Promise.all(reads.map(perform));
+    const result = await perform(step);
+    if (result.kind === 'ok') continue;
+    const isDenied = [401, 403].includes(result.reply?.http?.status ?? 0);
+    return { action, isDenied, failure: `${step.label} got ${responseText(result)}` };
+  }
+  const after = await Promise.all(reads.map(perform));
+  const { reads: drafted = [], ...rest } = action;
+  const kept = drafted.filter((_, index) => isUsable([before[index], after[index]]));
+  return { action: kept.length === 0 ? rest : { ...rest, reads: kept }, failure: null };
+}
+
+/** A resource may exist only before the write, or only after it. */
+function isUsable(results: readonly (StepResult | undefined)[]): boolean {
+  return (
+    results.some((result) => result?.kind === 'ok') &&
+    results.every((result) => (result?.reply?.http?.status ?? 500) < 500)
+  );
+}
+
+function responseText({ code, reply }: StepResult): string {
+  if (code === 'no-capture') return 'a response without a value that a later request needs';
+  return reply?.http === undefined ? 'no response' : `status ${reply.http.status}`;
+}
+
+function readDraft(
+  { reads = [], ...action }: ActionDefinition,
+  { folder, targets, serial }: AttemptContext,
+): ReadDraft {
+  const file = new LocatedFile(RECORDED_CONFIG, '');
+  const variables = new ConfigVariables(folder);
+  const system = new LocatedValue(file, {});
+  const context = {
+    system,
+    targets,
+    folder,
+    variables,
+    options: [],
+    names: [],
+    sessionNames: null,
+  };
+  const [read] = readActions(new LocatedValue(file, { action }), context);
+  assert(read !== undefined, 'one action was read');
+  const values = valuesOf(createRandom(randomSeed()), read.load, serial);
+  const names = [...Object.keys(values), ...capturedBy(read.steps.slice(0, -1))];
+  return {
+    steps: read.steps,
+    reads: readSteps(new LocatedValue(file, reads), { ...context, names, role: 'action' }),
+    scope: { ...variables.scope, ...values },
+  };
+}
+
+/** Every request goes to the address at which it was recorded. */
+function linksTo(address: Address): HookLinks {
+  const refuse = (): Promise<never> => Promise.reject(new Error('expected an HTTP request'));
+  return {
+    ...{ home: 'app', nodes: ['app'], allNodes: ['app'], addresses: {}, options: {} },
+    address: () => address,
+    host: () => address.host,
+    url: () => `http://${address.host}:${address.port}`,
+    request: refuse,
+    exec: refuse,
+  };
+}

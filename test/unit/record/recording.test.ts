@@ -1,0 +1,158 @@
+// The proxy, the test command and the proof of actions, against local servers.
+
+import { once } from 'node:events';
+import { createServer, request } from 'node:http';
+import { buffer, text } from 'node:stream/consumers';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { programTargets } from '../../../src/config/rules/targets.ts';
+import { BODY_BYTES_MAX } from '../../../src/record/bodies.ts';
+import { proveRoutes } from '../../../src/record/prove-routes.ts';
+import { startProxy } from '../../../src/record/proxy.ts';
+import { recordCommand } from '../../../src/record/record-command.ts';
+import { tryAction } from '../../../src/record/try-action.ts';
+
+const never = new AbortController().signal;
+const echo = (incoming, outgoing) => incoming.pipe(outgoing);
+
+async function serve(handle) {
+  const server = createServer(handle);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  return { server, address: { host: '127.0.0.1', port: server.address().port } };
+}
+
+describe('the proxy', () => {
+  async function proxyTo(handle) {
+    const { server, address } = await serve(handle);
+    const exchanges = [];
+    const { url, close } = await startProxy(address, (exchange) => exchanges.push(exchange));
+    onTestFinished(close);
+    return { server, url, recorded: () => close().then(() => exchanges) };
+  }
+
+  it('keeps the host and all cookies, and records the decompressed response', async () => {
+    const { url, recorded } = await proxyTo(async (incoming, outgoing) => {
+      outgoing.writeHead(201, { 'content-encoding': 'gzip', 'set-cookie': ['a=1', 'b=2'] });
+      outgoing.end(gzipSync(`http://${incoming.headers.host} ${await text(incoming)}`));
+    });
+    const response = await fetch(`${url}/a?b`, { method: 'PUT', body: 'é' });
+    expect(await response.text()).toBe(`${url} é`);
+    expect(response.headers.getSetCookie()).toEqual(['a=1', 'b=2']);
+    expect(await recorded()).toMatchObject([
+      { target: '/a?b', body: Buffer.from('é'), status: 201, responseBody: `${url} é` },
+    ]);
+  });
+
+  it('forwards large bodies without keeping them', async () => {
+    const { url, recorded } = await proxyTo(async (from, to) => to.end(await buffer(from)));
+    const body = 'x'.repeat(BODY_BYTES_MAX + 1);
+    expect(await (await fetch(url, { method: 'POST', body })).text()).toHaveLength(body.length);
+    expect(await recorded()).toMatchObject([{ body: null, responseBody: '' }]);
+  });
+
+  it('streams a response that never ends', async () => {
+    const { url, recorded } = await proxyTo((_, outgoing) => outgoing.write('event'));
+    expect((await (await fetch(url)).body.getReader().read()).value).toHaveLength(5);
+    expect(await recorded()).toMatchObject([{ status: 200, responseBody: 'event' }]);
+  });
+
+  it('passes a broken connection on', async () => {
+    const { url, recorded } = await proxyTo((incoming) => incoming.destroy());
+    await expect(fetch(url, { method: 'POST' })).rejects.toThrow();
+    expect(await recorded()).toMatchObject([{ status: 0 }]);
+  });
+
+  it('tunnels a WebSocket', async () => {
+    const { server, url } = await proxyTo(echo);
+    server.on('upgrade', (_, socket) => {
+      socket.write('HTTP/1.1 101 OK\r\nConnection: upgrade\r\nUpgrade: websocket\r\n\r\n');
+      socket.pipe(socket);
+    });
+    const headers = { connection: 'upgrade', upgrade: 'websocket' };
+    const [, socket] = await once(request(url, { headers }).end(), 'upgrade');
+    expect(await text(socket.end('ping'))).toBe('ping');
+  });
+
+  it('records a request that offers HTTP/2', async () => {
+    const { url, recorded } = await proxyTo(echo);
+    const headers = { connection: 'upgrade', upgrade: 'h2c' };
+    const [response] = await once(request(url, { method: 'POST', headers }).end('a'), 'response');
+    expect(await text(response)).toBe('a');
+    expect(await recorded()).toMatchObject([{ body: Buffer.from('a') }]);
+  });
+});
+
+describe('a test command', () => {
+  const send = (method) =>
+    `"${process.execPath}" -e 'http.request(process.env.API, { method: "${method}" }, (r) => r.resume()).end()'`;
+  async function record(line, { handle = echo, timeoutMs = 60_000, signal = never, mib } = {}) {
+    const command = { words: ['sh', '-c', line], urlVariables: ['API'], timeoutMs };
+    return recordCommand(command, (await serve(handle)).address, signal, mib);
+  }
+
+  it('gets the address in each variable', async () => {
+    const line = `test "$API $API" = "$BASE_URL $ORDEAL_URL" && ${send('POST')}`;
+    expect(await record(line)).toMatchObject([{ method: 'POST', status: 200 }]);
+  });
+
+  it.each([
+    ['sent no request', 'true', {}],
+    ['exited with code 3 and sent no request', 'exit 3', {}],
+    ['exited with code 3 without any fault', `${send('POST')}; exit 3`, {}],
+    ['sent 1 request, but no write', send('GET'), {}],
+    ['did not end within', 'exec sleep 600', { timeoutMs: 50 }],
+    ["exceeded the recording's", send('POST'), { mib: 0 }],
+  ])('is refused if it %s', async (message, line, options) => {
+    await expect(record(line, options)).rejects.toThrow(`the command 'sh' ${message}`);
+  });
+
+  it('ends with its children after an interruption', async () => {
+    const { server, address } = await serve(echo);
+    const controller = new AbortController();
+    const child = `process.on("SIGINT", () => {}); net.connect(${address.port}, "127.0.0.1")`;
+    const ended = record(`"${process.execPath}" -e '${child}' & wait`, {
+      signal: controller.signal,
+    });
+    const [socket] = await once(server, 'connection');
+    controller.abort(new Error('interrupted'));
+    await Promise.all([once(socket, 'close'), expect(ended).rejects.toThrow('interrupted')]);
+  });
+});
+
+it('keeps only the actions and reads that work repeatedly and in any order', async () => {
+  const seen = new Set();
+  const statusOf = (url) => {
+    if (seen.has('/lock')) return 401;
+    if (url === '/missing' || (url === '/child' && !seen.has('/parent'))) return 404;
+    return url.startsWith('/new/') && seen.has(url) ? 409 : 200;
+  };
+  const { address } = await serve(({ url }, outgoing) => {
+    outgoing.writeHead(statusOf(url)).end('a secret');
+    seen.add(url);
+  });
+  const routes = Object.entries({
+    new: [{ post: '/new/1' }, { post: '/new/{id}', reads: [{ get: '/missing' }, { get: '/' }] }],
+    lock: [{ post: '/lock' }],
+    parent: [{ post: '/parent' }],
+    child: [{ post: '/child' }],
+    typo: [{ post: '/{typo}' }],
+    none: [],
+  }).map(([name, candidates]) => ({ name, request: name, candidates, obstacle: 'too large' }));
+  const targets = programTargets('app', [80]);
+  const { actions, untested } = await proveRoutes(routes, {
+    attempt: (action) =>
+      tryAction(action, { address, targets, folder: '.', serial: 0, signal: never }),
+    discard: async () => seen.clear(),
+  });
+  expect(actions).toEqual({
+    new: { post: '/new/{id}', reads: [{ get: '/' }] },
+    parent: { post: '/parent' },
+  });
+  expect(untested.map((each) => each.text)).toEqual([
+    'lock was not tested: it cannot be repeated (POST /lock got status 401)',
+    expect.stringMatching(/^child .* order .* status 404/),
+    expect.stringContaining('{typo}'),
+    'none was not tested: too large',
+  ]);
+});
