@@ -8,8 +8,7 @@ import type { Step, StepResult } from '../clients/steps/step.ts';
 import type { Scope } from '../clients/template.ts';
 import type { HookLinks } from '../config/definition.ts';
 import type { ActionDefinition } from '../config/rules/definition.ts';
-import { readActions } from '../config/rules/read-actions.ts';
-import { capturedBy, readSteps } from '../config/steps/read-step.ts';
+import { type ReadAction, readActions } from '../config/rules/read-actions.ts';
 import { ConfigVariables } from '../config/variables.ts';
 import type { Address } from '../runtime/types.ts';
 import { LocatedFile } from '../yaml/located-file.ts';
@@ -33,9 +32,7 @@ export interface AttemptContext extends Pick<BaseSystem, 'folder' | 'targets'> {
   readonly signal: AbortSignal;
 }
 
-interface ReadDraft {
-  readonly steps: readonly Step[];
-  readonly reads: readonly Step[];
+interface ReadDraft extends ReadAction {
   readonly scope: Scope;
 }
 
@@ -94,7 +91,7 @@ function responseText({ code, reply }: StepResult): string {
 }
 
 function readDraft(
-  { reads = [], ...action }: ActionDefinition,
+  action: ActionDefinition,
   { folder, targets, serial }: AttemptContext,
 ): ReadDraft {
   const file = new LocatedFile(RECORDED_CONFIG, '');
@@ -112,12 +109,7 @@ function readDraft(
   const [read] = readActions(new LocatedValue(file, { action }), context);
   assert(read !== undefined, 'one action was read');
   const values = valuesOf(createRandom(randomSeed()), read.load, serial);
-  const names = [...Object.keys(values), ...capturedBy(read.steps.slice(0, -1))];
-  return {
-    steps: read.steps,
-    reads: readSteps(new LocatedValue(file, reads), { ...context, names, role: 'action' }),
-    scope: { ...variables.scope, ...values },
-  };
+  return { ...read, scope: { ...variables.scope, ...values } };
 }
 
 /** Every request goes to the address at which it was recorded. */

@@ -3,6 +3,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { usesFootprints } from '../../checkers/footprints/reading.ts';
+import { recovery } from '../../workloads/recovery.ts';
 import { hostTimestamp } from '../base/clock.ts';
 import { InterruptedError, messageOf } from '../base/errors.ts';
 import { packageVersion } from '../base/package-root.ts';
@@ -94,7 +96,8 @@ async function prepareStack({
   };
   const dependencies = placed(spec, {
     ...{ runtime, system, needs, observer, signal },
-    workload: chosen.workload,
+    // A run with footprints needs faults at calls. A stack performs no workload anyway.
+    workload: usesFootprints(system, chosen.workload) ? recovery : chosen.workload,
     nemeses: [],
     directory: null,
     version: packageVersion(),

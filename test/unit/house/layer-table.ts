@@ -219,6 +219,8 @@ export const layers: readonly Layer[] = [
     // A live run that a user's test drives.
     files: 'src/stack/',
     values: [
+      'checkers/footprints/reading.ts',
+      'workloads/recovery.ts',
       ...base,
       ...registries,
       'src/faults/',
