@@ -4,7 +4,7 @@ import { pathPattern } from '../../runtime/calls/protocols/names.ts';
 import type { Exchange } from '../exchange.ts';
 import { ANONYMOUS, type Call, parseJson, type Slot, type Template } from './call.ts';
 import { hasErrors, operationOf } from './operations.ts';
-import { parseBody } from './parse-body.ts';
+import { type Body, parseBody } from './parse-body.ts';
 import { parseHeaders } from './parse-headers.ts';
 import { decode, kebab } from './words.ts';
 
@@ -18,7 +18,7 @@ export function parseCall(exchange: Exchange, index: number): Call {
   const slots: Slot[] = [];
   const headers = parseHeaders(exchange.headers, slots);
   const target = parseTarget(path, query, slots);
-  const body = method === 'GET' ? {} : parseBody(exchange, slots);
+  const body: Body = method === 'GET' ? {} : parseBody(exchange, slots);
   const operation = operationOf(body.json);
   const override = /(?:^|&)_method=(put|patch|delete)\b/i.exec(`${query}&${exchange.body}`)?.[1];
   return {

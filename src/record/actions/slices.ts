@@ -1,10 +1,12 @@
 // Selects the earlier calls that prepare a request, and the reads that show its effect.
 
+import { borrowRead } from './borrowed-reads.ts';
 import { type Account, append, type Call, type Slot, segmentsOf } from './call.ts';
 import {
   authenticates,
   changesLogin,
   endsSession,
+  fieldsOf,
   isDeletion,
   isLogin,
   isRegistration,
@@ -15,9 +17,11 @@ import { isSecret, nounOf } from './words.ts';
 
 export const STEPS_MAX = 16;
 const CONTEXT_MAX = 3;
-const READS_MAX = 2;
+const READS_MAX = 3;
 const SEARCHED_CALLS = 40;
 const READ_LENGTH_MAX = 200_000;
+/** Such a GET is expensive, or changes data. */
+const WORKING_READ = /(^|-)(fetch|refresh|sync|export|download|delete|remove|confirm|verify)(-|$)/;
 
 export interface SliceOptions {
   /** Adds earlier writes to the same resources, although no value comes from them. */
@@ -30,12 +34,18 @@ export class Slicer {
   /** The successful calls that an account sent, or that use a value of a call. */
   readonly #users = new Map<Account, Call[]>();
   readonly #writesByPath = new Map<string, Call[]>();
+  /** The GET of each route that has the shortest query. */
+  readonly #plainReads = new Map<string, Call>();
 
   constructor(calls: readonly Call[]) {
     for (const call of calls.filter(({ succeeded, obstacle }) => succeeded && !obstacle)) {
       for (const used of new Set([call.account, ...resourcesOf(call)]))
         append(this.#users, used, call);
       if (call.isWrite) append(this.#writesByPath, subjectOf(call), call);
+      if (call.verb !== 'GET' || call.exchange.status !== 200) continue;
+      const known = this.#plainReads.get(requestOf(call));
+      if (known === undefined || fieldsOf(call).length < fieldsOf(known).length)
+        this.#plainReads.set(requestOf(call), call);
     }
   }
 
@@ -63,15 +73,23 @@ export class Slicer {
     const resources = resourcesOf(target);
     const isAvailable = ({ origin, isParameter }: Slot): boolean =>
       origin === undefined ? !isParameter : origin.call !== target && chain.includes(origin.call);
-    const ranked = [target.account, ...resources]
-      .flatMap((used) => this.#near(used, target, SEARCHED_CALLS))
+    const borrowed = [...this.#plainReads.values()].flatMap(
+      (read) => borrowRead(read, target) ?? [],
+    );
+    const nearby = [target.account, ...resources].flatMap((used) =>
+      this.#near(used, target, SEARCHED_CALLS),
+    );
+    const ranked = [...borrowed, ...nearby]
       .filter(
         ({ verb, exchange }) =>
           verb === 'GET' &&
           exchange.status === 200 &&
           exchange.responseBody.length < READ_LENGTH_MAX,
       )
-      .filter((read) => read.slots.every(isAvailable) && !endsSession(read))
+      .filter(
+        (read) =>
+          read.slots.every(isAvailable) && !endsSession(read) && !WORKING_READ.test(topicOf(read)),
+      )
       .map((read) => {
         const shared = resourcesOf(read).filter((each) => resources.includes(each)).length;
         return { read, score: shared + Number(nouns.includes(nounOf(topicOf(read)))) };

@@ -183,7 +183,7 @@ function ownerOf(call: Call): Account {
   if (isRegistration(call)) return call;
   const subject = segmentsOf(call).findLast(({ origin }) => origin !== undefined)?.origin?.call;
   if (subject !== undefined && isRegistration(subject)) return subject;
-  return call.exchange.status === 201 ? call : call.grants;
+  return call.verb === 'POST' && call.exchange.status === 201 ? call : call.grants;
 }
 
 /** Distinguishes a reference to a name from another resource that has the same name. */

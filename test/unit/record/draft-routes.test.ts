@@ -84,6 +84,16 @@ it('captures tokens and slugs, and performs a write before its reversal', async 
   ]);
 });
 
+it('adapts the reads of other tests', async () => {
+  const { reads } = await draft(
+    sent('GET /notes/9', '', {}, basic('bob:hunter22')),
+    sent('GET /notes/9/export', '', {}, basic('bob:hunter22')),
+    sent('POST /notes', { title: 'a' }, { id: 4 }, ADMIN),
+    sent('DELETE /notes/4', '', '', ADMIN),
+  );
+  expect(reads).toMatchObject([{ get: '/notes/{id-1}', basicAuth: { user: 'admin' } }]);
+});
+
 it('fills a list before it takes an id from it', async () => {
   const { steps } = await draft(
     sent('POST /notes', { title: 'a' }, '', ADMIN),
