@@ -27,10 +27,7 @@ function sent(line, body = '', response = '', more = {}) {
 async function draft(...exchanges) {
   const { routes, secrets } = draftRoutes(exchanges);
   const all = routes.flatMap(({ name, candidates }) =>
-    candidates.map(({ reads = [], ...action }, index) => [
-      name + index,
-      { ...action, steps: [...action.steps, ...reads] },
-    ]),
+    candidates.map((action, index) => [name + index, action]),
   );
   const path = join(temporaryFolder('draft'), 'ordeal.yaml');
   const shop = {
