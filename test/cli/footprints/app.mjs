@@ -1,0 +1,74 @@
+// One route for each class of damage that a footprint sweep finds, and some that are correct.
+
+import { createServer } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+import pg from 'pg';
+
+const pool = new pg.Pool({ host: 'db', user: 'postgres', password: 'example' });
+pool.on('error', () => undefined).on('connect', (client) => client.on('error', () => undefined));
+const insert = (table, name, client = pool) =>
+  client.query(`INSERT INTO ${table} (name) VALUES ($1)`, [name]);
+const has = async (table, name) =>
+  (await pool.query(`SELECT FROM ${table} WHERE name = $1`, [name])).rowCount > 0;
+
+const routes = {
+  async atomic(name) {
+    const client = await pool.connect();
+    try {
+      await client.query('BEGIN');
+      await insert('users', name, client);
+      await insert('profiles', name, client);
+      await client.query('COMMIT');
+      client.release();
+    } catch (error) {
+      client.release(true);
+      throw error;
+    }
+  },
+  async logged(name) {
+    await insert('users', name);
+    await insert('audit', name).catch(() => undefined);
+  },
+  async torn(name) {
+    await insert('users', name);
+    await insert('profiles', name);
+  },
+  repeated: (name) => insert('notes', name).catch(() => insert('notes', name)),
+  swallowed: (name) => insert('notes', name).catch(() => undefined),
+  racy: async (name) => ((await has('notes', name)) ? 409 : insert('notes', name)),
+  async orphan(name) {
+    await insert('posts', name);
+    await pool.query("UPDATE posts SET author = 'ann' WHERE id = (SELECT max(id) FROM posts)");
+  },
+  async posts() {
+    return (await pool.query('SELECT author FROM posts')).rows.map(({ author }) => author.length);
+  },
+  async leaky(name) {
+    const client = await pool.connect();
+    await client.query('BEGIN');
+    await insert('notes', name, client);
+    await client.query('COMMIT');
+    client.release();
+  },
+  unawaited: (name) => void insert('events', name).catch(() => undefined),
+};
+
+const tables = ['profiles', 'audit', 'notes', 'posts', 'events'];
+const schema = [
+  'CREATE TABLE IF NOT EXISTS users (name text PRIMARY KEY)',
+  ...tables.map(
+    (table) =>
+      `CREATE TABLE IF NOT EXISTS ${table} (id serial PRIMARY KEY, name text, author text)`,
+  ),
+];
+while (!(await pool.query(schema.join(';')).catch(() => null))) await sleep(200);
+
+createServer(async (request, response) => {
+  const [, route, name] = request.url.split('/');
+  try {
+    const result = await routes[route](name);
+    response.writeHead(result === 409 ? 409 : 201).end();
+  } catch (error) {
+    response.writeHead(error.code === '23505' ? 409 : 500).end();
+  }
+}).listen(3000);

@@ -1,0 +1,20 @@
+systems:
+  correct:
+    compose: ./compose.yaml
+    actions:
+      atomic: { post: "/atomic/{id}" }
+      logged: { post: "/logged/{id}" }
+      list: { get: /posts }
+  torn:
+    compose: ./compose.yaml
+    actions:
+      torn: { post: "/torn/{id}" }
+      unawaited: { post: "/unawaited/{id}" }
+  broken:
+    compose: ./compose.yaml
+    actions:
+      repeated: { post: "/repeated/{id}" }
+      swallowed: { post: "/swallowed/{id}" }
+      racy: { post: "/racy/{id}" }
+      orphan: { post: "/orphan/{id}", reads: [{ get: /posts }] }
+      leaky: { post: "/leaky/{id}" }

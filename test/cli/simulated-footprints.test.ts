@@ -1,0 +1,72 @@
+// Sweeps without checks, on a simulated application with a real PostgreSQL.
+
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, it } from 'vitest';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { nightlyTest } from '../support/tiers.ts';
+import { startOrdeal } from './support/ordeal.ts';
+
+const LONG = { timeout: 600_000 };
+const project = join(import.meta.dirname, 'footprints');
+const idsOf = (findings) => findings.map(({ signature }) => signature.split('/')[1]).sort();
+
+function ordeal(command) {
+  const flags = [
+    '--runtime',
+    'sim',
+    '--seed',
+    '1',
+    '--json',
+    '--out',
+    temporaryFolder('footprints'),
+  ];
+  return startOrdeal([...command.split(' '), ...flags], {}, project);
+}
+
+async function sweep(flags) {
+  const { results, directory } = JSON.parse((await ordeal(`sweep ${flags}`)).stdout);
+  return { ...results, directory: resolve(project, directory) };
+}
+
+it('finds a torn write, and lists a write without a footprint as untested', LONG, async () => {
+  const { verdict, violations, footprints, reasons, directory } = await sweep('torn --level core');
+  expect(verdict).toBe('invalid');
+  expect(violations).toMatchObject([
+    {
+      signature: 'footprints/retry-refused:torn',
+      isConfirmed: true,
+      damage: {
+        expected: ['1 row inserted into profiles', '1 row inserted into users'],
+        actual: ['1 row inserted into users'],
+      },
+    },
+  ]);
+  expect(idsOf(footprints.untested)).toEqual(['untested:unawaited']);
+  expect(reasons).toEqual([footprints.untested[0].text]);
+  const run = join(directory, violations[0].run);
+  expect(readFileSync(join(run, 'history.jsonl'), 'utf8')).toContain('"+users":1');
+  expect((await startOrdeal(['check', run], {}, project)).exitCode).toBe(1);
+});
+
+it('passes a transaction, and lists a best-effort write for review', LONG, async () => {
+  const { verdict, footprints } = await sweep('correct');
+  expect([verdict, footprints.swept]).toEqual(['valid', ['atomic', 'logged']]);
+  expect(idsOf(footprints.review)).toEqual(['partly-stored:audit']);
+});
+
+it.each(['run correct', 'sweep correct --points files'])('refuses %s', async (command) => {
+  const { exitCode, stderr } = await ordeal(command);
+  expect([exitCode, stderr]).toEqual([254, expect.stringContaining('add checks')]);
+});
+
+nightlyTest('finds each of the other failing classes', LONG, async () => {
+  expect(idsOf((await sweep('broken --level core')).violations)).toEqual([
+    'broken-read:orphan',
+    'not-stored:swallowed',
+    'open-transaction:leaky',
+    'stored-twice:after-clean-close',
+    'stored-twice:repeated',
+    'twins-pass:racy',
+  ]);
+});
