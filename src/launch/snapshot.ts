@@ -3,6 +3,7 @@
 import { packageVersion } from '../base/package-root.ts';
 import { hasPortableVolumes, type Snapshot, saveFirstStart } from '../run/first-start.ts';
 import { type Execution, failedExecution } from './execute.ts';
+import { idleWorkload } from './idle-workload.ts';
 
 export type { Snapshot };
 
@@ -26,7 +27,8 @@ export async function prepareSnapshot({
 }: Stack & Pick<Execution, 'signal' | 'directory'>): Promise<Snapshot | null> {
   try {
     return await saveFirstStart(planned.spec, {
-      ...{ runtime, system, workload, signal, directory },
+      ...{ runtime, system, signal, directory },
+      workload: idleWorkload({ system, workload }),
       nemeses: [],
       observer: {},
       readMetrics: false,

@@ -3,13 +3,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { usesFootprints } from '../../checkers/footprints/reading.ts';
-import { recovery } from '../../workloads/recovery.ts';
 import { hostTimestamp } from '../base/clock.ts';
 import { InterruptedError, messageOf } from '../base/errors.ts';
 import { packageVersion } from '../base/package-root.ts';
 import { randomSeed } from '../base/random.ts';
 import { redactError } from '../base/secrets/redact-json.ts';
+import { idleWorkload } from '../launch/idle-workload.ts';
 import { nodeKindOf } from '../registry/node-kind.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { placed } from '../run/parts.ts';
@@ -96,8 +95,7 @@ async function prepareStack({
   };
   const dependencies = placed(spec, {
     ...{ runtime, system, needs, observer, signal },
-    // A run with footprints needs faults at calls. A stack performs no workload anyway.
-    workload: usesFootprints(system, chosen.workload) ? recovery : chosen.workload,
+    workload: idleWorkload(chosen),
     nemeses: [],
     directory: null,
     version: packageVersion(),

@@ -33,7 +33,7 @@ describeWithEngine('the sweep of a command', { timeout: 700_000 }, () => {
       return { ...JSON.parse(finished.stdout), stderr: finished.stderr };
     };
 
-    const { directory, results, stderr } = await ordeal(tutorial.words, tutorial.exitCode);
+    const { directory, results, repeats, stderr } = await ordeal(tutorial.words, tutorial.exitCode);
     expect(stderr).toContain('The API test passed.');
     const [{ signature, run }] = results.violations;
     expect(signature).toMatch(/^footprints\/.*:post-orders$/);
@@ -41,6 +41,8 @@ describeWithEngine('the sweep of a command', { timeout: 700_000 }, () => {
     for (const name of /to resume or replay, set (.*)/.exec(stderr)[1].match(/[A-Z]\w+/g))
       env[name] = name.includes('PASSWORD') ? PASSWORD : COOKIE;
     await ordeal(['sweep', '--resume', 'latest', '--time-limit', '1s'], 1);
+
+    expect(repeats[0]).toContain(`--config ${directory}/recorded.yaml`);
 
     for (const name of ['regression.yaml', 'plan.json'])
       cpSync(join(folder, directory, run, name), join(folder, name));

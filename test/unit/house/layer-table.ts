@@ -219,8 +219,7 @@ export const layers: readonly Layer[] = [
     // A live run that a user's test drives.
     files: 'src/stack/',
     values: [
-      'checkers/footprints/reading.ts',
-      'workloads/recovery.ts',
+      'src/launch/idle-workload.ts',
       ...base,
       ...registries,
       'src/faults/',
@@ -267,7 +266,15 @@ export const layers: readonly Layer[] = [
   {
     // From a resolved request to stored runs, for the command line and the library.
     files: 'src/launch/',
-    values: [...base, 'src/run/', 'src/search/', 'src/spec/', 'src/sweep/'],
+    values: [
+      ...base,
+      'checkers/footprints/reading.ts',
+      'src/run/',
+      'src/search/',
+      'src/spec/',
+      'src/sweep/',
+      'workloads/recovery.ts',
+    ],
     types: ['src/node/types.ts', ...runtimeParts],
     packages: [],
     builtins: ['node:fs', 'node:path'],
