@@ -322,6 +322,7 @@ export const layers: readonly Layer[] = [
     files: 'src/sweep/',
     values: [
       ...base,
+      'checkers/footprints/',
       'checkers/panic.ts',
       'checkers/recovery.ts',
       'nemeses/index.ts',
@@ -348,6 +349,7 @@ export const layers: readonly Layer[] = [
     values: [
       'src/runtime/deployment/deployment.ts',
       ...base,
+      'checkers/footprints/reading.ts',
       'src/config/find-config.ts',
       'src/config/load-config.ts',
       'systems/index.ts',
@@ -364,6 +366,7 @@ export const layers: readonly Layer[] = [
     files: 'src/config/',
     values: [
       ...base,
+      'checkers/footprints/reading.ts',
       'src/faults/plan/changes.ts',
       'src/faults/plan/rules.ts',
       'src/faults/plan/schema.ts',
@@ -403,6 +406,8 @@ export const layers: readonly Layer[] = [
     files: 'src/clients/',
     values: [
       ...base,
+      'checkers/footprints/reading.ts',
+      'checkers/group-by.ts',
       'checkers/rules/',
       'src/history/',
       'src/node/errors.ts',
@@ -532,6 +537,8 @@ export const layers: readonly Layer[] = [
     // Runtimes and workloads are handed to it; whether a system went on it judges itself.
     values: [
       ...base,
+      'checkers/footprints/',
+      'checkers/group-by.ts',
       ...registries,
       'checkers/accepts-events.ts',
       'checkers/availability.ts',

@@ -9,6 +9,7 @@ import {
 } from '../../../../checkers/footprints/reading.ts';
 import type { Probes } from '../../../../workloads/probes.ts';
 import { OVER, sleep } from '../../../base/clock.ts';
+import { hook } from '../../../base/hook.ts';
 import { objectIn } from '../../../base/json.ts';
 import type { CallPoint } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
@@ -47,7 +48,7 @@ export class FootprintExplorer implements Explorer {
     this.#calls = new CallGate(session);
     this.#watch = new RequestWatch(session, this.#calls);
     this.gate = { call: (call) => this.#watch.take(call) };
-    session.screen = (seen) => this.#screen(seen);
+    hook(session, 'screen', (seen) => this.#screen(seen));
   }
 
   op(op: Op): void {
@@ -172,11 +173,11 @@ export class FootprintExplorer implements Explorer {
   /** During a hold, the same request is sent again until it ends or blocks. */
   async #sendWithFault(sampler: Sampler, request: PreparedRequest): Promise<Op | null> {
     let twin: Promise<unknown> | undefined;
-    this.#session.rival = (blockedMs) => {
+    hook(this.#session, 'rival', (blockedMs) => {
       const ended = new AbortController();
       twin = sampler.stepper.perform(request.op).finally(() => ended.abort(OVER));
       return sleep(this.#session.clock, blockedMs, ended.signal);
-    };
+    });
     this.#isAiming = true;
     const op = await sampler.sendFirst(request);
     this.#isAiming = false;
