@@ -8,7 +8,7 @@ import { serve } from './serve.js';
 
 const BUGS = [
   'none',
-  'charge-first',
+  'ignored-error',
   'double-charge',
   'lost-update',
   'lost-message',
@@ -31,7 +31,7 @@ async function placeOrder(db, { id, product, quantity }) {
     return 409;
   }
   // The bug: a repeated request is recognised, but charged again.
-  if (isNew ? !isVersion2 && bug !== 'charge-first' : bug === 'double-charge') {
+  if (isNew ? !isVersion2 : bug === 'double-charge') {
     await db.query('INSERT INTO charges VALUES ($1, $2)', [id, quantity * 999]);
   }
   if (isNew && bug !== 'lost-message') await db.query('INSERT INTO outbox VALUES ($1)', [id]);
@@ -82,14 +82,11 @@ if (isVersion2) {
 
 async function postOrder(order, headers) {
   if (!isAuthorized(headers)) return { status: 401 };
-  if (bug === 'charge-first') {
-    // The bug: the charge remains if the order's transaction fails, and a retry charges again.
-    await pool.query(
-      'INSERT INTO charges SELECT $1, $2 WHERE NOT EXISTS (SELECT FROM orders WHERE id = $3)',
-      [order.id, order.quantity * 999, order.id],
-    );
-  }
-  const status = await transaction((db) => placeOrder(db, order));
+  const status = await transaction((db) => placeOrder(db, order)).catch((error) => {
+    // The bug: every database error is taken for a repeated order.
+    if (bug === 'ignored-error') return 201;
+    throw error;
+  });
   // The bug: without the outbox, a failure after the commit loses the message.
   if (status === 201 && bug === 'lost-message') publish([order.id]).catch(logError);
   return { status };

@@ -1,5 +1,5 @@
 # A shop: two replicas of an order service, a mailer, and PostgreSQL.
-# SHOP_BUG=charge-first, double-charge, lost-update, lost-message or bad-migration switches a bug on.
+# SHOP_BUG=ignored-error, double-charge, lost-update, lost-message or bad-migration switches a bug on.
 services:
   app:
     build: .
