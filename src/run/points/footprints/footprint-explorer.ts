@@ -134,6 +134,9 @@ export class FootprintExplorer implements Explorer {
       await stepper.sleep(1);
     }
     this.#assess(sampler, driving);
+    // Each trial had its recovery. A last test of all actions would only find this damage again.
+    const hasDamage = this.#assessment.findings.some(({ finding }) => finding.fails);
+    stepper.isFrozen ||= hasDamage && !stepper.isStopped;
   }
 
   #assess({ episodes }: Sampler, { announce }: Driving): void {
