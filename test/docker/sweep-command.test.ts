@@ -46,7 +46,7 @@ describeWithEngine('the sweep of a command', { timeout: 700_000 }, () => {
 
     for (const name of ['regression.yaml', 'plan.json'])
       cpSync(join(folder, directory, run, name), join(folder, name));
-    await ordeal(['run', '--config', 'regression.yaml', '--plan', 'plan.json'], 1);
+    await ordeal(/ordeal (run .*)/.exec(read('regression.yaml'))[1].split(' '), 1);
 
     const leaks = readdirSync(join(folder, 'runs'), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())

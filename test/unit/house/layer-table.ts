@@ -287,6 +287,7 @@ export const layers: readonly Layer[] = [
       'src/clients/',
       'src/config/',
       'src/record/actions/',
+      'src/report/repeat-command.ts',
       'src/registry/registry.ts',
       'src/run/defaults.ts',
       'src/run/stored-run.ts',

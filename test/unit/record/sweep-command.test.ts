@@ -61,8 +61,12 @@ it('writes configs that keep the setup, paths and .env of the project', async ()
   expect(projectFolder(recorded)).toBe(folder);
   expect(recorded.systems.get('shop').variables()[0].value).toBe('from-file');
 
+  write('runs/latest/run-2/plan.json', []);
   const violations = [{ run: 'run-2', isConfirmed: true, damage: { action: 'pay' } }];
-  const [path] = writeRegressions({ directory, results: { system: 'shop', violations } });
+  const [path] = writeRegressions(
+    { directory, results: { system: 'shop', violations } },
+    () => 'run',
+  );
   const pay = { steps: [{ post: '/pay', session: false }] };
   expect(parse(readFileSync(path, 'utf8'))).toEqual({
     systems: { shop: { ...kept, nodes: ['app', 'db'], clientServices: ['app'], actions: { pay } } },
