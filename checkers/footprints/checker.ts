@@ -29,7 +29,8 @@ export const footprintsChecker: Checker = {
         details: finding,
       }));
     if (anomalies.length > 0) return { verdict: 'invalid', anomalies, statistics };
-    const open = undecided.find(isFinal);
+    // The run knows only its successful readings, so it may not suspect a trial with a failed one.
+    const open = undecided.find((trial) => isFinal(trial) || trial.unread.size > 0);
     if (open !== undefined) {
       const reason = `after the fault, the changes of ${open.action} could not be read, or a new request failed too`;
       return { verdict: 'unknown', reason, statistics };

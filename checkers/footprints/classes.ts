@@ -4,6 +4,7 @@ import {
   type Episode,
   faultOf,
   hasSucceeded,
+  isBlind,
   isServed,
   type Model,
   readingsOf,
@@ -81,6 +82,7 @@ function isAcknowledged(response: Response, usual: Response): boolean {
   return (
     status === 200 &&
     format !== 'text' &&
+    (usual.fields.length > 0 || fields.length === 0) &&
     usual.fields.every((name) => fields.includes(name)) &&
     fields.every((name) => usual.fields.includes(name) || !ERROR_FIELD.test(name))
   );
@@ -100,8 +102,8 @@ export function classify(
 ): Alarm | 'undecided' | null {
   const [end] = readingsOf(trial, 'end');
   const requests = faultOf(trial)?.effect === 'hold' ? 2 : 1;
-  const isBlind = trial.readings.some(({ obstacle }) => obstacle);
-  if (end === undefined || isBlind || responsesOf(trial).length < requests) return 'undecided';
+  if (end === undefined || isBlind(trial) || responsesOf(trial).length < requests)
+    return 'undecided';
   const changes = changesOf(trial, model);
   if (end.hasOpenTransaction && !model.leavesTransaction)
     return { ...changes, name: 'open-transaction' };

@@ -13,6 +13,8 @@ export interface Episode {
   readonly readings: Reading[];
   /** The indexes of its readings in the history. */
   readonly ops: number[];
+  /** The request of each stage whose latest reading has not succeeded. */
+  readonly unread: Map<Stage, Reading>;
 }
 
 /** What one action does with one set of values, if there is no fault. */
@@ -33,7 +35,16 @@ export function readingsOf({ readings }: Episode, ...stages: readonly Stage[]): 
 }
 
 export function faultOf(episode: Episode): Reading['fault'] {
-  return readingsOf(episode, 'first')[0]?.fault;
+  return (readingsOf(episode, 'first')[0] ?? episode.unread.get('first'))?.fault;
+}
+
+/** Whether its readings may lack changes or failed reads. */
+export function isBlind(episode: Episode): boolean {
+  return (
+    episode.unread.size > 0 ||
+    episode.readings.some(({ obstacle }) => obstacle) ||
+    readingsOf(episode, 'first', 'late').some(({ facts }) => facts === undefined)
+  );
 }
 
 export function hasSucceeded(reading: Reading | undefined): boolean {
@@ -44,17 +55,21 @@ export class Episodes {
   readonly #all = new Map<string, Episode>();
 
   add({ type, f, key, value, index }: Op): void {
-    if (type !== 'ok' || f !== READ_FOOTPRINT) return;
+    if (f !== READ_FOOTPRINT) return;
     const reading = value as Reading;
+    if (type === 'invoke') this.get(reading.episode)?.unread.set(reading.stage, reading);
+    if (type !== 'ok') return;
     if (reading.stage === 'begin')
       this.#all.set(reading.episode, {
         action: String(key),
         begin: reading,
         readings: [],
         ops: [],
+        unread: new Map(),
       });
     const episode = this.get(reading.episode);
     episode?.readings.push(reading);
+    episode?.unread.delete(reading.stage);
     episode?.ops.push(index);
   }
 

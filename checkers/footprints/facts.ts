@@ -1,6 +1,7 @@
 // Compares the facts of requests, and puts them into words.
 
 import { count } from '../../src/base/text.ts';
+import { groupBy } from '../group-by.ts';
 import type { Facts } from './reading.ts';
 
 export interface Footprint {
@@ -57,9 +58,7 @@ export function compare({ stable, seen }: Footprint, facts: Facts): Difference {
   const isDuplicate = (effect: string): boolean =>
     effect.startsWith('+') &&
     effect in stable &&
-    Object.keys(stable).every(
-      (fact) => effectOf(fact) !== effect || stable[fact] !== stable[effect] || surplus(fact) > 0,
-    );
+    traitsOf(stable, effect).every((choices) => choices.some((fact) => surplus(fact) > 0));
   const hasMovedTwice = (fact: string): boolean => {
     const [effect, word, step] = fact.split(' ');
     return word === 'by' && surplus(`${effect} by ${2 * Number(step)}`) > 0;
@@ -71,6 +70,14 @@ export function compare({ stable, seen }: Footprint, facts: Facts): Difference {
     isNothing: effectsIn(stable).every((effect) => !(effect in facts)),
     isDoubled: extra.some(isDuplicate) || missing.some(hasMovedTwice),
   };
+}
+
+/** Each inserted row has one fact of each list, such as one of the usual values of a column. */
+function traitsOf(stable: Facts, effect: string): readonly (readonly string[])[] {
+  const details = Object.keys(stable).filter((fact) => fact.startsWith(`${effect} `));
+  return [...groupBy(details, (fact) => fact.replace(/=#\d+$/, '')).values()].filter(
+    (facts) => facts.reduce((sum, fact) => sum + (stable[fact] as number), 0) === stable[effect],
+  );
 }
 
 export function tablesIn(facts: readonly string[]): readonly string[] {

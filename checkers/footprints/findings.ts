@@ -9,7 +9,14 @@ import {
   isEmptySuccess,
   responsesOf,
 } from './classes.ts';
-import { type Episode, type Episodes, faultOf, type Model, readingsOf } from './episodes.ts';
+import {
+  type Episode,
+  type Episodes,
+  faultOf,
+  isBlind,
+  type Model,
+  readingsOf,
+} from './episodes.ts';
 import { describeFacts, tablesIn } from './facts.ts';
 import type { Response } from './reading.ts';
 import type { Finding } from './types.ts';
@@ -32,7 +39,7 @@ export function assess(episodes: Episodes): Assessment {
   const optional = new Set(
     trials.flatMap(({ trial, model }) => [
       ...(readingsOf(trial, 'end')[0]?.optional ?? []),
-      ...(typeof model === 'string' ? [] : lostInSuccess(trial, model)),
+      ...(typeof model === 'string' || isBlind(trial) ? [] : lostInSuccess(trial, model)),
     ]),
   );
   const undecided: Episode[] = [];

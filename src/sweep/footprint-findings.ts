@@ -34,9 +34,14 @@ export class FootprintFindings {
   observe({ name, results: { explored } }: FinishedRun): void {
     const { swept = [], untested = [], findings = [] } = explored?.footprints ?? {};
     this.#sightings.push(...findings.map((each) => ({ ...each, run: name })));
-    this.#swept = [...new Set([...this.#swept, ...swept])];
-    for (const action of swept) this.#untested.delete(`${FOOTPRINTS}/untested:${action}`);
+    // A search that was cut short lists its last action as untested, and is repeated anyway.
+    if (!explored?.isComplete) return;
+    const signatureOf = (action: string): string => `${FOOTPRINTS}/untested:${action}`;
+    for (const action of swept) this.#untested.delete(signatureOf(action));
     for (const each of untested) this.#untested.set(each.signature, each);
+    this.#swept = [...new Set([...this.#swept, ...swept])].filter(
+      (action) => !this.#untested.has(signatureOf(action)),
+    );
   }
 
   get results(): FootprintResults {

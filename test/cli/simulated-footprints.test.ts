@@ -70,3 +70,10 @@ nightlyTest('finds each of the other failing classes', LONG, async () => {
     'twins-pass:racy',
   ]);
 });
+
+nightlyTest('finds a read that is never answered', LONG, async () => {
+  expect(idsOf((await sweep('hanging --level core')).violations)).toEqual([
+    'broken-read:locking',
+    'unanswered',
+  ]);
+});

@@ -2,13 +2,13 @@
 
 import type { Facts, Response } from '../../../checkers/footprints/reading.ts';
 import { groupBy } from '../../../checkers/group-by.ts';
-import { canonicalJson, type Json, type JsonObject } from '../../base/json.ts';
+import { canonicalJson, type Json, type JsonObject, objectIn } from '../../base/json.ts';
 import { shortHash } from '../../base/short-hash.ts';
 import type { RowChange } from '../changes/types.ts';
 import { looksSecret } from '../steps/flow.ts';
 import type { StepResult } from '../steps/step.ts';
 
-/** A table with more changed rows gets no details. */
+/** A table with more changed rows gets only the details that several rows share. */
 const DETAILED_ROWS_MAX = 20;
 const FIELDS = { depthMax: 3, countMax: 60 };
 const TIMESTAMP = /^\d{4}-\d\d-\d\d[ T]\d\d:/;
@@ -16,6 +16,10 @@ const TIMESTAMP = /^\d{4}-\d\d-\d\d[ T]\d\d:/;
 const EPOCH = { minimum: 1.58e9, maximum: 2.5e9 };
 /** Any authenticated request may set these, whatever it does. */
 const ACTIVITY = /^last_?(log_?in|sign_?in|seen|used|activ|access|visit)/i;
+/** These numbers name something, so their differences mean nothing. */
+const LABEL = /(^|_)(id|by|status|state|stage|phase|type|kind|result|code|pin|t?otp)$/i;
+/** A larger difference could reveal a secret. A smaller one belongs to a counter, such as `tokens`. */
+const SECRET_STEP_MAX = 100;
 
 export class FactMaker {
   readonly #numbers = new Map<string, number>();
@@ -24,9 +28,10 @@ export class FactMaker {
   ofChanges(changes: readonly RowChange[], id: string): Facts {
     const facts: Record<string, number> = {};
     for (const [table, rows] of groupBy(changes, (each) => each.table)) {
-      for (const fact of rows.flatMap((row) => this.#ofRow(table, row, id))) {
-        if (rows.length <= DETAILED_ROWS_MAX || !fact.includes(' '))
-          facts[fact] = (facts[fact] ?? 0) + 1;
+      const all = rows.flatMap((row) => this.#ofRow(table, row, id));
+      for (const [fact, { length }] of groupBy(all, (each) => each)) {
+        if (rows.length <= DETAILED_ROWS_MAX || length > 1 || !fact.includes(' '))
+          facts[fact] = length;
       }
     }
     return facts;
@@ -45,10 +50,10 @@ export class FactMaker {
   #ofUpdate(table: string, before: JsonObject, after: JsonObject, id: string): readonly string[] {
     return Object.keys({ ...before, ...after }).flatMap((column) => {
       const [old, now] = [before[column] ?? null, after[column] ?? null];
-      const hasOnlyAdvanced = isTime(now) && (isTime(old) || ACTIVITY.test(column));
+      const step = stepOf(column, old, now);
+      const hasOnlyAdvanced = step === 0 && isTime(now) && (isTime(old) || ACTIVITY.test(column));
       if (hasOnlyAdvanced || canonicalJson(old) === canonicalJson(now)) return [];
       const effect = `~${table}.${plain(column)}`;
-      const step = looksSecret(column) ? Number.NaN : sizeOf(now) - sizeOf(old);
       const steps = step ? [`${effect} by ${Number(step.toFixed(6))}`] : [];
       return [effect, `${effect} to ${this.#numberOf(now, id)}`, ...steps];
     });
@@ -56,7 +61,14 @@ export class FactMaker {
 
   ofResult({ kind, reply }: StepResult, id: string): Response {
     const { text = '', body = null, http } = reply ?? {};
-    const format = text.trim() === '' ? 'empty' : body === text ? 'text' : 'json';
+    // A client notices a body that is cut off, so that is not an empty success.
+    const format = http?.cut
+      ? 'text'
+      : text.trim() === ''
+        ? 'empty'
+        : body === text
+          ? 'text'
+          : 'json';
     const fields = format === 'json' ? this.#fieldsOf(body, '$', 0, id) : [];
     return {
       isOk: kind === 'ok',
@@ -67,7 +79,8 @@ export class FactMaker {
   }
 
   #fieldsOf(value: Json, path: string, depth: number, id: string): readonly string[] {
-    if (isEmpty(value)) return [];
+    // Many applications report a success as `code: 0`.
+    if (isEmpty(value)) return depth === 1 ? [`${path}=${this.#numberOf(value, id)}`] : [];
     if (typeof value !== 'object') return [path, `${path}=${this.#numberOf(value, id)}`];
     if (Array.isArray(value) || depth === FIELDS.depthMax) return [path];
     // A key may itself be a token.
@@ -98,8 +111,20 @@ function isTime(value: Json): boolean {
   return TIMESTAMP.test(String(value)) || [1, 1e3, 1e6, 1e9].some(isEpoch);
 }
 
+/** How far a number has moved, or all numbers of a nested document together. */
+function stepOf(name: string, old: Json, now: Json): number {
+  if (LABEL.test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))) return 0;
+  const step = Object.entries(objectIn(now)).reduce(
+    (sum, [key, value]) => sum + stepOf(key, objectIn(old)[key] ?? null, value),
+    sizeOf(now) - sizeOf(old) || 0,
+  );
+  // A stock of two billion looks like a Unix time, but falls.
+  if (isTime(old) !== isTime(now) || (isTime(now) && step > 0)) return 0;
+  return looksSecret(name) && Math.abs(step) > SECRET_STEP_MAX ? 0 : step;
+}
+
 /** A number, or the length of a list. Drivers return decimals as text. */
 function sizeOf(value: Json): number {
   if (Array.isArray(value)) return value.length;
-  return /^-?\d{1,15}(\.\d+)?$/.test(String(value)) && !isTime(value) ? Number(value) : Number.NaN;
+  return /^-?\d{1,15}(\.\d+)?$/.test(String(value)) ? Number(value) : Number.NaN;
 }

@@ -22,6 +22,8 @@ import { FactMaker } from './fact-maker.ts';
 
 /** A trial outlasts only a few other requests. */
 const PREPARED_MAX = 50;
+/** A read that hangs must end before its reading does. */
+const READ_MS = 10_000;
 
 interface Prepared {
   readonly scope: Scope;
@@ -88,11 +90,12 @@ export class FootprintClient {
     return this.#user;
   }
 
-  #flow({ scope, cookies }: Prepared, links: ClientLinks, call: Call): Flow {
+  #flow({ scope, cookies }: Prepared, links: ClientLinks, call: Call, limitMs?: number): Flow {
     const { inspect } = links;
     const { signal, timeoutMs } = call;
     const { session } = this.#userOf(links, call);
-    return new Flow({ links, inspect, scope, cookies, session, signal, timeoutMs, isTimed: true });
+    const limit = limitMs ? { timeoutMs: limitMs } : ({ timeoutMs, isTimed: true } as const);
+    return new Flow({ links, inspect, scope, cookies, session, signal, ...limit });
   }
 
   /** Returns the outcome of a step that did not succeed. */
@@ -183,7 +186,7 @@ export class FootprintClient {
       .filter(({ uses }) => uses.every((name) => name in prepared.scope));
     const statuses: Record<string, number> = {};
     for (const [index, step] of [...reads, ...common].entries()) {
-      const { reply } = await this.#flow(prepared, links, call).perform(step);
+      const { reply } = await this.#flow(prepared, links, call, READ_MS).perform(step);
       statuses[step.label in statuses ? `${step.label} (read ${index + 1})` : step.label] =
         reply?.http?.status ?? 0;
     }

@@ -10,6 +10,7 @@ const insert = (table, name, client = pool) =>
   client.query(`INSERT INTO ${table} (name) VALUES ($1)`, [name]);
 const has = async (table, name) =>
   (await pool.query(`SELECT FROM ${table} WHERE name = $1`, [name])).rowCount > 0;
+const locked = new Set();
 
 const routes = {
   async atomic(name) {
@@ -42,6 +43,14 @@ const routes = {
   },
   async posts() {
     return (await pool.query('SELECT author FROM posts')).rows.map(({ author }) => author.length);
+  },
+  async locking(name) {
+    locked.add(name);
+    await insert('notes', name);
+    locked.delete(name);
+  },
+  async unlocked(name) {
+    while (locked.has(name)) await sleep(1_000);
   },
   async leaky(name) {
     const client = await pool.connect();

@@ -18,3 +18,7 @@ systems:
       racy: { post: "/racy/{id}" }
       orphan: { post: "/orphan/{id}", reads: [{ get: /posts }] }
       leaky: { post: "/leaky/{id}" }
+  hanging:
+    compose: ./compose.yaml
+    actions:
+      locking: { post: "/locking/{id}", reads: [{ get: "/unlocked/{id}" }] }

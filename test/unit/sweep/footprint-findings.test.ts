@@ -1,0 +1,58 @@
+// The findings for review and the untested writes of a sweep, across runs and resumes.
+
+import { expect, it } from 'vitest';
+import { FootprintFindings } from '../../../src/sweep/footprint-findings.ts';
+import { Ledger } from '../../../src/sweep/ledger.ts';
+
+const write = (action) => ({ signature: `footprints/untested:${action}` });
+const finding = (id, kind, fails) => ({ kind, fails, claim: 'it differs', fault: `${id}:error` });
+
+/** Each point is named after the status of its fault. */
+function resultsOf(footprints, { earlier, untested, isComplete = true } = {}) {
+  const points = ['passed', 'violated', 'pending'].map((id) => ({
+    point: {
+      kind: 'calls',
+      id,
+      phase: 'action',
+      call: { from: 'app', to: 'db', name: id },
+      path: [],
+    },
+    trials: { error: id },
+  }));
+  const findings = new FootprintFindings(new Ledger({}, points), {
+    stored: { footprints: earlier },
+    untested,
+  });
+  findings.observe({ name: 'run', results: { explored: { footprints, isComplete } } });
+  return findings.results;
+}
+
+it('lists each fault of a finding once, also after a resume', () => {
+  const findings = ['passed', 'pending', 'pending'].map((id) => finding(id, 'race:a', false));
+  const earlier = resultsOf({ findings });
+  expect(earlier.review).toMatchObject([
+    { signature: 'footprints/race:a', similar: [{ point: { id: 'pending' } }] },
+  ]);
+  expect(resultsOf({ findings }, { earlier })).toEqual(earlier);
+});
+
+it('lists failing damage as unconfirmed only if its fault has passed', () => {
+  const findings = ['passed', 'violated', 'pending'].map((id) =>
+    finding(id, `not-stored:${id}`, true),
+  );
+  expect(resultsOf({ findings }).review).toMatchObject([
+    { signature: 'footprints/unconfirmed-not-stored:passed' },
+  ]);
+});
+
+it('follows the latest search, and keeps the recorded routes without an action', () => {
+  const earlier = resultsOf({ swept: ['a'], untested: [write('b')] }, { untested: [write('c')] });
+  expect(resultsOf({ swept: ['b'], untested: [write('a')] }, { earlier })).toMatchObject({
+    swept: ['b'],
+    untested: [write('c'), write('a')],
+  });
+});
+
+it('ignores a search that was cut short', () => {
+  expect(resultsOf({ untested: [write('list')] }, { isComplete: false }).untested).toEqual([]);
+});
