@@ -154,7 +154,7 @@ function ofRetry(
     return { ...changes, name: isLost ? 'not-stored' : 'retry-differs' };
   }
   if (!readingsOf(trial, 'end')[0]?.isServing) return 'undecided';
-  if (!isNothing && missing.every((fact) => optional.has(fact)))
+  if (!isNothing && missing.every((fact) => optional.has(`${trial.action} ${fact}`)))
     return { ...changes, name: 'partly-stored' };
   const refusal = responses.find(({ status }) => isServed(status ?? 0));
   return { ...changes, name: DENIALS.includes(refusal?.status) ? 'retry-denied' : 'retry-refused' };

@@ -6,6 +6,7 @@ import { READ_FOOTPRINT, type Reading, type Response, type Stage } from './readi
 
 /** How many requests without a fault define a footprint. */
 export const SAMPLES = 4;
+export const NO_CHANGE = 'it changes no row before it responds, apart from timestamps';
 
 export interface Episode {
   readonly action: string;
@@ -28,6 +29,7 @@ export interface Model {
   readonly leavesTransaction: boolean;
   /** The reads that worked after the request. */
   readonly reads: readonly string[];
+  readonly failedReads: readonly string[];
 }
 
 export function readingsOf({ readings }: Episode, ...stages: readonly Stage[]): readonly Reading[] {
@@ -54,7 +56,7 @@ export function hasSucceeded(reading: Reading | undefined): boolean {
 export class Episodes {
   readonly #all = new Map<string, Episode>();
 
-  add({ type, f, key, value, index }: Op): void {
+  add({ type, f, key, value, index }: Pick<Op, 'type' | 'f' | 'key' | 'value' | 'index'>): void {
     if (f !== READ_FOOTPRINT) return;
     const reading = value as Reading;
     if (type === 'invoke') this.get(reading.episode)?.unread.set(reading.stage, reading);
@@ -107,7 +109,7 @@ function learn(samples: readonly Episode[], all: readonly Episode[]): Model | st
     .find((each) => each.obstacle)?.obstacle;
   if (obstacle !== undefined) return obstacle;
   const once = footprintOf(factsAt('first'), factsAt('first', all));
-  if (once.seen.size === 0) return 'it changes no row before it responds, apart from timestamps';
+  if (once.seen.size === 0) return NO_CHANGE;
   if (effectsIn(once.stable).length === 0) return 'it changes other rows each time';
   const responses = at('first', all).flatMap(({ responses = [] }) => responses);
   const usual = responses[0] as Response;
@@ -115,15 +117,16 @@ function learn(samples: readonly Episode[], all: readonly Episode[]): Model | st
     responses.every((each) => each.fields.includes(name)),
   );
   const statuses = at('reads').map(({ statuses = {} }) => statuses);
+  const reads = Object.keys(statuses[0] ?? {});
+  const works = (name: string): boolean => statuses.every((each) => isServed(each[name]));
   return {
     once,
     twice: withoutDrift(footprintOf(factsAt('repeat')), footprintOf(factsAt('first')), once),
     response: { ...usual, fields },
     refusesSecond: !at('repeat').some(hasSucceeded),
     leavesTransaction: at('end').some(({ hasOpenTransaction }) => hasOpenTransaction),
-    reads: Object.keys(statuses[0] ?? {}).filter((name) =>
-      statuses.every((each) => isServed(each[name])),
-    ),
+    reads: reads.filter(works),
+    failedReads: reads.filter((name) => !works(name)),
   };
 }
 

@@ -24,7 +24,7 @@ import type { Finding } from './types.ts';
 export interface Assessment {
   readonly findings: readonly { readonly trial: Episode; readonly finding: Finding }[];
   readonly undecided: readonly Episode[];
-  /** The facts that were missing from a success. */
+  /** The facts that were missing from a success, each after its action and a space. */
   readonly optional: readonly string[];
 }
 
@@ -39,11 +39,14 @@ export function assess(episodes: Episodes): Assessment {
   const optional = new Set(
     trials.flatMap(({ trial, model }) => [
       ...(readingsOf(trial, 'end')[0]?.optional ?? []),
-      ...(typeof model === 'string' || isBlind(trial) ? [] : lostInSuccess(trial, model)),
+      ...(typeof model === 'string' || isBlind(trial) ? [] : lostInSuccess(trial, model)).map(
+        (fact) => `${trial.action} ${fact}`,
+      ),
     ]),
   );
   const undecided: Episode[] = [];
   const findings = trials.flatMap(({ trial, model }) => {
+    if (faultOf(trial)?.isProbe) return [];
     const alarm = typeof model === 'string' ? 'undecided' : classify(trial, model, optional);
     if (alarm === 'undecided') undecided.push(trial);
     if (alarm === 'undecided' || alarm === null) return [];

@@ -52,7 +52,13 @@ export type ReadingRequest = {
   readonly variant?: string;
   readonly writes?: readonly WrittenCall[];
   /** With `first`, in a trial. A sweep confirms the damage of a tentative one in another run. */
-  readonly fault?: { readonly id: string; readonly effect: string; readonly isTentative: boolean };
+  readonly fault?: {
+    readonly id: string;
+    readonly effect: string;
+    readonly isTentative: boolean;
+    /** It only shows whether a write is optional. */
+    readonly isProbe?: true;
+  };
   /** With `end`: whether a transaction of the request has stayed open. */
   readonly hasOpenTransaction?: boolean;
   /** With `end`: whether a new request succeeded before the last repetition and reads. */

@@ -54,7 +54,7 @@ export class FootprintFindings {
       const fault = ledger.chainOf(key).at(-1) as PointFault;
       const known = review.get(signature);
       if (known === undefined) {
-        const doubt = fails ? '; this did not recur, or did not last, on a fresh cluster' : '';
+        const doubt = fails ? '; a fresh cluster did not confirm this' : '';
         const text = `${claim} if ${ledger.labels.faults(fault)}${doubt}`;
         review.set(signature, {
           signature,

@@ -55,6 +55,16 @@ it('passes a transaction, and lists a best-effort write for review', LONG, async
   expect(idsOf(footprints.review)).toEqual(['partly-stored:audit']);
 });
 
+nightlyTest(
+  'finds out that a row is optional, even if its write is not selected',
+  LONG,
+  async () => {
+    const { verdict, footprints } = await sweep('correct --level core --only 11b27ae563');
+    expect(verdict).toBe('valid');
+    expect(idsOf(footprints.review)).toEqual(['unconfirmed-retry-refused:logged']);
+  },
+);
+
 it.each(['run correct', 'sweep correct --points files'])('refuses %s', async (command) => {
   const { exitCode, stderr } = await ordeal(command);
   expect([exitCode, stderr]).toEqual([254, expect.stringContaining('add checks')]);

@@ -10,7 +10,10 @@ import { copyProject, expectViolation, ordealIn, runIn } from './run-project.ts'
 async function expectStaleLock(runtime, data, env = {}) {
   const folder = copyProject('store');
   const params = {
-    steps: [{ inject: 'isolate', on: 'leader' }, { await: 'failover' }],
+    steps: [
+      { inject: 'isolate', on: 'leader' },
+      { await: 'failover', failovers: 4 },
+    ],
     trigger: {
       event: `file create ${data}/store/repair.lock`,
       role: 'former-leader',
@@ -21,7 +24,7 @@ async function expectStaleLock(runtime, data, env = {}) {
   // The second scenario runs only if the first leader had no entry to repair.
   const plan = ['s1', 's2'].map((id) => ({ id, kind: 'scenario', at: 0, until: 90_000, params }));
   writeFileSync(join(folder, 'plan.json'), JSON.stringify(plan));
-  const flags = `--runtime ${runtime} --rate 30 --time-limit 90s --plan plan.json --stop-on-violation --option flaw=stale-lock`;
+  const flags = `--runtime ${runtime} --rate 30 --time-limit 90s --plan plan.json --option flaw=stale-lock`;
   expectViolation(await runIn(folder, `mapping ${flags}`, env), /^panic\//);
 }
 

@@ -3,6 +3,7 @@
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import type { LivenessAttempt } from '../../../checkers/liveness.ts';
+import { pointOf } from '../../../nemeses/index.ts';
 import type { ProbedRun } from '../../../workloads/probes.ts';
 import type { WorkloadRun } from '../../../workloads/workload.ts';
 import { hostTimestamp } from '../../base/clock.ts';
@@ -145,7 +146,9 @@ function warnAboutCheckers(
   { checkers }: WorkloadRun,
   { directory, observer }: RunDependencies,
 ): void {
-  const notice = directory === null || spec.exploration ? null : memoryNotice(spec, checkers);
+  // A run with points performs one operation at a time, and ends with its last fault.
+  const hasPoints = spec.exploration !== undefined || spec.plan?.some(pointOf);
+  const notice = directory === null || hasPoints ? null : memoryNotice(spec, checkers);
   if (notice !== null) observer.warning?.(notice);
   if (spec.stopOnViolation && onlineCheckers(checkers).length === 0) {
     observer.warning?.('--stop-on-violation has no effect: this model is checked only at the end');

@@ -95,7 +95,12 @@ const CASES = [
   ['broken-read', 'no response', [first(WHOLE, 201), reads(0)]],
   ['open-transaction', 'a leak', [first([], 500)], { end: { hasOpenTransaction: true } }],
   ['partly-stored', 'a row that a success lacked', TORN, { other: [first(['ax'], 201)] }],
-  ['partly-stored', 'a row that another run found optional', TORN, { end: { optional: ['+b'] } }],
+  [
+    'partly-stored',
+    'a row that another run found optional',
+    TORN,
+    { end: { optional: ['act +b'] } },
+  ],
   ['partly-stored', 'a logged error', [first(['ax', 'ay', 'az'], 201)], { once: ['ax', 'ay'] }],
   ['apparent-success', 'a redirect', [first([], 302)], { usual: 302 }],
   ['apparent-success', 'a cut response', [first([], { status: 200, cut: true })]],

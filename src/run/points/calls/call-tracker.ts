@@ -17,13 +17,7 @@ import { callKey } from './call-names.ts';
 import { OpaqueCalls } from './opaque-calls.ts';
 import { type Origin, Strand, type Traced } from './strand.ts';
 
-const OBSERVATIONS: readonly string[] = [
-  OBSERVE,
-  OBSERVE_FINAL,
-  OBSERVE_PROGRESS,
-  PREPARE,
-  READ_FOOTPRINT,
-];
+const OBSERVATIONS: readonly string[] = [OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS];
 /** Once the cluster is ready, a service has finished its start after a pause this long. */
 const STARTED_NS = 1e9;
 
@@ -89,14 +83,16 @@ export class CallTracker {
     });
   }
 
-  op({ type, process, f, value }: Op): void {
+  op({ type, process, f, key, value }: Op): void {
     if (process === 'nemesis') return;
     if (type !== 'invoke') {
       this.#open.delete(process);
       if (this.action?.process === process) this.action = null;
       return;
     }
-    const isObservation = this.isReadingBack || OBSERVATIONS.includes(f);
+    // Unlike an action of the same name, these have a key.
+    const isOfFootprint = (f === PREPARE || f === READ_FOOTPRINT) && key != null;
+    const isObservation = this.isReadingBack || isOfFootprint || OBSERVATIONS.includes(f);
     this.#open.set(process, isObservation ? 'observation' : 'action');
     if (isObservation) return;
     const { id, ...values } = objectIn(value);

@@ -7,6 +7,7 @@ import {
   responsesOf,
 } from '../../../../checkers/footprints/classes.ts';
 import { hasSucceeded, type Model } from '../../../../checkers/footprints/episodes.ts';
+import { tablesIn } from '../../../../checkers/footprints/facts.ts';
 import type { Reading } from '../../../../checkers/footprints/reading.ts';
 import { runDefaults } from '../../defaults.ts';
 import type { Injection, PointSession } from '../session.ts';
@@ -50,9 +51,12 @@ export class Aftermath {
         !model.leavesTransaction && !(await this.#await(() => !watch.hasOpenTransaction));
       if (hasOpenTransaction) return;
       if (!needsRetry(trial, model)) await this.#awaitChanges();
-      if (!changesOf(trial, model).difference.isNothing)
-        await this.#await(() => this.#read(request));
-      if (needsRetry(trial, model)) isServed = await this.#retry();
+      const mustRead = !changesOf(trial, model).difference.isNothing;
+      const couldRead = mustRead && (await this.#await(() => this.#read(request)));
+      if (!needsRetry(trial, model)) return;
+      isServed = await this.#retry();
+      // A retry may add a duplicate that a read does not expect.
+      if (couldRead && isServed) await this.#await(() => this.#read(request));
     });
     if (isServed) stepper.live.recovery?.confirm();
     else await stepper.awaitService(request.variant);
@@ -65,7 +69,29 @@ export class Aftermath {
       isServing: this.isServing ?? true,
       optional,
     } as const;
-    return (await sampler.read(request, end)) !== null;
+    if ((await sampler.read(request, end)) === null) return false;
+    if (!fault.isTentative && !isServed && !this.isSpoiled) await this.#probeMissingWrites(id);
+    return true;
+  }
+
+  /** A run with one fault has no other trial that could show that the missing rows are optional. */
+  async #probeMissingWrites(id: string): Promise<void> {
+    const [sampler, { variant }] = [this.#sampler, this.#request];
+    const { missing, isNothing } = changesOf(
+      sampler.episodeOf(this.#request),
+      this.#model,
+    ).difference;
+    const nameOf = (text: string): string | undefined => text.toLowerCase().split(/[ .]/).at(-1);
+    const tables = isNothing ? [] : tablesIn(missing).map(nameOf);
+    for (const write of sampler.writesOf(variant) ?? []) {
+      const probe = tables.includes(nameOf(write.name)) ? await sampler.begin(variant) : null;
+      if (probe === null) continue;
+      sampler.watch.failing = write;
+      await sampler.sendFirst(probe);
+      sampler.watch.failing = null;
+      const fault = { id, effect: 'error', isTentative: true, isProbe: true } as const;
+      await sampler.read(probe, { stage: 'first', fault });
+    }
   }
 
   #withoutRecoveryLimit(work: () => Promise<void>): Promise<void> {

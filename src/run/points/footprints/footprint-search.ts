@@ -1,5 +1,6 @@
 // Finds the points of the actions that have a stable footprint, and the reasons why others have none.
 
+import { type Model, NO_CHANGE } from '../../../../checkers/footprints/episodes.ts';
 import { FOOTPRINTS } from '../../../../checkers/footprints/reading.ts';
 import type { UntestedWrite } from '../../../../checkers/footprints/types.ts';
 import { groupBy } from '../../../../checkers/group-by.ts';
@@ -53,8 +54,9 @@ export class FootprintSearch {
       )
         continue;
       const model = await sampler.learn(variant);
+      if (typeof model !== 'string') this.#noteFailedReads(action, model);
       if (typeof model !== 'string') hasPoints = this.#register() || hasPoints;
-      else if (begin?.isRead) return;
+      else if (begin?.isRead && model === NO_CHANGE) return;
       else failures.push({ reason: model, sightings: writes ? this.sightings : [] });
     }
     const failure = failures.find(
@@ -64,6 +66,13 @@ export class FootprintSearch {
     const reason = clip(failure?.reason ?? 'its calls could not be told from background work', 300);
     const text = `${request} (${action}) is untested${hasPoints ? ' with some values' : ''}, because ${reason}`;
     this.untested.push({ signature: `${FOOTPRINTS}/untested:${action}`, request, text });
+  }
+
+  #noteFailedReads(action: string, { failedReads }: Model): void {
+    for (const read of failedReads)
+      this.#session.notes.add(
+        `${read} fails after ${action} even without faults, so it is ignored`,
+      );
   }
 
   #isNewWrite({ isMinor, step }: SeenPoint): boolean {

@@ -14,6 +14,8 @@ const DELAYS_MAX = 50;
 export class RequestWatch {
   /** Set while the request under test is in progress. */
   isOpen = false;
+  /** The next such write of that request returns an error. */
+  failing: WrittenCall | null = null;
   readonly #session: PointSession;
   readonly #gate: CallGate;
   /** By connection, a call in each open transaction of that request. */
@@ -53,6 +55,10 @@ export class RequestWatch {
     const isOwn =
       this.isOpen && from !== CLIENT && this.#gate.tracker.action?.callers.has(from) === true;
     this.#noteTransaction(call, isOwn);
+    if (isOwn && call.canFail && this.failing?.to === to && this.failing.name === name) {
+      this.failing = null;
+      return void call.fail();
+    }
     const [writes, key] = [this.#writes, `${to} ${name}`];
     if (!isOwn || role !== 'write' || writes === null || writes.has(key))
       return void this.#gate.take(call);

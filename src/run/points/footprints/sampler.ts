@@ -103,11 +103,9 @@ export class Sampler {
     fields: Omit<ReadingRequest, 'episode'>,
   ): Promise<Reading | null> {
     if (fields.stage === 'first' || fields.stage === 'repeat') await this.awaitQuiet();
-    const op = await this.#perform({
-      f: READ_FOOTPRINT,
-      key: variant.action,
-      value: { episode: id, ...fields },
-    });
+    const template = { f: READ_FOOTPRINT, key: variant.action, value: { episode: id, ...fields } };
+    this.episodes.add({ ...template, type: 'invoke', index: 0 });
+    const op = await this.#perform(template);
     if (op !== null) this.episodes.add(op);
     return op && (op.value as Reading);
   }
