@@ -123,7 +123,7 @@ function violationSection(
   return markup`
 <section class="violation" id="violation-${index + 1}"><h2>${index + 1}. ${isAccepted(signature, sweep.gate) && '(accepted) '}${codeSpans(text)}</h2>
 <dl class="account">${[
-    entry('Anomaly', [summary]),
+    violation.damage === undefined && entry('Anomaly', [summary]),
     fieldEntries(findingFields(violation, sweep.gate)),
     entry('Code', violation.site === undefined ? [] : [siteText(violation.site)]),
     entry('Run', [
@@ -153,7 +153,6 @@ function reviewSection(sweep: LinkedSweep, labels: PointLabels): Content {
     (finding) => markup`
 <details class="anomaly"><summary>${isAccepted(finding.signature, sweep.gate) && '(accepted) '}${codeSpans(finding.text)}</summary>
 <dl class="account">${[
-      entry('Anomaly', [finding.summary]),
       fieldEntries(findingFields(finding, sweep.gate)),
       entry('Run', [runLink(finding.run, sweep)]),
     ]}</dl>${similarFaults(finding.similar, labels)}</details>`,

@@ -136,7 +136,7 @@ function violationLines(
   const plan = plans?.[index] ?? null;
   const label = `${index + 1}. `;
   const details: Line[] = [
-    [summary],
+    ...(violation.damage === undefined ? [[summary]] : []),
     ...fieldLines(findingFields(violation, gate)),
     ...(site === undefined ? [] : [[siteText(site)]]),
     [span(isConfirmed ? 'dim' : 'unknown', `${confirmationText(violation)} (${run})`)],

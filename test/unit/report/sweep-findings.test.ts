@@ -206,7 +206,6 @@ it('prints the findings', () => {
       checkers: charged-once invalid, stats valid
 
     1. the retry of POST /orders is refused if COMMIT fails
-       order 7 has 2 rows
        Id        footprints/retry-refused:order
        Request   POST /orders
        Response  status 500; the retry got status 409
@@ -257,6 +256,7 @@ it("keeps users' text as text in HTML and XML", async () => {
   const sweep = reported(footprintSweep(text), [{ ...review, reason: text }]);
   const page = sweepPage({ ...sweep, linkOf: () => null }, { script: '', style: '' });
   expect(page).not.toContain('<img');
+  expect(page).not.toContain('Anomaly');
   for (const part of [
     '2 of 3 writes swept',
     'For review',
