@@ -29,8 +29,8 @@ export async function startProxy(
     if (!sockets.has(socket)) sockets.add(socket.once('close', () => sockets.delete(socket)));
   });
   server.on('upgrade', (incoming, socket, rest) => {
-    // Java's client offers HTTP/2 with ordinary requests, which a tunnel would not record.
-    const isDeclined = incoming.headers.upgrade === 'h2c';
+    // Java's clients offer HTTP/2 or TLS with ordinary requests, which a tunnel would not record.
+    const isDeclined = /^(h2c|tls)\b/i.test(incoming.headers.upgrade ?? '');
     socket.unshift(Buffer.concat([headOf(incoming, isDeclined), rest]));
     if (isDeclined) server.emit('connection', socket);
     else tunnel(socket, connect(target));

@@ -62,6 +62,8 @@ export interface Call {
   readonly path: string;
   /** The GraphQL field or JSON-RPC method, or an empty string. */
   readonly operation: string;
+  /** The value that selects one of the path's handlers, or an empty string. */
+  readonly handler: string;
   readonly isWrite: boolean;
   readonly succeeded: boolean;
   readonly slots: readonly Slot[];

@@ -2,6 +2,11 @@
 
 import { type Json, objectIn } from '../../base/json.ts';
 import { operationPattern } from '../../runtime/calls/protocols/names.ts';
+import type { Exchange } from '../exchange.ts';
+import { parseJson } from './call.ts';
+
+const REQUEST_FIELD = /^(query|variables|operationName|extensions|id)$/;
+const RESPONSE_FIELD = /^(data|errors|extensions)$/;
 
 export interface Operation {
   readonly name: string;
@@ -16,10 +21,11 @@ export function isDocument(value: Json | undefined): value is string {
 }
 
 /** A batch is named after all of its writes. */
-export function operationOf(body: Json | undefined): Operation | undefined {
+export function operationOf(body: Json | undefined, exchange: Exchange): Operation | undefined {
   const all = (Array.isArray(body) ? body : [body]).flatMap(operationsIn);
   if (all.length === 0) return undefined;
   const writes = all.filter(({ isWrite }) => isWrite);
+  if (writes.length === 0 && storesQuery(body, exchange)) return undefined;
   const names = (writes.length > 0 ? writes : all).map(({ name }) => operationPattern(name));
   return { name: [...new Set(names)].join(','), isWrite: writes.length > 0 };
 }
@@ -28,6 +34,18 @@ export function hasErrors(response: Json | undefined): boolean {
   if (Array.isArray(response)) return response.some(hasErrors);
   const { error, errors } = objectIn(response);
   return Boolean(error) || (Array.isArray(errors) && errors.length > 0);
+}
+
+/** Distinguishes a write with a `query` field, such as a saved search, from a GraphQL read. */
+function storesQuery(body: Json | undefined, { method, status, responseBody }: Exchange): boolean {
+  const hasOther = (value: Json | undefined, expected: RegExp): boolean =>
+    Object.keys(objectIn(value)).some((name) => !expected.test(name));
+  return (
+    method !== 'POST' ||
+    hasOther(body, REQUEST_FIELD) ||
+    (status > 200 && status < 300) ||
+    (status === 200 && hasOther(parseJson(responseBody), RESPONSE_FIELD))
+  );
 }
 
 function operationsIn(body: Json | undefined): readonly Operation[] {

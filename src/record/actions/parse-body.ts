@@ -50,7 +50,7 @@ function parseValue(value: Json, key: string, parent: string, slots: Slot[]): Te
   }
   if (isObject(value)) {
     const fields = Object.entries(value).map(([name, field]): [string, Template<Json>] => {
-      if ('jsonrpc' in value && name !== 'params') return [name, () => field];
+      if ('jsonrpc' in value && /^(jsonrpc|id|method)$/.test(name)) return [name, () => field];
       if (key === '' && name === 'operationName') return [name, () => field];
       if (key === '' && name === 'query' && isDocument(field))
         return [name, parseDocument(field, slots)];

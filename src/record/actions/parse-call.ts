@@ -1,12 +1,12 @@
 // Turns an exchange into a call whose values are not traced yet.
 
-import { pathPattern } from '../../runtime/calls/protocols/names.ts';
 import type { Exchange } from '../exchange.ts';
 import { ANONYMOUS, type Call, parseJson, type Slot, type Template } from './call.ts';
+import { handlerOf, looksLikeParameter, overrideOf } from './handlers.ts';
 import { hasErrors, operationOf } from './operations.ts';
 import { type Body, parseBody } from './parse-body.ts';
 import { parseHeaders } from './parse-headers.ts';
-import { decode, kebab } from './words.ts';
+import { decode, isRandom, kebab } from './words.ts';
 
 const SAFE = /^(GET|HEAD|OPTIONS|TRACE|PROPFIND|REPORT|QUERY)$/;
 const SUPPORTED = /^(GET|POST|PUT|PATCH|DELETE)$/;
@@ -17,16 +17,16 @@ export function parseCall(exchange: Exchange, index: number): Call {
     /^(?:\w+:\/\/[^/]*)?([^?]*)\??(.*)/s.exec(exchange.target) ?? [];
   const slots: Slot[] = [];
   const headers = parseHeaders(exchange.headers, slots);
-  const target = parseTarget(path, query, slots);
+  const target = parseTarget(method, path, query, slots);
   const body: Body = method === 'GET' ? {} : parseBody(exchange, slots);
-  const operation = operationOf(body.json);
-  const override = /(?:^|&)_method=(put|patch|delete)\b/i.exec(`${query}&${exchange.body}`)?.[1];
+  const operation = operationOf(body.json, exchange);
   return {
     index,
     exchange,
-    verb: override?.toUpperCase() ?? method,
+    verb: overrideOf(`${query}&${exchange.body}`, slots) ?? method,
     path,
     operation: operation?.name ?? '',
+    handler: operation === undefined ? handlerOf(slots) : '',
     isWrite: operation?.isWrite ?? !SAFE.test(method),
     succeeded: isAccepted(exchange) && !(operation && hasErrors(parseJson(exchange.responseBody))),
     slots,
@@ -53,21 +53,27 @@ function isAccepted({ status, target, responseHeaders }: Exchange): boolean {
   return !isToLogin || /(log|sign)[-_]?(out|up)|regist|password|users\/?$/i.test(target);
 }
 
-function parseTarget(path: string, query: string, slots: Slot[]): Template<string> {
+function parseTarget(method: string, path: string, query: string, slots: Slot[]): Template<string> {
   let key = '';
   const segments = path.split('/').map((segment, index, all): Template<string> => {
     if (segment === '') return () => '';
     const [, stem = '', suffix = ''] = /^(.+?)(\.(?:json|xml|html))?$/s.exec(segment) ?? [];
-    const isParameter = pathPattern(`/${all[index - 1]}/${segment}`).endsWith('{id}');
+    const isParameter = looksLikeParameter(segment, all[index - 1] ?? '', method);
     const slot: Slot = { place: 'path', key, text: decode(stem), isParameter };
     slots.push(slot);
     key = isParameter ? '' : kebab(stem);
     return (writer) => (slot.isParameter ? writer.value(slot, encodeSegment) + suffix : segment);
   });
   const pairs = [...new URLSearchParams(query)].map(([name, text]): Template<string> => {
-    const slot: Slot = { place: 'query', key: kebab(name), text };
+    const isBare = text === '' && isRandom(name);
+    const slot: Slot = {
+      place: 'query',
+      key: isBare ? '' : kebab(name),
+      text: isBare ? name : text,
+    };
+    const prefix = isBare ? '' : `${encodeURIComponent(name)}=`;
     slots.push(slot);
-    return (writer) => `${encodeURIComponent(name)}=${writer.value(slot, encodeURIComponent)}`;
+    return (writer) => prefix + writer.value(slot, encodeURIComponent);
   });
   return (writer) =>
     (segments.map((segment) => segment(writer)).join('/') || '/') +

@@ -15,7 +15,10 @@ export function topicOf(call: Call): string {
   if (call.operation !== '') return kebab(call.operation);
   const words = segmentsOf(call).flatMap(({ isParameter, text }) => (isParameter ? [] : text));
   const isVerb = /^(create|add|new|update|edit|delete|remove)$/.test(words.at(-1) ?? '');
-  return kebab(words.slice(isVerb ? -2 : -1).join('-'));
+  const followsCredential =
+    /^(password|token|session|api-?key)s?$/.test(kebab(words.at(-2) ?? '')) &&
+    segmentsOf(call).at(-1)?.key !== '';
+  return kebab(words.slice(isVerb || followsCredential ? -2 : -1).join('-'));
 }
 
 export function isLogin(call: Call): boolean {

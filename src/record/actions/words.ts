@@ -13,6 +13,8 @@ export const NAME_KEY = /name$|(^|-)(title|e?mail|slug|login|handle|label|subjec
 export const TEXT_KEY = /(^|-)(description|body|content|text|bio|comment|message|notes?|summary)$/;
 export const REQUEST_KEY = /idempoten|(request|correlation|mutation)-id$|nonce$/;
 export const CSRF_KEY = /[cx]srf|authenticity|verification-?token/;
+/** The enclosing field names such a value, as in `password: { first, second }`. */
+const WRAPPED_KEY = /^(value|content|key|plain|first|second|new|old|current|confirm(ation)?)$/;
 
 export function kebab(name: string): string {
   const words = name.replace(/([a-z\d])([A-Z])/g, '$1-$2').toLowerCase();
@@ -38,15 +40,18 @@ export function isSecretKey(key: string): boolean {
   return (
     isCredential(key) ||
     CSRF_KEY.test(key) ||
-    /(^|-)(auth|auth-key|jwt|otp|pin|sid|session|session-?id|signature)$|^x-.*key$/.test(key)
+    /(^|-)(auth|authentication|(auth|admin|client|license|service|subscription)-key|jwt|otp|pin|sid|session|session-?id|signature)$|^x-.*key$/.test(
+      key,
+    )
   );
 }
 
 export function isSecret(slot: Slot): boolean {
-  const { place, key, text, isParameter } = slot;
+  const { place, key, parent = '', text, isParameter } = slot;
   if (isTrivial(text) || REQUEST_KEY.test(key)) return false;
   if (place === 'path')
     return isParameter === true && !isSmall(text) && isSecretKey(key.replace(/s$/, ''));
+  if (isCredential(parent) && WRAPPED_KEY.test(key)) return true;
   return place === 'cookie' || isPassword(slot) || isSecretKey(key);
 }
 

@@ -214,3 +214,56 @@ it('keeps chains short in a long session', () => {
   for (const { steps } of draftRoutes(session.flat()).routes[1].candidates)
     expect(steps).toHaveLength(2);
 });
+
+it.each([
+  ['/password/forgot', '/password/reset'],
+  ['/token/refresh', '/token/revoke'],
+  ['/trpc/post.create', '/trpc/post.delete'],
+  ['/save.aspx', '/send.aspx'],
+  ['/rpc/createAPIKey', '/rpc/importCSV'],
+  ['/orders/7:pay', '/orders/7:cancel'],
+  ['/api.php?action=pay', '/api.php?action=cancel'],
+])('keeps the routes %s and %s apart', (...targets) => {
+  const { routes } = draftRoutes(targets.map((target) => sent(`POST ${target}`)));
+  expect(new Set(routes.map(({ name }) => name)).size).toBe(2);
+});
+
+it('separates routes by the field or header that selects the handler', () => {
+  const { routes } = draftRoutes([
+    sent('POST /cart', 'intent=add', '', { headers: FORM }),
+    sent('POST /cart', { intent: 'pay' }),
+    sent('POST /cart', { intent: 'invented' }, '', { status: 400 }),
+    sent('POST /cart', { intent: 'refund' }, '', { status: 403 }),
+    sent('POST /cart', { _method: 'PUT' }),
+    sent('POST /cart', '', '', { headers: { 'x-http-method-override': 'DELETE' } }),
+    sent('POST /tokens/swordfish', { action: TOKEN }),
+  ]);
+  expect(routes.map(({ request }) => request)).toEqual([
+    'POST /cart add',
+    'POST /cart pay',
+    'POST /cart refund',
+    'PUT /cart',
+    'DELETE /cart',
+    'POST /tokens/{id}',
+  ]);
+});
+
+it.each([
+  ['POST /alerts', { name: 'a', query: '{app="shop"}' }, { data: { id: 1 } }],
+  ['POST /searches', { query: '{ tags }' }, { id: 1 }],
+  ['PUT /searches/1', { query: '{ tags }' }, ''],
+])('does not take %s, which stores a query, for a GraphQL read', (line, body, response) => {
+  expect(draftRoutes([sent(line, body, response)]).routes).toHaveLength(1);
+});
+
+it.each([
+  ['/rpc', { jsonrpc: '2.0', id: 1, method: 'pay', params: {}, auth: TOKEN }, {}],
+  ['/users', { credentials: [{ type: 'password', value: 'hunter22' }] }, {}],
+  ['/users', { password: { first: 'hunter22', second: 'hunter22' } }, {}],
+  ['/a', '', { authentication: 'hunter22' }],
+  ['/a', '', { 'subscription-key': 'hunter22' }],
+  [`/a?${TOKEN}`, '', {}],
+])('hides the credential in %s %j %j', async (target, body, headers) => {
+  const { secrets } = await draft(sent(`POST ${target}`, body, '', { headers }));
+  expect(Object.keys(secrets)).toHaveLength(1);
+});

@@ -74,9 +74,9 @@ describe('the proxy', () => {
     expect(await text(socket.end('ping'))).toBe('ping');
   });
 
-  it('records a request that offers HTTP/2', async () => {
+  it.each(['h2c', 'TLS/1.2'])('records a request that offers %s', async (upgrade) => {
     const { url, recorded } = await proxyTo(echo);
-    const headers = { connection: 'upgrade', upgrade: 'h2c' };
+    const headers = { connection: 'upgrade', upgrade };
     const [response] = await once(request(url, { method: 'POST', headers }).end('a'), 'response');
     expect(await text(response)).toBe('a');
     expect(await recorded()).toMatchObject([{ body: Buffer.from('a') }]);
