@@ -134,7 +134,10 @@ export class Stepper {
   perform(template: OpTemplate): Promise<Op | null> {
     return this.#one(({ time, free, processes }) => {
       // One client for each replica is enough, and each further one would have to log in.
-      const replicas = Math.max(1, Math.min(free.length, this.live.clients.requested.size));
+      const replicas = Math.max(
+        1,
+        Math.min(free.length, this.live.clients.renewal.clientNodes.length),
+      );
       const thread = free[Math.floor(time / 1e3) % replicas] as number;
       return perform({ ...template, time, process: processes[thread] as number }, this.load);
     });
