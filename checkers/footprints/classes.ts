@@ -122,6 +122,10 @@ function ofTwins(trial: Episode, model: Model, { difference }: Comparison): Dama
   // An idempotent request acknowledges its repetition, but stores nothing more.
   const isIdempotent = compare(model.once, model.twice.stable).isSame;
   if (!havePassed || !difference.isDoubled) return 'race';
+  // If a deletion or an idempotent update happened once, the doubled rows may only be its log.
+  const single = model.refusesSecond ? /^-/ : /^[-~]/;
+  const mayBeLog = Object.keys(model.once.stable).some((fact) => single.test(fact));
+  if (mayBeLog && !difference.hasMovedTwice) return 'race';
   return model.refusesSecond ? 'twins-pass' : isIdempotent ? 'stored-twice' : 'race';
 }
 

@@ -20,6 +20,7 @@ export interface Difference {
   readonly isNothing: boolean;
   /** A like row was inserted once more, or a number moved twice. */
   readonly isDoubled: boolean;
+  readonly hasMovedTwice: boolean;
 }
 
 export function effectOf(fact: string): string {
@@ -69,6 +70,7 @@ export function compare({ stable, seen }: Footprint, facts: Facts): Difference {
     isSame: missing.length + extra.length === 0,
     isNothing: effectsIn(stable).every((effect) => !(effect in facts)),
     isDoubled: extra.some(isDuplicate) || missing.some(hasMovedTwice),
+    hasMovedTwice: missing.some(hasMovedTwice),
   };
 }
 

@@ -11,12 +11,12 @@ import { FactMaker } from '../../../src/clients/footprints/fact-maker.ts';
 const maker = new FactMaker();
 let serial = 0;
 
-/** `ax` is a new row of the table `a` with the text `x`. */
+/** `ax` is a new row of the table `a` with the text `x`, and `a-` a deleted one. */
 function factsOf(rows) {
   const changes = rows.map(([table, text]) => ({
     table,
-    before: null,
-    after: { id: ++serial, text },
+    before: text === '-' ? { id: 0 } : null,
+    after: text === '-' ? null : { id: ++serial, text },
   }));
   return maker.ofChanges(changes, 'request');
 }
@@ -114,6 +114,12 @@ const CASES = [
   ['refused-but-stored', 'a conflict', [first(WHOLE, 409)]],
   ['retry-differs', 'an orphan', [first(['ax'], 500), retry(['ax', ...WHOLE], 201)]],
   ['retry-denied', 'a used token', [first([], 500), retry([], 403)]],
+  [
+    'race',
+    'a deletion that is logged twice',
+    [first(['a-', 'bx', 'bx'], 201, 201)],
+    { once: ['a-', 'bx'] },
+  ],
   ['race', 'a lost twin', [first(WHOLE, 201, 201)], { twice: DOUBLE, second: 201 }],
   ['unknown', 'an outage', TORN, { end: { isServing: false } }],
   ['unknown', 'too few samples', TORN, { samples: SAMPLES - 1 }],
