@@ -1,5 +1,6 @@
 // Estimates how long faults will take, from the real time of the sweep's runs so far.
 
+import { READ_FOOTPRINT } from '../../checkers/footprints/reading.ts';
 import { hostMonotonicMs } from '../base/clock.ts';
 import { medianOf } from '../base/median.ts';
 import { type FaultGroup, faultGroups } from '../run/points/types.ts';
@@ -49,7 +50,8 @@ export class Costs {
       },
       op: (op) => {
         if (op.type === 'invoke') invokedMs = hostMonotonicMs();
-        else if (group === null) this.#operations.add(hostMonotonicMs() - invokedMs);
+        else if (group === null && op.f !== READ_FOOTPRINT)
+          this.#operations.add(hostMonotonicMs() - invokedMs);
         observer.op?.(op);
       },
       faultInjected: (fault, resolved) => {
