@@ -9,7 +9,7 @@ import {
   type Model,
   readingsOf,
 } from './episodes.ts';
-import { compare, type Difference, type Footprint } from './facts.ts';
+import { compare, type Difference, effectsIn, type Footprint, tablesIn } from './facts.ts';
 import type { Facts, Response } from './reading.ts';
 
 /** `claim` begins a sentence that continues with "if"; `%` stands for the request. */
@@ -24,6 +24,11 @@ export const damageClasses = {
   'broken-read': { fails: true, claim: '% leaves data that makes a read fail' },
   'open-transaction': { fails: true, claim: '% leaves a transaction open' },
   'partly-stored': { fails: false, claim: '% is stored differently or only in part' },
+  'partly-doubled': { fails: false, claim: '% stores some of its rows twice' },
+  'follow-up-lost': {
+    fails: false,
+    claim: '% commits a transaction, loses its later writes, and cannot be retried,',
+  },
   'apparent-success': { fails: false, claim: '% seems to succeed, but is not stored,' },
   'refused-but-stored': { fails: false, claim: '% is refused, but stored,' },
   'retry-differs': { fails: false, claim: '% and its retry leave other changes than one request' },
@@ -133,7 +138,10 @@ function ofResponse(trial: Episode, model: Model, { difference }: Comparison): D
   const response = responsesOf(trial)[0] as Response;
   const isRefusal = !response.isOk && Math.floor((response.status ?? 0) / 100) === 4;
   if (difference.isSame) return isRefusal ? 'refused-but-stored' : null;
-  if (difference.isDoubled) return 'stored-twice';
+  const inserts = effectsIn(model.once.stable).filter((effect) => effect.startsWith('+'));
+  const isWhole =
+    difference.hasMovedTwice || inserts.every((each) => difference.extra.includes(each));
+  if (difference.isDoubled) return isWhole ? 'stored-twice' : 'partly-doubled';
   if (!difference.isNothing) return 'partly-stored';
   return isAcknowledged(response, model.response) ? 'not-stored' : 'apparent-success';
 }
@@ -160,6 +168,10 @@ function ofRetry(
   if (!readingsOf(trial, 'end')[0]?.isServing) return 'undecided';
   if (!isNothing && missing.every((fact) => optional.has(`${trial.action} ${fact}`)))
     return { ...changes, name: 'partly-stored' };
+  // The application has chosen its atomic unit, and may do without the rest.
+  const stored = effectsIn(model.once.stable).filter((effect) => effect in changes.facts);
+  if (readingsOf(trial, 'first')[0]?.hasCommitted && tablesIn(stored).length > 1)
+    return { ...changes, name: 'follow-up-lost' };
   const refusal = responses.find(({ status }) => isServed(status ?? 0));
   return { ...changes, name: DENIALS.includes(refusal?.status) ? 'retry-denied' : 'retry-refused' };
 }

@@ -4,6 +4,9 @@ import { count } from '../../src/base/text.ts';
 import { groupBy } from '../group-by.ts';
 import type { Facts } from './reading.ts';
 
+/** Such a column counts saves, so a harmless repetition moves it too. */
+const VERSION = /[._](_v|version|revision|rev)$/i;
+
 export interface Footprint {
   /** The facts that every sample had, with the same count. */
   readonly stable: Facts;
@@ -61,8 +64,10 @@ export function compare({ stable, seen }: Footprint, facts: Facts): Difference {
     effect in stable &&
     traitsOf(stable, effect).every((choices) => choices.some((fact) => surplus(fact) > 0));
   const hasMovedTwice = (fact: string): boolean => {
-    const [effect, word, step] = fact.split(' ');
-    return word === 'by' && surplus(`${effect} by ${2 * Number(step)}`) > 0;
+    const [effect = '', word, step] = fact.split(' ');
+    return (
+      word === 'by' && !VERSION.test(effect) && surplus(`${effect} by ${2 * Number(step)}`) > 0
+    );
   };
   return {
     missing,

@@ -92,7 +92,7 @@ function subjectOf(trial: Episode, model: Model, { name, difference }: Alarm): s
   )
     return 'empty-response';
   if (name === 'refused-but-stored') return `status-${responsesOf(trial)[0]?.status}`;
-  if (name !== 'partly-stored') return trial.action;
+  if (name !== 'partly-stored' && name !== 'partly-doubled') return trial.action;
   return tablesIn([...difference.missing, ...difference.extra])
     .join('+')
     .replaceAll('/', '_');

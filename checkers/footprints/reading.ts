@@ -59,6 +59,8 @@ export type ReadingRequest = {
     /** It only shows whether a write is optional. */
     readonly isProbe?: true;
   };
+  /** With `first`: whether the request sent the commit of a transaction with several writes. */
+  readonly hasCommitted?: boolean;
   /** With `end`: whether a transaction of the request has stayed open. */
   readonly hasOpenTransaction?: boolean;
   /** With `end`: whether a new request succeeded before the last repetition and reads. */

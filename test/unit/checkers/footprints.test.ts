@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { footprintsChecker } from '../../../checkers/footprints/checker.ts';
 import { damageClasses } from '../../../checkers/footprints/classes.ts';
 import { Episodes, SAMPLES } from '../../../checkers/footprints/episodes.ts';
+import { compare, footprintOf } from '../../../checkers/footprints/facts.ts';
 import { assess } from '../../../checkers/footprints/findings.ts';
 import { READ_FOOTPRINT } from '../../../checkers/footprints/reading.ts';
 import { FactMaker } from '../../../src/clients/footprints/fact-maker.ts';
@@ -83,7 +84,19 @@ const CASES = [
     TORN,
     { other: [{ ...first(['ax'], 201), obstacle: 'too large' }] },
   ],
-  ['stored-twice', 'a duplicate', [first([...WHOLE, 'bx'], 201)]],
+  ['stored-twice', 'a duplicate', [first(DOUBLE, 201)]],
+  ['partly-doubled', 'one duplicate row', [first([...WHOLE, 'bx'], 201)]],
+  [
+    'follow-up-lost',
+    'a write after a transaction',
+    [{ ...first(WHOLE, 500), hasCommitted: true }, retry(WHOLE, 409)],
+    { once: [...WHOLE, 'cx'] },
+  ],
+  [
+    'retry-refused',
+    'a write before a failed commit',
+    [{ ...TORN[0], hasCommitted: true }, TORN[1]],
+  ],
   ['stored-twice', 'a repeated batch', [first([...BATCH, ...BATCH], 201)], { once: BATCH }],
   ['stored-twice', 'idempotent twins', [first(DOUBLE, 201, 201)], { second: 201 }],
   ['not-stored', 'a swallowed error', [first([], 201)]],
@@ -168,7 +181,8 @@ function bruteForce(usual, rows, story) {
   const isLost = usual.every(([table]) => among(rows, table) === 0);
   if (story === 'refused') return usual.some((row) => surplus(row) < 0) && 'retry-refused';
   if (story === 'twins') return isDoubled && 'twins-pass';
-  return isLost ? 'not-stored' : story === 'acknowledged' && isDoubled && 'stored-twice';
+  const isWhole = usual.every(([table]) => surplus(table) > 0);
+  return isLost ? 'not-stored' : story === 'acknowledged' && isDoubled && isWhole && 'stored-twice';
 }
 
 it.each([
@@ -185,4 +199,13 @@ it.each([
       );
     }
   }
+});
+
+it.each([
+  ['stock', true],
+  ['__v', false],
+  ['lock_version', false],
+])('counts a double step of %s as doubling: %s', (column, isDoubled) => {
+  const moved = (step) => ({ [`~a.${column}`]: 1, [`~a.${column} by ${step}`]: 1 });
+  expect(compare(footprintOf([moved(1)]), moved(2))).toMatchObject({ isDoubled });
 });

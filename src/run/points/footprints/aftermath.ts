@@ -41,7 +41,9 @@ export class Aftermath {
     const [sampler, request, model] = [this.#sampler, this.#request, this.#model];
     const { stepper, watch } = sampler;
     const fault = { id, effect, isTentative: this.#session.table !== null };
-    if ((await sampler.read(request, { stage: 'first', fault })) === null) return false;
+    const { hasCommitted } = watch;
+    if ((await sampler.read(request, { stage: 'first', fault, hasCommitted })) === null)
+      return false;
     await this.#session.idle();
     const trial = sampler.episodeOf(request);
     let hasOpenTransaction = false;

@@ -16,10 +16,14 @@ export class RequestWatch {
   isOpen = false;
   /** The next such write of that request returns an error. */
   failing: WrittenCall | null = null;
+  /** Whether that request has sent the commit of a transaction with several writes. */
+  hasCommitted = false;
   readonly #session: PointSession;
   readonly #gate: CallGate;
   /** By connection, a call in each open transaction of that request. */
   readonly #transactions = new Map<string, HeldCall>();
+  /** By connection, the writes of its current transaction. */
+  readonly #written = new Map<string, number>();
   #writes: Map<string, WrittenCall> | null = null;
 
   constructor(session: PointSession, gate: CallGate) {
@@ -33,6 +37,8 @@ export class RequestWatch {
 
   async during<Result>(send: () => Promise<Result>): Promise<Result> {
     this.#transactions.clear();
+    this.#written.clear();
+    this.hasCommitted = false;
     this.isOpen = true;
     try {
       return await send();
@@ -77,6 +83,9 @@ export class RequestWatch {
     const { from, connection, protocol, role, isInTransaction } = call;
     if ((protocol !== 'postgresql' && protocol !== 'mysql') || role === 'session') return;
     const key = `${from} ${connection}`;
+    const written = (this.#transactions.has(key) && this.#written.get(key)) || 0;
+    if (isOwn) this.#written.set(key, written + Number(role === 'write'));
+    this.hasCommitted ||= isOwn && role === 'commit' && written > 1;
     if (role === 'commit' || role === 'rollback' || !isInTransaction)
       this.#transactions.delete(key);
     else if (isOwn) this.#transactions.set(key, call);
