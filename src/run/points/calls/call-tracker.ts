@@ -51,6 +51,8 @@ export class CallTracker {
   activeAt = 0;
   /** While set, the workload's reads count as observations. */
   isReadingBack = false;
+  /** While false, the known background calls stay as they are. */
+  learnsJobs = true;
   readonly #session: PointSession;
   readonly #open = new Map<Op['process'], 'observation' | 'action'>();
   /** The services that any action has reached. */
@@ -241,7 +243,7 @@ export class CallTracker {
   #learn({ role, protocol }: HeldCall, name: CallName, isHead: boolean): void {
     const { trial, table } = this.#session;
     if (trial.length > 0 || role === 'commit' || role === 'rollback') return;
-    if (protocol === 'opaque') return;
+    if (protocol === 'opaque' || !this.learnsJobs) return;
     if (!this.background.isKnown(name)) {
       const key = callKey(name);
       const contains = (phase: string) => (point: Point) =>

@@ -46,6 +46,8 @@ export class FootprintExplorer implements Explorer {
   constructor(session: PointSession) {
     this.#session = session;
     this.#calls = new CallGate(session);
+    // After damage, a failed read's calls outlast it. As a job, they would hide the same calls of requests.
+    this.#calls.tracker.learnsJobs = session.spec.exploration?.group === null;
     this.#watch = new RequestWatch(session, this.#calls);
     this.gate = { call: (call) => this.#watch.take(call) };
     hook(session, 'screen', (seen) => this.#screen(seen));

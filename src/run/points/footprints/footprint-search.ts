@@ -54,7 +54,7 @@ export class FootprintSearch {
       )
         continue;
       const model = await sampler.learn(variant);
-      if (typeof model !== 'string') this.#noteFailedReads(action, model);
+      if (typeof model !== 'string') this.#noteGaps(variant, model);
       if (typeof model !== 'string') hasPoints = this.#register() || hasPoints;
       else if (begin?.isRead && model === NO_CHANGE) return;
       else failures.push({ reason: model, sightings: writes ? this.sightings : [] });
@@ -68,7 +68,14 @@ export class FootprintSearch {
     this.untested.push({ signature: `${FOOTPRINTS}/untested:${action}`, request, text });
   }
 
-  #noteFailedReads(action: string, { failedReads }: Model): void {
+  #noteGaps(variant: Variant, { failedReads }: Model): void {
+    const { action } = variant;
+    for (const { name } of this.#sampler.writesOf(variant) ?? []) {
+      if (!this.sightings.some(({ point }) => point.kind === 'calls' && point.call.name === name))
+        this.#session.notes.add(
+          `\`${name}\` during ${action} seems to belong to a background job, so it got no fault`,
+        );
+    }
     for (const read of failedReads)
       this.#session.notes.add(
         `${read} fails after ${action} even without faults, so it is ignored`,
