@@ -12,6 +12,10 @@ export const processVariables: Variables = [
   ['ORDEAL_PUBLISH_PORTS', 'an alias of `ORDEAL_TUNNEL`'],
   ['ORDEAL_BASE_IMAGE', 'a local base image for sandboxes and hosted nodes'],
   ['ORDEAL_DEBIAN_IMAGE', 'the image in which `debian(…)` runs `apt`'],
+  [
+    'ORDEAL_URL BASE_URL',
+    'set by Ordeal for a [swept test command](sweep-tests.md): the address of the application',
+  ],
   ['ORDEAL_OPENER', 'the program that opens reports, instead of the default browser'],
   [
     'ORDEAL_SIM_FILES',

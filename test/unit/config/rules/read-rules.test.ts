@@ -10,11 +10,11 @@ import { temporaryFolder } from '../../../support/temporary-folder.ts';
 const ACTION = '{ post: /orders, body: "{id}" }';
 const CHECK = '{ exactlyOnce: order, sql: SELECT 1 }';
 
-async function load({ action = ACTION, check = CHECK, more = '' }) {
+async function load({ action = ACTION, check = CHECK, more = '', image = 'postgres' }) {
   const path = join(temporaryFolder('rules'), 'ordeal.yaml');
   const text = `systems:
   shop:
-    compose: { services: { app: { image: shop, expose: [80] }, db: { image: postgres }, job: { image: job } } }
+    compose: { services: { app: { image: shop, expose: [80] }, db: { image: ${image} }, job: { image: job } } }
     actions: { order: ${action} }
     ${check === null ? '' : `checks: { once: ${check} }`}
     ${more}
@@ -36,6 +36,10 @@ it('without nodes, every long-running service gets faults', async () => {
     'http',
   ]);
   expect(workloads).toEqual(['shop-rules']);
+});
+
+it('without checks, a stack with a database uses footprints', async () => {
+  expect((await load({ check: null })).workloads).toEqual(['shop-footprints']);
 });
 
 it('reads examples/shop', async () => {
@@ -73,7 +77,7 @@ it.each([
   [{ check: '{ sum: 1, get: "/{options.a}" }' }, 5, '{options.a} names an undeclared option'],
   [{ check: '{ sum: 1, sql: "SELECT {options.a}" }' }, 5, 'undeclared option'],
   [{ check: '{ sum: 1, sql: x, watch: long }' }, 5, 'watch: expected a duration'],
-  [{ check: null }, 4, 'actions cannot be used without checks'],
+  [{ check: null, image: 'redis' }, 4, 'actions cannot be used without checks'],
   [{ check: '{ exactlyOnce: ordr, sql: x }' }, 5, 'unknown action ordr'],
   [{ check: '{ sql: x }' }, 5, 'expected one of exactlyOnce'],
   [{ check: '{ sum: 1, noRows: always, sql: x }' }, 5, 'got sum and noRows'],
