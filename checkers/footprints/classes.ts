@@ -160,8 +160,11 @@ function ofRetry(
   if (isSame) return null;
   if (hasSucceeded(retries.at(-1))) {
     // Other requests came between, so the changes of this retry are not known.
-    if (retries.at(-1)?.facts === undefined)
-      return isNothing ? null : { ...changes, name: 'partly-stored' };
+    if (retries.at(-1)?.facts === undefined) {
+      if (!isNothing) return { ...changes, name: 'partly-stored' };
+      // A confirmation retries for longer, and may find that the retry stores nothing.
+      return faultOf(trial)?.isTentative ? 'undecided' : null;
+    }
     const isLost = isNothing && isAcknowledged(last, model.response);
     return { ...changes, name: isLost ? 'not-stored' : 'retry-differs' };
   }

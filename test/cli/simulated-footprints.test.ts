@@ -87,3 +87,11 @@ nightlyTest('finds a read that is never answered', LONG, async () => {
     'unanswered',
   ]);
 });
+
+nightlyTest('is not misled by a job, a late retry or refuted damage', LONG, async () => {
+  // The writes of pausing, deferred and fragile.
+  const only = ['cd25b36eed', '49cc41e10e', 'f0927f4a41'].map((id) => `--only ${id}:error`);
+  const { violations, footprints } = await sweep(`hidden --level core ${only.join(' ')}`);
+  expect(idsOf(violations)).toEqual(['not-recovered', 'not-stored:pausing']);
+  expect(idsOf(footprints.untested)).toEqual(['untested:shared']);
+});

@@ -10,7 +10,12 @@ const insert = (table, name, client = pool) =>
   client.query(`INSERT INTO ${table} (name) VALUES ($1)`, [name]);
 const has = async (table, name) =>
   (await pool.query(`SELECT FROM ${table} WHERE name = $1`, [name])).rowCount > 0;
+const upsert = (name) => pool.query('INSERT INTO users VALUES ($1) ON CONFLICT DO NOTHING', [name]);
+const sign = () => pool.query("UPDATE posts SET author = 'ann' WHERE author IS NULL");
 const locked = new Set();
+const received = new Set();
+let pausedUntil = 0;
+let isDown = false;
 
 const routes = {
   async atomic(name) {
@@ -60,6 +65,29 @@ const routes = {
     client.release();
   },
   unawaited: (name) => void insert('events', name).catch(() => undefined),
+  schedule: () => void setInterval(() => sign().catch(() => undefined), 2_000),
+  async shared(name) {
+    await insert('posts', name);
+    await sign().catch(() => insert('posts', name).then(sign));
+  },
+  async pausing(name) {
+    if (Date.now() < pausedUntil) throw new Error('paused');
+    if (received.has(name)) return;
+    received.add(name);
+    await insert('notes', name).catch((error) => {
+      pausedUntil = Date.now() + 2_000;
+      throw error;
+    });
+  },
+  async deferred(name) {
+    if (isDown) throw new Error('down');
+    await upsert(name).catch(() => void sleep(1_000, name).then(upsert));
+  },
+  fragile: (name) =>
+    insert('events', name).catch((error) => {
+      isDown = true;
+      throw error;
+    }),
 };
 
 const tables = ['profiles', 'audit', 'notes', 'posts', 'events'];

@@ -22,3 +22,11 @@ systems:
     compose: ./compose.yaml
     actions:
       locking: { post: "/locking/{id}", reads: [{ get: "/unlocked/{id}" }] }
+  hidden:
+    compose: ./compose.yaml
+    setup: [{ post: /schedule }]
+    actions:
+      shared: { post: "/shared/{id}" }
+      pausing: { post: "/pausing/{id}" }
+      deferred: { post: "/deferred/{id}" }
+      fragile: { post: "/fragile/{id}" }

@@ -160,6 +160,7 @@ describe('the footprint checker', () => {
 
   it.each([
     ['unconfirmed', TORN],
+    ['unconfirmed', [first([], 500), retry([], 500), retry(null, 201)]],
     [undefined, [first(WHOLE, 201), failed(reads(0))]],
   ])('leaves a tentative trial unknown, with the cause %s', (expected, readings) => {
     const { verdict, cause } = footprintsChecker.check(historyOf(readings, { isTentative: true }));

@@ -42,6 +42,8 @@ export class FootprintExplorer implements Explorer {
   #assessment: Assessment = { findings: [], undecided: [], optional: [] };
   /** Set while a request may get a fault. */
   #isAiming = false;
+  /** Set if new requests inherit the damage of the last trial. */
+  #isSpoiled = false;
 
   constructor(session: PointSession) {
     this.#session = session;
@@ -136,6 +138,8 @@ export class FootprintExplorer implements Explorer {
       await stepper.sleep(1);
     }
     this.#assess(sampler, driving);
+    // Tentative damage may be refuted, and only the last test finds an outage of another action.
+    if (table !== null && !this.#isSpoiled) return;
     // Each trial had its recovery. A last test of all actions would only find this damage again.
     const hasDamage = this.#assessment.findings.some(({ finding }) => finding.fails);
     stepper.isFrozen ||= hasDamage && !stepper.isStopped;
@@ -205,6 +209,7 @@ export class FootprintExplorer implements Explorer {
       this.#session.doubts.push({ code: 'checker-undecided', check: FOOTPRINTS, text });
     }
     if (aftermath.isServing === false) this.#unusable.add(variantKey(request.variant));
+    this.#isSpoiled = aftermath.isSpoiled;
     stepper.isEnded ||= aftermath.isSpoiled || !isRecorded;
     await symptoms.endTrial();
   }

@@ -42,6 +42,7 @@ export class FootprintSearch {
     const sampler = this.#sampler;
     const failures: Failure[] = [];
     let [request, hasPoints] = [action, false];
+    let missed: string | undefined;
     for (const variant of variants) {
       if (sampler.stepper.isOver) return;
       this.sightings = [];
@@ -54,24 +55,29 @@ export class FootprintSearch {
       )
         continue;
       const model = await sampler.learn(variant);
-      if (typeof model !== 'string') this.#noteGaps(variant, model);
-      if (typeof model !== 'string') hasPoints = this.#register() || hasPoints;
-      else if (begin?.isRead && model === NO_CHANGE) return;
+      if (typeof model !== 'string') {
+        this.#noteGaps(variant, model);
+        hasPoints = this.#register() || hasPoints;
+        missed ??= sampler.constantWritesOf(variant).find(({ name }) => !this.#wasSeen(name))?.name;
+      } else if (begin?.isRead && model === NO_CHANGE) return;
       else failures.push({ reason: model, sightings: writes ? this.sightings : [] });
     }
     const failure = failures.find(
       ({ sightings }) => !hasPoints || sightings.some((each) => this.#isNewWrite(each)),
     );
-    if (hasPoints && failure === undefined) return void this.swept.push(action);
-    const reason = clip(failure?.reason ?? 'its calls could not be told from background work', 300);
-    const text = `${request} (${action}) is untested${hasPoints ? ' with some values' : ''}, because ${reason}`;
+    if (hasPoints && failure === undefined && missed === undefined)
+      return void this.swept.push(action);
+    const calls = missed === undefined ? 'its calls' : `\`${missed}\``;
+    const reason = clip(failure?.reason ?? `${calls} could not be told from background work`, 300);
+    const extent = failure === undefined ? ' in part' : ' with some values';
+    const text = `${request} (${action}) is untested${hasPoints ? extent : ''}, because ${reason}`;
     this.untested.push({ signature: `${FOOTPRINTS}/untested:${action}`, request, text });
   }
 
   #noteGaps(variant: Variant, { failedReads }: Model): void {
     const { action } = variant;
     for (const { name } of this.#sampler.writesOf(variant) ?? []) {
-      if (!this.sightings.some(({ point }) => point.kind === 'calls' && point.call.name === name))
+      if (!this.#wasSeen(name))
         this.#session.notes.add(
           `\`${name}\` during ${action} seems to belong to a background job, so it got no fault`,
         );
@@ -80,6 +86,14 @@ export class FootprintSearch {
       this.#session.notes.add(
         `${read} fails after ${action} even without faults, so it is ignored`,
       );
+  }
+
+  #wasSeen(name: string): boolean {
+    // A statement with many shapes has a merged name.
+    const names = [name, `${name} (*)`];
+    return this.sightings.some(
+      ({ point }) => point.kind === 'calls' && names.includes(point.call.name),
+    );
   }
 
   #isNewWrite({ isMinor, step }: SeenPoint): boolean {

@@ -10,6 +10,7 @@ import type { PointSession } from '../session.ts';
 const WRITE_DELAY_MS = 40;
 /** A loop may make thousands of writes. */
 const DELAYS_MAX = 50;
+const DATABASES: readonly HeldCall['protocol'][] = ['postgresql', 'mysql', 'mongodb'];
 
 export class RequestWatch {
   /** Set while the request under test is in progress. */
@@ -18,6 +19,8 @@ export class RequestWatch {
   failing: WrittenCall | null = null;
   /** Whether that request has sent the commit of a transaction with several writes. */
   hasCommitted = false;
+  /** The names of the database writes during that request, including those of jobs. */
+  readonly writeNames = new Set<string>();
   readonly #session: PointSession;
   readonly #gate: CallGate;
   /** By connection, a call in each open transaction of that request. */
@@ -38,6 +41,7 @@ export class RequestWatch {
   async during<Result>(send: () => Promise<Result>): Promise<Result> {
     this.#transactions.clear();
     this.#written.clear();
+    this.writeNames.clear();
     this.hasCommitted = false;
     this.isOpen = true;
     try {
@@ -61,6 +65,7 @@ export class RequestWatch {
     const isOwn =
       this.isOpen && from !== CLIENT && this.#gate.tracker.action?.callers.has(from) === true;
     this.#noteTransaction(call, isOwn);
+    if (isOwn && role === 'write' && DATABASES.includes(call.protocol)) this.writeNames.add(name);
     if (isOwn && call.canFail && this.failing?.to === to && this.failing.name === name) {
       this.failing = null;
       return void call.fail();

@@ -53,6 +53,7 @@ export class Sampler {
   problem: string | undefined;
   readonly #tracker: CallTracker;
   readonly #writes = new Map<string, readonly WrittenCall[]>();
+  readonly #constantWrites = new Map<string, readonly WrittenCall[]>();
 
   constructor(stepper: Stepper, watch: RequestWatch, tracker: CallTracker) {
     this.stepper = stepper;
@@ -140,6 +141,11 @@ export class Sampler {
     return this.#writes.get(variantKey(variant));
   }
 
+  /** The database writes that occurred in every sample. A periodic job overlaps only some. */
+  constantWritesOf(variant: Variant): readonly WrittenCall[] {
+    return this.#constantWrites.get(variantKey(variant)) ?? this.writesOf(variant) ?? [];
+  }
+
   /** Returns the reason if there is no stable footprint. */
   async learn(variant: Variant): Promise<Model | string> {
     const known = this.modelOf(variant);
@@ -165,6 +171,8 @@ export class Sampler {
     if (request === null) return false;
     await this.sendFirst(request);
     if (!hasSucceeded((await this.read(request, { stage: 'first' })) ?? undefined)) return false;
+    const writes = this.constantWritesOf(variant).filter(({ name }) => watch.writeNames.has(name));
+    this.#constantWrites.set(variantKey(variant), writes);
     const hasOpenTransaction = !(await stepper.until(
       () => !watch.hasOpenTransaction,
       TRANSACTION_MS,
