@@ -3,10 +3,32 @@
 import { type EventPoint, type PointEffect, triggerOf } from '../../src/faults/vocabulary/point.ts';
 import {
   type EventRole,
+  type StepFault,
   splitEvent,
   type TriggerFault,
 } from '../../src/faults/vocabulary/scenario.ts';
 import { scenarioNamed } from './catalog.ts';
+
+export const FAULT_TITLES: Readonly<Record<TriggerFault, string>> = {
+  power: 'power loss',
+  kill: 'kill',
+  isolate: 'isolate',
+  pause: 'pause',
+};
+
+export const INJECTIONS: Readonly<Record<StepFault, (nodes: string, peers: string) => string>> = {
+  isolate: (nodes, peers) => `Isolate ${nodes} from ${peers}`,
+  'cut-outbound': (nodes, peers) => `Drop the packets from ${nodes} to ${peers}`,
+  'cut-inbound': (nodes, peers) => `Drop the packets to ${nodes} from ${peers}`,
+  kill: (nodes) => `Kill ${nodes}`,
+  pause: (nodes) => `Pause ${nodes}`,
+  power: (nodes) => `Cut the power of ${nodes}`,
+  'clock-ahead': (nodes) => `Set the clock of ${nodes} ahead`,
+  'clock-back': (nodes) => `Set the clock of ${nodes} back`,
+  wipe: (nodes) => `Kill ${nodes}, and wipe the disk`,
+  'add-node': () => 'Add a node to the cluster',
+  'remove-node': (nodes) => `Remove ${nodes} from the cluster`,
+};
 
 const SUBJECTS: Readonly<Record<EventRole, readonly [withRoles: string, without: string]>> = {
   leader: ['the leader', 'the chosen node'],

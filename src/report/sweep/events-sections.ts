@@ -1,9 +1,9 @@
 // The tables of a cluster's scenarios, and of its events against the faults at them.
 
-import { eventText, subjectText } from '../../../nemeses/scenario/words.ts';
+import { eventText, FAULT_TITLES, subjectText } from '../../../nemeses/scenario/words.ts';
 import { formatNumber } from '../../base/text.ts';
 import type { EventEffect } from '../../faults/vocabulary/point.ts';
-import { type TriggerFault, triggerFaults } from '../../faults/vocabulary/scenario.ts';
+import { triggerFaults } from '../../faults/vocabulary/scenario.ts';
 import type { SweepResults } from '../../sweep/types.ts';
 import { type Markup, markup, nothing } from '../html/markup.ts';
 import { tableSection, tallyPills, violationLink } from './summary-sections.ts';
@@ -11,12 +11,6 @@ import { eventPoints, type SweptEvent, statusTexts, violationNumbers } from './t
 import { styleOf } from './words.ts';
 
 const TARGETS = ['node', 'leader'] as const;
-const FAULT_TITLES: Readonly<Record<TriggerFault, string>> = {
-  power: 'power loss',
-  kill: 'kill',
-  isolate: 'isolate',
-  pause: 'pause',
-};
 
 export function scenariosSection(results: SweepResults): Markup {
   const rows = eventPoints(results, 'scenario').map(({ point, trials: { scenario: status } }) => [

@@ -1,6 +1,6 @@
 // The steps of a scenario as instructions that a person can follow.
 
-import { eventText, subjectText } from '../../../nemeses/scenario/words.ts';
+import { eventText, INJECTIONS, subjectText } from '../../../nemeses/scenario/words.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
 import type {
   AwaitStep,
@@ -31,20 +31,6 @@ const NODES: Readonly<Record<CastRole, readonly [withRoles: string, without?: st
   all: ['all nodes'],
   successor: ['the new leader', 'the second node'],
   there: ["the event's node"],
-};
-
-const INJECTIONS: Readonly<Record<StepFault, (nodes: string, peers: string) => string>> = {
-  isolate: (nodes, peers) => `Isolate ${nodes} from ${peers}`,
-  'cut-outbound': (nodes, peers) => `Drop the packets from ${nodes} to ${peers}`,
-  'cut-inbound': (nodes, peers) => `Drop the packets to ${nodes} from ${peers}`,
-  kill: (nodes) => `Kill ${nodes}`,
-  pause: (nodes) => `Pause ${nodes}`,
-  power: (nodes) => `Cut the power of ${nodes}`,
-  'clock-ahead': (nodes) => `Set the clock of ${nodes} ahead`,
-  'clock-back': (nodes) => `Set the clock of ${nodes} back`,
-  wipe: (nodes) => `Kill ${nodes}, and wipe the disk`,
-  'add-node': () => 'Add a node to the cluster',
-  'remove-node': (nodes) => `Remove ${nodes} from the cluster`,
 };
 
 /** Every scenario ends like this, although its plan does not say so. */
