@@ -270,9 +270,27 @@ export interface RunWarning {
     | 'request-unanswered'
     | 'faults-omitted'
     | 'moment-untested'
+    | 'action-untested'
+    | 'nemesis-untested'
+    | 'service-untested'
+    | 'no-message-cut'
+    | 'maintenance-failed'
+    | 'assertions-unchecked'
+    | 'fallback-assumed'
+    | 'node-misspoke'
+    | 'tunnel-stalled'
+    | 'load-adjusted'
+    | 'memory-needed'
+    | 'option-ignored'
+    | 'not-replayed'
+    | 'not-saved'
+    | 'not-redacted'
+    | 'not-removed'
     | RuntimeWarning['code'];
   /** One sentence. */
   readonly text: string;
+  /** The name of the action, check, node, nemesis or moment that was not tested. */
+  readonly subject?: string;
 }
 
 /** How one node answered the final reads. */

@@ -1,0 +1,77 @@
+// The table of warning codes. A warning never decides a verdict, but the verdict line names the
+// warnings that mean that something was not tested.
+
+import type { RunWarning } from '../run/types.ts';
+import type { CoverageLimit } from '../sweep/coverage-limits.ts';
+
+export type LimitCode = RunWarning['code'] | CoverageLimit['code'];
+
+export interface Limit {
+  /** A stored result of another release may have a code that is not in the table. */
+  readonly code: string;
+  readonly text: string;
+  /** The name of the action, node or nemesis that was not tested. */
+  readonly subject?: string | undefined;
+}
+
+interface Label {
+  /** The words for a warning without a subject. */
+  readonly general: string;
+  /** The words for a warning with one. */
+  readonly of?: (subject: string) => string;
+}
+
+/** Null if the warning does not mean that something was left untested. In order of importance. */
+export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
+  'no-failover': { general: 'failover' },
+  'action-untested': { general: 'some actions', of: (name) => `action ${name}` },
+  'rule-untested': { general: 'part of a check', of: (name) => `part of check ${name}` },
+  'node-untested': { general: 'individual nodes', of: (name) => `node ${name}` },
+  'node-behind': { general: 'catch-up of a node', of: (name) => `catch-up of ${name}` },
+  'level-not-covered': { general: 'some levels', of: (name) => `level ${name}` },
+  'nemesis-untested': { general: 'some nemeses', of: (name) => `${name} faults` },
+  'faults-omitted': { general: 'some planned faults' },
+  'no-message-cut': { general: 'partition faults' },
+  'moment-untested': { general: 'some moments', of: (name) => `moment ${name}` },
+  'service-untested': { general: 'some services', of: (name) => `faults on ${name}` },
+  'maintenance-failed': { general: 'maintenance', of: (name) => `maintenance command ${name}` },
+  'assertions-unchecked': { general: 'some assertions' },
+  'fallback-assumed': { general: 'native add-ons' },
+  'files-outside-volumes': { general: 'files outside volumes' },
+  'sync-assumed': { general: 'loss of some unsynced data' },
+  'opaque-link': {
+    general: 'protocol faults on opaque links',
+    of: (name) => `protocol faults on ${name}`,
+  },
+  'late-effect': null,
+  'request-unanswered': null,
+  'output-unverified': null,
+  'syncs-untraced': null,
+  'node-misspoke': null,
+  'tunnel-stalled': null,
+  'load-adjusted': null,
+  'memory-needed': null,
+  'option-ignored': null,
+  'not-replayed': null,
+  'not-saved': null,
+  'not-redacted': null,
+  'not-removed': null,
+};
+
+/** The verdict must stay readable as one line. The warnings below it list every subject. */
+const SUBJECTS_MAX = 3;
+
+/** For example "not tested: failover, action activate". Null if no warning has a label. */
+export function limitsClause(limits: readonly Limit[]): string | null {
+  const words = Object.entries(limitLabels).flatMap(([code, label]) => {
+    const matching = limits.filter((limit) => limit.code === code);
+    return label === null ? [] : wordsFor(label, matching);
+  });
+  return words.length === 0 ? null : `not tested: ${[...new Set(words)].join(', ')}`;
+}
+
+function wordsFor({ general, of }: Label, limits: readonly Limit[]): readonly string[] {
+  const words = [...new Set(limits.map(({ subject }) => (subject && of ? of(subject) : general)))];
+  const hidden = words.length - SUBJECTS_MAX;
+  return hidden > 1 ? [`${words.slice(0, SUBJECTS_MAX).join(', ')} and ${hidden} more`] : words;
+}
