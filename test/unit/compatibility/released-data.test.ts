@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packageVersion } from '../../../src/base/package-root.ts';
+import { nightlyTest } from '../../support/tiers.ts';
 import { readJson, unpack } from './released.ts';
 
 const SIGNATURE = 'linearizable/nonlinearizable';
@@ -186,13 +187,18 @@ describe('coverage', () => {
 describe.each([
   ['stored-7bfbb3a', '0.2.0', 8],
   ['stored-607d7da', '0.3.0', 7],
+  ['stored-da5d940', '0.4.0', 7],
 ])('%s', (name, version, runCount) => {
   it('lists, checks, explains, reports and serves every run', async () => {
     const { ordeal, folder, printed, runs, out, serving } = unpack(name);
     const listed = (await ordeal('runs', '--json')).json.runs;
-    expect(
-      listed.map((run) => ({ ...run, directory: relative(folder, run.directory) })),
-    ).toMatchObject(printed('runs').runs);
+    expect(listed).toHaveLength(runCount);
+    // The archive of 0.4.0 does not have the output of `runs`.
+    if (version !== '0.4.0') {
+      expect(
+        listed.map((run) => ({ ...run, directory: relative(folder, run.directory) })),
+      ).toMatchObject(printed('runs').runs);
+    }
     expect(runs).toHaveLength(runCount);
     const config = ['--config', join(folder, 'ordeal.yaml')];
     for (const { directory, test, results } of runs) {
@@ -233,9 +239,9 @@ describe.each([
   });
 });
 
-describe('the sweeps of stored-607d7da', () => {
+describe.each(['stored-607d7da', 'stored-da5d940'])('the sweeps of %s', (name) => {
   it('checks and reports the runs of the finished sweep', async () => {
-    const { ordeal, folder, printed } = unpack('stored-607d7da');
+    const { ordeal, folder, printed } = unpack(name);
     const { directory, results } = printed('sweep-finished');
     expect(results.runs).toHaveLength(3);
     for (const run of results.runs) {
@@ -253,11 +259,32 @@ describe('the sweeps of stored-607d7da', () => {
   });
 
   it('completes the unfinished sweep', async () => {
-    const { ordeal, folder, printed } = unpack('stored-607d7da');
+    const { ordeal, folder, printed } = unpack(name);
     const { json } = await ordeal(
       ...['sweep', 'till', '--config', join(folder, 'ordeal.yaml'), '--jobs', '1', '--json'],
       ...['--resume', join(folder, printed('sweep-unfinished').directory), '--time-limit', '5m'],
     );
     expect(json).toMatchObject({ exitCode: 0, results: { counts: { passed: 14, pending: 0 } } });
+  });
+});
+
+describe('the interrupted cluster sweep of stored-da5d940', () => {
+  async function resume(timeLimit: string) {
+    const { ordeal, folder, printed } = unpack('stored-da5d940');
+    const { directory, results } = printed('sweep-cluster-interrupted');
+    const { json } = await ordeal(
+      ...['sweep', 'raft-kv', '--nodes', '3', '--rate', '5', '--jobs', '1', '--json'],
+      ...['--resume', join(folder, directory), '--time-limit', timeLimit],
+    );
+    expect(json.results.runs.slice(0, 3)).toMatchObject(results.runs);
+    return json;
+  }
+
+  it('resumes with its stored runs', async () => {
+    expect(await resume('1ms')).toMatchObject({ exitCode: 2 });
+  });
+
+  nightlyTest('completes', { timeout: 600_000 }, async () => {
+    expect(await resume('10m')).toMatchObject({ exitCode: 0, results: { counts: { pending: 0 } } });
   });
 });

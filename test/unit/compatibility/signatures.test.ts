@@ -21,6 +21,7 @@ const RELEASES = {
   ],
   '7bfbb3a': [],
   '607d7da': [],
+  da5d940: [],
 };
 
 function breaksIn({ checker, exportsOf }, released, current) {
