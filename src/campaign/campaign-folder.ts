@@ -16,10 +16,10 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readText } from '../base/input/read-file.ts';
 import { readJsonText } from '../base/input/read-json.ts';
 import { createNewFolder } from '../base/new-folder.ts';
-import { wasInterrupted } from '../run/interruption.ts';
 import { createRunDirectory, isWorthKeeping, RunFile } from '../run/stored-run.ts';
 import type { RunResults } from '../run/types.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
+import { wasInterrupted } from '../verdict/run-facts.ts';
 import { type CarriedOver, carryOver } from './carry-over.ts';
 import {
   Journal,

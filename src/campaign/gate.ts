@@ -3,7 +3,7 @@
 // run is unknown.
 
 import { unreachable } from '../base/errors.ts';
-import { ABORTING } from '../run/interruption.ts';
+import { reasonOf } from '../verdict/reasons.ts';
 import { entryFor, gateFindings, hasExpired, labelOf } from './known.ts';
 import {
   type Attempt,
@@ -272,7 +272,7 @@ function gapOf(
   hunted: HuntAttempts,
 ): { readonly of: string; readonly code: string } | null {
   if (hunted?.some(isEndOfHunt) === false) return { of: 'hunt', code: 'hunt-unfinished' };
-  const failure = [...ABORTING, 'client-misspoke'].find((each) => doubts.includes(each));
+  const failure = doubts.find((code) => reasonOf(code).endsRun || code === 'client-misspoke');
   if (failure !== undefined) return { of: 'run', code: failure };
   const code = [SweepDoubt.unfinished, SweepDoubt.inconclusive].find((each) =>
     doubts.includes(each),

@@ -8,12 +8,12 @@ import { clip } from '../base/text.ts';
 import { sightingsOf } from '../coverage/sightings.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
-import { nondeterminismOf } from '../search/confirm.ts';
 import { coverageLimits } from '../sweep/coverage-limits.ts';
 import { findingsOf } from '../sweep/list-findings.ts';
 import { otherReasonsOf } from '../sweep/other-reasons.ts';
 import { isResumable } from '../sweep/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
+import { nondeterminismOf } from '../verdict/run-facts.ts';
 import { type RunEnd, SweepDoubt } from './types.ts';
 
 /**

@@ -13,7 +13,6 @@ import { ReplyCheck } from '../history/replies.ts';
 import type { Op } from '../history/types.ts';
 import type { Registry } from '../registry/registry.ts';
 import { createWork } from '../run/create-work.ts';
-import { wasInterrupted } from '../run/interruption.ts';
 import { concludeHistory, type JudgedRun, recordedIn } from '../run/judge.ts';
 import { workloadOf } from '../run/parts.ts';
 import type { CheckResults } from '../run/run-checkers.ts';
@@ -29,6 +28,7 @@ import {
 } from '../run/stored-run.ts';
 import type { Doubt, RunResults, RunSpec } from '../run/types.ts';
 import { doubtReplies } from '../run/untested.ts';
+import { wasInterrupted } from '../verdict/run-facts.ts';
 import { NO_MEASUREMENTS } from './history-results.ts';
 import { type CheckObserver, type Checkpoints, USUAL_EFFORT } from './watched-source.ts';
 

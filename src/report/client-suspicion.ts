@@ -3,7 +3,7 @@
 
 import type { Doubt, RunResults } from '../run/types.ts';
 
-export const CLIENT_DOUBTS: readonly string[] = [
+const CLIENT_DOUBTS: readonly string[] = [
   'client-answered-late',
   'client-misspoke',
   'client-went-on',

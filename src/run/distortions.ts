@@ -2,6 +2,7 @@
 // check. The violations of such a run are inconclusive.
 
 import type { UndecidedCause } from '../../checkers/checker.ts';
+import { usedUnsimulatedFeature } from '../verdict/run-facts.ts';
 import { unconfirmed } from './interruption.ts';
 import type { RunResults } from './types.ts';
 
@@ -28,7 +29,7 @@ export function unlessDistorted(checkers: Checkers, run: Findings): Checkers {
 }
 
 function distortionOf({ doubts, warnings = [] }: Findings): Distortion | null {
-  if (doubts.some(({ code }) => code === 'not-simulated')) {
+  if (usedUnsimulatedFeature({ doubts })) {
     return { text: 'the simulator refused a feature of the program' };
   }
   return warnings.some(({ code }) => code === 'syncs-untraced')

@@ -4,7 +4,7 @@ import type { CheckResult, UndecidedCause } from '../../checkers/checker.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { count } from '../base/text.ts';
 import { violationsOf } from './signature.ts';
-import type { Doubt, RunOutcome, RunResults } from './types.ts';
+import type { RunOutcome } from './types.ts';
 
 export class InterruptedRunError extends InterruptedError {
   readonly outcome: RunOutcome;
@@ -27,35 +27,6 @@ export function invalidOutcomeOf(error: unknown): RunOutcome {
     return error.outcome;
   }
   throw error;
-}
-
-export function wasInterrupted({ doubts }: Pick<RunResults, 'doubts'>): boolean {
-  return doubts.some(({ code }) => code === 'interrupted');
-}
-
-/** Whether the user or a failure of the harness ended the run. */
-export function wasCutShort(results: Pick<RunResults, 'doubts'>): boolean {
-  return wasInterrupted(results) || results.doubts.some(({ endedRun }) => endedRun);
-}
-
-/** The failures that end a run at once, if it is still in progress. */
-export const ABORTING: readonly Doubt['code'][] = [
-  'engine-lost',
-  'disk-full',
-  'record-lost',
-  'node-stuck',
-];
-
-/** Whether the run was cut short, or a failure prevented some of its final reads. */
-export function endedEarly(results: Pick<RunResults, 'doubts' | 'faults' | 'phasesNs'>): boolean {
-  const isDown = results.faults.some(({ recovery }) => recovery?.outcome === 'not-recovered');
-  const hasFailed = results.doubts.some(
-    ({ code }) => code === 'no-recovery' || ABORTING.includes(code),
-  );
-  const lacksReads =
-    results.phasesNs.final === undefined ||
-    results.doubts.some(({ code }) => code === 'final-reads-failed');
-  return wasCutShort(results) || ((isDown || hasFailed) && lacksReads);
 }
 
 /** Turns a violation that the rest of the run might have resolved into `unknown`. */

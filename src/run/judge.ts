@@ -16,9 +16,17 @@ import { assert } from '../base/errors.ts';
 import { positionAt, type RecordedHistory } from '../history/recorded-history.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import { INSIDE } from '../system/invariant.ts';
+import { reasonOf } from '../verdict/reasons.ts';
+import {
+  endedEarly,
+  isCheckable,
+  wasCutShort,
+  wasInterrupted,
+  wereClientsCutOff,
+} from '../verdict/run-facts.ts';
 import { unlessDistorted } from './distortions.ts';
 import { doubtFailureRate } from './failure-rate.ts';
-import { endedEarly, unconfirmed, wasCutShort, wasInterrupted } from './interruption.ts';
+import { unconfirmed } from './interruption.ts';
 import { withoutExplained } from './recovery/result.ts';
 import { checkDespiteRelayedErrors } from './relayed-errors.ts';
 import { doubtLinks } from './service-results.ts';
@@ -62,18 +70,6 @@ export interface JudgedRun {
   readonly measured: Measurements;
 }
 
-/** Only `concludeHistory` reports these, so a later check replaces them. */
-const DERIVED_DOUBTS: readonly Doubt['code'][] = [
-  'required-operation-missing',
-  'operations-failed',
-  'no-checker',
-  'no-operation-under-fault',
-  'faults-met-nothing',
-  'fault-without-evidence',
-  'checker-undecided',
-  'checker-crashed',
-];
-
 /** Whether a spec calls for faults at all. */
 export function asksForFaults({ plan, nemesis }: RunSpec): boolean {
   return plan === null ? nemesis.length > 0 : plan.length > 0;
@@ -102,12 +98,7 @@ export async function concludeHistory(
   check: typeof checkRecorded = checkRecorded,
 ): Promise<RunResults> {
   const run = { ...whole, work: unreplaced(whole.work, whole.measured) };
-  // After a failed rehearsal, every check would only report that it had nothing to check.
-  const budget = run.measured.doubts.some(
-    ({ code, voidsRun }) => voidsRun || code === 'rehearsal-failed',
-  )
-    ? null
-    : allowed;
+  const budget = isCheckable(run.measured) ? allowed : null;
   const { doubts: known, ...measured } = run.measured;
   assert(budget !== null || known.length > 0, 'an unchecked run has a reason for unknown');
   const checked = budget === null ? [] : await checkHistory(history, run, budget, check);
@@ -146,7 +137,7 @@ export function recordedIn(
         checkers[ownName(unreplaced(work, results), name)] ?? null,
       ]),
     ),
-    measured: { ...measured, doubts: doubts.filter(({ code }) => !DERIVED_DOUBTS.includes(code)) },
+    measured: { ...measured, doubts: doubts.filter(({ code }) => !reasonOf(code).isDerived) },
   };
 }
 
@@ -227,8 +218,8 @@ function availabilityOf(
 }
 
 /** A lack of progress is not the system's doing if the clients could not reach it. */
-function unlessCutOff(result: CheckResult | null, { doubts }: Measurements): CheckResult | null {
-  const wasCutOff = doubts.some(({ code, endedRun }) => endedRun || code === 'tunnel-stalled');
+function unlessCutOff(result: CheckResult | null, measured: Measurements): CheckResult | null {
+  const wasCutOff = wereClientsCutOff(measured);
   return result && wasCutOff ? unconfirmed(result, 'the clients were stopped or cut off') : result;
 }
 

@@ -6,15 +6,14 @@ import { filesOfFault } from '../../nemeses/index.ts';
 import { InputError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { deploymentFor, hasServers, type NodeRequest } from '../registry/node-kind.ts';
-import type { Doubt, RunResults } from '../run/types.ts';
+import type { RunResults } from '../run/types.ts';
 import { type Mount, mountsOf } from '../runtime/deployment/volumes.ts';
 import type { ServerProcess } from '../runtime/implementation.ts';
 import { isWithin } from '../runtime/sim/files/calls.ts';
 import { nodeCommandOf } from '../runtime/sim/nodejs/recognize.ts';
 import type { NodeCommand } from '../runtime/sim/nodejs/types.ts';
 import type { System } from '../system/system.ts';
-
-const IDLE_CODES: readonly Doubt['code'][] = ['no-stored-data-hit', 'fault-without-evidence'];
+import { hasOnlyIdleFaults, missedStoredData } from '../verdict/run-facts.ts';
 
 export function appliesTo(
   { filesIn, needsRoles }: Nemesis,
@@ -28,17 +27,11 @@ export function appliesTo(
 
 /** The nemeses that found nothing to act on, if that is the only reason for an `unknown` verdict. */
 export function idleNemeses({ verdict, doubts, faults }: RunResults): readonly string[] {
-  const codes = doubts.map(({ code }) => code);
-  if (
-    verdict !== 'unknown' ||
-    codes.length === 0 ||
-    !codes.every((code) => IDLE_CODES.includes(code))
-  )
-    return [];
+  if (verdict !== 'unknown' || !hasOnlyIdleFaults({ doubts })) return [];
   return faults
     .filter(
       (fault) =>
-        (codes.includes('no-stored-data-hit') && filesOfFault(fault).length > 0) ||
+        (missedStoredData({ doubts }) && filesOfFault(fault).length > 0) ||
         faults.every(({ kind, evidence }) => kind !== fault.kind || evidence.missed),
     )
     .map(({ kind }) => kind);

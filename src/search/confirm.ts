@@ -13,6 +13,7 @@ import { signatureOf } from '../run/signature.ts';
 import { RunFile, writeRunFile } from '../run/stored-run.ts';
 import type { RunOutcome, RunResults, RunSpec } from '../run/types.ts';
 import { judgeRun } from '../run/verdict.ts';
+import { hasUndecidedCheck } from '../verdict/run-facts.ts';
 import { compareHistories } from './compare-histories.ts';
 import type { SeedResult } from './seed-job.ts';
 import { type SimulateOptions, simulate } from './simulate.ts';
@@ -53,10 +54,6 @@ export async function simulateAndConfirm(
       ? await replayDifference(first, options)
       : searchDifference(options.found, outcome.results);
   return text === undefined ? outcome : withNondeterminism(outcome, text, options);
-}
-
-export function nondeterminismOf({ doubts }: RunResults): string | undefined {
-  return doubts.find(({ code }) => code === 'nondeterminism')?.text;
 }
 
 async function record(spec: RunSpec, options: ConfirmOptions): Promise<Recorded> {
@@ -111,7 +108,9 @@ function differenceOf(first: Recorded, second: Recorded): string | undefined {
   }
   const { results } = second.outcome;
   const signature = signatureOf(results);
-  if (signature === signatureOf(first.outcome.results) || isUndecided(results)) return undefined;
+  // A checker's time limit is real time, so reaching it says nothing about the simulation.
+  if (signature === signatureOf(first.outcome.results) || hasUndecidedCheck(results))
+    return undefined;
   return `${PREFIX}a replay had the same history, but found ${signature ?? 'no violation'}`;
 }
 
@@ -129,17 +128,12 @@ function excerpts(first: string | null, second: string | null): readonly string[
 
 function searchDifference(found: Found, results: RunResults): string | undefined {
   const signature = signatureOf(results);
-  if (signature === found.signature || isUndecided(results)) return found.nondeterminism;
+  if (signature === found.signature || hasUndecidedCheck(results)) return found.nondeterminism;
   const before = found.signature === null ? 'no violation' : `${found.signature} (${found.text})`;
   const text = `the search found ${before}, but this run of the same seed found ${signature ?? 'no violation'}`;
   return found.nondeterminism === undefined
     ? `${PREFIX}${text}`
     : `${found.nondeterminism}; ${text}`;
-}
-
-/** A checker's time limit is real time, so reaching it says nothing about the simulation. */
-function isUndecided({ doubts }: RunResults): boolean {
-  return doubts.some(({ code }) => code === 'checker-undecided');
 }
 
 function withNondeterminism(

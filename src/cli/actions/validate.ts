@@ -18,7 +18,6 @@ import type { History } from '../../history/types.ts';
 import { deploymentFor, hasServers, isStockServer, nodeKindOf } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { findingsOf } from '../../report/account.ts';
-import { CLIENT_DOUBTS } from '../../report/client-suspicion.ts';
 import { evidenceText } from '../../report/faults.ts';
 import { span } from '../../report/line.ts';
 import { commandLine, configArguments } from '../../report/repeat-command.ts';
@@ -34,6 +33,7 @@ import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';
 import { claimsToLead } from '../../system/roles.ts';
 import type { System } from '../../system/system.ts';
+import { validationFindings } from '../../verdict/validation.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
@@ -179,9 +179,7 @@ function startFindings({ spec, results, directory }: RunOutcome, system: System)
 }
 
 function rehearsalFindings({ results }: RunOutcome): Finding[] {
-  return results.doubts
-    .filter(({ code }) => code === 'rehearsal-failed')
-    .map(({ text }) => ({ state: 'wrong', what: 'rehearsal', text }));
+  return validationFindings(results, 'rehearsal');
 }
 
 function deploymentFindings(system: System, { spec }: RunOutcome): Finding[] {
@@ -272,19 +270,8 @@ async function trialFinding(
   }
 }
 
-/** Not necessarily mistakes: other faults still work, or the machine was too busy. */
-const LIMIT_SUBJECTS: Readonly<Record<string, string>> = {
-  'data-outside-volumes': 'storage',
-  'no-stored-data-hit': 'storage',
-  'no-recovery': RECOVERY,
-  'operations-failed': 'operations',
-};
-
 export function limitFindings({ results }: RunOutcome): Finding[] {
-  return results.doubts.flatMap(({ code, text }): Finding[] => {
-    const what = LIMIT_SUBJECTS[code];
-    return what === undefined ? [] : [{ state: 'left out', what, text }];
-  });
+  return validationFindings(results, 'limits');
 }
 
 /** All custom nemeses share one kind, and differ by name. */
@@ -304,11 +291,7 @@ function wrongFindings({ workload }: Chosen, history: History, { results }: RunO
       hint: 'return fail() only if the operation definitely had no effect',
     };
   });
-  const codes = [...CLIENT_DOUBTS, 'node-misspoke', 'node-exited'];
-  const doubts = results.doubts
-    .filter(({ code }) => codes.includes(code))
-    .map(({ code, text }): Finding => ({ state: 'wrong', what: code, text }));
-  return [...refusals, ...doubts];
+  return [...refusals, ...validationFindings(results, 'mistakes')];
 }
 
 /** Each failed recovery, and the first anomaly of every other checker that found a violation. */

@@ -12,12 +12,10 @@ import { findWorkload } from '../../../workloads/index.ts';
 import { ordealRunOf, recordedOptions, type StoredTest } from '../../check/jepsen-store.ts';
 import type { HistoryFileSettings } from '../../check/judge-history-file.ts';
 import { createWork } from '../../run/create-work.ts';
-import type { Doubt, RunSpec } from '../../run/types.ts';
+import type { RunSpec } from '../../run/types.ts';
+import { reasonOf } from '../../verdict/reasons.ts';
 import type { CheckOptions } from '../options/check.ts';
 import { judgingBy } from './judge-named.ts';
-
-/** The checkers run again, so they report these again if they still apply. */
-const OF_CHECKERS: readonly Doubt['code'][] = ['checker-undecided', 'checker-crashed'];
 
 /** With `--workload`, only the history counts. */
 export function judgingOfStored(
@@ -32,7 +30,10 @@ export function judgingOfStored(
   const consistency = options.consistency ?? recorded ?? null;
   const judgingOf = judgingBy({ ...options, workload: spec.workload, consistency });
   const workload = judge === null ? findWorkload(spec.workload) : null;
-  const kept = (run.results?.doubts ?? []).filter(({ code }) => !OF_CHECKERS.includes(code));
+  // The checkers run again, and report their own reasons if those still apply.
+  const kept = (run.results?.doubts ?? []).filter(
+    ({ code }) => reasonOf(code).source !== 'checker',
+  );
   return (history, file) => {
     const judging = judgingOf(history, file);
     const { checkers } = workload === null ? judging : createWork(workload, spec);

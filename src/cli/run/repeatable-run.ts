@@ -8,7 +8,6 @@ import { registryFor } from '../../registry/open.ts';
 import { findSystem, type Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
-import { wasInterrupted } from '../../run/interruption.ts';
 import { partsOf } from '../../run/parts.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { findRun, RunFile, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
@@ -16,6 +15,7 @@ import { runsOrdinaryPrograms } from '../../search/confirm.ts';
 import { replaySimulated } from '../../search/replay.ts';
 import type { SimulateOptions } from '../../search/simulate.ts';
 import { checkPlan } from '../../spec/plan-file.ts';
+import { wasInterrupted } from '../../verdict/run-facts.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
 

@@ -9,6 +9,7 @@ import {
   StuckNodeError,
 } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
+import { hasRuntimeStopped } from '../../verdict/run-facts.ts';
 import { doubtOfFullDisk } from '../run-files.ts';
 import type { Doubt } from '../types.ts';
 import type { RunSignals } from './run-signals.ts';
@@ -37,10 +38,8 @@ export class Failures {
   }
 
   get doubts(): readonly Doubt[] {
-    // A call that failed says less than whoever found out why.
-    const isExplained = this.#doubts.some(
-      ({ code }) => code === 'engine-lost' || code === 'node-stuck',
-    );
+    // The cause of a failed call is more useful than the call's own error.
+    const isExplained = hasRuntimeStopped({ doubts: this.#doubts });
     if (this.#failure === null || isExplained) return this.#doubts;
     return [...this.#doubts, this.#failure];
   }
@@ -104,11 +103,4 @@ export function lossOf(error: Error): Doubt {
   const hint = error instanceof HarnessError ? error.hint : undefined;
   const text = hint === undefined ? messageOf(error) : `${messageOf(error)}; ${hint}`;
   return { code: error instanceof StuckNodeError ? 'node-stuck' : 'engine-lost', text };
-}
-
-/** If so, the runtime may have caused the exits and errors of the nodes. */
-export function hasRuntimeFailed(doubts: readonly Doubt[]): boolean {
-  return doubts.some(({ code }) =>
-    ['engine-lost', 'disk-full', 'node-stuck', 'not-simulated'].includes(code),
-  );
 }

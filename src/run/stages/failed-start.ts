@@ -1,7 +1,7 @@
 // A run whose cluster did not come up after a fault in its first start has a result, not an error.
 
 import { HarnessError, messageOf, NodeError, OrdealError } from '../../base/errors.ts';
-import { hasRuntimeFailed } from '../live/failures.ts';
+import { failedRehearsalOf, hasRuntimeFailed } from '../../verdict/run-facts.ts';
 import type { PointSession } from '../points/session.ts';
 import { recoveryResult } from '../recovery/result.ts';
 import type { Obstacle } from '../recovery/service.ts';
@@ -26,7 +26,7 @@ export function recordFailedStart(run: PreparedRun, error: unknown): boolean {
 
 /** A service may come up with half of its schema. */
 export function recordFailedRehearsal(run: PreparedRun): void {
-  const doubt = run.doubts.find(({ code }) => code === 'rehearsal-failed');
+  const doubt = failedRehearsalOf(run);
   const session = run.points?.session;
   if (doubt === undefined || session === undefined || session.records.length === 0) return;
   recordObstacle(

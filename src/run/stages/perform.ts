@@ -9,10 +9,10 @@ import { changesNodes } from '../../faults/plan/changes.ts';
 import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import type { Cluster, ClusterSpec } from '../../runtime/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
+import { reasonOf } from '../../verdict/reasons.ts';
+import { hasRuntimeFailed, wasEngineLost } from '../../verdict/run-facts.ts';
 import { keyPrefixOf } from '../clients/fresh-keys.ts';
-import { ABORTING } from '../interruption.ts';
 import { asksForLiveness } from '../judge.ts';
-import { hasRuntimeFailed } from '../live/failures.ts';
 import { LiveRun } from '../live-run.ts';
 import { openMessageLog } from '../run-files.ts';
 import { pointLatest } from '../stored-run.ts';
@@ -147,21 +147,19 @@ function factsOf({ dependencies, nonce }: PreparedRun, cluster: Cluster): JsonOb
 async function stop(run: PreparedRun, live: LiveRun): Promise<void> {
   run.points?.end();
   run.phases.enter('stop', 'stopping the cluster');
-  const early = live.failures.doubts
-    .map(({ code }) => code)
-    .filter((code) => ABORTING.includes(code));
+  const early = live.failures.doubts.filter(({ code }) => reasonOf(code).endsRun);
   if (run.panics !== null) hook(run.panics, 'isSuspended', () => true);
   const left = await live.stop();
   for (const text of left) run.dependencies.observer.warning?.(text);
   const mark = (doubt: Doubt): Doubt =>
-    early.includes(doubt.code) ? { ...doubt, endedRun: true } : doubt;
+    early.some(({ code }) => code === doubt.code) ? { ...doubt, endedRun: true } : doubt;
   run.doubts.push(...live.allDoubts.map(mark));
-  if (!early.includes('engine-lost')) recordStalls(run, live);
+  if (!wasEngineLost({ doubts: early })) recordStalls(run, live);
   recordRecovery(run, live);
   recordFailedRehearsal(run);
   const { doubts, warning } = run.assertions;
   // A lost engine already explains why the last assertions could not be read.
-  if (!run.doubts.some(({ code }) => code === 'engine-lost')) run.doubts.push(...doubts);
+  if (!wasEngineLost(run)) run.doubts.push(...doubts);
   if (warning !== null) run.dependencies.observer.warning?.(warning);
 }
 

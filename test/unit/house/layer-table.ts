@@ -17,8 +17,8 @@ export interface Layer {
   readonly builtins: 'all' | readonly string[];
 }
 
-/** What every layer may use: the helpers, the system's contract, and readers of structured data. */
-const base = ['src/base/', 'src/system/', 'src/schema/', 'src/yaml/'];
+/** For every layer: helpers, the system's contract, readers of structured data, and verdicts. */
+const base = ['src/base/', 'src/system/', 'src/schema/', 'src/yaml/', 'src/verdict/'];
 /** What there is, by name. Systems and workloads may be the user's own, so they are handed on. */
 const registries = [
   'src/registry/registry.ts',
@@ -124,6 +124,14 @@ export const layers: readonly Layer[] = [
     files: 'src/system/',
     values: ['src/base/'],
     types: ['src/history/', 'src/node/types.ts', ...runtimeTypes],
+    packages: [],
+    builtins: [],
+  },
+  {
+    // Decides what results mean. It uses no clock, file or cluster.
+    files: 'src/verdict/',
+    values: ['src/base/errors.ts', 'src/base/text.ts'],
+    types: ['checkers/', 'src/faults/vocabulary/', 'src/run/', 'src/sweep/', ...runtimeTypes],
     packages: [],
     builtins: [],
   },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { endedEarly } from '../../../src/run/interruption.ts';
 import { assessStalls } from '../../../src/run/tunnel-stalls.ts';
+import { endedEarly } from '../../../src/verdict/run-facts.ts';
 
 it.each([
   ['a short delay', 2.5, [2.2], true, 'ignored'],

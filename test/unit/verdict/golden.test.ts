@@ -6,10 +6,9 @@ import { endOfResults } from '../../../src/campaign/run-end.ts';
 import { resultsOfHistory } from '../../../src/check/history-results.ts';
 import { runDocument } from '../../../src/cli/run/report.ts';
 import { unlessDistorted } from '../../../src/run/distortions.ts';
-import { endedEarly } from '../../../src/run/interruption.ts';
 import { recordedIn } from '../../../src/run/judge.ts';
-import { hasRuntimeFailed } from '../../../src/run/live/failures.ts';
 import { idleNemeses } from '../../../src/search/applicable.ts';
+import { endedEarly, hasRuntimeFailed } from '../../../src/verdict/run-facts.ts';
 import { planOfSeeds, ran } from '../campaign/support/campaigns.ts';
 
 const codes = [

@@ -1,0 +1,83 @@
+// The meaning of each reason for `unknown`. Other modules report and display reasons, but only
+// `src/verdict` decides by their codes. The table in docs/exit-codes.md is generated from this one.
+
+import type { Doubt } from '../run/types.ts';
+
+/** The reasons of sweeps and hunts, which no single run reports. */
+type SeriesCode = 'sweep-unfinished' | 'sweep-inconclusive' | 'sweep-untested' | 'hunt-unfinished';
+
+export type ReasonCode = Doubt['code'] | SeriesCode;
+
+/**
+ * - `untested`: less was tested than planned.
+ * - `undecided`: the test took place, but a check reached no result.
+ * - `system`: the system misbehaved, without violating a stated guarantee.
+ * - `setup`: the config or the client needs a change.
+ * - `harness`: Ordeal or the machine failed, or the user ended the run.
+ */
+export type ReasonKind = 'untested' | 'undecided' | 'system' | 'setup' | 'harness';
+
+export interface Reason {
+  readonly kind: ReasonKind;
+  /** It ends a run at once, if that is still in progress. */
+  readonly endsRun: boolean;
+  /** `ordeal check` computes it again, and drops the stored one. */
+  readonly isDerived: boolean;
+  /** The part of Ordeal that failed. A failed runtime may have caused the nodes' exits and errors. */
+  readonly source?: 'checker' | 'runtime';
+}
+
+function reason(kind: ReasonKind, traits: Partial<Omit<Reason, 'kind'>> = {}): Reason {
+  return { kind, endsRun: false, isDerived: false, ...traits };
+}
+
+export const reasons: Readonly<Record<ReasonCode, Reason>> = {
+  'no-operation-under-fault': reason('untested', { isDerived: true }),
+  'faults-met-nothing': reason('untested', { isDerived: true }),
+  'fault-without-evidence': reason('untested', { isDerived: true }),
+  'fault-not-carried-out': reason('untested'),
+  'no-message-cut': reason('untested'),
+  'no-used-link-hit': reason('untested'),
+  'no-stored-data-hit': reason('untested'),
+  'tunnel-stalled': reason('untested'),
+  'sweep-untested': reason('untested'),
+  'sweep-unfinished': reason('untested'),
+  'hunt-unfinished': reason('untested'),
+
+  'checker-undecided': reason('undecided', { isDerived: true, source: 'checker' }),
+  'sweep-inconclusive': reason('undecided'),
+
+  'no-recovery': reason('system'),
+  'no-failover': reason('system'),
+  'final-reads-failed': reason('system'),
+  'operations-failed': reason('system', { isDerived: true }),
+  'required-operation-missing': reason('system', { isDerived: true }),
+  'node-untested': reason('system'),
+  'node-behind': reason('system'),
+  'node-exited': reason('system'),
+  'node-misspoke': reason('system'),
+  'node-stuck': reason('system', { endsRun: true, source: 'runtime' }),
+
+  'rehearsal-failed': reason('setup'),
+  'action-untested': reason('setup'),
+  'no-checker': reason('setup', { isDerived: true }),
+  'client-answered-late': reason('setup'),
+  'client-misspoke': reason('setup'),
+  'client-went-on': reason('setup'),
+  'assertions-dropped': reason('setup'),
+  'data-outside-volumes': reason('setup'),
+  'not-simulated': reason('setup', { source: 'runtime' }),
+  nondeterminism: reason('setup'),
+
+  'checker-crashed': reason('harness', { isDerived: true, source: 'checker' }),
+  'checkers-disagree': reason('harness'),
+  'engine-lost': reason('harness', { endsRun: true, source: 'runtime' }),
+  'disk-full': reason('harness', { endsRun: true, source: 'runtime' }),
+  'record-lost': reason('harness', { endsRun: true }),
+  interrupted: reason('harness'),
+};
+
+/** A stored file may have a code of a later version. No retry or known entry removes such a reason. */
+export function reasonOf(code: string): Reason {
+  return Object.hasOwn(reasons, code) ? reasons[code as ReasonCode] : reason('harness');
+}

@@ -1,0 +1,40 @@
+// What the reasons of its short runs mean to `ordeal validate`. It ignores all others.
+
+import type { Doubt, RunResults } from '../run/types.ts';
+
+/** The subject under which each reason is listed, by the section of the output. */
+const subjects = {
+  rehearsal: { 'rehearsal-failed': 'rehearsal' },
+  /** Not necessarily mistakes: other faults still work, or the machine was too busy. */
+  limits: {
+    'data-outside-volumes': 'storage',
+    'no-stored-data-hit': 'storage',
+    'no-recovery': 'recovery',
+    'operations-failed': 'operations',
+  },
+  mistakes: {
+    'client-answered-late': 'client-answered-late',
+    'client-misspoke': 'client-misspoke',
+    'client-went-on': 'client-went-on',
+    'node-misspoke': 'node-misspoke',
+    'node-exited': 'node-exited',
+  },
+} as const;
+
+export interface ValidationFinding {
+  readonly state: 'wrong' | 'left out';
+  readonly what: string;
+  readonly text: string;
+}
+
+export function validationFindings(
+  { doubts }: RunResults,
+  section: keyof typeof subjects,
+): ValidationFinding[] {
+  const listed: Partial<Record<Doubt['code'], string>> = subjects[section];
+  const state = section === 'limits' ? 'left out' : 'wrong';
+  return doubts.flatMap(({ code, text }) => {
+    const what = listed[code];
+    return what === undefined ? [] : { state, what, text };
+  });
+}
