@@ -8,10 +8,11 @@ import { messageOf, OrdealError } from '../base/errors.ts';
 import { closest } from '../base/suggest.ts';
 import { count, formatNumber } from '../base/text.ts';
 import { findSystem, type Registry } from '../registry/registry.ts';
+import type { KnownFailure } from '../verdict/known.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
 import { CELLS_MAX, type CellDraft, type DraftContext, draftCells } from './drafts.ts';
 import { type FileMatch, type FileSettings, listOf } from './file-types.ts';
-import { checkExpiryDates, knownFailureOf } from './known.ts';
+import { checkExpiryDates, knownFailureOf } from './known-entries.ts';
 import { CellNames, cellId, matches, type PlacedDraft, withoutTakenNames } from './matching.ts';
 import type { ReadCampaign } from './read-file.ts';
 import { SettingsTable } from './settings.ts';
@@ -19,7 +20,6 @@ import {
   CAMPAIGN_FORMAT,
   type CampaignBudget,
   type CampaignPlan,
-  type KnownFailure,
   type PlannedCell,
 } from './types.ts';
 

@@ -7,7 +7,7 @@ import { checkSchema } from '../yaml/check-schema.ts';
 import { LocatedFile } from '../yaml/located-file.ts';
 import { campaignSchema, knownFileSchema } from './file-schema.ts';
 import type { CampaignFile, FileKnown } from './file-types.ts';
-import { checkExpiryDates } from './known.ts';
+import { checkExpiryDates } from './known-entries.ts';
 
 export interface ReadCampaign {
   readonly content: CampaignFile;

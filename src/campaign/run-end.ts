@@ -1,4 +1,4 @@
-// What a run, or what it threw, comes to for a campaign.
+// Converts results and errors to the format of a campaign's journal, and back to an outcome.
 
 import { CapabilityError, messageOf } from '../base/errors.ts';
 import type { Json } from '../base/json.ts';
@@ -6,15 +6,16 @@ import { stackOf } from '../base/stack.ts';
 import { expectedError } from '../base/system-error.ts';
 import { clip } from '../base/text.ts';
 import { sightingsOf } from '../coverage/sightings.ts';
+import { findingOf } from '../run/outcome.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
-import { coverageLimits } from '../sweep/coverage-limits.ts';
-import { findingsOf } from '../sweep/list-findings.ts';
-import { otherReasonsOf } from '../sweep/other-reasons.ts';
+import { outcomeOfSweep } from '../sweep/outcome.ts';
 import { isResumable } from '../sweep/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
+import { endingOfCodes, isGapCode } from '../verdict/journal-codes.ts';
+import { findingsOf, noBetterThan, type Outcome } from '../verdict/outcome.ts';
 import { nondeterminismOf } from '../verdict/run-facts.ts';
-import { type RunEnd, SweepDoubt } from './types.ts';
+import type { RunEnd } from './types.ts';
 
 /**
  * Texts of anomalies and errors are cut here: a journal line is for a table, the run's folder has
@@ -65,15 +66,18 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     signature,
     summary: clip(text, TEXT_MAX),
   }));
-  const findings = findingsOf(results).map(({ kind, signature, text }) => ({
+  const outcome = outcomeOfSweep(results);
+  const findings = findingsOf(outcome).map(({ kind, signature, text }) => ({
     kind,
     signature,
     text: clip(text, TEXT_MAX),
   }));
-  const [gap] = otherReasonsOf(results);
-  const doubt = gap === undefined ? SweepDoubt.untested : SweepDoubt.inconclusive;
+  const {
+    gaps: [gap],
+    limits,
+  } = outcome;
+  const doubt = gap === undefined ? 'sweep-untested' : 'sweep-inconclusive';
   const doubts = reasons.length === 0 ? [] : [doubt];
-  const limits = coverageLimits(results);
   // Reporters show one text for each code.
   const warnings = [...new Set(limits.map(({ code }) => code))].map((code) => ({
     code,
@@ -85,12 +89,30 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     signature: first?.signature ?? null,
     ...(others.length === 0 ? {} : { others }),
     ...(findings.length === 0 ? {} : { findings }),
-    text: first?.summary ?? clip(gap ?? reasons[0] ?? '', TEXT_MAX),
-    doubts: isResumable(results) ? [SweepDoubt.unfinished] : doubts,
+    text: first?.summary ?? clip(gap?.text ?? reasons[0] ?? '', TEXT_MAX),
+    doubts: isResumable(results) ? ['sweep-unfinished'] : doubts,
     ...(warnings.length === 0 ? {} : { warnings }),
     operations: 0,
     latencyMs: null,
   };
+}
+
+export function outcomeOfEnd(end: RunEnd & { readonly kind: 'judged' }): Outcome {
+  const { verdict, signature, text, others = [], findings = [], doubts, warnings = [] } = end;
+  const first = { signature: signature ?? 'unnamed', summary: text };
+  const violations = verdict === 'invalid' ? [first, ...others].map(findingOf) : [];
+  const gaps = doubts
+    .filter(isGapCode)
+    .map((code) => ({ code, text: verdict === 'invalid' ? code : text }));
+  const outcome = {
+    violations,
+    otherFindings: findings.filter(({ kind }) => kind !== 'violation'),
+    gaps,
+    limits: warnings,
+    isWhole: true,
+    ending: endingOfCodes(doubts),
+  };
+  return noBetterThan(verdict, outcome, text);
 }
 
 /** A failure of the harness, or a refusal. Never throws. */

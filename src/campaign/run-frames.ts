@@ -6,8 +6,9 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readBytes } from '../base/input/read-file.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
 import { readSweep } from '../sweep/stored-sweep.ts';
+import { gateOf } from '../verdict/status.ts';
 import { frameBlob, unframeBlob } from './blob-frames.ts';
-import { gateCell, gateOf } from './gate.ts';
+import { gateCell } from './cell-gate.ts';
 import type { CellResult, PlannedCell } from './types.ts';
 
 /** File contents by relative path, with one character for each byte. */

@@ -5,7 +5,9 @@ import pLimit from 'p-limit';
 import { createRealClock, hostMonotonicMs } from '../base/clock.ts';
 import { InterruptedError } from '../base/errors.ts';
 import type { RunSpec } from '../run/types.ts';
-import { gateCell, gateOf, isEndOfHunt, isUnfinishedSweep } from './gate.ts';
+import { endingOfCodes } from '../verdict/journal-codes.ts';
+import { gateOf } from '../verdict/status.ts';
+import { gateCell, isEndOfHunt, isUnfinishedSweep } from './cell-gate.ts';
 import type {
   Attempt,
   CampaignBudget,
@@ -163,7 +165,7 @@ class Runner {
   /** An interrupted run can fail the gate, but cannot pass it. */
   #counts(cell: PlannedCell, attempt: Attempt): boolean {
     const { end } = attempt;
-    if (end.kind !== 'judged' || !end.doubts.includes('interrupted')) return true;
+    if (end.kind !== 'judged' || endingOfCodes(end.doubts) !== 'interrupted') return true;
     const result = { id: cell.id, ran: true, attempts: [attempt] } as const;
     return gateCell(cell, result, this.#options.today).status === 'invalid';
   }

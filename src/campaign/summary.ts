@@ -4,18 +4,12 @@ import { Coverage } from '../coverage/coverage.ts';
 import { overviewsOf, type SystemOverview } from '../coverage/overview.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
+import { type GatedFinding, gateFindings } from '../verdict/known.ts';
+import type { Limit } from '../verdict/limits.ts';
+import { gateOf, type Status, statuses } from '../verdict/status.ts';
+import { gateCell, type Judged } from './cell-gate.ts';
 import { DRAWN, SWEEP } from './drafts.ts';
-import { type CellStatus, cellStatuses, gateCell, gateOf, type Judged } from './gate.ts';
-import { gateFindings } from './known.ts';
-import type {
-  Attempt,
-  CampaignPlan,
-  CellResult,
-  CellWarning,
-  GatedFinding,
-  PlannedCell,
-  RunEnd,
-} from './types.ts';
+import type { Attempt, CampaignPlan, CellResult, PlannedCell, RunEnd } from './types.ts';
 
 export interface SummaryCell {
   readonly id: string;
@@ -25,7 +19,7 @@ export interface SummaryCell {
   readonly runtime: RunSpec['runtime'];
   readonly seed: number;
   readonly bugs: readonly string[];
-  readonly status: CellStatus;
+  readonly status: Status;
   /** How it counts at the gate. */
   readonly gate: 'valid' | 'invalid' | 'unknown' | 'harness';
   /** What failures are grouped by; null for a pass. */
@@ -36,7 +30,7 @@ export interface SummaryCell {
   /** Only for a sweep that has some. */
   readonly findings?: readonly GatedFinding[];
   /** The distinct warnings of all attempts. Absent if there are none. */
-  readonly warnings?: readonly CellWarning[];
+  readonly warnings?: readonly Limit[];
   /** Attempts that did not come to what was expected, of all. */
   readonly failed: number;
   readonly attempts: number;
@@ -83,7 +77,7 @@ export interface CampaignSummary {
   /** `2/8`; null for the whole plan. */
   readonly shard: string | null;
   readonly exitCode: number;
-  readonly counts: Readonly<Record<CellStatus, number>>;
+  readonly counts: Readonly<Record<Status, number>>;
   /** Failures first, the largest group first. */
   readonly groups: readonly SummaryGroup[];
   readonly cells: readonly SummaryCell[];
@@ -121,16 +115,15 @@ export function summarize(parts: SummaryParts): CampaignSummary {
     return summaryCell(cell, result, parts);
   });
   const cells = gated.map(({ cell }) => cell);
-  const count = (status: CellStatus): number =>
-    cells.filter((cell) => cell.status === status).length;
+  const count = (status: Status): number => cells.filter((cell) => cell.status === status).length;
   return {
     name: plan.name,
     version: plan.version,
     planHash: plan.hash,
     shard,
     exitCode: parts.exitCodeOf(cells.map(({ gate }) => gate)),
-    counts: Object.fromEntries(cellStatuses.map((status) => [status, count(status)])) as Record<
-      CellStatus,
+    counts: Object.fromEntries(statuses.map((status) => [status, count(status)])) as Record<
+      Status,
       number
     >,
     groups: groupCells(gated),
@@ -264,7 +257,7 @@ function groupCells(cells: readonly GatedSummary[]): readonly SummaryGroup[] {
       group.cells.add(cell.id);
     }
   }
-  const rank = ({ status }: SummaryGroup): number => cellStatuses.indexOf(status);
+  const rank = ({ status }: SummaryGroup): number => statuses.indexOf(status);
   return [...groups.values()]
     .map((group): SummaryGroup => ({ ...group, cells: [...group.cells] }))
     .sort((a, b) => rank(a) - rank(b) || b.cells.length - a.cells.length);

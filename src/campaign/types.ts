@@ -6,47 +6,24 @@ import type { StoredCoverage } from '../coverage/coverage.ts';
 import type { Sightings } from '../coverage/sightings.ts';
 import type { PointKind } from '../faults/vocabulary/point.ts';
 import type { Violation } from '../run/signature.ts';
-import type { RunSpec, RunWarning } from '../run/types.ts';
+import type { RunSpec } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
 import type { DrawnSetting } from '../search/load.ts';
 import type { TestRequest } from '../spec/request.ts';
-import type { CoverageLimit } from '../sweep/coverage-limits.ts';
-import type { SweepFinding } from '../sweep/list-findings.ts';
 import type { SweepLevel } from '../sweep/types.ts';
+import type { Gated } from '../verdict/gate.ts';
+import type { KnownFailure } from '../verdict/known.ts';
+import type { Limit } from '../verdict/limits.ts';
+import type { Finding } from '../verdict/outcome.ts';
 
 /** Raised when the meaning of a stored campaign file (journal, blob) changes. */
 export const CAMPAIGN_FORMAT = 1;
 
-/** A failure that is known already: it is reported, and the gate lets it pass until it expires. */
-export interface KnownFailure {
-  /** The URL of the tracking issue. An entry has an issue, a reason, or both. */
-  readonly issue?: string;
-  readonly reason?: string;
-  /** Last day on which it is excused: `2026-12-31`, UTC. */
-  readonly expires: string;
-  /** Only failures of this signature are excused; null for any. */
-  readonly signature: string | null;
-  /** Whether the gate fails once the failure no longer shows. */
-  readonly strict: boolean;
-}
-
-export interface GatedFinding extends SweepFinding {
-  /** The matching entry, even if it has expired. */
-  readonly known: KnownFailure | null;
-  readonly isAccepted: boolean;
-}
-
-/** The result of one sweep after its known file is applied. */
-export interface SweepGate {
-  /** As for a cell of a campaign. It decides the exit code. */
-  readonly status: Verdict | 'known' | 'fixed';
+/** The result of a run, a search or a sweep after its known file is applied. */
+export interface AppliedGate extends Gated {
   /** The known file, which may not exist yet, and the number of its entries. */
   readonly file: string;
   readonly entries: number;
-  /** The violations, the review findings and the untested writes, in that order. */
-  readonly findings: readonly GatedFinding[];
-  /** The entries without a finding. Empty for a restricted or unfinished sweep. */
-  readonly unmatched: readonly KnownFailure[];
   readonly suggestedExpiry: string;
 }
 
@@ -78,17 +55,6 @@ export interface Sweep {
   /** Only what the campaign file sets, because a sweep has its own defaults. */
   readonly request: TestRequest;
 }
-
-export type CellWarning = RunWarning | CoverageLimit;
-
-/** The reason codes of a sweep cell. */
-export const SweepDoubt = {
-  /** `--resume` continues it. */
-  unfinished: 'sweep-unfinished',
-  inconclusive: 'sweep-inconclusive',
-  /** Untested writes are its only gap. */
-  untested: 'sweep-untested',
-} as const;
 
 /** One cell of the plan: one run, one hunt or one sweep. */
 export interface PlannedCell {
@@ -150,7 +116,7 @@ export type RunEnd =
       /** Violations of other signatures in the same run; absent where there are none. */
       readonly others?: readonly Violation[];
       /** Only for a sweep that has some. */
-      readonly findings?: readonly SweepFinding[];
+      readonly findings?: readonly Finding[];
       /** The first anomaly's sentence, or the first reason for doubt. */
       readonly text: string;
       /** Codes of the reasons for doubt. */
@@ -158,7 +124,7 @@ export type RunEnd =
       /** Reasons for `unknown` besides `text`, one for each code. Absent if there are none. */
       readonly otherReasons?: readonly string[];
       /** Absent if there are none. */
-      readonly warnings?: readonly CellWarning[];
+      readonly warnings?: readonly Limit[];
       /** Operations invoked. */
       readonly operations: number;
       /** Of the successful operations, milliseconds; null where nothing was measured. */

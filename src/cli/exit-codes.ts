@@ -1,6 +1,5 @@
-// The one place that maps what came of a command to its exit code (README, "Exit codes").
+// Maps the gate's statuses, and errors, to exit codes (docs/exit-codes.md).
 
-import type { Verdict } from '../../checkers/checker.ts';
 import {
   CapabilityError,
   InputError,
@@ -8,6 +7,8 @@ import {
   OrdealError,
   UsageError,
 } from '../base/errors.ts';
+import type { Gated } from '../verdict/gate.ts';
+import { gateOf, type Status } from '../verdict/status.ts';
 
 export const exitCodes = {
   valid: 0,
@@ -30,13 +31,15 @@ export const exitCodeMeanings: Readonly<Record<keyof typeof exitCodes, string>> 
   harness: 'harness failure: Ordeal could not complete the run',
 };
 
-export function exitCodeOfVerdict(verdict: Verdict): ExitCode {
-  return exitCodes[verdict];
+/** A verdict is also a status: that of an outcome to which no known entry applies. */
+export function exitCodeOfStatus(status: Status): ExitCode {
+  return exitCodes[gateOf(status)];
 }
 
-/** The code of a cell of a campaign, as the gate takes it. */
-export function exitCodeOfGate(gate: Verdict | 'harness'): ExitCode {
-  return exitCodes[gate];
+/** The exit code of the command that produced the outcome. */
+export function exitCodeOf({ status, ending }: Gated): ExitCode {
+  const code = exitCodeOfStatus(status);
+  return ending === 'interrupted' ? worstExitCode([code, exitCodes.interrupted]) : code;
 }
 
 /** Anything that is not an `OrdealError` is a bug, and counts as a failure of the harness. */

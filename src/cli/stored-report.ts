@@ -1,6 +1,6 @@
 // Writes the report of a directory that holds a run or a sweep.
 
-import { storedGate } from '../campaign/sweep-gate.ts';
+import { storedGate } from '../campaign/applied-known.ts';
 import { writeSweepReport } from '../report/stored/sweep-report.ts';
 import { writeReport } from '../report/stored/write-report.ts';
 import { isSweep } from '../sweep/find-sweep.ts';

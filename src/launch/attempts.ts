@@ -7,6 +7,7 @@ import { createRunDirectory } from '../run/stored-run.ts';
 import type { RunOutcome } from '../run/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
+import { worstFirst } from '../verdict/status.ts';
 import type { ReservedRun } from './preparing.ts';
 
 /** The number of runs within which a finding must show. */
@@ -36,14 +37,13 @@ export async function attemptSeeds(
     );
   const total = seedsToTry(chosen);
   let last = await attempt(spec.seed, directory);
-  let worst = last;
+  const runs = [last];
   for (let done = 1; done < total && last.results.verdict !== 'invalid'; done++) {
     onRetry?.(last, done + 1, total);
     last = await attempt(spec.seed + done, null);
-    if (last.results.verdict === 'invalid') worst = last;
-    else if (last.results.verdict === 'unknown' && worst.results.verdict === 'valid') worst = last;
+    runs.push(last);
   }
-  return worst;
+  return worstFirst(runs, ({ results }) => results.verdict)[0] ?? last;
 }
 
 function seedsToTry({ request, bugs, finding }: Chosen): number {

@@ -3,15 +3,20 @@
 import { hostTimestamp } from '../base/clock.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { runDefaults } from '../run/defaults.ts';
+import { outcomeOfRun } from '../run/outcome.ts';
 import { createRunDirectory } from '../run/stored-run.ts';
 import type { RunOutcome, RunSpec } from '../run/types.ts';
 import { simulateAndConfirm } from '../search/confirm.ts';
 import { Corpus } from '../search/corpus.ts';
 import type { CorpusFolder } from '../search/corpus-folder.ts';
+import { outcomeOfSearch } from '../search/outcome.ts';
 import type { SeedJob, SeedResult } from '../search/seed-job.ts';
 import { type SearchOptions, searchSeeds } from '../search/seeds.ts';
 import { specOfSeed } from '../search/simulate-seed.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
+import { type Gated, gate } from '../verdict/gate.ts';
+import { merge } from '../verdict/outcome.ts';
+import { worstFirst } from '../verdict/status.ts';
 
 export interface SearchRun
   extends Pick<SearchOptions, 'signal' | 'budgetMs' | 'coverage' | 'code' | 'onResult'> {
@@ -64,15 +69,19 @@ export async function searchForWorst(
   chosen: Chosen,
   first: SeedJob,
   signal: AbortSignal,
-): Promise<{ readonly results: readonly SeedResult[]; readonly worst: RunOutcome }> {
+): Promise<{
+  readonly results: readonly SeedResult[];
+  readonly worst: RunOutcome;
+  readonly gated: Gated;
+}> {
   const results = await runSearch(chosen, first, { signal });
-  const worst =
-    results.find(({ verdict }) => verdict === 'invalid') ??
-    results.find(({ verdict }) => verdict === 'unknown') ??
-    results[0];
+  const [worst] = worstFirst(results, ({ verdict }) => verdict);
   // An interruption never hides a violation that was already found.
   if (worst === undefined || (signal.aborted && worst.verdict !== 'invalid')) {
     throw new InterruptedError({ message: 'interrupted before the search was complete' });
   }
-  return { results, worst: await storeSeed(chosen, first, worst) };
+  const stored = await storeSeed(chosen, first, worst);
+  // A nondeterministic program may have another result in the run that is stored.
+  const outcome = merge([outcomeOfSearch(results, 'complete'), outcomeOfRun(stored.results)]);
+  return { results, worst: stored, gated: gate(outcome) };
 }

@@ -16,6 +16,7 @@ import type { RunOutcome } from '../run/types.ts';
 import { chooseRuntime } from '../runtime/choose-runtime.ts';
 import { type Chosen, chooseParts } from '../spec/choose-parts.ts';
 import { checkedSettings, settingNames } from '../spec/settings.ts';
+import { gateOf } from '../verdict/status.ts';
 import type { RunReport, RunRequest } from './run-request.ts';
 
 export async function runRequest(request: RunRequest, signal: AbortSignal): Promise<RunReport> {
@@ -28,12 +29,10 @@ export async function runRequest(request: RunRequest, signal: AbortSignal): Prom
   const prepared = await reserveRun(chosen, runtime);
   for (const note of prepared.planned.notes) warn(note);
   if (chosen.request.seeds !== undefined) {
-    const { results, worst } = await searchForWorst(chosen, prepared.planned, signal);
-    // A nondeterministic program may not fail again in the run that is stored.
-    const isInvalid = results.some(({ verdict }) => verdict === 'invalid');
+    const { results, worst, gated } = await searchForWorst(chosen, prepared.planned, signal);
     return {
       ...reportOf(worst),
-      ...(isInvalid && { verdict: 'invalid' }),
+      verdict: gateOf(gated.status),
       seeds: results.map(({ seed, verdict }) => ({ seed, verdict })),
     };
   }

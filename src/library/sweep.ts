@@ -10,8 +10,9 @@ import { chooseRuntime } from '../runtime/choose-runtime.ts';
 import { problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkedSettings } from '../spec/settings.ts';
 import { coverageLimits } from '../sweep/coverage-limits.ts';
-import { findingsOf } from '../sweep/list-findings.ts';
+import { outcomeOfSweep } from '../sweep/outcome.ts';
 import { runSweep } from '../sweep/sweep.ts';
+import { findingsOf } from '../verdict/outcome.ts';
 import { resolveRequest, warn } from './run.ts';
 import type { SweepReport, SweepRequest } from './sweep-request.ts';
 
@@ -92,7 +93,7 @@ export async function sweepRequest(
   return {
     verdict: results.verdict,
     violations: results.violations.map((violation) => violation.text),
-    findings: findingsOf(results),
+    findings: findingsOf(outcomeOfSweep(results)),
     reasons: results.reasons,
     limits: coverageLimits(results).map((limit) => limit.text),
     results: results as unknown as JsonObject,

@@ -1,6 +1,6 @@
 // The wording and JUnit cases of findings, which sweeps and campaigns share.
 
-import type { GatedFinding } from '../campaign/types.ts';
+import type { GatedFinding } from '../verdict/known.ts';
 import type { JunitCase, JunitOutcome } from './junit.ts';
 
 /** Null if no known entry matches the finding. */

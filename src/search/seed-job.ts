@@ -4,6 +4,7 @@ import type { Verdict } from '../../checkers/checker.ts';
 import type { FileCounts } from '../coverage/code/line-counts.ts';
 import type { Sightings } from '../coverage/sightings.ts';
 import type { RunSpec } from '../run/types.ts';
+import type { Outcome } from '../verdict/outcome.ts';
 import type { DrawnSetting } from './load.ts';
 import type { Drawn, Roughness } from './swarm.ts';
 import type { TimedViolation } from './timed-violations.ts';
@@ -34,6 +35,8 @@ export interface SeedResult {
   readonly signature: string | null;
   /** The first anomaly, or the first doubt, in a sentence; empty for a valid run. */
   readonly text: string;
+  /** For the gate. Absent if the run is valid and has no limits. */
+  readonly outcome?: Outcome;
   readonly violations?: readonly TimedViolation[];
   /** How a replay of the violation differed, if it did. */
   readonly nondeterminism?: string;

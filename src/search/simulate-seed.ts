@@ -6,9 +6,11 @@ import type { History, Op } from '../history/types.ts';
 import { hasServers } from '../registry/node-kind.ts';
 import type { Registry } from '../registry/registry.ts';
 import { firstBrokenInside } from '../run/invariants/watch.ts';
+import { outcomeOfRun } from '../run/outcome.ts';
 import { partsOf } from '../run/parts.ts';
 import { signatureOf } from '../run/signature.ts';
 import type { RunResults, RunSpec } from '../run/types.ts';
+import { merge } from '../verdict/outcome.ts';
 import { nondeterminismOf } from '../verdict/run-facts.ts';
 import { idleNemeses } from './applicable.ts';
 import { simulateAndConfirm } from './confirm.ts';
@@ -83,6 +85,9 @@ async function simulateSpec(spec: RunSpec, job: SeedJob, registry: Registry): Pr
     verdict: results.verdict,
     signature: signatureOf(results),
     text: textOf(results),
+    ...((results.verdict !== 'valid' || results.warnings) && {
+      outcome: merge([outcomeOfRun(results)]),
+    }),
     ...(job.listsViolations && { violations: timedViolations(results, endsOf(history)) }),
     ...(nondeterminism !== undefined && { nondeterminism }),
     ...(results.outsidePromise !== undefined && { outsidePromise: results.outsidePromise }),

@@ -3,7 +3,7 @@
 import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
 import { UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
-import { isUnfinishedSweep } from '../../campaign/gate.ts';
+import { isUnfinishedSweep } from '../../campaign/cell-gate.ts';
 import { type PlannedCampaign, planCampaign, systemsIn } from '../../campaign/plan.ts';
 import { carriedRuns, frameRuns } from '../../campaign/run-frames.ts';
 import { runCells } from '../../campaign/runner.ts';

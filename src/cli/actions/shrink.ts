@@ -30,7 +30,7 @@ import { writtenOut } from '../../search/shrink/written-out.ts';
 import { readPlanFile } from '../../spec/plan-file.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import type { CommandContext } from '../command.ts';
-import { type ExitCode, exitCodeOfVerdict, exitCodes } from '../exit-codes.ts';
+import { type ExitCode, exitCodeOfStatus, exitCodes } from '../exit-codes.ts';
 import { showWork } from '../long-work.ts';
 import { type ShrinkOptions, shrinkDefaults } from '../options/shrink.ts';
 import type { Output } from '../output.ts';
@@ -248,7 +248,7 @@ function print(
 ): ExitCode {
   const { outcome, signature, before, after, attempts, wallMs } = report;
   const { verdict } = outcome.results;
-  const exitCode = exitCodeOfVerdict(verdict);
+  const exitCode = exitCodeOfStatus(verdict);
   const directory = shownPath(outcome.directory);
   if (json) {
     output.json({ exitCode, verdict, signature, before, after, attempts, wallMs, directory });

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { count, sentenceList } from '../../base/text.ts';
 import { CampaignFolder, findResumable, type Predecessor } from '../../campaign/campaign-folder.ts';
-import { isUnfinishedSweep } from '../../campaign/gate.ts';
+import { isUnfinishedSweep } from '../../campaign/cell-gate.ts';
 import { compareSoftware, type SoftwareContext } from '../../campaign/software.ts';
 import type { CampaignPlan, PlannedCell } from '../../campaign/types.ts';
 import { shownPath } from '../shown-path.ts';

@@ -20,7 +20,7 @@ import { isSweep } from '../../sweep/find-sweep.ts';
 import {
   type ExitCode,
   exitCodeOfError,
-  exitCodeOfGate,
+  exitCodeOfStatus,
   exitCodes,
   worstExitCode,
 } from '../exit-codes.ts';
@@ -79,8 +79,8 @@ export function reportCampaign(
   { reporter, out, json, folder, config = null, runReports = false }: ReportPlaces,
 ): CampaignEnd {
   const { plan, cells, results, shard, startedAt, wallMs, codes } = outcome;
-  const exitCodeOf = (gates: readonly Parameters<typeof exitCodeOfGate>[0][]): ExitCode =>
-    worstExitCode([...gates.map(exitCodeOfGate), ...codes]);
+  const exitCodeOf = (gates: readonly Parameters<typeof exitCodeOfStatus>[0][]): ExitCode =>
+    worstExitCode([...gates.map(exitCodeOfStatus), ...codes]);
   const summary = summarize({
     plan,
     cells,

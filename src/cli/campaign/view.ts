@@ -3,10 +3,11 @@
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { formatNumber } from '../../base/text.ts';
-import { type CellStatus, gateCell, gateOf } from '../../campaign/gate.ts';
+import { gateCell } from '../../campaign/cell-gate.ts';
 import type { CampaignObserver } from '../../campaign/runner.ts';
 import type { CellResult, PlannedCell } from '../../campaign/types.ts';
 import { type Line, type Style, span } from '../../report/line.ts';
+import { gateOf, type Status } from '../../verdict/status.ts';
 import { type Standing, showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
 
@@ -40,7 +41,7 @@ class View implements CampaignObserver {
   readonly #output: Output;
   readonly #expected: Expected;
   readonly #running = new Map<string, { readonly attempt: number; readonly since: number }>();
-  readonly #counts = new Map<CellStatus, number>();
+  readonly #counts = new Map<Status, number>();
   #done = 0;
   /** Milliseconds that all cells of this session take, and those that are done. */
   #wholeMs: number;

@@ -11,7 +11,7 @@ import {
 import { checkModelChoice } from '../../check/model-names.ts';
 import type { ImportedColumns } from '../../history/import/read-history.ts';
 import { type Line, span } from '../../report/line.ts';
-import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
+import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
 import { printNotes } from './notes.ts';
 import { refuseRepeatedStdin } from './operands.ts';
 import type { CheckPlan, TaskContext } from './tasks/task.ts';
@@ -81,7 +81,7 @@ async function checkFile(
 
 function exitCodeOf(judgement: FileResult): ExitCode {
   if (judgement.outcome === 'abandoned') return exitCodes.unknown;
-  return judgement.outcome === 'judged' ? exitCodeOfVerdict(judgement.verdict) : exitCodes.usage;
+  return judgement.outcome === 'judged' ? exitCodeOfStatus(judgement.verdict) : exitCodes.usage;
 }
 
 function errorOf(message: string, hint: string | null): InputError {

@@ -12,7 +12,7 @@ import { type Line, span } from '../../report/line.ts';
 import { summaryLine } from '../../report/terminal.ts';
 import { explain } from '../../report/terminal-failure.ts';
 import { modelLines } from '../../report/transactions.ts';
-import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
+import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { CheckOptions } from '../options/check.ts';
 import { printNotes } from './notes.ts';
 import { type CheckPlan, type CheckTask, converting } from './tasks/task.ts';
@@ -78,7 +78,7 @@ function inconclusive(name: string, reason: string): JudgedHistoryFile {
 }
 
 function exitCodeOf(judgement: HistoryFileJudgement): ExitCode {
-  return 'error' in judgement ? exitCodes.usage : exitCodeOfVerdict(judgement.results.verdict);
+  return 'error' in judgement ? exitCodes.usage : exitCodeOfStatus(judgement.results.verdict);
 }
 
 function linesOf(

@@ -13,7 +13,7 @@ import {
 import { withProcessNames } from '../../history/import/process-names.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { RunResults } from '../../run/types.ts';
-import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
+import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
 import { type CheckPlan, converting, type TaskContext } from './tasks/task.ts';
 
 /** What Ordeal made of one test. */
@@ -123,7 +123,7 @@ function rowOf({ folder, results }: StoredTest, outcome: Outcome): Row {
 
 function exitCodesOf({ verdict }: Row): readonly ExitCode[] {
   if (verdict === 'skipped') return [];
-  return [verdict === 'error' ? exitCodes.usage : exitCodeOfVerdict(verdict)];
+  return [verdict === 'error' ? exitCodes.usage : exitCodeOfStatus(verdict)];
 }
 
 function cell(text: string, column: number): string {

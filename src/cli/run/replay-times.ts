@@ -9,7 +9,7 @@ import { count } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
 import { signatureOf, violationsOf } from '../../run/signature.ts';
 import type { StoredRun } from '../../run/stored-run.ts';
-import { type ExitCode, exitCodeOfGate, exitCodes, worstExitCode } from '../exit-codes.ts';
+import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
 import { interruptible } from '../signals.ts';
@@ -52,7 +52,7 @@ export async function replayTimes(
   });
   const isWhole = runs.length === times;
   const exitCode = worstExitCode([
-    ...runs.map(({ verdict }) => exitCodeOfGate(verdict)),
+    ...runs.map(({ verdict }) => exitCodeOfStatus(verdict)),
     ...(isWhole ? [] : [exitCodes.interrupted]),
   ]);
   const signature = run.results === null ? null : signatureOf(run.results);
@@ -69,7 +69,7 @@ export async function replayTimes(
     output.json({ exitCode, exact: false, replayOf, otherBuild, signature, ...counts, runs });
     return exitCode;
   }
-  const worst = runs.find(({ verdict }) => exitCodeOfGate(verdict) === exitCode)?.verdict;
+  const worst = runs.find(({ verdict }) => exitCodeOfStatus(verdict) === exitCode)?.verdict;
   output.result([
     [verdictSpan(worst ?? 'unknown'), '  ', ...howOften(failed, same, signature)],
     ...(isWhole ? [] : [[`  interrupted after ${runs.length} of ${count(times, 'run')}`]]),

@@ -9,9 +9,11 @@ import { span } from '../../report/line.ts';
 import { storedRepeat } from '../../report/stored/stored-repeat.ts';
 import { writeReport } from '../../report/stored/write-report.ts';
 import { terminalReport } from '../../report/terminal.ts';
+import { outcomeOfRun } from '../../run/outcome.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import type { RunOutcome, RunResults } from '../../run/types.ts';
-import { type ExitCode, exitCodeOfVerdict } from '../exit-codes.ts';
+import { gate } from '../../verdict/gate.ts';
+import { type ExitCode, exitCodeOfStatus } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { bugsOfRun } from '../registry.ts';
 import { shownPath } from '../shown-path.ts';
@@ -45,7 +47,7 @@ export function runDocument(
   const { verdict } = results;
   const shown = shownPath(directory);
   const repeat = storedRepeat(spec, shown, config);
-  const exitCode = exitCodeOfVerdict(verdict);
+  const exitCode = exitCodeOfStatus(gate(outcomeOfRun(results)).status);
   return { verdict, exitCode, directory: shown, repeat, spec, results };
 }
 

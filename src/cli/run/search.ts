@@ -13,11 +13,13 @@ import { repeatCommand, replayCommand } from '../../report/repeat-command.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import type { CorpusFolder } from '../../search/corpus-folder.ts';
+import { outcomeOfSearch } from '../../search/outcome.ts';
 import { failureNameOf, type SeedJob, type SeedResult } from '../../search/seed-job.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
+import { gate } from '../../verdict/gate.ts';
 import { nondeterminismOf } from '../../verdict/run-facts.ts';
 import { saveCode } from '../coverage/code.ts';
-import { type ExitCode, exitCodeOfVerdict, exitCodes, worstExitCode } from '../exit-codes.ts';
+import { type ExitCode, exitCodeOf } from '../exit-codes.ts';
 import { showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
@@ -93,8 +95,9 @@ export async function search(
   const { system } = spec;
   const reached = storeCoverage(out, { system, startedAt, stored, coverage });
   if (code && reached.folder && done > 0) saveCode(output, reached.folder, system, code.files);
-  const codes = results.map(({ verdict }) => exitCodeOfVerdict(verdict));
-  const exitCode = worstExitCode(isInterrupted ? [...codes, exitCodes.interrupted] : codes);
+  const exitCode = exitCodeOf(
+    gate(outcomeOfSearch(results, isInterrupted ? 'interrupted' : 'complete')),
+  );
   const wallMs = hostMonotonicMs() - began;
   if (json) {
     const found = { seeds: results, groups, stored, corpus: folder?.counts ?? null };

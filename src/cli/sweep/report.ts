@@ -1,8 +1,7 @@
 // Writes the report of a sweep, and prints its result.
 
 import { hostWallMs, timestampOf } from '../../base/clock.ts';
-import { gateOf } from '../../campaign/gate.ts';
-import { gateSweep, storeApplied } from '../../campaign/sweep-gate.ts';
+import { applyKnown, storeApplied } from '../../campaign/applied-known.ts';
 import { commandLine } from '../../report/repeat-command.ts';
 import {
   repeatCommands,
@@ -14,11 +13,12 @@ import { terminalSweep } from '../../report/sweep/terminal.ts';
 import { missingLevelFlags } from '../../report/sweep/words.ts';
 import type { TestRequest } from '../../spec/request.ts';
 import { settingArguments } from '../../spec/settings.ts';
+import { outcomeOfSweep } from '../../sweep/outcome.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepOutcome, SweepSettings } from '../../sweep/types.ts';
 import { reportError, today } from '../campaign/report.ts';
 import { writeWhole } from '../campaign/reporters.ts';
-import { type ExitCode, exitCodeOfGate, exitCodes, worstExitCode } from '../exit-codes.ts';
+import { type ExitCode, exitCodeOf, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { tryReport } from '../run/report.ts';
 import { shownPath } from '../shown-path.ts';
@@ -37,11 +37,11 @@ export function printSweep(
   { json, verbose, jobs, reporting = prepareReporting({}) }: PrintOptions,
 ): ExitCode {
   const { results } = outcome;
-  const { verdict, ending } = results;
+  const { verdict } = results;
   const directory = shownPath(outcome.directory);
   const { file, known, junit, flags } = reporting;
   const applied = { file, known, today: today() };
-  const gate = gateSweep(results, applied);
+  const gate = applyKnown(outcomeOfSweep(results), applied);
   const path = tryReport(output, () => {
     storeApplied(outcome.directory, applied);
     return writeSweepReport(outcome, directory, gate);
@@ -55,11 +55,10 @@ export function printSweep(
   const levelFlags = missingLevelFlags(results);
   const extend = levelFlags.length === 0 ? null : [command, ...levelFlags].join(' ');
   const exitCode = worstExitCode([
-    exitCodeOfGate(gateOf(gate.status)),
+    exitCodeOf(gate),
     junit === undefined
       ? exitCodes.valid
       : writeJunit(output, junit, { results, directory, repeats, gate }),
-    ending === 'interrupted' ? exitCodes.interrupted : exitCodes.valid,
   ]);
   const page = path === null ? null : shownPath(path);
   if (json) output.json({ verdict, exitCode, directory, repeats, resume, extend, gate, results });

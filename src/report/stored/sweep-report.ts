@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { scenarioOf } from '../../../nemeses/index.ts';
 import { InputError } from '../../base/errors.ts';
-import type { SweepGate } from '../../campaign/types.ts';
+import type { AppliedGate } from '../../campaign/types.ts';
 import { RunFile, readStoredPlan, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import { sweepPage } from '../sweep/html.ts';
@@ -19,7 +19,7 @@ import { readSweepAssets, writeReport } from './write-report.ts';
 export function writeSweepReport(
   outcome: SweepOutcome,
   shownDirectory: string,
-  gate?: SweepGate,
+  gate?: AppliedGate,
 ): string {
   const { results, directory } = outcome;
   const notable = new Set([

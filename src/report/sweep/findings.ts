@@ -1,8 +1,11 @@
 // The parts of a sweep's findings that the terminal, the HTML report and JUnit share.
 
 import { count, formatNumber } from '../../base/text.ts';
-import type { GatedFinding, SweepGate } from '../../campaign/types.ts';
+import type { AppliedGate } from '../../campaign/types.ts';
+import { outcomeOfSweep } from '../../sweep/outcome.ts';
 import type { Damage, ReviewFinding, SweepResults, UntestedWrite } from '../../sweep/types.ts';
+import type { GatedFinding } from '../../verdict/known.ts';
+import { gateOf } from '../../verdict/status.ts';
 import { acceptanceText } from '../findings.ts';
 import { type ReportedSweep, verdictText } from './words.ts';
 
@@ -26,7 +29,13 @@ export function headlineOf({ results, gate }: ReportedSweep): Headline {
     return { word: 'accepted', style: 'valid', text: `no new violation found in ${system}` };
   if (status === 'fixed')
     return { word: 'fixed', style: 'invalid', text: `a strict known failure of ${system} is gone` };
-  return { word: status, style: status, text: verdictText({ ...results, verdict: status }) };
+  const verdict = gateOf(status);
+  return { word: verdict, style: verdict, text: verdictText({ ...results, verdict }) };
+}
+
+/** Why the sweep is incomplete, even if all of its findings are accepted. */
+export function gapTexts({ results }: ReportedSweep): readonly string[] {
+  return outcomeOfSweep(results).gaps.map(({ text }) => text);
 }
 
 /** Whether a `core` fault of the action is left to try, or none of its faults was reached. */
@@ -64,11 +73,11 @@ export function findingSummaries({ results, gate }: ReportedSweep): readonly str
   return texts;
 }
 
-export function acceptedOf(gate: SweepGate | undefined): readonly GatedFinding[] {
+export function acceptedOf(gate: AppliedGate | undefined): readonly GatedFinding[] {
   return gate?.findings.filter(({ isAccepted }) => isAccepted) ?? [];
 }
 
-export function isAccepted(signature: string, gate: SweepGate | undefined): boolean {
+export function isAccepted(signature: string, gate: AppliedGate | undefined): boolean {
   return acceptedOf(gate).some((each) => each.signature === signature);
 }
 
@@ -86,7 +95,7 @@ export function openFindings({ results: { footprints }, gate }: ReportedSweep): 
 
 export function findingFields(
   { signature, damage }: { readonly signature: string; readonly damage?: Damage },
-  gate?: SweepGate,
+  gate?: AppliedGate,
 ): readonly Field[] {
   const gated = gate?.findings.find((each) => each.signature === signature);
   const acceptance = gated && acceptanceText(gated);
@@ -105,7 +114,7 @@ export function findingFields(
 
 /** The YAML that accepts the failing findings, or else the first for review. Null without any. */
 export function suggestedEntries(
-  gate: SweepGate | undefined,
+  gate: AppliedGate | undefined,
 ): { readonly title: string; readonly lines: readonly string[] } | null {
   const open = gate?.findings.filter(({ known }) => known === null) ?? [];
   if (gate === undefined || open.length === 0) return null;

@@ -3,7 +3,6 @@
 import { formatElapsed } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { coverageLimits } from '../../sweep/coverage-limits.ts';
-import { otherReasonsOf } from '../../sweep/other-reasons.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
@@ -19,6 +18,7 @@ import {
   type Field,
   findingFields,
   findingSummaries,
+  gapTexts,
   headlineOf,
   isAccepted,
   REVIEW_TITLE,
@@ -93,7 +93,7 @@ function summarySection(sweep: LinkedSweep): Markup {
     verdicts.length > 0 && entry('Checkers', [verdicts]),
     contents.length > 1 && entry('Violations', contents),
     entry('Scope', findingSummaries(sweep)),
-    entry('Incomplete', otherReasonsOf(results).map(codeSpans)),
+    entry('Incomplete', gapTexts(sweep).map(codeSpans)),
     entry('Limits', limits),
     isResumable(results) && entry('Resume', [resume([])]),
     levelFlags.length > 0 && entry('Extend', [resume(levelFlags)]),

@@ -1,17 +1,16 @@
 // A sweep as JUnit XML: one case for each finding and each clean action, and one for completeness.
 
-import type { SweepGate } from '../../campaign/types.ts';
+import type { AppliedGate } from '../../campaign/types.ts';
 import { coverageLimits } from '../../sweep/coverage-limits.ts';
-import { otherReasonsOf } from '../../sweep/other-reasons.ts';
 import type { SweepResults } from '../../sweep/types.ts';
 import { findingCases } from '../findings.ts';
 import { type JunitCase, junitDocument } from '../junit.ts';
-import { findingFields, findingSummaries } from './findings.ts';
+import { findingFields, findingSummaries, gapTexts } from './findings.ts';
 import { actionSummaries, coverageText, talliesOf } from './tallies.ts';
 import { type ReportedSweep, restrictionText } from './words.ts';
 
 export function junitSweep(
-  sweep: ReportedSweep & { readonly gate: SweepGate },
+  sweep: ReportedSweep & { readonly gate: AppliedGate },
   startedAt: string,
 ): string {
   const { results, gate } = sweep;
@@ -25,7 +24,7 @@ export function junitSweep(
   return junitDocument(name, new Map([[name, cases]]), startedAt);
 }
 
-/** `index` is a position in `SweepGate.findings`. */
+/** `index` is a position in `AppliedGate.findings`. */
 function detailsOf({ results, directory, repeats }: ReportedSweep, index: number): string[] {
   const finding = [...results.violations, ...(results.footprints?.review ?? [])][index];
   if (finding === undefined) return [];
@@ -39,7 +38,7 @@ function detailsOf({ results, directory, repeats }: ReportedSweep, index: number
   ];
 }
 
-function fixedCases({ status, unmatched, file }: SweepGate): readonly JunitCase[] {
+function fixedCases({ status, unmatched, file }: AppliedGate): readonly JunitCase[] {
   const gone = status === 'fixed' ? unmatched.filter(({ strict }) => strict) : [];
   return gone.map(({ signature }) => {
     const message = `the known failure ${signature} did not reproduce; remove it from ${file}`;
@@ -66,7 +65,7 @@ function cleanActions(results: SweepResults): readonly string[] {
 
 function completenessCase(sweep: ReportedSweep): JunitCase {
   const { results } = sweep;
-  const body = otherReasonsOf(results);
+  const body = gapTexts(sweep);
   const [message] = body;
   return {
     name: 'the sweep is complete',

@@ -3,7 +3,6 @@
 import { displayWidth } from '../../base/display-width.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { coverageLimits, levelSize } from '../../sweep/coverage-limits.ts';
-import { otherReasonsOf } from '../../sweep/other-reasons.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
@@ -14,6 +13,7 @@ import {
   type Field,
   findingFields,
   findingSummaries,
+  gapTexts,
   headlineOf,
   isAccepted,
   openFindings,
@@ -108,7 +108,7 @@ function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
     ...findingSummaries(sweep).map((text) => [text]),
     checkersLine(Object.entries(results.checkers)),
     ...abridge(
-      otherReasonsOf(results).map((text) => [span('unknown', 'incomplete: '), text]),
+      gapTexts(sweep).map((text) => [span('unknown', 'incomplete: '), text]),
       isVerbose,
     ),
     ...coverageLimits(results).map(({ text }) => [span('unknown', 'limit: '), text]),

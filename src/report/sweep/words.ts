@@ -2,7 +2,7 @@
 
 import { formatElapsed } from '../../base/duration.ts';
 import { count } from '../../base/text.ts';
-import type { SweepGate } from '../../campaign/types.ts';
+import type { AppliedGate } from '../../campaign/types.ts';
 import type { ScenarioParams } from '../../faults/vocabulary/scenario.ts';
 import { unfinishedLevels } from '../../sweep/coverage-limits.ts';
 import type { LevelResult, SweepLevel, SweepResults, SweepViolation } from '../../sweep/types.ts';
@@ -21,7 +21,7 @@ export interface ScenarioPlan {
 export interface ReportedSweep {
   readonly results: SweepResults;
   /** Absent if no known file was considered. */
-  readonly gate?: SweepGate | undefined;
+  readonly gate?: AppliedGate | undefined;
   /** The sweep's directory, as it is shown. */
   readonly directory: string;
   /** The command that reproduces each violation; null if its run cannot be read. */

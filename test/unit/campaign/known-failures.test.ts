@@ -1,10 +1,11 @@
 // What is known excuses what is known, and nothing beside it.
 
 import { describe, expect, it } from 'vitest';
-import { gateCell } from '../../../src/campaign/gate.ts';
+import { gateCell } from '../../../src/campaign/cell-gate.ts';
 import { endOfResults } from '../../../src/campaign/run-end.ts';
-import type { KnownFailure, PlannedCell, RunEnd } from '../../../src/campaign/types.ts';
+import type { PlannedCell, RunEnd } from '../../../src/campaign/types.ts';
 import type { RunResults } from '../../../src/run/types.ts';
+import type { KnownFailure } from '../../../src/verdict/known.ts';
 import { judged, planOfSeeds, ran } from './support/campaigns.ts';
 
 const [cell] = planOfSeeds(1).plan.cells as [PlannedCell];

@@ -1,7 +1,7 @@
 // Sweeps as cells of a campaign: their plan, and how the gate counts unfinished ones.
 
 import { describe, expect, it } from 'vitest';
-import { gateCell } from '../../../src/campaign/gate.ts';
+import { gateCell } from '../../../src/campaign/cell-gate.ts';
 import { endOfSweep } from '../../../src/campaign/run-end.ts';
 import { sweepJobs } from '../../../src/campaign/sweep.ts';
 import type { Attempt } from '../../../src/campaign/types.ts';

@@ -12,16 +12,16 @@ import {
 import {
   type ExitCode,
   exitCodeOfError,
-  exitCodeOfVerdict,
+  exitCodeOfStatus,
   exitCodes,
   worstExitCode,
 } from '../../../src/cli/exit-codes.ts';
 
 describe('exit codes', () => {
   it('of verdicts', () => {
-    expect(exitCodeOfVerdict('valid')).toBe(0);
-    expect(exitCodeOfVerdict('invalid')).toBe(1);
-    expect(exitCodeOfVerdict('unknown')).toBe(2);
+    expect(exitCodeOfStatus('valid')).toBe(0);
+    expect(exitCodeOfStatus('invalid')).toBe(1);
+    expect(exitCodeOfStatus('unknown')).toBe(2);
   });
 
   it.each([

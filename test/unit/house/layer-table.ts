@@ -746,7 +746,7 @@ export const layers: readonly Layer[] = [
       'src/report/*',
       'src/report/html/',
       'src/sweep/coverage-limits.ts',
-      'src/sweep/other-reasons.ts',
+      'src/sweep/outcome.ts',
       'src/sweep/point-labels.ts',
       'src/sweep/resumable.ts',
     ],

@@ -4,10 +4,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { InputError } from '../../../src/base/errors.ts';
+import { applyKnown, storedGate } from '../../../src/campaign/applied-known.ts';
 import type { FileKnown } from '../../../src/campaign/file-types.ts';
 import { readKnownFile } from '../../../src/campaign/read-file.ts';
 import { endOfSweep } from '../../../src/campaign/run-end.ts';
-import { gateSweep, storedGate } from '../../../src/campaign/sweep-gate.ts';
 import type { Output } from '../../../src/cli/output.ts';
 import { printSweep } from '../../../src/cli/sweep/report.ts';
 import { prepareReporting } from '../../../src/cli/sweep/reporting.ts';
@@ -17,6 +17,7 @@ import { suggestedEntries } from '../../../src/report/sweep/findings.ts';
 import { sweepPage } from '../../../src/report/sweep/html.ts';
 import { junitSweep } from '../../../src/report/sweep/junit.ts';
 import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
+import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
 import { SoftwareFiles } from '../../../src/sweep/software/files.ts';
 import type { SweepResults } from '../../../src/sweep/types.ts';
 import { footprintSweep, sampleSweep } from '../../support/sweep-results.ts';
@@ -48,7 +49,11 @@ const onlyReview: SweepResults = {
 const reasons = [...found.reasons, 'another gap'];
 
 function reported(results: SweepResults, known: readonly FileKnown[] = []) {
-  const gate = gateSweep(results, { file: 'ordeal.known.yaml', known, today: '2026-06-15' });
+  const gate = applyKnown(outcomeOfSweep(results), {
+    file: 'ordeal.known.yaml',
+    known,
+    today: '2026-06-15',
+  });
   return {
     results,
     gate,

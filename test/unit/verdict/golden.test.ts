@@ -1,7 +1,7 @@
 // What each reason code means to each consumer outside sweeps. A change of the table is a change of results.
 
 import { expect, it } from 'vitest';
-import { gateCell } from '../../../src/campaign/gate.ts';
+import { gateCell } from '../../../src/campaign/cell-gate.ts';
 import { endOfResults } from '../../../src/campaign/run-end.ts';
 import { resultsOfHistory } from '../../../src/check/history-results.ts';
 import { runDocument } from '../../../src/cli/run/report.ts';

@@ -13,7 +13,7 @@ import type {
   RunEnd,
 } from '../../../../src/campaign/types.ts';
 import { planContext } from '../../../../src/cli/campaign/spec.ts';
-import { exitCodeOfGate, worstExitCode } from '../../../../src/cli/exit-codes.ts';
+import { exitCodeOfStatus, worstExitCode } from '../../../../src/cli/exit-codes.ts';
 import { bundled } from '../../../../src/registry/registry.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -78,6 +78,6 @@ export function summaryOf(
     startedAt: '2026-06-15T10:00:00.000Z',
     wallMs: 12_345,
     repeatOf: ({ id }) => `npx ordeal run ${id}`,
-    exitCodeOf: (gates) => worstExitCode(gates.map(exitCodeOfGate)),
+    exitCodeOf: (gates) => worstExitCode(gates.map(exitCodeOfStatus)),
   });
 }

@@ -1,0 +1,138 @@
+// Applies the gate to each attempt of a cell. The worst attempt counts, so a retry that passes
+// hides no failure. A cell that did not run is inconclusive.
+
+import { unreachable } from '../base/errors.ts';
+import { UNFINISHED_SEARCH } from '../search/outcome.ts';
+import { forPartsOf, type Gated, gate, type Policy } from '../verdict/gate.ts';
+import { endingOfCodes } from '../verdict/journal-codes.ts';
+import type { KnownFailure } from '../verdict/known.ts';
+import { merge, type Outcome, PASSED } from '../verdict/outcome.ts';
+import { gateOf, type Status, worstFirst } from '../verdict/status.ts';
+import { outcomeOfEnd } from './run-end.ts';
+import type { Attempt, CellResult, NotRunReason, PlannedCell } from './types.ts';
+
+export interface GatedCell {
+  readonly id: string;
+  readonly status: Status;
+  /** Attempts that did not come to what was expected, of all. */
+  readonly failed: number;
+  readonly attempts: number;
+  /** The attempt that decided: the first of the worst. Null where nothing ran. */
+  readonly telling: Attempt | null;
+  /** What stands for it in groups: `raft-kv linearizable/nonlinearizable`; null for a pass. */
+  readonly signature: string | null;
+  /** One sentence; empty for a plain pass. */
+  readonly text: string;
+  /** The entry that excuses it, or that would have, had it not expired. */
+  readonly known: KnownFailure | null;
+  /** What each attempt, or each run that a hunt has found, came to. */
+  readonly ways: readonly Judged[];
+}
+
+/** `today` is `2026-01-31`, UTC. */
+export function gateCell(cell: PlannedCell, result: CellResult, today: string): GatedCell {
+  const { id } = cell;
+  if (!result.ran) {
+    const text = notRunTexts[result.reason];
+    const none = { failed: 0, attempts: 0, telling: null, known: null };
+    const judged = { status: 'not-run', signature: `not run: ${result.reason}`, text } as const;
+    return { id, ...judged, ...none, ways: [{ ...judged, ...none }] };
+  }
+  const policy = { expect: cell.expect, known: cell.known, today };
+  const judged =
+    cell.hunt === undefined
+      ? withoutContinued(result.attempts).map((attempt) =>
+          judge(cell, attempt, (outcome) => gate(outcome, policy)),
+        )
+      : judgeHunt(cell, result.attempts, policy);
+  const [worst] = worstFirst(judged, ({ status }) => status);
+  if (worst === undefined) throw new Error(`cell ${id} ran without an attempt`);
+  const failed = judged.filter(({ status }) => gateOf(status) !== 'valid').length;
+  // A hunt is tried once, however much it has found.
+  const counts =
+    cell.hunt === undefined
+      ? { failed, attempts: judged.length }
+      : { failed: Math.sign(failed), attempts: 1 };
+  return { id, ...worst, ...counts, ways: judged };
+}
+
+/** Whether a hunt need not go on: it came to its end, or the harness failed. */
+export function isEndOfHunt({ end }: Attempt): boolean {
+  return end.kind !== 'judged' || end.hunt !== undefined;
+}
+
+export function isUnfinishedSweep({ end }: Attempt): boolean {
+  return end.kind === 'judged' && endingOfCodes(end.doubts) === 'time-limit';
+}
+
+/**
+ * A resumed sweep includes the results of its earlier parts. If it had to restart in another
+ * directory, the earlier violations still count.
+ */
+function withoutContinued(attempts: readonly Attempt[]): readonly Attempt[] {
+  const last = attempts.findLast(({ end }) => end.kind === 'judged');
+  return attempts.filter((attempt) => {
+    if (attempt === last || !isUnfinishedSweep(attempt)) return true;
+    const { end, directory } = attempt;
+    return end.kind === 'judged' && end.verdict === 'invalid' && directory !== last?.directory;
+  });
+}
+
+/** Each run that a hunt has found gets a status. Without any, the hunt's own end gets one. */
+function judgeHunt(cell: PlannedCell, attempts: readonly Attempt[], policy: Policy): Judged[] {
+  const outcomes = attempts.flatMap(({ end }) => (end.kind === 'judged' ? outcomeOfEnd(end) : []));
+  const ending = attempts.some(isEndOfHunt) ? PASSED : UNFINISHED_SEARCH;
+  const known = forPartsOf(merge([...outcomes, ending]), policy);
+  const found = attempts.filter(({ end }) => end.kind !== 'judged' || end.hunt === undefined);
+  return (found.length > 0 ? found : attempts).map((attempt) =>
+    judge(cell, attempt, (outcome) => gate(merge([outcome, ending]), { ...policy, known })),
+  );
+}
+
+/** The reasons in words. */
+const notRunTexts: Readonly<Record<NotRunReason, string>> = {
+  interrupted: 'did not run: the campaign was interrupted',
+  'time-budget': 'did not run: the time budget was exhausted',
+  'run-budget': 'did not run: the run budget was exhausted',
+  'failure-budget': 'did not run: the failure budget was exhausted',
+  'not-stored': 'did not run: results could not be saved',
+  bail: 'did not run: the campaign stopped at an earlier failure',
+  'no-blob': 'did not run: no blob contains this cell',
+};
+
+export type Judged = Pick<GatedCell, 'status' | 'telling' | 'signature' | 'text' | 'known'>;
+
+function judge(cell: PlannedCell, attempt: Attempt, decide: (outcome: Outcome) => Gated): Judged {
+  const { end } = attempt;
+  const { system } = cell.spec;
+  const base = { telling: attempt, known: null };
+  switch (end.kind) {
+    case 'harness': {
+      const site = end.site === null ? '' : ` at ${end.site}`;
+      return {
+        ...base,
+        status: 'harness',
+        signature: `harness: ${end.code}${site}`,
+        text: end.text,
+      };
+    }
+    case 'refused':
+      return { ...base, status: 'not-run', signature: 'not run: refused', text: end.text };
+    case 'judged': {
+      const gated = decide(outcomeOfEnd(end));
+      const { status, text, known } = gated;
+      return { ...base, status, signature: groupNameOf(gated, system), text, known };
+    }
+    default:
+      return unreachable(end);
+  }
+}
+
+/** The name under which reports group a result. Null for a plain pass. */
+export function groupNameOf(
+  { status, cause }: Pick<Gated, 'status' | 'cause'>,
+  system: string,
+): string | null {
+  if (status === 'valid') return null;
+  return status === 'unknown' ? `unknown: ${cause}` : `${system} ${cause ?? status}`;
+}

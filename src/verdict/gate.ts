@@ -1,0 +1,122 @@
+// Turns an outcome into a status, for every command. docs/exit-codes.md describes the same steps.
+
+import { type GatedFinding, gateFindings, type KnownFailure, labelOf, matches } from './known.ts';
+import { findingsOf, type Gap, type Outcome } from './outcome.ts';
+import { reasonOf } from './reasons.ts';
+import type { Status } from './status.ts';
+
+export interface Policy {
+  /** `invalid` for a test that must find a violation, such as a planted bug. */
+  readonly expect: 'valid' | 'invalid';
+  readonly known: readonly KnownFailure[];
+  /** The UTC day that decides which entries have expired: `2026-01-31`. */
+  readonly today: string;
+}
+
+export const NOTHING_KNOWN: Policy = { expect: 'valid', known: [], today: '' };
+
+interface Decided {
+  readonly status: Exclude<Status, 'harness' | 'not-run'>;
+  /** The signature or reason code that decided the status, if one did. */
+  readonly cause: string | null;
+  /** One sentence; empty for a plain pass. */
+  readonly text: string;
+  /** The entry that the status depends on, even if it has expired. */
+  readonly known: KnownFailure | null;
+}
+
+interface Matched {
+  /** The violations, followed by the other findings. */
+  readonly findings: readonly GatedFinding[];
+  /** The gaps that no entry accepts. */
+  readonly gaps: readonly Gap[];
+  /** The entries without a finding. Empty unless the outcome is whole. */
+  readonly unmatched: readonly KnownFailure[];
+}
+
+export interface Gated extends Decided, Matched, Pick<Outcome, 'limits' | 'ending'> {}
+
+export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHING_KNOWN): Gated {
+  const { isWhole, limits, ending } = outcome;
+  const entries = expect === 'valid' ? known : [];
+  const findings = gateFindings(findingsOf(outcome), entries, today);
+  const gaps = outcome.gaps.filter((gap) => outcome.violations.length === 0 || survives(gap));
+  const unmatched = entries.filter(
+    (entry) => isWhole && !findings.some((finding) => matches(entry, finding)),
+  );
+  const matched = { findings, gaps, unmatched };
+  const decided =
+    newViolation(matched, expect) ??
+    inconclusive(matched) ??
+    missingViolation(matched, expect) ??
+    passed(matched);
+  return { ...decided, ...matched, limits, ending };
+}
+
+/** The entries for each part of `whole`. A strict failure is gone only if no part has it. */
+export function forPartsOf(whole: Outcome, policy: Policy): readonly KnownFailure[] {
+  const { unmatched } = gate(whole, policy);
+  return policy.known.map((entry) =>
+    unmatched.includes(entry) ? entry : { ...entry, strict: false },
+  );
+}
+
+/** Temporary: the gaps that count beside an accepted violation. */
+function survives({ code }: Gap): boolean {
+  const { endsRun, source } = reasonOf(code);
+  return endsRun || source === 'checker' || /^(client-misspoke|sweep-|hunt-)/.test(code);
+}
+
+function newViolation({ findings }: Matched, expect: Policy['expect']): Decided | null {
+  const violation = findings.find(({ kind, isAccepted }) => kind === 'violation' && !isAccepted);
+  if (violation === undefined) return null;
+  const { signature, text, known } = violation;
+  const earlier = firstAccepted(findings.slice(0, findings.indexOf(violation)))?.known;
+  const besides = earlier ? ` (in addition to known failure ${labelOf(earlier)})` : '';
+  const status = expect === 'invalid' ? 'found' : 'invalid';
+  return { status, cause: signature, text: text + besides + expiryNote(known), known };
+}
+
+function inconclusive({ findings, gaps: [gap] }: Matched): Decided | null {
+  if (gap !== undefined) {
+    const entry = firstAccepted(findings)?.known;
+    const prefix = entry
+      ? `${labelOf(entry)} is a known failure, but the result is inconclusive: `
+      : '';
+    return { status: 'unknown', cause: gap.code, text: prefix + gap.text, known: null };
+  }
+  const open = findings.find(({ kind, isAccepted }) => kind !== 'review' && !isAccepted);
+  if (open === undefined) return null;
+  const { signature, text, known } = open;
+  return { status: 'unknown', cause: signature, text: text + expiryNote(known), known };
+}
+
+function missingViolation({ unmatched }: Matched, expect: Policy['expect']): Decided | null {
+  if (expect === 'invalid') {
+    const text = 'expected to be invalid, but no checker found a violation';
+    return { status: 'missed', cause: null, text, known: null };
+  }
+  const known = unmatched.find(({ strict }) => strict);
+  return known ? { status: 'fixed', cause: null, text: goneText(known), known } : null;
+}
+
+function passed({ findings, unmatched: [gone] }: Matched): Decided {
+  const accepted = firstAccepted(findings);
+  if (accepted === undefined)
+    return { status: 'valid', cause: null, text: gone ? goneText(gone) : '', known: gone ?? null };
+  const { signature, text, known } = accepted;
+  const why = known?.reason === undefined ? '' : ` (accepted: ${known.reason})`;
+  return { status: 'known', cause: signature, text: text + why, known };
+}
+
+function firstAccepted(findings: readonly GatedFinding[]): GatedFinding | undefined {
+  return findings.find(({ kind, isAccepted }) => kind !== 'review' && isAccepted);
+}
+
+function goneText(entry: KnownFailure): string {
+  return `the known failure ${labelOf(entry)} did not reproduce`;
+}
+
+function expiryNote(entry: KnownFailure | null): string {
+  return entry === null ? '' : ` (known failure ${labelOf(entry)} expired on ${entry.expires})`;
+}

@@ -1,0 +1,97 @@
+// What a run, a search or a sweep has shown, in the one form that the gate reads.
+
+import type { Verdict } from '../../checkers/checker.ts';
+import type { Damage } from '../../checkers/footprints/types.ts';
+import type { DoubtCause } from '../run/types.ts';
+import type { Limit } from './limits.ts';
+
+/** A result that a known entry can accept by its signature. */
+export interface Finding {
+  /** Unless it is accepted, a violation gives `invalid`, and an untested write gives `unknown`. */
+  readonly kind: 'violation' | 'review' | 'untested';
+  readonly signature: string;
+  readonly text: string;
+  readonly damage?: Damage;
+}
+
+/** A reason for `unknown`. */
+export interface Gap {
+  /** A `ReasonCode`, unless a later version stored it. */
+  readonly code: string;
+  readonly text: string;
+  readonly causes?: readonly DoubtCause[];
+  /** Which run of a series had it. */
+  readonly run?: string;
+}
+
+/** From the least complete to the most. */
+const endings = ['interrupted', 'abandoned', 'bail', 'time-limit', 'complete'] as const;
+
+export interface Outcome {
+  readonly violations: readonly Finding[];
+  /** The findings of all other kinds. */
+  readonly otherFindings: readonly Finding[];
+  /** Each prevents `valid`. */
+  readonly gaps: readonly Gap[];
+  /** Always shown, and never decisive. */
+  readonly limits: readonly Limit[];
+  /** Whether no level, shard, filter or budget left anything out. */
+  readonly isWhole: boolean;
+  readonly ending: (typeof endings)[number];
+}
+
+export const PASSED: Outcome = {
+  violations: [],
+  otherFindings: [],
+  gaps: [],
+  limits: [],
+  isWhole: true,
+  ending: 'complete',
+};
+
+/** Keeps the first of the items that the gate treats alike, so the order affects only the examples. */
+export function merge(outcomes: readonly Outcome[]): Outcome {
+  const distinct = <T>(
+    itemsOf: (outcome: Outcome) => readonly T[],
+    keyOf: (item: T) => string,
+  ): T[] => {
+    const firsts = new Map<string, T>();
+    for (const item of outcomes.flatMap(itemsOf))
+      if (!firsts.has(keyOf(item))) firsts.set(keyOf(item), item);
+    return [...firsts.values()];
+  };
+  return {
+    violations: distinct(({ violations }) => violations, findingKey),
+    otherFindings: distinct(({ otherFindings }) => otherFindings, findingKey),
+    gaps: distinct(({ gaps }) => gaps, gapKey),
+    limits: distinct(({ limits }) => limits, limitKey),
+    isWhole: outcomes.every(({ isWhole }) => isWhole),
+    ending: endings.find((each) => outcomes.some(({ ending }) => ending === each)) ?? 'complete',
+  };
+}
+
+export function findingsOf({ violations, otherFindings }: Outcome): readonly Finding[] {
+  return [...violations, ...otherFindings];
+}
+
+function findingKey({ kind, signature }: Finding): string {
+  return `${kind} ${signature}`;
+}
+
+function gapKey({ code }: Gap): string {
+  return code;
+}
+
+export function limitKey({ code, subject = '' }: Limit): string {
+  return `${code} ${subject}`;
+}
+
+/** A stored verdict holds even if its violation or reason is missing from the file. */
+export function noBetterThan(verdict: Verdict, outcome: Outcome, text = ''): Outcome {
+  const { violations, otherFindings, gaps } = outcome;
+  if (verdict === 'invalid' && violations.length === 0)
+    return { ...outcome, violations: [{ kind: 'violation', signature: 'unnamed', text }] };
+  const isExplained = gaps.length > 0 || otherFindings.some(({ kind }) => kind !== 'review');
+  if (verdict !== 'unknown' || isExplained) return outcome;
+  return { ...outcome, gaps: [{ code: 'no reason given', text }] };
+}
