@@ -1,4 +1,4 @@
-// Executes one planned run on its runtime, for the command line and the library alike.
+// Executes one planned run on its runtime, for commands, campaigns, sweeps and the library.
 
 import { InterruptedError, messageOf } from '../base/errors.ts';
 import { packageVersion } from '../base/package-root.ts';
@@ -6,9 +6,10 @@ import type { NodeId } from '../node/types.ts';
 import type { Snapshot } from '../run/first-start.ts';
 import { serveMetrics } from '../run/metrics/endpoint.ts';
 import type { MetricLine } from '../run/metrics/metric-log.ts';
+import { partsOf } from '../run/parts.ts';
 import { runTest } from '../run/run.ts';
 import { cleanUpFailedStart } from '../run/stored-run.ts';
-import type { RunObserver, RunOutcome } from '../run/types.ts';
+import type { RunObserver, RunOutcome, RunSpec } from '../run/types.ts';
 import type { RecordMessage } from '../runtime/observation/message-trace.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { simulateAndConfirm } from '../search/confirm.ts';
@@ -16,8 +17,10 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
 
 export interface Execution {
-  readonly chosen: Chosen;
-  readonly planned: PlannedRun;
+  readonly chosen: Pick<Chosen, 'registry' | 'system' | 'workload'> & {
+    readonly request: Partial<Chosen['request']>;
+  };
+  readonly planned: Pick<PlannedRun, 'spec' | 'nemeses'>;
   readonly runtime: Runtime;
   /** An existing directory for this run alone. It is removed if the run is refused. */
   readonly directory: string;
@@ -26,6 +29,16 @@ export interface Execution {
   readonly onMessage?: RecordMessage | undefined;
   /** The cluster starts from these volumes, so the run has no first start. */
   readonly snapshot?: Snapshot | undefined;
+}
+
+/** For a spec that is already complete, such as a campaign's cell or a stored run. */
+export function executionOf(
+  spec: RunSpec,
+  registry: Chosen['registry'],
+  request: Execution['chosen']['request'] = {},
+): Pick<Execution, 'chosen' | 'planned'> {
+  const { system, workload, nemeses } = partsOf(spec, registry);
+  return { chosen: { request, registry, system, workload }, planned: { spec, nemeses } };
 }
 
 /** Rejects like `runTest`. */

@@ -9,12 +9,12 @@ import type { RunnerOptions } from '../../campaign/runner.ts';
 import { SimPool } from '../../campaign/sim-pool.ts';
 import { sweepCell, sweepJobs } from '../../campaign/sweep.ts';
 import type { PlannedCell } from '../../campaign/types.ts';
+import { executeRun, executionOf } from '../../launch/execute.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { availableDefaults } from '../../run/defaults.ts';
 import { invalidOutcomeOf } from '../../run/interruption.ts';
 import { partsOf } from '../../run/parts.ts';
-import { runTest } from '../../run/run.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import type { Runtime, RuntimeName } from '../../runtime/types.ts';
@@ -91,19 +91,11 @@ export async function createCellMaker(
       const nemesis = reduced.get(id);
       const actual = { ...spec, nemesis: nemesis ?? spec.nemesis };
       try {
-        const parts = {
-          ...partsOf(actual, registry),
-          runtime,
-          directory,
-          observer: {},
-          signal,
-          version,
-        };
-        const { results } = await runTest(actual, parts).catch(invalidOutcomeOf);
+        const execution = { ...executionOf(actual, registry), runtime, directory, signal };
+        const { results } = await executeRun(execution).catch(invalidOutcomeOf);
         return { ...endOfResults(results), ...(nemesis && { nemesis }) };
       } catch (error) {
-        // What breaks because it is being torn down is not a failure of its own.
-        if (signal.aborted) throw new InterruptedError({ message: 'interrupted', cause: error });
+        if (error instanceof InterruptedError) throw error;
         return endOfError(error);
       }
     },

@@ -5,17 +5,12 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { hostTimestamp } from '../../base/clock.ts';
 import { checkCapabilities } from '../../faults/capabilities.ts';
+import { executeRun, executionOf } from '../../launch/execute.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
-import { runTest } from '../../run/run.ts';
-import {
-  cleanUpFailedStart,
-  createRunDirectory,
-  RunFile,
-  type StoredRun,
-} from '../../run/stored-run.ts';
+import { createRunDirectory, RunFile, type StoredRun } from '../../run/stored-run.ts';
 import type { RunObserver, RunOutcome, RunSpec } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { readPlanFile } from '../../spec/plan-file.ts';
@@ -26,7 +21,7 @@ import { listUnhealedAtExit } from './unhealed.ts';
 export interface Again {
   /** That of the stored run, with its plan written out. */
   readonly spec: RunSpec;
-  /** Runs a spec of the same system in a folder of its own. Rejects like `runTest`. */
+  /** Runs a spec of the same system in a folder of its own. Rejects like `executeRun`. */
   perform(spec: RunSpec, options: PerformOptions): Promise<RunOutcome>;
 }
 
@@ -40,12 +35,11 @@ interface PerformOptions {
 
 /** Throws an `OrdealError` where the run cannot be repeated here: then nothing was started. */
 export async function prepareAgain(
-  { output, version }: CommandContext,
+  { output }: CommandContext,
   { directory, test }: StoredRun,
   { registry, out }: { readonly registry: Registry; readonly out: string },
 ): Promise<Again> {
-  const parts = partsOf(test.spec, registry);
-  const { system } = parts;
+  const { system } = partsOf(test.spec, registry);
   const path = join(directory, RunFile.plan);
   const plan = readPlanFile(path, { ...test.spec, system });
   const kind = nodeKindOf(system, test.spec);
@@ -58,13 +52,13 @@ export async function prepareAgain(
   checkCapabilities(plan, await runtime.capabilities(kind), runtime.name, path);
   return {
     spec: { ...test.spec, plan },
-    async perform(spec, { onlyWhole = false, ...options }) {
+    async perform(spec, { onlyWhole = false, keepMessages, signal, observer }) {
       const folder = createRunDirectory(out, spec.system, hostTimestamp(), spec.seed);
       try {
-        return await runTest(spec, { ...parts, ...options, runtime, directory: folder, version });
+        const execution = executionOf(spec, registry, { messages: keepMessages });
+        return await executeRun({ ...execution, runtime, directory: folder, signal }, observer);
       } catch (error) {
         if (onlyWhole) rmSync(folder, { recursive: true, force: true });
-        else cleanUpFailedStart(folder);
         throw error;
       }
     },
